@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "models/knob_values.h"
+#include "editing/knob_values.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/read_faults.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "models/setting_field.h"
+#include "editing/setting_field.h"
 #include "scenario/document/yaml_edit.h"
 
 namespace orrery::gui {

@@ -6,7 +6,7 @@
 #include <fmt/ranges.h>
 #include <QRegularExpression>
 
-#include "models/knob_values.h"
+#include "editing/knob_values.h"
 #include "models/qt_text.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"

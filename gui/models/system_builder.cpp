@@ -7,7 +7,7 @@
 
 #include "core/value_text.h"
 #include "input/data_files.h"
-#include "models/knob_values.h"
+#include "editing/knob_values.h"
 #include "models/references.h"
 #include "patterns/registry.h"
 #include "scenario/checks/check_links.h"

@@ -7,8 +7,8 @@
 
 #include "core/value_text.h"
 #include "experiment/planning/measures.h"
-#include "models/branch_scenario.h"
-#include "models/knob_values.h"
+#include "editing/branch_scenario.h"
+#include "editing/knob_values.h"
 #include "patterns/registry.h"
 #include "presentation/claim/captions.h"
 #include "presentation/claim/sampler.h"

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 #include <QRegularExpression>
 
-#include "models/branch_scenario.h"
-#include "models/knob_values.h"
+#include "editing/branch_scenario.h"
+#include "editing/knob_values.h"
 #include "models/qt_text.h"
 #include "models/references.h"
 #include "scenario/document/yaml_nodes.h"

@@ -9,7 +9,7 @@
 #include <QObject>
 
 #include "models/job.h"
-#include "models/runs_compared.h"
+#include "editing/runs_compared.h"
 #include "presentation/marks.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"

@@ -10,7 +10,7 @@
 
 #include "gui/patience.h"
 #include "gui/run_files.h"
-#include "models/branch_scenario.h"
+#include "editing/branch_scenario.h"
 #include "models/draft_changes.h"
 #include "presenters/comparison.h"
 #include "views/common/scene_header.h"

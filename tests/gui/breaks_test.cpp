@@ -1,9 +1,9 @@
-#include "models/breaks.h"
+#include "editing/breaks.h"
 
 #include <QPoint>
 
 #include "gui/run_files.h"
-#include "models/admin_commands.h"
+#include "editing/admin_commands.h"
 
 namespace orrery::gui {
 namespace {

@@ -2,7 +2,7 @@
 #include "gui/patience.h"
 #include "gui/run_files.h"
 #include "input/installation.h"
-#include "models/knob_values.h"
+#include "editing/knob_values.h"
 #include "presenters/branches.h"
 #include "run_file/sqlite.h"
 

@@ -1,4 +1,4 @@
-#include "models/completion.h"
+#include "editing/completion.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>

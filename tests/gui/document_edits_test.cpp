@@ -11,7 +11,7 @@
 #include "experiment/planning/plan.h"
 #include "gui/run_files.h"
 #include "models/blocks.h"
-#include "models/branch_scenario.h"
+#include "editing/branch_scenario.h"
 #include "models/qt_text.h"
 #include "models/references.h"
 #include "models/save_file.h"

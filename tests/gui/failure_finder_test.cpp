@@ -11,7 +11,7 @@
 
 #include "gui/gallery_window.h"
 #include "gui/patience.h"
-#include "models/branch_scenario.h"
+#include "editing/branch_scenario.h"
 #include "presenters/branches.h"
 #include "views/common/failure_note.h"
 #include "views/editor/editor_desk.h"

@@ -1,8 +1,8 @@
-#include "models/knob_values.h"
+#include "editing/knob_values.h"
 
 #include <catch2/catch.hpp>
 
-#include "models/knob_scale.h"
+#include "editing/knob_scale.h"
 #include "scenario/library.h"
 #include "scenario/loader.h"
 

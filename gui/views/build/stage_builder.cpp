@@ -3,7 +3,7 @@
 #include <QMenu>
 
 #include "core/value_text.h"
-#include "models/breaks.h"
+#include "editing/breaks.h"
 #include "models/qt_text.h"
 #include "models/timeline_edits.h"
 #include "models/variant_edit.h"

@@ -2,8 +2,8 @@
 
 #include <QMenu>
 
-#include "models/admin_commands.h"
-#include "models/breaks.h"
+#include "editing/admin_commands.h"
+#include "editing/breaks.h"
 #include "models/qt_text.h"
 #include "presenters/run_session.h"
 #include "views/common/settings_dialog.h"

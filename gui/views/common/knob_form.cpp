@@ -13,7 +13,7 @@
 #include <QVBoxLayout>
 
 #include "core/value_text.h"
-#include "models/knob_scale.h"
+#include "editing/knob_scale.h"
 #include "models/qt_text.h"
 #include "views/common/look.h"
 

@@ -6,7 +6,7 @@
 
 #include <QWidget>
 
-#include "models/knob_values.h"
+#include "editing/knob_values.h"
 
 class QBoxLayout;
 class QLabel;

@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-#include "models/setting_field.h"
+#include "editing/setting_field.h"
 
 namespace orrery::gui {
 

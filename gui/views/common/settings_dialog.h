@@ -6,7 +6,7 @@
 
 #include <QDialog>
 
-#include "models/setting_field.h"
+#include "editing/setting_field.h"
 
 class QFormLayout;
 class QLabel;

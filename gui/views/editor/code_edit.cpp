@@ -10,7 +10,7 @@
 #include <QStandardItemModel>
 #include <QTextBlock>
 
-#include "models/completion.h"
+#include "editing/completion.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {

@@ -8,8 +8,8 @@
 #include <QSettings>
 #include <QStackedWidget>
 
-#include "models/branch_scenario.h"
-#include "models/knob_values.h"
+#include "editing/branch_scenario.h"
+#include "editing/knob_values.h"
 #include "models/qt_text.h"
 #include "models/templates.h"
 #include "presenters/branches.h"

@@ -5,7 +5,7 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 
-#include "models/knob_values.h"
+#include "editing/knob_values.h"
 #include "models/qt_text.h"
 #include "presenters/run_session.h"
 #include "views/common/knob_form.h"

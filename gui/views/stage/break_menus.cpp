@@ -11,7 +11,7 @@
 
 #include "core/value_text.h"
 #include "faults/fault_example.h"
-#include "models/admin_commands.h"
+#include "editing/admin_commands.h"
 #include "models/qt_text.h"
 #include "patterns/registry.h"
 #include "presentation/run_scenario.h"

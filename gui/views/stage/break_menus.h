@@ -9,7 +9,7 @@
 #include <QPoint>
 #include <QPointer>
 
-#include "models/breaks.h"
+#include "editing/breaks.h"
 #include "presentation/picture.h"
 #include "views/stage/action_card.h"
 

@@ -7,7 +7,7 @@
 #include <QStackedWidget>
 
 
-#include "models/branch_scenario.h"
+#include "editing/branch_scenario.h"
 #include "models/gallery_model.h"
 #include "models/qt_text.h"
 #include "models/save_file.h"

@@ -4,8 +4,8 @@
 #include <QMenu>
 #include <QPainter>
 
-#include "models/admin_commands.h"
-#include "models/branch_scenario.h"
+#include "editing/admin_commands.h"
+#include "editing/branch_scenario.h"
 #include "models/qt_text.h"
 #include "presentation/run_scenario.h"
 #include "presenters/branches.h"

@@ -7,7 +7,7 @@
 
 #include <QWidget>
 
-#include "models/breaks.h"
+#include "editing/breaks.h"
 #include "presentation/marks.h"
 #include "presentation/timeline_axis.h"
 #include "presenters/child_run.h"

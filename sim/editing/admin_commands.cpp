@@ -1,4 +1,4 @@
-#include "models/admin_commands.h"
+#include "editing/admin_commands.h"
 
 #include <algorithm>
 #include <filesystem>

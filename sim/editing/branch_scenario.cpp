@@ -1,8 +1,8 @@
-#include "models/branch_scenario.h"
+#include "editing/branch_scenario.h"
 
 #include <fmt/format.h>
 
-#include "models/knob_values.h"
+#include "editing/knob_values.h"
 
 #include "scenario/document/yaml_nodes.h"
 

@@ -1,4 +1,4 @@
-#include "models/runs_compared.h"
+#include "editing/runs_compared.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "models/setting_field.h"
+#include "editing/setting_field.h"
 
 #include <fmt/format.h>
 

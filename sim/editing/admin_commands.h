@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "models/setting_field.h"
+#include "editing/setting_field.h"
 #include "presentation/marks.h"
 #include "presentation/picture.h"
 #include "scenario/scenario.h"

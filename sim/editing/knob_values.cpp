@@ -1,6 +1,6 @@
-#include "models/knob_values.h"
+#include "editing/knob_values.h"
 
-#include "models/setting_field.h"
+#include "editing/setting_field.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"

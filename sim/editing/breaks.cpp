@@ -1,4 +1,4 @@
-#include "models/breaks.h"
+#include "editing/breaks.h"
 
 #include <algorithm>
 #include <set>

@@ -1,4 +1,4 @@
-#include "models/knob_scale.h"
+#include "editing/knob_scale.h"
 
 #include <algorithm>
 #include <charconv>
