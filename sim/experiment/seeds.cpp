@@ -113,7 +113,7 @@ std::optional<Part> read_part(const std::string& text) {
   if (!number || !count || number->count() != 1 || count->count() != 1 || (*number)[0] < 1 ||
       (*number)[0] > (*count)[0])
     return std::nullopt;
-  return Part{(*number)[0] - 1, (*count)[0]};
+  return Part{static_cast<std::size_t>((*number)[0] - 1), static_cast<std::size_t>((*count)[0])};
 }
 
 }  // namespace orrery::experiment

@@ -33,7 +33,7 @@ void apply(const Limits& limits) {
   const auto limit = [](int resource, std::int64_t most, std::int64_t grace) {
     if (most == 0) return;
     const rlimit both{static_cast<rlim_t>(most), static_cast<rlim_t>(most + grace)};
-    ::setrlimit(static_cast<__rlimit_resource_t>(resource), &both);
+    ::setrlimit(static_cast<decltype(RLIMIT_AS)>(resource), &both);
   };
   limit(RLIMIT_CPU, limits.processor_seconds, 1);
   if (kCanLimitMemory) limit(RLIMIT_AS, limits.memory, 0);

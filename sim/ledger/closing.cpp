@@ -46,7 +46,7 @@ class EntryClosing {
   }
 
   void close() {
-    ORRERY_CHECK(entry_.unsettled + std::ranges::count_if(entry_.obligations, &Obligation::is_settled) ==
+    ORRERY_CHECK(std::int64_t{entry_.unsettled} + std::ranges::count_if(entry_.obligations, &Obligation::is_settled) ==
                      std::ssize(entry_.obligations),
                  "each obligation of a ledger entry to be counted as settled or unsettled");
     if (!is_acknowledged_ && !is_committed_) return;

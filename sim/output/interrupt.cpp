@@ -36,7 +36,7 @@ void remove_tree(int parent, const char* name) {
   const int folder = ::openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
   if (folder < 0) return;
   alignas(dirent64) std::array<char, 2048> block{};
-  for (ssize_t size = 0; (size = ::getdents64(folder, block.data(), block.size())) > 0;)
+  for (ssize_t size = 0; (size = ::getdents64(folder, reinterpret_cast<dirent64*>(block.data()), block.size())) > 0;)
     for (ssize_t at = 0; at < size;) {
       const auto* entry = reinterpret_cast<const dirent64*>(block.data() + at);
       if (std::strcmp(entry->d_name, ".") != 0 && std::strcmp(entry->d_name, "..") != 0)
