@@ -28,27 +28,37 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86
   add_compile_options(-mstringop-strategy=libcall)
 endif()
 
-# Every run is a process of its own: what is bound before the fork need not be bound again in each of them.
-add_link_options(-Wl,-z,now)
+if(EMSCRIPTEN)
+  add_compile_options(-fwasm-exceptions -Wno-unused-private-field)  # an X_web.cpp needs few members of its class
+  # SimGrid 3.32 and Boost 1.74 use these.
+  add_compile_definitions(_LIBCPP_ENABLE_CXX20_REMOVED_TYPE_TRAITS _LIBCPP_ENABLE_CXX17_REMOVED_UNARY_BINARY_FUNCTION)
+  set(cold_level -Os)  # every visitor downloads the code
+  add_subdirectory(sim/site)
+  include_directories(SYSTEM ${ORRERY_WEB_INCLUDES})
+else()
+  set(cold_level -O1)
+  # Every run is a process of its own: what is bound before the fork need not be bound again in each of them.
+  add_link_options(-Wl,-z,now)
 
-find_package(PkgConfig REQUIRED)
-pkg_check_modules(simgrid REQUIRED IMPORTED_TARGET simgrid>=3.32)
-pkg_check_modules(sleef REQUIRED IMPORTED_TARGET sleef)
-pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)
-find_package(fmt REQUIRED)
-find_package(yaml-cpp REQUIRED)
-find_package(CLI11 REQUIRED)
-find_package(nlohmann_json REQUIRED)
-find_package(tl-expected REQUIRED)
-find_package(Boost REQUIRED)
-find_package(SQLite3 REQUIRED)
-find_package(ZLIB REQUIRED)
-# libcsv has neither a CMake package nor a pkg-config file.
-find_path(LIBCSV_INCLUDE_DIR csv.h REQUIRED)
-find_library(LIBCSV_LIBRARY csv REQUIRED)
-add_library(libcsv UNKNOWN IMPORTED)
-set_target_properties(libcsv PROPERTIES
-  IMPORTED_LOCATION ${LIBCSV_LIBRARY} INTERFACE_INCLUDE_DIRECTORIES ${LIBCSV_INCLUDE_DIR})
+  find_package(PkgConfig REQUIRED)
+  pkg_check_modules(simgrid REQUIRED IMPORTED_TARGET simgrid>=3.32)
+  pkg_check_modules(sleef REQUIRED IMPORTED_TARGET sleef)
+  pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)
+  find_package(fmt REQUIRED)
+  find_package(yaml-cpp REQUIRED)
+  find_package(CLI11 REQUIRED)
+  find_package(nlohmann_json REQUIRED)
+  find_package(tl-expected REQUIRED)
+  find_package(Boost REQUIRED)
+  find_package(SQLite3 REQUIRED)
+  find_package(ZLIB REQUIRED)
+  # libcsv has neither a CMake package nor a pkg-config file.
+  find_path(LIBCSV_INCLUDE_DIR csv.h REQUIRED)
+  find_library(LIBCSV_LIBRARY csv REQUIRED)
+  add_library(libcsv UNKNOWN IMPORTED)
+  set_target_properties(libcsv PROPERTIES
+    IMPORTED_LOCATION ${LIBCSV_LIBRARY} INTERFACE_INCLUDE_DIRECTORIES ${LIBCSV_INCLUDE_DIR})
+endif()
 
 include(targets.cmake)
 
@@ -57,11 +67,13 @@ set(common_headers <algorithm> <array> <cmath> <deque> <filesystem> <functional>
   <string> <variant> <vector> <fmt/format.h> <fmt/ranges.h> <tl/expected.hpp>
   [["core/node.h"]] [["core/value_text.h"]] [["kit/pattern.h"]])
 orrery_profile(hot OPTIMISE -O2 HEADERS ${common_headers})
-orrery_profile(cold OPTIMISE -O1 HEADERS ${common_headers} <fstream> <nlohmann/json.hpp>)
+orrery_profile(cold OPTIMISE ${cold_level} HEADERS ${common_headers} <fstream> <nlohmann/json.hpp>)
 
 foreach(folder text core input engine faults kit services program patterns scenario ledger run reference run_file
-               frontend cli output presentation lesson experiment fuzz exercise export tools)
-  add_subdirectory(sim/${folder})
+               frontend cli output presentation editing lesson experiment fuzz exercise export web tools)
+  if(NOT (EMSCRIPTEN AND folder MATCHES "^(cli|exercise|tools)$"))
+    add_subdirectory(sim/${folder})
+  endif()
 endforeach()
 
 if(ORRERY_GUI)
@@ -78,4 +90,6 @@ if(ORRERY_FUZZ AND NOT ORRERY_TESTS)
   add_subdirectory(tests/fuzz)
 endif()
 
-include(install.cmake)
+if(NOT EMSCRIPTEN)
+  include(install.cmake)
+endif()

@@ -15,7 +15,7 @@ elseif(ORRERY_PGO)
 endif()
 
 find_program(CCACHE ccache)
-if(CCACHE AND NOT ORRERY_PGO)
+if(CCACHE AND NOT ORRERY_PGO AND NOT EMSCRIPTEN)
   # Without the sloppiness, ccache stores no unit that uses a precompiled header. Without the depend mode, it would
   # return a stale precompiled header after a change to a macro or comment, which the preprocessor's output hides.
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${CCACHE})
@@ -59,15 +59,25 @@ function(orrery_unit target name regex)
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name})
 endfunction()
 
-# orrery_library(NAME [COLD] [SOURCES|EXCEPT FILE...] [LINKS ...] [PRIVATE_LINKS ...]): the library orrery_NAME. Without
-# SOURCES it holds every file in and below the folder, except main.cpp and those of EXCEPT.
+# orrery_library(NAME [COLD] [SOURCES|EXCEPT FILE...] [NATIVE REGEX] [LINKS ...] [PRIVATE_LINKS ...]): the library
+# orrery_NAME. Without SOURCES it holds every file in and below the folder, except main.cpp and those of EXCEPT.
+# In the WebAssembly build X_web.cpp replaces X.cpp, and the files that match the regular expression NATIVE are left out.
 # tests/project/layers.py checks which folder may include which.
 function(orrery_library name)
-  cmake_parse_arguments(arg COLD "" "SOURCES;EXCEPT;LINKS;PRIVATE_LINKS" ${ARGN})
+  cmake_parse_arguments(arg COLD NATIVE "SOURCES;EXCEPT;LINKS;PRIVATE_LINKS" ${ARGN})
   if(NOT arg_SOURCES)
     file(GLOB_RECURSE arg_SOURCES RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
     list(REMOVE_ITEM arg_SOURCES main.cpp ${arg_EXCEPT})
   endif()
+  set(left_out ${arg_SOURCES})
+  list(FILTER left_out INCLUDE REGEX "_web[.]cpp$")
+  if(EMSCRIPTEN)
+    list(TRANSFORM left_out REPLACE "_web[.]cpp$" .cpp)
+    if(arg_NATIVE)
+      list(FILTER arg_SOURCES EXCLUDE REGEX ${arg_NATIVE})
+    endif()
+  endif()
+  list(REMOVE_ITEM arg_SOURCES ${left_out})
   add_library(orrery_${name} STATIC ${arg_SOURCES})
   target_include_directories(orrery_${name} PUBLIC ${PROJECT_SOURCE_DIR}/sim)
   target_link_libraries(orrery_${name} PUBLIC ${arg_LINKS} PRIVATE ${arg_PRIVATE_LINKS})

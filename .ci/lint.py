@@ -22,7 +22,9 @@ ESLINT = ["env", "NODE_PATH=/usr/share/nodejs", "eslint", "--no-eslintrc", "--no
           str(ROOT / ".ci/eslint.json")]
 # Version 22 does not analyse system headers, so it takes less than half as long.
 TIDY = shutil.which("clang-tidy-22") or "clang-tidy-19"
-TSC = ["tsc", "--allowJs", "--checkJs", "--noEmit", "--strict", "--target", "es2020"]
+NPM = ROOT / "build/npm/node_modules"
+TSC = ["tsc", "--allowJs", "--checkJs", "--noEmit", "--strict", "--target", "es2020", "--skipLibCheck",
+       "--moduleResolution", "node", "--baseUrl", str(NPM), "--typeRoots", str(NPM / "@types"), "--types", "node"]
 
 Command = list[str]
 
@@ -68,7 +70,9 @@ def tidy_commands(files: list[Path], build: Path, scratch: Path) -> list[Command
     """One translation unit per folder, because parsing the headers takes most of the time."""
     batches: dict[Path, list[Path]] = defaultdict(list)
     for path in files:
-        batches[path if "int main(" in path.read_text() else path.parent].append(path.resolve())
+        # X_web.cpp defines the same functions as X.cpp.
+        is_alone = "int main(" in path.read_text() or path.name.endswith("_web.cpp")
+        batches[path if is_alone else path.parent].append(path.resolve())
     commands = []
     for number, batch in enumerate(batches.values()):
         unit = scratch / f"{number}.cpp"

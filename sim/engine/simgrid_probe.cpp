@@ -231,6 +231,8 @@ std::vector<std::string> probe_idle_hosts(const std::string& path) {
   return {std::find(names.rbegin(), names.rend(), "").base(), names.end()};
 }
 
+LoadedPlatform load_probed_platform(const std::string& path) { return load_platform_file(make_simgrid_engine(), path); }
+
 RouteProbe::RouteProbe(const std::vector<simgrid::s4u::Host*>& hosts) : hosts_(hosts), verdicts_(hosts.size()) {
   void* shared = mmap(nullptr, hosts.size(), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   ORRERY_CHECK(shared != MAP_FAILED, "a page to share with the child that tries routes");
@@ -296,20 +298,9 @@ void RouteProbe::end_child() {
 void RouteProbe::answer_for_ever(int socket) {
   Question question;
   while (read(socket, &question, sizeof question) == sizeof question) {
-    for (std::uint32_t to = question.to; to < hosts_.size(); ++to) row_[to] = judge(question.from, to);
+    for (std::uint32_t to = question.to; to < hosts_.size(); ++to)
+      row_[to] = has_usable_route(*hosts_[question.from], *hosts_[to]) ? Verdict::route : Verdict::none;
     if (send(socket, "", 1, MSG_NOSIGNAL) != 1) return;
-  }
-}
-
-RouteProbe::Verdict RouteProbe::judge(std::uint32_t from, std::uint32_t to) const {
-  try {
-    std::vector<simgrid::s4u::Link*> links;
-    double latency = 0;
-    hosts_[from]->route_to(hosts_[to], links, &latency);
-    const bool usable = std::isfinite(latency) && latency >= 0 && (!links.empty() || latency > 0);
-    return usable ? Verdict::route : Verdict::none;
-  } catch (const std::exception&) {
-    return Verdict::none;
   }
 }
 

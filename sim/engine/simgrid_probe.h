@@ -11,6 +11,7 @@
 
 #include "core/network_spec.h"
 #include "engine/platform.h"
+#include "engine/simgrid_engine.h"
 
 namespace simgrid::s4u {
 class Host;
@@ -30,6 +31,9 @@ tl::expected<std::vector<std::string>, std::string> probe_platform_file(const st
 
 // The hosts of speed 0, which probe_platform_file leaves out. Empty if the file is refused.
 std::vector<std::string> probe_idle_hosts(const std::string& path);
+
+// Gives this process its engine, with a file that probe_platform_file has accepted.
+LoadedPlatform load_probed_platform(const std::string& path);
 
 // Tells whether pairs of hosts have a route, by asking SimGrid in a child: on a pair that has none SimGrid throws,
 // aborts, crashes or says nothing, by the kind of zone. For a loaded platform.
@@ -56,7 +60,6 @@ class RouteProbe {
   void start_child();
   void end_child();
   void answer_for_ever(int socket);
-  Verdict judge(std::uint32_t from, std::uint32_t to) const;
 
   const std::vector<simgrid::s4u::Host*>& hosts_;
   std::vector<std::vector<Verdict>> verdicts_;  // a row is filled when it is asked for

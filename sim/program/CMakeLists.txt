@@ -1,2 +1,2 @@
-orrery_library(program COLD LINKS orrery_services)
+orrery_library(program COLD NATIVE ^process_tree LINKS orrery_services)
 orrery_unit(orrery_program all .)
