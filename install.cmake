@@ -5,6 +5,7 @@ install(TARGETS orrery-tools DESTINATION libexec COMPONENT cli)
 install(DIRECTORY scenarios DESTINATION share/orrery COMPONENT cli)
 install(FILES sim/program/orrery.py DESTINATION share/orrery/python COMPONENT cli)
 install(DIRECTORY docs DESTINATION share/orrery COMPONENT cli)
+install(DIRECTORY build/site DESTINATION share/orrery COMPONENT cli OPTIONAL PATTERN .orrery-site EXCLUDE)
 install(FILES LICENSE DESTINATION share/orrery COMPONENT cli)
 install(FILES sim/package/copyright DESTINATION share/doc/orrery COMPONENT cli)
 

@@ -12,7 +12,7 @@ import suite
 ROOT = Path(__file__).resolve().parents[2]
 BUILD = Path(os.environ["ORRERY_BUILD"])
 HAS_WINDOW = os.environ["ORRERY_GUI"] == "1"
-SOURCE_COMMANDS = "test lint sweep published bench pictures setup install package".split()
+SOURCE_COMMANDS = "test lint sweep published bench pictures setup install package site".split()
 
 
 class Installation(unittest.TestCase):

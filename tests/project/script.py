@@ -45,7 +45,9 @@ class Script(unittest.TestCase):
         for arguments, advice in [(["gui"], "--screenshot"), (["install", "--prefix"], "needs a folder"),
                                   (["install", "--prefix=orrery/x"], "cannot write"), (["install", "x"], "'x'"),
                                   (["package", "x"], "'x'"), (["package", "--pgo", "x"], "'x'"),
-                                  (["pictures", "--all"], "'--all'")]:
+                                  (["pictures", "--all"], "'--all'"), (["site", "--port"], "'--port'"),
+                                  (["site", "a", "b"], "'b'"), (["site", "orrery/x"], "cannot write"),
+                                  (["test", "site", "-R"], "'-R'")]:
             with self.subTest(arguments):
                 done = self.orrery(*arguments)
                 self.assertEqual(done.returncode, 2)

@@ -29,6 +29,9 @@ constexpr const char* kReading = "Inspect a recorded run";
 
 constexpr ScriptCommand kScriptCommands[] = {
     {"gui", "Open a scenario, a lesson or a run file in the window", kGuiArguments},
+    {"site", "Build Orrery for the browser, as static files",
+     "They are written to build/site. Arguments: DIR (a folder that receives a copy), --serve (preview the site on "
+     "this machine)."},
     {"install", "Build and install the command, the window and the scenarios",
      "Arguments: --prefix DIR (default ~/.local), --no-gui (the command line only, without Qt), --pgo (profile-guided "
      "optimisation: a longer build and faster runs)."},

@@ -1,0 +1,76 @@
+"""Assembles build/site from the WebAssembly module, the page, the licences and the sources that the LGPL requires.
+
+Usage: assemble.py [FOLDER], which receives a copy. `./orrery site` builds the module and calls it.
+"""
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from site_folder import publish
+
+ROOT = Path(__file__).resolve().parents[2]
+BUILD = ROOT / "build"
+# The notices of everything in the module, below build/web-deps.
+NOTICES = {
+    "SimGrid": ["simgrid/COPYING", "simgrid/LICENSE-LGPL-2.1"],
+    "libcsv, copyright Robert Gamble": ["libcsv/COPYING.LESSER"],
+    "CLI11": ["cli11/LICENSE"],
+    "Emscripten and libc++": ["emscripten/share/doc/emscripten/copyright"],
+    "fmt": ["fmt/LICENSE.rst"],
+    "JSON for Modern C++": ["json/LICENSE.MIT"],
+    "musl": ["emscripten/share/emscripten/system/lib/libc/musl/COPYRIGHT"],
+    "Random123": ["random123/LICENSE"],
+    "SLEEF and Boost": ["sleef/LICENSE.txt"],
+    "SQLite": ["sqlite/LICENSE.md"],
+    "tl::expected": ["expected/share/doc/libexpected-dev/copyright"],
+    "xxHash": ["xxhash/LICENSE"],
+    "yaml-cpp": ["yaml-cpp/LICENSE"],
+    "zlib": ["zlib/LICENSE"],
+}
+# What `./orrery site` reads, with the two libraries where it would unpack them.
+SOURCES = """orrery CMakeLists.txt CMakePresets.json install.cmake targets.cmake LICENSE sim scenarios
+    docs/project/site.md build/web-deps/simgrid build/web-deps/libcsv""".split()
+RELINKING = """Orrery's WebAssembly module contains SimGrid and libcsv, which are licensed under the GNU LGPL 2.1.
+You may modify them and relink the module. The site's file relink/source.tar.gz has their sources and Orrery's;
+distribute it with the site or with orrery.html. On Debian 12 or 13:
+
+1. Unpack source.tar.gz, and enter the folder orrery.
+2. Change the files in build/web-deps/simgrid or build/web-deps/libcsv. Keep the file .pin in each.
+3. Run ./orrery site. The new site is in build/site.
+"""
+
+
+def licences() -> str:
+    sections = {"Orrery": (ROOT / "LICENSE").read_text("utf-8")}
+    for name, files in NOTICES.items():
+        sections[name] = "\n".join((BUILD / "web-deps" / file).read_text("utf-8") for file in files)
+    return RELINKING + "".join(f"\n\n{name}\n{'=' * len(name)}\n\n{text}" for name, text in sections.items())
+
+
+def write_relink_folder(folder: Path) -> None:
+    folder.mkdir()
+    (folder / "README.txt").write_text(RELINKING)
+    subprocess.run(["tar", "--create", "--gzip", f"--file={folder}/source.tar.gz", "--sort=name", "--mtime=2020-01-01Z",
+                    "--owner=0", "--group=0", "--numeric-owner", "--exclude=node_modules", "--exclude=__pycache__",
+                    "--transform=s,^,orrery/,S", *SOURCES], cwd=ROOT, check=True)
+
+
+def main() -> None:
+    with tempfile.TemporaryDirectory(dir=BUILD / "web") as scratch:
+        site, notices = Path(scratch, "site"), Path(scratch, "licences.txt")
+        site.mkdir()
+        notices.write_text(licences(), "utf-8")
+        subprocess.run(["node", "sim/web/page/build.mjs", BUILD / "web/module", BUILD / "npm", notices, site],
+                       cwd=ROOT, check=True)
+        write_relink_folder(site / "relink")
+        for folder in [BUILD / "site", *map(Path, sys.argv[1:])]:
+            publish(site, folder)
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except (OSError, subprocess.CalledProcessError) as error:
+        print(f"orrery: site: {error}", file=sys.stderr)
+        sys.exit(2 if isinstance(error, OSError) else 3)
