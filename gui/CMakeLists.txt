@@ -12,7 +12,7 @@ list(REMOVE_ITEM sources main.cpp)
 add_library(orrery_gui STATIC ${sources})
 orrery_compile(orrery_gui window)
 target_include_directories(orrery_gui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(orrery_gui PUBLIC orrery_lesson orrery_presentation orrery_reference Qt6::Widgets Qt6::Svg orrery_experiment PRIVATE orrery_frontend CLI11::CLI11 GIF::GIF)
+target_link_libraries(orrery_gui PUBLIC orrery_editing orrery_lesson orrery_presentation orrery_reference Qt6::Widgets Qt6::Svg orrery_experiment PRIVATE orrery_frontend CLI11::CLI11 GIF::GIF)
 
 # The window runs scenarios with the command that is built beside it.
 add_executable(orrery_window main.cpp)

@@ -5,10 +5,8 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <QObject>
 
 #include "core/value_text.h"
-#include "models/qt_text.h"
 #include "patterns/registry.h"
 
 namespace orrery::gui {
@@ -32,7 +30,7 @@ std::string_view slowed(const NodeKind* kind) {
 
 Break lastingFor(Break fault, std::optional<Duration> lasts) {
   if (!lasts || !fault.takesDuration) return fault;
-  fault.told = QObject::tr("%1 for %2").arg(fault.told, qt(exact_text(*lasts)));
+  fault.told = fmt::format("{} for {}", fault.told, exact_text(*lasts));
   for (std::string& one : fault.faults) one += ", for: " + duration_text(*lasts);
   return fault;
 }
@@ -47,6 +45,34 @@ Duration whileOf(Duration run) {
   return found;
 }
 
+std::vector<std::optional<Duration>> durationsAround(Duration usual) {
+  return {whileOf(usual / 2), whileOf(usual * 3), usual, whileOf(usual * 13), {}};
+}
+
+std::string lastingText(std::optional<Duration> lasts) {
+  return lasts ? "for " + exact_text(*lasts) : "until the run ends";
+}
+
+std::optional<RecordId> latestChangeOf(NodeId node, const Marks& marks, const run_file::Frame& frame) {
+  const RecordId now = frame.event;
+  RecordId latest{};
+  for (const Mark& mark : marks.all())
+    if (mark.node == node && mark.event <= now) latest = mark.event;
+  for (const FaultSpan* fault : marks.inForce(now))
+    if (std::ranges::count(fault->hit, node) > 0) latest = std::max(latest, fault->began);
+  if (latest != RecordId{}) return latest;
+  for (const run_file::ShownField& field : frame.state.nodes[index(node)].fields)
+    latest = std::max(latest, field.event);
+  return latest == RecordId{} ? std::nullopt : std::optional(latest);
+}
+
+std::pair<std::string, std::string> endsOf(const run_file::RunFile& file, const picture::Subject& link) {
+  constexpr std::string_view kArrow = " <-> ";
+  const std::size_t arrow = link.name.find(kArrow);
+  if (arrow != std::string::npos) return {link.name.substr(0, arrow), link.name.substr(arrow + kArrow.size())};
+  return {std::string(file.node_name(link.node)), std::string(file.node_name(link.peer))};
+}
+
 Instant breakTime(const run_file::RunFile& file, const run_file::Frame& frame) {
   const auto last = file.event(frame.event);
   const bool isJustNow = last && last->record.time == frame.time;
@@ -56,49 +82,45 @@ Instant breakTime(const run_file::RunFile& file, const run_file::Frame& frame) {
 std::vector<Break> breaksOf(const run_file::RunFile& file, const run_file::Frame& frame, NodeId node) {
   if (frame.state.nodes[index(node)].up) return breaksOf(file, node);
   const std::string name(file.node_name(node));
-  return {{QObject::tr("&Restart"), QObject::tr("restart %1").arg(qt(name)), {"restart: " + name}, false}};
+  return {{"&Restart", fmt::format("restart {}", name), {"restart: " + name}, false}};
 }
 
 std::vector<Break> breaksOf(const run_file::RunFile& file, NodeId node) {
   const RunInfo::NodeInfo& info = file.info().nodes[index(node)];
   const NodeKind* kind = find_node_kind(info.kind);
-  const QString name = qt(info.name);
-  std::vector<Break> all{
-      {QObject::tr("&Crash"), QObject::tr("crash %1").arg(name), {"crash: " + info.name}},
-      {QObject::tr("&Pause"), QObject::tr("pause %1").arg(name), {"pause: " + info.name}},
-      {QObject::tr("&Slow"),
-       QObject::tr("slow %1").arg(name),
-       {fmt::format("slow: {}, what: {}, factor: {}", info.name, slowed(kind), kSlowFactor)}},
-      {QObject::tr("&Isolate"), QObject::tr("isolate %1").arg(name), {"isolate: " + info.name}},
-      {QObject::tr("&Kill"), QObject::tr("kill %1").arg(name), {"kill: " + info.name}},
-      {QObject::tr("Stop &gracefully"), QObject::tr("stop %1").arg(name), {"stop: " + info.name}}};
+  const std::string& name = info.name;
+  std::vector<Break> all{{"&Crash", fmt::format("crash {}", name), {"crash: " + info.name}},
+                         {"&Pause", fmt::format("pause {}", name), {"pause: " + info.name}},
+                         {"&Slow",
+                          fmt::format("slow {}", name),
+                          {fmt::format("slow: {}, what: {}, factor: {}", info.name, slowed(kind), kSlowFactor)}},
+                         {"&Isolate", fmt::format("isolate {}", name), {"isolate: " + info.name}},
+                         {"&Kill", fmt::format("kill {}", name), {"kill: " + info.name}},
+                         {"Stop &gracefully", fmt::format("stop {}", name), {"stop: " + info.name}}};
   if (hasDisk(kind))
-    all.push_back(
-        {QObject::tr("Stall its &disk"), QObject::tr("stall the disk of %1").arg(name), {"stall: " + info.name}});
+    all.push_back({"Stall its &disk", fmt::format("stall the disk of {}", name), {"stall: " + info.name}});
   if (answersCalls(kind))
-    all.push_back({QObject::tr("Return &errors"), QObject::tr("outage of %1").arg(name), {"outage: " + info.name}});
+    all.push_back({"Return &errors", fmt::format("outage of {}", name), {"outage: " + info.name}});
   return all;
 }
 
 std::vector<Break> breaksOfLink(const std::string& from, const std::string& to) {
-  const QString a = qt(from), b = qt(to);
-  return {{QObject::tr("&Cut"), QObject::tr("cut %1 ↔ %2").arg(a, b), {fmt::format("partition: {} <-> {}", from, to)}},
-          {QObject::tr("D&rop 50%"),
-           QObject::tr("50% loss on %1 ↔ %2").arg(a, b),
-           {fmt::format("loss: {} <-> {}, probability: 50%", from, to)}},
-          {QObject::tr("&Delay 100 ms"),
-           QObject::tr("delay %1 ↔ %2").arg(a, b),
-           {fmt::format("delay: {} <-> {}, by: 100ms", from, to)}},
-          {QObject::tr("Cut only %1 → %2").arg(a, b),
-           QObject::tr("cut %1 → %2").arg(a, b),
-           {fmt::format("partition: {} -> {}", from, to)}},
-          {QObject::tr("Cut only %1 → %2").arg(b, a),
-           QObject::tr("cut %1 → %2").arg(b, a),
-           {fmt::format("partition: {} -> {}", to, from)}}};
+  return {
+      {"&Cut", fmt::format("cut {} ↔ {}", from, to), {fmt::format("partition: {} <-> {}", from, to)}},
+      {"D&rop 50%",
+       fmt::format("50% loss on {} ↔ {}", from, to),
+       {fmt::format("loss: {} <-> {}, probability: 50%", from, to)}},
+      {"&Delay 100 ms", fmt::format("delay {} ↔ {}", from, to), {fmt::format("delay: {} <-> {}, by: 100ms", from, to)}},
+      {fmt::format("Cut only {} → {}", from, to),
+       fmt::format("cut {} → {}", from, to),
+       {fmt::format("partition: {} -> {}", from, to)}},
+      {fmt::format("Cut only {} → {}", to, from),
+       fmt::format("cut {} → {}", to, from),
+       {fmt::format("partition: {} -> {}", to, from)}}};
 }
 
 std::vector<Break> breaksOfCut(const LineSides& sides, Duration lasts) {
-  const QString prose = qt(exact_text(lasts));
+  const std::string prose = exact_text(lasts);
   const std::string from = joined(sides.right), to = joined(sides.left);
   Break forAWhile, toEnd, oneWay, otherWay;
   forAWhile.takesDuration = toEnd.takesDuration = oneWay.takesDuration = otherWay.takesDuration = false;
@@ -108,18 +130,18 @@ std::vector<Break> breaksOfCut(const LineSides& sides, Duration lasts) {
   otherWay.faults = {fmt::format("partition: {} -> {}", to, from)};
   const auto brief = [](const std::vector<std::string>& names) {
     constexpr std::size_t kMostNamed = 3;
-    if (names.size() <= kMostNamed) return qt(joined(names));
-    return QObject::tr("%1, %2 and %3 more").arg(qt(names[0]), qt(names[1]), QString::number(names.size() - 2));
+    if (names.size() <= kMostNamed) return joined(names);
+    return fmt::format("{}, {} and {} more", names[0], names[1], names.size() - 2);
   };
-  const QString first = brief(sides.right), what = QObject::tr("%1 from %2").arg(first, brief(sides.left));
-  forAWhile.title = QObject::tr("&Cut %1 for %2").arg(what, prose);
-  forAWhile.told = QObject::tr("cut %1 for %2").arg(what, prose);
-  toEnd.title = QObject::tr("Cut until the run &ends");
-  toEnd.told = QObject::tr("cut %1").arg(what);
-  oneWay.title = QObject::tr("Cut only traffic &from %1 until the run ends").arg(first);
-  oneWay.told = QObject::tr("cut %1, one way").arg(what);
-  otherWay.title = QObject::tr("Cut only traffic &to %1 until the run ends").arg(first);
-  otherWay.told = QObject::tr("cut traffic to %1").arg(first);
+  const std::string first = brief(sides.right), what = fmt::format("{} from {}", first, brief(sides.left));
+  forAWhile.title = fmt::format("&Cut {} for {}", what, prose);
+  forAWhile.told = fmt::format("cut {} for {}", what, prose);
+  toEnd.title = "Cut until the run &ends";
+  toEnd.told = fmt::format("cut {}", what);
+  oneWay.title = fmt::format("Cut only traffic &from {} until the run ends", first);
+  oneWay.told = fmt::format("cut {}, one way", what);
+  otherWay.title = fmt::format("Cut only traffic &to {} until the run ends", first);
+  otherWay.told = fmt::format("cut traffic to {}", first);
   return {forAWhile, toEnd, oneWay, otherWay};
 }
 

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include <QString>
-
 #include "core/time.h"
+#include "presentation/marks.h"
+#include "presentation/picture.h"
 #include "presentation/stage_sides.h"
 #include "run_file/frame.h"
 #include "run_file/run_file.h"
@@ -18,8 +18,8 @@ namespace orrery::gui {
 
 // One thing to do, as a menu offers it.
 struct Break {
-  QString title;                    // "&Crash"
-  QString told;                     // names the branch: "crash server-4 for 2 s"
+  std::string title;                // "&Crash"
+  std::string told;                 // names the branch: "crash server-4 for 2 s"
   std::vector<std::string> faults;  // each without its time: "crash: server-4, for: 2s"
   bool takesDuration = true;
 };
@@ -29,6 +29,13 @@ Break lastingFor(Break fault, std::optional<Duration> lasts);
 
 // How long what is done for a while lasts: some fifth of the run, as a round number.
 Duration whileOf(Duration run);
+// The durations that a user can choose for a fault, and the words for one.
+std::vector<std::optional<Duration>> durationsAround(Duration usual);
+std::string lastingText(std::optional<Duration> lasts);
+// The event that Why? explains: the node's latest narrated change or fault, or else its latest change of any field.
+std::optional<RecordId> latestChangeOf(NodeId node, const Marks& marks, const run_file::Frame& frame);
+// The nodes or groups that a line of the scene connects.
+std::pair<std::string, std::string> endsOf(const run_file::RunFile& file, const picture::Subject& link);
 // A fault of this time has everything shown before it, and nothing else.
 Instant breakTime(const run_file::RunFile& file, const run_file::Frame& frame);
 

@@ -1,22 +1,23 @@
 // What can be written at a place of a scenario's text, from the tables that validate it. The text need not be valid.
 #pragma once
 
-#include <QList>
-#include <QString>
+#include <string>
+#include <string_view>
+#include <vector>
 
 namespace orrery::gui {
 
 struct Completion {
-  QString text;  // a key with its colon and a space, or a value
-  QString help;
+  std::string text;  // a key with its colon and a space, or a value
+  std::string help;
 };
 
 struct Completions {
-  qsizetype typed = 0;  // so many characters before the cursor begin each of them
-  QList<Completion> all;
+  std::size_t typed = 0;  // so many characters before the cursor begin each of them
+  std::vector<Completion> all;
 };
 
-// `cursor`: in UTF-16 units from the start of the text.
-Completions completionsAt(const QString& text, qsizetype cursor);
+// `before` is the part of the text before the cursor.
+Completions completionsAt(std::string_view text, std::string_view before);
 
 }  // namespace orrery::gui

@@ -1,8 +1,11 @@
 #include "editing/knob_scale.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
+
+#include <fmt/format.h>
+
+#include "text/decimal.h"
 
 namespace orrery::gui {
 
@@ -29,21 +32,20 @@ struct Figure {
 };
 
 std::optional<Figure> readFigure(std::string_view text) {
-  Figure figure;
-  const auto [end, failure] =
-      std::from_chars(text.data(), text.data() + text.size(), figure.number, std::chars_format::fixed);
-  if (failure != std::errc()) return std::nullopt;
-  std::string_view name(end, static_cast<std::size_t>(text.data() + text.size() - end));
-  if (name.starts_with(' ')) name.remove_prefix(1);
+  const auto parts = split_number(text);
+  if (!parts) return std::nullopt;
+  const auto number = nearest_double(parts->number, 0);
+  if (!number) return std::nullopt;
+  Figure figure{*number};
   for (const Unit& unit : kUnits)
-    if (unit.name == name) figure.unit = &unit;
+    if (unit.name == parts->rest) figure.unit = &unit;
   if (figure.unit == nullptr) return std::nullopt;
   return figure;
 }
 
 int decimalsNeeded(double figure) {
   for (int decimals = 0; decimals < kDecimalsMost; ++decimals) {
-    const double shown = QString::number(figure, 'f', decimals).toDouble();
+    const double shown = nearest_double(fmt::format("{:.{}f}", figure, decimals), 0).value_or(figure);
     if (std::abs(shown - figure) < 1e-9 * std::max(1.0, std::abs(figure))) return decimals;
   }
   return kDecimalsMost;
@@ -57,7 +59,7 @@ std::optional<KnobScale> KnobScale::of(const Knob& knob, const Parameter* parame
   // Nought is said in any unit.
   const Unit& unit = low->number == 0 ? *high->unit : *low->unit;
   KnobScale scale;
-  scale.unit_ = QString::fromUtf8(unit.name.data(), static_cast<qsizetype>(unit.name.size()));
+  scale.unit_ = unit.name;
   scale.low_ = low->number * low->unit->size / unit.size;
   scale.high_ = high->number * high->unit->size / unit.size;
   if (!(scale.low_ < scale.high_)) return std::nullopt;
@@ -78,7 +80,7 @@ std::optional<KnobScale> KnobScale::of(const Knob& knob, const Parameter* parame
 
 std::optional<double> KnobScale::read(const std::string& text) const {
   const auto figure = readFigure(text);
-  const auto own = readFigure("1" + unit_.toStdString());
+  const auto own = readFigure("1" + unit_);
   if (!figure || figure->unit->kind != own->unit->kind) return std::nullopt;
   return figure->number * figure->unit->size / own->unit->size;
 }
@@ -86,7 +88,7 @@ std::optional<double> KnobScale::read(const std::string& text) const {
 int KnobScale::decimalsOf(double figure) const { return std::max(decimals_, decimalsNeeded(figure)); }
 
 std::string KnobScale::text(double figure) const {
-  return (QString::number(figure, 'f', decimalsNeeded(figure)) + unit_).toStdString();
+  return fmt::format("{:.{}f}{}", figure, decimalsNeeded(figure), unit_);
 }
 
 }  // namespace orrery::gui

@@ -4,8 +4,6 @@
 #include <optional>
 #include <string>
 
-#include <QString>
-
 #include "core/parameters.h"
 #include "scenario/scenario.h"
 
@@ -16,7 +14,7 @@ class KnobScale {
   // Nothing where the knob has no range of figures. `parameter` may be nullptr.
   static std::optional<KnobScale> of(const Knob& knob, const Parameter* parameter);
 
-  const QString& unit() const { return unit_; }  // "ms", "%"; empty: a bare number
+  const std::string& unit() const { return unit_; }  // "ms", "%"; empty: a bare number
   double low() const { return low_; }
   double high() const { return high_; }
   // 1, 2 or 5 times a power of ten, about a hundredth of the range.
@@ -31,7 +29,7 @@ class KnobScale {
   int decimalsOf(double figure) const;
 
  private:
-  QString unit_;
+  std::string unit_;
   double low_ = 0, high_ = 1, step_ = 1;
   int decimals_ = 0;
 };

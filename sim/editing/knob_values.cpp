@@ -33,12 +33,6 @@ std::string missingPart(const YamlNode& root, const std::vector<std::string>& ke
   return {};
 }
 
-YamlPath keysOfPath(std::string_view path) {
-  YamlPath keys(1);
-  for (const char c : path) c == '.' ? void(keys.emplace_back()) : keys.back().push_back(c);
-  return keys;
-}
-
 // Also of what a form can change but an override cannot.
 tl::expected<Setting, SettingError> editableSetting(const YamlNode& root, std::string_view path) {
   auto setting = find_setting(root, path);
@@ -62,6 +56,12 @@ YamlPath withPositions(const YamlNode& root, YamlPath keys) {
 }
 
 }  // namespace
+
+YamlPath keysOfPath(std::string_view path) {
+  YamlPath keys(1);
+  for (const char c : path) c == '.' ? void(keys.emplace_back()) : keys.back().push_back(c);
+  return keys;
+}
 
 std::optional<YamlNode> treeOf(const std::string& text, const std::string& variant) {
   std::optional<YamlNode> root = parse_map(text);

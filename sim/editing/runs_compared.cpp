@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "models/qt_text.h"
 #include "patterns/registry.h"
 #include "run/metrics.h"
 #include "run_file/diff.h"
@@ -21,7 +20,7 @@ using run_file::RunFile;
 std::string eventSentence(const RunFile& run, const std::optional<run_file::Event>& event) {
   if (!event) return {};
   const run_file::EventText told = run_file::EventTeller(run).tell(*event);
-  return sentenceOf(told.who, told.text).toStdString();
+  return told.who.empty() || told.who == "fault" ? told.text : told.who + " " + told.text;
 }
 
 // What a user of the system feels, and whether more of it is better.

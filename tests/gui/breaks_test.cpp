@@ -12,7 +12,7 @@ using namespace literals;
 
 std::vector<std::string> titlesOf(const std::vector<Break>& all) {
   std::vector<std::string> titles;
-  for (const Break& one : all) titles.push_back(one.title.toStdString());
+  for (const Break& one : all) titles.push_back(one.title);
   return titles;
 }
 
@@ -78,7 +78,7 @@ TEST_CASE("whatever a menu offers, the scenario takes") {
 TEST_CASE("a line is offered as one partition between its two sides") {
   const auto offered = breaksOfCut({{"a", "b"}, {"c", "d", "e", "f"}}, 2_s);
   CHECK(offered[0].faults == std::vector<std::string>{"partition: a and b <-> c and d and e and f, for: 2s"});
-  CHECK(offered[0].title.contains("a and b from c, d and 2 more"));
+  CHECK(offered[0].title == "&Cut a and b from c, d and 2 more for 2 s");
 }
 
 }  // namespace

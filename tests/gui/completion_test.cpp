@@ -15,7 +15,9 @@ namespace {
 std::string offeredIn(QString text) {
   const qsizetype cursor = text.indexOf(u'@');
   QStringList all;
-  for (const Completion& one : completionsAt(text.remove(cursor, 1), cursor).all) all << one.text.trimmed();
+  text.remove(cursor, 1);
+  for (const Completion& one : completionsAt(text.toStdString(), text.left(cursor).toStdString()).all)
+    all << QString::fromStdString(one.text).trimmed();
   return all.join(u' ').toStdString();
 }
 
@@ -43,8 +45,9 @@ TEST_CASE("completion leaves prose alone, and takes a text that breaks off anywh
   CHECK(offeredIn("story: >\n  It goes: { so\nrun@") == "run_for:");
   CHECK(offeredIn("# run@").empty());
   CHECK(offeredIn("}]},: :\nrun@") == "run_for:");
-  const QString text = test::scenarioText("circuit-breaker/cascade");
-  for (qsizetype end = 0; end <= text.size(); ++end) REQUIRE(completionsAt(text.left(end), end).typed <= end);
+  const std::string text = test::scenarioText("circuit-breaker/cascade").toStdString();
+  for (std::size_t end = 0; end <= text.size(); ++end)
+    REQUIRE(completionsAt(text.substr(0, end), text.substr(0, end)).typed <= end);
 }
 
 TEST_CASE("typing narrows what is offered, and Return takes it") {

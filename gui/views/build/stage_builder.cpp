@@ -195,7 +195,7 @@ void StageBuilder::addFault(const Block& block, NodeId node) {
   for (const Break& one : breaksOf(session.file(), node))
     if (one.faults.front().starts_with(block.source + ":")) {
       const Break lasting = lastingFor(one, lasts);
-      return take(withNewFault(desk_.system(), lasting.faults.front(), roundedTime(at, run)), lasting.told);
+      return take(withNewFault(desk_.system(), lasting.faults.front(), roundedTime(at, run)), qt(lasting.told));
     }
   refuse(tr("%1 answers no requests, so it cannot return errors.").arg(qt(session.file().node_name(node))));
 }

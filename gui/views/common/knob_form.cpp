@@ -184,7 +184,7 @@ QWidget* KnobForm::makeRange(const KnobValue& knob, Row& row) {
   auto* spin = new QDoubleSpinBox(box);
   spin->setLocale(QLocale::c());
   spin->setKeyboardTracking(false);
-  spin->setSuffix(scale.unit().isEmpty() || scale.unit() == QLatin1String("%") ? scale.unit() : ' ' + scale.unit());
+  spin->setSuffix(QString::fromStdString((scale.unit().empty() || scale.unit() == "%" ? "" : " ") + scale.unit()));
   spin->setSingleStep(scale.step());
   spin->setAccessibleName(qt(knob.knob.label));
   for (QWidget* field : {static_cast<QWidget*>(slider), static_cast<QWidget*>(spin)}) new NoWheel(*field);

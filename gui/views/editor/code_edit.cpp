@@ -11,6 +11,7 @@
 #include <QTextBlock>
 
 #include "editing/completion.h"
+#include "models/qt_text.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {
@@ -123,15 +124,16 @@ void CodeEdit::makeCompleter() {
 }
 
 void CodeEdit::complete() {
-  const Completions found = completionsAt(toPlainText(), textCursor().position());
-  if (found.all.isEmpty()) return completer_->popup()->hide();
+  const QString text = toPlainText();
+  const Completions found = completionsAt(text.toStdString(), text.left(textCursor().position()).toStdString());
+  if (found.all.empty()) return completer_->popup()->hide();
   qsizetype longest = 0;
-  for (const Completion& one : found.all) longest = std::max(longest, one.text.size());
+  for (const Completion& one : found.all) longest = std::max(longest, qt(one.text).size());
   auto* rows = new QStandardItemModel(completer_);  // which deletes the former one
   for (const Completion& one : found.all) {
-    auto* row = new QStandardItem(one.text.leftJustified(longest + 2) + one.help);
-    row->setData(one.text.mid(found.typed), Qt::UserRole);
-    row->setToolTip(one.help);
+    auto* row = new QStandardItem(qt(one.text).leftJustified(longest + 2) + qt(one.help));
+    row->setData(qt(one.text.substr(found.typed)), Qt::UserRole);
+    row->setToolTip(qt(one.help));
     rows->appendRow(row);
   }
   completer_->setModel(rows);

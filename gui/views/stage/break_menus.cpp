@@ -24,24 +24,6 @@
 
 namespace orrery::gui {
 
-namespace {
-
-// The event that Why? explains: the node's latest narrated change or fault, or else its latest change of any field.
-std::optional<RecordId> latestChangeOf(NodeId node, const Marks& marks, const run_file::Frame& frame) {
-  const RecordId now = frame.event;
-  RecordId latest{};
-  for (const Mark& mark : marks.all())
-    if (mark.node == node && mark.event <= now) latest = mark.event;
-  for (const FaultSpan* fault : marks.inForce(now))
-    if (std::ranges::count(fault->hit, node) > 0) latest = std::max(latest, fault->began);
-  if (latest != RecordId{}) return latest;
-  for (const run_file::ShownField& field : frame.state.nodes[index(node)].fields)
-    latest = std::max(latest, field.event);
-  return latest == RecordId{} ? std::nullopt : std::optional(latest);
-}
-
-}  // namespace
-
 BreakMenus::BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands, QWidget& room)
     : QObject(&room), session_(session), stage_(stage), commands_(commands), room_(room), duration_(lasts()) {
   operate_ = makeAction(room, tr("Operate"), tr("Give an admin command or end a fault at the current time"),
@@ -146,19 +128,13 @@ void BreakMenus::fillForNode(ActionCard& card, const picture::Subject& subject) 
 }
 
 void BreakMenus::fillForLink(ActionCard& card, const picture::Subject& link) {
-  const auto [from, to] = endsOf(link);
+  const auto [from, to] = endsOf(session_.file(), link);
   card.addTitle(tr("%1 ↔ %2").arg(qt(from), qt(to)), nullptr);
   const auto shapes = stage_.shapes();
   if (const auto line = std::ranges::find(shapes, link, &picture::Shape::subject); line != shapes.end())
     card.addLine(qt(line->tip), Look::instance().ink());
   addFreely(addFaults(card, breaksOfLink(from, to), 3), qt("partition: " + from + " <-> " + to));
   addLastRow(card, {link.node, link.peer});
-}
-
-std::pair<std::string, std::string> BreakMenus::endsOf(const picture::Subject& link) const {
-  const QStringList ends = qt(link.name).split(QLatin1String(" <-> "));
-  if (ends.size() != 2) return {nameOf(link.node), nameOf(link.peer)};
-  return {ends[0].toStdString(), ends[1].toStdString()};
 }
 
 QMenu& BreakMenus::addFaults(ActionCard& card, const std::vector<Break>& all, qsizetype common) {
@@ -175,10 +151,8 @@ QMenu& BreakMenus::addFaults(ActionCard& card, const std::vector<Break>& all, qs
 QAction* BreakMenus::makeDurationChooser(ActionCard& card) {
   auto* menu = new QMenu(&card);
   auto* choices = new QActionGroup(menu);
-  const std::optional<Duration> lengths[] = {
-      whileOf(lasts() / 2), whileOf(lasts() * 3), lasts(), whileOf(lasts() * 13), {}};
-  for (const std::optional<Duration>& length : lengths) {
-    const QString text = length ? tr("for %1").arg(qt(exact_text(*length))) : tr("until the run ends");
+  for (const std::optional<Duration>& length : durationsAround(lasts())) {
+    const QString text = qt(lastingText(length));
     QAction* choice = choices->addAction(menu->addAction(text, this, [this, menu, length, text] {
       duration_ = length;
       menu->setTitle(text);
@@ -282,7 +256,7 @@ void BreakMenus::addFreely(QMenu& menu, const QString& suggestion) {
 
 void BreakMenus::add(QMenu& menu, const std::vector<Break>& all) {
   for (const Break& one : all) {
-    QAction* action = menu.addAction(one.title);
+    QAction* action = menu.addAction(qt(one.title));
     action->setToolTip(qt(one.faults.front()));
     connect(action, &QAction::triggered, this,
             [this, one, at = now()] { emit wanted(lastingFor(one, duration_), at); });

@@ -57,8 +57,6 @@ class BreakMenus final : public QObject {
   void addLinks(QMenu& menu, NodeId node);
   void addFreely(QMenu& menu, const QString& suggestion);
   std::string nameOf(NodeId node) const;
-  // As selectors of the fault language.
-  std::pair<std::string, std::string> endsOf(const picture::Subject& link) const;
   Instant now() const;
   Duration lasts() const;
 

@@ -194,7 +194,7 @@ void RunRoom::showStatus() {
 void RunRoom::breakIt(const Break& what, Instant at) {
   QStringList overrides;
   for (const std::string& one : overridesWith(session_->file(), {}, what.faults, at)) overrides << qt(one);
-  branchWith(overrides, what.told, at);
+  branchWith(overrides, qt(what.told), at);
 }
 
 void RunRoom::branchWith(const QStringList& overrides, const QString& name, Instant at) {

@@ -1,0 +1,1 @@
+orrery_library(editing COLD LINKS orrery_presentation)

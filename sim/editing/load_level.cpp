@@ -1,0 +1,74 @@
+#include "editing/load_level.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "editing/knob_values.h"
+#include "input/input_report.h"
+#include "scenario/document/yaml_writer.h"
+#include "scenario/language/setting_argument.h"
+#include "services/clients/arrivals.h"
+
+namespace orrery::gui {
+namespace {
+
+const Parameter* arrivalsOf(const Group& group) {
+  const Parameters& all = *group.kind->parameters;
+  const auto found = std::ranges::find(all, &arrival_forms, &Parameter::forms);
+  return found == all.end() ? nullptr : &*found;
+}
+
+std::string perSecondText(double rate) {
+  return rate >= 100 ? fmt::format("{:.0f}/s", rate) : fmt::format("{:.3g}/s", rate);
+}
+
+// Empty for an argument that does not grow with the load.
+std::string scaledArgument(const ParameterValues& arguments, const Parameter& argument, double factor) {
+  if (argument.type == ParameterType::rate) return perSecondText(arguments.number(argument.path) * factor);
+  if (argument.type != ParameterType::integer) return {};
+  return std::to_string(std::max(1LL, std::llround(static_cast<double>(arguments.integer(argument.path)) * factor)));
+}
+
+}  // namespace
+
+LoadLevel loadLevelOf(const Scenario& scenario) {
+  double rate = 0;
+  std::int64_t users = 0;
+  bool varies = false;
+  for (const Group& group : scenario.groups) {
+    const Parameter* arrivals = arrivalsOf(group);
+    if (arrivals == nullptr) continue;
+    const auto& [form, arguments] = group.values.form(arrivals->path);
+    double peak = 0;
+    for (const Parameter& argument : arguments->declared())
+      if (argument.type == ParameterType::rate) peak = std::max(peak, arguments->number(argument.path));
+    rate += group.count * peak;
+    if (form == "closed") users += group.count * arguments->integer("outstanding");
+    varies |= form == "burst" || form == "ramp";
+  }
+  if (rate == 0) return {static_cast<double>(users), counted_noun(users, "user")};
+  return {rate,
+          (varies ? "up to " : "") + perSecondText(rate) + (users > 0 ? " and " + counted_noun(users, "user") : "")};
+}
+
+EditedText withLoadScaled(const Scenario& scenario, double factor) {
+  EditedText text = scenario.source;
+  for (const Group& group : scenario.groups) {
+    const Parameter* arrivals = arrivalsOf(group);
+    if (arrivals == nullptr || factor == 1) continue;
+    const ParameterValues& arguments = *group.values.form(arrivals->path).arguments;
+    EditedText value = std::string(group.values.text(arrivals->path));
+    for (const Parameter& argument : arguments.declared())
+      if (const std::string scaled = scaledArgument(arguments, argument, factor); value && !scaled.empty())
+        value = with_argument(*arrivals, *value, argument.path, scaled);
+    if (!value) return value;
+    const std::string path = fmt::format("system.{}.{}", group.name, arrivals->path);
+    text = withSetting(*text, scenario.variant, path, scalar_yaml(*value));
+    if (!text) break;
+  }
+  return text;
+}
+
+}  // namespace orrery::gui
