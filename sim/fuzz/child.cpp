@@ -1,7 +1,6 @@
 #include "fuzz/child.h"
 
 #include <fcntl.h>
-#include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -11,6 +10,7 @@
 
 #include "engine/world.h"
 #include "experiment/trial.h"
+#include "input/operating_system.h"
 
 namespace orrery::fuzz {
 
@@ -41,7 +41,7 @@ tl::expected<RunResult, std::string> RecordLimit::judge(tl::expected<RunResult, 
   return tl::unexpected(std::string("a message storm: far more events than without the faults\n"));
 }
 
-Journal::Journal() : descriptor_(::memfd_create("orrery-journal", MFD_CLOEXEC)) {
+Journal::Journal() : descriptor_(os::open_memory_file()) {
   if (descriptor_ < 0) throw std::bad_alloc();
 }
 

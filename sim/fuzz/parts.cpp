@@ -13,8 +13,6 @@ namespace orrery::fuzz {
 
 namespace fs = std::filesystem;
 
-namespace {
-
 nlohmann::json stored_variant(const VariantReport& variant) {
   nlohmann::json failures = nlohmann::json::array(), invariants = nlohmann::json::object();
   for (const FailureGroup& group : variant.failures) {
@@ -63,8 +61,6 @@ void restore_variant(const nlohmann::json& json, VariantReport& variant) {
     stored.at("simplest").get_to(group.simplest);
   }
 }
-
-}  // namespace
 
 fs::path PartFiles::path(const fs::path& folder, std::size_t number, std::size_t count) {
   return folder / fmt::format("part-{}-of-{}.json", number + 1, count);

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include <nlohmann/json_fwd.hpp>
 #include <tl/expected.hpp>
 
 #include "fuzz/search.h"
@@ -19,6 +20,10 @@ struct PartReport {
   bool is_complete = false;
   Report report = {};  // without examples
 };
+
+// The counts and failures of a report, without examples. The second throws if the JSON has another form.
+nlohmann::json stored_variant(const VariantReport& variant);
+void restore_variant(const nlohmann::json& json, VariantReport& variant);
 
 // The part files of one search. Errors are one line.
 class PartFiles {

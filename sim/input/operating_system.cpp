@@ -39,10 +39,12 @@ void reserve_heap(std::size_t size) {
 
 int open_memory_file() { return memfd_create("orrery", MFD_CLOEXEC); }
 
+std::string memory_file_prefix() { return "/proc/self/fd/"; }
+
 void with_memory_file(std::string_view text, const std::function<void(const std::string&)>& use) {
   const int file = open_memory_file();
   ORRERY_CHECK(file >= 0 && write(file, text.data(), text.size()) == std::ssize(text), "memory for a file");
-  use("/proc/self/fd/" + std::to_string(file));
+  use(memory_file_prefix() + std::to_string(file));
   close(file);
 }
 

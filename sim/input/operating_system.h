@@ -22,5 +22,7 @@ int open_memory_file();
 
 // Calls `use` with the path of a file in memory that holds `text`. The path is valid only during the call.
 void with_memory_file(std::string_view text, const std::function<void(const std::string&)>& use);
+// What every such path starts with.
+std::string memory_file_prefix();
 
 }  // namespace orrery::os

@@ -20,8 +20,10 @@ int open_memory_file() {
   return file;
 }
 
+std::string memory_file_prefix() { return "/tmp/memory-file"; }
+
 void with_memory_file(std::string_view text, const std::function<void(const std::string&)>& use) {
-  const std::string path = "/tmp/memory-file";
+  const std::string path = memory_file_prefix();
   std::ofstream(path, std::ios::binary) << text;
   use(path);
   std::filesystem::remove(path);

@@ -145,8 +145,7 @@ std::string warnings_text(std::span<const RunResult> results, const Paint& paint
   return count > kShown ? text + fmt::format("  {} more warnings; the story lists them\n", count - kShown) : text;
 }
 
-std::string verdict_line(const std::vector<Judged>& rows, std::span<const RunResult> results, const Paint& paint,
-                         const Page& page) {
+Finding overall_finding(const std::vector<Judged>& rows, std::span<const RunResult> results) {
   const bool has_invariants =
       std::any_of(results.begin(), results.end(), [](const RunResult& result) { return !result.invariants.empty(); });
   const Verdict verdict = rows.empty() ? Verdict::held : rows.front().verdict;
@@ -159,6 +158,12 @@ std::string verdict_line(const std::vector<Judged>& rows, std::span<const RunRes
   } else {
     text += loss_clause(results);
   }
+  return {verdict, text};
+}
+
+std::string verdict_line(const std::vector<Judged>& rows, std::span<const RunResult> results, const Paint& paint,
+                         const Page& page) {
+  const auto [verdict, text] = overall_finding(rows, results);
   return fmt::format("{}  {}\n", padded("Verdict", 11), paint.verdict(verdict, hanging(text, 13, page)));
 }
 
@@ -178,6 +183,13 @@ std::string fingerprint_line(std::span<const RunResult> results, const Page& pag
 }
 
 }  // namespace
+
+std::vector<Finding> findings_of(std::span<const RunResult> results, std::span<const ExpectationFinding> comparisons) {
+  const std::vector<Judged> rows = judged(results, comparisons);
+  std::vector<Finding> findings{overall_finding(rows, results)};
+  for (const Judged& row : rows) findings.push_back({row.verdict, row.text(results.size())});
+  return findings;
+}
 
 std::string topics_text(std::span<const RunResult> results, std::size_t lines_max, const Page& page) {
   std::string text;

@@ -22,6 +22,9 @@ std::string end_text(const Outline& outline, std::span<const RunResult> results,
 std::string short_end_text(std::span<const RunResult> results, std::span<const ExpectationFinding> comparisons,
                            const Paint& paint, const Page& page);
 
+// The same without layout: the verdict of the whole, then each check with its figure, the failed ones first.
+std::vector<Finding> findings_of(std::span<const RunResult> results, std::span<const ExpectationFinding> comparisons);
+
 // The topics of the results, variants beside one another, by phase; of the metrics as many as fit into `lines_max`.
 std::string topics_text(std::span<const RunResult> results, std::size_t lines_max, const Page& page);
 

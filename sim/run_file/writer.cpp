@@ -266,4 +266,20 @@ bool Writer::has_cut_run() const { return impl_->has_cut_run(); }
 bool Writer::conclude(const RunResult& result) { return impl_->conclude(result); }
 void Writer::break_off(const std::string& why) { impl_->break_off(why); }
 
+tl::expected<RunResult, std::string> run_traced(const Scenario& scenario, RunRequest request,
+                                                const std::string& trace) {
+  if (trace.empty()) return run_scenario(scenario, request);
+  auto writer = Writer::create(trace, scenario, request.seed);
+  if (!writer) return tl::unexpected(fmt::format("orrery run: {}\n", writer.error()));
+  request.sinks.push_back(writer->get());
+  auto result = run_scenario(scenario, request);
+  if (!result)
+    (*writer)->break_off(result.error());
+  else if ((*writer)->has_cut_run())
+    return tl::unexpected(fmt::format("orrery run: {}\n", (*writer)->error()));
+  else if (!(*writer)->conclude(*result))
+    result->run_file_error = (*writer)->error();
+  return result;
+}
+
 }  // namespace orrery::run_file

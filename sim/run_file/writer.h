@@ -7,7 +7,7 @@
 #include <tl/expected.hpp>
 
 #include "core/sink.h"
-#include "run/result.h"
+#include "run/run.h"
 #include "scenario/scenario.h"
 
 namespace orrery::run_file {
@@ -46,5 +46,8 @@ class Writer final : public Sink {
   explicit Writer(std::unique_ptr<Impl> impl);
   std::unique_ptr<Impl> impl_;
 };
+
+// Like run_scenario(), and writes the run file `trace` unless that is empty.
+tl::expected<RunResult, std::string> run_traced(const Scenario& scenario, RunRequest request, const std::string& trace);
 
 }  // namespace orrery::run_file

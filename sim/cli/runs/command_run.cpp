@@ -154,29 +154,12 @@ std::string trace_path(const RunOptions& options, const Scenario& scenario, bool
   return path.string();
 }
 
-// Runs with a run file that takes everything down, or without one where `trace` is empty.
-tl::expected<RunResult, std::string> run_traced(const Scenario& scenario, RunRequest request,
-                                                const std::string& trace) {
-  if (trace.empty()) return run_scenario(scenario, request);
-  auto writer = run_file::Writer::create(trace, scenario, request.seed);
-  if (!writer) return tl::unexpected(fmt::format("orrery run: {}\n", writer.error()));
-  request.sinks.push_back(writer->get());
-  auto result = run_scenario(scenario, request);
-  if (!result)
-    (*writer)->break_off(result.error());
-  else if ((*writer)->has_cut_run())
-    return tl::unexpected(fmt::format("orrery run: {}\n", (*writer)->error()));
-  else if (!(*writer)->conclude(*result))
-    result->run_file_error = (*writer)->error();
-  return result;
-}
-
 // Narrates while it runs, unless only the result is wanted.
 tl::expected<RunResult, RunError> run_in_child(const Scenario& scenario, const RunRequest& request,
                                                const RunOptions& options, const std::string& trace,
                                                const std::string& heading, const Paint& paint) {
   return launch([&]() -> tl::expected<RunResult, std::string> {
-    if (options.json) return run_traced(scenario, request, trace);
+    if (options.json) return run_file::run_traced(scenario, request, trace);
     RunRequest told = request;
     Heading title(options.quiet ? heading : heading + "\n");
     told.sinks.push_back(&title);
@@ -186,7 +169,7 @@ tl::expected<RunResult, RunError> run_in_child(const Scenario& scenario, const R
                         std::fflush(stdout);
                       });
     if (!options.quiet) told.sinks.push_back(&narrator);
-    return run_traced(scenario, told, trace);
+    return run_file::run_traced(scenario, told, trace);
   });
 }
 
