@@ -22,7 +22,7 @@ endfunction()
 
 set(renderers support colours shapes data events view playback pointing frames diagram panel)
 orrery_page(ORRERY_PLAYER_PAGE player STYLES shared player
-  MODULES ${renderers} run_scene space_time timeline narration inspector address main)
+  MODULES ${renderers} run_scene space_time timeline narration inspector main address)
 orrery_page(ORRERY_LESSON_PAGE lesson/lesson STYLES shared lesson/text lesson/lesson
   MODULES ${renderers} lesson/progress lesson/terms lesson/pace lesson/scene lesson/scenes lesson/question lesson/task
           lesson/cards lesson/worksheet lesson/main)

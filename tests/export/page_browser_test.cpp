@@ -102,9 +102,9 @@ TEST_CASE("the page says of every event, sentence, cause and node what the windo
     let played = 0;
     for (; view.isPlaying; played += 500) advance(500);
     return { before, all, played,
-      votes: events.messages.filter(i => events.kind(i).name.includes("Vote") && i < leads.at)
+      votes: [...events.messages].filter(i => events.kind(i).name.includes("Vote") && i < leads.at)
         .map(i => watchedAt(events.time[i]) - watchedAt(events.from[i])),
-      unseen: events.messages.filter(i => events.kind(i).name.includes("Vote") &&
+      unseen: [...events.messages].filter(i => events.kind(i).name.includes("Vote") &&
         !frameAt(run.scene, (events.from[i] + events.time[i]) / 2, 1366).shapes.some(shape => shape.event === i + run.first)),
       sentences: Array.from({ length: run.count }, (_, i) => events.sentence(i)),
       notes: run.notes.map(({ at }) => (showEvent(at), { event: at + run.first, text: element("told").textContent,

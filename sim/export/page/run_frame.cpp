@@ -10,18 +10,6 @@
 namespace orrery::page {
 namespace {
 
-// Around the card or dot of each node; -1 for a hidden node.
-Json node_outlines(scene::Scene& scene, const scene::View& view, ShapeTable& shapes) {
-  Json outlines(scene.reader().file().info().nodes.size(), -1);
-  for (std::uint32_t node = 0; node < outlines.size(); ++node)
-    if (const auto place = scene.place_of(NodeId{node}, view)) {
-      const scene::Rect around = place->grown(3);
-      const picture::Shape outline{.points = {{around.x, around.y}, {around.right(), around.bottom()}}, .size = 12};
-      outlines[node] = shapes.add({&outline, 1}).front();
-    }
-  return outlines;
-}
-
 std::vector<Instant> timeline_instants(const Source& source, std::span<const scene::Claim> claims) {
   constexpr std::int64_t kTicks = 60;
   std::vector<Instant> times, faults;
@@ -109,6 +97,17 @@ std::vector<std::vector<scene::Claim>> claims_of(std::span<const Source> all) {
   return claims;
 }
 
+Json node_outlines(scene::Scene& scene, const scene::View& view, ShapeTable& shapes) {
+  Json outlines(scene.reader().file().info().nodes.size(), -1);
+  for (std::uint32_t node = 0; node < outlines.size(); ++node)
+    if (const auto place = scene.place_of(NodeId{node}, view)) {
+      const scene::Rect around = place->grown(3);
+      const picture::Shape outline{.points = {{around.x, around.y}, {around.right(), around.bottom()}}, .size = 12};
+      outlines[node] = shapes.add({&outline, 1}).front();
+    }
+  return outlines;
+}
+
 Json run_scene_json(const Source& source, const Pace& pace, ShapeTable& shapes) {
   constexpr std::size_t kLeastBytes = 250'000;
   // The middle one is for tablets, and for a laptop with the details open.
@@ -128,8 +127,11 @@ Json run_scene_json(const Source& source, const Pace& pace, ShapeTable& shapes) 
 }
 
 Json timeline_json(const Source& source, std::span<const scene::Claim> claims, ShapeTable& shapes) {
-  constexpr double kWidths[] = {336, 700, 1040};
-  const std::vector<Instant> times = timeline_instants(source, claims);
+  return timeline_json(source, claims, timeline_instants(source, claims), {336, 700, 1040}, shapes);
+}
+
+Json timeline_json(const Source& source, std::span<const scene::Claim> claims, const std::vector<Instant>& times,
+                   const std::vector<double>& widths, ShapeTable& shapes) {
   Json json{{"at", Json::array()}, {"views", Json::array()}};
   Track readings;
   for (const Instant time : times) {
@@ -138,7 +140,7 @@ Json timeline_json(const Source& source, std::span<const scene::Claim> claims, S
     readings.set(time.nanoseconds(), {reading.value, shapes.add_string(reading.caption), colour_json({reading.ink})});
   }
   json["readings"] = readings.json();
-  for (const double width : kWidths) json["views"].push_back(timeline_view_json(source, claims, width, times, shapes));
+  for (const double width : widths) json["views"].push_back(timeline_view_json(source, claims, width, times, shapes));
   return json;
 }
 

@@ -6,6 +6,7 @@
 
 #include "export/page/pace.h"
 #include "presentation/claim/claim.h"
+#include "presentation/scene/scene.h"
 
 namespace orrery::page {
 
@@ -15,5 +16,10 @@ std::vector<std::vector<scene::Claim>> claims_of(std::span<const Source> all);
 // The members `scene` and `timeline` of the type Run in player/types.js.
 Json run_scene_json(const Source& source, const Pace& pace, ShapeTable& shapes);
 Json timeline_json(const Source& source, std::span<const scene::Claim> claims, ShapeTable& shapes);
+// The timeline at these times and widths, both ascending.
+Json timeline_json(const Source& source, std::span<const scene::Claim> claims, const std::vector<Instant>& times,
+                   const std::vector<double>& widths, ShapeTable& shapes);
+// A shape around the card or dot of each node; -1 for a hidden node.
+Json node_outlines(scene::Scene& scene, const scene::View& view, ShapeTable& shapes);
 
 }  // namespace orrery::page

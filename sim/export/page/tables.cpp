@@ -142,6 +142,12 @@ std::string ShapeTable::members_text() const {
                      shapes_.array_text(), strings_.array_text(), paths_.array_text(), advances.dump());
 }
 
+std::string ShapeTable::take_members_text() {
+  std::string text = members_text();
+  for (TextTable* table : {&styles_, &shapes_, &strings_, &paths_}) table->mark_sent();
+  return text;
+}
+
 bool Track::set(std::int64_t key, Json value) {
   if (!values_.empty() && values_.back() == value) return false;
   keys_.push_back(key);

@@ -26,6 +26,8 @@ class TextTable {
   std::size_t add(std::string json);
   std::size_t bytes() const { return joined_.size(); }
   std::string array_text() const { return "[" + joined_ + "]"; }
+  // Empties the array. Its texts keep their indices.
+  void mark_sent() { joined_.clear(); }
 
  private:
   std::unordered_map<std::string, std::size_t> indices_;
@@ -47,6 +49,8 @@ class ShapeTable {
   std::size_t bytes() const { return styles_.bytes() + shapes_.bytes() + strings_.bytes() + paths_.bytes(); }
   // The tables, and the widths of characters that the layouts assume, as members of a JSON object.
   std::string members_text() const;
+  // The same with only the entries added since the last call, which the live page appends to its tables.
+  std::string take_members_text();
 
  private:
   std::size_t add_style(const picture::Shape& shape);

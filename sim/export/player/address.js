@@ -30,3 +30,6 @@ export function followAddress(fragment) {
   openDetails(panel);
   view.draw();
 }
+
+addEventListener("hashchange", () => followAddress(location.hash));
+followAddress(location.hash);

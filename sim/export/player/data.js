@@ -23,6 +23,20 @@ function decodeShape([index, coordinates, text = 0, tip = 0, event = 0, node = 0
 /** @param {number[]} indices */
 export const shapesOf = indices => indices.map(i => decodedShapes[i] ?? (decodedShapes[i] = decodeShape(page.shapes[i])));
 
+/**
+ * Appends the entries that a Worker has added to its tables, or starts new tables.
+ * @param {import("./types.js").Page} tables @param {boolean} isFirst
+ */
+export function extendTables(tables, isFirst) {
+  if (isFirst) decodedShapes.length = 0;
+  for (const name of /** @type {const} */ (["styles", "shapes", "strings", "paths"])) {
+    /** @type {unknown[]} */
+    const table = page[name];
+    if (isFirst) table.length = 0;
+    for (const entry of tables[name]) table.push(entry);
+  }
+}
+
 /** @type {WeakMap<object, number[][]>} */
 const expandedLists = new WeakMap();
 

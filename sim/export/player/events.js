@@ -17,24 +17,20 @@ export class Events {
     this.peer = new Int32Array(run.count);
     this.cause = new Int32Array(run.count);
     this.text = new Int32Array(run.count);
-    /**
-     * The positions of the messages that the scenario does not hide.
-     * @type {number[]}
-     */
-    this.messages = [];
     this.longestMessage = 0;
     /**
      * The events that changed the node inspected last.
      * @type {{node: number, positions: number[]}}
      */
     this.changes = { node: -1, positions: [] };
-    this.decode(atob(encoded));
+    /** The positions of the messages that the scenario does not hide. */
+    this.messages = Int32Array.from(this.decode(atob(encoded)));
     this.arrivals = Float64Array.from(this.messages, i => this.time[i]);
   }
 
-  /** @param {string} bytes */
+  /** @param {string} bytes @returns {number[]} the positions of the messages */
   decode(bytes) {
-    const { nodes } = this.run;
+    const { nodes } = this.run, messages = [];
     let at = 0, now = this.run.begin;
     const number = () => {
       let value = 0, scale = 1, byte;
@@ -55,9 +51,10 @@ export class Events {
       this.from[i] = takesTime ? now - number() : now;
       this.text[i] = number();
       if (!message || message.hidden || (nodes[this.node[i]]?.hidden ?? true) || (nodes[this.peer[i]]?.hidden ?? true)) continue;
-      this.messages.push(i);
+      messages.push(i);
       this.longestMessage = Math.max(this.longestMessage, now - this.from[i]);
     }
+    return messages;
   }
 
   /** @param {number} i */

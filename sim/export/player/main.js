@@ -1,5 +1,4 @@
 // Connects the controls to the views, and draws the page.
-import { followAddress } from "./address.js";
 import { forgetColours } from "./colours.js";
 import { page } from "./data.js";
 import { SCENE_LEGEND } from "./frames.js";
@@ -11,7 +10,7 @@ import { currentDiagram, drawHeadline, drawScene, toggleFit } from "./run_scene.
 import { drawSpaceTime, zoomSpaceTime } from "./space_time.js";
 import { clamp, element, fillTabs, seconds, setText } from "./support.js";
 import { connectTimeline, drawTimeline } from "./timeline.js";
-import { currentNote, EVENTS, explain, openDetails, showEvent, showRun, toggleCover, view } from "./view.js";
+import { currentNote, EVENTS, explain, openDetails, runSource, showEvent, toggleCover, view } from "./view.js";
 
 const SPACE_TIME = "space-time";
 /** @type {{run?: import("./types.js").Run, tab?: string}} */
@@ -26,12 +25,12 @@ function currentTab() {
   return detailTabs().some(({ id }) => id === name) ? name : EVENTS;
 }
 
-const currentPanel = () => view.run.panels.find(({ id }) => id === currentTab());
+export const currentPanel = () => view.run.panels.find(({ id }) => id === currentTab());
 
 /** @param {number} index */
 function switchRun(index) {
   pause();
-  showRun(index);
+  runSource.choose(index);
 }
 
 function drawTabs() {
@@ -56,7 +55,7 @@ function drawTabs() {
 
 function drawDetails() {
   const panel = currentPanel();
-  if (panel) return drawPanel(panel);
+  if (panel) return panel.moments && drawPanel(panel);
   if (currentTab() === SPACE_TIME) return drawSpaceTime();
   selectOf("node").selectedIndex = view.selected + 1;
   drawInspector();
@@ -65,6 +64,7 @@ function drawDetails() {
 
 // The scene comes last, because it gets the room that the others leave.
 view.draw = () => {
+  if (!view.run) return;
   const opensDetails = view.hasDetails && element("drawer").hidden;
   if (shownTabs.run !== view.run || shownTabs.tab !== currentTab()) drawTabs();
   document.body.classList.toggle("silent", !view.isNarrated);
@@ -81,6 +81,7 @@ view.draw = () => {
   if (view.hasDetails) drawDetails();
   drawTimeline();
   drawScene();
+  runSource.afterDraw();
   if (opensDetails) element(view.selected >= 0 && currentTab() === EVENTS ? "node-room" : "drawer").scrollIntoView({ block: "nearest" });
 };
 
@@ -132,7 +133,8 @@ const COMMANDS = [
 for (const [id, , action] of COMMANDS) if (id) element(id).onclick = action;
 addEventListener("keydown", event => {
   const command = COMMANDS.find(([, keys]) => keys.includes(event.key));
-  if (!command || event.ctrlKey || event.altKey || event.metaKey || event.target instanceof HTMLSelectElement) return;
+  const hasOwnKeys = event.target instanceof Element && event.target.closest("select, dialog, .own-keys");
+  if (!command || !view.run || hasOwnKeys || event.ctrlKey || event.altKey || event.metaKey) return;
   event.preventDefault();
   command[2]();
 });
@@ -150,5 +152,3 @@ setText(element("legend"), SCENE_LEGEND);
 connectTimeline();
 matchMedia("(prefers-color-scheme: dark)").onchange = () => { forgetColours(); view.draw(); };
 addEventListener("resize", view.draw);
-addEventListener("hashchange", () => followAddress(location.hash));
-followAddress(location.hash);

@@ -7,6 +7,9 @@ const ROW_HEIGHT = 24;  // of #every .row in player.css
 /** @type {{run?: import("./types.js").Run, rows: HTMLElement[], chain: number[], count: number}} */
 const shownStory = { rows: [], chain: [], count: -1 };
 
+// A browser limits the height of an element, so a long run scrolls by less than a row for each event.
+const rowPitch = () => Math.min(ROW_HEIGHT, 16e6 / view.run.count);
+
 export const allEventsBox = () => /** @type {HTMLInputElement} */ (element("all"));
 
 /** @param {import("./types.js").Note} note */
@@ -44,21 +47,22 @@ function openStory() {
 /** Only the rows that are scrolled into view exist. */
 export function drawEveryEvent() {
   const log = element("log"), count = view.isCovered ? view.seenCount : view.run.count;
-  const first = Math.max(0, Math.floor(log.scrollTop / ROW_HEIGHT) - 5), rows = [];
+  const first = Math.max(0, Math.floor(log.scrollTop / rowPitch()) - 5), rows = [];
   for (let i = first; i < Math.min(count, first + log.clientHeight / ROW_HEIGHT + 10); ++i) {
     rows.push(eventRow(i, seconds(view.events.time[i], 6), () => {
       showEvent(i);
       explain(i);
     }));
   }
-  Object.assign(element("every").style, { height: count * ROW_HEIGHT + "px", paddingTop: first * ROW_HEIGHT + "px" });
+  const height = count * rowPitch(), top = log.scrollTop - (log.scrollTop / rowPitch() - first) * ROW_HEIGHT;
+  Object.assign(element("every").style, { height: height + "px", paddingTop: top + "px" });
   element("every").replaceChildren(...rows);
 }
 
-/** @param {number} top @param {number} height */
-function scrollLogTo(top, height) {
+/** @param {number} top @param {number} height @param {number} scale pixels of scrolling for each pixel of rows */
+function scrollLogTo(top, height, scale = 1) {
   const log = element("log");
-  if (top < log.scrollTop || top + height > log.scrollTop + log.clientHeight) log.scrollTop = top - log.clientHeight / 2;
+  if (top < log.scrollTop || top + height > log.scrollTop + log.clientHeight) log.scrollTop += scale * (top - log.scrollTop - log.clientHeight / 2);
 }
 
 function drawLog() {
@@ -67,8 +71,9 @@ function drawLog() {
   element("chapters").hidden = isAll;
   element("every").hidden = !isAll;
   if (isAll) {
+    const log = element("log");
     drawEveryEvent();
-    if (hasMoved) scrollLogTo((view.count - 1) * ROW_HEIGHT, 2 * ROW_HEIGHT);
+    if (hasMoved) scrollLogTo(log.scrollTop + (view.count - 1 - log.scrollTop / rowPitch()) * ROW_HEIGHT, 2 * ROW_HEIGHT, rowPitch() / ROW_HEIGHT);
     return;
   }
   shownStory.rows.forEach((row, k) => {

@@ -25,7 +25,7 @@ import { view } from "./view.js";
 
 const MOST_ZOOM = 50;
 /** @type {ShownPanel} */
-const shownPanel = { part: element, connect: makeShapesClickable, rows: [], detailRows: [], zoom: 1 };
+export const shownPanel = { part: element, connect: makeShapesClickable, rows: [], detailRows: [], zoom: 1 };
 
 /** @param {number} factor */
 export function zoomPanel(factor) {

@@ -13,6 +13,11 @@ export const watchedAt = time => interpolate(view.run.pace.times, view.run.pace.
 /** @param {number} ms */
 export const simulatedAt = ms => interpolate(view.run.pace.watched, view.run.pace.times, ms);
 
+const chosenSpeed = () => +(/** @type {HTMLSelectElement} */ (element("speed"))).value;
+
+/** Simulated time per wall time, at the moment shown. */
+export const playbackRate = () => chosenSpeed() ? chosenSpeed() * (simulatedAt(watchedAt(view.now) + 1) - view.now) / 1e6 : 1;
+
 export function pause() {
   cancelAnimationFrame(playback.frame);
   Object.assign(playback, { stopAt: -1, holdMs: 0 });
@@ -21,7 +26,7 @@ export function pause() {
 
 /** @param {number} ms of wall time */
 export function advance(ms) {
-  const speed = +(/** @type {HTMLSelectElement} */ (element("speed"))).value, { time } = view.events;
+  const speed = chosenSpeed(), { time } = view.events;
   playback.holdMs -= ms * speed;
   if (speed && playback.holdMs > 0) return;
   const to = speed ? simulatedAt(watchedAt(view.now) + ms * speed) : view.now + ms * 1e6;

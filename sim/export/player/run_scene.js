@@ -47,7 +47,7 @@ function currentScene(room) {
 
 export function drawScene() {
   const diagram = currentDiagram(), canvas = canvasOf("scene"), box = element("scene-box");
-  const scene = diagram ? undefined : currentScene(box.clientWidth), frame = diagram ? diagramAt(diagram.frames, view.now) : scene;
+  const scene = diagram ? undefined : currentScene(box.clientWidth), frame = diagram ? diagram.frames && diagramAt(diagram.frames, view.now) : scene;
   if (!frame) return;
   const margin = diagram ? DIAGRAM_MARGIN : 0, size = { width: frame.width + 2 * margin, height: frame.height + 2 * margin };
   const lags = scene && !view.isPlaying && seconds(scene.sampled) !== seconds(view.now), overflows = size.width > box.clientWidth;

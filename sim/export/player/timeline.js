@@ -11,6 +11,7 @@ import { view } from "./view.js";
 export function drawTimeline() {
   const canvas = canvasOf("timeline"), { begin, end, timeline } = view.run, shown = view.isCovered ? view.now : end;
   const frame = frameAt(timeline, shown, canvas.clientWidth), growing = new Set(shapesOf(frame.growing));
+  canvas.style.height = frame.height + "px";
   const [g, width, height] = surface(canvas), x = (/** @type {number} */ time) => width * (time - begin) / Math.max(1, end - begin);
   /** @type {import("./types.js").Mapping} */
   const mapping = { toPixels: ([u, v]) => [u * width / frame.width, v], scale: 1 };
@@ -34,7 +35,6 @@ export function drawTimeline() {
 export function connectTimeline() {
   const canvas = canvasOf("timeline");
   const scrub = (/** @type {PointerEvent} */ event) => seek(view.run.begin + (view.run.end - view.run.begin) * pointerOf(event)[0] / canvas.clientWidth);
-  canvas.style.height = view.run.timeline.views[0].height + "px";
   canvas.addEventListener("pointerdown", event => {
     canvas.setPointerCapture(event.pointerId);
     scrub(event);

@@ -38,6 +38,7 @@
  * @property {string} [tip]
  * @property {number} [event] its number in the run
  * @property {number} [node]
+ * @property {{type?: string, name?: string, node?: number}} [subject] what it stands for, in the live page
  * @property {{from: number, to: number, path: Point[], outside: string}} [motion]
  */
 

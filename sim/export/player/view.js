@@ -11,7 +11,21 @@ function eventsOfRun(index) {
   return decodedRuns[index] ?? (decodedRuns[index] = new Events(page.runs[index], encoded));
 }
 
-// A lesson has no runs.
+/** Where the runs come from. These defaults read an exported page's stored data; the live page asks a Worker instead. */
+export const runSource = {
+  eventsOf: eventsOfRun,
+  /** @type {(index: number) => void} */
+  choose: showRun,
+  /** Called after each drawing, so that a source can fetch pictures for the new time and size. */
+  afterDraw: () => {},
+  /**
+   * True if the source has handled a click on a shape.
+   * @type {(shape: import("./types.js").Shape, event: MouseEvent) => boolean}
+   */
+  pick: () => false,
+};
+
+// A lesson has no runs, nor has the live page at first.
 export const view = {
   run: page.runs[0],
   events: page.runs[0] && eventsOfRun(0),
@@ -58,7 +72,7 @@ export const showEvent = position => show(position < 0 ? view.run.begin : view.e
  */
 export function showRun(index) {
   const { now, count } = view;
-  Object.assign(view, { run: page.runs[index], events: eventsOfRun(index), seenCount: 0, seenTime: 0, selected: -1, chain: [] });
+  Object.assign(view, { run: page.runs[index], events: runSource.eventsOf(index), seenCount: 0, seenTime: 0, selected: -1, chain: [] });
   if (count) show(now);
   else showEvent(-1);
 }
