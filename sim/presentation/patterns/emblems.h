@@ -1,0 +1,19 @@
+// How the start screen introduces each pattern: a question and a small picture.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "presentation/picture.h"
+
+namespace orrery::picture {
+
+struct Emblem {
+  std::string_view pattern, question;
+  Diagram picture;
+};
+
+// In the order of the start screen.
+std::vector<Emblem> emblems();
+
+}  // namespace orrery::picture

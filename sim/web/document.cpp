@@ -1,0 +1,129 @@
+// The scenario's text: its errors, knobs and completions, and the edits that the page's controls make.
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "editing/branch_scenario.h"
+#include "editing/completion.h"
+#include "editing/knob_scale.h"
+#include "editing/knob_values.h"
+#include "editing/load_level.h"
+#include "editing/setting_field.h"
+#include "scenario/document/text_file.h"
+#include "scenario/document/yaml_nodes.h"
+#include "web/handlers.h"
+
+namespace orrery::web {
+namespace {
+
+std::uint64_t seed_of(const Json& request) {
+  const std::string text = request.at("seed");
+  std::uint64_t seed = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), seed);
+  if (error == std::errc() && end == text.data() + text.size()) return seed;
+  throw std::runtime_error(fmt::format("expected a seed, which is a whole number from 0, found '{:.40}'", text));
+}
+
+tl::expected<Scenario, Diagnostics> load(const Json& request) {
+  const ScenarioText text = text_of(request);
+  const YamlNode root = parse_map(text.text).value_or(empty_map());
+  std::string chosen;
+  for (const YamlNode* variant : items_at(root, "variants"))
+    if (const std::string id = text_at(*variant, "id"); chosen.empty() || id == request.value("variant", ""))
+      chosen = id;
+  return load_scenario_text(text, {chosen, {}, true});
+}
+
+Json problems_json(const Diagnostics& diagnostics) {
+  Json all = Json::array();
+  for (const Diagnostic& one : diagnostics)
+    all.push_back({{"severity", one.severity == Diagnostic::Severity::error ? "error" : "warning"},
+                   {"line", one.line},
+                   {"column", one.column},
+                   {"message", one.note.empty() ? one.text : one.text + "; " + one.note}});
+  return all;
+}
+
+std::vector<gui::KnobValue> knobs_of(const Scenario& scenario) {
+  return gui::knobValues(scenario.source, scenario.knobs, scenario.variant).value_or(std::vector<gui::KnobValue>());
+}
+
+// A knob with a range gets the positions of its slider as `values`.
+Json knob_json(const gui::KnobValue& one) {
+  const Knob& knob = one.knob;
+  Json json{
+      {"path", knob.path},     {"label", knob.label.empty() ? knob.path : knob.label},        {"value", one.value},
+      {"values", knob.values}, {"help", one.parameter != nullptr ? one.parameter->help : ""}, {"missing", one.missing}};
+  const auto scale = gui::KnobScale::of(knob, one.parameter);
+  if (!scale) return json;
+  const double step = scale->step(), first = std::floor(scale->low() / step + 1e-9);
+  for (int i = 0; (first + i - 1 + 1e-9) * step < scale->high(); ++i)
+    json["values"].push_back(scale->text(std::clamp((first + i) * step, scale->low(), scale->high())));
+  json["position"] = std::round(scale->read(one.value).value_or(scale->low()) / step - first);
+  return json;
+}
+
+EditedText with_knob(const Scenario& scenario, const std::string& path, const std::string& value) {
+  for (const gui::KnobValue& one : knobs_of(scenario)) {
+    if (one.knob.path != path) continue;
+    const bool is_verbatim = one.parameter == nullptr || std::ranges::count(one.knob.values, value) > 0;
+    return gui::withSetting(scenario.source, scenario.variant, path,
+                            is_verbatim ? value : gui::changeOf({path, *one.parameter, one.value}, value).yaml);
+  }
+  return tl::unexpected("the scenario has no knob " + path);
+}
+
+}  // namespace
+
+ScenarioText text_of(const Json& request) {
+  const std::string name = request.at("scenario");
+  if (!request.contains("text")) return required(read_scenario_text(name).map_error(&Diagnostics::str));
+  auto text = check_text(request.at("text"));
+  if (text) return scenario_text_as(*std::move(text), name);
+  const TextFault& fault = text.error();
+  throw std::runtime_error(
+      Diagnostic{Diagnostic::Severity::error, name, fault.line, fault.column, fault.text, {}, {}}.str());
+}
+
+Scenario scenario_of(const Json& request) {
+  Scenario scenario = required(load(request).map_error(&Diagnostics::str));
+  if (request.contains("seed")) scenario.seed = seed_of(request);
+  return scenario;
+}
+
+Json on_read(const Json& request) { return {{"text", text_of(request).text}}; }
+
+Json on_check(const Json& request) {
+  const auto scenario = load(request);
+  if (!scenario) return {{"problems", problems_json(scenario.error())}};
+  Json variants = Json::array(), knobs = Json::array();
+  for (const Variant& variant : scenario->variants)
+    variants.push_back({{"id", variant.id}, {"title", variant.title.empty() ? variant.id : variant.title}});
+  for (const gui::KnobValue& knob : knobs_of(*scenario)) knobs.push_back(knob_json(knob));
+  const gui::LoadLevel level = gui::loadLevelOf(*scenario);
+  const Json outline{{"seed", std::to_string(scenario->seed)},
+                     {"variant", scenario->variant},
+                     {"variants", std::move(variants)},
+                     {"knobs", std::move(knobs)},
+                     {"load", level.amount},
+                     {"loadText", level.text}};
+  return {{"problems", problems_json(scenario->warnings)}, {"outline", outline}};
+}
+
+Json on_complete(const Json& request) {
+  const auto found = gui::completionsAt(request.at("text").get<std::string>(), request.at("before").get<std::string>());
+  Json options = Json::array();
+  for (const gui::Completion& one : found.all) options.push_back({{"label", one.text}, {"info", one.help}});
+  return {{"typed", found.typed}, {"options", std::move(options)}};
+}
+
+Json on_edit(const Json& request) {
+  if (request.contains("seed")) return {{"text", required(gui::withSeed(text_of(request).text, seed_of(request)))}};
+  const Scenario scenario = scenario_of(request);
+  if (request.contains("factor")) return {{"text", required(gui::withLoadScaled(scenario, request.at("factor")))}};
+  return {{"text", required(with_knob(scenario, request.at("path"), request.at("value")))}};
+}
+
+}  // namespace orrery::web

@@ -1,0 +1,63 @@
+// The handlers of the page's requests, and what they share. A handler throws an exception to answer with an error.
+#pragma once
+
+#include <stdexcept>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "scenario/loader.h"
+
+namespace orrery::web {
+
+using Json = nlohmann::ordered_json;
+
+template <class Value>
+Value required(tl::expected<Value, std::string> result) {
+  if (!result) throw std::runtime_error(result.error());
+  return *std::move(result);
+}
+
+// A request names its document by `scenario`, and gives its `text` unless that is the library's.
+ScenarioText text_of(const Json& request);
+// The document with its `variant`, or the first if it has no such variant, and at the request's `seed` if there is one.
+Scenario scenario_of(const Json& request);
+
+// gallery.cpp
+Json on_gallery(const Json& request);
+Json on_search(const Json& request);
+
+// course.cpp
+Json on_course(const Json& request);
+
+// document.cpp
+Json on_read(const Json& request);
+Json on_check(const Json& request);
+Json on_complete(const Json& request);
+Json on_edit(const Json& request);
+
+// runs.cpp
+Json on_run(const Json& request);
+Json on_verdict(const Json& request);
+Json on_summarise(const Json& request);
+
+// failure_search.cpp
+Json on_fuzz(const Json& request);
+Json on_shrink(const Json& request);
+
+// stage.cpp. The others concern the run file that on_open() has opened.
+Json on_open(const Json& request);
+Json on_frame(const Json& request);
+Json on_rival(const Json& request);
+Json on_compare(const Json& request);
+
+// actions.cpp
+Json on_offers(const Json& request);
+Json on_act(const Json& request);
+
+// Tells the page that a long request is still advancing.
+void report_progress(double share);
+
+}  // namespace orrery::web

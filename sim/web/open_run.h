@@ -1,0 +1,28 @@
+// A run file that the page shows.
+#pragma once
+
+#include <string>
+
+#include "export/page/source.h"
+#include "presentation/scene/scene.h"
+#include "web/handlers.h"
+
+namespace orrery::web {
+
+struct OpenRun {
+  explicit OpenRun(const std::string& path) : file(required(run_file::RunFile::open(path))) {}
+
+  // The state at the request's time `at`, but after no more than its `count` of events. Valid until the next call.
+  const run_file::Frame& frame_at(const Json& request);
+
+  run_file::RunFile file;
+  page::Source source{{file, RecordId{1}, file.last()}};
+  run_file::FrameReader frames{file};
+  scene::Scene scene{file};
+  run_file::Frame stepped = frames.after(RecordId{});
+};
+
+// That of on_open().
+OpenRun& shown_run();
+
+}  // namespace orrery::web

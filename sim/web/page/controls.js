@@ -1,0 +1,75 @@
+// The small controls and messages that all parts of the page use.
+import { page } from "../../export/player/data.js";
+import { element, make, setText } from "../../export/player/support.js";
+
+const NOTICE_MS = 4000;
+let noticeTimer = 0;
+
+/** @type {import("./types.js").Gallery} */
+export const gallery = Reflect.get(page, "gallery");
+
+/** @param {string} id */
+export const inputOf = id => /** @type {HTMLInputElement} */ (element(id));
+/** @param {string} id */
+export const dialogOf = id => /** @type {HTMLDialogElement} */ (element(id));
+
+/** @param {string} text empty to hide the notice. An error stays until it is dismissed or replaced. */
+export function notify(text, isError = false) {
+  clearTimeout(noticeTimer);
+  setText(element("notice-text"), text);
+  element("notice").className = !text ? "" : isError ? "shown error" : "shown";
+  if (text && !isError) noticeTimer = window.setTimeout(() => notify(""), NOTICE_MS);
+}
+
+/** @param {unknown} error @returns {string} empty if the work was only cancelled */
+export const messageOf = error => Object(error).name === "AbortError" ? "" : String(Object(error).message ?? error);
+
+/** @param {unknown} error */
+export function complain(error) {
+  if (messageOf(error)) notify(messageOf(error), true);
+}
+
+/** @param {string} label @param {() => unknown} onclick */
+export const button = (label, onclick, classes = "") => Object.assign(make("button", classes, label), { type: "button", onclick });
+
+/** @param {string} label @param {string[]} choices @param {number} chosen */
+export function chooser(label, choices, chosen) {
+  const select = make("select", "");
+  choices.forEach((text, index) => select.add(new Option(text, text, false, index === chosen)));
+  select.setAttribute("aria-label", label);
+  return select;
+}
+
+let lists = 0;
+
+/** @param {string} value @param {string[]} choices @returns {[HTMLInputElement, HTMLDataListElement]} */
+export function textField(value, choices) {
+  const list = Object.assign(make("datalist", "", ...choices.map(text => new Option(text))), { id: `choices-${++lists}` });
+  const input = Object.assign(make("input", ""), { value, spellcheck: false, autocapitalize: "off" });
+  input.setAttribute("list", list.id);
+  return [input, list];
+}
+
+/** @param {string[]} headings @param {string[][]} rows */
+export const table = (headings, rows) => !rows.length ? "" : make("table", "figures",
+  make("tr", "", ...headings.map(text => make("th", "", text))), ...rows.map(row => make("tr", "", ...row.map(text => make("td", "", text)))));
+
+/** @param {string} verdict */
+export const markOf = verdict => verdict === "held" ? "✓" : verdict === "undecided" ? "?" : "✗";
+
+/** @param {string} name @param {string} text */
+export function download(name, text) {
+  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+  Object.assign(make("a", ""), { href, download: name }).click();
+}
+
+/** @param {string} id of a section of the side panel; empty to close the panel */
+export function showTab(id) {
+  for (const tab of Array.from(element("desk-tabs").children)) {
+    const section = tab.getAttribute("aria-controls") ?? "";
+    tab.setAttribute("aria-expanded", String(section === id));
+    element(section).hidden = section !== id;
+  }
+  element("desk").hidden = !id;
+  dispatchEvent(new Event("tab"));
+}

@@ -1,0 +1,101 @@
+// The scenario's text in CodeMirror. It is the document: every control edits it, so one history serves them all.
+import { isolateHistory, redo, redoDepth, undo, undoDepth } from "@codemirror/commands";
+import { yaml } from "@codemirror/lang-yaml";
+import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
+import { lintGutter, setDiagnostics } from "@codemirror/lint";
+import { EditorState, StateField, Transaction } from "@codemirror/state";
+import { Decoration, EditorView } from "@codemirror/view";
+import { tags } from "@lezer/highlight";
+import { basicSetup } from "codemirror";
+import { clamp, element } from "../../export/player/support.js";
+import { button, inputOf } from "./controls.js";
+import { deskEngine } from "./engine.js";
+
+const BY_CONTROL = "control";
+const editor = new EditorView({ parent: element("editor") });
+
+export const currentText = () => editor.state.doc.toString();
+export const undoEdit = () => undo(editor);
+export const redoEdit = () => redo(editor);
+
+/** @param {import("@codemirror/autocomplete").CompletionContext} context */
+async function complete({ state, pos, explicit }) {
+  const { typed, options } = await deskEngine().ask("complete", { text: state.doc.toString(), before: state.sliceDoc(0, pos) });
+  return typed || explicit ? { from: pos - typed, options: options.filter(({ label }) => label.length > typed) } : null;
+}
+
+// Marks what a control has just written.
+const written = StateField.define({
+  create: () => Decoration.none,
+  update(marks, transaction) {
+    if (transaction.docChanged) marks = Decoration.none;
+    if (transaction.isUserEvent(BY_CONTROL)) {
+      transaction.changes.iterChangedRanges((_from, _to, from, to) => {
+        if (to > from) marks = Decoration.set(Decoration.mark({ class: "written" }).range(from, to));
+      });
+    }
+    return marks;
+  },
+  provide: field => EditorView.decorations.from(field),
+});
+
+function showHistory() {
+  inputOf("undo").disabled = !undoDepth(editor.state);
+  inputOf("redo").disabled = !redoDepth(editor.state);
+}
+
+/**
+ * Starts a document with an empty history.
+ * @param {string} doc @param {(isTyped: boolean) => void} onChange
+ */
+export function openText(doc, onChange) {
+  const language = yaml();
+  editor.setState(EditorState.create({ doc, extensions: [
+    basicSetup, language, language.language.data.of({ autocomplete: complete }), lintGutter(), written, EditorView.lineWrapping,
+    EditorView.contentAttributes.of({ "aria-label": "Scenario text", tabindex: "0" }),
+    syntaxHighlighting(HighlightStyle.define([{ tag: tags.propertyName, class: "serving" }, { tag: tags.comment, class: "quiet" }])),
+    EditorView.updateListener.of(({ docChanged, transactions }) => {
+      showHistory();
+      if (docChanged) onChange(transactions.some(one => one.isUserEvent("input") || one.isUserEvent("delete")));
+    }),
+  ] }));
+  editor.dispatch({ selection: { anchor: Math.max(0, currentText().search(/^run_for:|^system:/m)) } });
+  showHistory();
+  showProblems([]);
+}
+
+/**
+ * Changes only the part that differs, as one step of the history.
+ * @param {string} text @param {boolean} amends the latest step, as a slider does while it moves
+ */
+export function replaceText(text, amends = false) {
+  /** @type {Transaction[]} */
+  const steps = [];
+  if (amends) undo({ state: editor.state, dispatch: step => steps.push(step) });
+  const state = steps[0]?.state ?? editor.state, old = state.doc.toString(), shorter = Math.min(old.length, text.length);
+  let from = 0, kept = 0;
+  while (from < shorter && old[from] === text[from]) ++from;
+  while (from + kept < shorter && old[old.length - 1 - kept] === text[text.length - 1 - kept]) ++kept;
+  editor.dispatch([...steps, state.update({ changes: { from, to: old.length - kept, insert: text.slice(from, text.length - kept) },
+    selection: { anchor: from }, annotations: [isolateHistory.of("full"), Transaction.userEvent.of(BY_CONTROL)] })]);
+  revealCursor();
+}
+
+export function revealCursor() {
+  editor.requestMeasure({ read: () => editor.lineBlockAt(editor.state.selection.main.head).top,
+    write: top => editor.scrollDOM.scrollTop = top - editor.scrollDOM.clientHeight / 8 });
+}
+
+/** @param {import("./types.js").Problem[]} problems of the current text */
+export function showProblems(problems) {
+  const { doc } = editor.state;
+  const marks = problems.map(({ line, column, severity, message }) => {
+    const row = doc.line(clamp(line, 1, doc.lines)), before = [...row.text].slice(0, Math.max(0, column - 1)).join("").length;
+    return { from: row.from + before, to: row.from + before + row.text.slice(before).search(/[\s:,}]|$/), severity, message };
+  });
+  editor.dispatch(setDiagnostics(editor.state, marks));
+  element("problems").replaceChildren(...problems.map(({ line, message, severity }, i) => button(line ? `Line ${line}: ${message}` : message, () => {
+    editor.dispatch({ selection: { anchor: Math.min(marks[i].from, editor.state.doc.length) }, scrollIntoView: true });
+    editor.focus();
+  }, severity === "error" ? "failing" : "undecided")));
+}

@@ -1,0 +1,116 @@
+// The Workers that run the simulator. The page itself never computes, so it cannot freeze.
+import { clamp, element } from "../../export/player/support.js";
+import { fromBase64, gzipped } from "./streams.js";
+
+/** @typedef {import("./types.js").Answers} Answers */
+
+// A Worker that is silent for this long is ended. Ticks are counted, so a computer's sleep is not taken for silence.
+const PATIENCE_SECONDS = 30;
+const MOST_WORKERS = 8;
+/** Fewer on a device with little memory, if the browser reports its gigabytes. */
+export const MOST_EVENTS = Math.min(10e6, 1.25e6 * (Reflect.get(navigator, "deviceMemory") ?? 8));
+
+async function compile() {
+  const { dataset: { href }, textContent } = element("engine"), response = href ? await fetch(href) : undefined;
+  if (response && !response.ok) throw new Error(`${href}: status ${response.status}`);
+  return WebAssembly.compile(await gzipped("DecompressionStream", await response?.blob() ?? fromBase64(textContent ?? "")));
+}
+
+const compiled = compile();
+const script = URL.createObjectURL(new Blob([element("worker").textContent ?? ""], { type: "text/javascript" }));
+
+export class Engine {
+  constructor() {
+    /** @type {{resolve: (answer: any) => void, reject: (error: Error) => void, onProgress?: (share: number) => void}[]} */
+    this.waiting = [];
+    /** @type {Error | undefined} */
+    this.ended = undefined;
+    this.silentSeconds = 0;
+    this.worker = new Worker(script);
+    this.worker.onmessage = ({ data }) => this.receive(data);
+    this.worker.onerror = ({ message }) => this.receive({ fatal: message || "its Worker did not start" });
+    this.ready = compiled.then(module => this.worker.postMessage(module)).catch(error => this.end(new Error(
+      `The simulator could not be loaded (${error.message}). It needs a current browser; from a disk, open orrery.html.`)));
+    this.watchdog = setInterval(() => {
+      if (this.waiting.length && ++this.silentSeconds > PATIENCE_SECONDS) this.receive({ fatal: `it made no progress for ${PATIENCE_SECONDS} s` });
+    }, 1000);
+  }
+
+  /** @param {{progress?: number, fatal?: string, answer?: {error?: string}}} message */
+  receive({ progress = 0, fatal, answer }) {
+    this.silentSeconds = 0;
+    if (fatal) this.end(new Error(`The simulator was stopped: ${fatal}. Your text is kept.`));
+    else if (!answer) this.waiting[0]?.onProgress?.(progress);
+    else if (answer.error) this.waiting.shift()?.reject(new Error(answer.error));
+    else this.waiting.shift()?.resolve(answer);
+  }
+
+  /**
+   * @template {keyof Answers} Name
+   * @param {Name} name @param {{[member: string]: unknown, file?: Uint8Array}} request @param {(share: number) => void} [onProgress]
+   * @returns {Promise<Answers[Name]>}
+   */
+  async ask(name, request, onProgress) {
+    await this.ready;
+    if (this.ended) throw this.ended;
+    this.worker.postMessage({ ...request, do: name }, request.file ? [request.file.buffer] : []);
+    return new Promise((resolve, reject) => this.waiting.push({ resolve, reject, onProgress }));
+  }
+
+  /** @param {Error} reason for the requests that are unanswered */
+  end(reason = new DOMException("Cancelled", "AbortError")) {
+    this.ended = this.ended ?? reason;
+    this.worker.terminate();
+    clearInterval(this.watchdog);
+    for (const { reject } of this.waiting.splice(0)) reject(reason);
+  }
+}
+
+let spare = new Engine(), desk = new Engine();
+
+/**
+ * An engine that was started in advance.
+ * @param {AbortSignal} signal ends it
+ */
+export function takeEngine(signal) {
+  signal.throwIfAborted();
+  const engine = spare;
+  spare = new Engine();
+  signal.addEventListener("abort", () => engine.end());
+  return engine;
+}
+
+/** For quick requests about a text. */
+export const deskEngine = () => desk = desk.ended ? new Engine() : desk;
+
+/**
+ * @template Result
+ * @param {AbortSignal} signal @param {(engine: Engine) => Promise<Result>} work
+ */
+export async function withEngine(signal, work) {
+  const engine = takeEngine(signal);
+  return work(engine).finally(() => engine.end());
+}
+
+/**
+ * Does the jobs from 0 in a pool of Workers. Once one returns false, no further job begins.
+ * @param {number} count @param {AbortSignal} signal @param {(engine: Engine, number: number) => Promise<boolean>} job
+ */
+export function inPool(count, signal, job) {
+  let next = 0;
+  const skipRest = () => next = count;
+  return Promise.all(Array.from({ length: clamp(navigator.hardwareConcurrency - 1, 2, MOST_WORKERS) }, () => withEngine(signal, async engine => {
+    while (next < count) if (!await job(engine, next++)) skipRest();
+  })));
+}
+
+let traces = 0;
+
+/**
+ * Runs in a Worker of its own, and returns the run file with a path for it in another Worker.
+ * @param {import("./types.js").Order} order @param {AbortSignal} signal
+ */
+export async function runAside(order, signal, wantsFile = true) {
+  const trace = wantsFile ? `/tmp/${++traces}.orrery` : "";
+  return { trace, ...await withEngine(signal, engine => engine.ask("run", { ...order, trace, wantsFile, mostEvents: MOST_EVENTS })) };
+}

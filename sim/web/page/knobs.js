@@ -1,0 +1,92 @@
+// The scenario's knobs, its seed and the load slider.
+import { clamp, element, make, setText } from "../../export/player/support.js";
+import { view } from "../../export/player/view.js";
+import { button, inputOf, textField } from "./controls.js";
+import { replaceText } from "./editor.js";
+import { deskEngine } from "./engine.js";
+import { currentOrder, editText, isCurrent, session } from "./session.js";
+
+/** @typedef {ReturnType<typeof currentOrder>} Order */
+
+const HEAVIEST_EVENTS = 2e6;
+
+/**
+ * The slider's value is the binary logarithm of the load, relative to the `usual` one of the variant. It always scales
+ * the text that it found, so that rounding errors do not add up and one Undo reverts it.
+ * @type {{owner?: object, usual: Map<string, number>, found?: Order, foundAt: number, written?: Order, isBusy: boolean}}
+ */
+const load = { usual: new Map(), foundAt: 0, isBusy: false };
+
+/** @param {import("./types.js").Knob} knob */
+function knobRow({ path, label, help, value, values, position, missing }) {
+  const [field] = textField(value, []), turn = (/** @type {string} */ to) => editText({ path, value: to });
+  const row = make("fieldset", "", make("label", "", make("b", "", label), field));
+  field.onchange = () => turn(field.value.trim());
+  if (position === undefined) {
+    const choices = values.map(text => button(text, () => turn(text)));
+    choices.forEach((choice, i) => choice.setAttribute("aria-pressed", String(values[i] === value)));
+    row.append(make("div", "tabs", ...choices));
+  } else {
+    const slider = Object.assign(make("input", ""), { type: "range", max: values.length - 1, valueAsNumber: position });
+    slider.setAttribute("aria-label", label);
+    slider.setAttribute("aria-valuetext", value);
+    slider.oninput = () => field.value = values[slider.valueAsNumber];
+    slider.onchange = () => turn(field.value);
+    row.append(slider);
+  }
+  row.append(make("p", "quiet", missing ? `This variant has no ${missing}.` : help));
+  row.disabled = !!missing;
+  return row;
+}
+
+/** @param {import("./types.js").Outline} outline of the current text */
+function showLoad({ load: amount, loadText, variant }) {
+  const slider = inputOf("load");
+  element("load-control").hidden = !amount;
+  if (!amount) return;
+  if (load.owner !== session) Object.assign(load, { owner: session, usual: new Map(), written: undefined });
+  if (!load.usual.has(variant)) load.usual.set(variant, amount);
+  setText(element("load-text"), loadText);
+  slider.setAttribute("aria-valuetext", loadText);
+  if (isCurrent(load.written)) return;
+  slider.valueAsNumber = Math.log2(amount / (load.usual.get(variant) ?? amount));
+  Object.assign(load, { foundAt: slider.valueAsNumber, written: undefined });
+}
+
+/** @param {import("./types.js").Outline} outline of the current text */
+export function showKnobs(outline) {
+  const controls = () => Array.from(element("knobs").querySelectorAll("input, button"));
+  const focused = controls().findIndex(control => control === document.activeElement);
+  element("knobs").replaceChildren(...outline.knobs.map(knobRow));
+  /** @type {HTMLElement | undefined} */ (controls()[focused])?.focus();
+  inputOf("seed").value = outline.seed;
+  showLoad(outline);
+}
+
+/** @param {number} events of a document's first run. The slider ends where a run would take too long to wait for. */
+export function limitLoad(events) {
+  inputOf("load").max = String(clamp(Math.floor(Math.log2(HEAVIEST_EVENTS / events)), 3, 12));
+}
+
+async function followLoad() {
+  for (let position; position !== inputOf("load").valueAsNumber;) {
+    position = inputOf("load").valueAsNumber;
+    const order = currentOrder();
+    if (!isCurrent(load.written)) load.found = order;
+    const { text } = await deskEngine().ask("edit", { ...load.found, factor: 2 ** (position - load.foundAt) });
+    if (!isCurrent(order)) return;
+    Object.assign(load, { written: { ...order, text } });
+    view.isCovered = false;
+    if (text !== order.text) replaceText(text, order.text !== load.found?.text);
+  }
+}
+
+element("load").oninput = () => {
+  if (load.isBusy) return;
+  load.isBusy = true;
+  followLoad().finally(() => load.isBusy = false);
+};
+element("seed").onchange = () => editText({ seed: inputOf("seed").value.trim() }).catch(error => {
+  inputOf("seed").value = session.outline?.seed ?? "";
+  throw error;
+});

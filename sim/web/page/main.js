@@ -1,0 +1,118 @@
+// The live page: follows the address, and connects the commands.
+import { forgetColours } from "../../export/player/colours.js";
+import { element, setText } from "../../export/player/support.js";
+import { view } from "../../export/player/view.js";
+import { openCardAtSelection } from "./action_card.js";
+import { findFailure, runSeeds } from "./batches.js";
+import { showComparison } from "./comparison.js";
+import { complain, dialogOf, download, gallery, inputOf, notify, showTab } from "./controls.js";
+import { storedDraft } from "./drafts.js";
+import { currentText, redoEdit, revealCursor, undoEdit } from "./editor.js";
+import { deskEngine } from "./engine.js";
+import { limitLoad, showKnobs } from "./knobs.js";
+import { fragmentOf, linkOf } from "./link.js";
+import { closeDocument, currentOrder, isCurrent, openDocument, openNew, rerun, session, stopRun } from "./session.js";
+import { paintEmblems, showStartScreen } from "./start_screen.js";
+import { showVerdict } from "./verdict.js";
+
+async function followAddress() {
+  const fragment = location.hash, options = new URLSearchParams(fragment.slice(1));
+  const draft = storedDraft(history.state?.draft ?? options.get("draft") ?? "");
+  notify("");
+  if (draft) {
+    history.replaceState({ draft: draft.id }, "", "#text=");
+    return openDocument(draft, draft);
+  }
+  closeDocument();
+  showStartScreen(options.get("shelf") ?? "");
+  if (!fragment || options.has("shelf")) return;
+  notify("Loading the simulator…");
+  const link = await linkOf(fragment), text = link.text ?? (await deskEngine().ask("read", link)).text;
+  const seeded = link.seed ? await deskEngine().ask("edit", { ...link, text }) : { text };
+  if (fragment !== location.hash) return;
+  notify("");
+  openDocument({ ...link, ...seeded });
+}
+
+async function copyLink() {
+  const run = isCurrent(session.shown?.order) ? { seed: view.run.seed, at: Math.floor(view.now), run: view.run.fingerprint.slice(0, 8) } : {};
+  const link = inputOf("link-text").value = location.href.split("#")[0] + await fragmentOf({ ...currentOrder(), ...run });
+  try {
+    await navigator.clipboard.writeText(link);
+    notify(location.protocol === "file:" ? "Link copied. On another computer, put the part from # after the address of its Orrery." : "Link copied");
+  } catch {
+    dialogOf("link").showModal();
+    inputOf("link-text").select();
+  }
+}
+
+/** @param {File} [file] */
+async function openFile(file) {
+  if (!file) return;
+  // The loader decodes the bytes, and refuses a file that is too long.
+  const bytes = new Uint8Array(await file.slice(0, gallery.mostBytes + 1).arrayBuffer());
+  inputOf("file").value = "";
+  const { text } = await deskEngine().ask("read", { scenario: file.name, trace: file.name, file: bytes });
+  notify("");
+  openNew(file.name, text);
+}
+
+/** @type {Record<string, () => unknown>} */
+const ACTIONS = {
+  "new": () => { openNew("my-system.yaml", gallery.template); showTab("text-tab"); },
+  "open": () => element("file").click(),
+  "download": () => download(session.link.scenario.replace(/^.*\/|\.ya?ml$/g, "") + ".yaml", currentText()),
+  "copy-link": copyLink,
+  "seeds": runSeeds,
+  "find": () => findFailure(false),
+  "inject": openCardAtSelection,
+  "undo": undoEdit,
+  "redo": redoEdit,
+  "verdict": () => { showTab("story-tab"); element("checks").scrollIntoView({ block: "nearest" }); },
+  "cancel": () => stopRun("The run was cancelled."),
+  "again": rerun,
+  "show-help": () => dialogOf("help").showModal(),
+  "get-licences": () => download("licences.txt", JSON.parse(element("licences").textContent ?? "")),
+  "dismiss": () => notify(""),
+};
+
+for (const [id, action] of Object.entries(ACTIONS)) element(id).addEventListener("click", action);
+for (const tab of Array.from(element("desk-tabs").children))
+  tab.addEventListener("click", () => showTab(tab.getAttribute("aria-expanded") === "true" ? "" : tab.getAttribute("aria-controls") ?? ""));
+element("file").onchange = () => openFile(inputOf("file").files?.[0]).catch(complain);
+addEventListener("dragover", event => event.preventDefault());
+addEventListener("drop", event => {
+  if (!event.dataTransfer?.files.length) return;
+  event.preventDefault();
+  openFile(event.dataTransfer.files[0]).catch(complain);
+}, { capture: true });
+addEventListener("keydown", event => {
+  if (!view.run || (event.target instanceof Element && event.target.closest("input:not([type=range]), select, dialog, .cm-editor"))) return;
+  const key = (event.ctrlKey || event.metaKey ? "Ctrl+" : "") + (event.shiftKey ? "Shift+" : "") + event.key.toLowerCase();
+  const action = new Map([["x", "inject"], ["Ctrl+z", "undo"], ["Ctrl+Shift+z", "redo"], ["Ctrl+y", "redo"]]).get(key);
+  if (!action) return;
+  event.preventDefault();
+  ACTIONS[action]();
+});
+addEventListener("checked", () => session.outline && showKnobs(session.outline));
+addEventListener("ran", () => session.shown && showVerdict(session.shown));
+addEventListener("ran", () => session.previous || limitLoad(view.run.count));
+addEventListener("ran", () => view.isPlaying && !element("notice").className && notify("Click a card or a line to break it."), { once: true });
+for (const name of ["ran", "tab"]) addEventListener(name, showComparison);
+for (const listener of [revealCursor, view.draw]) addEventListener("tab", listener);
+addEventListener("unhandledrejection", event => {
+  event.preventDefault();
+  complain(event.reason);
+});
+addEventListener("popstate", () => followAddress().catch(complain));
+matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => { forgetColours(); paintEmblems(); });
+new ResizeObserver(() => requestAnimationFrame(view.draw)).observe(element("scene-box"));
+document.fonts.ready.then(() => { paintEmblems(); view.draw(); });
+
+// The player's markup is that of the exported page. The title moves up, and the side panel's tabs take its place.
+const title = element("title");
+title.replaceWith(element("desk-tabs"));
+element("home").after(title);
+element("condition").parentElement?.before(element("desk"), element("stopped"));
+setText(element("version"), gallery.version);
+followAddress().catch(complain);

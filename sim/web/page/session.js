@@ -1,0 +1,182 @@
+// The open document and its run. Each change of the text or the variant is stored as a draft and runs again.
+import { page } from "../../export/player/data.js";
+import { togglePlay } from "../../export/player/playback.js";
+import { element, setText } from "../../export/player/support.js";
+import { runSource, view } from "../../export/player/view.js";
+import { messageOf, notify, showTab } from "./controls.js";
+import { storeDraft } from "./drafts.js";
+import { currentText, openText, replaceText, showProblems } from "./editor.js";
+import { deskEngine, MOST_EVENTS, takeEngine } from "./engine.js";
+import { fragmentOf } from "./link.js";
+import { closeStage, openStage } from "./stage.js";
+
+const TYPING_MS = 500;
+// A run that is out of date gets this long to finish, so that a moving slider shows intermediate runs.
+const GRACE_MS = 1000;
+const TRACE = "/tmp/shown.orrery";
+
+/**
+ * @typedef {object} ShownRun
+ * @property {ReturnType<typeof currentOrder>} order
+ * @property {import("./types.js").Outline} outline
+ * @property {import("./engine.js").Engine} engine
+ * @property {object} result
+ * @property {AbortController} life ends its engine and all work for it
+ */
+
+/**
+ * The window gets the event "checked" when `outline` is new, and "ran" when `shown` is.
+ * @typedef {object} Session
+ * @property {import("./link.js").Link & {text: string}} link what was opened
+ * @property {string} variant
+ * @property {import("./drafts.js").Draft} [draft]
+ * @property {import("./types.js").Outline} [outline] of the latest valid text
+ * @property {ShownRun} [shown]
+ * @property {import("./types.js").Order} [previous] the run that was shown before
+ * @property {{at?: number, plays?: boolean}} next how the next run is first shown
+ */
+
+/** @type {Session} */
+export let session = { link: { scenario: "", variant: "", text: "" }, variant: "", next: {} };
+/** @type {{life: AbortController, began: number} | undefined} */
+let attempt;
+let timer = 0;
+
+export const currentOrder = () => ({ scenario: session.link.scenario, variant: session.variant, text: currentText() });
+/** @param {import("./types.js").Order} [order] */
+export const isCurrent = order => order?.text === currentText() && order.variant === session.variant;
+
+/** @param {"running" | "ready" | "stopped"} state @param {string} why it has stopped */
+function showState(state, why = "") {
+  document.body.dataset.state = state;
+  document.body.classList.toggle("empty", !session.shown);
+  setText(element("stopped-text"), why && (session.shown ? `${why}\nThe picture shows the previous run.` : why));
+  element("progress").removeAttribute("value");
+}
+
+// The address is always a link to the document, and also restores it where the browser stores no drafts.
+async function updateAddress() {
+  const owner = session, order = currentOrder(), isShipped = order.text === session.link.text && !/[#&]text=/.test(location.hash);
+  const fragment = await fragmentOf(isShipped ? { ...order, text: undefined, seed: session.link.seed } : order).catch(() => "#text=");
+  if (owner === session) history.replaceState({ draft: session.draft?.id }, "", fragment);
+}
+
+/**
+ * Shows what the loader has found, and gives the order the variant that it has chosen.
+ * @param {ShownRun["order"]} order @param {import("./types.js").Answers["check"]} answer
+ */
+function acceptCheck(order, { problems, outline }) {
+  if (order.text === currentText()) showProblems(problems);
+  if (!outline) {
+    const { line, message } = problems.find(({ severity }) => severity === "error") ?? problems[0];
+    throw new Error(line ? `Line ${line}: ${message}` : message);
+  }
+  if (order.variant && order.variant !== outline.variant) notify(`The scenario has no variant '${order.variant.slice(0, 40)}'.`, true);
+  if (session.variant === order.variant) session.variant = outline.variant;
+  order.variant = outline.variant;
+  session.outline = outline;
+  if (isCurrent(order)) dispatchEvent(new Event("checked"));
+  return outline;
+}
+
+/** @param {ShownRun["order"]} order @param {AbortController} life */
+async function runAndShow(order, life) {
+  const engine = takeEngine(life.signal), outline = acceptCheck(order, await engine.ask("check", order));
+  const { result } = await engine.ask("run", { ...order, trace: TRACE, mostEvents: MOST_EVENTS }, share => element("progress").setAttribute("value", String(share)));
+  element("progress").removeAttribute("value");
+  await openStage(engine, TRACE, outline, session.next.at);
+  if (session.next.plays && !view.isPlaying && !matchMedia("(prefers-reduced-motion)").matches) togglePlay();
+  if (!session.shown && order.text === session.link.text && !view.run.fingerprint.startsWith(session.link.run ?? ""))
+    notify("This run differs from the one that the link was made of. The link may come from another version of Orrery.", true);
+  session.shown?.life.abort();
+  Object.assign(session, { previous: session.shown?.order, shown: { order, outline, engine, result, life }, next: {} });
+  dispatchEvent(new Event("ran"));
+}
+
+export function rerun() {
+  clearTimeout(timer);
+  if (attempt && performance.now() < attempt.began + GRACE_MS) return void (timer = window.setTimeout(rerun, 10));
+  attempt?.life.abort();
+  const mine = attempt = { life: new AbortController(), began: performance.now() }, order = currentOrder();
+  showState("running");
+  if (session.shown || session.draft || order.text !== session.link.text) updateAddress();
+  runAndShow(order, mine.life).then(() => isCurrent(order) && showState("ready"), error => {
+    mine.life.abort();
+    if (attempt === mine && isCurrent(order)) stopRun(messageOf(error));
+  }).finally(() => {
+    if (attempt === mine) attempt = undefined;
+  });
+}
+
+/** @param {string} why */
+export function stopRun(why) {
+  clearTimeout(timer);
+  attempt?.life.abort();
+  attempt = undefined;
+  showState("stopped", why);
+  if (why && !session.shown) showTab("text-tab");
+}
+
+function keepDraft() {
+  session.draft = storeDraft(currentOrder(), session.draft);
+  if (history.state?.draft !== session.draft?.id) history.replaceState({ draft: session.draft?.id }, "");
+}
+
+/** @param {boolean} isTyped */
+function onTextChanged(isTyped) {
+  keepDraft();
+  showState("running");
+  clearTimeout(timer);
+  timer = window.setTimeout(rerun, isTyped ? TYPING_MS : 0);
+}
+
+runSource.choose = index => {
+  session.variant = page.runs[index].variant;
+  if (session.draft) keepDraft();
+  rerun();
+};
+
+/** @type {Promise<unknown>} */
+let edits = Promise.resolve();
+
+/**
+ * Edits are made one after the other, each on the text that the previous one left.
+ * @param {{seed: string} | {path: string, value: string}} change
+ */
+export function editText(change) {
+  return edits = edits.catch(() => {}).then(async () => {
+    const order = currentOrder(), { text } = await deskEngine().ask("edit", { ...order, ...change });
+    if (isCurrent(order)) replaceText(text);
+  });
+}
+
+export function closeDocument() {
+  session.shown?.life.abort();
+  session = { link: session.link, variant: "", next: {} };
+  stopRun("");
+  closeStage();
+  showTab("");
+  document.querySelectorAll("dialog").forEach(dialog => dialog.close());
+}
+
+/** @param {Session["link"]} link @param {import("./drafts.js").Draft} [draft] */
+export function openDocument(link, draft) {
+  closeDocument();
+  openText(link.text, onTextChanged);
+  session = { link: { ...link, text: currentText() }, draft, variant: link.variant, next: { at: link.at, plays: link.at === undefined } };
+  document.body.classList.remove("at-start");
+  setText(element("title"), document.title = link.scenario);
+  scrollTo(0, 0);
+  rerun();
+}
+
+/**
+ * Opens a text that has no address yet, as a new step in the browser's history.
+ * @param {string} scenario @param {string} text @param {number} [at]
+ */
+export function openNew(scenario, text, at) {
+  history.pushState(null, "", "#text=");
+  openDocument({ scenario, variant: "", text, at });
+  keepDraft();
+  updateAddress();
+}

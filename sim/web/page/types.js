@@ -1,0 +1,81 @@
+// The answers of the handlers in sim/web. The player's types.js describes runs and pictures.
+
+/** @typedef {import("../../export/player/types.js").Run} Run */
+/** @typedef {import("../../export/player/types.js").SceneFrames} SceneFrames */
+/** @typedef {NonNullable<import("../../export/player/types.js").Shape["subject"]>} Subject */
+
+/**
+ * What a request says about the scenario. Without `text`, it is the library's; without `seed`, the text's applies.
+ * @typedef {{scenario: string, variant: string, text?: string, seed?: string}} Order
+ */
+
+/**
+ * @typedef {object} Gallery
+ * @property {{name: string, title: string, summary: string}[]} scenarios the simplest first
+ * @property {{name: string, title: string, about: string, question: string, starter: string, width: number,
+ *   height: number, shapes: number[]}[]} patterns
+ * @property {{pattern: string, file: string}[]} lessons in the order of the course
+ * @property {string} template the text of a new system
+ * @property {string} version
+ * @property {number} mostBytes of a scenario's text
+ * @property {number} searchRuns
+ */
+
+/** @typedef {{severity: "error" | "warning", line: number, column: number, message: string}} Problem */
+
+/**
+ * A knob with a `position` is a slider over its `values`. `missing` names a part that it needs and the system lacks.
+ * @typedef {{path: string, label: string, help: string, value: string, values: string[], position?: number, missing: string}} Knob
+ */
+
+/**
+ * What the controls show of a valid text. `load` is 0 without clients.
+ * @typedef {{seed: string, variant: string, variants: {id: string, title: string}[], knobs: Knob[], load: number, loadText: string}} Outline
+ */
+
+/** @typedef {{label: string, heading: string, fields: {path: string, value: string, fallback: string, help: string, choices: string[]}[]}} Command */
+/** @typedef {{title: string, why: number, faults: string[], durations: string[], duration: string, commands: Command[]}} Offers */
+
+/**
+ * @typedef {object} Frame
+ * @property {boolean} isFirst its tables replace the earlier ones
+ * @property {string} tables as JSON
+ * @property {SceneFrames & {subjects: (Subject & {shape: number})[]}} scene
+ * @property {SceneFrames} [compared]
+ * @property {Run["timeline"]} timeline
+ * @property {Run["diagrams"][0]["frames"]} [diagram]
+ * @property {Partial<Run["panels"][0]>} [panel]
+ */
+
+/**
+ * By the name of the request.
+ * @typedef {object} Answers
+ * @property {{names: string[], corrected: string}} search
+ * @property {{text: string}} read
+ * @property {{problems: Problem[], outline?: Outline}} check
+ * @property {{typed: number, options: {label: string, info: string}[]}} complete
+ * @property {{text: string}} edit
+ * @property {{result: object, verdict: string, file?: Uint8Array}} run
+ * @property {{sentence: string, data: string, checks: {verdict: string, text: string}[]}} verdict the first check is the whole
+ * @property {{figures: string[][], notes: string[]}} summarise
+ * @property {{report: object, hasFailed: boolean}} fuzz
+ * @property {{headline: string, notes: string[], text?: string, at?: number}} shrink
+ * @property {import("../../export/player/events.js").Events} open without its methods
+ * @property {Frame} frame
+ * @property {{}} rival
+ * @property {{summary: string, metrics: string[][]}} compare
+ * @property {Offers} offers
+ * @property {{text: string, label: string, at: number}} act
+ */
+
+/**
+ * An instance of the WebAssembly module.
+ * @typedef {object} Instance
+ * @property {(request: number) => number} _orrery_call
+ * @property {(pointer: number) => void} _free
+ * @property {(text: string) => number} stringToNewUTF8
+ * @property {(pointer: number) => string} UTF8ToString
+ * @property {{readFile(path: string): Uint8Array, writeFile(path: string, bytes: Uint8Array, options: object): void}} FS
+ */
+
+export {};

@@ -1,0 +1,48 @@
+// The story and the verdict of the run. The other variants run afterwards, for their lines and for what compares them.
+import { goToEvent } from "../../export/player/pointing.js";
+import { element, make, setText } from "../../export/player/support.js";
+import { view } from "../../export/player/view.js";
+import { button, markOf, messageOf, notify } from "./controls.js";
+import { runAside } from "./engine.js";
+import { refreshStage } from "./stage.js";
+
+// Reading the line of a longer run would interrupt playback for too long.
+const MOST_RIVAL_EVENTS = 500000;
+// The user may be about to change the run again.
+const RIVAL_DELAY_MS = 400;
+
+/** @param {import("./session.js").ShownRun} shown @param {object[]} results @param {boolean} isComplete */
+async function drawVerdict({ engine, order }, results, isComplete) {
+  const { sentence, data, checks: [whole, ...checks] } = await engine.ask("verdict", { ...order, results });
+  const waits = !isComplete && whole.verdict === "undecided";
+  setText(element("verdict"), waits ? "Running the other variants…" : `${markOf(whole.verdict)} ${whole.text[0].toUpperCase()}${whole.text.slice(1)}`);
+  element("verdict").className = waits ? "quiet" : whole.verdict;
+  setText(element("outcome"), view.run.result = sentence);
+  element("checks").replaceChildren(...checks.map(({ verdict, text }) => make("li", "", make("b", verdict, `${markOf(verdict)} ${verdict} `), text)));
+  // The text is the terminal's, where a command explains a lost write.
+  const parts = data.replace(/^(\w+) +/gm, "$1: ").split(/\(orrery why RUN (\d+)\)/);
+  element("accounts").replaceChildren(...parts.map((part, i) => i % 2 ? button("Why?", () => goToEvent(+part - 1), "plain") : part));
+  refreshStage();
+}
+
+/** @param {import("./session.js").ShownRun} shown */
+export async function showVerdict(shown) {
+  const { engine, order, outline, life } = shown, { story, fingerprint, count } = view.run;
+  const results = [shown.result], others = outline.variants.filter(({ id }) => id !== order.variant);
+  setText(element("story-text"), story);
+  setText(element("fingerprint"), fingerprint);
+  setText(element("verdict"), view.run.result = "");
+  await drawVerdict(shown, results, !others.length);
+  if (!others.length) return;
+  await new Promise(resolve => setTimeout(resolve, RIVAL_DELAY_MS));
+  for (const { id, title } of others) {
+    try {
+      const { result, trace, file } = await runAside({ ...order, variant: id }, life.signal, count <= MOST_RIVAL_EVENTS);
+      results.push(result);
+      if (file) await engine.ask("rival", { trace, file });
+    } catch (error) {
+      if (messageOf(error)) notify(`The variant '${title}' has no result. ${messageOf(error)}`);
+    }
+  }
+  await drawVerdict(shown, results, true);
+}

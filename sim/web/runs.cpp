@@ -1,0 +1,128 @@
+// Runs a scenario, and puts results into words.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "frontend/loading.h"
+#include "patterns/registry.h"
+#include "run/bottleneck.h"
+#include "run/comparisons.h"
+#include "run/expectation_text.h"
+#include "run/launch.h"
+#include "run/report_data.h"
+#include "run/report_end.h"
+#include "run/run.h"
+#include "run_file/writer.h"
+#include "web/handlers.h"
+
+namespace orrery::web {
+namespace {
+
+// Reports progress, and stops a run that has too many events. Unlike a time limit, it stops on every machine alike.
+class RunMeter final : public Sink {
+ public:
+  explicit RunMeter(double most_events) : most_events_(most_events) {}
+
+  void on_start(const RunInfo& info) override { info_ = &info; }
+  void on_batch(const RecordBatch& batch) override {
+    constexpr double kEventsPerReport = 20'000;
+    if (batch.records.empty() || !error_.empty()) return;
+    const Record& last = batch.records.back();
+    const auto events = static_cast<double>(static_cast<std::uint64_t>(last.id));
+    if (events < reported_ + kEventsPerReport) return;
+    reported_ = events;
+    report_progress(last.time.seconds() / info_->end.seconds());
+    if (events <= most_events_) return;
+    error_ = fmt::format(
+        "This run is too large for a browser: it passed {:g} million events at {} of {}. Shorten run_for, "
+        "lower the load, or download the scenario for orrery run.",
+        most_events_ / 1e6, to_text(last.time.since_start()), exact_text(info_->end.since_start()));
+    info_->stop();
+  }
+
+  const std::string& error() const { return error_; }
+
+ private:
+  const RunInfo* info_ = nullptr;
+  double most_events_, reported_ = 0;
+  std::string error_;
+};
+
+std::vector<RunResult> results_of(const Json& request) {
+  std::vector<RunResult> results;
+  for (const Json& result : request.at("results")) results.push_back(required(result_from_json(result)));
+  return results;
+}
+
+// The prose of a shipped scenario's `result` is about that scenario, so a changed one gets only the figures.
+bool differs_from_library(const ScenarioText& text) {
+  const auto shipped = read_scenario_text(text.name);
+  return shipped && shipped->text != text.text;
+}
+
+}  // namespace
+
+Json on_run(const Json& request) {
+  const Scenario scenario = scenario_of(request);
+  for (const Group& group : scenario.groups)
+    if (is_program(*group.kind))
+      throw std::runtime_error(fmt::format(
+          "Line {}: '{}' is a program, and the page runs no programs. Download the scenario for orrery run.",
+          group.line, group.name));
+  const Outline outline = outline_of({&scenario, 1});
+  const auto outcome = launch([&]() -> tl::expected<RunResult, std::string> {
+    RunMeter meter(request.value("mostEvents", 1e18));
+    auto result = run_file::run_traced(scenario, {scenario.seed, {}, {&meter}, &outline}, request.value("trace", ""));
+    if (!meter.error().empty()) return tl::unexpected(meter.error());
+    if (result && !result->run_file_error.empty()) return tl::unexpected(result->run_file_error);
+    return result;
+  });
+  if (!outcome) throw std::runtime_error(outcome.error().text);
+  return {{"result", to_json(*outcome)}, {"verdict", verdict_text(verdict_of(*outcome))}};
+}
+
+// `results` has that of the request's variant, then those of the other variants that have run.
+Json on_verdict(const Json& request) {
+  const Scenario scenario = scenario_of(request);
+  const Outline outline = outline_of({&scenario, 1});
+  const std::vector<RunResult> results = results_of(request), own{outline.faults.reworded(results.at(0))};
+  const auto comparisons = find_comparisons({&scenario, 1}, results);
+  const ScenarioText text = text_of(request);
+  const bool has_prose =
+      !differs_from_library(text) && all_held(find_comparisons(required(cli::load_each(text, {}, {})), results));
+  std::string sentence = has_prose ? joined_sentence_text(scenario.result, results) : "";
+  if (sentence.empty()) sentence = sentence_text(outline.sentence, own, has_prose, outline.faults);
+  const std::vector<Finding> findings = findings_of(own, comparisons);
+  Json checks = Json::array();
+  for (const Finding& one : findings)
+    checks.push_back({{"verdict", verdict_text(one.verdict)}, {"text", outline.faults.claim(one.figure)}});
+  return {{"sentence", sentence},
+          {"checks", std::move(checks)},
+          {"data", load_text(own, {}) + data_text(own, DataDetail::brief, {})}};
+}
+
+// `results` are those of one variant at several seeds.
+Json on_summarise(const Json& request) {
+  const Scenario scenario = scenario_of(request);
+  const Outline outline = outline_of({&scenario, 1});
+  const std::vector<RunResult> results = results_of(request);
+  Json figures = Json::array(), notes = Json::array();
+  for (std::size_t i = 0; i < outline.sentence.figures.size(); ++i) {
+    const Expectation& figure = outline.sentence.figures[i];
+    std::vector<double> values;
+    for (const RunResult& result : results)
+      if (const std::optional<double> value = result.told.at(i).figure) values.push_back(*value);
+    if (values.empty()) continue;
+    std::ranges::sort(values);
+    const auto at = [&](std::size_t rank) { return figure_text(find_metric(figure.subject)->unit, values[rank]); };
+    figures.push_back({outline.faults.claim(claim_text(figure)), at(0), at((values.size() - 1) / 2),
+                       at(values.size() - 1), std::to_string(values.size())});
+  }
+  for (const RunResult& result : results)
+    if (const auto findings = findings_of({&result, 1}, {}); findings.front().verdict != Verdict::held)
+      notes.push_back(fmt::format("Seed {}: {}", result.seed, outline.faults.claim(findings.at(1).figure)));
+  return {{"figures", std::move(figures)}, {"notes", std::move(notes)}};
+}
+
+}  // namespace orrery::web

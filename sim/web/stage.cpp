@@ -1,0 +1,191 @@
+// The pictures of the open run. They have the exported page's format, with one sample at the time and size requested.
+#include <algorithm>
+#include <filesystem>
+#include <memory>
+
+#include <fmt/format.h>
+
+#include "editing/runs_compared.h"
+#include "export/page/events.h"
+#include "export/page/pictures.h"
+#include "export/page/run_frame.h"
+#include "export/page/story.h"
+#include "presentation/claim/framing.h"
+#include "web/open_run.h"
+
+namespace orrery::web {
+namespace {
+
+struct Stage {
+  explicit Stage(const std::string& path) : run(path) {}
+
+  OpenRun run;
+  std::vector<picture::Offered<picture::DiagramSource>> diagrams = picture::diagrams_of(run.file);
+  std::vector<picture::Offered<picture::PanelSource>> panels = picture::panels_of(run.file);
+  std::vector<scene::Claim> claims;  // of this run, then of the other variants
+  std::unique_ptr<OpenRun> compared;
+  std::vector<scene::Claim> compared_claims;
+
+  // What the page has received. Each frame sends only what is new.
+  page::ShapeTable shapes;
+  Json sent_panel;
+  std::size_t sent_lanes = 0, sent_bytes = 0;
+};
+
+std::unique_ptr<Stage> open_stage;
+
+Stage& stage() {
+  if (!open_stage) throw std::runtime_error("no run is open");
+  return *open_stage;
+}
+
+page::Json constant(page::Json value) {
+  page::Track track;
+  track.set(0, std::move(value));
+  return track.json();
+}
+
+page::Json scene_json(OpenRun& run, const run_file::Frame& frame, const Json& request) {
+  page::ShapeTable& shapes = stage().shapes;
+  const scene::View view{request.at("width"), request.at("height"), request.at("groups")};
+  const scene::Content content = run.scene.reader().at(frame);
+  const scene::Overlay overlay{.names_messages = request.at("namesMessages"), .names_all = request.at("isSlow")};
+  const picture::Diagram drawn = run.scene.draw(content, frame.time, view, overlay);
+  const page::Indices indices = shapes.add(drawn.shapes);
+  page::Json subjects = page::Json::array();
+  for (std::size_t i = 0; i < indices.size(); ++i)
+    if (const picture::Subject& one = drawn.shapes[i].subject; !one.type.empty())
+      subjects.push_back(
+          {{"shape", indices[i]}, {"type", one.type}, {"name", one.name}, {"node", one.node}, {"peer", one.peer}});
+  const page::Json layout{{"width", drawn.width},
+                          {"height", drawn.height},
+                          {"frames", page::Json::array({indices})},
+                          {"outlines", page::node_outlines(run.scene, view, shapes)}};
+  page::Track summaries;
+  summaries.set(frame.time.nanoseconds(), shapes.add_string(drawn.summary));
+  return {{"at", page::Json::array({frame.time.nanoseconds()})},
+          {"views", page::Json::array({layout})},
+          {"headlines", constant(shapes.add_string(scene::headline_of(run.scene.reader(), content)))},
+          {"summaries", summaries.json()},
+          {"subjects", std::move(subjects)}};
+}
+
+// The lanes cover the whole run, so they are sent only when the panel or its size changes.
+page::Json live_panel_json(picture::PanelSource& panel, const Json& request, Instant time,
+                           const page::FrameAt& frame_at) {
+  constexpr std::size_t kEventsPerRead = 20'000;
+  Stage& shown = stage();
+  while (panel.read(kEventsPerRead)) report_progress(1);
+  picture::Viewport viewport{shown.run.source.begin, shown.run.source.end, request.at("width"), 300};
+  page::PanelLayout layout{viewport};
+  viewport.pixels *= request.at("zoom").get<double>();
+  const bool is_new = std::exchange(shown.sent_panel, request) != request;
+  layout.widths.emplace_back(viewport.pixels,
+                             is_new ? panel.lanes(viewport) : std::vector<picture::Lane>(shown.sent_lanes));
+  shown.sent_lanes = layout.widths.front().second.size();
+  page::Json json = page::panel_json(panel, layout, {time, time}, frame_at, shown.shapes);
+  if (!is_new) json.erase("widths");
+  return json;
+}
+
+// Adds the claim of a run file, measured like the first in the list.
+void add_claim(std::vector<scene::Claim>& claims, const Json& request) {
+  auto claim = scene::read_claim(request.at("trace"), claims.empty() ? nullptr : claims.data(), [] {
+    report_progress(1);
+    return true;
+  });
+  if (!claim) return;
+  claim->name = request.value("name", claim->name);
+  claims.push_back(*std::move(claim));
+}
+
+}  // namespace
+
+const run_file::Frame& OpenRun::frame_at(const Json& request) {
+  const Instant time = std::clamp(Instant::nanoseconds(request.at("at")), source.begin, source.end);
+  const RecordId event = request.value("count", file.last());
+  if (event >= file.last_until(time)) return frames.at(time);
+  stepped = frames.after(event);
+  stepped.time = time;
+  return stepped;
+}
+
+OpenRun& shown_run() { return stage().run; }
+
+Json on_open(const Json& request) {
+  open_stage = std::make_unique<Stage>(request.at("trace"));
+  add_claim(stage().claims, request);
+  const page::Source& source = shown_run().source;
+  page::Json run = page::story_json(source, {&source, 1});
+  run["pace"] = page::Pace(source).json();
+  run["diagrams"] = run["panels"] = page::Json::array();
+  for (const auto& one : stage().diagrams) run["diagrams"].push_back({{"id", one.id}, {"title", one.title}});
+  for (const auto& one : stage().panels) run["panels"].push_back({{"id", one.id}, {"title", one.title}});
+  std::string events;
+  run.update(page::write_events(source, [&](std::string_view text) {
+    events += text;
+    report_progress(1);
+  }));
+  return {{"run", Json(run)}, {"events", std::move(events)}};
+}
+
+Json on_frame(const Json& request) {
+  constexpr std::size_t kMostTableBytes = 20'000'000;
+  Stage& shown = stage();
+  if (shown.sent_bytes > kMostTableBytes) {
+    shown.shapes = {};
+    shown.sent_panel = nullptr;
+    shown.sent_bytes = 0;
+  }
+  const run_file::Frame& frame = shown.run.frame_at(request);
+  const page::FrameAt frame_at = [&](Instant) -> const run_file::Frame& { return frame; };
+  page::Json json{{"isFirst", shown.sent_bytes == 0}, {"scene", scene_json(shown.run, frame, request.at("scene"))}};
+  const bool compares = shown.compared && request.contains("compared");
+  if (compares)
+    json["compared"] =
+        scene_json(*shown.compared, shown.compared->frame_at({{"at", request.at("at")}}), request.at("compared"));
+  std::vector<Instant> times{frame.time};
+  if (!request.at("isCovered")) times.push_back(shown.run.source.end);
+  json["timeline"] = page::timeline_json(shown.run.source, compares ? shown.compared_claims : shown.claims, times,
+                                         {request.at("timeline").get<double>()}, shown.shapes);
+  for (const auto& diagram : shown.diagrams) {
+    if (diagram.id != request.value("diagram", "")) continue;
+    diagram.source->refresh();
+    json["diagram"] = page::diagram_frames_json(*diagram.source, {frame.time, frame.time}, frame_at, shown.shapes);
+  }
+  for (const auto& panel : shown.panels)
+    if (request.contains("panel") && request["panel"].at("id") == panel.id)
+      json["panel"] = live_panel_json(*panel.source, request["panel"], frame.time, frame_at);
+  shown.sent_bytes += shown.shapes.bytes();
+  json["tables"] = "{" + shown.shapes.take_members_text() + "}";
+  return json;
+}
+
+Json on_rival(const Json& request) {
+  if (!stage().claims.empty()) add_claim(stage().claims, request);
+  std::filesystem::remove(request.at("trace").get<std::string>());
+  return Json::object();
+}
+
+Json on_compare(const Json& request) {
+  Stage& shown = stage();
+  if (shown.compared) std::filesystem::remove(shown.compared->file.path());
+  shown.compared = std::make_unique<OpenRun>(request.at("trace"));
+  if (!shown.claims.empty()) {
+    shown.compared_claims = {shown.claims.front()};
+    shown.compared_claims.front().name = "This run";
+    add_claim(shown.compared_claims, request);
+  }
+  const auto found = required(gui::compareRuns(request.at("trace"), shown.run.file.path(), [] { return true; }));
+  Json metrics = Json::array();
+  for (const gui::RunsCompared::Metric& one : found.metrics)
+    metrics.push_back({one.name, one.a, one.b, !one.isBetter ? "" : *one.isBetter ? "better" : "worse"});
+  const auto event = [](const std::string& text) { return text.empty() ? "it has ended" : text; };
+  const std::string summary =
+      found.areSame ? fmt::format("The two runs are identical in all {} events.", found.common)
+                    : fmt::format("The runs diverge at {}, after {} identical events.\nThis run: {}\nThe other: {}",
+                                  to_text(found.partsAt), found.common, event(found.b), event(found.a));
+  return {{"summary", summary}, {"metrics", std::move(metrics)}};
+}
+
+}  // namespace orrery::web

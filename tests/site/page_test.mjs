@@ -1,0 +1,278 @@
+// The live page, tried as a user would. The native program is the second method for its results.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, test } from "node:test";
+import { gzipSync } from "node:zlib";
+import { isFirefox, launch, library, linkTo, native, nativeRun, offlinePage, serve, Visitor } from "./browser.mjs";
+
+const browser = launch(), server = serve();
+after(async () => (await browser).close());
+
+const shipped = name => readFileSync(`scenarios/${name}.yaml`, "utf8");
+const ELECTION = shipped("leader-election/first-election");
+const SERVICE = `orrery: 1
+title: A service
+run_for: 2s
+system:
+  users: { kind: client, arrivals: poisson rate=50/s, calls: { web: { timeout: 100ms } } }
+  web: { kind: service, workers: 2, service_time: exponential mean=10ms }
+expect:
+  - { metric: success_rate, of: users, at_least: 90% }
+`;
+const fingerprintOf = (text, ...options) => nativeRun(text, ...options).fingerprint;
+
+async function visit(t, address, options) {
+  const user = await Visitor.open(await browser, address.startsWith("#") ? (await server).address + address : address, options);
+  t.after(async () => {
+    await user.context.close();
+    assert.deepEqual(user.errors, []);
+  });
+  return user;
+}
+
+test("from a disk: play the election, crash the leader, change a timeout, and share the run", async t => {
+  const user = await visit(t, offlinePage);
+  await user.press("Watch Leader election");
+  const original = await user.ran();
+  assert.equal(original, fingerprintOf(ELECTION));
+  await user.sees("#here", /[1-9]/);
+  await user.seek(0.5);
+  await user.pressInScene(/^leader/);
+  await user.press("Crash");
+  const crashed = await user.ran(original);
+  await user.press("Knobs");
+  await user.enter("#knobs input", "100ms..200ms");
+  const changed = await user.ran(crashed);
+  await user.seek(0.6);
+  await user.sees("#headline", /is down|crash/);
+  const link = await user.copyLink(), text = await user.download("first-election.yaml");
+  assert.match(text, new RegExp(`crash: ${native("run", ELECTION).match(/, at (server-\d)/)[1]}`));
+  assert.match(text, /election_timeout: 100ms\.\.200ms/);
+  assert.equal(changed, fingerprintOf(text));
+
+  const friend = await visit(t, link);
+  assert.equal(await friend.ran(), changed);
+  assert.equal(await friend.text("#here"), await user.text("#here"));
+
+  await user.page.bringToFront();
+  await user.press("Undo");
+  assert.equal(await user.ran(changed), crashed);
+  await user.press("Undo");
+  assert.equal(await user.ran(crashed), original);
+});
+
+test("the first picture needs two files of at most 5 MB together", async t => {
+  await (await visit(t, "#scenario=leader-election/first-election")).ran();
+  const { sent } = await server;
+  assert.deepEqual([...sent.keys()], ["index.html", "engine.bin"]);
+  assert.ok(gzipSync(sent.get("index.html")).length + sent.get("engine.bin").length <= 5e6);
+});
+
+test("the start screen leads to every shipped scenario and the lessons, and searches", async t => {
+  const user = await visit(t, "#"), links = key => user.page.$$eval(`#shelf a[href^="#${key}"]`, all => all.map(one => one.hash)), found = [];
+  for (const shelf of await links("shelf")) {
+    await user.page.evaluate(hash => new Promise(done => { onhashchange = () => done(); location.hash = hash; }), shelf);
+    found.push(...(await links("scenario")).map(hash => hash.split("=")[1]));
+  }
+  assert.deepEqual(new Set(found), new Set(library));
+  await user.page.type("#search", "metastable");
+  await user.sees("#shelf-title", /found for “metastable”/);
+  assert.ok((await links("scenario")).includes("#scenario=composed/metastable-failure"));
+  await user.press("‹ All patterns");
+  await user.press("Lesson");
+  await user.page.waitForFunction(() => document.title.startsWith("Leader election"));
+});
+
+test("variants, a 64-bit seed and an admin command give the native runs", async t => {
+  const name = "circuit-breaker/first-trip", seed = "9007199254740993";
+  const text = SERVICE + `  - { metric: success_rate, of: users, variant: two, at_least: 5 times one }
+variants:
+  - { id: one, title: Two workers }
+  - { id: two, title: One worker, set: { system.web.workers: 1 } }\n`;
+  const user = await visit(t, linkTo(text)), first = await user.ran();
+  await user.press("One worker");
+  const second = await user.ran(first);
+  assert.equal(second, fingerprintOf(text, "--variant", "two"));
+  await user.sees("#verdict", /Failed: 1 of 2/);
+  await user.enter("#seed", seed);
+  const third = await user.ran(second);
+  assert.equal(third, fingerprintOf(text, "--variant", "two", "--seed", seed));
+  assert.equal(await (await visit(t, await user.copyLink())).ran(), third);
+
+  const operator = await visit(t, `#scenario=${name}&at=1000000000`), before = await operator.ran();
+  await operator.page.keyboard.press("x");
+  await operator.press("Force");
+  assert.equal(await operator.ran(before), fingerprintOf(await operator.scenarioText()));
+});
+
+test("the load slider reruns until something breaks, one Undo reverts it, and Compare says what changed", async t => {
+  const user = await visit(t, linkTo(SERVICE)), usual = await user.ran();
+  await user.sees("#verdict", /All held/);
+  const box = await (await user.page.$("#load")).boundingBox();
+  await user.page.mouse.move(box.x + box.width * 0.2, box.y + 12);
+  await user.page.mouse.down();
+  await user.page.mouse.move(box.x + box.width * 0.3, box.y + 12);
+  await user.ran(usual);
+  await user.page.mouse.move(box.x + box.width * 0.55, box.y + 12, { steps: 5 });
+  await user.page.mouse.up();
+  const rate = Math.round(50 * 2 ** await user.page.$eval("#load", slider => slider.value)) + "/s";
+  await user.sees("#load-text", rate);
+  const heavy = await user.ran();
+  assert.equal(heavy, fingerprintOf(SERVICE.replace("50/s", rate)));
+  await user.sees("#verdict", /Failed/);
+  await user.press("Compare");
+  await user.sees("#differences", /success_rate of users\s+100.00%\s+\d+.\d+%\s+worse/);
+  await user.sees("#other-headline", /\w/);
+  await user.press("Undo");
+  assert.equal(await user.ran(heavy), usual);
+});
+
+test("Why shows the causes of a node's state, and a panel follows the run", async t => {
+  const user = await visit(t, "#scenario=leader-election/first-election&at=500000000");
+  await user.pressInScene(/^leader/);
+  await user.sees("#card", /Why/);
+  await user.press("Why?");
+  await user.sees("#why", /timer[^]*Vote[^]*leader/);
+  await user.page.click("#panel-tabs button:nth-child(2)");
+  await user.sees("#lanes", /server-3/);
+});
+
+test("the editor marks errors at their lines and completes keys, and a draft survives a reload and other work", async t => {
+  const user = await visit(t, linkTo(SERVICE)), first = await user.ran();
+  await user.press("Scenario");
+  await user.page.focus(".cm-content");
+  await user.withControl("End");
+  await user.page.keyboard.type("see");
+  await user.sees(".cm-tooltip-autocomplete", /seed:/);
+  await user.page.click(".cm-tooltip-autocomplete li");
+  await user.page.keyboard.type("x");
+  await user.sees("#problems", /Line 9: .*'x'/);
+  assert.equal(await user.text(".cm-lintRange-error"), "x");
+  assert.equal(await user.text("#verdict"), "");
+  await user.page.reload();
+  await user.sees("#stopped", /Line 9/);
+  await user.page.focus(".cm-content");
+  await user.withControl("End");
+  await user.page.keyboard.press("Backspace");
+  await user.page.keyboard.type("7");
+  const edited = await user.ran(first);
+  assert.equal(edited, fingerprintOf(SERVICE, "--seed", "7"));
+  await user.openFile("windows.yaml", Buffer.from("\ufeff" + SERVICE.replace(/\n/g, "\r\n"), "utf16le"));
+  assert.equal(await user.ran(edited), first);
+  for (const label of ["‹ Gallery", "Continue", "mine.yaml"]) await user.press(label);
+  assert.equal(await user.ran(), edited);
+  await user.openFile("picture.png", Buffer.from([137, 80, 78, 71, 0, 0, 1]));
+  await user.sees("#notice", /picture.png.*error/);
+  assert.equal(await user.text("#fingerprint"), edited);
+});
+
+test("100 seeds agree with --seeds, and can be cancelled", async t => {
+  const text = SERVICE.replace("100ms", "27ms"), user = await visit(t, linkTo(text));
+  await user.press("100 seeds");
+  const [, held] = await user.sees("#batch-status", /^Held at (\d+) of 100 seeds$/);
+  const failed = native("run", text, "--seeds", "1..100", "--json").trim().split("\n").map(JSON.parse).filter(run => run.verdict === "failed");
+  assert.ok(held > 0 && held < 100);
+  assert.equal(await user.text(".seeds .failed"), failed.map(({ seed }) => "✗" + seed).join("\n"));
+  await user.press("Close");
+  await user.openFile("long.yaml", SERVICE.replace("2s", "100h"));
+  await user.sees("#title", /long.yaml/);
+  for (const label of ["Cancel", "100 seeds", "Cancel"]) await user.press(label);
+  await user.sees("#batch-status", /Cancelled/);
+  await user.sees("#stopped", /cancelled/);
+});
+
+test("Find a failure gives the example that orrery fuzz gives", async t => {
+  const text = shipped("cqrs/write-and-publish"), variant = text.match(/variants:[^]*?id: ([\w-]+)/)[1];
+  const user = await visit(t, linkTo(text)), before = await user.ran();
+  await user.press("Find a failure");
+  await user.press("Watch the failure");
+  const [{ example }] = JSON.parse(native("fuzz", text, "--first", "--json", "--variant", variant)).findings;
+  assert.equal(await user.ran(before), fingerprintOf(example.scenario_text, "--seed", String(example.seed)));
+  await user.sees("#verdict", /Failed/);
+});
+
+test("a link's text stays text, runs no program, and has limits", async t => {
+  const markup = "<img src=x onerror=alert(1)></script>";
+  const user = await visit(t, linkTo(SERVICE.replace("A service", `"${markup}"\nstory: "${markup}"`), markup));
+  await user.ran();
+  await user.press("Story");
+  assert.equal(await user.text("#title, #story-text"), markup + "\n" + markup);
+  assert.equal(await user.page.$("img[src=x]"), null);
+  for (const [fragment, message] of [
+    [linkTo("#".repeat(5e6)), /longer than 1048576 bytes/],
+    ["#scenario=a&text=" + "A".repeat(40000), /longer than 32000 characters/],
+    [linkTo(SERVICE).slice(0, -30), /damaged or cut off/],
+    [linkTo(SERVICE) + "&node=a.py", /'node' is none of/],
+    [linkTo(SERVICE) + "&seed=-1", /expected a seed/],
+    [linkTo(SERVICE) + "&run=00000000", /run differs/],
+    ["#scenario=leader-election/first-electon", /first-election/],
+    [linkTo("orrery: 1\ntitle: P\nrun_for: 1s\nsystem:\n  a: { kind: program }\n"), /Line 5.*runs no programs/],
+  ]) {
+    await user.page.evaluate(hash => location.hash = hash, fragment);
+    await user.sees("#notice, #stopped", message);
+  }
+});
+
+test("a run that is too large or hangs ends with a message, and the text is kept", async t => {
+  const large = SERVICE.replace("2s", "100h"), user = await visit(t, linkTo(large), { prepare: () => {
+    Object.defineProperty(navigator, "deviceMemory", { value: 0.25 });
+    // The test makes the watchdog's seconds pass, and can keep a run from ever being answered.
+    const { postMessage } = Worker.prototype, ticks = [];
+    window.setInterval = tick => void ticks.push(tick);
+    Worker.prototype.postMessage = function (message, ...rest) {
+      if (!window.hangs || message.do !== "run") return postMessage.call(this, message, ...rest);
+      setTimeout(() => { for (let second = 0; second < 60; ++second) ticks.forEach(tick => tick()); });
+    };
+  } });
+  await user.sees("#stopped", /too large for a browser/);
+  await user.page.evaluate(() => window.hangs = true);
+  await user.press("Run again");
+  await user.sees("#stopped", /no progress/);
+  assert.equal(await user.scenarioText(), large);
+});
+
+test("a node can be crashed and the crash undone by keyboard alone", async t => {
+  const user = await visit(t, "#"), { keyboard } = user.page;
+  const tabTo = label => user.until(label, async () => {
+    await keyboard.press("Tab");
+    return user.page.evaluate(text => document.activeElement.matches("a, button") && document.activeElement.innerText.endsWith(text), label);
+  });
+  await tabTo("Watch");
+  await keyboard.press("Enter");
+  const original = await user.ran();
+  for (const key of ["End", "x"]) await keyboard.press(key);
+  await user.sees("#card", /Crash/);
+  await tabTo("Crash");
+  await keyboard.press("Enter");
+  const crashed = await user.ran(original);
+  await user.withControl("z");
+  assert.equal(await user.ran(crashed), original);
+});
+
+for (const [theme, device] of [["light", {}], ["dark", { width: 390, height: 844, hasTouch: true }]]) {
+  test(`every screen fits and has no serious accessibility finding: ${theme}, ${device.width ?? 1366} pixels`, async t => {
+    const user = await visit(t, "#", device), findings = [];
+    if (!isFirefox) await user.page.emulateMediaFeatures([{ name: "prefers-color-scheme", value: theme }]);
+    const check = async () => {
+      findings.push(...await user.seriousFindings());
+      assert.ok(await user.page.evaluate(() => document.documentElement.scrollWidth) <= (device.width ?? 1366));
+    };
+    await check();
+    await user.press("Watch Leader election");
+    const original = await user.ran();
+    await user.seek(0.5);
+    await user.pressInScene(/^leader/);
+    await user.sees("#card", /Isolate/);
+    await check();
+    await user.press("Isolate");
+    await user.ran(original);
+    await user.seek(0.9);
+    for (const [label, selector] of [["Story", "#checks"], ["Knobs", "#knobs"], ["Scenario", "#editor"], ["Compare", "#differences table"],
+      ["Details", "#notes"], ["Help", "#help"], ["Close", "#title"], ["100 seeds", "#batch table"]]) {
+      await user.press(label);
+      await user.sees(selector, /\w/);
+      await check();
+    }
+    assert.deepEqual([...new Set(findings)], []);
+  });
+}
