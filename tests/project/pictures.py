@@ -21,8 +21,9 @@ RUNS = {
 WINDOW = "--size 1366x768"
 PATTERN = "--size 1200x720"
 
-# The arguments of `orrery gui` for each file in FOLDER.
+# The arguments of `orrery gui` for each file in FOLDER, or the fragment of a link to the live page.
 PICTURES = {
+    "browser.png": "#scenario=leader-election/leader-crash&at=3300000000",
     "window.png": f"leader-election/leader-crash --seek 3.3s {WINDOW}",
     "compared.png": "one-crash.orrery --compare two-crashes.orrery --seek 3.3s --size 1600x900",
     "editor.png": f"ambassador/first-retry --seek 5s --view editor {WINDOW}",
@@ -53,7 +54,12 @@ def retake(build, names):
             for run in RUNS.keys() & arguments:
                 call(build / "sim/cli/orrery", "run", *shlex.split(RUNS[run]), "--trace", run)
             is_animation = name.endswith(".gif")
-            call(build / "gui/orrery-window", *arguments, "--gif" if is_animation else "--screenshot", name)
+            if arguments[0].startswith("#"):
+                subprocess.run([ROOT / "orrery", "site"], check=True)
+                subprocess.run(["node", "tests/site/picture.mjs", *arguments, Path(scratch, name)],
+                               cwd=ROOT, check=True)
+            else:
+                call(build / "gui/orrery-window", *arguments, "--gif" if is_animation else "--screenshot", name)
             if not is_animation:  # a palette more than halves the file
                 call("pngquant", "--nofs", "--strip", "--force", "--output", name, name)
             shutil.copyfile(Path(scratch, name), FOLDER / name)
@@ -69,7 +75,7 @@ def main(build, *files):
     try:
         retake(Path(build).resolve(), names)
     except subprocess.CalledProcessError as error:
-        print(f"{error.stderr}orrery: pictures: failed: {shlex.join(map(str, error.cmd))}", file=sys.stderr)
+        print(f"{error.stderr or ''}orrery: pictures: failed: {shlex.join(map(str, error.cmd))}", file=sys.stderr)
         return 3
     return 0
 

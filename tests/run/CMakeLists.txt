@@ -6,7 +6,8 @@ orrery_tests_need(orrery)
 
 # The twin is the `orrery` command built by a different compiler at a different optimisation level. Its runs must have
 # the same fingerprints.
-# It takes minutes to build, so ctest registers these two tests only for `./orrery test --all` and in CI.
+# It takes minutes to build, so ctest registers these two tests only for `./orrery test --all` and the nightly checks.
+# CI's second compiler is that of the site.
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   set(second_compiler g++)
 else()
@@ -21,7 +22,7 @@ orrery_at_test_time(twin "
       --build-generator [[${CMAKE_GENERATOR}]] --build-noclean --build-target orrery --build-options
       -DCMAKE_CXX_COMPILER=\${compiler} -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS=$<IF:$<CONFIG:Debug>,-O2,-O0>)
     add_test([[run: the twin has the same fingerprints]] [[$<TARGET_FILE:run_tests>]] [twin])
-    set_tests_properties([[run: the twin builds]] PROPERTIES FIXTURES_SETUP twin PROCESSORS 2 TIMEOUT 1800 LABELS long)
+    set_tests_properties([[run: the twin builds]] PROPERTIES FIXTURES_SETUP twin PROCESSORS 2 TIMEOUT 1800 LABELS [[long;nightly]])
     set_tests_properties([[run: the twin has the same fingerprints]] PROPERTIES
-      FIXTURES_REQUIRED twin ENVIRONMENT [[ORRERY_TWIN=${twin}/sim/cli/orrery]] LABELS long)
+      FIXTURES_REQUIRED twin ENVIRONMENT [[ORRERY_TWIN=${twin}/sim/cli/orrery]] LABELS [[long;nightly]])
   endif()")
