@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/value_text.h"
+#include "input/operating_system.h"
 #include "text/words.h"
 
 namespace orrery {
@@ -40,9 +41,9 @@ std::string first_sentence(std::string_view text) {
 
 // "Parse error at FILE:LINE: what": takes LINE out and leaves what.
 std::optional<int> take_place(std::string_view& text, std::string_view loaded) {
-  constexpr std::string_view kInMemory = "Parse error at /proc/self/fd/";
+  const std::string in_memory = "Parse error at " + os::memory_file_prefix();
   const std::string start = fmt::format("Parse error at {}:", loaded);
-  if (!starts_with(text, start) && !starts_with(text, kInMemory)) return std::nullopt;
+  if (!starts_with(text, start) && !starts_with(text, in_memory)) return std::nullopt;
   text.remove_prefix(starts_with(text, start) ? start.size() : text.find(':') + 1);
   int line = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), line);
