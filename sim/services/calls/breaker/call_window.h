@@ -59,7 +59,7 @@ class TimeWindow {
 
  private:
   std::int64_t bucket_of(Instant now) const;
-  std::size_t slot_of(std::int64_t bucket) const { return static_cast<std::size_t>(bucket) % ring_.size(); }
+  std::size_t slot_of(std::int64_t bucket) const { return static_cast<std::uint64_t>(bucket) % ring_.size(); }
   // Of the buckets that are no longer in the window once `bucket` is its latest.
   CallCounts expired_by(std::int64_t bucket) const;
 

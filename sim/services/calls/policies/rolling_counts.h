@@ -33,7 +33,7 @@ class RollingCounts {
   }
 
  private:
-  std::size_t slot(std::int64_t bucket) const { return static_cast<std::size_t>(bucket) % buckets_.size(); }
+  std::size_t slot(std::int64_t bucket) const { return static_cast<std::uint64_t>(bucket) % buckets_.size(); }
   void advance(Instant now) {
     const std::int64_t to = now.since_start() / width_;
     ORRERY_CHECK(to >= current_, "time not to run backwards");
