@@ -5,12 +5,25 @@
 #include "editing/knob_values.h"
 
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
+#include "scenario/loader.h"
 
 namespace orrery::gui {
 
 namespace {
 
 constexpr std::string_view kFaultList = "faults";
+
+EditedText withOverridesInVariant(const run_file::Head& head) {
+  EditedText text = withSeed(head.source, head.seed);
+  const YamlNode root = parse_map(head.source).value_or(empty_map());
+  const std::vector<const YamlNode*> variants = items_at(root, "variants");
+  for (std::size_t i = 0; i < variants.size(); ++i)
+    for (const auto& [path, value] : head.overrides)
+      if (text && text_at(*variants[i], "id") == head.variant)
+        text = with_yaml_value(*text, {"variants", std::to_string(i), "set", path}, flow_yaml(value_node(value)));
+  return text;
+}
 
 }  // namespace
 
@@ -40,7 +53,12 @@ EditedText scenarioOfBranch(const run_file::Head& head) {
   EditedText text = withSeed(head.source, head.seed);
   for (const auto& [path, value] : head.overrides)
     if (text) text = withOverride(*text, head.variant, path, value);
-  return text;
+  const auto isValid = [&](const EditedText& one) {
+    return one && load_scenario_text(scenario_text_as(*one, head.path), {head.variant, {}});
+  };
+  if (head.variant.empty() || head.overrides.empty() || isValid(text)) return text;
+  const EditedText own = withOverridesInVariant(head);
+  return isValid(own) ? own : text;
 }
 
 }  // namespace orrery::gui

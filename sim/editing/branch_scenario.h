@@ -16,7 +16,8 @@ EditedText withOverride(const std::string& text, const std::string& variant, con
 // The text that runs as it does with `--seed`.
 EditedText withSeed(const std::string& text, std::uint64_t seed);
 
-// Run with the same variant, the text gives the same run.
+// Run with the same variant, the text gives the same run. The changes apply to all variants, or only to this one if
+// they would make another invalid, as a fault does on a node that it lacks.
 EditedText scenarioOfBranch(const run_file::Head& head);
 
 }  // namespace orrery::gui

@@ -25,8 +25,8 @@ export const linkTo = (text, name = "mine.yaml") => `#scenario=${encodeURICompon
 /** The output of the native program for a text. */
 export function native(command, text, ...options) {
   writeFileSync(join(scratch, "native.yaml"), text);
-  const { stdout, stderr, status } = spawnSync(resolve(ORRERY_PROGRAM), [command, "native.yaml", ...options], { cwd: scratch, encoding: "utf8", maxBuffer: 1e9 });
-  assert.ok([0, 1, 4].includes(status), stderr);
+  const { stdout, stderr, status, error } = spawnSync(resolve(ORRERY_PROGRAM), [command, "native.yaml", ...options], { cwd: scratch, encoding: "utf8", maxBuffer: 1e9 });
+  assert.ok([0, 1, 4].includes(status), error ?? stderr);
   return stdout;
 }
 

@@ -63,6 +63,15 @@ for (const scenario of library.filter((name, i) => ORRERY_ALL || name.includes("
   });
 }
 
+test("a node that another variant lacks can be crashed", async () => {
+  const ask = await start({ scenario: "strangler-fig/facade-dies", variant: "two", trace: "/tmp/run" }), original = ask("read").text;
+  ask("run");
+  const node = ask("open").run.nodes.findIndex(({ name }) => name === "facade-2");
+  const { text } = ask("act", { at: 1234567, subject: { node }, fault: 0, duration: 4 });
+  for (const [variant, ...change] of [["one"], ["two", "--set", "faults.break-1={ at: 1234567ns, crash: facade-2 }"]])
+    assert.equal(nativeRun(text, "--variant", variant).fingerprint, nativeRun(original, "--variant", variant, ...change).fingerprint);
+});
+
 test("three times the load is three times the operations, for each arrival process", async () => {
   for (const arrivals of ["constant rate=3000/min", "poisson rate=50/s", "ramp from=10/s to=90/s over=20s", "burst rate=100/s size=50 every=1s",
     "sessions rate=40/s requests=2 think=exponential mean=10ms", "closed think=uniform 10ms..20ms"]) {
