@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "input/data_files.h"
 #include "editing/knob_values.h"
+#include "input/data_files.h"
 #include "models/references.h"
 #include "patterns/registry.h"
 #include "scenario/checks/check_links.h"

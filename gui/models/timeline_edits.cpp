@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "experiment/planning/measures.h"
 #include "editing/branch_scenario.h"
 #include "editing/knob_values.h"
+#include "experiment/planning/measures.h"
 #include "patterns/registry.h"
 #include "presentation/claim/captions.h"
 #include "presentation/claim/sampler.h"

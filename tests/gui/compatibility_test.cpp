@@ -1,8 +1,8 @@
 // The window with aliases and with runs recorded by other versions.
+#include "editing/knob_values.h"
 #include "gui/patience.h"
 #include "gui/run_files.h"
 #include "input/installation.h"
-#include "editing/knob_values.h"
 #include "presenters/branches.h"
 #include "run_file/sqlite.h"
 

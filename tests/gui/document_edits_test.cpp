@@ -8,10 +8,10 @@
 
 #include <catch2/catch.hpp>
 
+#include "editing/branch_scenario.h"
 #include "experiment/planning/plan.h"
 #include "gui/run_files.h"
 #include "models/blocks.h"
-#include "editing/branch_scenario.h"
 #include "models/qt_text.h"
 #include "models/references.h"
 #include "models/save_file.h"

@@ -9,9 +9,9 @@
 
 #include <catch2/catch.hpp>
 
+#include "editing/branch_scenario.h"
 #include "gui/gallery_window.h"
 #include "gui/patience.h"
-#include "editing/branch_scenario.h"
 #include "presenters/branches.h"
 #include "views/common/failure_note.h"
 #include "views/editor/editor_desk.h"

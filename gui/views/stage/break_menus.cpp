@@ -241,7 +241,7 @@ void BreakMenus::addFreely(QMenu& menu, const QString& suggestion) {
       const std::string error = errorOfOverrides(file, overridesWith(file, {}, {text.toStdString()}, at));
       if (error.empty()) {
         dialog->deleteLater();
-        return emit wanted({text, text, {text.toStdString()}}, at);
+        return emit wanted({{}, text.toStdString(), {text.toStdString()}}, at);
       }
       // The dialog comes back with the error, and with the text as it was typed.
       dialog->setLabelText(
