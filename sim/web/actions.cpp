@@ -16,8 +16,9 @@ struct Offers {
     const Json& given = request.at("subject");
     subject = {given.value("type", ""), given.value("name", ""), given.value("node", kNoNode),
                given.value("peer", kNoNode)};
-    if (!run.source.scenario) throw std::runtime_error("the run's scenario cannot be read");
-    const gui::RunMoment moment{*run.source.scenario, run.file, frame, run.source.marks};
+    const std::optional<Scenario>& scenario = run.source.scenario;
+    if (!scenario) throw std::runtime_error("the run's scenario cannot be read");
+    const gui::RunMoment moment{*scenario, run.file, frame, run.source.marks};
     if (subject.peer != kNoNode) {
       const auto [from, to] = gui::endsOf(run.file, subject);
       title = from + " ↔ " + to;
@@ -55,6 +56,8 @@ gui::AdminCommand chosen_command(const Offers& offers, const Json& request) {
   std::vector<gui::SettingChange> answers(command.asks.size());
   for (std::size_t i = 0; i < answers.size(); ++i)
     answers[i] = gui::changeOf(command.asks[i], request.at("answers").at(i).get<std::string>());
+  if (command.asksPolicies && std::ranges::all_of(answers, [](const auto& one) { return one.yaml.empty(); }))
+    throw std::runtime_error("Enter a new value for at least one setting.");
   return answers.empty() ? command : command.answered(answers);
 }
 

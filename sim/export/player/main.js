@@ -139,7 +139,7 @@ addEventListener("keydown", event => {
   command[2]();
 });
 allEventsBox().onchange = view.draw;
-element("log").onscroll = () => allEventsBox().checked && drawEveryEvent();
+element("log").onscroll = () => view.run && allEventsBox().checked && drawEveryEvent();
 element("history").onwheel = event => {
   // Without Ctrl, the wheel scrolls a panel's lanes.
   if (currentPanel() && !event.ctrlKey) return;

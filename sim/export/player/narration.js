@@ -54,7 +54,8 @@ export function drawEveryEvent() {
       explain(i);
     }));
   }
-  const height = count * rowPitch(), top = log.scrollTop - (log.scrollTop / rowPitch() - first) * ROW_HEIGHT;
+  const height = count * rowPitch() + log.clientHeight * (1 - rowPitch() / ROW_HEIGHT);
+  const top = Math.max(0, log.scrollTop - (log.scrollTop / rowPitch() - first) * ROW_HEIGHT);
   Object.assign(element("every").style, { height: height + "px", paddingTop: top + "px" });
   element("every").replaceChildren(...rows);
 }

@@ -97,6 +97,7 @@ runSource.pick = ({ subject, node, event }, { clientX, clientY, target }) => {
   openCard(subject ?? { node });
   return true;
 };
+addEventListener("ran", () => card.close());
 card.addEventListener("click", ({ target }) => target === card && card.close());
 new ResizeObserver(() => Object.assign(card.style, {
   left: clamp(anchor.x - card.offsetWidth / 2, 8, innerWidth - card.offsetWidth - 8) + "px",

@@ -30,7 +30,7 @@ async function runBatch(title, batch) {
   body.replaceChildren();
   element("batch-running").hidden = false;
   if (!dialog.open) dialog.showModal();
-  const conclusion = await batch(mine.signal).catch(error => messageOf(error) || `Cancelled. ${element("batch-status").textContent}`);
+  const conclusion = await batch(mine.signal).catch(error => messageOf(error) || "Cancelled");
   mine.abort();
   if (work !== mine) return;
   showProgress(conclusion, 1);

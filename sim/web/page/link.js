@@ -1,4 +1,4 @@
-// A link holds a scenario in its fragment, which a browser sends to no server. Whoever made the link is not trusted.
+// A link holds a scenario in its fragment, which a browser sends to no server. A link is untrusted input.
 import { gallery } from "./controls.js";
 import { fromBase64, gzipped } from "./streams.js";
 

@@ -31,7 +31,8 @@ export async function showVerdict(shown) {
   const results = [shown.result], others = outline.variants.filter(({ id }) => id !== order.variant);
   setText(element("story-text"), story);
   setText(element("fingerprint"), fingerprint);
-  setText(element("verdict"), view.run.result = "");
+  view.run.result = "";
+  for (const id of ["verdict", "outcome", "checks", "accounts"]) element(id).replaceChildren();
   await drawVerdict(shown, results, !others.length);
   if (!others.length) return;
   await new Promise(resolve => setTimeout(resolve, RIVAL_DELAY_MS));
