@@ -103,8 +103,8 @@ function(orrery_test_part name program tag part)
   set_tests_properties("${name}" PROPERTIES ENVIRONMENT "ORRERY_TEST_PART=${part}")
 endfunction()
 
-# orrery_long_test(NAME [sweep|nightly]): a plain `./orrery test` omits this test. CI runs a third of a `sweep`, and
-# leaves a `nightly` one to .ci/nightly.
+# orrery_long_test(NAME [sweep|nightly]): a plain `./orrery test` omits this test. CI leaves both kinds to .ci/nightly,
+# which runs a third of a `sweep`.
 function(orrery_long_test name)
   set_property(TEST "${name}" PROPERTY LABELS long ${ARGN})
 endfunction()

@@ -28,7 +28,7 @@ def sample(items, every, turn=0):
 
 
 def sweep(items, every, turn=0):
-    """Like `sample`, for work that CI cannot afford either: it takes a third, which ORRERY_TURN rotates."""
+    """Like `sample`, for longer work: the nightly checks take a third, which ORRERY_TURN rotates."""
     items = sample(items, every, turn)
     if IS_QUICK or not os.environ.get("ORRERY_CI") or os.environ.get("ORRERY_ALL"):
         return items
