@@ -8,7 +8,7 @@
 namespace orrery::cli {
 
 // Commands of these groups get a line together in the program's help.
-inline constexpr const char* kBuildGroup = "Build, test and measure";
+inline constexpr const char* kBuildGroup = "Build and test";
 inline constexpr const char* kHelpGroup = "Get help";
 
 class HelpFormatter final : public CLI::Formatter {
