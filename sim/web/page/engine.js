@@ -1,6 +1,6 @@
 // The Workers that run the simulator. The page itself never computes, so it cannot freeze.
 import { clamp, element } from "../../export/player/support.js";
-import { fromBase64, gzipped } from "./streams.js";
+import { fromBase64, gzipStream } from "./streams.js";
 
 /** @typedef {import("./types.js").Answers} Answers */
 
@@ -10,10 +10,11 @@ const MOST_WORKERS = 8;
 /** Fewer on a device with little memory, if the browser reports its gigabytes. */
 export const MOST_EVENTS = Math.min(10e6, 1.25e6 * (Reflect.get(navigator, "deviceMemory") ?? 8));
 
+// The module is compiled while it is downloaded and decompressed.
 async function compile() {
-  const { dataset: { href }, textContent } = element("engine"), response = href ? await fetch(href) : undefined;
-  if (response && !response.ok) throw new Error(`${href}: status ${response.status}`);
-  return WebAssembly.compile(await gzipped("DecompressionStream", await response?.blob() ?? fromBase64(textContent ?? "")));
+  const { dataset: { href }, textContent } = element("engine"), response = href ? await fetch(href) : new Response(fromBase64(textContent ?? ""));
+  if (!response.ok) throw new Error(`${href}: status ${response.status}`);
+  return WebAssembly.compileStreaming(new Response(gzipStream("DecompressionStream", response), { headers: { "Content-Type": "application/wasm" } }));
 }
 
 const compiled = compile();
@@ -66,16 +67,20 @@ export class Engine {
   }
 }
 
-let spare = new Engine(), desk = new Engine();
+/** @type {Engine | undefined} */
+let spare = new Engine();
+let desk = new Engine();
+// The next engine starts after a run is shown, so that it does not compete with that run.
+addEventListener("ran", () => spare = spare ?? new Engine());
 
 /**
- * An engine that was started in advance.
+ * A new engine; if possible, one that was started in advance.
  * @param {AbortSignal} signal ends it
  */
 export function takeEngine(signal) {
   signal.throwIfAborted();
-  const engine = spare;
-  spare = new Engine();
+  const engine = spare ?? new Engine();
+  spare = undefined;
   signal.addEventListener("abort", () => engine.end());
   return engine;
 }

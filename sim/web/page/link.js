@@ -14,7 +14,7 @@ const KEYS = ["scenario", "variant", "seed", "at", "run", "text"];
 export async function fragmentOf({ text, ...rest }) {
   const options = new URLSearchParams(Object.entries(rest).filter(([, value]) => (value ?? "") !== "").map(([key, value]) => [key, String(value)]));
   if (text !== undefined) {
-    const binary = Array.from(await gzipped("CompressionStream", new Blob([text])), byte => String.fromCharCode(byte)).join("");
+    const binary = Array.from(await gzipped("CompressionStream", text), byte => String.fromCharCode(byte)).join("");
     options.set("text", btoa(binary).replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, ""));
   }
   const fragment = "#" + options.toString().replace(/%2F/g, "/");

@@ -1,11 +1,16 @@
 // Compression by the browser.
 
+/** @typedef {"CompressionStream" | "DecompressionStream"} Direction */
+
+/** @param {Direction} direction @param {Response} input */
+export const gzipStream = (direction, { body }) => /** @type {ReadableStream} */ (body).pipeThrough(new (Reflect.get(self, direction))("gzip"));
+
 /**
  * Gives up beyond `most` bytes of output, so that a small input cannot fill the memory.
- * @param {"CompressionStream" | "DecompressionStream"} direction @param {Blob} input
+ * @param {Direction} direction @param {string | Uint8Array} input
  */
 export async function gzipped(direction, input, most = Infinity) {
-  const reader = input.stream().pipeThrough(new (Reflect.get(self, direction))("gzip")).getReader(), chunks = [];
+  const reader = gzipStream(direction, new Response(input)).getReader(), chunks = [];
   for (let size = 0, chunk; !(chunk = await reader.read()).done;) {
     if ((size += chunk.value.length) > most) throw new RangeError(`its text is longer than ${most} bytes`);
     chunks.push(chunk.value);
@@ -17,5 +22,5 @@ export async function gzipped(direction, input, most = Infinity) {
 export function fromBase64(text) {
   const binary = atob(text), bytes = new Uint8Array(binary.length);
   for (let i = 0; i < bytes.length; ++i) bytes[i] = binary.charCodeAt(i);
-  return new Blob([bytes]);
+  return bytes;
 }
