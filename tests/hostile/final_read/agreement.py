@@ -4,9 +4,10 @@ from collections import Counter
 ONLY_LEDGER, ONLY_READ, DIFFERENT = "only the ledger", "only the final read", "different counts"
 EQUAL, NO_EVIDENCE, NEITHER = "equal loss", "no evidence", "neither"
 EARLY_ALARM = "early alarm"
-DISAGREEMENTS = (ONLY_LEDGER, ONLY_READ, DIFFERENT, EARLY_ALARM)
+OTHER_VALUES, UNEXPLAINED, EQUAL_DAMAGE = "different values", "unexplained", "equal damage"
+DISAGREEMENTS = (ONLY_LEDGER, ONLY_READ, DIFFERENT, OTHER_VALUES, UNEXPLAINED, EARLY_ALARM)
 # A system has the first outcome that one of its accounts has.
-OUTCOMES = (*DISAGREEMENTS, EQUAL, NO_EVIDENCE, NEITHER)
+OUTCOMES = (*DISAGREEMENTS, EQUAL, EQUAL_DAMAGE, NO_EVIDENCE, NEITHER)
 PARTS = ("kept", "pending", "set_aside", "lost", "unknown")
 
 

@@ -11,57 +11,75 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parent.parent / "sweep"))
 
-from agreement import DISAGREEMENTS, NO_EVIDENCE, OUTCOMES, compare  # noqa: E402
+from agreement import DISAGREEMENTS, OUTCOMES, compare  # noqa: E402
 from generator import Design  # noqa: E402
 from judge import History  # noqa: E402
 from options import parse_arguments  # noqa: E402
 from runner import scenario_text  # noqa: E402
+from value_agreement import compare_values  # noqa: E402
+from value_generator import ValueDesign  # noqa: E402
+from value_judge import judge_values  # noqa: E402
 
-ERROR, LOSS, NO_LOSS = "error", "loss", "no loss"
-OUTCOMES_WITHOUT_LEDGER = (LOSS, NO_EVIDENCE, NO_LOSS)
+ERROR = "error"
 VERDICT_EXIT_CODES = (0, 1, 4)
 RUN_SECONDS_MAX = 120
 
 
+def draw(seed):
+    """Odd seeds draw the value families, and even seeds the loss families."""
+    return (ValueDesign if seed % 2 else Design)(seed // 2)
+
+
+def select(seeds, families):
+    """`families` is empty for all, or a comma-separated list in which `values` and `loss` stand for several."""
+    names = {name.strip() for name in families.split(",")}
+    return [seed for seed in seeds if not families or names & {"values" if seed % 2 else "loss", draw(seed).family}]
+
+
 def run(text, *options):
-    """The ledger of one run; None if the program reports none."""
+    """The ledger of one run."""
     process = subprocess.run([os.environ["ORRERY_PROGRAM"], "run", "-", "--json", *options], input=text,
                              capture_output=True, text=True, timeout=RUN_SECONDS_MAX)
     if process.returncode not in VERDICT_EXIT_CODES:
         raise RuntimeError(f"exit code {process.returncode}: {' '.join(process.stderr.splitlines()[:2])}")
-    result = json.loads(process.stdout)
-    return result["runs"][0].get("data", result.get("data"))
+    data = json.loads(process.stdout)["runs"][0].get("data")
+    if data is None:
+        raise RuntimeError("`orrery run --json` reports no ledger")
+    return data
 
 
 def read_finally(design):
-    """The findings of the final read, and the ledger of the same run."""
+    """The findings about lost writes, those about values, and the ledger of the same run."""
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "run.orrery"
         data = run(scenario_text(design.scenario), "--trace", path)
         history = History(path)
-    return [history.judge(witness) for witness in design.witnesses], data
+    losses = [history.judge(witness) for witness in design.witnesses]
+    return losses, [judge_values(history, subject, losses) for subject in design.subjects], data
 
 
 class Report:
-    """What one seed showed. `accounts` has (outcome, groups, text) for each witness."""
+    """What one seed showed. `accounts` has (outcome, groups, text) for each witness and each subject."""
 
     def __init__(self, seed):
-        design = Design(seed)
+        design = draw(seed)
         self.seed, self.family, self.cut_ms = seed, design.family, design.cut_ms
-        self.text, self.has_ledger, self.loses_data = scenario_text(design.scenario), False, False
+        self.text, self.loses_data, self.has_wrong_values = scenario_text(design.scenario), False, False
         try:
-            findings, data = read_finally(design)
-            self.has_ledger = data is not None
-            self.loses_data = any(finding.missing and not finding.no_evidence for finding in findings)
-            data_at_cut = self.has_ledger and run(self.text, "--until", f"{self.cut_ms}ms")
+            losses, values, data = read_finally(design)
+            data_at_cut = run(self.text, "--until", f"{self.cut_ms}ms")
         except (RuntimeError, subprocess.TimeoutExpired) as error:
             self.accounts = [(ERROR, "the run", str(error))]
             return
+        self.loses_data = any(finding.missing and not finding.no_evidence for finding in losses)
+        self.has_wrong_values = any(finding.is_wrong() for finding in values)
         self.accounts = []
-        for finding in findings:
-            outcome, text = compare(finding, data, data_at_cut) if self.has_ledger else (
-                NO_EVIDENCE if finding.no_evidence else LOSS if finding.missing else NO_LOSS, "")
+        for finding in losses:
+            outcome, text = compare(finding, data, data_at_cut)
             self.accounts.append((outcome, " + ".join(finding.witness.groups), text))
+        for finding in values:
+            outcome, text = compare_values(finding, data, data_at_cut, self.cut_ms * 1_000_000)
+            self.accounts.append((outcome, "values of " + " + ".join(finding.subject.groups), text))
 
     def failures(self):
         return [f"seed {self.seed} ({self.family}, cut at {self.cut_ms}ms), {groups}: {outcome}: {text}"
@@ -91,21 +109,26 @@ def sweep(seeds, jobs, folder):
                 folder.mkdir(parents=True, exist_ok=True)
                 (folder / f"ledger-{report.seed}.yaml").write_text(report.text)
                 print(*report.failures(), sep="\n", flush=True)
-    has_ledger, failed = any(report.has_ledger for report in reports), sum(bool(r.failures()) for r in reports)
-    print_table(reports, (ERROR, *(OUTCOMES if has_ledger else OUTCOMES_WITHOUT_LEDGER)))
+    failed = sum(bool(report.failures()) for report in reports)
+    print_table(reports, (ERROR, *OUTCOMES))
     print(f"The final read finds loss in {sum(report.loses_data for report in reports)} of {len(reports)} systems")
+    wrong = [report.seed for report in reports if report.has_wrong_values]
+    print(f"{len(wrong)} of {len(reports)} systems end with wrong values, "
+          f"{sum(seed % 2 for seed in wrong)} of them in the value families")
     if failed:
         print(f"{failed} failed. To reproduce one: ./orrery run {folder / 'ledger-SEED.yaml'}")
-    if not has_ledger:
-        print("Nothing was compared: `orrery run --json` reports no ledger")
-    return 0 if has_ledger and not failed else 1
+    return 1 if failed else 0
 
 
 def main():
     arguments = parse_arguments("./orrery sweep ledger", __doc__)
     if arguments.show is None:
-        return sweep(arguments.seeds, arguments.jobs, arguments.out)
-    print(scenario_text(Design(arguments.show).scenario), end="")
+        seeds = select(arguments.seeds, os.environ.get("ORRERY_FAMILIES", ""))
+        if not seeds:
+            print("orrery sweep ledger: none of these seeds draws a family in ORRERY_FAMILIES", file=sys.stderr)
+            return 2
+        return sweep(seeds, arguments.jobs, arguments.out)
+    print(scenario_text(draw(arguments.show).scenario), end="")
     return 0
 
 

@@ -1,4 +1,4 @@
-"""One seed's system, its faults, and the witnesses that show where each write has arrived.
+"""The loss families: a system, its faults, and the witnesses that show where each write has arrived.
 
     0 s .. 3 s   `writer` writes keys 1, 2, 3 ... under faults, which have all ended at 4.5 s
     settled      `probe` writes a few more keys. A consumer that processes them has drained its backlog
@@ -6,17 +6,14 @@
 
 Every timeout is short enough for the system to settle in between.
 """
-from random import Random
-
+from builder import BROKERS, FAULTS_END_MS, LOAD_MS, PATIENT, Builder
 from judge import DEPOSIT_BASE, Witness
+from value_judge import Subject
 
-RATE, LOAD_MS, FAULTS_END_MS = 25, 3000, 4500
+RATE = 25
 WRITES, PROBES = RATE * LOAD_MS // 1000, 12
 STORES = ["service", "database", "raft", "shard", "redis", "replica-shard", "dynamo", "cassandra", "event-store"]
-BROKERS = ["broker", "topic", "mqtt-broker"]
 FAMILIES = STORES + ["database", "by-key", "facade", "facade with capture", "dual write", "broker"] + BROKERS
-PATIENT = {"timeout": "300ms", "retry": {"max_attempts": 6, "backoff": "20ms..100ms"}}
-LEADERS = {"database": "primary", "raft": "leader"}
 # inserts: each key is written once. deposits: two writers add different amounts to the same keys.
 # overwrites: each key is put twice. That would hide an erased first write, so nothing in such a system erases data.
 # one key: MQTT clients publish numbered messages to one topic.
@@ -27,14 +24,12 @@ WORKLOADS = {**dict.fromkeys(["database", "shard", "redis", "event-store", "by-k
              "mqtt-broker": ["inserts", "inserts", "one key"]}
 
 
-class Design:
+class Design(Builder):
     """`scenario` is the system and its faults; `witnesses` has one entry for each account of the ledger."""
 
     def __init__(self, seed, has_faults=True):
-        self.random = Random(seed)
+        super().__init__(seed)
         self.family = FAMILIES[seed % len(FAMILIES)]
-        self.groups, self.witnesses, self.links, self.commands = {}, [], [], []
-        self.targets = []  # the groups that faults may hit
         # Cassandra delivers hints every 10 s, and a topic redelivers to a read model after 10 s.
         self.settled_ms = 17000 if self.family == "cassandra" else 15000
         self.workload = self.pick(*WORKLOADS.get(self.family, ["inserts"]))
@@ -44,46 +39,10 @@ class Design:
         else:
             self.add_storage()
         faults = self.draw_faults() if has_faults else []
-        writers = " and ".join(name for name in self.groups if name.startswith("writer"))
-        # After the cut, an admin command or an erased position could make a consumer read again what it had missed.
-        rewinds = [int(fault["at"].removesuffix("ms")) for fault in faults if "disk" in fault or fault in self.commands]
-        self.cut_ms = max(self.pick(LOAD_MS, self.random.randint(1000, FAULTS_END_MS)), 1 + max(rewinds, default=0))
+        self.cut_ms = max(self.pick(LOAD_MS, self.random.randint(1000, FAULTS_END_MS)), self.earliest_cut_ms(faults))
         if self.workload == "one key":
             faults.append({"at": "1ms", "start": "probe"})  # a client numbers its messages from its start time
-        self.scenario = {
-            "orrery": 1, "title": f"Final read {seed}, {self.family}", "seed": seed,
-            "run_for": f"{self.settled_ms + 3500}ms",
-            "network": {"preset": "lan", "stream": {"reset_after": "1s", "retransmit_limit": "400ms"}},
-            "system": self.groups, "faults": faults + [{"at": f"{LOAD_MS + 10}ms", "stop": writers, "grace": "3s"}]}
-
-    def pick(self, *choices):
-        return self.random.choice(choices)
-
-    def chance(self, probability):
-        return self.random.random() < probability
-
-    def maybe(self, probability, **settings):
-        return settings if self.chance(probability) else {}
-
-    def add(self, name, kind, is_target=True, **settings):
-        taken = sum(other.split("-")[0] == name for other in self.groups)
-        name += f"-{chr(ord('a') + taken)}" if taken else ""
-        self.groups[name] = {"kind": kind, **settings}
-        if is_target:
-            self.targets.append(name)
-        return name
-
-    def call(self, caller, target, policies=None):
-        if policies is None:
-            policies = {"timeout": self.pick("100ms", "300ms"), **self.maybe(0.6, retry={})}
-        if self.groups[target]["kind"] in (*LEADERS, "controller"):
-            policies = {**policies, "balance": "leader"}
-        if self.groups[target].get("like") == "cassandra":
-            policies = {**policies, "consistency": "ALL", "write_consistency": self.pick("ONE", "QUORUM", "ALL")}
-        self.groups[caller].setdefault("calls", {})[target] = policies
-        if caller in self.targets or caller == "writer":
-            self.links.append((caller, target))
-        return self.groups[caller]["calls"][target]
+        self.scenario = self.make_scenario(self.family, self.settled_ms + 3500, faults)
 
     def add_writers(self, kind, **settings):
         keys = [{"keys": f"increasing uses={2 if self.workload == 'overwrites' else 1}"},
@@ -128,7 +87,15 @@ class Design:
             self.call(front, behind).update(self.draw_fallback(0.2))
         self.add_clients(front, {"operation": "deposit", "value": 1} if self.data == "accounts" else {
             "mix": {"put": "100%"}})
-        self.witnesses.append(Witness(stores, "store", "reads", self.add_reader(front)))
+        reader = self.add_reader(front)
+        self.add_subjects(stores, reader)
+        self.witnesses.append(Witness(stores, "store", "reads", reader))
+
+    def add_subjects(self, stores, reader):
+        # The reader of a facade sees only one side, so it cannot tell how many keys differ.
+        source = Subject(stores, reader, "unknown" if "facade" in self.groups else "original", stores)
+        self.subjects = [source] + [Subject(view.groups, view.observer, "copy", list(self.groups), source)
+                                    for view in self.witnesses if view.method == "reads"]
 
     def add_proxy(self):
         return self.add("proxy", "ambassador", count=self.pick(1, 2))
@@ -162,73 +129,6 @@ class Design:
                 self.call(caller, store)
         return callers[0]
 
-    def add_store(self, family):
-        """Returns the group that clients call, and the group that has the data."""
-        if family in ("shard", "redis", "replica-shard"):
-            return self.add_shards(family)
-        if family == "event-store":
-            store = self.add("events", "event-store", delivery={
-                "deadline": "500ms", "max_attempts": self.pick(2, 11, 11), "checkpoint_after": "300ms"})
-            handler = self.add("commands", "command-handler", count=self.pick(1, 2), store=store, timeout="200ms",
-                               event_ids=self.pick("command", "command", "fresh"))
-            self.links.append((handler, store))
-            return handler, store
-        if family == "service":
-            store = self.add("db", "service", data=self.data, workers=16, service_time="1ms",
-                             **self.maybe(0.25, feed=self.pick({"outbox": False}, {"numbers": "at-begin"})))
-        elif family == "database":
-            store = self.add_database()
-        elif family == "raft":
-            store = self.add("db", "raft", count=self.pick(1, 3, 3), heartbeat="100ms", election_timeout="300ms..600ms",
-                             data=self.data, **self.maybe(0.3, snapshot_after=20))
-            self.offer(0.2, {"transfer": f"leader of {store}"})
-        else:
-            # Reads ask every replica, so that the final read is not merely stale.
-            replicas = self.pick(1, 2, 3, 3)
-            store = self.add("db", "quorum-store", like=family, count=self.pick(3, 4), replication_factor=replicas,
-                             reads=replicas, writes=self.random.randint(1, replicas), timeout="200ms",
-                             **self.maybe(0.2, repair="2s"))
-            if family == "cassandra":
-                self.groups[store].update(commitlog_sync=self.pick("periodic", "batch"),
-                                          hinted_handoff_enabled=self.chance(0.7))
-        return store, store
-
-    def add_database(self):
-        count = self.pick(1, 2, 3, 3)
-        store = self.add("db", "database", count=count, data=self.data)
-        if count > 1:
-            commit = self.pick("asynchronous", "asynchronous", "synchronous", "remote-apply")
-            self.groups[store].update(
-                commit=commit, failover={"after": self.pick("400ms", "800ms"), "fencing": self.chance(0.7)},
-                slots={"failover": self.chance(0.6)}, feed={"wait_for_standbys": self.chance(0.5)},
-                **self.maybe(0.3 * (commit != "asynchronous"), synchronous_timeout="100ms"))
-            self.offer(0.25, {"promote": f"any standby of {store}"})
-            self.offer(0.15, {"switchover": f"primary of {store}"})
-        return store
-
-    def add_shards(self, family):
-        shards, replicas = self.pick(2, 3), {"shard": 1, "redis": self.pick(1, 2, 2), "replica-shard": 3}[family]
-        if family != "shard":
-            shards = 3 if family == "redis" else 2
-        store = self.add("db", "shard" if family == "redis" else family, count=shards * replicas,
-                         replication_factor=replicas, directory="directory", data=self.data)
-        if family == "redis":
-            self.groups[store].update(hand_over="redis", node_timeout="800ms")
-            self.offer(0.4 * (replicas > 1), {"cluster-failover": f"{store}-{self.pick(2, 4, 6)}",
-                                              "mode": self.pick("planned", "force", "takeover")})
-        elif family == "replica-shard":
-            self.groups[store].update(heartbeat="100ms", election_timeout="300ms..600ms")
-        members, last = self.pick(shards - 1, shards), f"{store}-{(shards - 1) * replicas + 1}"
-        self.add("directory", "shard-directory", self.chance(0.3), shards=store, chunks=self.pick(4, 12), items=0,
-                 members=members)
-        if members < shards:
-            self.offer(0.9, {"add-shard": last})
-        else:
-            self.offer(0.5, {self.pick("remove-shard", *["give-up-shard"] * (self.workload != "overwrites")): last})
-        router = self.add("router", "shard-router", directory="directory", refresh="1s")
-        self.call(router, store, {"timeout": "100ms", "retry": {"max_attempts": 4, "backoff": "10ms..50ms"}})
-        return router, store
-
     def add_messaging(self):
         broker = self.add_broker(self.family)
         if self.workload == "one key":
@@ -241,29 +141,6 @@ class Design:
                              **self.maybe(self.family == "broker", metadata_age="1s"))
         self.links.append(("writer", broker))
         self.add_consumers(broker)
-
-    def draw_producer(self, broker):
-        kind = self.groups[broker]["kind"]
-        if kind == "mqtt-broker":
-            return {}
-        return {"request_timeout": "400ms", "retry_backoff": "50ms..200ms", "delivery_timeout": self.pick("1s", "120s"),
-                **self.maybe(0.4 * (kind == "broker"), acks=self.pick("none", "leader", "leader"))}
-
-    def add_broker(self, kind=None):
-        kind = kind or self.pick(*BROKERS)
-        if kind == "topic":
-            return self.add("bus", kind)
-        if kind == "mqtt-broker":
-            saves = self.pick({"autosave_on_changes": 1}, {"autosave_interval": "500ms"})
-            return self.add("bus", kind, **self.maybe(0.7, persistence=True, **saves), **self.maybe(0.2, max_queued=15))
-        broker = self.add("bus", kind, partitions=self.pick(1, 2, 3), initial_delay=self.pick("0ms", "0ms", "300ms"),
-                          flush=self.pick("100ms", "1s"), **self.maybe(0.2, retention=self.pick("600ms", "2s")))
-        if self.chance(0.5):
-            self.groups[broker].update(count=3, replication_factor=self.pick(2, 3), min_in_sync=self.pick(1, 2),
-                                       unclean_election=self.chance(0.3), heartbeat="250ms", session="800ms",
-                                       lag_max="800ms")
-            self.call(broker, self.add("controller", "controller", False), {"timeout": "200ms"})
-        return broker
 
     def add_consumers(self, source, depth=0):
         kind = self.groups[source]["kind"]
@@ -278,9 +155,6 @@ class Design:
             choices += [own[kind]] * 3
         for _ in range(self.pick(1, 1, 2) if depth == 0 else 1):
             self.links.append((self.pick(*choices)(source, depth), source))
-
-    def link_to(self, source):
-        return {"subscribes_to" if self.groups[source]["kind"] in BROKERS else "follows": source}
 
     def add_sink(self, consumer):
         if "sink" not in self.groups:
@@ -358,10 +232,6 @@ class Design:
         self.witnesses.append(Witness([device], "consumer", "effects", device))
         return device
 
-    def offer(self, probability, command):
-        if self.chance(probability):
-            self.commands.append({"at": f"{self.random.randint(300, LOAD_MS)}ms", **command, "optional": True})
-
     def draw_faults(self):
         loses_disks = self.workload != "overwrites" and self.chance(0.35)
         faults = [self.draw_fault(loses_disks) for _ in range(self.pick(1, 2, 2, 3, 4))]
@@ -369,25 +239,3 @@ class Design:
             faults.append({**self.draw_period(), "skew": f"db-{self.pick(1, 2, 3)}", "optional": True,
                            "by": self.pick("-2s", "-200ms", "200ms", "2s")})
         return self.commands + faults
-
-    def draw_period(self):
-        start_ms = self.random.randint(200, LOAD_MS)
-        length_ms = min(self.pick(50, 300, 700, 1200, 2000), FAULTS_END_MS - start_ms)
-        return {"at": f"{start_ms}ms", "for": f"{length_ms}ms"}
-
-    def draw_fault(self, loses_disks):
-        name = self.pick(*self.targets, *[name for name in self.targets if name.startswith(("db", "events", "bus"))])
-        group = self.groups[name]
-        one = f"{LEADERS[group['kind']]} of {name}" if group["kind"] in LEADERS else (
-            f"{name}-{self.random.randint(1, group.get('count', 1))}")
-        may_crash = self.workload != "overwrites" or group.get("commitlog_sync") != "periodic"
-        verb = self.pick("pause", "partition", "partition", "kill", "stop", *["crash", "crash"] * may_crash)
-        fault = {**self.draw_period(), "optional": True}
-        if verb == "partition":
-            is_internal = group.get("count", 1) > 1 and self.chance(0.7)
-            return {**fault, verb: f"{one} <-> others of {name}" if is_internal else " <-> ".join(
-                self.pick(*self.links))}
-        fault[verb] = self.pick(one, one, name)
-        if verb != "pause" and loses_disks and self.chance(0.7):
-            fault["disk"] = "lose"
-        return fault
