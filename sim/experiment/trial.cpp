@@ -56,11 +56,14 @@ void shorten(RunResult& result) {
 
 std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
 
-// "; db acknowledges before ...", if the violation is a loss that the ledger can explain.
+// "; db acknowledges before ...", if the violation is a loss or a difference that the ledger can explain.
 std::string setting_behind(const DataReport& data, const InvariantFinding::Breach& breach) {
-  for (const DataAccount& account : data.accounts)
+  for (const DataAccount& account : data.accounts) {
     for (const DataIncident& loss : account.losses)
       if (!loss.setting.empty() && breach.text.ends_with(loss.text)) return "; " + loss.setting;
+    for (const DataAnomaly& difference : account.differences)
+      if (breach.text.ends_with(difference.text)) return "; " + difference.setting;
+  }
   return {};
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <tuple>
 #include <utility>
 
 namespace orrery::ledger {
@@ -14,13 +15,15 @@ class Auditor final : private Audit {
  public:
   Auditor(Book& book, World& world) : book_(book), world_(world) {
     world.for_each_message([&](NodeId to, const Envelope& envelope) { inbound_[to].push_back(envelope); });
+    findings_.rows.resize(book.accounts.size());
   }
 
   void ask_network() {
     for (const auto& [to, envelopes] : inbound_)
       for (const Envelope& envelope : envelopes)
         if (const auto* call = envelope.as<ServiceCall>()) carries(call->origin);
-    wants_events_ = wants_settled_ = book_.is_rereading();
+    wants_settled_ = book_.is_rereading();
+    wants_events_ = wants_settled_ || book_.topology.has_hops();
     book_.entries.for_each_acquired([&](const Entry& entry) { wants_events_ = wants_events_ || entry.unsettled > 0; });
   }
 
@@ -38,6 +41,10 @@ class Auditor final : private Audit {
     }
     for (const Row& row : std::exchange(rows_, {}))
       if (counts(row.node, row.partition)) hold(row);
+    for (const auto& [place, offered] : std::exchange(last_offers_, {})) {
+      offers_.push_back(offered);
+      last_events_.push_back(offered);
+    }
     for (const auto& [node, operation, offer] : std::exchange(offers_, {}))
       if (counts(node, offer.partition)) findings_.operations[operation].offers.push_back(offer);
     for (Marked& marked : std::exchange(sent_, {}))
@@ -48,7 +55,21 @@ class Auditor final : private Audit {
       if (book_.stamps.accounts[history] == account_) book_.stamps.all[history].end_audit();
   }
 
-  Findings findings() && { return std::move(findings_); }
+  // A reader that goes back, as after a crash, changes its keys again although it owes nothing.
+  Findings findings() && {
+    const Topology& topology = book_.topology;
+    for (std::uint32_t account = 0; account < topology.size(); ++account) {
+      if (topology[account].source == nullptr) continue;
+      const std::vector<NodeId>& nodes = topology[account].group->nodes;
+      for (const auto& [node, operation, offer] : last_events_)
+        for (const NodeId reader : std::span(nodes.data(), topology[account].is_shared ? 1 : nodes.size()))
+          if (offer.source == topology.index_of(*topology[account].source->to) &&
+              !book_.nodes[index(reader)].is_stuck &&
+              findings_.prospect(topology, operation, reader) == Prospect::coming)
+            findings_.unsettled.emplace(offer.key, account);
+    }
+    return std::move(findings_);
+  }
 
  private:
   struct Row {
@@ -58,6 +79,7 @@ class Auditor final : private Audit {
     std::int64_t key;
     Lineage lineage;
     bool is_to_be_copied;  // to the other side of the facade
+    Value value;
   };
   struct Marked {
     NodeId node;
@@ -86,8 +108,15 @@ class Auditor final : private Audit {
     if (epoch > rank.epoch) rank = {epoch, {}};
     if (epoch == rank.epoch && prevails) rank.prevailing.push_back(node_);
   }
-  void holds(std::int64_t key, Lineage lineage) override { add_row(key, lineage, false); }
-  void holds_timestamp(std::int64_t key, std::int64_t timestamp) override {
+  void holds(std::int64_t key, Lineage lineage, Value value) override { add_row(key, lineage, false, value); }
+  void shows(std::function<Value(std::int64_t)> value_of) override {
+    findings_.views.emplace(account_, std::move(value_of));
+  }
+  void repairs(std::int64_t end, bool only_absent) override {
+    findings_.repairs.push_back({account_, end, only_absent});
+  }
+  void holds_timestamp(std::int64_t key, std::int64_t timestamp, Value value) override {
+    add_value(node_, key, {.order = timestamp, .value = value});
     if (const std::uint32_t* history = book_.stamps.find(account_, key))
       book_.stamps.all[*history].hold(timestamp, is_running() ? Holding::kept : Holding::pending);
   }
@@ -96,6 +125,7 @@ class Auditor final : private Audit {
   }
   void copies_from(NodeId server, std::vector<std::int64_t> positions) override {
     wants_events_ = true;
+    captures_.insert(account_);
     for (const GroupSpec* store : stores_behind(*book_.topology.of(server).group))
       copied_to_[book_.topology.index_of(*store)] = positions;
   }
@@ -103,16 +133,19 @@ class Auditor final : private Audit {
   void will_copy(NodeId server, const StoredEvent& change) override {
     for (const GroupSpec* store : stores_behind(*book_.topology.of(server).group))
       if (const std::uint32_t* history = book_.keys.find(book_.topology.of(store->nodes.front()).home, change.key))
-        book_.keys.all[*history].hold(change.lineage, Holding::pending);
+        hold({node_, own_partition_, *history, change.key, change.lineage, true, {}});
   }
 
   void offers(std::int32_t partition, std::int64_t position, const StoredEvent& event) override {
     if (event.key < 0) return;
-    if (is_wanted(event))
-      offers_.push_back({node_, event.origin.operation, {account_, resolve(partition), position, event.key}});
+    const Offered offered{node_, event.origin.operation, {account_, resolve(partition), position, event.key}};
+    if (is_wanted(event)) offers_.push_back(offered);
+    if (book_.topology.has_hops() &&
+        (!book_.topology[account_].readers.empty() || is_broker(*book_.topology[account_].group->kind)))
+      last_offers_.insert_or_assign({node_, offered.offer.partition, event.key}, offered);
     if (const auto copied = copied_to_.find(account_); copied != copied_to_.end()) {
       const auto at = static_cast<std::size_t>(resolve(partition));
-      if (at >= copied->second.size() || position >= copied->second[at]) add_row(event.key, event.lineage, true);
+      if (at >= copied->second.size() || position >= copied->second[at]) add_row(event.key, event.lineage, true, {});
     }
   }
   void marks_sent(std::int64_t to, const std::set<std::int64_t>& further) override {
@@ -149,6 +182,8 @@ class Auditor final : private Audit {
   bool is_wanted(const StoredEvent& event) const { return wants_settled_ || book_.find(event.origin) != nullptr; }
 
   void promise(NodeId reader, const StoredEvent& event, Prospect prospect) {
+    if (prospect == Prospect::coming && book_.topology.has_hops())
+      findings_.unsettled.emplace(event.key, book_.topology.index_of(reader));
     if (!is_wanted(event)) return;
     Prospect& known = findings_.operations[event.origin.operation].by_reader[book_.topology.reader_of(reader)];
     known = std::max(known, prospect);
@@ -172,19 +207,35 @@ class Auditor final : private Audit {
            routes->second.front()(key) == static_cast<std::size_t>(own_partition_);
   }
 
-  void add_row(std::int64_t key, Lineage lineage, bool is_to_be_copied) {
+  void add_row(std::int64_t key, Lineage lineage, bool is_to_be_copied, Value value) {
     const std::uint32_t* history = book_.keys.find(book_.topology[account_].home, key);
     if (history == nullptr || lineage == 0 || (!is_to_be_copied && (is_abandoned() || !owns(key)))) return;
-    const Row row{node_, own_partition_, *history, key, lineage, is_to_be_copied};
+    const Row row{node_, own_partition_, *history, key, lineage, is_to_be_copied, value};
     // Whether a replica counts is known only when all have answered.
     if (book_.topology[account_].replicas == 1) return hold(row);
     rows_.push_back(row);
   }
 
+  // What only a replica has that is down may yet be rolled back.
+  void add_value(NodeId node, std::int64_t key, Findings::Held row) {
+    if (!book_.topology.has_hops()) return;
+    const Topology::Account& store = book_.topology[account_];
+    if (store.replicas > 1 && !world_.is_up(node)) row.value.reset();
+    row.replica_set = book_.topology.replica_set_of(node);
+    Findings::Held* known = findings_.rows[account_].find(static_cast<std::uint64_t>(key));
+    if (known == nullptr) return findings_.rows[account_].set(static_cast<std::uint64_t>(key), row);
+    known->is_ambiguous |= known->replica_set != row.replica_set && store.group->linked(LinkType::uses) == nullptr;
+    if (!known->is_ambiguous && std::pair(row.order, row.value) > std::pair(known->order, known->value)) *known = row;
+  }
+
   void hold(const Row& row) {
-    if (row.is_to_be_copied)
-      book_.keys.all[row.history].hold(row.lineage, Holding::pending);
-    else if (serves(row.key))
+    if (row.is_to_be_copied) {
+      findings_.to_be_copied.insert(row.history);
+      for (const std::uint32_t capture : captures_) findings_.unsettled.emplace(row.key, capture);
+      return book_.keys.all[row.history].hold(row.lineage, Holding::pending);
+    }
+    add_value(row.node, row.key, {.order = depth_of(row.lineage), .lineage = row.lineage, .value = row.value});
+    if (serves(row.key))
       book_.keys.all[row.history].hold(row.lineage, world_.is_up(row.node) ? Holding::kept : Holding::pending);
     else
       findings_.unserved.insert(row.history);
@@ -198,6 +249,8 @@ class Auditor final : private Audit {
   bool wants_settled_ = false;  // some view is to read them again
   std::map<std::uint32_t, std::vector<std::function<std::size_t(std::int64_t)>>> routes_;  // by facade or directory
   std::map<std::uint32_t, std::vector<std::int64_t>> copied_to_;                           // by store and partition
+  std::set<std::uint32_t> captures_;
+  std::vector<Offered> last_events_;  // of each key in each partition
 
   // Of the group and the node that are being asked.
   std::uint32_t account_ = 0;
@@ -206,6 +259,7 @@ class Auditor final : private Audit {
   std::map<std::int32_t, Rank> ranks_;  // by partition
   std::vector<Row> rows_;
   std::vector<Offered> offers_;
+  std::map<std::tuple<NodeId, std::int32_t, std::int64_t>, Offered> last_offers_;  // by partition and key
   std::vector<Marked> sent_;
 };
 
@@ -245,7 +299,8 @@ Prospect Findings::prospect(const Topology& topology, OperationNumber operation,
 }
 
 Findings audit_all(Book& book, World& world) {
-  if (book.slots.size() == 0 && book.keys.all.empty() && book.stamps.all.empty() && !book.is_rereading()) return {};
+  if (book.slots.size() == 0 && book.keys.all.empty() && book.stamps.all.empty() && !book.topology.has_hops())
+    return {};
   Auditor auditor(book, world);
   auditor.ask_network();
   // Facades, change captures and directories come first, because they decide which rows count.
@@ -254,7 +309,7 @@ Findings audit_all(Book& book, World& world) {
       const GroupSpec& group = *book.topology[account].group;
       const bool is_directory = book.topology[account].is_used_by_store && !group.kind->store;
       const bool has_role = group.kind->server || group.kind->store || group.kind->source || group.kind->consumer;
-      if ((has_role || is_directory) && !is_program(*group.kind) &&
+      if ((has_role || is_directory || routing_of(group) == Routing::own_rule) && !is_program(*group.kind) &&
           is_first == (is_directory || routing_of(group) == Routing::own_rule))
         auditor.ask(group);
     }

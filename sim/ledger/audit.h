@@ -37,6 +37,19 @@ struct Findings {
     std::int64_t position = 0;
     KeyShare keys;
   };
+  // The most advanced row of a key among the replicas that count.
+  struct Held {
+    NodeId replica_set = kNoNode;
+    std::int64_t order = 0;  // the depth of its lineage, or its timestamp
+    Lineage lineage = 0;
+    Audit::Value value = {};
+    bool is_ambiguous = false;  // independent instances have a row each
+  };
+  struct Repair {
+    std::uint32_t account = 0;
+    std::int64_t end = 0;
+    bool only_absent = false;
+  };
 
   Prospect prospect(const Topology& topology, OperationNumber operation, NodeId reader) const;
   bool is_carried(OperationNumber operation) const;
@@ -48,6 +61,13 @@ struct Findings {
   std::set<NodeId> pollers;                                                    // readers of an outbox
   std::set<std::uint32_t> silent;                                              // accounts whose kind has no answer
   std::set<std::uint32_t> unserved;  // histories of keys that a store holds which does not serve them
+  std::set<std::uint32_t> to_be_copied;  // histories
+
+  // For the comparison of copies.
+  std::vector<FlatTable<Held>> rows;                                              // by account and key
+  std::multimap<std::uint32_t, std::function<Audit::Value(std::int64_t)>> views;  // of each instance, by account
+  std::set<std::pair<std::int64_t, std::uint32_t>> unsettled;  // keys that can still change from an account on
+  std::vector<Repair> repairs;
 };
 
 // After the run.

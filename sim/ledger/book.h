@@ -15,6 +15,14 @@
 
 namespace orrery::ledger {
 
+inline Write write_of(const Record& invoked) {
+  return {
+      .operation = invoked.a, .name = invoked.name, .key = invoked.b, .invoked = invoked.time, .record = invoked.id};
+}
+
+// Counts one more. Returns its entry for the caller to describe if it is the earliest of its kind, or else nullptr.
+DataAnomaly* count_anomaly(std::vector<DataAnomaly>& anomalies, Anomaly anomaly, Instant time);
+
 // A store has applied the operation.
 struct Application {
   std::uint32_t account = 0;
@@ -60,7 +68,9 @@ struct Entry {
   NodeId client = kNoNode;
   State state = State::open;
   Instant moved;  // when it was last applied, acknowledged or handled
+  Origin cause;   // of a step: the request or event
   bool has_fallen_back = false;
+  bool has_written_in_step = false;
   std::uint32_t unsettled = 0;  // of the obligations
   std::vector<Application> applications;
   std::vector<Obligation> obligations;      // by reader
@@ -108,6 +118,7 @@ struct NodeState {
   std::int64_t kept = 0;     // settled entries whose event it has processed
   std::unique_ptr<Rereading> rereading = {};
   std::unique_ptr<Progress> progress = {};  // of a reader
+  Instant disk_lost = Instant::start();     // the latest time
   Record crash = {};                        // the latest
 
   bool lacks_events() const { return rereading != nullptr && rereading->is_served && rereading->left > 0; }
@@ -125,6 +136,13 @@ struct Book {
   bool is_written(const Entry& entry, const GroupSpec& server) const;
   // After the audit.
   bool holds(const Application& application) const;
+  // A client that still waits may retry.
+  bool is_open(const Entry& entry) const {
+    return entry.state == Entry::State::open && entry.write.invoked >= nodes[index(entry.client)].crash.time;
+  }
+  // Counts the applications of an entry that has ended without success.
+  void count_unacknowledged(const Entry& entry);
+  void add_anomaly(std::uint32_t account, Anomaly anomaly, const Write& write, const Record& act, const RunInfo& info);
   bool is_rereading() const { return std::ranges::any_of(nodes, &NodeState::lacks_events); }
 
   Topology topology;

@@ -34,8 +34,13 @@ bool is_sent_again(const Book& book, const Findings& findings, OperationNumber o
 
 class EntryClosing {
  public:
-  EntryClosing(Book& book, const Findings& findings, const Entry& entry)
-      : book_(book), findings_(findings), entry_(entry), is_acknowledged_(entry.write.is_acknowledged()) {
+  EntryClosing(Book& book, Findings& findings, Tracer& tracer, const Entry& entry, const RunInfo& info)
+      : book_(book),
+        findings_(findings),
+        tracer_(tracer),
+        entry_(entry),
+        info_(info),
+        is_acknowledged_(entry.write.is_acknowledged()) {
     is_committed_ = std::ranges::any_of(entry.applications, [&](const Application& one) { return book_.holds(one); });
     // A transaction that is not committed leaves its event for the next attempt.
     is_in_progress_ = findings.is_carried(entry.write.operation) ||
@@ -49,10 +54,12 @@ class EntryClosing {
     ORRERY_CHECK(std::int64_t{entry_.unsettled} + std::ranges::count_if(entry_.obligations, &Obligation::is_settled) ==
                      std::ssize(entry_.obligations),
                  "each obligation of a ledger entry to be counted as settled or unsettled");
-    if (!is_acknowledged_ && !is_committed_) return;
+    if (!is_acknowledged_ && !is_open()) book_.count_unacknowledged(entry_);
+    const bool is_owed = is_acknowledged_ || is_committed_;
     for (const Obligation& obligation : entry_.obligations) {
       Judged judged = judge(obligation);
-      if (judged.fate == Fate::not_owed) continue;
+      if (obligation.is_published) trace(book_.topology.index_of(obligation.reader), judged.fate);
+      if (judged.fate == Fate::not_owed || (!is_owed && judged.fate != Fate::kept)) continue;
       const Progress* progress = book_.nodes[index(obligation.reader)].progress.get();
       judged.loss.is_overtaken = progress != nullptr && progress->has_later(entry_.write.key, entry_.write.operation);
       judged.loss.resting_since = last_move(obligation.reader);
@@ -63,7 +70,7 @@ class EntryClosing {
     if (is_acknowledged_) {
       for (const GroupSpec* server : entry_.unwritten)
         judge_unwritten(*server, entry_.has_fallen_back ? LossCause::fallback : LossCause::never_written);
-    } else if (entry_.dual_writer != kNoNode && !is_open()) {
+    } else if (is_committed_ && entry_.dual_writer != kNoNode && !is_open()) {
       for (const GroupSpec* server : book_.topology.of(entry_.dual_writer).after_commit)
         judge_unwritten(*server, LossCause::unpublished);
     }
@@ -89,22 +96,45 @@ class EntryClosing {
     return progress == nullptr ? entry_.moved : std::max(entry_.moved, progress->latest_up_to(entry_.write.operation));
   }
 
+  // A dead letter is in its broker, or on the disk of a consumer that has none. Whoever reads it there takes it over.
+  bool has_dead_letter(const Obligation& obligation) const {
+    const Link& link = book_.topology.of(obligation.reader).group->link(LinkType::dead_letters);
+    const auto has_disk = [&](NodeId node) { return book_.nodes[index(node)].disk_lost <= obligation.time; };
+    if (link.to == nullptr) return has_disk(obligation.handler);
+    const Readers& readers = book_.topology.readers_of(*link.to, link.topic);
+    for (const Obligation& other : entry_.obligations)
+      if (std::ranges::count(readers, other.reader) > 0 && (other.handling || has_copy(other.reader))) return true;
+    if (is_in_progress_ || findings_.silent.contains(book_.topology.index_of(*link.to))) return true;
+    if (!can_replay(*link.to)) return std::ranges::all_of(link.to->nodes, has_disk);
+    const auto found = findings_.operations.find(entry_.write.operation);
+    return found != findings_.operations.end() &&
+           std::ranges::any_of(found->second.offers, [&](const Findings::Offer& offer) {
+             return offer.source == book_.topology.index_of(*link.to) &&
+                    slot_of(*link.to, link.topic).has(offer.partition);
+           });
+  }
+
   Judged judge(const Obligation& obligation) const {
     if (obligation.handling == Handling::filtered) return Judged{Fate::not_owed};
     if (obligation.is_settled()) return Judged{Fate::kept};
     if (obligation.handling && has_copy(obligation.reader)) return Judged{Fate::pending};
-    if (obligation.handling == Handling::set_aside) return Judged{Fate::set_aside};
     const std::uint32_t place = book_.topology.index_of(obligation.reader);
-    if (obligation.handling == Handling::discarded) {
-      const Record act{obligation.time, obligation.record, {}, RecordKind::event, obligation.reader};
-      return Judged{Fate::lost, {LossCause::discarded, place, kNoNode, act}};
+    const Record act{obligation.time, obligation.record, {}, RecordKind::event, obligation.reader};
+    if (obligation.handling == Handling::set_aside) {
+      if (has_dead_letter(obligation)) return Judged{Fate::set_aside, {.place = place, .act = act}};
+      return Judged{prospect(obligation.reader) == Findings::Prospect::coming ? Fate::pending : Fate::lost,
+                    {LossCause::letter_erased, place}};
     }
+    if (obligation.handling == Handling::discarded)
+      return Judged{Fate::lost, {LossCause::discarded, place, kNoNode, act}};
     const Link& source = *book_.topology[place].source;
     if (findings_.silent.contains(place) || findings_.silent.contains(book_.topology.index_of(*source.to)))
       return Judged{Fate::unknown};
     const NodeState& reader = book_.nodes[index(obligation.reader)];
     const Findings::Prospect chance = prospect(obligation.reader);
-    if (chance == Findings::Prospect::parked) return Judged{Fate::set_aside};
+    if (chance == Findings::Prospect::parked)
+      return Judged{Fate::set_aside,
+                    {.place = place, .act = Record{entry_.moved, entry_.write.record, {}, act.kind, act.node}}};
     if (is_in_progress_) return Judged{Fate::pending};
     if (chance == Findings::Prospect::coming && !reader.is_stuck)
       return Judged{Fate::pending, {}, last_move(obligation.reader)};
@@ -132,10 +162,7 @@ class EntryClosing {
     return Judged{Fate::lost, {cause, place, obligation.producer}};
   }
 
-  // A client that still waits may retry.
-  bool is_open() const {
-    return entry_.state == Entry::State::open && entry_.write.invoked >= book_.nodes[index(entry_.client)].crash.time;
-  }
+  bool is_open() const { return book_.is_open(entry_); }
 
   Judged judge_unpublished(const Loss& loss) const {
     if (!is_committed_ && is_acknowledged_ && entry_.has_fallen_back)
@@ -174,12 +201,26 @@ class EntryClosing {
     if (judged.fate > worst.fate) worst = judged;
   }
 
+  void trace(std::uint32_t account, Fate fate) {
+    const Origin origin{entry_.client, entry_.write.operation};
+    if (fate == Fate::pending || fate == Fate::unknown) tracer_.pending(origin, account, findings_);
+    if (fate == Fate::set_aside || fate == Fate::lost)
+      tracer_.hindered(origin, {account, fate == Fate::lost ? Anomaly::lost : Anomaly::set_aside});
+  }
+
   void count(std::uint32_t number, const Judged& judged) {
     DataAccount& account = book_.accounts[number];
+    trace(number, judged.fate);
+    if (judged.fate == Fate::set_aside && judged.loss.act && judged.loss.place == number)
+      book_.add_anomaly(number, Anomaly::set_aside, entry_.write, *judged.loss.act, info_);
     if (judged.fate == Fate::lost) book_.losses.add(number, judged.loss, entry_.write, 1);
     if (judged.resting_since) account.resting_since.push_back(*judged.resting_since);
     if (!is_acknowledged_) {
       account.lost_unacknowledged += judged.fate == Fate::lost ? 1 : 0;
+      if (is_open()) return;
+      account.unacknowledged += judged.fate == Fate::kept ? 1 : 0;
+      account.pending_unacknowledged += judged.fate == Fate::pending ? 1 : 0;
+      account.set_aside_unacknowledged += judged.fate == Fate::set_aside ? 1 : 0;
       return;
     }
     constexpr std::int64_t DataAccount::* kCounts[] = {
@@ -189,8 +230,10 @@ class EntryClosing {
   }
 
   Book& book_;
-  const Findings& findings_;
+  Findings& findings_;
+  Tracer& tracer_;
   const Entry& entry_;
+  const RunInfo& info_;
   const bool is_acknowledged_;
   bool is_committed_ = false;    // a store holds it
   bool is_in_progress_ = false;  // somewhere on its way
@@ -199,13 +242,14 @@ class EntryClosing {
 };
 
 void count_missing(Book& book, const Findings& findings, LossCause cause, const Write& first, std::int64_t count,
-                   Holding holding) {
+                   Holding holding, bool is_in_transit) {
   const std::uint32_t number = book.topology.index_of(first.store);
   DataAccount& account = book.accounts[number];
   if (findings.silent.contains(number)) {
     account.unknown += count;
   } else if (holding == Holding::pending || (count == 1 && findings.is_carried(first.operation))) {
     account.pending += count;
+    account.on_disk += holding == Holding::pending && !is_in_transit ? count : 0;
   } else {
     account.lost += count;
     book.losses.add(number, {cause, number}, first, count);
@@ -252,25 +296,29 @@ void count_unread(Book& book, const Findings& findings, std::uint32_t number) {
 
 }  // namespace
 
-DataReport close_book(Book& book, const Findings& findings, const Sagas& sagas, const RunInfo& info) {
+DataReport close_book(Book& book, Findings findings, const Sagas& sagas, Tracer& tracer, const RunInfo& info) {
   LossCause cause = LossCause::erased;
+  bool is_in_transit = false;
   const MissingVisitor on_missing = [&](const Write& first, std::int64_t count, Holding holding) {
-    count_missing(book, findings, cause, first, count, holding);
+    count_missing(book, findings, cause, first, count, holding, is_in_transit);
   };
   for (const StampHistory& history : book.stamps.all) history.for_each_missing(on_missing);
   cause = LossCause::shadowed;
   for (const StampHistory& history : book.stamps.all) history.for_each_shadowed(on_missing);
   for (std::uint32_t history = 0; history < book.keys.all.size(); ++history) {
+    is_in_transit = findings.to_be_copied.contains(history);
     cause = findings.unserved.contains(history) ? LossCause::left_behind : LossCause::erased;
     if (book.topology[book.keys.accounts[history]].facade != nullptr) book.keys.all[history].hold_overwritten();
     book.keys.all[history].for_each_missing(on_missing);
   }
-  book.entries.for_each_acquired([&](const Entry& entry) { EntryClosing(book, findings, entry).close(); });
-  sagas.close(book, findings);
+  book.entries.for_each_acquired(
+      [&](const Entry& entry) { EntryClosing(book, findings, tracer, entry, info).close(); });
+  for (std::uint32_t number = 0; number < book.accounts.size(); ++number) count_unread(book, findings, number);
+  sagas.close(book, findings, info);
+  tracer.close(findings);
 
   DataReport report{book.acknowledged, {}};
   for (std::uint32_t number = 0; number < book.accounts.size(); ++number) {
-    count_unread(book, findings, number);
     DataAccount& account = book.accounts[number];
     account.kept = account.acknowledged - account.pending - account.set_aside - account.lost - account.unknown;
     account.losses = book.losses.of(number, info);
@@ -284,7 +332,8 @@ DataReport close_book(Book& book, const Findings& findings, const Sagas& sagas, 
                                     ? fmt::format("{} is a program, whose data Orrery cannot inspect", account.group)
                                     : fmt::format("{} or its source does not answer the audit", account.group);
     const bool is_owed_writes = account.role == "store" || account.role == "consumer";
-    if (is_owed_writes || account.acknowledged + account.duplicated + account.effects_once + account.sagas() > 0)
+    if (is_owed_writes || !account.anomalies.empty() ||
+        account.acknowledged + account.duplicated + account.effects_once + account.sagas() > 0)
       report.accounts.push_back(std::move(account));
   }
   return report;

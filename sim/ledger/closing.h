@@ -2,9 +2,10 @@
 #pragma once
 
 #include "ledger/sagas.h"
+#include "ledger/tracer.h"
 
 namespace orrery::ledger {
 
-DataReport close_book(Book& book, const Findings& findings, const Sagas& sagas, const RunInfo& info);
+DataReport close_book(Book& book, Findings findings, const Sagas& sagas, Tracer& tracer, const RunInfo& info);
 
 }  // namespace orrery::ledger

@@ -47,6 +47,10 @@ class KeyHistory {
   // An operation was applied on two branches. Only its number tells that, so no more writes are folded.
   void keep_all() { folds_ = false; }
   bool has_branches() const { return branches_.size() > 1; }
+  // Before the audit: the latest branch does not build on this write.
+  bool may_be_dropped(Place place) const {
+    return !precedes(place, {static_cast<std::uint32_t>(branches_.size() - 1), branches_.back().end()});
+  }
 
   // A replica has this lineage, and so every write before it.
   void hold(Lineage lineage, Holding holding);

@@ -8,7 +8,6 @@
 #include "kit/story_clock.h"
 #include "ledger/audit.h"
 #include "ledger/closing.h"
-#include "services/data/accounts.h"
 #include "services/data/log_capture.h"
 
 namespace orrery::ledger {
@@ -17,35 +16,7 @@ namespace {
 
 std::int64_t event_id(const StoredEvent& event) { return Digest().add(event.effect).add(event.key).value(); }
 
-bool is_amount(const StoredEvent& event) {
-  return event.what == client_history::kAdd ||
-         std::ranges::count(accounts::kEvents, event.what.id(), [](const DomainEvent& one) { return one.id(); }) > 0;
-}
-
 }  // namespace
-
-Book::Book(const SystemGraph& system) : topology(system) {
-  for (const GroupSpec& group : system.groups()) {
-    const bool is_consumer = topology.of(group.nodes.front()).source != nullptr;
-    accounts.push_back({group.name, is_program(*group.kind)               ? "program"
-                                    : is_consumer                         ? "consumer"
-                                    : Topology::store_of(group) == &group ? "store"
-                                                                          : "service"});
-    nodes.resize(nodes.size() + group.nodes.size());
-  }
-  first_kept.resize(accounts.size());
-}
-
-bool Book::is_written(const Entry& entry, const GroupSpec& server) const {
-  return std::ranges::any_of(entry.applications, [&](const Application& application) {
-    return find_reach(server, *topology[application.account].group) != nullptr;
-  });
-}
-
-bool Book::holds(const Application& application) const {
-  if (application.timestamp != 0) return application.is_confirmed;
-  return !application.place || keys.all[application.history].holding_at(*application.place) != Holding::lost;
-}
 
 Ledger::Ledger(const SystemGraph& system, World& world) : world_(world), book_(system) {
   effects_.set_system(system);
@@ -64,7 +35,7 @@ DataReport Ledger::report() {
     restart.a = 0;
     on_record(restart);
   }
-  return close_book(book_, audit_all(book_, world_), sagas_, *info_);
+  return close_book(book_, audit_all(book_, world_), sagas_, tracer_, *info_);
 }
 
 void Ledger::on_record(const Record& record) {
@@ -91,6 +62,7 @@ void Ledger::on_record(const Record& record) {
     case RecordKind::restarted:
       book_.nodes[index(record.node)].is_down = false;
       book_.nodes[index(record.node)].has_lost_disk |= record.a == 0;
+      if (record.a == 0) book_.nodes[index(record.node)].disk_lost = world_.now();
       if (record.a == 0 && is_view(*book_.topology.of(record.node).group->kind)) begin_rereading(record.node, true);
       break;
     default: return;
@@ -107,20 +79,22 @@ void Ledger::on_restarted(NodeId node) {
 }
 
 void Ledger::open(const Record& invoked) {
-  if (has_sagas_) sagas_.set_open(invoked.a, true);
+  if (has_sagas_) sagas_.opened(invoked.a);
   const Topology::Account& client = book_.topology.of(invoked.node);
-  if (!client.has_writes || (is_query(invoked.name) && !client.has_reads_that_write)) return;
+  if (is_query(invoked.name) && !client.has_reads_that_write) return;
+  if (book_.topology.has_hops()) tracer_.began(invoked);
+  if (!client.has_writes) return;
   book_.nodes[index(invoked.node)].has_written = true;
   const std::uint32_t slot = book_.entries.acquire();
   book_.slots.set(static_cast<std::uint64_t>(invoked.a), slot);
   Entry& entry = book_.entries[slot];
-  entry.write = {
-      .operation = invoked.a, .name = invoked.name, .key = invoked.b, .invoked = invoked.time, .record = invoked.id};
+  entry.write = write_of(invoked);
+  entry.cause = {};
   entry.client = invoked.node;
   entry.state = Entry::State::open;
   entry.moved = invoked.time;
   entry.dual_writer = kNoNode;
-  entry.has_fallen_back = false;
+  entry.has_fallen_back = entry.has_written_in_step = false;
   entry.unsettled = 0;
   entry.applications.clear();
   entry.obligations.clear();
@@ -129,31 +103,54 @@ void Ledger::open(const Record& invoked) {
 }
 
 void Ledger::close(const Record& outcome) {
-  if (has_sagas_) sagas_.set_open(outcome.a, false);
+  if (has_sagas_) sagas_.closed(outcome.a, outcome.kind != RecordKind::info);
+  if (outcome.kind == RecordKind::ok && book_.topology.has_hops()) tracer_.acknowledged({outcome.node, outcome.a});
   Entry* entry = book_.find({outcome.node, outcome.a});
-  if (entry == nullptr) return;
-  entry->state = outcome.kind == RecordKind::ok       ? Entry::State::acknowledged
-                 : outcome.kind == RecordKind::failed ? Entry::State::failed
-                                                      : Entry::State::unknown;
-  if (outcome.kind == RecordKind::ok) {
-    entry->moved = entry->write.acknowledged = outcome.time;
-    entry->write.record = outcome.id;
-    const Topology::Account& client = book_.topology.of(outcome.node);
-    const bool is_write = !is_query(entry->write.name);
-    for (const GroupSpec* store : client.required)
-      if (is_write && !book_.is_written(*entry, *store) && std::ranges::count(entry->unwritten, store) == 0)
-        entry->unwritten.push_back(store);
-    const bool is_unknown = is_write && entry->applications.empty() && !client.programs.empty();
-    for (const GroupSpec* program : client.programs) {
-      DataAccount& account = book_.accounts[book_.topology.index_of(*program)];
-      account.acknowledged += is_unknown ? 1 : 0;
-      account.unknown += is_unknown ? 1 : 0;
-    }
-    if (is_unknown || !entry->applications.empty() || !entry->obligations.empty() || !entry->unwritten.empty())
-      ++book_.acknowledged;
-    count_applications(*entry);
-  }
+  if (entry == nullptr || entry->state == Entry::State::acknowledged) return;
+  if (outcome.kind == RecordKind::ok) return acknowledge(*entry, outcome.id);
+  entry->state = outcome.kind == RecordKind::failed ? Entry::State::failed : Entry::State::unknown;
   settle_if_done(*entry);
+}
+
+void Ledger::acknowledge(Entry& entry, RecordId record) {
+  entry.state = Entry::State::acknowledged;
+  entry.moved = entry.write.acknowledged = world_.now();
+  entry.write.record = record;
+  const Topology::Account& client = book_.topology.of(entry.client);
+  const bool is_write = !is_query(entry.write.name);
+  for (const GroupSpec* store : client.required)
+    if (is_write && !book_.is_written(entry, *store) && std::ranges::count(entry.unwritten, store) == 0)
+      entry.unwritten.push_back(store);
+  const bool is_unknown = is_write && entry.applications.empty() && !client.programs.empty();
+  for (const GroupSpec* program : client.programs) {
+    DataAccount& account = book_.accounts[book_.topology.index_of(*program)];
+    account.acknowledged += is_unknown ? 1 : 0;
+    account.unknown += is_unknown ? 1 : 0;
+  }
+  if (is_unknown || entry.has_written_in_step || !entry.applications.empty() || !entry.obligations.empty() ||
+      !entry.unwritten.empty()) {
+    if (entry.cause.client == kNoNode)
+      ++book_.acknowledged;
+    else if (Entry* cause = book_.find(entry.cause))
+      cause->has_written_in_step = true;
+  }
+  count_applications(entry);
+  settle_if_done(entry);
+}
+
+void Ledger::step_began(const StepOperation& step) {
+  if (has_sagas_) sagas_.step_began(step, book_.topology.of(step.caller).source != nullptr);
+  if (Entry* entry = book_.find({step.caller, step.operation})) entry->cause = step.cause;
+  tracer_.step_began(step);
+}
+
+// The success of a duplicate acknowledges the attempt that had the effect.
+void Ledger::step_succeeded(const Origin& origin, bool is_duplicate) {
+  sagas_.step_succeeded(origin.operation);
+  const std::optional<Origin> earlier = is_duplicate ? tracer_.earlier_attempt(origin) : std::nullopt;
+  if (Entry* entry = earlier ? book_.find(*earlier) : nullptr;
+      entry != nullptr && entry->state != Entry::State::acknowledged)
+    acknowledge(*entry, world_.current_event());
 }
 
 void Ledger::count_applications(Entry& entry) {
@@ -185,15 +182,19 @@ void Ledger::settle_if_done(Entry& entry) {
   if (entry.state == Entry::State::acknowledged) {
     std::erase_if(entry.unwritten, [&](const GroupSpec* server) { return book_.is_written(entry, *server); });
     if (!entry.unwritten.empty()) return;
-    const DataAccount* counted = nullptr;
-    for (const Obligation& obligation : entry.obligations) {
-      const std::uint32_t number = book_.topology.index_of(obligation.reader);
-      DataAccount& account = book_.accounts[number];
-      ++book_.nodes[index(obligation.handler)].kept;
-      if (obligation.handling == Handling::filtered || std::exchange(counted, &account) == &account) continue;
-      ++account.acknowledged;
-      if (book_.first_kept[number].operation == 0) book_.first_kept[number] = entry.write;
-    }
+  } else {
+    book_.count_unacknowledged(entry);
+  }
+  const bool is_acknowledged = entry.state == Entry::State::acknowledged;
+  const DataAccount* counted = nullptr;
+  for (const Obligation& obligation : entry.obligations) {
+    if (!obligation.is_settled()) continue;
+    const std::uint32_t number = book_.topology.index_of(obligation.reader);
+    DataAccount& account = book_.accounts[number];
+    book_.nodes[index(obligation.handler)].kept += is_acknowledged ? 1 : 0;
+    if (obligation.handling == Handling::filtered || std::exchange(counted, &account) == &account) continue;
+    ++(is_acknowledged ? account.acknowledged : account.unacknowledged);
+    if (is_acknowledged && book_.first_kept[number].operation == 0) book_.first_kept[number] = entry.write;
   }
   for (const Obligation& obligation : entry.obligations)
     if (!obligation.handling) add_backlog(obligation.reader, -1);
@@ -246,17 +247,6 @@ void Ledger::owe_published(Entry& entry, NodeId producer, const Readers& readers
   }
 }
 
-// An attempt that follows a rollback repeats nothing.
-void Ledger::count_repetition(const StoredEvent& event, NodeId store, std::uint32_t history, KeyHistory::Place place) {
-  const Reach* reach = find_reach(*book_.topology.of(event.origin.client).group, *book_.topology.of(store).group);
-  if (reach == nullptr) return;
-  std::vector<KeyHistory::Place>& places = repeatable_[{event.origin.operation, history}];
-  const auto is_before = [&](KeyHistory::Place earlier) { return book_.keys.all[history].precedes(earlier, place); };
-  if (std::ranges::count_if(places, is_before) >= reach->requests_max)
-    ++book_.accounts[book_.topology.index_of(store)].duplicated;
-  places.push_back(place);
-}
-
 void Ledger::applied(NodeId store, const StoredEvent& event) {
   const std::uint32_t number = book_.topology.index_of(store);
   const Topology::Account& account = book_.topology[number];
@@ -265,13 +255,18 @@ void Ledger::applied(NodeId store, const StoredEvent& event) {
   KeyHistory& key = book_.keys.all[history];
   const Write write{.operation = event.origin.operation, .store = book_.topology.replica_set_of(store)};
   const bool overwrites = event.what == client_history::kPut || event.what == store_operations::kDelete;
+  const auto trace = [&](std::optional<KeyHistory::Place> place) {
+    const std::int64_t times = tracer_.applied(store, event, history, place);
+    if (has_sagas_ && place)
+      sagas_.applied(event, {number, write.store, history, event.lineage, place}, times, tracer_.act(store));
+  };
   Entry* entry = book_.find(event.origin);
   if (entry == nullptr) {
     const auto place = key.add(event.lineage, write, false, overwrites);
-    if (!place || !book_.topology.of(event.origin.client == kNoNode ? store : event.origin.client).has_writes) return;
-    if (key.has_branches()) key.keep_all();
-    if (account.may_repeat && event.origin.client != kNoNode) count_repetition(event, store, history, *place);
-    return;
+    if (place && key.has_branches() &&
+        book_.topology.of(event.origin.client == kNoNode ? store : event.origin.client).has_writes)
+      key.keep_all();
+    return trace(place);
   }
   const auto is_replay = [&](const Application& known) {
     return known.history == history && known.lineage == event.lineage;
@@ -284,8 +279,9 @@ void Ledger::applied(NodeId store, const StoredEvent& event) {
       if (earlier.history == history && earlier.place && place && earlier.place->branch != place->branch)
         key.keep_all();
     entry->applications.push_back({number, write.store, history, event.lineage, place});
-    if (account.may_repeat && place) count_repetition(event, store, history, *place);
-    if (has_sagas_ && place) sagas_.applied(event.origin.operation, is_amount(event), entry->applications.back());
+    trace(place);
+  } else {
+    trace(std::nullopt);
   }
   entry->moved = world_.now();
   const std::size_t position = index(store) - index(account.group->nodes.front());
@@ -304,6 +300,7 @@ void Ledger::applied(NodeId store, const StoredEvent& event) {
 void Ledger::stamped(NodeId store, const Origin& origin, const Operation& operation, std::int64_t timestamp,
                      bool is_confirmed) {
   const std::uint32_t account = book_.topology.index_of(store);
+  tracer_.stamped(store, origin, operation, is_confirmed);
   if (const std::uint32_t* history = book_.stamps.find(account, operation.key))
     book_.stamps.all[*history].add_retry(origin.operation, timestamp);
   Entry* entry = book_.find(origin);
@@ -316,7 +313,8 @@ void Ledger::stamped(NodeId store, const Origin& origin, const Operation& operat
   if (known->timestamp == 0 || (is_confirmed && (!known->is_confirmed || timestamp > known->timestamp)))
     std::swap(known->timestamp, other);
   if (other != 0 && other != known->timestamp) known->retries.push_back(other);
-  if (has_sagas_ && is_confirmed) sagas_.applied(origin.operation, false, std::nullopt);
+  if (has_sagas_ && is_confirmed)
+    sagas_.applied({operation.what, operation.key, 0, operation.value, origin}, {account}, 1, tracer_.act(store));
   known->is_confirmed = known->is_confirmed || is_confirmed;
   known->is_deletion = operation.what == store_operations::kDelete;
   if (entry->state != Entry::State::acknowledged) return;
@@ -334,8 +332,10 @@ void Ledger::called(NodeId target, const Origin& origin, IdempotencyKey key, con
     Entry* entry = book_.find(message != nullptr ? message->origin : origin);
     if (entry == nullptr) return;
     entry->has_fallen_back = entry->has_fallen_back || is_fallback;
+    const Readers readers = book_.topology.readers_behind(server, operation.topic);
+    for (const NodeId reader : readers) tracer_.arrived(reader, origin);
     owe_published(
-        *entry, kNoNode, book_.topology.readers_behind(server, operation.topic),
+        *entry, kNoNode, readers,
         event_id(message != nullptr ? *message : StoredEvent{.what = {}, .key = operation.key, .effect = key}));
     return;
   }
@@ -404,10 +404,13 @@ void Ledger::handled(NodeId node, const StoredEvent& event, Handling handling) {
   if (is_reread) rereading->has.set(static_cast<std::uint64_t>(origin.operation), true);
   // Only the last of several events settles the obligation.
   const bool is_last = entry == nullptr || is_given_up || completes(*entry, reader, event_id(event));
-  if (obligation == nullptr || obligation->is_settled()) {
+  const bool is_settled = obligation == nullptr || obligation->is_settled();
+  const bool is_repeated =
+      is_settled && !is_reread && handling == Handling::processed && book_.topology.of(node).counts_duplicates;
+  if (book_.topology.has_hops()) tracer_.handled(node, event, handling, is_repeated);
+  if (is_settled) {
     if (is_reread && (entry == nullptr || entry->write.is_acknowledged())) --rereading->left;
-    if (!is_reread && handling == Handling::processed && book_.topology.of(node).counts_duplicates)
-      ++book_.accounts[book_.topology.index_of(node)].duplicated;
+    if (is_repeated) ++book_.accounts[book_.topology.index_of(node)].duplicated;
     return;
   }
   entry->moved = now;
@@ -447,7 +450,8 @@ void Ledger::begin_rereading(NodeId view, bool is_served) {
 
 void Ledger::had_effect(NodeId service, const Origin& origin, IdempotencyKey key, bool is_promised_once) {
   DataAccount& account = book_.accounts[book_.topology.index_of(service)];
-  if (has_sagas_) sagas_.applied(origin.operation, false, std::nullopt);
+  if (has_sagas_) sagas_.had_effect(origin.operation);
+  if (book_.topology.has_hops()) tracer_.arrived(service, origin);
   account.effects_once += is_promised_once ? 1 : 0;
   if (!effects_.is_duplicate(service, origin, key)) return;
   ++account.duplicated;

@@ -6,6 +6,7 @@
 #include "engine/world.h"
 #include "ledger/book.h"
 #include "ledger/sagas.h"
+#include "ledger/tracer.h"
 #include "services/metrics/duplicate_effects.h"
 
 namespace orrery::ledger {
@@ -19,7 +20,10 @@ class Ledger final : public Sink, private Witness, private Journal {
   DataReport report();
 
   bool reads_traffic() const override { return false; }
-  void on_start(const RunInfo& info) override { info_ = &info; }
+  void on_start(const RunInfo& info) override {
+    info_ = &info;
+    tracer_.on_start(info);
+  }
   void on_batch(const RecordBatch&) override {}
 
  private:
@@ -34,25 +38,28 @@ class Ledger final : public Sink, private Witness, private Journal {
   void called(NodeId target, const Origin& origin, IdempotencyKey key, const Operation& operation,
               bool is_fallback) override;
   void will_publish(NodeId service, const Origin& origin, std::optional<std::size_t> call) override;
+  void will_write(NodeId target, const Origin& origin) override { tracer_.intended(target, origin); }
   void published(NodeId producer, const StoredEvent& message, NodeId broker, std::string_view topic) override;
   void subscribed(NodeId reader, std::int32_t partition) override;
   void subscription_saved(NodeId reader, bool is_saved) override;
   void handled(NodeId node, const StoredEvent& event, Handling handling) override;
+  void refused(NodeId reader, const StoredEvent& event) override { tracer_.refused(reader, event); }
   void rebuilds(NodeId view, bool is_done) override;
   void had_effect(NodeId service, const Origin& origin, IdempotencyKey key, bool is_promised_once) override;
   void saga_began(NodeId node, IdempotencyKey saga, const Origin& cause) override {
+    tracer_.hindered(cause, {book_.topology.index_of(node), Anomaly::not_isolated});
     sagas_.began(book_, node, saga, cause, world_.now(), world_.current_event());
   }
   void saga_ended(NodeId node, IdempotencyKey saga, SagaEnd end) override {
     sagas_.ended(node, saga, end, world_.now(), world_.current_event());
   }
-  void step_began(const StepOperation& step) override {
-    if (has_sagas_) sagas_.step_began(step, book_.topology.of(step.caller).source != nullptr);
-  }
-  void step_succeeded(OperationNumber operation) override { sagas_.step_succeeded(operation); }
+  void step_began(const StepOperation& step) override;
+  void step_succeeded(const Origin& origin, bool is_duplicate) override;
+  void step_failed(const FailedStep& step) override { tracer_.failed(step); }
 
   void open(const Record& invoked);
   void close(const Record& outcome);
+  void acknowledge(Entry& entry, RecordId record);
   void begin_rereading(NodeId view, bool is_served);
   // Finds or adds the entry's obligation to the reader.
   Obligation& owe(Entry& entry, NodeId reader);
@@ -62,7 +69,6 @@ class Ledger final : public Sink, private Witness, private Journal {
   // Whether the reader has now handled as many events of the operation as it is owed.
   bool completes(Entry& entry, NodeId reader, std::int64_t id) const;
   void add_backlog(NodeId reader, std::int64_t events);
-  void count_repetition(const StoredEvent& event, NodeId store, std::uint32_t history, KeyHistory::Place place);
   // Of an acknowledged entry: counts its applications, once for each store.
   void count_applications(Entry& entry);
   void settle_if_done(Entry& entry);
@@ -70,11 +76,10 @@ class Ledger final : public Sink, private Witness, private Journal {
   World& world_;
   const RunInfo* info_ = nullptr;
   Book book_;
+  Tracer tracer_{book_, world_};
   DuplicateEffects effects_;
   Sagas sagas_;
   bool has_sagas_ = false;
-  // In stores that do not recognise a retry: where each operation was applied, by operation and history.
-  std::map<std::pair<OperationNumber, std::uint32_t>, std::vector<KeyHistory::Place>> repeatable_;
   Instant last_fault_ = Instant::start();  // when one began or ended
 };
 

@@ -73,6 +73,8 @@ std::vector<const GroupSpec*> Losses::suspects(const Loss& loss) const {
     groups = {place.group, place.group->linked(LinkType::uses), place.facade};
   else if (loss.cause == LossCause::gone)
     groups = {place.source->to, place.group, producer};
+  else if (loss.cause == LossCause::letter_erased)
+    groups = {place.group->linked(LinkType::dead_letters), place.group};
   else if (loss.cause == LossCause::passed)
     groups = {place.group, place.source->to};
   else if (loss.cause == LossCause::fallback && place.source != nullptr)

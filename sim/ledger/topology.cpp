@@ -28,7 +28,11 @@ void add_readers(Readers& readers, const Readers& more) {
 
 }  // namespace
 
-Topology::Topology(const SystemGraph& system) : system_(system), topics_(system.groups().size()) {
+Topology::Topology(const SystemGraph& system)
+    : system_(system),
+      topics_(system.groups().size()),
+      fed_(system.groups().size()),
+      has_hops_(std::ranges::count_if(system.groups(), is_store) > 1) {
   for (const GroupSpec& group : system.groups()) {
     const auto number = static_cast<std::uint32_t>(accounts_.size());
     of_node_.insert(of_node_.end(), group.nodes.size(), number);
@@ -45,10 +49,16 @@ Topology::Topology(const SystemGraph& system) : system_(system), topics_(system.
     if (const GroupSpec* used = group.linked(LinkType::uses); used != nullptr && is_store(group))
       accounts_[index_of(*used)].is_used_by_store = true;
     if (splits_traffic(group)) add_facade(account);
-    if (group.values.has("deduplicate") && !group.values.boolean("deduplicate")) account.may_repeat = true;
-    for (const Link& link : group.links)
-      if (link.call != nullptr && !link.call->policies.boolean("idempotent"))
-        for (const Reach& reach : link.to->reach) accounts_[index_of(*reach.group)].may_repeat = true;
+    may_repeat_ = may_repeat_ || (group.values.has("deduplicate") && !group.values.boolean("deduplicate")) ||
+                  std::ranges::any_of(group.values.calls(),
+                                      [](const Call& call) { return !call.policies.boolean("idempotent"); });
+    has_hops_ = has_hops_ || !group.handlers.empty() || is_view(*group.kind) ||
+                (account.source != nullptr && !group.values.calls().empty());
+    for (const steps::Handler& handler : group.handlers)
+      steps::for_each_call(handler, [&](const steps::Step& step, std::int64_t, bool) {
+        for (const Reach& reach : group.links[step.call].to->reach)
+          accounts_[index_of(*reach.group)].gets_set_values |= step.value.has_value();
+      });
     if (!group.handlers.empty()) {
       for (const Link& link : group.links)
         if (link.call != nullptr || link.type == LinkType::publishes)
@@ -131,6 +141,29 @@ void Topology::add_facade(Account& facade) {
     account->home = first->home;
     account->facade = facade.group;
   }
+}
+
+bool Topology::feeds(std::uint32_t from, std::uint32_t to) const {
+  std::vector<bool>& fed = fed_[from];
+  if (!fed.empty()) return fed[to];
+  fed.resize(size());
+  for (std::vector<std::uint32_t> open{from}; !open.empty();) {
+    const GroupSpec& group = *accounts_[open.back()].group;
+    open.pop_back();
+    if (fed[index_of(group)]) continue;
+    fed[index_of(group)] = true;
+    for (const Link& link : group.links)
+      if (link.carries_requests() || link.publishes() || link.type == LinkType::dead_letters)
+        open.push_back(index_of(*link.to));
+    for (const GroupSpec* consumer : system_.linked_to(group, LinkType::reads)) open.push_back(index_of(*consumer));
+  }
+  return fed[to];
+}
+
+std::int64_t Topology::writes_between(NodeId from, NodeId to) const {
+  const Reach* reach = find_reach(*of(from).group, *of(to).group);
+  return reach == nullptr ? 1
+                          : std::max<std::int64_t>(1, reach->writes_max > 0 ? reach->writes_max : reach->requests_max);
 }
 
 NodeId Topology::replica_set_of(NodeId node) const {

@@ -32,7 +32,7 @@ class Topology {
     const GroupSpec* facade = nullptr;         // it decides which of them serves a key
     std::vector<const GroupSpec*> sides = {};  // of a facade, by call: the store there, or nullptr
     Readers readers = {};
-    bool may_repeat = false;        // it does not recognise every retry
+    bool gets_set_values = false;   // from a step with a `value`
     bool is_used_by_store = false;  // of a directory or coordinator
 
     // Of a consumer.
@@ -53,6 +53,15 @@ class Topology {
   std::uint32_t index_of(const GroupSpec& group) const { return index_of(group.nodes.front()); }
   const Account& of(NodeId node) const { return accounts_[index_of(node)]; }
   bool has(NodeId node) const { return index(node) < of_node_.size(); }
+
+  // Some operation can cause another, or reach several stores or a view.
+  bool has_hops() const { return has_hops_; }
+  // Some store does not recognise a retry or a redelivery.
+  bool may_repeat() const { return may_repeat_; }
+  // Whether requests or events can get from one account to the other, or both are the same.
+  bool feeds(std::uint32_t from, std::uint32_t to) const;
+  // How many writes one operation of the first group, or request to it, can make at the second without a retry.
+  std::int64_t writes_between(NodeId from, NodeId to) const;
 
   NodeId reader_of(NodeId node) const { return of(node).is_shared ? of(node).group->nodes.front() : node; }
   // The first node of those that hold the same data; the node itself if instances are independent.
@@ -75,6 +84,8 @@ class Topology {
   std::vector<std::uint32_t> of_node_;
   std::vector<std::map<std::string, Readers, std::less<>>> topics_;  // by account
   std::map<NameId, std::string_view> topic_names_;
+  mutable std::vector<std::vector<bool>> fed_;  // by account, once it is asked for
+  bool has_hops_ = false, may_repeat_ = false;
 };
 
 }  // namespace orrery::ledger

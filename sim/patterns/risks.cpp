@@ -123,6 +123,11 @@ std::span<const Risk> risks() {
        "shares one outbox with another group of relays; use reads: capture"},
       {view_erased, "", kDiskLost, "", "", "erased", "loses its disk, and its source no longer has the events"},
       {view_erased, "", "rebuild_ended", "", "", "dropped", "is rebuilt from a source that no longer has the events"},
+      {letter_erased, "", kDiskLost, "", "", "set aside, and then erased", kLosesDisk},
+      {letter_erased, "broker", "messages_deleted", "retention", "", "set aside, and then deleted",
+       "deletes dead letters whether or not they were read", false, expired},
+      {letter_erased, "broker", kCrash, "flush", "", "set aside, and then erased",
+       "acknowledges before the message is on disk"},
   };
   return kRisks;
 }
@@ -131,6 +136,22 @@ std::span<const std::string_view> loss_invariants() {
   static constexpr std::string_view kNames[] = {
       "linearizability", "quorum-reads", "commands-once", "both-sides-agree", "all-shown",
       "all-relayed",     "all-handled",  "end-to-end",    "view-is-fold",     "at-least-once-delivery"};
+  return kNames;
+}
+
+std::span<const std::string_view> difference_invariants() {
+  static constexpr std::string_view kNames[] = {"both-sides-agree", "one-record", "view-is-fold", "entity-order",
+                                                "no-stale-writes"};
+  return kNames;
+}
+
+std::span<const std::string_view> difference_metrics() {
+  static constexpr std::string_view kNames[] = {"data_differing", "drift_found", "half_written"};
+  return kNames;
+}
+
+std::span<const std::string_view> once_invariants() {
+  static constexpr std::string_view kNames[] = {"once-over-moves", "exactly-once", "commands-once"};
   return kNames;
 }
 

@@ -37,6 +37,11 @@ std::span<const Risk> risks();
 // An expectation that one of these is violated, or a bound on one of these metrics, expects a loss at its groups.
 std::span<const std::string_view> loss_invariants();
 std::span<const std::string_view> loss_metrics();
+// The same for keys that differ from their source.
+std::span<const std::string_view> difference_invariants();
+std::span<const std::string_view> difference_metrics();
+// These say that their group applies no write twice.
+std::span<const std::string_view> once_invariants();
 // The invariant whose violation at a group entails that of this one; empty if there is none. A scenario that expects
 // the former need not list both.
 std::string_view cause_of_invariant(std::string_view invariant);

@@ -3,6 +3,7 @@
 #include "kit/nothing_lost.h"
 #include "kit/program_report.h"
 #include "patterns/registry.h"
+#include "scenario/checks/group_checks.h"
 #include "services/calls/policies.h"
 
 namespace orrery::reference {
@@ -59,16 +60,15 @@ void add_invariants(std::vector<Entry>& entries, const std::vector<std::unique_p
   }
 }
 
-// It has no checker: the run reports a program's failure under this name.
-Entry program_invariant() {
+// It has no checker: the run reports it.
+Entry run_invariant(std::string_view name, std::string_view claim, std::string_view counts,
+                    bool (*applies_to)(const NodeKind&)) {
   Entry entry{.category = Category::invariant,
-              .name = std::string(kProgramInvariant),
-              .summary =
-                  "A user's program raises no exception, follows the node protocol, stays within its limits and "
-                  "is deterministic. A violation ends the run",
-              .details = "failures only, so results list it only if the program fails"};
+              .name = std::string(name),
+              .summary = std::string(claim),
+              .details = std::string(counts)};
   for (const NodeKind& kind : node_kinds())
-    if (kind.make_host != nullptr) {
+    if (applies_to(kind)) {
       add_once(entry.owners, kind.name);
       add_once(entry.patterns, kind.pattern);
     }
@@ -98,7 +98,13 @@ std::vector<Entry> invariant_entries() {
           add_invariants(entries, pattern->make_checkers(group), kind, pattern->name);
     }
   }
-  entries.push_back(program_invariant());
+  entries.push_back(run_invariant(kCopiesAgree, kCopiesAgreeClaim, "settled keys that were compared",
+                                  [](const NodeKind& kind) { return kind.store.has_value(); }));
+  entries.push_back(
+      run_invariant(kProgramInvariant,
+                    "A user's program raises no exception, follows the node protocol, stays within its limits and "
+                    "is deterministic. A violation ends the run",
+                    "failures only, so results list it only if the program fails", is_program));
   return entries;
 }
 

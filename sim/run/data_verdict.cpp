@@ -4,6 +4,7 @@
 #include <iterator>
 #include <set>
 #include <span>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -97,6 +98,44 @@ class DataJudge {
                         first.count == 1 ? "" : "s", account.group, first.text));
   }
 
+  void judge_copies(DataAccount& account, const Invariants& invariants) {
+    InvariantFinding* finding = account.compared > 0 || expects(scenario_, kCopiesAgree, false)
+                                    ? asked(kCopiesAgree, kCopiesAgreeClaim)
+                                    : nullptr;
+    if (finding != nullptr) finding->exercised += static_cast<std::uint64_t>(account.compared);
+    for (DataAnomaly& difference : account.differences) {
+      difference.is_expected = expects(scenario_, kCopiesAgree, true) || allows(difference, invariants);
+      if (finding == nullptr) continue;
+      const std::string text = fmt::format("{} key{} of {} differ{} from {}, the first: {}", difference.count,
+                                           difference.count == 1 ? "" : "s", account.group,
+                                           difference.count == 1 ? "s" : "", difference.source, difference.text);
+      // A scenario that names the invariant means it, whatever its settings accept.
+      if (finding->breach_is_expected ||
+          (!difference.is_expected && (!difference.is_chosen || expects(scenario_, kCopiesAgree, false))))
+        violate(*finding, difference, text);
+      else
+        finding->unpromised = text;
+    }
+  }
+
+  // Checkers tell writes apart by idempotency key, which a retry can change, and see a loss only if it is read.
+  void reconcile(const DataAccount& account, const Invariants& invariants) {
+    const GroupSpec* group = system_.find(account.group);
+    const auto repeated = std::ranges::find(account.anomalies, Anomaly::repeated, &DataAnomaly::anomaly);
+    for (InvariantFinding& finding : result_.invariants) {
+      if (finding.state() != InvariantFinding::State::held) continue;
+      if (finding.name == NothingLost({}).name() && !account.losses.empty())
+        finding.unpromised =
+            fmt::format("the scenario accepts a loss for {}: {}", account.group, account.losses.front().text);
+      if (repeated == account.anomalies.end() || std::ranges::count(once_invariants(), finding.name) == 0) continue;
+      for (const GroupSpec* checked : invariants.groups_checking(finding.name))
+        if (checked == group || checked->linked(LinkType::stores_in) == group)
+          finding.unpromised = fmt::format("{} does not recognise every retry: {}", account.group, repeated->text);
+      if (!finding.unpromised.empty() && expects(scenario_, finding.name, false))
+        violate(finding, *repeated, std::exchange(finding.unpromised, {}));
+    }
+  }
+
  private:
   // nullptr if the scenario does not ask for the invariant.
   InvariantFinding* asked(std::string_view name, std::string_view claim) {
@@ -120,6 +159,28 @@ class DataJudge {
       return bound.metric == metric &&
              std::ranges::any_of(bound.nodes, [&](NodeId node) { return system_.group_of(node)->name == group; });
     });
+  }
+  // An expectation on the copy, or on a group that calls it, allows the difference. So does one that allows its cause.
+  bool allows(const DataAnomaly& difference, const Invariants& invariants) const {
+    for (const GroupSpec& group : system_.groups()) {
+      if (find_reach(group, *system_.find(difference.place)) == nullptr) continue;
+      for (const std::string_view metric : difference_metrics())
+        if (allows(metric, group.name)) return true;
+      for (const std::string_view name : difference_invariants())
+        if (expects(scenario_, name, true) && std::ranges::count(invariants.groups_violating(name), &group) > 0)
+          return true;
+    }
+    if (difference.anomaly == Anomaly::repeated)
+      return allows("data_duplicated", difference.place) || allows("data_duplicated", difference.source);
+    bool has_loss = false;
+    for (const DataAccount& account : result_.data.accounts)
+      for (const DataIncident& loss : account.losses) {
+        if (!loss.is_chosen && !loss.is_expected) return false;
+        has_loss = true;
+      }
+    return (difference.anomaly == Anomaly::lost && has_loss) ||
+           ((difference.anomaly == Anomaly::lost || difference.anomaly == Anomaly::half_written) &&
+            (allows_loss(difference.place) || allows_loss(difference.source)));
   }
   bool allows_loss(const std::string& group) const {
     // A source may count what its consumers miss.
@@ -158,7 +219,9 @@ void add_findings(const Scenario& scenario, const Invariants& invariants, const 
     judge.judge_losses(account);
     judge.judge_effects(account);
     judge.judge_sagas(account);
+    judge.judge_copies(account, invariants);
   }
+  for (const DataAccount& account : result.data.accounts) judge.reconcile(account, invariants);
 }
 
 }  // namespace orrery

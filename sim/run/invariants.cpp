@@ -99,6 +99,13 @@ std::string Invariants::node_name(NodeId node) const {
   return index(node) < scenario_.placements.size() ? scenario_.placements[index(node)].node : std::string();
 }
 
+std::vector<const GroupSpec*> Invariants::groups_checking(std::string_view invariant) const {
+  std::vector<const GroupSpec*> groups;
+  for (const Bundle& bundle : bundles_)
+    if (std::ranges::count(bundle.checkers, invariant, &Checker::name) > 0) groups.push_back(bundle.group);
+  return groups;
+}
+
 std::vector<const GroupSpec*> Invariants::groups_violating(std::string_view invariant) const {
   std::vector<const GroupSpec*> groups;
   for (const Bundle& bundle : bundles_)

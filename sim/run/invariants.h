@@ -30,6 +30,7 @@ class Invariants final : public Sink {
   const std::vector<std::unique_ptr<Checker>>& checkers() const { return checkers_; }
   // What checkers of one name found in several groups is one finding. Once the run is over.
   std::vector<InvariantFinding> findings() const;
+  std::vector<const GroupSpec*> groups_checking(std::string_view invariant) const;
   std::vector<const GroupSpec*> groups_violating(std::string_view invariant) const;
 
  private:

@@ -1,6 +1,8 @@
 #include "run/report_data.h"
 
 #include <algorithm>
+#include <map>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -18,27 +20,46 @@ constexpr std::size_t kBriefAccounts = 4, kBriefVariants = 3;
 
 std::string writes_text(std::int64_t count) { return fmt::format("{} write{}", count, count == 1 ? "" : "s"); }
 
+std::string keys_text(std::int64_t count) {
+  return fmt::format("{} {}", count, count == 1 ? "key differs" : "keys differ");
+}
+
 bool has_incident(const DataAccount& account) {
-  return !account.losses.empty() || account.repeated || account.broken_saga;
+  return !account.losses.empty() || account.repeated || account.broken_saga || !account.differences.empty() ||
+         account.count(Anomaly::ignored) + account.count(Anomaly::not_isolated) > 0;
 }
 bool has_incidents(const RunResult* result) { return std::ranges::any_of(result->data.accounts, has_incident); }
 
 // "398 kept by db, 14 lost"
 std::string account_text(const DataAccount& account) {
   if (account.role == "program") return fmt::format("{} unknown, because {}", account.unknown, account.unknown_because);
-  if (account.role == "service") return fmt::format("{} effects repeated by {}", account.duplicated, account.group);
-  std::string text =
-      fmt::format("{} {} by {}", account.kept, account.role == "store" ? "kept" : "processed", account.group);
+  const bool is_store = account.role == "store";
+  std::vector<std::string> parts;
   const auto add = [&](std::int64_t count, std::string_view outcome) {
-    if (count > 0) text += fmt::format(", {} {}", count, outcome);
+    if (count > 0) parts.push_back(fmt::format("{} {}", count, outcome));
   };
+  if (account.role == "service") {
+    add(account.duplicated, "effects repeated by " + account.group);
+    add(account.count(Anomaly::ignored), fmt::format("calls to {} failed and ignored", account.group));
+    return fmt::to_string(fmt::join(parts, ", "));
+  }
+  if (account.kept > 0 || account.on_disk == 0)
+    parts.push_back(fmt::format("{} {} by {}", account.kept, is_store ? "kept" : "processed", account.group));
+  add(account.on_disk, parts.empty() ? fmt::format("on the disk of {}, which is down", account.group)
+                                     : "on the disk of a node that is down");
+  add(account.count(Anomaly::refused), "of them refused");
   add(account.lost, "lost");
   add(account.lost_unacknowledged, "committed without an acknowledgement and lost");
-  add(account.pending, "pending");
+  add(account.pending - account.on_disk, "pending");
   add(account.set_aside, "set aside");
+  add(account.count(Anomaly::ignored), "failed and ignored");
   add(account.duplicated, "duplicated");
   add(account.unknown, "unknown");
-  return text;
+  add(account.unacknowledged, is_store ? "unacknowledged but applied" : "unacknowledged but processed");
+  add(account.pending_unacknowledged, "unacknowledged and pending");
+  add(account.set_aside_unacknowledged, "unacknowledged and set aside");
+  if (!account.differences.empty()) parts.push_back(keys_text(account.differing()));
+  return fmt::to_string(fmt::join(parts, ", "));
 }
 
 // "90 sagas of booking done, 7 undone, 3 broken"
@@ -46,13 +67,18 @@ std::string sagas_text(const DataAccount& account) {
   std::string text =
       fmt::format("{} sagas of {} done, {} undone", account.sagas_done, account.group, account.sagas_undone);
   if (account.sagas_broken > 0) text += fmt::format(", {} broken", account.sagas_broken);
+  if (const std::int64_t count = account.count(Anomaly::not_isolated))
+    text += fmt::format(", {} overwritten by another's undo", count);
   return account.sagas_pending > 0 ? text + fmt::format(", {} pending", account.sagas_pending) : text;
 }
 
 std::string counts_text(const DataReport& data, std::size_t accounts_max) {
   std::vector<const DataAccount*> accounts;
   for (const DataAccount& account : data.accounts)
-    if (account.acknowledged + account.lost_unacknowledged + account.duplicated > 0) accounts.push_back(&account);
+    if (account.acknowledged + account.lost_unacknowledged + account.duplicated + account.unacknowledged +
+            account.pending_unacknowledged + account.count(Anomaly::ignored) + account.differing() >
+        0)
+      accounts.push_back(&account);
   if (accounts.size() > accounts_max)
     std::ranges::stable_partition(accounts, [](const DataAccount* account) { return has_incident(*account); });
   std::vector<std::string> parts;
@@ -70,10 +96,11 @@ std::string counts_text(const DataReport& data, std::size_t accounts_max) {
 struct Labelled {
   std::string label;
   const DataIncident* incident;
+  int rank = 0;  // a cause comes before the keys that differ because of it
 };
 
 // Once each, although the consumers downstream have lost the same writes. Those that nothing allows come first.
-std::vector<Labelled> incidents_of(const DataReport& data) {
+std::vector<Labelled> incidents_of(const DataReport& data, bool is_full) {
   std::vector<Labelled> all;
   for (const DataAccount& account : data.accounts) {
     for (const DataIncident& loss : account.losses)
@@ -81,9 +108,13 @@ std::vector<Labelled> incidents_of(const DataReport& data) {
         all.push_back({account.role == "store" ? "first lost" : "first lost for " + account.group, &loss});
     if (const auto& repeated = account.repeated) all.push_back({"first repeated", &*repeated});
     if (const auto& broken = account.broken_saga) all.push_back({"first broken saga", &*broken});
+    for (const DataAnomaly& one : account.anomalies)
+      if (is_full || one.anomaly == Anomaly::ignored || one.anomaly == Anomaly::not_isolated)
+        all.push_back({"first for " + account.group, &one, 1});
+    for (const DataAnomaly& difference : account.differences) all.push_back({"first difference", &difference, 2});
   }
   std::ranges::stable_sort(all, {}, [](const Labelled& one) {
-    return std::pair(one.incident->is_chosen || one.incident->is_expected, one.incident->operation);
+    return std::tuple(one.incident->is_chosen || one.incident->is_expected, one.rank, one.incident->operation);
   });
   return all;
 }
@@ -111,7 +142,7 @@ std::string data_text(std::span<const RunResult> results, DataDetail detail, con
     const std::string counts = counts_text(result->data, accounts_max);
     if (counts.empty()) continue;
     add(results.size() > 1 ? result->variant + ": " + counts : counts);
-    for (const auto& [label, incident] : incidents_of(result->data)) {
+    for (const auto& [label, incident, rank] : incidents_of(result->data, is_full)) {
       if (std::exchange(has_explained, true) && !is_full) break;
       add(fmt::format("{}: {} (orrery why RUN {})", label, incident->text, number(incident->record)));
       if (!incident->setting.empty()) add(incident->setting);
@@ -120,18 +151,39 @@ std::string data_text(std::span<const RunResult> results, DataDetail detail, con
   return text;
 }
 
+// It names the first group with each sort of damage.
 std::string loss_clause(std::span<const RunResult> results) {
+  constexpr int kLoss = -1, kDifference = 100;
+  std::map<int, std::string> parts;
   for (const RunResult& result : results)
     for (const DataAccount& account : result.data.accounts) {
-      const auto own = std::ranges::find(account.losses, account.group, &DataIncident::place);
-      if (own == account.losses.end()) continue;
-      return fmt::format(", with {} lost at {}{}{}", writes_text(account.count("data_lost")), account.group,
-                         results.size() > 1 ? " in " + result.variant : "",
-                         own->is_expected ? ", as expected"
-                         : own->is_chosen ? ", as at-most-once allows"
-                                          : "; no expectation asks for nothing-lost");
+      const std::string place =
+          fmt::format("at {}{}", account.group, results.size() > 1 ? " in " + result.variant : "");
+      const auto add = [&](int sort, std::int64_t count, std::string_view noun, std::string_view what,
+                           std::string_view why) {
+        parts.emplace(sort, fmt::format("{} {}{} {} {}{}", count, noun, count == 1 ? "" : "s", what, place, why));
+      };
+      if (const auto own = std::ranges::find(account.losses, account.group, &DataIncident::place);
+          own != account.losses.end())
+        add(kLoss, account.count("data_lost"), "write", "lost",
+            own->is_expected ? ", as expected"
+            : own->is_chosen ? ", as at-most-once allows"
+                             : "; no expectation asks for nothing-lost");
+      for (const DataAnomaly& one : account.anomalies) {
+        const int sort = static_cast<int>(one.anomaly);
+        if (one.anomaly == Anomaly::ignored)
+          add(sort, one.count, "write", "missing", ", as on_failure or on_refusal: ignore allows");
+        if (one.anomaly == Anomaly::set_aside) add(sort, one.count, "event", "set aside", "");
+        if (one.anomaly == Anomaly::not_isolated) add(sort, one.count, "saga", "overwritten by another's undo", "");
+        if (one.anomaly == Anomaly::repeated) add(sort, one.count, "write", "applied again", "");
+      }
+      for (const DataAnomaly& one : account.differences)
+        add(kDifference, account.differing(), "key", "differing",
+            one.is_chosen || one.is_expected ? "" : "; no expectation asks for copies-agree");
     }
-  return {};
+  std::string text;
+  for (const auto& [sort, part] : parts) text += (text.empty() ? ", with " : "; ") + part;
+  return text;
 }
 
 }  // namespace orrery

@@ -10,7 +10,7 @@
 namespace orrery {
 
 enum class DataDetail : std::uint8_t {
-  incidents,  // nothing unless a write was lost or a promised effect repeated
+  incidents,  // nothing unless data is lost, missing or wrong
   brief,      // a few accounts and variants, and the first incident
   full,
 };
@@ -18,7 +18,7 @@ enum class DataDetail : std::uint8_t {
 // The block that begins with "Data"; empty if no write was acknowledged.
 std::string data_text(std::span<const RunResult> results, DataDetail detail, const Page& page);
 
-// For a verdict that holds despite a loss: ", with 14 writes lost at db, as expected". Otherwise empty.
+// For a verdict that holds despite damage: ", with 14 writes lost at db, as expected". Otherwise empty.
 std::string loss_clause(std::span<const RunResult> results);
 
 }  // namespace orrery

@@ -201,6 +201,8 @@ class Judgement {
       if (account.acknowledged + account.lost_unacknowledged == 0) continue;
       for (const std::string_view metric : {"data_acknowledged", "data_lost"})
         result.metrics.push_back({std::string(metric), {}, account.group, static_cast<double>(account.count(metric))});
+      if (account.compared > 0)
+        result.metrics.push_back({"data_differing", {}, account.group, static_cast<double>(account.differing())});
     }
     const std::size_t of_phases = of_summary + summary_.size();
     result.phases = phases_.findings(metrics_, of_phases, result.end);

@@ -86,7 +86,7 @@ void ChangesArrive::on_batch(const RecordBatch& batch) {
 // What a store has lost or never had is no committed change.
 bool ChangesArrive::concerns(const DataIncident& loss) const {
   if (loss.is_expected || loss.cause == LossCause::erased || loss.cause == LossCause::fallback ||
-      loss.cause == LossCause::never_written)
+      loss.cause == LossCause::never_written || loss.cause == LossCause::letter_erased)
     return false;
   if (loss.place != group_) return !is_relay_stuck_;
   return loss.cause != LossCause::discarded || effect_ != ConsumerRole::Effect::calls;

@@ -239,6 +239,8 @@ void Projector::stop(Context& ctx) {
 
 void Projector::audit(Context& ctx, Audit& audit) const {
   const NodeId self = ctx.self();
+  if (is_served_)
+    audit.shows([this](std::int64_t key) { return rules_.keys.has(key) ? view_.row(key).value : Audit::Value(); });
   audit.resumes(self, positions_, rules_.keys);
   reader_->audit(self, audit);
   // The last batch may have reached the disk just before the crash.

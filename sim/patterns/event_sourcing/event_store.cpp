@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "kit/node_kind.h"
+#include "patterns/event_sourcing/aggregate.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/store_orders.h"
 #include "services/data/journal.h"
@@ -341,7 +342,16 @@ void EventStore::show_up_to(Context& ctx, std::int64_t position) {
 }
 
 bool EventStore::audit(Context&, Audit& audit) {
-  log_.for_each_lineage([&](std::int64_t key, Lineage lineage) { audit.holds(key, lineage); });
+  log_.for_each_lineage([&](std::int64_t key, Lineage lineage) {
+    // A stream that has lost its beginning cannot be folded.
+    if (!audit.wants_events() || log_.state(key) != EventLog::StreamState::open)
+      return audit.holds(key, lineage, std::nullopt);
+    const EventDomain& domain = *find_event_domain(log_.at(log_.position(key, 1))->what.id());
+    Aggregate entity(domain, domain.schemas);
+    for (std::int64_t version = 1; version <= log_.version(key); ++version)
+      entity.evolve(*log_.at(log_.position(key, version)));
+    audit.holds(key, lineage, entity.read(key).value);
+  });
   for (const Envelope& envelope : audit.inbound())
     if (const auto* append = envelope.as<AppendEvents>()) audit.carries(append->events.front().origin);
   if (!audit.wants_events()) return true;

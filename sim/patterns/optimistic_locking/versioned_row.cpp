@@ -29,7 +29,7 @@ Result VersionedRow::execute(Context& ctx, NodeId caller, const ServiceCall& cal
 }
 
 bool VersionedRow::audit(Context&, Audit& audit) {
-  audit.holds(0, lineage_);
+  audit.holds(0, lineage_, std::nullopt);
   return true;
 }
 

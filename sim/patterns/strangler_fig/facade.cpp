@@ -248,6 +248,9 @@ void Facade::pass(Context& ctx, std::uint32_t slot) {
   request.is_copied = !is_new && wants_copy(ctx, request);
   request.has_control = request.is_copied && ctx.random(kSampleDraws).chance(control_sample_);
   request.awaited = 1;
+  if (wants_second(request))
+    for (const std::size_t side : {std::size_t{0}, std::size_t{request.route} + 1})
+      journal(ctx).will_write(ctx.group(values_.calls()[side].target).front(), request.call.origin);
   const bool copies_now = request.is_copied && copy_way() != CopyWay::in_line;
   if (copies_now) copy(ctx, slot);
   begin(ctx, slot, kMain, is_new ? stretched_draw(ctx, translation_time_) : Duration());
@@ -353,7 +356,7 @@ void Facade::on_main_end(Context& ctx, std::uint32_t slot) {
     if (call.is_ok && translation_.is_wrong(request.call.operation.key, request.call.size))
       tell(ctx, kWronglyAnswered, request, 0);
   }
-  const bool is_second = wants_second(request);
+  const bool is_second = wants_second(request) && request.ends[kMain]->is_ok;
   if (is_second) ++request.awaited;
   if (request.is_copied && copy_way() == CopyWay::in_line)
     copy(ctx, slot);
@@ -365,7 +368,7 @@ void Facade::on_main_end(Context& ctx, std::uint32_t slot) {
 bool Facade::wants_second(const Request& request) const {
   const Stage stage = map_[request.route].step.stage;
   return dual_writes_ != DualWrites::none && stage != Stage::legacy && stage != Stage::retired &&
-         is_write(request.call.operation.what) && request.ends[kMain]->is_ok;
+         is_write(request.call.operation.what);
 }
 
 void Facade::answer_user(Context& ctx, std::uint32_t slot) {

@@ -3,6 +3,7 @@
 #include "patterns/strangler_fig/strangler_events.h"
 #include "services/calls/call_events.h"
 #include "services/calls/policies.h"
+#include "services/data/journal.h"
 #include "services/data/key_value.h"
 #include "services/protocol/timer_key.h"
 
@@ -81,6 +82,11 @@ void Reconciler::on_order(Context& ctx, const Order& order) { callers_.on_order(
 
 // It finishes the reads and repairs in flight, but does not wait for a recheck.
 void Reconciler::on_stop(Context& ctx) { ctx.cancel_timer(next_); }
+
+bool Reconciler::audit(Context&, Audit& audit) {
+  if (mends_ != "nothing") audit.repairs(entities_, mends_ == "absent");
+  return true;
+}
 
 // An entity that is being looked at, or mended, is left alone.
 void Reconciler::look(Context& ctx, std::int64_t key, bool is_second) {

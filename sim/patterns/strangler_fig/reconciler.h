@@ -43,6 +43,7 @@ class Reconciler : public Node, private CallOwner {
     callers_.configure(ctx, changes);
   }
   void on_stop(Context& ctx) override;
+  bool audit(Context& ctx, Audit& audit) override;
   bool has_drained() const override { return looks_.size() == again_.size(); }
 
  private:

@@ -31,6 +31,10 @@ inline constexpr std::string_view kEffectsOnceClaim =
 inline constexpr std::string_view kAllOrUndone = "all-or-undone";
 inline constexpr std::string_view kAllOrUndoneClaim =
     "A saga ends with all of its steps in effect, or with none (Garcia-Molina & Salem 1987)";
+inline constexpr std::string_view kCopiesAgree = "copies-agree";
+inline constexpr std::string_view kCopiesAgreeClaim =
+    "Once the writes of a key have settled, each store or view that derives from other data has the value that its "
+    "source implies";
 
 GroupChecks checks_of(const SystemGraph& system, const GroupSpec& group);
 

@@ -60,6 +60,8 @@ void StepRunner::launch(Context& ctx, std::uint32_t parent, const steps::Step& s
 
 void StepRunner::launch_once(Context& ctx, std::uint32_t parent, Scope scope, const steps::Step& step) {
   using Type = steps::Step::Type;
+  scope.ignores_failure = scope.ignores_failure || step.on_failure.ignores;
+  scope.ignores_refusal = scope.ignores_refusal || step.on_refusal.ignores;
   if (step.key) {
     const Job& job = jobs_[scope.job].job;
     const Digest stream =
@@ -91,6 +93,7 @@ void StepRunner::call(Context& ctx, std::uint32_t slot) {
   if (!owner_.prepare_call(ctx, job.ticket, step, request)) return finish(ctx, slot, CallsOutcome::done);
   request.is_named = step.operation != Name();
   Operation& operation = request.operation;
+  frame.what = operation.what;
   // A service that executes a compensation derives the key of the step as it did when it executed the step.
   if (operation.undoes != 0) {
     operation.undoes = idempotency_key(operation.undoes, step.number);
@@ -109,7 +112,8 @@ void StepRunner::call(Context& ctx, std::uint32_t slot) {
     request.origin = {ctx.self(), frame.operation, kRedeliverable};
     journal(ctx).step_began({ctx.self(), targets_[step.call], job.origin, job.key,
                              step.is_of_saga ? frame.key : frame.scope.undoes, frame.operation, frame.scope.undoes != 0,
-                             !step.undo.empty()});
+                             !step.undo.empty(), idempotency_key(frame.scope.repetition, step.number), job.entity,
+                             job.version});
     // A message without an origin gets that of the step.
     if (operation.body.holds<StoredEvent>() && operation.body.as<StoredEvent>()->origin.client == kNoNode) {
       StoredEvent message = *operation.body.as<StoredEvent>();
@@ -125,6 +129,12 @@ void StepRunner::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
   const Frame& frame = frames_[slot];
   const steps::Step& step = *frame.step;
   Running& running = jobs_[frame.scope.job];
+  const bool is_refused = end.is_conflict() && !is_stale_token(end.result);
+  if (!end.is_ok)
+    journal(ctx).step_failed({ctx.self(), step.call,
+                              step.has_own_origin ? Origin{ctx.self(), frame.operation} : running.job.origin,
+                              frame.what, frame.scope.entity, is_refused,
+                              is_refused ? frame.scope.ignores_refusal : frame.scope.ignores_failure});
   if (step.has_own_origin && (!end.is_ok || end.result.is_duplicate)) {
     // An earlier operation had the effect of a duplicate, so the history must not count it twice.
     ctx.complete(frame.operation, !end.is_ok && end.may_have_effect ? Outcome::info : Outcome::failed);
@@ -132,13 +142,15 @@ void StepRunner::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
     if (!end.is_full) ctx.record(calls::kPartAnswered, kNoNode, frame.operation, end.attempts, index(ctx.self()));
     ctx.complete(frame.operation, Outcome::ok, end.result.value, end.result.version);
   }
-  if (step.has_own_origin && end.is_ok && end.is_full) journal(ctx).step_succeeded(frame.operation);
-  const bool is_refused = end.is_conflict() && !is_stale_token(end.result);
+  if (step.has_own_origin && end.is_ok && end.is_full)
+    journal(ctx).step_succeeded({ctx.self(), frame.operation}, end.result.is_duplicate);
   if (!end.is_ok && !is_refused)
     running.has_timed_out = end.failure == Failure::timeout || end.failure == Failure::deadline;
   if (!step.undo.empty() && (end.is_ok || (end.may_have_effect && !is_refused))) {
     running.undos.push_back({&step, frame.scope});
-    running.undos.back().scope.undoes = frame.key;
+    Scope& scope = running.undos.back().scope;
+    scope.undoes = frame.key;
+    scope.ignores_failure = scope.ignores_refusal = false;
   }
   owner_.on_step_end(ctx, running.job.ticket, step, end);
   finish(ctx, slot, end.is_ok ? CallsOutcome::done : is_refused ? CallsOutcome::refused : CallsOutcome::failed);

@@ -43,6 +43,7 @@ class StepRunner final : private CallOwner {
     Origin origin;                            // of the request or event
     IdempotencyKey key = 0;
     std::int64_t entity = 0;
+    std::int64_t version = 0;  // of an event
   };
 
   // Makes the calls of `values`. Both outlive the runner.
@@ -68,6 +69,7 @@ class StepRunner final : private CallOwner {
     std::int64_t entity = 0;
     std::int64_t repetition = 0;  // a digest of the enclosing ones; 0 within the first of each
     IdempotencyKey undoes = 0;
+    bool ignores_failure = false, ignores_refusal = false;
   };
   struct Undo {
     const steps::Step* step = nullptr;
@@ -93,6 +95,7 @@ class StepRunner final : private CallOwner {
     CallsOutcome outcome = CallsOutcome::done;
     CallsOutcome cause = CallsOutcome::done;  // of a reaction
     IdempotencyKey key = 0;                   // of a call
+    Name what = {};                           // of a call
     OperationNumber operation = 0;            // of a call with an origin of its own
   };
 

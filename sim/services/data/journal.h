@@ -43,6 +43,18 @@ struct StepOperation {
   IdempotencyKey step = 0;  // its own key, or that of the step that it undoes; 0 outside a saga
   OperationNumber operation = 0;
   bool is_undo = false, has_undo = false;
+  std::int64_t position = 0;                      // tells the calls of one handler apart, and is equal at each attempt
+  std::int64_t cause_key = 0, cause_version = 0;  // a request has no version
+};
+
+// A step's call that has not succeeded.
+struct FailedStep {
+  NodeId caller = kNoNode;
+  std::size_t call = 0;  // position under `calls`
+  Origin origin;
+  Name operation;
+  std::int64_t key = 0;
+  bool is_refused = false, is_ignored = false;
 };
 
 // This base class ignores everything.
@@ -61,6 +73,8 @@ class Journal {
   virtual void called(NodeId /*target*/, const Origin&, IdempotencyKey, const Operation&, bool /*is_fallback*/) {}
   // The service is to publish the operation once a store has committed it: over one call, or over all of them.
   virtual void will_publish(NodeId /*service*/, const Origin&, std::optional<std::size_t> /*call*/) {}
+  // The operation is meant for the stores behind `target`, although its client may not learn of a failure there.
+  virtual void will_write(NodeId /*target*/, const Origin&) {}
   // The producer has given the message to the broker, for good. An empty topic is the default one.
   virtual void published(NodeId /*producer*/, const StoredEvent&, NodeId /*broker*/, std::string_view /*topic*/) {}
   // From now on the reader receives new events of the partition, but not earlier ones.
@@ -68,6 +82,8 @@ class Journal {
   // Until the source has saved the subscription, a crash undoes it, and the reader's next one counts as its first.
   virtual void subscription_saved(NodeId /*reader*/, bool /*is_saved*/) {}
   virtual void handled(NodeId /*reader*/, const StoredEvent&, Handling) {}
+  // The reader's calls for the event have ended with a refusal, which is final.
+  virtual void refused(NodeId /*reader*/, const StoredEvent&) {}
   // A view is built again from the first event, beside the one that is served, or has replaced that one.
   virtual void rebuilds(NodeId /*view*/, bool /*is_done*/) {}
   // A service has applied a side effect. `is_promised_once`: it is meant to recognise a repeated request.
@@ -77,7 +93,8 @@ class Journal {
   virtual void saga_began(NodeId /*node*/, IdempotencyKey /*saga*/, const Origin& /*cause*/) {}
   virtual void saga_ended(NodeId /*node*/, IdempotencyKey /*saga*/, SagaEnd) {}
   virtual void step_began(const StepOperation&) {}
-  virtual void step_succeeded(OperationNumber) {}
+  virtual void step_succeeded(const Origin&, bool /*is_duplicate*/) {}
+  virtual void step_failed(const FailedStep&) {}
 };
 
 inline Journal& journal(const Context& ctx) {
@@ -105,13 +122,19 @@ class Audit {
   // The messages that are on their way to the node.
   virtual std::span<const Envelope> inbound() const = 0;
   virtual bool is_running() const = 0;  // false if the node was recovered from its disk for the audit
-  // Whether offers() is of any use: some reader has not processed everything.
+  // Whether offers() is of any use: some reader has not processed everything, or keeps a copy.
   virtual bool wants_events() const = 0;
 
   // Of the replicas of a partition, only those count that prevail in the highest epoch. If none does, all count.
   virtual void ranks(std::int32_t partition, std::int64_t epoch, bool prevails) = 0;
-  virtual void holds(std::int64_t key, Lineage lineage) = 0;
-  virtual void holds_timestamp(std::int64_t key, std::int64_t timestamp) = 0;
+  // `value` is what a read returns. Without it, the key is not compared with its copies.
+  using Value = std::optional<std::int64_t>;
+  virtual void holds(std::int64_t key, Lineage lineage, Value value) = 0;
+  virtual void holds_timestamp(std::int64_t key, std::int64_t timestamp, Value value) = 0;
+  // Of a view; no value for a key of another instance. The function is used while the node exists.
+  virtual void shows(std::function<Value(std::int64_t key)> value_of) = 0;
+  // The node will find the keys below `end` that differ among the stores that it calls, and repair them.
+  virtual void repairs(std::int64_t end, bool only_absent) = 0;
   // The number of the call (of a proxy that splits traffic) or of the replica set (of a directory) that serves a key.
   // The function is used while the node exists.
   virtual void routes(std::function<std::size_t(std::int64_t key)> server_of) = 0;
@@ -136,7 +159,10 @@ class Audit {
   virtual void awaits(NodeId reader, std::int64_t position) = 0;
 
   void holds(const StateMachine& machine) {
-    machine.for_each_lineage([this](std::int64_t key, Lineage lineage) { holds(key, lineage); });
+    machine.for_each_lineage([&](std::int64_t key, Lineage lineage) {
+      const Result read = machine.read({client_history::kGet, key});
+      holds(key, lineage, read.status == AnswerStatus::ok ? read.value : Value());
+    });
   }
   void resumes(NodeId reader, std::span<const std::int64_t> positions, KeyShare keys) {
     for (std::size_t partition = 0; partition < positions.size(); ++partition)

@@ -330,7 +330,7 @@ bool Database::audit(Context&, Audit& audit) {
   for (std::int64_t position = audit.wants_events() ? 0 : replica_->replayed(); position < log.length(); ++position) {
     const std::optional<StoredEvent>& change = log.at(position)->change;
     if (!change) continue;
-    if (position >= replica_->replayed()) audit.holds(change->key, change->lineage);
+    if (position >= replica_->replayed()) audit.holds(change->key, change->lineage, std::nullopt);
     audit.offers(Audit::kOwnPartition, position, *change);
   }
   requests_.for_each_acquired([&](const Request& request) { audit.carries(request.call.origin); });

@@ -8,6 +8,7 @@
 #include "kit/store_operations.h"
 #include "services/calls/step_values.h"
 #include "services/data/accounts.h"
+#include "services/data/journal.h"
 #include "services/data/orders.h"
 #include "services/protocol/digest.h"
 
@@ -90,8 +91,9 @@ void EventCalls::call(Context& ctx, NodeId subscription, const StoredEvent& even
 void EventCalls::call(Context& ctx, NodeId subscription, const StoredEvent& event, std::uint64_t ticket,
                       const steps::Handler& handler) {
   if (handler.before_commit.steps.empty()) return owner_.on_calls_end(ctx, ticket, CallsOutcome::done);
-  steps_.run(ctx, {jobs_.add({ticket, event}), &handler, event.origin, key_of(subscription, event), event.key},
-             handler.before_commit);
+  steps_.run(
+      ctx, {jobs_.add({ticket, event}), &handler, event.origin, key_of(subscription, event), event.key, event.version},
+      handler.before_commit);
 }
 
 bool EventCalls::prepare_call(Context& ctx, std::uint64_t ticket, const steps::Step& step, CallRequest& request) {
@@ -119,7 +121,9 @@ void EventCalls::on_step_end(Context& ctx, std::uint64_t, const steps::Step& ste
 }
 
 void EventCalls::on_steps_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) {
-  owner_.on_calls_end(ctx, jobs_.take(static_cast<std::uint32_t>(ticket)).ticket, outcome);
+  const Job job = jobs_.take(static_cast<std::uint32_t>(ticket));
+  if (outcome == CallsOutcome::refused) journal(ctx).refused(ctx.self(), job.event);
+  owner_.on_calls_end(ctx, job.ticket, outcome);
 }
 
 }  // namespace orrery

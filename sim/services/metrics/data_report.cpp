@@ -32,14 +32,37 @@ constexpr Metric kOfData[] = {
                 "a retry again"),
     data_metric("data_unknown",
                 "Acknowledged writes whose outcome Orrery cannot tell, such as those of a program node"),
+    data_metric("data_differing", "Keys whose final value in a copy or view differs from that of its source"),
+    data_metric("data_ignored",
+                "Writes and messages that never arrived, because a handler ignored the failure or refusal of its call"),
+    data_metric("data_refused", "Processed events for which a consumer's calls ended with a refusal"),
+    data_metric("data_unacknowledged",
+                "Writes that a store applied or a consumer processed, although their sender saw no success"),
     data_metric("sagas_done", "Sagas (handlers that compensate) that succeeded with all their steps in effect"),
     data_metric("sagas_undone", "Sagas that did not succeed and left none of their steps in effect"),
     data_metric("sagas_broken", "Sagas that ended neither done nor undone"),
+    data_metric("sagas_overwritten", "Sagas that succeeded, and whose write ends erased by the undo of another saga"),
 };
 
 }  // namespace
 
+std::int64_t DataAccount::differing() const {
+  std::int64_t keys = 0;
+  for (const DataAnomaly& difference : differences) keys += difference.count;
+  return keys;
+}
+
+std::int64_t DataAccount::count(Anomaly anomaly) const {
+  const auto found = std::ranges::find(anomalies, anomaly, &DataAnomaly::anomaly);
+  return found == anomalies.end() ? 0 : found->count;
+}
+
 std::int64_t DataAccount::count(std::string_view metric) const {
+  if (metric == "data_differing") return differing();
+  if (metric == "data_ignored") return count(Anomaly::ignored);
+  if (metric == "data_refused") return count(Anomaly::refused);
+  if (metric == "data_unacknowledged") return unacknowledged;
+  if (metric == "sagas_overwritten") return count(Anomaly::not_isolated);
   if (metric == "data_acknowledged") return acknowledged;
   if (metric == "sagas_done") return sagas_done;
   if (metric == "sagas_undone") return sagas_undone;

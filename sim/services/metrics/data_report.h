@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "kit/checker.h"
@@ -24,7 +25,22 @@ enum class LossCause : std::uint8_t {
   passed,         // the source has it, and the consumer is past its position
   taken,          // the outbox has it marked as sent
   view_erased,    // a view had it, and cannot read it again
+  letter_erased,  // the consumer set it aside, and the dead letter no longer exists
 };
+
+// What is wrong with data, other than a loss: why a key differs from its source, or what became of a write.
+enum class Anomaly : std::uint8_t {
+  ignored,       // a handler went on after its call had failed
+  set_aside,     // dead-lettered or parked
+  not_isolated,  // sagas have interleaved
+  lost,          // a write did not arrive, or is erased
+  refused,
+  repeated,
+  half_written,  // an operation failed between two stores
+  reordered,
+};
+inline constexpr std::string_view kAnomalyNames[] = {"ignored", "set_aside", "not_isolated", "lost",
+                                                     "refused", "repeated",  "half_written", "reordered"};
 
 // Writes that were lost at one place in one way, or a duplicated effect.
 struct DataIncident {
@@ -36,7 +52,7 @@ struct DataIncident {
   RecordId record = {};      // whose causes lead to it
   std::string text = {};     // "put key 7, acknowledged at 3.120 s, rolled back by db-2 at 4.512 s"
   std::string setting = {};  // "db acknowledges before its standbys have the write (commit: asynchronous)"
-  bool is_chosen = false;    // the scenario chose at-most-once for this hop
+  bool is_chosen = false;    // the scenario's settings accept it, as at-most-once does a loss
   bool is_expected = false;  // an expectation allows it
   bool is_acknowledged = true;
 
@@ -44,6 +60,14 @@ struct DataIncident {
   LossCause cause = LossCause::erased;
   bool is_overtaken = false;   // the consumer has handled a later write of some write's key
   Instant resting_since = {};  // when the first write last moved
+};
+
+// Keys or writes with the same anomaly.
+struct DataAnomaly : DataIncident {
+  Anomaly anomaly = Anomaly::reordered;
+  // Of keys that differ.
+  std::string source = {};
+  std::int64_t value = 0, source_value = 0;
 };
 
 // One group's obligations. acknowledged = kept + pending + set_aside + lost + unknown.
@@ -61,17 +85,26 @@ struct DataAccount {
   std::int64_t sagas_done = 0, sagas_undone = 0, sagas_pending = 0, sagas_broken = 0;
   std::optional<DataIncident> broken_saga = {};  // the first
 
+  std::int64_t on_disk = 0;  // of the pending writes: a node that is down holds them
+  // Writes whose sender saw no success, and that the group has applied or processed, or is owed.
+  std::int64_t unacknowledged = 0, pending_unacknowledged = 0, set_aside_unacknowledged = 0;
+  std::int64_t compared = 0;                  // settled keys that derive from other data
+  std::vector<DataAnomaly> differences = {};  // of those keys
+  std::vector<DataAnomaly> anomalies = {};    // of writes, events and sagas
+
   // Of a consumer, for a DataChecker; not stored.
   std::vector<Instant> resting_since = {};  // of each pending event: when it or an earlier one last moved
   Duration longest_delay = {};              // of an event that met no fault
 
   std::int64_t sagas() const { return sagas_done + sagas_undone + sagas_pending + sagas_broken; }
+  std::int64_t differing() const;
+  std::int64_t count(Anomaly anomaly) const;  // among `anomalies`
   // `metric` is one of data_metrics.
   std::int64_t count(std::string_view metric) const;
 };
 
 struct DataReport {
-  std::int64_t acknowledged = 0;  // writes that are owed to some account
+  std::int64_t acknowledged = 0;  // operations of clients that have caused a write
   std::vector<DataAccount> accounts;
 };
 

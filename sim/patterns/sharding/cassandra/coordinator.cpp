@@ -170,7 +170,7 @@ bool Coordinator::on_timer(Context& ctx, TimerId timer) {
 void Coordinator::audit(Audit& audit) const {
   if (!audit.is_running() || !hints_.is_enabled()) return;
   for (const auto& [number, request] : requests_)
-    if (request.is_write) audit.holds_timestamp(request.call.operation.key, request.row.version);
+    if (request.is_write) audit.holds_timestamp(request.call.operation.key, request.row.version, std::nullopt);
 }
 
 void Coordinator::respond(Context& ctx, Request& request, bool is_ok) {

@@ -96,7 +96,7 @@ void HintedHandoff::audit(Context& ctx, Audit& audit) const {
   for (const auto& [replica, backlog] : backlogs_)
     for (const std::size_t at : backlog.hints) {
       const QuorumWrite& write = ctx.storage().entry<Hint>(kHintLog, at).write;
-      audit.holds_timestamp(write.key, write.version);
+      audit.holds_timestamp(write.key, write.version, std::nullopt);
     }
 }
 

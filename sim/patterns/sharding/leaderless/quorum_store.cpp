@@ -194,7 +194,8 @@ void QuorumStore::on_timer(Context& ctx, TimerId timer) {
 bool QuorumStore::audit(Context&, Audit& audit) {
   rows_.audit(audit);
   later_.for_each_acquired([&](const Later& later) {
-    if (const auto* write = std::get_if<QuorumWrite>(&later.message)) audit.holds_timestamp(write->key, write->version);
+    if (const auto* write = std::get_if<QuorumWrite>(&later.message))
+      audit.holds_timestamp(write->key, write->version, std::nullopt);
   });
   return true;
 }

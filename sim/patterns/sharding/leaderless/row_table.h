@@ -61,9 +61,10 @@ class RowTable {
 
   // Writes that are on their way count too.
   void audit(Audit& audit) const {
-    for (const auto& [key, row] : rows_) audit.holds_timestamp(key, row.version);
+    for (const auto& [key, row] : rows_) audit.holds_timestamp(key, row.version, row.is_deletion ? 0 : row.value);
     for (const Envelope& envelope : audit.inbound())
-      if (const auto* write = envelope.as<QuorumWrite>()) audit.holds_timestamp(write->key, write->version);
+      if (const auto* write = envelope.as<QuorumWrite>())
+        audit.holds_timestamp(write->key, write->version, std::nullopt);
   }
 
   void purge(Instant wall_clock) {

@@ -1,0 +1,65 @@
+#include "ledger/book.h"
+
+#include <fmt/format.h>
+
+#include "kit/story_clock.h"
+
+namespace orrery::ledger {
+
+DataAnomaly* count_anomaly(std::vector<DataAnomaly>& anomalies, Anomaly anomaly, Instant time) {
+  auto known = std::ranges::lower_bound(anomalies, anomaly, std::greater(), &DataAnomaly::anomaly);
+  if (known == anomalies.end() || known->anomaly != anomaly) known = anomalies.insert(known, {{}, anomaly});
+  if (++known->count > 1 && known->time <= time) return nullptr;
+  known->time = time;
+  return &*known;
+}
+
+Book::Book(const SystemGraph& system) : topology(system) {
+  for (const GroupSpec& group : system.groups()) {
+    const bool is_consumer = topology.of(group.nodes.front()).source != nullptr;
+    accounts.push_back({group.name, is_program(*group.kind)               ? "program"
+                                    : is_consumer                         ? "consumer"
+                                    : Topology::store_of(group) == &group ? "store"
+                                                                          : "service"});
+    nodes.resize(nodes.size() + group.nodes.size());
+  }
+  first_kept.resize(accounts.size());
+}
+
+bool Book::is_written(const Entry& entry, const GroupSpec& server) const {
+  return std::ranges::any_of(entry.applications, [&](const Application& application) {
+    return find_reach(server, *topology[application.account].group) != nullptr;
+  });
+}
+
+bool Book::holds(const Application& application) const {
+  if (application.timestamp != 0) return application.is_confirmed;
+  return !application.place || keys.all[application.history].holding_at(*application.place) != Holding::lost;
+}
+
+void Book::count_unacknowledged(const Entry& entry) {
+  for (auto one = entry.applications.begin(); one != entry.applications.end(); ++one)
+    if ((one->place || one->is_confirmed) &&
+        std::ranges::find(entry.applications, one->account, &Application::account) == one)
+      ++accounts[one->account].unacknowledged;
+}
+
+void Book::add_anomaly(std::uint32_t account, Anomaly anomaly, const Write& write, const Record& act,
+                       const RunInfo& info) {
+  DataAnomaly* first = count_anomaly(accounts[account].anomalies, anomaly, act.time);
+  if (first == nullptr) return;
+  first->place = accounts[account].group;
+  first->operation = write.operation;
+  first->key = write.key;
+  first->record = act.id;
+  first->is_chosen = true;
+  const std::string_view happened = anomaly == Anomaly::ignored     ? "failed and ignored by"
+                                    : anomaly == Anomaly::set_aside ? "set aside by"
+                                    : anomaly == Anomaly::repeated  ? "applied again by"
+                                    : anomaly == Anomaly::refused   ? "refused in a call of"
+                                                                    : "undone by another saga in";
+  first->text = fmt::format("operation {} on key {}, {} {} at {}", write.operation, write.key, happened,
+                            info.nodes[index(act.node)].name, kTurnClock.text(act.time));
+}
+
+}  // namespace orrery::ledger

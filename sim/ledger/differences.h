@@ -1,0 +1,12 @@
+// Compares each copy with its source, key by key, and says why they differ.
+#pragma once
+
+#include "ledger/audit.h"
+#include "ledger/copies.h"
+
+namespace orrery::ledger {
+
+// After all flows are concluded and the losses are counted. Adds `compared` and `differences` to the accounts.
+void find_differences(Book& book, const Findings& findings, const Copies& copies, const RunInfo& info);
+
+}  // namespace orrery::ledger

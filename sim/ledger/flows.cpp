@@ -1,0 +1,106 @@
+#include "ledger/flows.h"
+
+#include <algorithm>
+
+namespace orrery::ledger {
+
+namespace {
+
+std::uint64_t origin_id(const Origin& origin) { return static_cast<std::uint64_t>(idempotency_key(origin)); }
+
+}  // namespace
+
+void Flow::add(const Obstacle& obstacle) {
+  const auto place = std::ranges::lower_bound(obstacles, obstacle);
+  if (place == obstacles.end() || *place != obstacle) obstacles.insert(place, obstacle);
+}
+
+std::int64_t Flow::arrival_id(std::size_t hop, std::uint32_t account) const {
+  return idempotency_key(hops[hop].identity, account);
+}
+
+void Flow::arrive(std::size_t hop, std::uint32_t account) {
+  for (std::optional<std::size_t> at = hop; at; at = hops[*at].request)
+    if (const std::int64_t id = arrival_id(*at, account); arrivals.empty() || arrivals.back() != id)
+      arrivals.push_back(id);
+}
+
+// The vectors of a slot keep their memory.
+Flows::Position Flows::add(const Hop& first) {
+  queue_.push_back(flows_.acquire());
+  Flow& flow = flows_[queue_.back()];
+  flow.begun = flow.acknowledged = 0;
+  flow.hops.assign(1, first);
+  flow.changes.clear();
+  flow.obstacles.clear();
+  flow.intended.clear();
+  flow.omissions.clear();
+  flow.arrivals.clear();
+  const Origin origin{first.caller, first.write.operation};
+  flow.hops.front().identity = idempotency_key(origin);
+  positions_.set(origin_id(origin), {&flow, 0});
+  return {&flow, 0};
+}
+
+void Flows::begin(const Record& invoked) {
+  Flow& flow = *add({write_of(invoked), invoked.node, invoked.node, invoked.c}).flow;
+  flow.begun = next();
+  flow.acknowledged = Flow::kNever;
+}
+
+Flows::Position Flows::find(const Origin& origin) {
+  const Position* known = positions_.find(origin_id(origin));
+  return known != nullptr ? *known : Position();
+}
+
+Flows::Position Flows::at(const Origin& origin) {
+  const Position known = find(origin);
+  return known.flow != nullptr ? known : add({{.operation = origin.operation}, origin.client, origin.client});
+}
+
+void Flows::join(const StepOperation& step) {
+  const Origin origin{step.caller, step.operation};
+  const Position own = find(origin);
+  if (own.flow == nullptr) return;
+  Hop hop = own.flow->hops.front();
+  hop.target = step.target;
+  flows_.release(queue_.back());
+  queue_.pop_back();
+
+  // The run of a scheduled job has no cause, and stands for a client's operation.
+  const bool is_job = step.cause.client == kNoNode;
+  const Position cause = at(is_job ? Origin{step.caller, step.saga} : step.cause);
+  if (is_job && cause.flow->is_partial()) cause.flow->begun = cause.flow->acknowledged = next();
+  const GroupSpec& caller = *book_.topology.of(step.caller).group;
+  if (caller.kind->server) {
+    hop.identity = Digest().add(cause->identity).add(index(caller.nodes.front())).add(step.position).value();
+    hop.times = cause->times * book_.topology.writes_between(cause->target, step.caller);
+    hop.request = cause.hop;
+    hop.event = cause->event;
+  } else {
+    hop.identity = idempotency_key(step.saga, step.position);
+    if (!is_job) hop.event = Trigger{book_.topology.index_of(caller), step.cause_key, step.cause_version};
+  }
+  positions_.set(origin_id(origin), {cause.flow, cause.flow->hops.size()});
+  cause.flow->hops.push_back(hop);
+}
+
+const Flow* Flows::take_old() {
+  if (queue_.size() <= kRecent) return nullptr;
+  const std::uint32_t slot = queue_.front();
+  queue_.pop_front();
+  const Flow& flow = flows_[slot];
+  const auto is_unsettled = [&](const Hop& hop) {
+    const Entry* entry = book_.find({hop.caller, hop.write.operation});
+    return entry != nullptr && (entry->state != Entry::State::unknown || entry->unsettled > 0);
+  };
+  if (std::any_of(flow.hops.rbegin(), flow.hops.rend(), is_unsettled)) {
+    queue_.push_back(slot);
+    return nullptr;
+  }
+  for (const Hop& hop : flow.hops) positions_.take(origin_id({hop.caller, hop.write.operation}));
+  flows_.release(slot);
+  return &flow;
+}
+
+}  // namespace orrery::ledger

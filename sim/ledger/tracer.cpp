@@ -1,0 +1,209 @@
+#include "ledger/tracer.h"
+
+#include <algorithm>
+
+#include "kit/store_operations.h"
+#include "ledger/differences.h"
+#include "services/data/machines.h"
+
+namespace orrery::ledger {
+
+namespace {
+
+// A store that deduplicates can be given a repetition only by a retry, which follows soon.
+constexpr std::size_t kEffectsOfRetries = 4096, kEffectsOfReplays = 262'144;
+
+Change::Form form_of(Name event, bool is_in_view) {
+  const auto has_name = [&](const DomainEvent& one) { return one.id() == event.id(); };
+  if (std::ranges::any_of(accounts::kEvents, has_name) || std::ranges::any_of(orders::kEvents, has_name))
+    return Change::Form::transition;
+  return event == client_history::kAdd && !is_in_view ? Change::Form::increment : Change::Form::overwrite;
+}
+
+}  // namespace
+
+Tracer::Tracer(Book& book, const World& world)
+    : book_(book), world_(world), effects_(book.topology.may_repeat() ? kEffectsOfReplays : kEffectsOfRetries) {}
+
+void Tracer::began(const Record& invoked) {
+  // An unsettled flow goes to the back of the queue, so one attempt for each new flow would not keep up.
+  for (int attempt = 0; attempt < 2; ++attempt)
+    while (const Flow* old = flows_.take_old()) conclude(*old);
+  flows_.begin(invoked);
+}
+
+void Tracer::acknowledged(const Origin& origin) {
+  if (const auto [flow, hop] = flows_.find(origin); flow != nullptr && hop == 0 && !flow->is_acknowledged())
+    flow->acknowledged = flows_.next();
+}
+
+std::optional<Origin> Tracer::earlier_attempt(const Origin& origin) {
+  const Flows::Position own = flows_.find(origin);
+  if (own.flow == nullptr) return std::nullopt;
+  const Hop* latest = nullptr;
+  for (const Change& change : own.flow->changes)
+    if (own.flow->hops[change.hop].identity == own->identity && change.lineage != 0)
+      latest = &own.flow->hops[change.hop];
+  return latest == nullptr ? std::nullopt : std::optional(Origin{latest->caller, latest->write.operation});
+}
+
+void Tracer::add_change(NodeId node, const StoredEvent& event, Change change, bool is_effective) {
+  if (!book_.topology.has_hops()) return;
+  const auto [flow, hop] = flows_.at(event.origin);
+  change.account = book_.topology.index_of(node);
+  change.node = node;
+  change.what = event.what.id();
+  change.form = form_of(event.what, is_view(*book_.topology.of(node).group->kind));
+  change.key = event.key;
+  change.version = event.version;
+  change.value = event.value;
+  change.operation = event.origin.operation;
+  change.effect = event.effect;
+  change.time = world_.now();
+  change.record = world_.current_event();
+  change.hop = hop;
+  change.sequence = flows_.next();
+  if (change.is_certain) flow->arrive(hop, change.account);
+  copies_.add(*flow, change, is_effective);
+}
+
+// An attempt that follows a rollback repeats nothing.
+std::int64_t Tracer::applied(NodeId store, const StoredEvent& event, std::uint32_t history,
+                             std::optional<KeyHistory::Place> place) {
+  const Topology& topology = book_.topology;
+  const std::uint32_t account = topology.index_of(store);
+  if (!topology.has(event.origin.client) || (!place && topology[account].facade == nullptr)) return 1;
+  const Flows::Position at = flows_.find(event.origin);
+  std::int64_t times = 1;
+  if (place) {
+    const std::int64_t identity = at.flow != nullptr ? at->identity : idempotency_key(event.origin);
+    Places& places = effects_[Digest().add(identity).add(account).add(history).value()];
+    if (const auto earlier = std::ranges::count_if(
+            places, [&](KeyHistory::Place one) { return book_.keys.all[history].precedes(one, *place); }))
+      times += earlier / (at.flow != nullptr ? at->times * topology.writes_between(at->target, store)
+                                             : topology.writes_between(event.origin.client, store));
+    places.push_back(*place);
+  } else if (at.flow != nullptr && std::ranges::any_of(at.flow->changes, [&](const Change& known) {
+               return known.account == account && known.lineage == event.lineage;
+             })) {
+    return 1;  // the sides of a facade have one history, which cannot tell a replay from a copy
+  }
+  if (times > 1) {
+    ++book_.accounts[account].duplicated;
+    book_.add_anomaly(account, Anomaly::repeated, {.operation = event.origin.operation, .key = event.key}, act(store),
+                      *info_);
+  }
+  add_change(store, event, {.is_repeated = times > 1, .lineage = event.lineage}, true);
+  return times;
+}
+
+void Tracer::stamped(NodeId store, const Origin& origin, const Operation& operation, bool is_confirmed) {
+  if (!book_.topology.has(origin.client)) return;
+  const std::int64_t value = operation.what == store_operations::kDelete ? 0 : operation.value;
+  add_change(store, {operation.what, operation.key, 0, value, origin}, {.is_certain = is_confirmed}, is_confirmed);
+}
+
+void Tracer::handled(NodeId reader, const StoredEvent& event, Handling handling, bool is_repeated) {
+  if (is_view(*book_.topology.of(reader).group->kind) &&
+      (handling == Handling::processed || handling == Handling::recognised))
+    return add_change(reader, event, {.is_repeated = is_repeated}, handling == Handling::processed);
+  arrived(reader, event.origin);
+}
+
+void Tracer::arrived(NodeId node, const Origin& origin) {
+  if (book_.topology.of(node).source == nullptr) reached_.insert(book_.topology.index_of(node));
+  if (const auto [flow, hop] = flows_.find(origin); flow != nullptr) flow->arrive(hop, book_.topology.index_of(node));
+}
+
+void Tracer::intended(NodeId target, const Origin& origin) {
+  Flow* flow = flows_.find(origin).flow;
+  const std::vector<const GroupSpec*> behind = stores_behind(*book_.topology.of(target).group);
+  const GroupSpec* store = behind.size() == 1 ? Topology::store_of(*behind.front()) : nullptr;
+  if (flow != nullptr && store != nullptr && std::ranges::count(flow->intended, book_.topology.index_of(*store)) == 0)
+    flow->intended.push_back(book_.topology.index_of(*store));
+}
+
+void Tracer::hindered(const Origin& origin, const Obstacle& obstacle) {
+  if (Flow* flow = flows_.find(origin).flow) flow->add(obstacle);
+}
+
+void Tracer::failed(const FailedStep& step) {
+  const Flows::Position at = flows_.find(step.origin);
+  if (at.flow == nullptr) return;
+  Topology& topology = book_.topology;
+  const GroupSpec& caller = *topology.of(step.caller).group;
+  const Link& link = caller.links[step.call];
+  if (!step.is_ignored) {
+    if (step.is_refused)
+      at.flow->add({topology.index_of(*link.to), Anomaly::refused});
+    else if (!caller.kind->server && !at->event)
+      at.flow->acknowledged = Flow::kNever;
+    return;
+  }
+  // The rest of an ignored list of steps is not made either.
+  at.flow->add({topology.index_of(caller), Anomaly::ignored});
+  if (is_query(step.operation) || at.flow->is_partial()) return;
+  const auto omit = [&](std::uint32_t account) {
+    at.flow->omissions.push_back({{account, Anomaly::ignored},
+                                  at.flow->arrival_id(at.hop, account),
+                                  {.operation = step.origin.operation, .key = step.key},
+                                  act(step.caller)});
+  };
+  // The message of a dual write is owed to its readers, and so lost.
+  const Entry* entry = book_.find(step.origin);
+  for (const NodeId reader : topology.readers_behind(*link.to, link.topic.empty() ? kNoName : name_id(link.topic)))
+    if (entry == nullptr || std::ranges::count(entry->obligations, reader, &Obligation::reader) == 0)
+      omit(topology.index_of(reader));
+  if (leads_to_brokers(*link.to)) return;
+  for_each_request(*link.to, step.operation, [&](const GroupSpec& target, Name sent, bool is_certain) {
+    const GroupSpec* store = Topology::store_of(target);
+    if (is_certain && !is_query(sent)) omit(topology.index_of(store != nullptr ? *store : target));
+  });
+}
+
+void Tracer::refused(NodeId reader, const StoredEvent& event) {
+  Flow* flow = flows_.find(event.origin).flow;
+  if (flow == nullptr || flow->is_partial()) return;
+  const std::uint32_t account = book_.topology.index_of(reader);
+  flow->omissions.push_back({{account, Anomaly::refused},
+                             Digest().add(account).add(event.effect).add(event.key).value(),
+                             {.operation = event.origin.operation, .key = event.key},
+                             act(reader)});
+}
+
+void Tracer::conclude(const Flow& flow) {
+  copies_.conclude(flow);
+  if (flow.omissions.empty()) return;
+  std::set<std::int64_t> settled(flow.arrivals.begin(), flow.arrivals.end());
+  for (const auto& [obstacle, id, write, act] : flow.omissions)
+    if (settled.insert(id).second) book_.add_anomaly(obstacle.account, obstacle.anomaly, write, act, *info_);
+}
+
+// It is no example of a flow without an obstacle either.
+void Tracer::pending(const Origin& origin, std::uint32_t account, Findings& findings) {
+  const auto [flow, own] = flows_.find(origin);
+  if (flow == nullptr) return;
+  flow->add({account, Anomaly::lost});
+  for (const Change& change : flow->changes) findings.unsettled.emplace(change.key, account);
+  if (own != 0 || !flow->is_partial()) findings.unsettled.emplace(flow->hops[own].write.key, account);
+}
+
+void Tracer::close(Findings& findings) {
+  flows_.for_each([&](const Flow& flow) {
+    for (const Hop& hop : flow.hops) {
+      const Origin origin{hop.caller, hop.write.operation};
+      const Entry* entry = book_.find(origin);
+      if (findings.is_carried(origin.operation) || (entry != nullptr && book_.is_open(*entry)))
+        pending(origin, book_.topology.index_of(hop.caller), findings);
+    }
+    conclude(flow);
+  });
+  // A call to a service without side effects is no write.
+  for (std::uint32_t number = 0; number < book_.accounts.size(); ++number)
+    if (book_.accounts[number].role == "service" && !reached_.contains(number))
+      std::erase_if(book_.accounts[number].anomalies,
+                    [](const DataAnomaly& one) { return one.anomaly == Anomaly::ignored; });
+  find_differences(book_, findings, copies_, *info_);
+}
+
+}  // namespace orrery::ledger

@@ -1,0 +1,60 @@
+// Follows each write through its hops: what it has changed, how often, and where it was dropped.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+
+#include "ledger/audit.h"
+#include "ledger/copies.h"
+#include "ledger/recent.h"
+
+namespace orrery::ledger {
+
+// In a system without hops or copies, it only counts repetitions.
+class Tracer {
+ public:
+  Tracer(Book& book, const World& world);
+
+  void on_start(const RunInfo& info) { info_ = &info; }
+  // What the node is doing now.
+  Record act(NodeId node) const { return {world_.now(), world_.current_event(), {}, RecordKind::event, node}; }
+
+  void began(const Record& invoked);
+  void step_began(const StepOperation& step) { flows_.join(step); }
+  void acknowledged(const Origin& origin);
+  // The attempt whose effect a store has recognised in this one.
+  std::optional<Origin> earlier_attempt(const Origin& origin);
+
+  // `place`: in the key's history, unless that had the write already. Returns how often its origin has had this effect.
+  std::int64_t applied(NodeId store, const StoredEvent& event, std::uint32_t history,
+                       std::optional<KeyHistory::Place> place);
+  void stamped(NodeId store, const Origin& origin, const Operation& operation, bool is_confirmed);
+  void handled(NodeId reader, const StoredEvent& event, Handling handling, bool is_repeated);
+  void arrived(NodeId node, const Origin& origin);
+  void intended(NodeId target, const Origin& origin);
+  void hindered(const Origin& origin, const Obstacle& obstacle);
+  void failed(const FailedStep& step);
+  void refused(NodeId reader, const StoredEvent& event);
+  // After the audit: the operation can still reach the account, so the keys of its flow have not settled there.
+  void pending(const Origin& origin, std::uint32_t account, Findings& findings);
+
+  // Adds the anomalies and the differences to the accounts.
+  void close(Findings& findings);
+
+ private:
+  using Places = boost::container::small_vector<KeyHistory::Place, 1>;
+
+  void add_change(NodeId node, const StoredEvent& event, Change change, bool is_effective);
+  void conclude(const Flow& flow);
+
+  Book& book_;
+  const World& world_;
+  const RunInfo* info_ = nullptr;
+  Flows flows_{book_};
+  Copies copies_{book_.topology};
+  Recent<Places> effects_;           // by identity, store and key
+  std::set<std::uint32_t> reached_;  // services that have had a side effect
+};
+
+}  // namespace orrery::ledger
