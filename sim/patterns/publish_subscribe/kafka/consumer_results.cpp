@@ -56,7 +56,7 @@ void Consumer::on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) {
     return begin_next(ctx);
   }
   note(ctx, kMessageDone, work);
-  if (published_.empty() && batch_.empty() && !is_busy() && !commits_first() && !committing_) commit(ctx);
+  if (published_.empty() && batch_.empty() && !is_busy() && !commits_first() && !committing_) begin_next(ctx);
 }
 
 void Consumer::on_transaction_ended(Context& ctx, TransactionClient::Outcome outcome) {
