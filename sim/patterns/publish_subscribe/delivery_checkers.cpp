@@ -254,15 +254,26 @@ void NoneLeftOut::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.node != topic_) continue;
     if (has_new_disk(record)) subscriptions_.clear();
+    if (record.kind == RecordKind::crashed) on_crash(record.b > 0);
     const auto subscriber = record.kind == RecordKind::event ? subscribers_.position(record.peer) : std::nullopt;
     if (!subscriber) continue;
     Subscription& subscription = subscriptions_[has_own_ ? *subscriber : 0];
     if (record.name == kExpired.id() || record.name == kMessageFiltered.id()) subscription.excused.insert(record.c);
     if (record.name == kSought.id()) {
-      subscription.deleted_to = record.c == 0 ? 0 : std::max(subscription.deleted_to, subscription.next.value_or(0));
+      subscription.deleted_to = record.c == 0 ? 0 : subscription.reached;
+      subscription.has_sought = true;
       subscription.next.reset();
     }
     if (record.name == kHandedOut.id()) hand_out(record, subscription);
+  }
+}
+
+// The lost writes may include a seek. The subscription then resumes where it was before.
+void NoneLeftOut::on_crash(bool has_lost_writes) {
+  for (auto& [number, subscription] : subscriptions_) {
+    if (!std::exchange(subscription.has_sought, false) || !has_lost_writes) continue;
+    subscription.deleted_to = subscription.reached;
+    subscription.next.reset();
   }
 }
 
@@ -275,6 +286,7 @@ void NoneLeftOut::hand_out(const Record& handed_out, Subscription& subscription)
       violate(handed_out, fmt::format("message {} at offset {} is delivered to {}, but offset {} was skipped",
                                       handed_out.a, offset, subscribers_.name(handed_out.peer), passed));
   subscription.next = offset + 1;
+  subscription.reached = std::max(subscription.reached, offset + 1);
 }
 
 KeyOrder::KeyOrder(std::vector<NodeId> subscribers, NodeId topic, bool has_own)

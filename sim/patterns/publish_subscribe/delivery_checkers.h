@@ -177,7 +177,10 @@ class NoneLeftOut final : public Checker {
     std::optional<std::int64_t> next;  // offset; none before the first hand-out, and after a seek
     std::set<std::int64_t> excused;    // offsets that expired or were filtered out
     std::int64_t deleted_to = 0;       // after a seek without retained messages: earlier offsets may be acknowledged
+    std::int64_t reached = 0;          // the highest `next` so far
+    bool has_sought = false;           // since the topic's last crash
   };
+  void on_crash(bool has_lost_writes);
   void hand_out(const Record& handed_out, Subscription& subscription);
 
   CheckedNodes subscribers_;

@@ -74,22 +74,23 @@ void HandoutTopic::on_restart(Context& ctx) {
     log_.copy(batch);
     add(*batch, kNoNode);
   }
-  std::map<NodeId, std::set<Offset>> acknowledged;
-  for (std::size_t at = 0; at < ctx.storage().length(kAcknowledgements); ++at) {
-    const auto& kept = ctx.storage().entry<KeptAcknowledgement>(kAcknowledgements, at);
-    if (kept.offset)
-      acknowledged[kept.group].insert(*kept.offset);
-    else
-      acknowledged.erase(kept.group);
-  }
   KeptSubscriptions kept;
   if (const auto* all = ctx.storage().read<KeptSubscriptions>(kSubscriptions)) kept = *all;
   for (std::size_t at = ctx.storage().first(kNewSubscriptions); at < ctx.storage().length(kNewSubscriptions); ++at)
     kept.insert(ctx.storage().entry<NewSubscription>(kNewSubscriptions, at));
+  std::map<NodeId, std::set<Offset>> acknowledged;
+  for (std::size_t at = 0; at < ctx.storage().length(kAcknowledgements); ++at) {
+    const auto& entry = ctx.storage().entry<KeptAcknowledgement>(kAcknowledgements, at);
+    if (entry.offset)
+      acknowledged[entry.group].insert(*entry.offset);
+    else if (kept.at(entry.group).seek_entry == at)
+      acknowledged.erase(entry.group);
+  }
   for (const auto& [group, one] : kept) {
     journal(ctx).subscription_saved(group, true);
     offer(ctx, group, subscriptions_.emplace(group, Subscription(one.settings, one.from, ctx.clock())).first->second,
           one.from, acknowledged[group]);
+    subscriptions_.at(group).seek_entry = one.seek_entry;
     backlogs_.insert(0);
     touch(group);
   }
@@ -335,6 +336,7 @@ void HandoutTopic::on_seek(Context& ctx, NodeId subscriber, const Seek& seek) {
   offer(ctx, seek.group, subscription, subscription.begin, deleted);
   if (subscription.settings.retains_acked) {
     for (Unsynced& one : unsynced_) one.is_void = one.is_void || subscription.capacities.contains(one.to);
+    subscription.seek_entry = ctx.storage().length(kAcknowledgements);
     ctx.storage().append(kAcknowledgements, KeptAcknowledgement{seek.group, std::nullopt}, kAckSize);
   }
   keep(ctx);
@@ -435,7 +437,7 @@ void HandoutTopic::keep(Context& ctx) {
   for (const auto& [topic, one] : dead_letters_) letters[topic] = one.unsent();
   if (!letters.empty()) ctx.storage().write(kDeadLetters, std::move(letters), kTableCellSize);
   KeptSubscriptions kept;
-  for (const auto& [group, one] : subscriptions_) kept[group] = {one.settings, one.settled_to()};
+  for (const auto& [group, one] : subscriptions_) kept[group] = {one.settings, one.settled_to(), one.seek_entry};
   ctx.storage().write(kSubscriptions, std::move(kept), kTableCellSize);
   ctx.storage().discard(kNewSubscriptions, ctx.storage().length(kNewSubscriptions));
 }

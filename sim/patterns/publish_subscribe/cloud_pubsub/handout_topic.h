@@ -84,6 +84,7 @@ class HandoutTopic : public Node {
     pubsub::Offset expired_to = 0;              // after the last message whose retention has ended
     std::map<NodeId, pubsub::PushWindow> windows;
     pubsub::PushBackoff backoff;
+    std::optional<std::size_t> seek_entry;  // as in Kept
     // Its entries in dues_ and backlogs_.
     Instant due = Instant::max();
     std::int64_t backlog = 0;
@@ -106,6 +107,8 @@ class HandoutTopic : public Node {
   struct Kept {
     Settings settings;
     std::int64_t from = 0;
+    // The latest seek in the log of acknowledgements. It counts only once this refers to it, which makes it atomic.
+    std::optional<std::size_t> seek_entry = {};
   };
   using KeptSubscriptions = std::map<NodeId, Kept>;
   using NewSubscription = std::pair<NodeId, Kept>;                     // created since the last keep()
