@@ -4,8 +4,23 @@ from pathlib import Path
 
 from search_harness import SearchTest
 
+SUBSCRIPTION = """orrery: 1
+title: "A subscriber that acknowledges after its work"
+run_for: 5s
+system:
+  shop: { kind: publisher, publishes_to: orders, arrivals: poisson rate=10/s }
+  orders: { kind: topic }
+  packer: { kind: subscriber, subscribes_to: orders, service_time: 50ms, max_outstanding: 1 }
+expect:
+  - { invariants: all }
+"""
+
 
 class FalseAlarms(SearchTest):
+    def test_a_drawn_seek_skips_no_backlog(self) -> None:
+        scenario = self.write("subscription.yaml", SUBSCRIPTION)
+        self.assertEqual(self.fuzz(scenario, "--shrink-runs", 0, runs=60)["findings"], [])
+
     def test_a_move_that_survives_a_directory_crash_without_its_sync(self):
         scenario = Path(__file__).with_name("commit-survives-crash.yaml")
         self.orrery("run", scenario, "--seed", 244, "--trace", "run.orrery")

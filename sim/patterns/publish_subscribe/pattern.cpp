@@ -153,8 +153,8 @@ FaultUndo strike_add_partitions(FaultEffects& effects, const FaultHit& hit, cons
 
 const Parameters seek_options{{"back", ParameterType::duration, "", "0ms..744h",
                                "How far to rewind: messages published within this period are redelivered, as far as "
-                               "the subscriber's `retention` and `retain_acked` keep them. With 0ms, "
-                               "the subscription skips all waiting messages instead"}};
+                               "the subscriber's `retention` and `retain_acked` keep them. Older messages that "
+                               "still wait are skipped; with 0ms, all of them"}};
 
 // One of those that share a subscription speaks for all.
 FaultUndo strike_seek(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
@@ -162,7 +162,10 @@ FaultUndo strike_seek(FaultEffects& effects, const FaultHit& hit, const Paramete
   return {};
 }
 
-constexpr CommandOffers kSeekOffers{{.label = "Rewind the subscription of {name}", .subject = CommandSubject::group}};
+// A seek skips the waiting messages that are older than its target, so only the longest one is safe.
+constexpr CommandOffers kSeekOffers{
+    {.label = "Rewind the subscription of {name}", .subject = CommandSubject::group, .risk = CommandRisk::loses_data},
+    {.label = "Replay all retained messages to {name}", .subject = CommandSubject::group, .preset = "back: 744h"}};
 constexpr CommandOffers kAddPartitionsOffers{{.label = "Add partitions to {name}", .subject = CommandSubject::group}};
 constexpr CommandOffers kElectLeadersOffers{
     {.label = "Elect the preferred leaders of {name}", .subject = CommandSubject::group}};
