@@ -207,6 +207,13 @@ void Broker::grow(Context& ctx, std::int32_t partitions) {
   }
 }
 
+// Without a controller, only clients can tell a broker of added partitions that a crash has made it forget.
+void Broker::learn_partition(Context& ctx, std::int32_t n) {
+  if (n < partitions() || !controller_.empty()) return;
+  grow(ctx, (n / cluster_.topics + 1) * cluster_.topics);
+  ctx.storage().write(kPartitionCount, partitions(), sizeof(std::int32_t));
+}
+
 void Broker::on_order(Context& ctx, const Order& order) {
   if (order.what == kElectPreferredLeaders) {
     if (cluster_.replicas == 1) return ctx.reject_order("each partition has only one replica");
@@ -222,8 +229,7 @@ void Broker::on_order(Context& ctx, const Order& order) {
   if (!controller_.empty()) {
     ask_controller(ctx, {ClusterMachine::kCreatePartitions}, {ClusterMachine::kCreatePartitions, 0, wanted});
   } else {
-    grow(ctx, wanted_partitions_);
-    ctx.storage().write(kPartitionCount, partitions(), sizeof(std::int32_t));
+    learn_partition(ctx, wanted_partitions_ - 1);
   }
   show(ctx);
 }

@@ -124,6 +124,7 @@ class Broker : public Node, private CallOwner {
   void on_described(Context& ctx, std::int32_t n, const pubsub::Leadership& leadership);
   void notify_peers(Context& ctx) const;
   void grow(Context& ctx, std::int32_t partitions);
+  void learn_partition(Context& ctx, std::int32_t n);
   void show(Context& ctx);
 
   // Requests: broker_requests.cpp.

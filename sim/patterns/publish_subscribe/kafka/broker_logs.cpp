@@ -42,6 +42,7 @@ Name log_name(std::int32_t partition) {
 }  // namespace pubsub
 
 void Broker::on_produce(Context& ctx, NodeId publisher, const Produce& produce) {
+  learn_partition(ctx, produce.partition);
   const auto answer = [&](BrokerStatus status, Offset first = 0) {
     if (produce.acks != Acks::none) ctx.send(publisher, Produced{produce.number, status, first, produce.partition});
   };
@@ -133,6 +134,7 @@ void Broker::end_leadership(Context& ctx, std::int32_t n) {
 }
 
 void Broker::on_fetch(Context& ctx, NodeId consumer, const FetchMessages& fetch) {
+  learn_partition(ctx, fetch.partition);
   if (fetch.partition >= partitions())  // that it has not heard of yet
     return ctx.send(
         consumer,
