@@ -27,6 +27,11 @@ std::int64_t& position_in(Positions& positions, std::int32_t partition) {
 }
 
 Bytes size_of(const Positions& positions) { return static_cast<Bytes>(positions.size() * sizeof(std::int64_t)); }
+
+void erase_view(Storage& storage, Name log, Name cell) {
+  storage.discard(log, storage.length(log));
+  storage.write(cell, Positions(), sizeof(std::int64_t));
+}
 }  // namespace
 
 const View::Row& View::evolve(const StoredEvent& event) {
@@ -233,8 +238,13 @@ std::int64_t Projector::behind_in(std::size_t partition) const {
 
 void Projector::stop(Context& ctx) {
   ctx.cancel_timer(timer_);
-  ctx.storage().discard(log_, ctx.storage().length(log_));
-  ctx.storage().write(cell_, Positions(), sizeof(std::int64_t));
+  erase_view(ctx.storage(), log_, cell_);
+}
+
+void Projector::erase_remains(Storage& storage, std::int32_t number) {
+  const Name log = kLogs[number % 2], cell = kCells[number % 2];
+  const auto* saved = storage.read<Positions>(cell);
+  if (storage.first(log) < storage.length(log) || (saved != nullptr && !saved->empty())) erase_view(storage, log, cell);
 }
 
 void Projector::audit(Context& ctx, Audit& audit) const {

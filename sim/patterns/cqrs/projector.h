@@ -70,6 +70,8 @@ class Projector final : private EventSink {
   void serve() { is_served_ = true; }
   // Frees its disk for another projector.
   void stop(Context& ctx);
+  // Completes a stop() that a crash has interrupted. Writes nothing otherwise.
+  static void erase_remains(Storage& storage, std::int32_t number);
 
   void audit(Context& ctx, Audit& audit) const;
 

@@ -182,6 +182,9 @@ void ReadModel::on_start(Context& ctx) {
   if (which_.is_rebuilding) {
     rebuilt_ = make_projector(which_.served + 1);
     rebuilt_->start(ctx);
+  } else {
+    // A crash during a switch can leave the replaced view on disk. The next rebuild must not resume from it.
+    Projector::erase_remains(ctx.storage(), which_.served + 1);
   }
   Service::on_start(ctx);
   settle(ctx);
