@@ -141,6 +141,7 @@ void Subscription::leave(Context& ctx, NodeId handler) {
 
 void Subscription::replay_parked() {
   for (const Parked& event : parked_) delivery_.offer_parked(event.position, event.key);
+  replayed_.insert(replayed_.end(), parked_.begin(), parked_.end());
   parked_.clear();
 }
 
@@ -164,7 +165,15 @@ void Subscription::write(Context& ctx) {
   written_at_ = ctx.clock();
   ctx.cancel_timer(std::exchange(checkpoint_due_, {}));
   constexpr Bytes kParkedSize = 16;
-  ctx.storage().write(cell(), Kept{written_to_, parked_}, kParkedSize * (std::ssize(parked_) + 1));
+  if (!replayed_.empty()) {
+    std::vector<std::int64_t> backlog = delivery_.backlog_positions();
+    std::ranges::sort(backlog);
+    std::erase_if(replayed_, [&](const Parked& event) { return !std::ranges::binary_search(backlog, event.position); });
+  }
+  Kept kept{written_to_, replayed_};
+  kept.parked.insert(kept.parked.end(), parked_.begin(), parked_.end());
+  const Bytes size = kParkedSize * (std::ssize(kept.parked) + 1);
+  ctx.storage().write(cell(), std::move(kept), size);
   ctx.storage().sync();
 }
 

@@ -79,6 +79,7 @@ class Subscription {
   const SubscriptionRules rules_;
   Delivery delivery_;
   std::vector<Parked> parked_;
+  std::vector<Parked> replayed_;  // no checkpoint waits for these, so they stay parked on disk until they are done
   std::int64_t next_ = -1;  // the position after the last event offered; -1: it has not begun
   std::int64_t written_to_ = 0;
   Instant written_at_;  // or when the subscription began
