@@ -16,8 +16,15 @@ using namespace sharding;
 namespace {
 
 constexpr Name kCommitAgain{"commit_again"}, kDelete{"delete_what_moved"};
-constexpr Name kTaken{"copies_taken"}, kToDelete{"ranges_to_delete"};
+constexpr Name kTaken{"copies_taken"}, kBatchHeader{"batch_header"}, kToDelete{"ranges_to_delete"};
 constexpr Bytes kCellSize = 64;
+
+// Precedes a copied batch, whose size includes it. If a crash keeps the batch but loses the update of kTaken, the
+// header identifies the source's retry as a duplicate.
+struct BatchHeader {
+  CopiesTaken taken;
+  std::int64_t log_length = 0;  // with the batch
+};
 
 }  // namespace
 
@@ -130,10 +137,17 @@ Shard::Shard(const ParameterValues& values)
       copy_rules_{
           .batch = values.size("copy.batch"), .pause = values.duration("copy.pause"), .patience = Duration::seconds(5)},
       delete_after_(values.duration("delete_after")),
+      has_increments_(values.word("data") != "key-value"),
       migrator_(copy_rules_, *this) {}
 
 void Shard::on_restart(Context& ctx) {
   if (const CopiesTaken* taken = ctx.storage().read<CopiesTaken>(kTaken)) taken_ = *taken;
+  if (const auto* header = ctx.storage().read<BatchHeader>(kBatchHeader)) {
+    if (header->log_length <= log_length(ctx))
+      taken_ = header->taken;
+    else  // The batch is lost, and another entry will take its place.
+      ctx.storage().write(kBatchHeader, BatchHeader{taken_}, 0);
+  }
   ShardServer::on_restart(ctx);
   if (const auto* ranges = ctx.storage().read<std::vector<Range>>(kToDelete))
     for (const Range range : std::vector<Range>(*ranges)) delete_later(ctx, range);
@@ -277,6 +291,7 @@ void Shard::take_batch(Context& ctx, NodeId source, const CopyBatch& batch) {
     data_.take_in(written);
     taken_.take(source, batch);
     ctx.record(kBatchReceived, source, batch.size, batch.copy, batch.number);
+    if (has_increments_) ctx.storage().write(kBatchHeader, BatchHeader{taken_, log_length(ctx) + 1}, 0);
     keep(ctx, written, batch.size);
     ctx.storage().write(kTaken, taken_, kCellSize);
     taking_size_ = (is_first ? 0 : taking_size_) + (batch.changes == nullptr ? batch.size : 0);

@@ -78,6 +78,7 @@ class Shard : public ShardServer, private CopyOwner {
 
   const CopyRules copy_rules_;
   const Duration delete_after_;
+  const bool has_increments_;  // its events are not idempotent, unlike those that hold a whole value
 
   std::deque<Acknowledgement> acknowledgements_;
   Migrator migrator_;
