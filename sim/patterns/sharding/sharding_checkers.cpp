@@ -48,7 +48,7 @@ void add_client_checkers(const CheckedGroup& group, std::vector<std::unique_ptr<
 std::vector<std::unique_ptr<Checker>> shard_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
   checkers.push_back(std::make_unique<BytesReconcile>(group.nodes));
-  checkers.push_back(std::make_unique<RedirectsBounded>(group.clients, group.nodes.size()));
+  checkers.push_back(std::make_unique<RedirectsBounded>(group.clients, group.nodes));
   if (group.values->word("hand_over") == "redis") return checkers;
   checkers.push_back(std::make_unique<OneOwner>(group.nodes, directories_of(group)));
   checkers.push_back(std::make_unique<OnceOverMoves>(group.nodes));
@@ -60,7 +60,7 @@ std::vector<std::unique_ptr<Checker>> replica_shard_checkers(const CheckedGroup&
   const std::int64_t replicas = group.values->integer("replication_factor");
   std::vector<std::unique_ptr<Checker>> checkers;
   checkers.push_back(std::make_unique<BytesReconcile>(group.nodes));
-  checkers.push_back(std::make_unique<RedirectsBounded>(group.clients, group.nodes.size()));
+  checkers.push_back(std::make_unique<RedirectsBounded>(group.clients, group.nodes));
   checkers.push_back(std::make_unique<OneOwner>(group.nodes, directories_of(group), replicas));
   add_client_checkers(group, checkers);
   for (std::size_t first = 0; first < group.nodes.size(); first += static_cast<std::size_t>(replicas)) {
@@ -245,6 +245,7 @@ void RedirectsBounded::on_batch(const RecordBatch& batch) {
       latest_.set(key, attempt);
     }
     if (record.name != calls::kRedirected.id() || divided_.contains(key_of(record.a, record.c))) continue;
+    if (!shards_.position(record.peer)) continue;  // another group has its own limit
     exercise();
     Attempt attempt;
     if (const Attempt* known = latest_.find(key)) attempt = *known;

@@ -166,8 +166,8 @@ class LoadBound final : public Checker {
 // Reads `redirected` of those who call the shards.
 class RedirectsBounded final : public Checker {
  public:
-  RedirectsBounded(std::vector<NodeId> callers, std::size_t shards)
-      : callers_(std::move(callers)), redirects_max_(static_cast<std::int64_t>(shards)) {}
+  RedirectsBounded(std::vector<NodeId> callers, const std::vector<NodeId>& shards)
+      : callers_(std::move(callers)), shards_(shards), redirects_max_(std::ssize(shards)) {}
   std::string name() const override { return "redirects-bounded"; }
   std::string claim() const override {
     return "No request attempt is redirected more times than there are shard nodes";
@@ -181,7 +181,7 @@ class RedirectsBounded final : public Checker {
   struct Attempt {
     std::int64_t number = 0, redirects = 0;
   };
-  CheckedNodes callers_;
+  CheckedNodes callers_, shards_;
   const std::int64_t redirects_max_;
   FlatTable<Attempt> latest_;  // by operation, client and caller
   FlatTable<bool> divided_;    // operations that are several calls

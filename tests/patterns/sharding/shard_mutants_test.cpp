@@ -244,8 +244,8 @@ TEST_CASE("checkers catch what the directory and those who call must not do") {
         1);
   BytesReconcile bytes({self});
   CHECK(breaches(bytes, {{kBatchSent, one, 100, 1, 0}, {kBatchReceived, self, 99, 1, 0}}) == 1);
-  RedirectsBounded redirects({self}, 1);
-  CHECK(breaches(redirects, {{calls::kRedirected, one, 7, 1, 0}, {calls::kRedirected, two, 7, 1, 0}}) == 1);
+  RedirectsBounded redirects({self}, {one});
+  CHECK(breaches(redirects, {{calls::kRedirected, one, 7, 1, 0}, {calls::kRedirected, one, 7, 1, 0}}) == 1);
 }
 
 }  // namespace orrery::test
