@@ -3,7 +3,7 @@ import re
 from copy import deepcopy
 from random import Random
 
-from restarts import early_messages, start_up_crashes
+from restarts import early_messages, interrupted_command, start_up_crashes
 from settings import draw_settings
 from systems import System
 
@@ -14,6 +14,8 @@ FAULT_SETS = [["crash", "kill", "stop", "pause", "slow", "stall", "skew", "drift
               ["crash"], ["crash", "kill", "stop"], ["crash", "stall", "pause"],
               ["delay", "loss", "duplicate", "reorder", "isolate"], ["crash", "pause", "isolate", "partition"]]
 FAULT_MODES = ["nemesis", "nemesis", "nemesis", "start-up", "early messages"]
+INTERRUPTED_SHARE = 0.25  # of the seeds; the others draw one of FAULT_MODES
+COMMAND_GAP_MS = 500
 COMPOSED_DRAWS = 3  # refused compositions, after which the kind gets its plainest partners
 REPAIRS = 6  # of one group, after which it loses all drawn settings
 MAX_ROUNDS = 200
@@ -26,7 +28,7 @@ class Configuration:
         self.registry, self.seed, self.random = registry, seed, Random(seed)
         self.kind = registry.kinds[seed % len(registry.kinds)]
         self.is_composed = self.random.random() < 0.5
-        self.faults = Random(f"faults {seed}").choice(FAULT_MODES)
+        self.interrupts_commands = Random(f"commands {seed}").random() < INTERRUPTED_SHARE
         self.draws = 0
         self.draw()
 
@@ -56,6 +58,10 @@ class Configuration:
     def draw_faults(self):
         random, groups = self.random, self.structure
         main = next(name for name, group in groups.items() if group["kind"] == self.kind)
+        if self.interrupts_commands and (faults := self.draw_interrupted_commands()):
+            self.faults = "interrupted commands"
+            return {"faults": faults}
+        self.faults = Random(f"faults {self.seed}").choice(FAULT_MODES)
         if self.faults == "start-up":
             return {"faults": start_up_crashes(random, groups, main)}
         if self.faults == "nemesis":
@@ -84,10 +90,22 @@ class Configuration:
                               for target, given in group["calls"].items()}
         return group
 
+    def offered_commands(self) -> list[tuple[str, str]]:
+        return [(name, verb) for name, group in self.structure.items()
+                for verb in self.registry.commands[group["kind"]]]
+
+    def draw_interrupted_commands(self) -> list[dict]:
+        """A few verbs are repeated, because what a crash leaves behind may harm only the next command."""
+        random, offers, faults = self.random, self.offered_commands(), []
+        offers = random.sample(offers, min(len(offers), 3))
+        for at_ms in range(*FAULTS_MS, COMMAND_GAP_MS)[:random.choice([2, 4, 12]) if offers else 0]:
+            name, verb = random.choice(offers)
+            command = self.registry.command(random, verb, self.structure, name)
+            faults += interrupted_command(random, self.structure, command, at_ms + random.randrange(100))
+        return faults
+
     def draw_commands(self):
-        random, commands = self.random, []
-        offers = [(name, verb) for name, group in self.structure.items()
-                  for verb in self.registry.commands[group["kind"]]]
+        random, commands, offers = self.random, [], self.offered_commands()
         for _ in range(random.choice([0, 0, 1, 2, 4]) if offers else 0):
             name, verb = random.choice(offers)
             commands.append(self.registry.command(random, verb, self.structure, name))

@@ -1,4 +1,6 @@
-"""Faults around the start of a process. Those of the nemesis are too long and too late to hit it."""
+"""Faults around the start of a process or an admin command. The nemesis rarely hits such short intervals."""
+from random import Random
+from typing import Any
 
 
 def instance_or_group(random, groups, name):
@@ -31,3 +33,17 @@ def early_messages(random, groups, main, at_ms):
         elif draw < 0.65:
             faults.append({"at": f"{at_ms}ms", "pause": other, "for": "300ms"})
     return faults
+
+
+def interrupted_command(random: Random, groups: dict[str, Any], command: dict[str, Any], at_ms: int) -> list[dict]:
+    """An admin command, then a crash of its receiver or of a node that may carry it out."""
+    receiver = next(iter(command.values()))
+    other = instance_or_group(random, groups, random.choice(list(groups)))
+    target = random.choice([receiver, receiver, other, other, " and ".join(groups)])
+    # A slow disk lets the crash cut the writes of a later step, such as the switch at the end of a rebuild.
+    slowness = random.choice([1, 20, 20])
+    delay_us = random.randint(1, slowness * random.choice([1000, 4000, 10000]))
+    faults = [{"at": f"{at_ms}ms", **command},
+              {"at": f"{at_ms * 1000 + delay_us}us", "crash": target, "for": random.choice(["1ms", "20ms", "200ms"])}]
+    slow = {"at": f"{at_ms}ms", "slow": target, "what": "disk", "factor": slowness, "for": f"{delay_us}us"}
+    return [slow, *faults] if slowness > 1 else faults

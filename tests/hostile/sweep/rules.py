@@ -85,6 +85,8 @@ RULES = [
          lambda f: f.loses_disk("facade migration") and f.loses_disk(STORES)),
 
     Rule("Bully and ring elections have no quorum", "single-leader", lambda f: f.hit("bully ring")),
+    Rule("`measured-raft` counts its own vote after `campaign_sync`, even if the disk is slower", "one-vote-per-term",
+         lambda f: f.hit("measured-raft", "crash")),
     Rule("`short_logs` bars servers from winning an election", RAFT_LIVENESS,
          lambda f: f.hit("measured-raft") and not f.has("measured-raft", "short_logs", 0)),
 
@@ -121,6 +123,11 @@ RULES = [
     Rule("`projection.poison_key`", ARRIVAL, lambda f: f.has("read-model", "projection.poison_key")),
     Rule("A read model on a broker without `repeated: ignored`", "view-is-fold entity-order",
          lambda f: f.reads_broker("read-model") and f.has("read-model", "projection.repeated", None, "taken")),
+    Rule("A crash between the two writes of `checkpoint: before-view`", f"{ARRIVAL} view-is-fold",
+         lambda f: f.has("read-model", "projection.checkpoint", "before-view") and f.hit("read-model", ENDS)),
+    Rule("A crash between the two writes of `checkpoint: after-view`", "view-is-fold end-to-end",
+         lambda f: f.has("read-model", "projection.checkpoint", "after-view") and f.hit("read-model", ENDS)
+         and f.has("read-model", "projection.repeated", None, "taken")),
     Rule("`confirms: published`", "confirmed-is-kept", lambda f: f.has("relay", "confirms", "published")),
     Rule("`on_missing_offset: latest` when a relay restarts before its first saved offset", EVENTS,
          lambda f: f.has("relay", "on_missing_offset", "latest") and f.hit("relay", ENDS)),
@@ -163,6 +170,8 @@ RULES = [
     Rule("A facade without `captures`", SESSION, lambda f: f.has("facade", "captures", None)),
     Rule("`dual_writes`", f"{MIGRATED} one-record exactly-once",
          lambda f: f.has("facade", "dual_writes", "waited-for", "in-background")),
+    Rule("With `feed.outbox: false`, a crash hides writes from a change capture", "both-sides-agree",
+         lambda f: f.has("service", "feed.outbox", False) and f.hit("service", ENDS)),
     Rule("`fencing: false`", f"{MIGRATED} one-record", lambda f: f.has("facade", "fencing", False)),
     Rule("`translation.wrong` and `wrong_above`", MIGRATED,
          lambda f: f.has("facade", "translation.wrong") or f.has("facade", "translation.wrong_above")),

@@ -37,7 +37,10 @@ class Report:
             if own:
                 self.add(invariant["name"], own[0])
         for incident in incidents:
-            if incident["setting"]:
+            # The ledger blames the source for whatever a rebuilt view lacks, so a rule must confirm it.
+            if "is rebuilt from" in incident["setting"]:
+                self.add("all-shown", incident["text"])
+            elif incident["setting"]:
                 self.risks.add(re.sub(r"^\S+ | \(.*", "", incident["setting"]))
             else:
                 self.findings.append(("unexplained loss", f"{incident['place']}: {incident['text']}"))
