@@ -7,6 +7,7 @@
 #include "presenters/run_session.h"
 #include "run/expectation_text.h"
 #include "run/fault_names.h"
+#include "run/report_end.h"
 #include "run_file/sqlite.h"
 
 namespace orrery::gui {
@@ -27,7 +28,7 @@ std::string ExpectationList::summary() const {
   switch (whole->verdict.value_or(Verdict::undecided)) {
     case Verdict::failed: return partly("✗", Verdict::failed, "failed");
     case Verdict::undecided: return partly("?", Verdict::undecided, "undecided");
-    case Verdict::held: return lines.empty() ? "✓ held" : fmt::format("✓ {} held", lines.size());
+    case Verdict::held: return lines.empty() ? "○ no expectation" : fmt::format("✓ {} held", lines.size());
   }
   return {};
 }
@@ -45,6 +46,8 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
       list.lines.push_back({one.finding.verdict, one.claim, one.finding.figure});
     list.whole = {verdict_of(*result), "Overall result",
                   fmt::format("{} events, fingerprint {}", result->records, result->fingerprint.substr(0, 12))};
+    if (list.whole->verdict == Verdict::held && (expects_nothing(*result) || has_idle_nemesis(*result)))
+      list.whole->claim += ": " + held_text({&*result, 1});
   } else if (scenario) {
     for (const Expectation& one : scenario->expectations)
       if (one.variant.empty() || one.variant == session.file().head().variant)

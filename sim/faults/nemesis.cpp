@@ -11,6 +11,7 @@
 #include "core/distribution.h"
 #include "core/random.h"
 #include "core/value_text.h"
+#include "faults/nemesis_reach.h"
 
 namespace orrery {
 
@@ -76,9 +77,7 @@ class NemesisDraw {
   std::optional<Fault> strike(std::uint64_t number, Instant now) {
     random_.emplace(seed_, kNemesisId, fmt::format("strike {}", number));
     std::erase_if(held_, [now](const Held& held) { return held.until <= now; });
-    group_ = &choose_group();
-    room_ = nemesis_.down_of(*group_) - held_count();
-    const std::vector<const FaultVerb*> fitting = fitting_kinds();
+    const std::vector<const FaultVerb*> fitting = aim_at(choose_group());
     if (fitting.empty()) return std::nullopt;
 
     Fault fault;
@@ -93,6 +92,13 @@ class NemesisDraw {
     if (held_.back().count == 0) held_.pop_back();
     set_options(fault);
     return fault;
+  }
+
+  // Returns the kinds for which the group has room.
+  std::vector<const FaultVerb*> aim_at(const NemesisGroup& group) {
+    group_ = &group;
+    room_ = nemesis_.down_of(group) - held_count();
+    return fitting_kinds();
   }
 
  private:
@@ -296,6 +302,14 @@ class NemesisDraw {
 int Nemesis::down_of(const NemesisGroup& group) const {
   const int nodes = static_cast<int>(group.nodes.size());
   return down ? std::min(*down, nodes) : (nodes - 1) / 2;
+}
+
+std::vector<std::string_view> impossible_kinds(const Nemesis& nemesis) {
+  std::vector<std::string_view> kinds(nemesis.kinds.begin(), nemesis.kinds.end());
+  NemesisDraw draw(nemesis, Instant::max(), 0);
+  for (const NemesisGroup& group : nemesis.groups)
+    for (const FaultVerb* verb : draw.aim_at(group)) std::erase(kinds, verb->name.text());
+  return kinds;
 }
 
 Fault nemesis_window(const Nemesis& nemesis) {

@@ -10,6 +10,7 @@
 #include "kit/story_clock.h"
 #include "run/bottleneck.h"
 #include "run/report_data.h"
+#include "run/report_end.h"
 #include "run/report_phases.h"
 #include "run/text_table.h"
 
@@ -88,10 +89,8 @@ std::string invariants_text(const std::vector<InvariantFinding>& invariants, con
 }
 
 std::string verdict_sentence(const RunResult& result) {
-  if (result.expectations.empty() && result.invariants.empty())
-    return "nothing was expected" + loss_clause({&result, 1});
   switch (verdict_of(result)) {
-    case Verdict::held: return "all held" + loss_clause({&result, 1});
+    case Verdict::held: return held_text({&result, 1});
     case Verdict::failed: return "failed: an expectation or an invariant did not hold";
     case Verdict::undecided: return "undecided: the run has too little evidence";
   }
@@ -153,7 +152,8 @@ std::string comparison_text(std::span<const RunResult> results, std::span<const 
   std::vector<std::string> verdicts{"verdict"};
   std::vector<std::string> fingerprints{"fingerprint"};
   for (const RunResult& result : results) {
-    verdicts.emplace_back(verdict_text(verdict_of(result)));
+    const bool is_empty = verdict_of(result) == Verdict::held && expects_nothing(result);
+    verdicts.emplace_back(is_empty ? "nothing expected" : verdict_text(verdict_of(result)));
     fingerprints.push_back(result.fingerprint.substr(0, 16));
   }
   rows.push_back(std::move(verdicts));

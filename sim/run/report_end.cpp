@@ -1,6 +1,7 @@
 #include "run/report_end.h"
 
 #include <algorithm>
+#include <set>
 #include <vector>
 
 #include <fmt/format.h>
@@ -146,19 +147,10 @@ std::string warnings_text(std::span<const RunResult> results, const Paint& paint
 }
 
 Finding overall_finding(const std::vector<Judged>& rows, std::span<const RunResult> results) {
-  const bool has_invariants =
-      std::any_of(results.begin(), results.end(), [](const RunResult& result) { return !result.invariants.empty(); });
   const Verdict verdict = rows.empty() ? Verdict::held : rows.front().verdict;
-  std::string text = "all held";
-  if (rows.empty() && !has_invariants) text = "nothing was expected";
-  if (verdict != Verdict::held) {
-    const auto count =
-        std::count_if(rows.begin(), rows.end(), [&](const Judged& row) { return row.verdict == verdict; });
-    text = fmt::format("{}: {} of {}", verdict_text(verdict), count, rows.size());
-  } else {
-    text += loss_clause(results);
-  }
-  return {verdict, text};
+  if (verdict == Verdict::held) return {verdict, held_text(results)};
+  const auto count = std::ranges::count(rows, verdict, &Judged::verdict);
+  return {verdict, fmt::format("{}: {} of {}", verdict_text(verdict), count, rows.size())};
 }
 
 std::string verdict_line(const std::vector<Judged>& rows, std::span<const RunResult> results, const Paint& paint,
@@ -183,6 +175,42 @@ std::string fingerprint_line(std::span<const RunResult> results, const Page& pag
 }
 
 }  // namespace
+
+bool has_idle_nemesis(const RunResult& result) {
+  return !result.story.empty() && result.story.back().text == kIdleNemesis;
+}
+
+void LowestSuccess::add(const RunResult& result) {
+  for (const MetricFinding& metric : result.metrics) {
+    if (metric.name != "success_rate" || !metric.figure || (count_++ > 0 && metric.figure >= lowest_.figure)) continue;
+    lowest_ = metric;
+    if (!result.variant.empty()) lowest_.of += " in " + result.variant;
+  }
+}
+
+std::string LowestSuccess::clause() const {
+  if (count_ == 0) return {};
+  return fmt::format("; {}success rate {} ({})", count_ > 1 ? "lowest " : "", cell_text(lowest_), lowest_.of);
+}
+
+std::string held_text(std::span<const RunResult> results) {
+  std::string text = "all held";
+  if (std::ranges::all_of(results, expects_nothing)) {
+    LowestSuccess success;
+    std::set<std::string_view> held;
+    for (const RunResult& result : results) {
+      success.add(result);
+      for (const InvariantFinding& invariant : result.invariants)
+        if (invariant.state() == InvariantFinding::State::held) held.insert(invariant.name);
+    }
+    text = "nothing was expected" + success.clause();
+    if (!held.empty()) text += fmt::format("; {} invariant{} held", held.size(), held.size() == 1 ? "" : "s");
+  }
+  text += loss_clause(results);
+  if (const auto idle = std::ranges::find_if(results, has_idle_nemesis); idle != results.end())
+    text += fmt::format("; {}{}", kIdleNemesis, results.size() > 1 ? " in " + idle->variant : "");
+  return text;
+}
 
 std::vector<Finding> findings_of(std::span<const RunResult> results, std::span<const ExpectationFinding> comparisons) {
   const std::vector<Judged> rows = judged(results, comparisons);

@@ -3,6 +3,7 @@
 
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "run/outline.h"
 #include "run/result.h"
@@ -12,6 +13,27 @@ namespace orrery {
 
 // No end is longer, however many variants, phases and expectations there are.
 inline constexpr std::size_t kEndLines = 30;
+
+// The text of a warning at the end of RunResult::story.
+inline constexpr std::string_view kIdleNemesis = "the nemesis injected no fault";
+bool has_idle_nemesis(const RunResult& result);
+
+inline bool expects_nothing(const RunResult& result) { return result.expectations.empty() && result.compared.empty(); }
+
+// The lowest success rate among the client groups of some runs.
+class LowestSuccess {
+ public:
+  void add(const RunResult& result);
+  // "; success rate 11.02% (user)". Empty if no operation has completed.
+  std::string clause() const;
+
+ private:
+  std::size_t count_ = 0;
+  MetricFinding lowest_;
+};
+
+// The verdict of runs in which nothing failed or stayed undecided: "all held", or what was not tested.
+std::string held_text(std::span<const RunResult> results);
 
 // Of one run, or of variants that were run together; `comparisons` is what was expected between them. Begins with an
 // empty line and ends with a newline.

@@ -24,6 +24,7 @@
 #include "run/monitor.h"
 #include "run/phases.h"
 #include "run/programs.h"
+#include "run/report_end.h"
 #include "run/story.h"
 #include "run/summary_queries.h"
 #include "scenario/faults/fault_plan.h"
@@ -163,6 +164,35 @@ class RecordCount final : public Sink {
   std::uint64_t count_ = 0;
 };
 
+// Whether any fault of the nemesis has hit a node. A drawn fault misses if it aims at a leader and there is none.
+class NemesisWatch final : public Sink {
+ public:
+  explicit NemesisWatch(std::span<const Fault> drawn) {
+    for (const Fault& fault : drawn) ids_.insert(name_id(fault.id));
+  }
+  void on_batch(const RecordBatch& batch) override {
+    if (has_struck_ || ids_.empty()) return;
+    has_struck_ = std::ranges::any_of(batch.records, [&](const Record& record) {
+      return record.kind == RecordKind::fault_began && ids_.contains(record.name);
+    });
+  }
+  bool has_struck() const { return has_struck_; }
+
+ private:
+  std::set<NameId> ids_;
+  bool has_struck_ = false;
+};
+
+// The verdict of a run without expectations gives the success rate, at every level of detail.
+std::vector<SummaryQuery> summary_at(RunDetail detail, const Scenario& scenario) {
+  if (detail == RunDetail::all) return summary_queries(scenario);
+  const auto applies = [&](const Expectation& one) { return one.variant.empty() || one.variant == scenario.variant; };
+  if (std::ranges::any_of(scenario.expectations, applies)) return {};
+  std::vector<SummaryQuery> queries = summary_queries(scenario);
+  std::erase_if(queries, [](const SummaryQuery& one) { return one.query.metric->name != "success_rate"; });
+  return queries;
+}
+
 // The sinks that judge a run, and what they found.
 class Judgement {
  public:
@@ -171,7 +201,7 @@ class Judgement {
         detail_(detail),
         expectations_(scenario, [&](const InstantExpression& expression) { return times.resolve(expression); }),
         invariants_(scenario),
-        summary_(detail == RunDetail::all ? summary_queries(scenario) : std::vector<SummaryQuery>()),
+        summary_(summary_at(detail, scenario)),
         phases_(scenario, detail == RunDetail::all ? phases_of(scenario, times) : std::vector<Phase>()),
         outline_(scenario, outline != nullptr && detail != RunDetail::verdict ? *outline : Outline(), times),
         metrics_(scenario.placements.size(), all_queries()),
@@ -282,6 +312,8 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   RecordCount records;
   world.add_sink(fingerprint);
   world.add_sink(records);
+  NemesisWatch nemesis(std::span(plan->faults).subspan(scenario.faults.size()));
+  if (scenario.nemesis) world.add_sink(nemesis);
   if (!monitor.is_empty()) world.add_sink(monitor);
   std::unique_ptr<Judgement> judgement;
   if (request.measures) {
@@ -319,6 +351,8 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   result.fingerprint = fingerprint.text();
   if (ledger) result.data = ledger->report();
   if (judgement) judgement->report(result);
+  if (scenario.nemesis && !nemesis.has_struck() && result.end >= result.planned_end)
+    result.story.push_back({.time = result.end, .who = "fault", .text = std::string(kIdleNemesis), .is_warning = true});
   programs.report(result, request.replays_programs);
   return result;
 } catch (const std::bad_alloc&) {

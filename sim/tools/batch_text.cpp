@@ -74,7 +74,11 @@ std::string runs_text(const Experiment& experiment, const Summary& summary, cons
     return text;
   }
   const std::size_t held = std::accumulate(summary.held.begin(), summary.held.end(), std::size_t{0});
-  text += fmt::format("{} of {} runs met all expectations and invariants\n", held, summary.runs);
+  const auto has_expectations = [](const auto& level) { return !level.scenario.expectations.empty(); };
+  if (experiment.recorded_by.empty() && std::ranges::none_of(experiment.levels, has_expectations))
+    text += fmt::format("{} of {} runs met all invariants; nothing else was expected\n", held, summary.runs);
+  else
+    text += fmt::format("{} of {} runs met all expectations and invariants\n", held, summary.runs);
   list(summary.failed);
   return text;
 }

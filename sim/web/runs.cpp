@@ -122,6 +122,13 @@ Json on_summarise(const Json& request) {
   for (const RunResult& result : results)
     if (const auto findings = findings_of({&result, 1}, {}); findings.front().verdict != Verdict::held)
       notes.push_back(fmt::format("Seed {}: {}", result.seed, outline.faults.claim(findings.at(1).figure)));
+  if (notes.empty() && !results.empty() && expects_nothing(results.front())) {
+    LowestSuccess success;
+    for (const RunResult& result : results) success.add(result);
+    notes.push_back("Nothing was expected" + success.clause());
+  }
+  for (const RunResult& result : results)
+    if (has_idle_nemesis(result)) notes.push_back(fmt::format("Seed {}: {}", result.seed, kIdleNemesis));
   return {{"figures", std::move(figures)}, {"notes", std::move(notes)}};
 }
 

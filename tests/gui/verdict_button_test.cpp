@@ -30,7 +30,7 @@ TEST_CASE("a verdict in a word: how many failed, else how many are undecided, el
   CHECK(listOf({held, held}, held).summary() == "✓ 2 held");
   // An invariant can be broken of which the scenario says nothing.
   CHECK(listOf({held}, failed).summary() == "✗ failed");
-  CHECK(listOf({}, held).summary() == "✓ held");
+  CHECK(listOf({}, held).summary() == "○ no expectation");
   ExpectationList open = listOf({}, held);
   open.whole.reset();
   open.lines.push_back({std::nullopt, "claim", "at most 1"});

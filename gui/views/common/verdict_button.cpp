@@ -39,9 +39,10 @@ QString expectationText(const ExpectationList& list) {
   };
   QString all;
   const auto add = [&](const ExpectationLine& one) {
+    const bool isEmpty = list.lines.empty() && one.verdict == Verdict::held;
     all += QStringLiteral("<p style='margin:0 0 7px 0'><span style='color:%1; font-weight:%2'>%3</span>  %4")
                .arg(colourOf(one.verdict).name(), one.verdict ? QStringLiteral("bold") : QStringLiteral("normal"),
-                    wordOf(one.verdict), words(one.claim));
+                    isEmpty ? QString() : wordOf(one.verdict), words(one.claim));
     if (!one.figure.empty())
       all += QStringLiteral("<br><span style='color:%1'>%2</span>")
                  .arg(Look::instance().quietInk().name(), words(one.figure));

@@ -51,8 +51,9 @@ class Tally {
     else if (verdict != Verdict::held && !is_explained)
       add(result.expectations.size(), "every invariant", seed, verdict, "");
     if (verdict != Verdict::held) looked_at_.push_back(seed);
-    if (std::any_of(result.story.begin(), result.story.end(), [](const StoryLine& line) { return line.is_warning; }))
-      warned_.push_back(seed);
+    const bool is_idle = has_idle_nemesis(result);
+    if (is_idle) without_faults_.push_back(seed);
+    if (std::ranges::count_if(result.story, &StoryLine::is_warning) > (is_idle ? 1 : 0)) warned_.push_back(seed);
     code_ = worse(code_, exit_code(verdict));
   }
   // What holds between the variants, at one seed.
@@ -119,7 +120,7 @@ class Tally {
   std::vector<Row> rows_;
   std::vector<std::uint64_t> looked_at_;  // seeds that did not hold
   std::string fingerprints_;
-  std::vector<std::uint64_t> warned_;
+  std::vector<std::uint64_t> warned_, without_faults_;
   std::uint64_t runs_ = 0;
   ExitCode code_ = ExitCode::held;
 };
@@ -144,10 +145,12 @@ std::vector<Tally::RowText> Tally::row_texts(const Paint& paint, const std::stri
     list("undecided", row.undecided);
     texts.push_back({verdict == Verdict::held, std::move(text)});
   }
-  if (!warned_.empty())
-    texts.push_back({false, wrapped(fmt::format("warning: an admin command was postponed or had no effect{}: {}",
-                                                variant.empty() ? "" : ", " + variant, seeds_text(warned_)),
-                                    page().width, "  ")});
+  const auto warn = [&](std::string_view what, const std::vector<std::uint64_t>& seeds) {
+    const auto text = fmt::format("warning: {}{}: {}", what, variant.empty() ? "" : ", " + variant, seeds_text(seeds));
+    if (!seeds.empty()) texts.push_back({false, wrapped(text, page().width, "  ")});
+  };
+  warn("an admin command was postponed or had no effect", warned_);
+  warn(kIdleNemesis, without_faults_);
   return texts;
 }
 
@@ -210,7 +213,7 @@ class Medians {
 
 // What came of all seeds, on one screen.
 std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, const Tally& between,
-                       const std::vector<Medians>& medians, const Paint& paint) {
+                       const std::vector<Medians>& medians, const std::string& caveat, const Paint& paint) {
   const std::uint64_t seeds = runs.seeds.count();
   std::vector<Tally::RowText> rows;
   std::string replays, fingerprints;
@@ -246,8 +249,9 @@ std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, 
   const Verdict verdict = looked_at.empty() ? Verdict::held : Verdict::failed;
   std::string tail = replays;
   if (!runs.quiet) tail += "\n";
-  tail += fmt::format("{}  {}\n", padded("Verdict", 11),
-                      paint.verdict(verdict, fmt::format("held at {} of {} seeds", seeds - looked_at.size(), seeds)));
+  const std::string held =
+      fmt::format("held at {} of {} seeds{}", seeds - looked_at.size(), seeds, caveat.empty() ? "" : ", but " + caveat);
+  tail += fmt::format("{}  {}\n", padded("Verdict", 11), paint.verdict(verdict, hanging(held, 13, page())));
   if (!runs.quiet)
     tail += fmt::format(
         "{}  {}\n", padded("Fingerprint", 11),
@@ -301,6 +305,8 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
   Tally between(every_variant);
   std::vector<RunResult> of_seed;  // the variants of the seed at hand that ran to their end
   std::vector<Medians> medians(variants);
+  LowestSuccess success;
+  bool has_no_expectation = true;
   std::string program_failure, program_warnings;  // of the first seed that has any
 
   launch_all(
@@ -323,6 +329,8 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
         if (number % variants == 0) of_seed.clear();
         if (result) {
           tally.add(seed, *result);
+          success.add(*result);
+          has_no_expectation = has_no_expectation && expects_nothing(*result);
           if (!result->program_failure) medians[number % variants].add(*result);
           if (program_failure.empty() && result->program_failure)
             program_failure = fmt::format("{}\nTo see it again: {}\n\n", program_failure_text(*result),
@@ -348,8 +356,9 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
   ExitCode code = between.code();
   for (const Tally& tally : tallies) code = worse(code, tally.code());
   if (runs.json) return code;
+  const auto caveat = has_no_expectation && code == ExitCode::held ? "nothing was expected" + success.clause() : "";
   if (!runs.metrics) {
-    print(short_text(runs, tallies, between, medians, paint));
+    print(short_text(runs, tallies, between, medians, caveat, paint));
     return code;
   }
   for (std::size_t i = 0; i < variants; ++i) {
@@ -360,6 +369,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
   if (!between.is_empty())
     print(fmt::format("\n{}\n{}", paint.bold("Between the variants"),
                       between.rows_text(paint) + between.replays_text(runs)));
+  if (!caveat.empty()) print(fmt::format("{}  {}\n", padded("Verdict", 11), hanging(caveat, 13, page())));
   return code;
 }
 

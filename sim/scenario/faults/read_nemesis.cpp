@@ -7,6 +7,7 @@
 
 #include "core/check.h"
 #include "core/value_text.h"
+#include "faults/nemesis_reach.h"
 #include "patterns/aliases.h"
 #include "scenario/system/system.h"
 
@@ -31,6 +32,7 @@ class NemesisReader {
     if (const YamlNode* during = fields_.node("during"))
       if (const auto window = references_.window(*during)) out_.during = *window;
     read_targets();
+    if (!load_.reporter.has_errors()) check_kinds();
     return std::move(out_);
   }
 
@@ -81,6 +83,16 @@ class NemesisReader {
                            fmt::format("down: group '{}' has only {} target node{}, found {}", group.name,
                                        group.nodes.size(), group.nodes.size() == 1 ? "" : "s", *out_.down));
     }
+  }
+
+  // A profile lists more kinds than most systems allow, so it causes a warning only if none is left.
+  void check_kinds() {
+    const std::vector<std::string_view> kinds = impossible_kinds(out_);
+    if (kinds.empty() || (!fields_.has("kinds") && kinds.size() < out_.kinds.size())) return;
+    load_.reporter.warning(fields_.place_of(fields_.has("kinds") ? "kinds" : "of"),
+                           fmt::format("the nemesis can never inject {} on these nodes", one_of(kinds)),
+                           "by default it takes down only a minority of a group; set 'down: 1' for one or two nodes. "
+                           "A network fault needs two nodes under 'of', and a bridge three of one group");
   }
 
   // A group is told by one term where one means all of its nodes that are hit.
