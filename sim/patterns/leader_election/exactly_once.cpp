@@ -70,23 +70,24 @@ void ExactlyOnce::judge() {
   const Request operation{applied.peer, applied.b};
   std::int64_t& latest = latest_[applied.peer];
   latest = std::max(latest, applied.b);
+  const auto known = effects_.find(request.key());
   if (is_skipped) {
-    const auto effect = effects_.find(request);
-    if (effect != effects_.end() && effect->second < applied.a) return;
+    if (known && known->front() < applied.a) return;
     // A later request has told the session that the client gave this one up. An acknowledgement is judged by itself.
-    if (effect == effects_.end() && applied.b < latest) return;
+    if (!known && applied.b < latest) return;
     return violate(applied, servers_.name(applied.node) + " skips " + text(operation) + " at entry " +
                                 std::to_string(applied.a) + " as a duplicate, although no earlier entry executed it");
   }
-  const auto [known, is_new] = effects_.try_emplace(request, applied.a);
+  std::int64_t effect = known ? known->front() : applied.a;
   // A read may come under several keys, such as a shadow request and then the user's own.
-  if (request == operation && only_keyed_.erase(operation) > 0 && !is_update(operation)) known->second = applied.a;
-  std::int64_t effect = known->second;
+  const bool was_only_keyed = known && known->back() == 1;
+  if (was_only_keyed && !is_update(operation)) effect = applied.a;
+  if (!known || was_only_keyed) effects_.set(request.key(), {effect, 0});
   if (request != operation) {
-    const auto [earliest, is_first] = effects_.try_emplace(operation, applied.a);
-    if (is_first) only_keyed_.insert(operation);
-    const std::int64_t first = earliest->second;
-    if (is_new && is_update(operation) &&
+    const auto earliest = effects_.find(operation.key());
+    if (!earliest) effects_.set(operation.key(), {applied.a, 1});
+    const std::int64_t first = earliest ? earliest->front() : applied.a;
+    if (!known && is_update(operation) &&
         executed_.is_duplicate(applied.node, {applied.peer, applied.b}, request.number))
       effect = first;
   }
@@ -98,12 +99,11 @@ void ExactlyOnce::judge() {
 
 // Remembered from its first execution, because a duplicate may come after the operation has ended.
 bool ExactlyOnce::is_update(const Request& operation) {
-  const auto number = static_cast<std::uint64_t>(operation.number);
   if (const auto client = clients_.position(operation.client)) {
     const auto open = open_[*client].find(operation.number);
-    if (open != open_[*client].end() && open->second) updates_.set(number, true);
+    if (open != open_[*client].end() && open->second) updates_.set({operation.number});
   }
-  return updates_.contains(number);
+  return updates_.find({operation.number}).has_value();
 }
 
 void ExactlyOnce::take_client(const Record& record, std::size_t client) {
@@ -121,7 +121,7 @@ void ExactlyOnce::take_client(const Record& record, std::size_t client) {
   judge();
   exercise();
   const Request request{record.node, record.a};
-  if (effects_.contains(request)) return;
+  if (effects_.find(request.key())) return;
   violate(record, text(request) + " is acknowledged, although no server has executed it");
 }
 

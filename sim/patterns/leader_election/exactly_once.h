@@ -5,9 +5,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <unordered_map>
-#include <unordered_set>
 
+#include "core/packed_rows.h"
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "kit/client_records.h"
@@ -19,7 +18,7 @@ namespace orrery {
 // how the two belong together). A request takes effect at one index only; an entry that holds it again is skipped; what
 // is skipped has taken effect before. An update that is acknowledged to a client has taken effect: nothing acknowledged
 // is lost, as far as state-machine-safety holds. Put to the test by every request that is applied and every update that
-// is acknowledged. Requests are remembered to the end of the run, some 50 bytes each: a duplicate may come at any time.
+// is acknowledged. Requests are remembered to the end of the run, a few bytes each: a duplicate may come at any time.
 class ExactlyOnce final : public Checker {
  public:
   // `clients` are the nodes whose operations all go to these servers; there need not be any.
@@ -40,11 +39,7 @@ class ExactlyOnce final : public Checker {
     NodeId client;
     std::int64_t number;
     friend bool operator==(const Request&, const Request&) = default;
-  };
-  struct RequestHash {
-    std::size_t operator()(const Request& request) const {
-      return (static_cast<std::size_t>(request.number) << 20 ^ index(request.client)) * 0x9e3779b97f4a7c15u;
-    }
+    PackedMap<2>::Key key() const { return {number, index(client)}; }
   };
   // An entry that a server has applied, until all events about it are read.
   struct Pending {
@@ -61,10 +56,10 @@ class ExactlyOnce final : public Checker {
 
   CheckedNodes servers_;
   CheckedNodes clients_;
-  std::unordered_map<Request, std::int64_t, RequestHash> effects_;  // the index of the entry that took effect
-  std::unordered_set<Request, RequestHash> only_keyed_;             // executed so far only under derived keys
-  FlatTable<bool> updates_;                                         // by operation, of the clients
-  DuplicateEffects executed_;                                       // notices a retry under a new idempotency key
+  // The index of the entry that took effect, and 1 if the request was executed so far only under derived keys.
+  PackedMap<2, 2> effects_;
+  PackedMap<1> updates_;       // by operation, of the clients
+  DuplicateEffects executed_;  // notices a retry under a new idempotency key
   std::optional<Pending> pending_;
   std::map<NodeId, std::int64_t> latest_;           // by client: its highest request in the log
   std::vector<std::map<std::int64_t, bool>> open_;  // by client: its open operations, true for updates

@@ -348,7 +348,7 @@ void SessionsKept::on_batch(const RecordBatch& batch) {
       sessions_[names_[record.node]].owes.reset();
     // A client keeps in its memory which messages of QoS 2 it has.
     if (record.kind == RecordKind::crashed && clients_.position(record.node)) {
-      sessions_[names_[record.node]].received.clear();
+      sessions_[names_[record.node]].received = {};
       sessions_[names_[record.node]].owes.reset();
     }
     if (record.kind != RecordKind::event) continue;
@@ -408,17 +408,17 @@ void SessionsKept::on_received(const Record& received) {
   const auto found = std::find_if(session.expected.begin(), session.expected.end(),
                                   [&](const Queued& one) { return one.operation == received.a; });
   if (found == session.expected.end()) {
-    if (const auto before = session.received.find(received.a); before != session.received.end() && before->second == 2)
+    if (const auto before = session.received.find({received.a}); before && before->front() == 2)
       violate(received, fmt::format("{} receives QoS 2 message {} twice", clients_.name(received.node), received.a));
     return;
   }
   // With QoS 1 a message may come again while a second copy of it, from its publisher, waits further back.
-  if (found != session.expected.begin() && found->qos == 1 && session.received.contains(received.a)) return;
+  if (found != session.expected.begin() && found->qos == 1 && session.received.find({received.a})) return;
   exercise();
   for (auto passed = session.expected.begin(); passed != found; ++passed)
     violate(received, fmt::format("{} receives message {} but never received the earlier message {}",
                                   clients_.name(received.node), received.a, passed->operation));
-  session.received[received.a] = found->qos;
+  session.received.set({received.a}, {found->qos});
   session.expected.erase(session.expected.begin(), std::next(found));
 }
 

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/packed_rows.h"
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "patterns/publish_subscribe/delivery_account.h"
@@ -245,7 +246,7 @@ class SessionsKept final : public Checker {
   };
   struct Session {
     std::deque<Queued> expected;
-    std::map<std::int64_t, std::int64_t> received;  // QoS by operation
+    PackedMap<1> received;  // QoS by operation
     // Since its client is back nothing has come, and something was to: this Record says that it is back.
     std::optional<Record> owes;
     bool is_rolled_back = false;  // the broker restored it from an outdated save

@@ -110,24 +110,20 @@ void OneOwner::on_batch(const RecordBatch& batch) {
   }
 }
 
-// What a crash took back had no effect, and may be done again.
+// A write may be done again once the node that applied it has crashed, which may have taken it back.
 void OnceOverMoves::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (!shards_.position(record.node)) continue;
-    if (record.kind == RecordKind::synced) {
-      std::erase_if(unsynced_[record.node], [&](const Write& write) { return write.at.nanoseconds() < record.a; });
-    } else if (record.kind == RecordKind::crashed) {
-      for (const Write& write : unsynced_[record.node]) done_.take(static_cast<std::uint64_t>(write.key));
-      unsynced_[record.node].clear();
+    if (record.kind == RecordKind::crashed) {
+      ++crashes_[index(record.node)];
     } else if (record.kind == RecordKind::event && record.name == service::kEffectApplied.id()) {
       exercise();
-      const auto key = static_cast<std::uint64_t>(record.b);
-      if (const NodeId* by = done_.find(key))
+      if (const auto by = done_.find({record.b}); by && by->back() == crashes_[by->front()])
         violate(record,
                 fmt::format("{} applies operation {} of {}, which {} has already applied", shards_.name(record.node),
-                            record.a, shards_.name(NodeId{static_cast<std::uint32_t>(record.c)}), shards_.name(*by)));
-      done_.set(key, record.node);
-      unsynced_[record.node].push_back({record.time, record.b});
+                            record.a, shards_.name(NodeId{static_cast<std::uint32_t>(record.c)}),
+                            shards_.name(NodeId{static_cast<std::uint32_t>(by->front())})));
+      done_.set({record.b}, {index(record.node), crashes_[index(record.node)]});
     }
   }
 }
@@ -235,25 +231,21 @@ void RedirectsBounded::on_batch(const RecordBatch& batch) {
         (record.name == store_operations::kGetMany.id() || record.name == store_operations::kCount.id()))
       divided_.set(key_of(record.a, index(record.node)), true);
     if (record.kind != RecordKind::event || !callers_.position(record.node)) continue;
-    const auto key = static_cast<std::uint64_t>(Digest().add(record.a).add(record.c).add(index(record.node)).value());
+    const PackedMap<3, 2>::Key key{record.a, record.c, index(record.node)};
     // A retry further upstream begins a new call for the same operation, again with attempt 1.
     if (record.name == calls::kAttempted.id()) {
-      Attempt attempt{record.b, 0};
       // Such calls can overlap, and each of them may be redirected.
-      if (const Attempt* known = latest_.find(key); known != nullptr && known->number == record.b)
-        attempt.redirects = known->redirects - redirects_max_;
-      latest_.set(key, attempt);
+      const auto known = latest_.find(key);
+      latest_.set(key, {record.b, known && known->front() == record.b ? known->back() - redirects_max_ : 0});
     }
     if (record.name != calls::kRedirected.id() || divided_.contains(key_of(record.a, record.c))) continue;
     if (!shards_.position(record.peer)) continue;  // another group has its own limit
     exercise();
-    Attempt attempt;
-    if (const Attempt* known = latest_.find(key)) attempt = *known;
-    if (attempt.number != record.b) attempt = {record.b, 0};
-    if (++attempt.redirects > redirects_max_)
-      violate(record,
-              fmt::format("attempt {} of operation {} is redirected {} times", record.b, record.a, attempt.redirects));
-    latest_.set(key, attempt);
+    const auto known = latest_.find(key);
+    const std::int64_t redirects = known && known->front() == record.b ? known->back() + 1 : 1;
+    if (redirects > redirects_max_)
+      violate(record, fmt::format("attempt {} of operation {} is redirected {} times", record.b, record.a, redirects));
+    latest_.set(key, {record.b, redirects});
   }
 }
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/flat_table.h"
+#include "core/packed_rows.h"
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "kit/node_kind.h"
@@ -61,13 +62,9 @@ class OnceOverMoves final : public Checker {
   void on_batch(const RecordBatch& batch) override;
 
  private:
-  struct Write {
-    Instant at;
-    std::int64_t key;  // IdempotencyKey
-  };
   CheckedNodes shards_;
-  FlatTable<NodeId> done_;                         // by whom, by idempotency key
-  std::map<NodeId, std::vector<Write>> unsynced_;  // not on the disk for certain
+  PackedMap<1, 2> done_;                          // by idempotency key: the node, and its crashes until then
+  std::map<std::int64_t, std::int64_t> crashes_;  // by node
 };
 
 // Reads the clients' `get-many` operations. The response says how many keys the shards have read.
@@ -178,13 +175,10 @@ class RedirectsBounded final : public Checker {
   void on_batch(const RecordBatch& batch) override;
 
  private:
-  struct Attempt {
-    std::int64_t number = 0, redirects = 0;
-  };
   CheckedNodes callers_, shards_;
   const std::int64_t redirects_max_;
-  FlatTable<Attempt> latest_;  // by operation, client and caller
-  FlatTable<bool> divided_;    // operations that are several calls
+  PackedMap<3, 2> latest_;   // by operation, client and caller: the number of the attempt, and its redirects
+  FlatTable<bool> divided_;  // operations that are several calls
 };
 
 }  // namespace orrery::sharding

@@ -37,12 +37,16 @@ bool Effects::is_forgotten(const Origin& origin) const {
 }
 
 std::optional<Result> Effects::past_answer(OperationNumber operation, IdempotencyKey key) const {
-  for (std::size_t age = 0; age <= past_.size(); ++age) {
-    const Block& block = age == 0 ? latest_ : *past_[past_.size() - age];
-    if (operation < block.first || operation > block.last) continue;
-    if (const auto known = std::ranges::find(block.effects, key, &Past::key); known != block.effects.end())
-      return Result{known->status, known->value, known->version};
-  }
+  const auto covers = [&](const auto& block) { return block.first <= operation && operation <= block.last; };
+  const auto answer_of = [](const Past& effect) {
+    const auto [ignored, entity, value, version, status] = effect;
+    return Result{static_cast<AnswerStatus>(status), value, version};
+  };
+  for (std::size_t row = 0; covers(latest_) && row < latest_.effects.size(); ++row)
+    if (latest_.effects[row].front() == key) return answer_of(latest_.effects[row]);
+  for (auto block = past_.rbegin(); block != past_.rend(); ++block)
+    for (std::size_t row = 0; covers(**block) && row < kBlockSize; ++row)
+      if ((*block)->effects.at<1>(row).front() == key) return answer_of((*block)->effects.at(row));
   return std::nullopt;
 }
 
@@ -51,7 +55,9 @@ void Effects::retire(OperationNumber first, OperationNumber last, const Past& ef
   latest_.last = std::max(latest_.last, last);
   latest_.effects.push_back(effect);
   if (latest_.effects.size() < kBlockSize) return;
-  past_.push_back(std::make_shared<const Block>(std::exchange(latest_, {})));
+  past_.push_back(
+      std::make_shared<const FullBlock>(FullBlock{latest_.first, latest_.last, PackedRows<5>(latest_.effects)}));
+  latest_ = {};
   if (past_.size() > kBlocksMax) past_.erase(past_.begin(), past_.end() - kBlocksMax);
 }
 
@@ -98,17 +104,18 @@ void Effects::forget(const Origin& origin) {
   for (; !client.effects.empty() && client.effects.front().operation <= client.forgotten_to;
        client.effects.pop_front()) {
     const auto& [operation, key, entity, answer] = client.effects.front();
-    retire(operation, operation, {key, entity, answer.value, answer.version, answer.status});
+    retire(operation, operation, {key, entity, answer.value, answer.version, static_cast<std::int64_t>(answer.status)});
   }
 }
 
 Effects Effects::part(const StateMachine::KeyTest& is_wanted) const {
   Effects part;
-  for (std::size_t at = 0; at <= past_.size(); ++at) {
-    const Block& block = at < past_.size() ? *past_[at] : latest_;
-    for (const Past& effect : block.effects)
-      if (is_wanted(effect.entity)) part.retire(block.first, block.last, effect);
-  }
+  const auto take_wanted = [&](const auto& block) {
+    for (std::size_t row = 0; row < block.effects.size(); ++row)
+      if (const Past effect = block.effects.at(row); is_wanted(effect[1])) part.retire(block.first, block.last, effect);
+  };
+  for (const auto& block : past_) take_wanted(*block);
+  take_wanted(latest_);
   for (const auto& [node, client] : clients_) {
     Client& its = part.clients_[node];
     its.forgotten_to = client.forgotten_to;

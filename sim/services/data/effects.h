@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/ids.h"
+#include "core/packed_rows.h"
 #include "core/ring.h"
 #include "services/data/state_machine.h"
 #include "services/protocol/service_call.h"
@@ -49,16 +50,13 @@ class Effects {
     OperationNumber forgotten_to = 0;
     Ring<Effect> effects;  // by operation; all are greater than forgotten_to
   };
-  struct Past {
-    IdempotencyKey key = 0;
-    std::int64_t entity = 0, value = 0, version = 0;
-    AnswerStatus status = AnswerStatus::ok;
-  };
-  // Copies share the blocks that are full.
+  using Past = PackedRows<5>::Row;  // idempotency key, entity, and the value, version and status of the answer
+  template <class Rows>
   struct Block {
     OperationNumber first = 0, last = 0;  // the lowest and the highest
-    std::vector<Past> effects;
+    Rows effects;
   };
+  using FullBlock = Block<PackedRows<5>>;  // copies share these
   static constexpr std::size_t kBlockSize = 256, kBlocksMax = 1024;
 
   void retire(OperationNumber first, OperationNumber last, const Past& effect);
@@ -70,8 +68,8 @@ class Effects {
 
   std::map<NodeId, Client> clients_;
   std::map<IdempotencyKey, Effect> redeliverable_;
-  Block latest_;
-  std::vector<std::shared_ptr<const Block>> past_;  // the oldest first
+  Block<std::vector<Past>> latest_;
+  std::vector<std::shared_ptr<const FullBlock>> past_;  // the oldest first
 };
 
 }  // namespace orrery

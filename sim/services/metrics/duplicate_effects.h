@@ -2,7 +2,7 @@
 // carry a new key: a client operation also has no more effects at a group than its request paths to that group.
 #pragma once
 
-#include "core/flat_table.h"
+#include "core/packed_rows.h"
 #include "kit/system_graph.h"
 #include "services/protocol/service_call.h"
 
@@ -18,8 +18,8 @@ class DuplicateEffects {
 
  private:
   const SystemGraph* system_ = nullptr;
-  FlatTable<bool> keys_;
-  FlatTable<std::int64_t> counts_;  // by a digest of operation and group
+  PackedMap<1> keys_;
+  PackedMap<3> counts_;  // by operation, client and group
 };
 
 }  // namespace orrery

@@ -13,13 +13,8 @@ namespace orrery {
 
 namespace {
 
-std::uint64_t put_id(std::int64_t key, std::int64_t value) {
-  return static_cast<std::uint64_t>(Digest().add(key).add(value).value());
-}
-
-std::uint64_t knowledge_id(std::int64_t session, std::int64_t key, bool by_reading, std::size_t write) {
-  return static_cast<std::uint64_t>(
-      Digest().add(session).add(key).add(by_reading ? 1 : 0).add(static_cast<std::int64_t>(write)).value());
+std::uint64_t knowledge_id(std::int64_t session, std::int64_t key, bool by_reading) {
+  return static_cast<std::uint64_t>(Digest().add(session).add(key).add(by_reading ? 1 : 0).value());
 }
 
 // The result of these operations is not the state of the key that they name.
@@ -86,9 +81,10 @@ std::optional<ReadAge> ReadAges::follow(const Record& record) {
     return age_of(key, operation, kNoWrite);
   }
   const std::size_t write = identify(key, operation, record);
-  for (const std::size_t known : {write, kNoWrite})
-    if (const std::uint64_t id = knowledge_id(operation.session, operation.key, is_read, known); !known_.contains(id))
-      known_.set(id, step_);
+  if (const std::uint64_t id = knowledge_id(operation.session, operation.key, is_read); !known_keys_.contains(id))
+    known_keys_.set(id, step_);
+  const PackedMap<4>::Key known{static_cast<std::int64_t>(write), operation.key, is_read, operation.session};
+  if (!known_writes_.find(known)) known_writes_.set(known, {step_});
   if (is_read) return age_of(key, operation, write);
   if (operation.name == store_operations::kDelete.id()) {
     key.writes[write].begun = operation.begun;
@@ -106,10 +102,8 @@ void ReadAges::begin(const Record& invoked) {
   if (invoked.name == client_history::kAdd.id()) keys_[invoked.b].has_updates = true;
   if (invoked.name != client_history::kPut.id()) return;
   keys_[invoked.b].has_puts = true;
-  if (Put* put = puts_.find(put_id(invoked.b, invoked.c)))
-    put->is_unique = false;
-  else
-    puts_.set(put_id(invoked.b, invoked.c), {.begun = step_});
+  const auto [begun, count, write] = puts_.find({invoked.c, invoked.b}).value_or(PackedMap<2, 3>::Value{step_, 0, -1});
+  puts_.set({invoked.c, invoked.b}, {begun, count + 1, write});
 }
 
 std::size_t ReadAges::identify(Key& key, const Open& operation, const Record& ok) {
@@ -119,11 +113,12 @@ std::size_t ReadAges::identify(Key& key, const Open& operation, const Record& ok
   for (const auto& [number, write] : same)
     if (!key.has_puts || key.writes[write].value == value) return write;
   const bool may_be_put = operation.name == client_history::kGet.id() || operation.name == client_history::kPut.id();
-  Put* put = may_be_put ? puts_.find(put_id(operation.key, value)) : nullptr;
-  const bool is_stored_again = put != nullptr && put->write != kNoWrite && put->is_unique && !key.has_updates;
-  const std::size_t write = is_stored_again ? put->write : key.writes.size();
-  if (!is_stored_again) key.writes.push_back({version, value, put == nullptr ? 0 : put->begun, step_, ok.time});
-  if (put != nullptr) put->write = write;
+  const auto put = may_be_put ? puts_.find({value, operation.key}) : std::nullopt;
+  const auto [begun, count, stored] = put.value_or(PackedMap<2, 3>::Value{0, 0, -1});
+  const bool is_stored_again = stored >= 0 && count == 1 && !key.has_updates;
+  const std::size_t write = is_stored_again ? static_cast<std::size_t>(stored) : key.writes.size();
+  if (!is_stored_again) key.writes.push_back({version, value, begun, step_, ok.time});
+  if (put) puts_.set({value, operation.key}, {begun, count, static_cast<std::int64_t>(write)});
   key.writes[write].version = std::max(key.writes[write].version, version);
   const auto is_earlier = [&](const auto& one) { return key.writes[one.second].seen < key.writes[write].begun; };
   if (!same.empty() || std::any_of(same.end(), key.versions.end(), is_earlier)) key.contradicted = step_;
@@ -156,7 +151,11 @@ ReadAge ReadAges::age_of(const Key& key, const Open& read, std::size_t returned)
 }
 
 bool ReadAges::knew(const Open& read, bool by_reading, std::size_t write) const {
-  const Step* since = known_.find(knowledge_id(read.session, read.key, by_reading, write));
+  if (write != kNoWrite) {
+    const auto since = known_writes_.find({static_cast<std::int64_t>(write), read.key, by_reading, read.session});
+    return since && since->front() < read.begun;
+  }
+  const Step* since = known_keys_.find(knowledge_id(read.session, read.key, by_reading));
   return since != nullptr && *since < read.begun;
 }
 

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "core/flat_table.h"
+#include "core/packed_rows.h"
 #include "core/record.h"
 
 namespace orrery {
@@ -67,11 +68,6 @@ class ReadAges {
     Step contradicted = 0;                                       // when its versions last proved false
     bool has_puts = false, has_updates = false;                  // an update, such as add, computes its value
   };
-  struct Put {
-    Step begun = 0;  // of the first put of this key and value
-    bool is_unique = true;
-    std::size_t write = kNoWrite;
-  };
   struct Open {
     Instant invoked;
     Step begun = 0;
@@ -88,11 +84,14 @@ class ReadAges {
   bool knew(const Open& read, bool by_reading, std::size_t write) const;
 
   Step step_ = 0;
-  FlatTable<Open> open_;                                  // by client and operation
-  std::map<NodeId, std::int64_t> sessions_;               // by client: how many have ended
+  FlatTable<Open> open_;                     // by client and operation
+  std::map<NodeId, std::int64_t> sessions_;  // by client: how many have ended
   std::unordered_map<std::int64_t, Key> keys_;
-  FlatTable<Put> puts_;    // by key and value
-  FlatTable<Step> known_;  // by the arguments of knew(): since when
+  // By value and key: when the first such put began, their number, and the index of their write or -1.
+  PackedMap<2, 3> puts_;
+  // By the arguments of knew(): since when.
+  FlatTable<Step> known_keys_;
+  PackedMap<4> known_writes_;
 };
 
 }  // namespace orrery

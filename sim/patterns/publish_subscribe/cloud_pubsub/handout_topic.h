@@ -90,7 +90,7 @@ class HandoutTopic : public Node {
     std::int64_t backlog = 0;
   };
   struct Message {
-    StoredEvent event;
+    const StoredEvent& event;  // in log_
     Instant published;
     NodeId producer = kNoNode;
   };
