@@ -89,6 +89,22 @@ void Disk::discard(Name name, std::size_t first) {
   wrote(std::move(undo), kCutSize);
 }
 
+std::size_t Disk::durable_length(Name name) const {
+  std::size_t durable = length(name);
+  for (const Undo& undo : unsynced_) {
+    if (undo.name != name.id()) continue;
+    if (undo.kind != Undo::Kind::append) return first(name);
+    --durable;
+  }
+  return durable;
+}
+
+void Disk::compact(Name name, std::size_t first, StoredValue checkpoint) {
+  ORRERY_CHECK(first <= durable_length(name), "only durable entries to be compacted");
+  for (Log& known = log(name.id()); known.first < first; ++known.first) known.entries.pop_front();
+  cell(name.id()) = std::move(checkpoint);
+}
+
 void Disk::wrote(Undo undo, Bytes size) {
   unsynced_.push_back(std::move(undo));
   unsynced_bytes_ += size;

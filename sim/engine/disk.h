@@ -11,14 +11,14 @@
 #include <vector>
 
 #include "core/distribution.h"
+#include "core/log_compaction.h"
 #include "core/random.h"
 #include "core/record.h"
-#include "core/storage.h"
 #include "engine/fabric.h"
 
 namespace orrery {
 
-class Disk final : public Storage {
+class Disk final : public CompactableStorage {
  public:
   struct Sync {
     SyncId id;
@@ -39,6 +39,8 @@ class Disk final : public Storage {
   void truncate(Name log, std::size_t length) override;
   void discard(Name log, std::size_t first) override;
   SyncId sync() override;
+  std::size_t durable_length(Name log) const override;
+  void compact(Name log, std::size_t first, StoredValue checkpoint) override;
 
   // What the handler that is running was caused by: the cause of the syncs it asks for.
   void set_cause(RecordId cause) { cause_ = cause; }

@@ -8,3 +8,4 @@ add_test(NAME "services: the same bits without fused multiply-add" COMMAND servi
 set_tests_properties("services: the same bits without fused multiply-add" PROPERTIES
   ENVIRONMENT "GLIBC_TUNABLES=glibc.cpu.hwcaps=-FMA,-FMA4,-AVX2,-AVX2_Usable,-FMA_Usable,-FMA4_Usable")
 orrery_python_test("services: handles, locks and caches" handles_test.py)
+orrery_python_test("services: log compaction" compaction_test.py)

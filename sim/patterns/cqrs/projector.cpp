@@ -4,6 +4,7 @@
 #include <numeric>
 #include <utility>
 
+#include "core/log_compaction.h"
 #include "kit/node_kind.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "services/data/journal.h"
@@ -58,6 +59,16 @@ View::Row View::row(std::int64_t key) const {
   return row == nullptr ? Row() : *row;
 }
 
+View View::copy() const {
+  View copy;
+  copy.rows_ = rows_;
+  for (const auto& [domain, aggregate] : domains_) {
+    copy.domains_.emplace_back(domain, std::make_unique<Aggregate>(*domain, domain->schemas));
+    copy.domains_.back().second->restore(aggregate->snapshot());
+  }
+  return copy;
+}
+
 Projector::Projector(Rules rules, std::int32_t number, const GroupSpec& source, std::string topic)
     : rules_(std::move(rules)),
       log_(kLogs[number % 2]),
@@ -81,6 +92,10 @@ FeedHoles Projector::recover(Context& ctx) {
   FeedHoles holes(rules_.holes);
   const Storage& storage = ctx.storage();
   const std::size_t length = storage.length(log_);
+  if (const auto* saved = storage.read<Snapshot>(log_); saved != nullptr && saved->first == storage.first(log_)) {
+    view_ = saved->view.copy();
+    applied_ = saved->applied;
+  }
   for (std::size_t at = storage.first(log_); at < length; ++at) {
     const Batch& kept = storage.entry<Batch>(log_, at);
     for (const Entry& entry : kept.entries)
@@ -191,7 +206,16 @@ void Projector::on_synced(Context& ctx, SyncId sync) {
   sync_ = ctx.storage().sync();
 }
 
+// The last batch is durable and not in the view yet. Remembered holes are recovered from all batches.
+void Projector::compact(Storage& storage) const {
+  auto* disk = due_for_compaction(storage, log_, view_.size() + applied_.size());
+  if (disk == nullptr || rules_.holes.at == FeedHoles::Rule::At::remember) return;
+  const std::size_t last = storage.length(log_) - 1;
+  disk->compact(log_, last, StoredValue::of(Snapshot{last, view_.copy(), applied_}));
+}
+
 void Projector::show_batch(Context& ctx) {
+  compact(ctx.storage());
   for (const Entry& entry : batch_.entries) {
     const StoredEvent& event = entry.event;
     const std::int64_t count = evolve(event);

@@ -33,6 +33,8 @@ class View {
   // A message without a version leaves the row's version and count as they are.
   const Row& evolve(const StoredEvent& event);
   Row row(std::int64_t key) const;
+  std::size_t size() const { return rows_.size(); }
+  View copy() const;
 
  private:
   std::int64_t value_after(const StoredEvent& event);
@@ -95,6 +97,12 @@ class Projector final : private EventSink {
     std::vector<FeedPlace> places = {};
     Instant clock = {}, wall_clock = {};
   };
+  // The result of the batches before `first`. It is void once the log begins elsewhere.
+  struct Snapshot {
+    std::size_t first = 0;
+    View view;
+    FlatTable<std::int64_t> applied;
+  };
   enum class Step : std::uint8_t { idle, working, writing_first, writing_second, blocked };
 
   void on_events(Context& ctx, const EventBatch& batch) override;
@@ -106,6 +114,7 @@ class Projector final : private EventSink {
   void write_view(Context& ctx);
   void write_position(Context& ctx);
   void acknowledge(Context& ctx);
+  void compact(Storage& storage) const;
   void show_batch(Context& ctx);
   // The count for `projected`; 0 if the event is ignored.
   std::int64_t evolve(const StoredEvent& event);

@@ -105,6 +105,12 @@ void Data::join(const StoredValue& part) {
   raise_fences(joined.fences);
 }
 
+void Data::restore(const StoredValue& snapshot) {
+  drop();
+  join(snapshot);
+  effects_ = snapshot.as<Part>()->effects;
+}
+
 void Data::drop(const StateMachine::KeyTest& is_gone) {
   machine_->drop(is_gone);
   if (is_gone) {

@@ -50,6 +50,8 @@ class Data {
   // As of StateMachine, with the effects.
   StateMachine::Part part(const StateMachine::KeyTest& is_wanted = nullptr) const;
   void join(const StoredValue& part);
+  // Becomes an exact copy of the data whose part() this is.
+  void restore(const StoredValue& snapshot);
   void drop(const StateMachine::KeyTest& is_gone = nullptr);
 
  private:

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/log_compaction.h"
 #include "services/data/journal.h"
 #include "services/data/log_capture.h"
 #include "services/protocol/store_events.h"
@@ -19,21 +20,25 @@ constexpr Name kConfirmed{"confirmed-by-followers"};
 
 void Store::recall(Context& ctx) {
   recalled_ = static_cast<std::int64_t>(ctx.storage().length(kLog));
-  std::int64_t events = 0;
-  for (std::int64_t entry = 0; entry < recalled_; ++entry) {
+  if (const auto* saved = ctx.storage().read<Checkpoint>(kLog)) {
+    checkpoint_ = *saved;
+    data_.restore(saved->data.state);
+    compacted_->restore(saved->data.state);
+    copies_ = saved->copies;
+    first_position_ = settled_ = end_ = saved->next_position;
+  }
+  std::int64_t events = checkpoint_.events;
+  for (auto entry = static_cast<std::int64_t>(ctx.storage().first(kLog)); entry < recalled_; ++entry) {
     const Kept& kept = ctx.storage().entry<Kept>(kLog, static_cast<std::size_t>(entry));
-    if (kept.batch) {
-      redo(kept);
-      continue;
-    }
-    data_.evolve(kept.event);
-    place(kept.place, entry);
+    redo(kept, data_, copies_);
+    if (kept.batch) continue;
+    if (kept.place.position >= first_position_) place(kept.place, entry);
     ++events;
   }
   // What was under way at the crash is no more.
   std::replace(places_.begin(), places_.end(), kOpen, kHole);
   if (recalled_ > 0) ctx.record(kRecalled, kNoNode, events);
-  if (!rules_.has_outbox) feed_.forget_to(static_cast<std::int64_t>(places_.size()));
+  if (!rules_.has_outbox) feed_.forget_to(next_position());
   if (const auto* confirmed = ctx.storage().read<Confirmed>(kConfirmed)) forget_confirmed(*confirmed);
   outbox_.recall(ctx);
   publish(ctx);
@@ -80,14 +85,14 @@ std::optional<std::int64_t> Store::begin(Context& ctx) {
 }
 
 std::int64_t Store::take_position(Context& ctx) {
-  const auto position = static_cast<std::int64_t>(places_.size());
+  const auto position = next_position();
   places_.push_back(kOpen);
   begun_.push_back(ctx.wall_clock());
   return position;
 }
 
 void Store::give_up(std::optional<std::int64_t> position) {
-  if (position) places_[static_cast<std::size_t>(*position)] = kHole;
+  if (position >= first_position_) places_[slot(*position)] = kHole;
 }
 
 Result Store::carry_out(Context& ctx, const Origin& origin, IdempotencyKey effect, const Operation& operation,
@@ -107,10 +112,11 @@ Result Store::carry_out(Context& ctx, const Origin& origin, IdempotencyKey effec
   if (events_.empty() || (latest != nullptr && *latest > *position)) give_up(std::exchange(position, {}));
   for (const StoredEvent& event : events_) {
     const std::int64_t at = position ? *std::exchange(position, {}) : take_position(ctx);
-    const FeedPlace where{at, begun_[static_cast<std::size_t>(at)]};
+    const FeedPlace where{at, begun_[slot(at)]};
     place(where, recalled_ + static_cast<std::int64_t>(disk_.latest()));
     if (rules_.numbers_at_begin) latest_.set(static_cast<std::uint64_t>(event.key), at);
     ctx.storage().append(kLog, Kept{where, event}, kStoredEventSize);
+    if (compacted_) compact(ctx.storage());
     disk_.wrote();
     ctx.record(kStored, origin.client, at, origin.operation, event.key);
     journal(ctx).applied(ctx.self(), event);
@@ -124,7 +130,7 @@ BatchTaken Store::join(Context& ctx, NodeId source, const CopyBatch& batch) {
     Kept joined;
     joined.source = source;
     joined.batch = std::make_shared<const CopyBatch>(batch);
-    redo(joined);
+    redo(joined, data_, copies_);
     ctx.storage().append(kLog, joined, batch.size);
     disk_.wrote();
   }
@@ -132,17 +138,36 @@ BatchTaken Store::join(Context& ctx, NodeId source, const CopyBatch& batch) {
 }
 
 // Of an earlier copy nothing need be dropped: no key leaves a store, and the later one has them all.
-void Store::redo(const Kept& joined) {
-  if (joined.batch->changes == nullptr) {
-    data_.join(joined.batch->part);
+void Store::redo(const Kept& kept, Data& data, CopiesTaken& copies) {
+  if (!kept.batch) return data.evolve(kept.event);
+  if (kept.batch->changes == nullptr) {
+    data.join(kept.batch->part);
   } else {
-    for (const StoredEvent& event : *joined.batch->changes) data_.evolve(event);
+    for (const StoredEvent& event : *kept.batch->changes) data.evolve(event);
   }
-  copies_.take(joined.source, *joined.batch);
+  copies.take(kept.source, *kept.batch);
+}
+
+void Store::compact(Storage& storage) {
+  auto* disk = due_for_compaction(storage, kLog, static_cast<std::size_t>(checkpoint_.data.size / kStoredEventSize));
+  if (disk == nullptr) return;
+  const std::size_t end = disk->durable_length(kLog);
+  for (std::size_t entry = storage.first(kLog); entry < end; ++entry) {
+    const Kept& kept = storage.entry<Kept>(kLog, entry);
+    redo(kept, *compacted_, checkpoint_.copies);
+    if (kept.batch) continue;
+    ++checkpoint_.events;
+    checkpoint_.next_position = std::max(checkpoint_.next_position, kept.place.position + 1);
+  }
+  checkpoint_.data = compacted_->part();
+  disk->compact(kLog, end, StoredValue::of(checkpoint_));
+  const auto settled = static_cast<std::ptrdiff_t>(settled_ - std::exchange(first_position_, settled_));
+  places_.erase(places_.begin(), places_.begin() + settled);
+  begun_.erase(begun_.begin(), begun_.begin() + settled);
 }
 
 void Store::place(const FeedPlace& place, std::int64_t entry) {
-  const auto position = static_cast<std::size_t>(place.position);
+  const auto position = slot(place.position);
   if (position >= places_.size()) {
     places_.resize(position + 1, kOpen);
     begun_.resize(position + 1);
@@ -162,14 +187,14 @@ void Store::on_synced(Context& ctx, SyncId sync) {
 }
 
 void Store::publish(Context& ctx) {
-  const auto count = static_cast<std::int64_t>(places_.size());
+  const auto count = next_position();
   const auto is_visible = [&](std::int64_t position) {
-    const std::int64_t entry = places_[static_cast<std::size_t>(position)];
+    const std::int64_t entry = places_[slot(position)];
     return entry >= 0 && entry < durable_entries();
   };
   for (std::int64_t position = end_; position < count; ++position)
     if (is_visible(position)) end_ = position + 1;
-  while (settled_ < end_ && (places_[static_cast<std::size_t>(settled_)] == kHole || is_visible(settled_))) ++settled_;
+  while (settled_ < end_ && (places_[slot(settled_)] == kHole || is_visible(settled_))) ++settled_;
   if (rules_.delay == Duration()) return feed_.grow_to(ctx, end_, settled_);
   if (!untold_.empty() && untold_.back().end == end_ && untold_.back().settled == settled_) return;
   untold_.push_back({ctx.clock() + rules_.delay, end_, settled_});
@@ -186,7 +211,7 @@ bool Store::on_timer(Context& ctx, TimerId timer) {
 
 void Store::read(Context& ctx, std::int64_t from, std::int64_t count, Feed::Page& page) const {
   for (std::int64_t position = from; position < from + count; ++position) {
-    const std::int64_t entry = places_[static_cast<std::size_t>(position)];
+    const std::int64_t entry = places_[slot(position)];
     if (entry < 0 || entry >= durable_entries()) continue;
     const Kept& kept = ctx.storage().entry<Kept>(kLog, static_cast<std::size_t>(entry));
     page.events.push_back(kept.event);
@@ -198,8 +223,9 @@ void Store::audit(Context& ctx, Audit& audit) const {
   audit.holds(machine());
   if (!audit.wants_events()) return;
   outbox_.audit(audit);
+  if (checkpoint_.events > 0) return;  // nobody reads the feed
   for (std::int64_t position = in_snapshot_.empty() ? feed_.first() : 0; position < next_position(); ++position)
-    if (const std::int64_t entry = places_[static_cast<std::size_t>(position)]; entry >= 0)
+    if (const std::int64_t entry = places_[slot(position)]; entry >= 0)
       audit.offers(Audit::kOwnPartition, position,
                    ctx.storage().entry<Kept>(kLog, static_cast<std::size_t>(entry)).event);
 }

@@ -37,6 +37,8 @@ class Store {
   Store(const Store&) = delete;
   Store& operator=(const Store&) = delete;
 
+  // For a store whose feed nobody reads: replaces old log entries by a checkpoint, built in this empty machine.
+  void enable_compaction(std::unique_ptr<StateMachine> machine) { compacted_.emplace(std::move(machine)); }
   // At the node's start and restart: takes in what the disk has kept.
   void recall(Context& ctx);
 
@@ -62,7 +64,7 @@ class Store {
   SyncedDisk::Write latest() const { return disk_.latest(); }
   bool is_durable(SyncedDisk::Write write) const { return disk_.is_durable(write); }
   const StateMachine& machine() const { return data_.machine(); }
-  std::int64_t next_position() const { return static_cast<std::int64_t>(places_.size()); }
+  std::int64_t next_position() const { return first_position_ + std::ssize(places_); }
 
   // Of those who follow it; false where the message is none of theirs.
   bool on_message(Context& ctx, const Envelope& envelope);
@@ -80,11 +82,19 @@ class Store {
     NodeId source = kNoNode;
     std::shared_ptr<const CopyBatch> batch = nullptr;
   };
+  // What recovery makes of the compacted entries. Unlike data_, it knows no call that was refused.
+  struct Checkpoint {
+    StateMachine::Part data;
+    CopiesTaken copies;
+    std::int64_t events = 0, next_position = 0;
+  };
   // How far those have read who say so.
   using Confirmed = std::map<NodeId, std::int64_t>;
   static constexpr std::int64_t kOpen = -1, kHole = -2;
 
-  void redo(const Kept& joined);
+  static void redo(const Kept& kept, Data& data, CopiesTaken& copies);
+  void compact(Storage& storage);
+  std::size_t slot(std::int64_t position) const { return static_cast<std::size_t>(position - first_position_); }
   std::int64_t take_position(Context& ctx);
   void place(const FeedPlace& place, std::int64_t entry);
   void on_fetch(Context& ctx, NodeId follower, const Fetch& fetch);
@@ -98,6 +108,9 @@ class Store {
   Data data_;
   CopiesTaken copies_;
   SyncedDisk disk_;
+  std::optional<Data> compacted_;
+  Checkpoint checkpoint_;
+  std::int64_t first_position_ = 0;   // of places_ and begun_
   std::int64_t recalled_ = 0;         // how many entries the disk had kept
   std::vector<StoredEvent> events_;   // of the call that is being carried out
   std::vector<std::int64_t> places_;  // by position: the entry of the log, or kOpen or kHole

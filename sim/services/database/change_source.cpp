@@ -16,7 +16,7 @@ Fetched fetch_redirect(const Fetch& fetch, std::int64_t end, NodeId primary) {
 
 ChangeSource::ChangeSource(Context& ctx, Replica& replica, const SystemGraph& system)
     : replica_(replica), system_(system) {
-  for (std::int64_t position = 0; position < replica.log.length(); ++position)
+  for (std::int64_t position = replica.log.first(); position < replica.log.length(); ++position)
     outbox_.mark_sent(ctx, replica.log.at(position)->sent);
 }
 
@@ -29,7 +29,8 @@ void ChangeSource::publish(Context& ctx, std::int64_t end) {
 }
 
 void ChangeSource::read(std::int64_t from, std::int64_t count, Feed::Page& page) const {
-  for (std::int64_t position = from; position < std::min(from + count, feed_.end()); ++position) {
+  const std::int64_t end = std::min(from + count, feed_.end());
+  for (std::int64_t position = std::max(from, replica_.log.first()); position < end; ++position) {
     const LogRecord& record = *replica_.log.at(position);
     if (!record.change) continue;
     page.events.push_back(*record.change);

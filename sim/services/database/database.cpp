@@ -327,7 +327,8 @@ bool Database::audit(Context&, Audit& audit) {
   audit.ranks(Audit::kOwnPartition, log.end().timeline, true);
   audit.holds(replica_->tables().machine());
   if (primary_) primary_->audit(audit);
-  for (std::int64_t position = audit.wants_events() ? 0 : replica_->replayed(); position < log.length(); ++position) {
+  const std::int64_t first = audit.wants_events() ? log.first() : replica_->replayed();
+  for (std::int64_t position = first; position < log.length(); ++position) {
     const std::optional<StoredEvent>& change = log.at(position)->change;
     if (!change) continue;
     if (position >= replica_->replayed()) audit.holds(change->key, change->lineage, std::nullopt);

@@ -108,6 +108,7 @@ void Primary::append(Context& ctx, LogRecord record) {
   record.changes = replica_.log.changes_before(replica_.log.length()) + (record.change ? 1 : 0);
   record.committed = committed_;
   replica_.log.append(ctx.storage(), std::make_shared<const LogRecord>(std::move(record)), settings_.record_size);
+  if (replica_.compacts_log) replica_.log.compact(ctx.storage(), replica_.tables(), replica_.replayed());
 }
 
 void Primary::on_status(Context& ctx, NodeId from, const StandbyStatus& status) {

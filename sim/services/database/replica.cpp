@@ -1,5 +1,6 @@
 #include "services/database/replica.h"
 
+#include "services/data/change_log.h"
 #include "services/data/machines.h"
 
 namespace orrery::database {
@@ -10,14 +11,17 @@ constexpr Bytes kRowSize = 128;
 }  // namespace
 
 Replica::Replica(const ParameterValues& values, std::size_t servers)
-    : settings(values, servers), tables_(std::make_unique<Data>(empty_tables())) {}
+    : settings(values, servers),
+      compacts_log(servers == 1 && settings.synchronous_standbys == 0 &&
+                   !is_followed(system_of(values), &spec_of(values))),
+      tables_(std::make_unique<Data>(empty_tables())) {}
 
 Data Replica::empty_tables() const { return Data(make_machine(settings.data, kRowSize)); }
 
 void Replica::recover(Context& ctx) {
   if (const auto* control = ctx.storage().read<Control>(kControlCell)) control_ = *control;
   if (const auto* saved = ctx.storage().read<ReplicationSlots>(kSlotsCell)) slots = saved_slots_ = *saved;
-  log.recover(ctx.storage());
+  replayed_ = log.recover(ctx.storage(), *tables_);
 }
 
 void Replica::set_control(Context& ctx, const Control& control) {

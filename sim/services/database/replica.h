@@ -46,6 +46,7 @@ class Replica {
   void sync(Context& ctx);
 
   const Settings settings;
+  const bool compacts_log;  // no standby or consumer can ask for old records
   WriteAheadLog log;
   ReplicationSlots slots;
   std::optional<Ticks> renewals;  // of a primary's leader key, with failover.loop_wait

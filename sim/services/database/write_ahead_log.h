@@ -1,14 +1,14 @@
 // The log of one database server, and the timelines that its records belong to.
 //
-// Positions count records from 0. The simulation keeps every record, because the tables are rebuilt from them; which
-// part counts as retained log is decided by ReplicationSlots.
+// Positions count records from 0. Base backups and snapshots for consumers are made of records, so only a server
+// without either compacts its log. Which part counts as retained log is decided by ReplicationSlots.
 #pragma once
 
 #include <memory>
 #include <optional>
 #include <vector>
 
-#include "services/data/state_machine.h"
+#include "services/data/data.h"
 #include "services/data/synced_disk.h"
 
 namespace orrery::database {
@@ -40,14 +40,18 @@ struct LogEnd {
 
 class WriteAheadLog {
  public:
-  void recover(Storage& storage);
+  // Restores the tables of the latest checkpoint, if any. Returns the position up to which they hold the log.
+  std::int64_t recover(Storage& storage, Data& tables);
+  // Call after each append. The tables hold the log up to `replayed`, which is flushed and will never be truncated.
+  void compact(Storage& storage, const Data& tables, std::int64_t replayed);
   void append(Storage& storage, LogRecordPtr record, Bytes size);
   void truncate(Storage& storage, std::int64_t length);
 
-  std::int64_t length() const { return std::ssize(records_); }
+  std::int64_t first() const { return first_; }
+  std::int64_t length() const { return first_ + std::ssize(records_); }
   std::int64_t flushed() const { return flushed_; }
   LogEnd end() const { return {history_->back().number, length()}; }
-  const LogRecordPtr& at(std::int64_t position) const { return records_[static_cast<std::size_t>(position)]; }
+  const LogRecordPtr& at(std::int64_t position) const { return records_[static_cast<std::size_t>(position - first_)]; }
   std::int64_t changes_before(std::int64_t position) const { return position == 0 ? 0 : at(position - 1)->changes; }
   // A lower bound of what has been committed.
   std::int64_t known_committed() const { return records_.empty() ? 0 : records_.back()->committed; }
@@ -61,9 +65,14 @@ class WriteAheadLog {
   void on_synced(SyncId sync);
 
  private:
+  struct Checkpoint {
+    StateMachine::Part tables;
+    std::int64_t replayed = 0;
+  };
   void hold(LogRecordPtr record);
 
   std::vector<LogRecordPtr> records_;
+  std::int64_t first_ = 0;  // the position of records_[0]
   History history_ = std::make_shared<const std::vector<Timeline>>(1);
   SyncedDisk disk_;
   std::int64_t flushed_ = 0;

@@ -30,8 +30,7 @@ class Replica {
 
   void start(Context& ctx) {
     const Storage& storage = ctx.storage();
-    for (std::size_t i = 0; i < storage.length(quorum::kRows); ++i)
-      rows_.apply(storage.entry<QuorumWrite>(quorum::kRows, i));
+    replay_rows(storage, storage.length(quorum::kRows), [&](const QuorumWrite& write) { rows_.apply(write); });
   }
 
   const RowTable& rows(const Context& ctx) {
@@ -47,7 +46,7 @@ class Replica {
     for (const QuorumWrite& write : writes) {
       resurrected += rows_.resurrects(write) ? 1 : 0;
       if (!rows_.apply(write)) continue;
-      ctx.storage().append(quorum::kRows, write, quorum::kRowSize);
+      persist_row(ctx.storage(), write);
       wrote(ctx);
     }
     if (resurrected > 0) ctx.record(quorum::kReturned, from, resurrected);

@@ -43,7 +43,7 @@ void QuorumStore::on_restart(Context& ctx) {
 void QuorumStore::recall(Context& ctx) {
   last_number_ = ctx.clock().nanoseconds();  // no answer from before a crash is taken for one of now
   first_number_ = last_number_ + 1;
-  for (std::size_t i = 0; i < ctx.storage().length(kRows); ++i) take(ctx.storage().entry<QuorumWrite>(kRows, i));
+  replay_rows(ctx.storage(), ctx.storage().length(kRows), [&](const QuorumWrite& write) { take(write); });
   recall_ring(ctx);
   plan_repair(ctx);
 }
@@ -100,7 +100,7 @@ void QuorumStore::say_when_durable(Context& ctx, Later later) {
 
 void QuorumStore::keep(Context& ctx, const QuorumWrite& write) {
   if (!take(write)) return;
-  ctx.storage().append(kRows, write, kRowSize);
+  persist_row(ctx.storage(), write);
   disk_.wrote();
 }
 

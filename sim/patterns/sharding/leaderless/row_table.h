@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/log_compaction.h"
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "patterns/sharding/leaderless/quorum_messages.h"
@@ -89,5 +90,25 @@ class RowTable {
   std::set<std::pair<std::int64_t, std::int64_t>> tombstones_;  // version and key
   std::map<std::int64_t, std::int64_t> purged_;                 // versions by key; only to report resurrections
 };
+
+// Visits the writes from which a replica recovers its rows.
+template <class Visit>
+void replay_rows(const Storage& storage, std::size_t end, Visit visit) {
+  if (const auto* checkpoint = storage.read<RowTable>(quorum::kRows))
+    for (const auto& [key, row] : checkpoint->all()) visit(row.as_write(key));
+  for (std::size_t at = storage.first(quorum::kRows); at < end; ++at)
+    visit(storage.entry<QuorumWrite>(quorum::kRows, at));
+}
+
+inline void persist_row(Storage& storage, const QuorumWrite& write) {
+  storage.append(quorum::kRows, write, quorum::kRowSize);
+  const auto* previous = storage.read<RowTable>(quorum::kRows);
+  auto* disk = due_for_compaction(storage, quorum::kRows, previous == nullptr ? 0 : previous->all().size());
+  if (disk == nullptr) return;
+  const std::size_t end = disk->durable_length(quorum::kRows);
+  RowTable checkpoint{Duration()};
+  replay_rows(storage, end, [&](const QuorumWrite& durable) { checkpoint.apply(durable); });
+  disk->compact(quorum::kRows, end, StoredValue::of(std::move(checkpoint)));
+}
 
 }  // namespace orrery
