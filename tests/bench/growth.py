@@ -1,12 +1,16 @@
 """Takes every node kind to ten times its nodes, keys and duration, and prints how its cost grows.
 
 Usage: growth.py ORRERY [KIND...]. Each size is measured in the smallest shipped scenario that can change it.
+       growth.py ORRERY memory [SYSTEM...]. Only checks the peak memory of the systems in memory_systems.yaml.
+Without arguments it does both. It exits with 1 if a system needs more memory than it may.
 """
 import functools
+import json
 import os
 import re
 import subprocess
 import sys
+import tempfile
 from collections import defaultdict
 from pathlib import Path
 
@@ -17,6 +21,12 @@ FACTOR = 10
 LEAST_SECONDS = 0.1  # a shorter run is mostly the start of the process, so the measurement begins at a larger size
 MOST_SECONDS = 20
 SUPERLINEAR = 2 * FACTOR
+MEMORY_SYSTEMS = yaml.safe_load(Path(__file__).with_name("memory_systems.yaml").read_text())
+MEMORY_SECONDS = 1000
+MEMORY_RATIO_MAX = 1.3
+# These models keep their whole log (docs/reference/limits.md), so they may add this many bytes for each write instead.
+BYTES_PER_WRITE_MAX = {"standbys": 400, "broker": 1300, "topic": 500, "read-model": 450, "relay": 700}
+WRITES_PER_SECOND = 100
 
 
 def subjects():
@@ -88,7 +98,45 @@ def growth(program, scaled, path, group, scenario):
     return text
 
 
+def peak_memory(program, system, seconds):
+    """Peak resident memory of a run under all invariants, in bytes. The run must pass."""
+    scenario = {"orrery": 1, "title": "Memory", "run_for": f"{seconds}s", "system": system,
+                "expect": [{"invariants": "all"}]}
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder) / "memory.yaml"
+        path.write_text(json.dumps(scenario))
+        with subprocess.Popen([program, "run", path, "--quiet"], stdout=subprocess.DEVNULL) as child:
+            _, status, usage = os.wait4(child.pid, 0)
+            child.returncode = os.waitstatus_to_exitcode(status)
+    if child.returncode != 0:
+        raise subprocess.CalledProcessError(child.returncode, child.args)
+    return usage.ru_maxrss * 1024
+
+
+def check_memory(program, *names):
+    if unknown := sorted(set(names) - set(MEMORY_SYSTEMS)):
+        print(f"bench growth: unknown system {unknown[0]!r}; the systems are: {', '.join(MEMORY_SYSTEMS)}",
+              file=sys.stderr)
+        return 2
+    short, long = MEMORY_SECONDS, FACTOR * MEMORY_SECONDS
+    print(f"Peak memory in MB with bounded keys. The target is a ratio of at most {MEMORY_RATIO_MAX}.")
+    print(f"{'SYSTEM':16} {short:6} s {long:6} s  RATIO")
+    failures = 0
+    for name in names or MEMORY_SYSTEMS:
+        before, after = (peak_memory(program, MEMORY_SYSTEMS[name], seconds) for seconds in (short, long))
+        remark = ""
+        if after > MEMORY_RATIO_MAX * before:
+            per_write = (after - before) / ((long - short) * WRITES_PER_SECOND)
+            is_known = per_write <= BYTES_PER_WRITE_MAX.get(name, 0)
+            failures += not is_known
+            remark = f"  {'known limit' if is_known else 'FAILED'}: {per_write:.0f} bytes for each write"
+        print(f"{name:16} {before / 1e6:8.0f} {after / 1e6:8.0f} {after / before:6.2f}{remark}", flush=True)
+    return 1 if failures else 0
+
+
 def main(program, *kinds):
+    if kinds[:1] == ("memory",):
+        return check_memory(program, *kinds[1:])
     known = subjects()
     if unknown := sorted(set(kinds) - set(known)):
         print(f"bench growth: unknown kind {unknown[0]!r}; the kinds are: {', '.join(known)}", file=sys.stderr)
@@ -101,7 +149,7 @@ def main(program, *kinds):
                           if scaled(scenario, group, 1)]
             steps = (growth(program, scaled, *subject) for subject in candidates[:3])
             print(f"{kind:16} {size:9} {next(filter(None, steps), 'cannot be changed')}", flush=True)
-    return 0
+    return 0 if kinds else check_memory(program)
 
 
 if __name__ == "__main__":
