@@ -12,12 +12,12 @@
 #include "services/data/journal.h"
 #include "services/data/machines.h"
 #include "services/protocol/fence.h"
+#include "services/protocol/renew.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/store_events.h"
 #include "services/server/call_plan.h"
 #include "services/server/data_audit.h"
 #include "services/server/write_events.h"
-#include "services/protocol/renew.h"
 
 namespace orrery {
 
