@@ -13,6 +13,7 @@
 
 using namespace orrery;
 using namespace orrery::testing;
+using orrery::test::TemporaryFolder;
 
 namespace {
 

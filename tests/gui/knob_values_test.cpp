@@ -5,6 +5,7 @@
 #include "editing/knob_scale.h"
 #include "scenario/library.h"
 #include "scenario/loader.h"
+#include "support/suite.h"
 
 namespace orrery::gui {
 namespace {

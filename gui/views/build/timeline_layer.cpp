@@ -11,6 +11,7 @@
 #include "views/common/pill.h"
 #include "views/common/timeline.h"
 #include "views/editor/editor_desk.h"
+#include "views/stage/stage.h"
 #include "views/window/run_room.h"
 
 namespace orrery::gui {
