@@ -6,6 +6,9 @@ import re
 import suite
 from harness import ProgramTest
 
+# In a coverage build, this program's profile would get the same file name as that of orrery-tools.
+os.environ["LLVM_PROFILE_FILE"] = os.devnull
+
 RAFT = """orrery: 1
 title: Raft
 run_for: 2s
