@@ -139,6 +139,7 @@ class Auditor final : private Audit {
   void offers(std::int32_t partition, std::int64_t position, const StoredEvent& event) override {
     if (event.key < 0) return;
     const Offered offered{node_, event.origin.operation, {account_, resolve(partition), position, event.key}};
+    if (position == kAfterAll) findings_.unsettled.emplace(event.key, account_);
     if (is_wanted(event)) offers_.push_back(offered);
     if (book_.topology.has_hops() &&
         (!book_.topology[account_].readers.empty() || is_broker(*book_.topology[account_].group->kind)))

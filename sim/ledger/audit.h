@@ -60,7 +60,7 @@ struct Findings {
   std::map<std::pair<std::uint32_t, std::int32_t>, Sent> sent;                 // of an outbox, by account and partition
   std::set<NodeId> pollers;                                                    // readers of an outbox
   std::set<std::uint32_t> silent;                                              // accounts whose kind has no answer
-  std::set<std::uint32_t> unserved;  // histories of keys that a store holds which does not serve them
+  std::set<std::uint32_t> unserved;      // histories of keys that a store holds which does not serve them
   std::set<std::uint32_t> to_be_copied;  // histories
 
   // For the comparison of copies.

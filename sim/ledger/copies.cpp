@@ -79,7 +79,7 @@ void Copies::conclude(const Flow& flow, Changes own, std::span<const Changes> of
   const Change& first = *own.front();
   Sharing sharing{.intended = {flow.intended.begin(), flow.intended.end()},
                   .obstacles = flow.obstacles,
-                  .has_failed = !flow.is_acknowledged(),
+                  .has_failed = !flow.is_acknowledged() || flow.has_undo,
                   .is_partial = flow.is_partial()};
   // Whether each of the changes has its equal among the others, and whether any has.
   const auto match = [&](Changes changes, Changes others) {
@@ -111,7 +111,8 @@ void Copies::conclude(const Flow& flow, Changes own, std::span<const Changes> of
     if (account != first.account && sharing.shared.empty()) ++behind_[{account, first.account}];
 
   const Hop& root = flow.hops.front();
-  const std::int64_t of_writer = idempotency_key(first.account, topology_.index_of(flow.hops[first.hop].caller));
+  const std::int64_t of_writer = sharing.of_writer =
+      idempotency_key(first.account, topology_.index_of(flow.hops[first.hop].caller));
   sharing.sort = flow.is_partial() ? of_writer
                                    : Digest()
                                          .add(of_writer)
@@ -171,7 +172,14 @@ AccountSet Copies::sources_of(std::uint32_t account) const {
 }
 
 bool Copies::is_meant_for(const Sharing& sharing, std::uint32_t account) const {
-  const auto always = always_shared_.find(sharing.sort);
+  auto always = always_shared_.find(sharing.sort);
+  // If no flow of the sort has ever got through, a failed call on the way to the store shows that this one tried.
+  const auto is_attempt = [&](const Obstacle& one) {
+    return (one.anomaly == Anomaly::refused || one.anomaly == Anomaly::ignored) &&
+           topology_.feeds(one.account, account);
+  };
+  if (always == always_shared_.end() && std::ranges::any_of(sharing.obstacles, is_attempt))
+    always = always_shared_.find(sharing.of_writer);
   return std::ranges::count(sharing.intended, account) > 0 ||
          std::ranges::count(always != always_shared_.end() ? always->second : sharing.partly_shared, account) > 0;
 }

@@ -23,7 +23,8 @@ using AccountSet = boost::container::small_vector<std::uint32_t, 4>;  // rising
 struct Sharing {
   AccountSet shared = {}, partly_shared = {}, intended = {};
   std::vector<Obstacle> obstacles = {};
-  std::int64_t sort = 0;  // flows of one sort have the same client, operation and writer
+  std::int64_t sort = 0;       // flows of one sort have the same client, operation and writer
+  std::int64_t of_writer = 0;  // the sort of all flows with this writer
   bool has_failed = false, is_partial = false;
   friend std::strong_ordering operator<=>(const Sharing&, const Sharing&) = default;
 };

@@ -125,7 +125,9 @@ class KeyComparison {
     if (!copies_.is_meant_for(sharing, lacking)) return std::nullopt;
     std::optional<Anomaly> found;
     for (const auto& [group, anomaly] : sharing.obstacles) {
-      const bool is_upstream = topology_.feeds(group, lacking);
+      const bool is_upstream =
+          topology_.feeds(group, lacking) ||
+          (std::ranges::count(sharing.partly_shared, lacking) > 0 && topology_.feeds(group, having));
       if (anomaly == Anomaly::refused
               ? !is_upstream
               : anomaly == Anomaly::not_isolated && is_upstream && topology_.feeds(having, group))

@@ -30,6 +30,7 @@ Flows::Position Flows::add(const Hop& first) {
   queue_.push_back(flows_.acquire());
   Flow& flow = flows_[queue_.back()];
   flow.begun = flow.acknowledged = 0;
+  flow.has_undo = false;
   flow.hops.assign(1, first);
   flow.changes.clear();
   flow.obstacles.clear();
@@ -64,6 +65,7 @@ void Flows::join(const StepOperation& step) {
   if (own.flow == nullptr) return;
   Hop hop = own.flow->hops.front();
   hop.target = step.target;
+  hop.position = step.position;
   flows_.release(queue_.back());
   queue_.pop_back();
 
@@ -80,7 +82,18 @@ void Flows::join(const StepOperation& step) {
   } else {
     hop.identity = idempotency_key(step.saga, step.position);
     if (!is_job) hop.event = Trigger{book_.topology.index_of(caller), step.cause_key, step.cause_version};
+    // Whoever reads a dead letter continues the work of the consumer that gave it up.
+    const Link& source = caller.link(LinkType::reads);
+    if (source.to != nullptr && book_.topology.of(source.to->nodes.front()).gets_dead_letters)
+      for (const Hop& earlier : cause.flow->hops) {
+        const Link& letters = book_.topology.of(earlier.caller).group->link(LinkType::dead_letters);
+        if (letters.to == source.to && is_same_topic(*source.to, letters.topic, source.topic) && earlier.event &&
+            earlier.event->version == step.cause_version && earlier.position == hop.position &&
+            earlier.target == hop.target && earlier.write.name == hop.write.name && earlier.write.key == hop.write.key)
+          hop.identity = earlier.identity;
+      }
   }
+  cause.flow->has_undo = cause.flow->has_undo || step.is_undo;
   positions_.set(origin_id(origin), {cause.flow, cause.flow->hops.size()});
   cause.flow->hops.push_back(hop);
 }

@@ -30,6 +30,7 @@ struct Hop {
   std::int64_t times = 1;                   // how many hops may have this identity without any retry
   std::optional<std::size_t> request = {};  // the hop that a service is serving
   std::optional<Trigger> event = {};        // upstream of all requests
+  std::int64_t position = 0;                // of the step in its handler
 };
 
 struct Change {
@@ -79,6 +80,7 @@ struct Flow {
   std::int64_t arrival_id(std::size_t hop, std::uint32_t account) const;
 
   Sequence begun = 0, acknowledged = kNever;
+  bool has_undo = false;
   std::vector<Hop> hops;  // the client's operation first
   std::vector<Change> changes;
   std::vector<Obstacle> obstacles;      // sorted

@@ -48,6 +48,8 @@ Topology::Topology(const SystemGraph& system)
     if (is_store(group)) account.readers = find_readers(group, {});
     if (const GroupSpec* used = group.linked(LinkType::uses); used != nullptr && is_store(group))
       accounts_[index_of(*used)].is_used_by_store = true;
+    if (const GroupSpec* broker = group.linked(LinkType::dead_letters))
+      accounts_[index_of(*broker)].gets_dead_letters = true;
     if (splits_traffic(group)) add_facade(account);
     may_repeat_ = may_repeat_ || (group.values.has("deduplicate") && !group.values.boolean("deduplicate")) ||
                   std::ranges::any_of(group.values.calls(),

@@ -35,6 +35,8 @@ class Topology {
     bool gets_set_values = false;   // from a step with a `value`
     bool is_used_by_store = false;  // of a directory or coordinator
 
+    bool gets_dead_letters = false;  // of a broker
+
     // Of a consumer.
     const Link* source = nullptr;
     bool is_shared = false, is_paired = false;

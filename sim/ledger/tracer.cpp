@@ -134,7 +134,12 @@ void Tracer::failed(const FailedStep& step) {
   const GroupSpec& caller = *topology.of(step.caller).group;
   const Link& link = caller.links[step.call];
   if (!step.is_ignored) {
-    if (step.is_refused)
+    // A store that refuses the retry of a write that it has applied has decided nothing.
+    const auto is_own = [&](const Change& change) {
+      return at.flow->hops[change.hop].identity == at->identity &&
+             find_reach(*link.to, *topology[change.account].group) != nullptr;
+    };
+    if (step.is_refused && std::ranges::none_of(at.flow->changes, is_own))
       at.flow->add({topology.index_of(*link.to), Anomaly::refused});
     else if (!caller.kind->server && !at->event)
       at.flow->acknowledged = Flow::kNever;
@@ -191,6 +196,8 @@ void Tracer::pending(const Origin& origin, std::uint32_t account, Findings& find
 void Tracer::close(Findings& findings) {
   flows_.for_each([&](const Flow& flow) {
     for (const Hop& hop : flow.hops) {
+      // An operation that has changed nothing yet leaves its key as settled as it was.
+      if (flow.changes.empty() && !hop.event) continue;
       const Origin origin{hop.caller, hop.write.operation};
       const Entry* entry = book_.find(origin);
       if (findings.is_carried(origin.operation) || (entry != nullptr && book_.is_open(*entry)))

@@ -43,6 +43,9 @@ std::string account_text(const DataAccount& account) {
     add(account.count(Anomaly::ignored), fmt::format("calls to {} failed and ignored", account.group));
     return fmt::to_string(fmt::join(parts, ", "));
   }
+  // The writes of a migration count at the side that got them first.
+  if (account.acknowledged == 0 && account.losses.empty() && account.anomalies.empty() && !account.differences.empty())
+    return fmt::format("{} in {}", keys_text(account.differing()), account.group);
   if (account.kept > 0 || account.on_disk == 0)
     parts.push_back(fmt::format("{} {} by {}", account.kept, is_store ? "kept" : "processed", account.group));
   add(account.on_disk, parts.empty() ? fmt::format("on the disk of {}, which is down", account.group)
@@ -80,7 +83,9 @@ std::string counts_text(const DataReport& data, std::size_t accounts_max) {
         0)
       accounts.push_back(&account);
   if (accounts.size() > accounts_max)
-    std::ranges::stable_partition(accounts, [](const DataAccount* account) { return has_incident(*account); });
+    std::ranges::stable_sort(accounts, {}, [](const DataAccount* account) {
+      return std::pair(!has_incident(*account), account->anomalies.empty());
+    });
   std::vector<std::string> parts;
   for (std::size_t at = 0; at < std::min(accounts.size(), accounts_max); ++at)
     parts.push_back(account_text(*accounts[at]));

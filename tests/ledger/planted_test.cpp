@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -46,6 +47,44 @@ class OmitsAWrite final : public Service {
     Service::serve(ctx, slot);
   }
 };
+
+constexpr std::string_view kCopy = R"(
+orrery: 1
+title: Copy
+run_for: 3s
+system:
+  user: { kind: client, arrivals: constant rate=50/s, keys: uniform items=3, mix: { put: 100% }, calls: { db: { timeout: 1s } } }
+  db: { kind: database }
+  copier: { kind: event-handler, follows: db, calls: { copy: { timeout: 1s } } }
+  copy: { kind: service, data: key-value }
+faults:
+  - { at: 2s, stop: user }
+expect:
+  - { invariants: all }
+)";
+
+// It takes the first request for a new one each time that it has served another.
+class RepeatsAnOldWrite final : public Service {
+ public:
+  using Service::Service;
+
+  void on_message(Context& ctx, const Envelope& envelope) override {
+    Service::on_message(ctx, envelope);
+    const auto* call = envelope.as<ServiceCall>();
+    if (call == nullptr || envelope.from() == ctx.self()) return;
+    if (first_.origin.client == kNoNode) first_ = *call;
+    ++first_.idempotency_key;
+    ctx.send(ctx.self(), first_);
+  }
+
+ private:
+  ServiceCall first_;
+};
+
+TEST_CASE("the ledger catches a copy that ends with an old value") {
+  CHECK(broken<Service>("copy", kCopy).empty());
+  CHECK(std::ranges::count(broken<RepeatsAnOldWrite>("copy", kCopy), "copies-agree") == 1);
+}
 
 class AnswersNoAudit final : public Service {
  public:

@@ -33,6 +33,9 @@ def is_confirmed(difference, finding):
 
 def outcome_of(finding, data, data_at_cut, cut_ns):
     count, differences = differences_of(finding.subject.groups, data)
+    if finding.subject.rule == "undo":
+        overwritten = sum(account.get("sagas", {}).get("overwritten", 0) for account in data["accounts"])
+        return DIFFERENT if count or overwritten != len(finding.differing) else EQUAL_DAMAGE if overwritten else NEITHER
     allowed = finding.differing | finding.doubtful
     if count and not allowed:
         return ONLY_LEDGER
@@ -45,7 +48,7 @@ def outcome_of(finding, data, data_at_cut, cut_ns):
     if finding.unexplained and not counts_of(finding.subject.path, data, DAMAGE):
         return UNEXPLAINED
     if finding.subject.rule != "original":
-        allowed |= {key for key, began in finding.last_write_ns.items() if began >= cut_ns}
+        allowed |= {key for key, ended in finding.last_write_ns.items() if ended >= cut_ns}
     count, differences = differences_of(finding.subject.groups, data_at_cut)
     if count > len(allowed) or any(difference["key"] not in allowed for difference in differences):
         return EARLY_ALARM

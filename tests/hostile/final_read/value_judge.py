@@ -27,7 +27,7 @@ class ValueFinding(NamedTuple):
     differing: set
     doubtful: set  # further keys that the ledger may count
     unexplained: dict  # for each key whose value no replay leaves, the values that a replay can leave
-    last_write_ns: dict  # when a client last began a write of each key
+    last_write_ns: dict  # when the last of the clients' writes of each key ended
     no_evidence: str = ""
 
     def is_wrong(self):
@@ -106,4 +106,4 @@ def judge_values(history, subject, losses):
     return ValueFinding(subject, values, source_values, {key for key in values if differs[key]},
                         {key for key in values if differs[key] is None},
                         {key: replayed[key] for key in values if values[key] not in replayed[key]},
-                        {write.key: write.began for write in history.writes})
+                        dict(sorted((write.key, write.began + (write.took or 0)) for write in history.writes)))

@@ -26,7 +26,8 @@ class Report:
         self.rules, self.exercised, self.is_undecided = set(), set(), False
         self.risks = set()
         incidents = [incident for account in run.get("data", {"accounts": []})["accounts"]
-                     for incident in (*account["losses"], account.get("first_repeated_effect")) if incident]
+                     for incident in (*account["losses"], *account["differences"], account.get("first_repeated_effect"))
+                     if incident]
         for invariant in run.get("invariants", []):
             if invariant["exercised"]:
                 self.exercised.add(invariant["name"])

@@ -1,0 +1,106 @@
+"""Copies that differ, repeated effects and dropped writes, through the whole command."""
+import json
+from pathlib import Path
+
+import suite
+from harness import ProgramTest
+
+DESIGNS = Path(__file__).resolve().parent / "designs"
+FLAWED = ("--variant", "flawed")
+EVERY = "{ invariants: all }"
+
+
+class FinalDataTest(ProgramTest):
+    def design(self, name, *expect):
+        text = (DESIGNS / f"{name}.yaml").read_text().split("expect:")[0]
+        return self.write("test.yaml", f"{text}expect: [{', '.join(expect or [EVERY])}]\n")
+
+    def accounts(self, file, code, *options):
+        self.result = self.json("run", file, *options, codes=(code,))["runs"][0]
+        self.states = {one["name"]: one["state"] for one in self.result["invariants"]}
+        return {account["group"]: account for account in self.result["data"]["accounts"]}
+
+    def text(self, name, *options):
+        return " ".join(self.orrery("run", self.design(name), *options, codes=(0, 1)).stdout.split())
+
+    def test_a_copy_that_differs_fails_and_its_correct_variant_holds(self):
+        for name, copy, source, keys, cause in (("copy-ends-older", "copy", "source", 11, "reordered"),
+                                                ("two-stores-race", "index", "db", 7, "reordered"),
+                                                ("migration-ends-older", "new", "old", 6, "reordered"),
+                                                ("cancellation-overtakes", "warehouse", "orders", 71, "refused")):
+            with self.subTest(name):
+                [first] = self.accounts(self.design(name), 1, *FLAWED)[copy]["differences"]
+                self.assertEqual((first["count"], first["source"], first["cause"]), (keys, source, cause))
+                self.assertEqual(self.states["copies-agree"], "violated")
+                self.accounts(self.design(name), 0, "--variant", "correct")
+                self.assertEqual(self.states["copies-agree"], "held")
+
+    def test_a_difference_has_both_values_and_its_causes_in_the_run_file(self):
+        [first] = self.accounts(self.design("replayed-dead-letter"), 1, "--trace", "run.orrery")["view"]["differences"]
+        self.assertEqual((first["value"], first["source_value"]), (1_000_000, 4_000_000))
+        self.assertIn("replay", self.orrery("why", "run.orrery", str(first["record"])).stdout)
+        stored = json.loads(self.sql("run.orrery", "SELECT value FROM meta WHERE key = 'result'")[0][0])
+        self.assertEqual(stored["data"], self.result["data"])
+
+    def test_a_difference_can_be_expected(self):
+        for code, expected in ((0, "{ invariants: copies-agree, is: violated }"),
+                               (0, "{ metric: data_differing, of: view, is: 1 }"),
+                               (1, "{ metric: data_differing, of: orders, at_most: 1 }")):
+            with self.subTest(expected):
+                self.accounts(self.design("replayed-dead-letter", EVERY, expected), code)
+                self.assertNotEqual(self.states["copies-agree"], "held")
+
+    def test_a_batch_measures_differences_and_names_the_cause(self):
+        self.orrery("batch", self.design("replayed-dead-letter"), "--seeds", "1..2", "--measure",
+                    "data_differing of view", "--out", "batch", codes=(0, 1))
+        file = next(self.folder.glob("batch/*.sqlite"))
+        self.assertEqual(self.sql(file, "SELECT figure FROM results WHERE seed = 1"), [(1,)])
+        self.assertIn("another order", self.sql(file, "SELECT why FROM runs WHERE seed = 1")[0][0])
+
+    def test_effects_count_by_their_origin(self):
+        accounts = self.accounts(self.design("saga-step-twice"), 1, *FLAWED)
+        self.assertEqual((accounts["accounts"]["duplicated"], accounts["shop"]["sagas"]["broken"]), (9, 9))
+        self.assertEqual(self.accounts(self.design("fresh-ids"), 1, *FLAWED)["ledger"]["duplicated"], 4)
+        for name in ("saga-step-twice", "fresh-ids"):
+            accounts = self.accounts(self.design(name), 0, "--variant", "correct")
+            self.assertEqual(sum(one["duplicated"] for one in accounts.values()), 0)
+
+    def test_no_invariant_holds_beside_a_count_that_contradicts_it(self):
+        self.assertEqual(self.accounts(self.design("shard-retries"), 0)["shard"]["duplicated"], 18)
+        self.assertEqual(self.states["once-over-moves"], "not promised")
+        self.accounts(self.design("shard-retries", "{ invariants: once-over-moves }"), 1)
+
+    def test_the_verdict_names_what_the_scenario_chose(self):
+        for name, words in (("ignored-write", "80 writes missing at index"),
+                            ("ignored-publish", "40 writes missing at courier"),
+                            ("undo-erases-other-saga", "8 sagas overwritten")):
+            with self.subTest(name):
+                self.assertIn(f"Verdict all held, with {words}", self.text(name, *FLAWED))
+                self.assertIn("Verdict all held Fingerprint", self.text(name, "--variant", "correct"))
+        self.accounts(self.design("ignored-write", "{ invariants: copies-agree }"), 1, *FLAWED)
+
+    def test_an_erased_dead_letter_is_lost(self):
+        for variant, code, outcome in (("kept", 0, "set_aside"), ("disk-lost", 1, "lost"), ("expired", 1, "lost")):
+            sink = self.accounts(self.design("erased-dead-letters"), code, "--variant", variant)["sink"]
+            self.assertEqual(sink[outcome], 40)
+
+    def test_the_data_line_accounts_for_everything_once(self):
+        self.assertIn("299 on the disk of orders, which is down", self.text("down-at-the-end"))
+        self.assertIn("344 processed by page, 55 unacknowledged but processed", self.text("applied-and-processed"))
+        self.assertIn("Data 99 writes acknowledged", self.text("two-hops"))
+        self.assertIn("71 of them refused", self.text("cancellation-overtakes", *FLAWED))
+
+    def test_counts_stay_exact_after_old_flows_and_sagas_are_dropped(self):
+        fast = ("--set", "system.user.arrivals=constant rate=1200/s")
+        accounts = self.accounts(self.design("ignored-write"), 0, *FLAWED, *fast, "--set", "system.index.workers=64")
+        missing = accounts["db"]["kept"] - accounts["index"]["kept"]
+        self.assertGreater(missing, 2048)
+        self.assertEqual((accounts["index"]["ignored"], accounts["index"]["differing"]), (missing, missing))
+        sagas = self.accounts(self.design("undo-erases-other-saga"), 0, "--variant", "correct", *fast,
+                              "--set", "system.card.service_time=1ms")["shop"]["sagas"]
+        self.assertEqual(sagas["done"], self.result["data"]["acknowledged"])
+        self.assertAlmostEqual(sagas["done"] + sagas["undone"], 6000, delta=1)
+
+
+if __name__ == "__main__":
+    suite.main()
