@@ -49,6 +49,7 @@ std::span<const SettingCondition> setting_conditions() {
       {"shard-directory", "load_max", "placement: ring|rendezvous"},
       {"shard-directory", "large.size", "large.key"},
       {"facade", "fencing", "captures"},
+      {"facade", "dual_writes", "a migration"},
       {"migration", "guards.window guards.on_breach", "guards.metrics"},
   };
   return kConditions;

@@ -10,7 +10,8 @@ struct SettingCondition {
   std::string_view kinds;     // separated by spaces
   std::string_view settings;  // the same; a section stands for everything in it
   // Alternatives, separated by " or ": `PATH: A|B`; `PATH` if it must be set, and be neither none, false nor 0;
-  // `calls`; `instances` if there must be several. Empty if the kind never uses the setting.
+  // `calls`; `instances` if there must be several; `a KIND` if such a group must use this one.
+  // Empty if the kind never uses the setting.
   std::string_view needs;
 };
 

@@ -24,6 +24,9 @@ bool holds(const GroupSpec& group, std::string_view need) {
   if (need.empty()) return false;
   if (need == "calls") return !group.values.calls().empty();
   if (need == "instances") return group.nodes.size() > 1;
+  if (need.starts_with("a "))
+    return std::ranges::any_of(system_of(group.values).linked_to(group, LinkType::uses),
+                               [&](const GroupSpec* user) { return user->kind->name == need.substr(2); });
   const std::vector<std::string_view> parts = parts_between(need, ": ");
   if (!group.values.has(parts[0])) return false;
   const std::string_view text = group.values.text(parts[0]);
@@ -37,6 +40,7 @@ bool holds(const GroupSpec& group, std::string_view need) {
 
 std::string need_text(std::string_view need) {
   if (need == "instances") return "a count above 1";
+  if (need.starts_with("a ")) return fmt::format("a group of kind {} that controls this one", need.substr(2));
   return fmt::format("'{}'", fmt::join(parts_between(need, "|"), "' or '"));
 }
 
