@@ -1,6 +1,7 @@
 #include "support/run_tests.h"
 
 #include <cstdio>
+#include <cstdlib>
 
 #define CATCH_CONFIG_RUNNER
 #include <catch2/catch.hpp>
@@ -29,7 +30,8 @@ CATCH_REGISTER_LISTENER(EmptyCaseListener)
 
 int orrery::test::run_tests(int argc, char** argv) {
   const int code = Catch::Session().run(argc, argv);
-  if (code != 0 || !has_empty_case) return code;
+  // A case that rewrites its golden file compares nothing.
+  if (code != 0 || !has_empty_case || std::getenv("ORRERY_UPDATE_GOLDENS") != nullptr) return code;
   std::fputs("FAILED: a test case ended without an assertion\n", stderr);
   return 1;
 }
