@@ -107,6 +107,15 @@ class FinalDataTest(ProgramTest):
         self.assertEqual(sagas["done"], self.result["data"]["acknowledged"])
         self.assertAlmostEqual(sagas["done"] + sagas["undone"], 6000, delta=1)
 
+    @suite.long
+    def test_the_fuzzer_finds_a_difference_that_only_faults_cause(self):
+        file = self.design("two-stores-race")
+        calm = ("--variant", "correct", "--set", "system.user.arrivals=poisson rate=20/s",
+                "--set", "system.user.keys=increasing")
+        self.accounts(file, 0, *calm)
+        found = self.json("fuzz", file, *calm, "--runs", "20", "--shrink-runs", "0", "--out", "found", codes=(1,))
+        self.assertIn("copies-agree", [one["name"] for one in found["findings"]])
+
 
 if __name__ == "__main__":
     suite.main()

@@ -25,17 +25,24 @@ class Compaction(ProgramTest):
             "orrery": 1, "title": "Compaction", "run_for": f"{seconds}s", "system": {"user": user, **system},
             "expect": [{"invariants": "all"}], **more}))
 
-    def peak(self, store, seconds):
-        command = [os.path.abspath(self.program), "run", self.scenario({"store": store}, seconds, 100), "--quiet"]
+    def peak(self, system, seconds):
+        if b"__asan_init" in Path(self.program).read_bytes():
+            self.skipTest("the address sanitizer holds freed memory back")
+        command = [os.path.abspath(self.program), "run", self.scenario(system, seconds, 100), "--quiet"]
         return int(self.orrery("-c", PRINT_PEAK, *command, program=sys.executable).stdout)
 
     @suite.sampled
     def test_ten_times_the_duration_needs_little_more_memory(self):
-        if b"__asan_init" in Path(self.program).read_bytes():
-            self.skipTest("the address sanitizer holds freed memory back")
         for store in suite.sample(STORES, len(STORES)):
             with self.subTest(store["kind"]):
-                self.assertLessEqual(self.peak(store, 1500), 1.3 * self.peak(store, 150))
+                self.assertLessEqual(self.peak({"store": store}, 1500), 1.3 * self.peak({"store": store}, 150))
+
+    def test_finished_sagas_need_no_memory(self):
+        steps = [{"call": "car", "operation": "reserve", "undo": "release"}]
+        system = {"store": {"kind": "service", "workers": 16, "calls": {"car": {"timeout": "1s"}},
+                            "handles": {"other": {"steps": steps}}},
+                  "car": {"kind": "service", "workers": 16}}
+        self.assertLessEqual(self.peak(system, 1000), 1.3 * self.peak(system, 100))
 
     def test_a_restart_recovers_the_keys_that_only_a_checkpoint_holds(self):
         cases = [("store", {"store": store}) for store in STORES[:3]]

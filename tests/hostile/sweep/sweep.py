@@ -41,6 +41,8 @@ class Report:
             # The ledger blames the source for whatever a rebuilt view lacks, so a rule must confirm it.
             if "is rebuilt from" in incident["setting"]:
                 self.add("all-shown", incident["text"])
+            elif "source" in incident:
+                self.risks.add(f"a copy differs: {incident['cause']}")
             elif incident["setting"]:
                 self.risks.add(re.sub(r"^\S+ | \(.*", "", incident["setting"]))
             else:
