@@ -22,6 +22,13 @@ void Copies::add(Flow& flow, Change change, bool is_effective) {
   row.last.key = change.key;
   change.increment =
       static_cast<std::int64_t>(static_cast<std::uint64_t>(change.value) - static_cast<std::uint64_t>(row.last.value));
+  // The copy of a repetition is one too.
+  const std::optional<Trigger>& event = flow.hops[change.hop].event;
+  const std::int64_t version =
+      event && !is_view(*topology_[change.account].group->kind) ? event->version : change.version;
+  for (const Change& one : flow.changes)
+    change.is_repeated |= one.is_repeated && one.key == change.key && one.version == version &&
+                          one.account != change.account && topology_.feeds(one.account, change.account);
   // The instances of a view, and its replays, make one change.
   const auto is_known = [&](const Change& one) {
     return one.account == change.account && one.key == change.key && one.effect == change.effect &&
@@ -80,7 +87,8 @@ void Copies::conclude(const Flow& flow, Changes own, std::span<const Changes> of
   Sharing sharing{.intended = {flow.intended.begin(), flow.intended.end()},
                   .obstacles = flow.obstacles,
                   .has_failed = !flow.is_acknowledged() || flow.has_undo,
-                  .is_partial = flow.is_partial()};
+                  .is_partial = flow.is_partial(),
+                  .is_transition = first.form == Change::Form::transition};
   // Whether each of the changes has its equal among the others, and whether any has.
   const auto match = [&](Changes changes, Changes others) {
     bool all = true, any = false;
@@ -98,7 +106,7 @@ void Copies::conclude(const Flow& flow, Changes own, std::span<const Changes> of
     if (account == first.account) continue;
     const auto [has_all, has_any] = match(own, other);
     if (!has_any) continue;
-    const bool has_equal_amounts = own.size() + other.size() == 2 || own.back()->form == Change::Form::overwrite ||
+    const bool has_equal_amounts = own.size() == other.size() || own.back()->form == Change::Form::overwrite ||
                                    other.back()->form == Change::Form::overwrite ||
                                    count_amounts(own, false) == count_amounts(other, false) ||
                                    count_amounts(own, true) == count_amounts(other, true);
@@ -174,11 +182,12 @@ AccountSet Copies::sources_of(std::uint32_t account) const {
 bool Copies::is_meant_for(const Sharing& sharing, std::uint32_t account) const {
   auto always = always_shared_.find(sharing.sort);
   // If no flow of the sort has ever got through, a failed call on the way to the store shows that this one tried.
+  // A copy of an account or order needs all of its transitions.
   const auto is_attempt = [&](const Obstacle& one) {
     return (one.anomaly == Anomaly::refused || one.anomaly == Anomaly::ignored) &&
            topology_.feeds(one.account, account);
   };
-  if (always == always_shared_.end() && std::ranges::any_of(sharing.obstacles, is_attempt))
+  if (always == always_shared_.end() && (sharing.is_transition || std::ranges::any_of(sharing.obstacles, is_attempt)))
     always = always_shared_.find(sharing.of_writer);
   return std::ranges::count(sharing.intended, account) > 0 ||
          std::ranges::count(always != always_shared_.end() ? always->second : sharing.partly_shared, account) > 0;

@@ -25,7 +25,7 @@ struct Sharing {
   std::vector<Obstacle> obstacles = {};
   std::int64_t sort = 0;       // flows of one sort have the same client, operation and writer
   std::int64_t of_writer = 0;  // the sort of all flows with this writer
-  bool has_failed = false, is_partial = false;
+  bool has_failed = false, is_partial = false, is_transition = false;
   friend std::strong_ordering operator<=>(const Sharing&, const Sharing&) = default;
 };
 
