@@ -10,8 +10,8 @@
 #include "editing/knob_values.h"
 #include "experiment/planning/measures.h"
 #include "patterns/registry.h"
-#include "presentation/claim/captions.h"
 #include "presentation/claim/sampler.h"
+#include "run/captions.h"
 #include "run/summary_queries.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/expectations/read_sentence.h"
@@ -35,9 +35,7 @@ std::string valueText(MetricUnit unit, double value) {
   }
 }
 
-bool isLowerBound(const scene::Claim& claim) {
-  return scene::caption_of(*claim.metric).better == scene::Better::higher;
-}
+bool isLowerBound(const scene::Claim& claim) { return caption_of(*claim.metric).better == Better::higher; }
 
 bool isWholeRun(const scene::Claim& claim, TimeSpan window) {
   return window.from == Instant::start() && window.to() >= claim.end;

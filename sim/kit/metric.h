@@ -11,6 +11,7 @@
 #include <span>
 #include <string_view>
 
+#include "core/harm.h"
 #include "core/observed.h"
 
 namespace orrery {
@@ -67,6 +68,22 @@ struct SampledNumber {
   std::int64_t Record::*number = nullptr;
 };
 
+enum class Aggregation : std::uint8_t {
+  total,     // a sum since the start
+  trailing,  // over a window that ends now
+  so_far,    // a peak or a statistic of rare events, since the start
+  level,     // the present state
+  since,     // compares with the state before the figure's own window
+};
+enum class Better : std::uint8_t { neither, higher, lower, zero };
+
+struct Caption {
+  // Follows the value. ~ is a plural s. [ from ] places the measured nodes; the default is " at NODES" at the end.
+  std::string_view text = {};
+  Aggregation aggregation = Aggregation::total;
+  Better better = Better::neither;
+};
+
 struct Metric {
   std::string_view name;  // "leaderless_time"
   MetricUnit unit;
@@ -80,6 +97,10 @@ struct Metric {
   std::string_view summary = {}, by_phase = {};
   std::string_view policy = {};  // told unasked only of groups whose calls have this policy
   bool is_final = false;         // how things stand when the run ends, whatever the window
+  Caption caption = {};
+  // A group's figure, or the maximum of its samples, is a finding of this kind if it exceeds `harmless`.
+  Harm harm = Harm::none;
+  double harmless = 0;
 };
 
 // Metrics about one thing, computed together.

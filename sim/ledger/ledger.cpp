@@ -410,7 +410,7 @@ void Ledger::handled(NodeId node, const StoredEvent& event, Handling handling) {
   if (book_.topology.has_hops()) tracer_.handled(node, event, handling, is_repeated);
   if (is_settled) {
     if (is_reread && (entry == nullptr || entry->write.is_acknowledged())) --rereading->left;
-    if (is_repeated) ++book_.accounts[book_.topology.index_of(node)].duplicated;
+    if (is_repeated) book_.accounts[book_.topology.index_of(node)].add_duplicate(world_.now(), world_.current_event());
     return;
   }
   entry->moved = now;
@@ -454,7 +454,7 @@ void Ledger::had_effect(NodeId service, const Origin& origin, IdempotencyKey key
   if (book_.topology.has_hops()) tracer_.arrived(service, origin);
   account.effects_once += is_promised_once ? 1 : 0;
   if (!effects_.is_duplicate(service, origin, key)) return;
-  ++account.duplicated;
+  account.add_duplicate(world_.now(), world_.current_event());
   if (!is_promised_once) return;
   if (!account.repeated)
     account.repeated =

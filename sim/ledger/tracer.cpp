@@ -89,7 +89,7 @@ std::int64_t Tracer::applied(NodeId store, const StoredEvent& event, std::uint32
     return 1;  // the sides of a facade have one history, which cannot tell a replay from a copy
   }
   if (times > 1) {
-    ++book_.accounts[account].duplicated;
+    book_.accounts[account].add_duplicate(act(store).time, act(store).id);
     book_.add_anomaly(account, Anomaly::repeated, {.operation = event.origin.operation, .key = event.key}, act(store),
                       *info_);
   }

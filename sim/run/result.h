@@ -11,6 +11,7 @@
 
 #include "kit/program_report.h"
 #include "run/expectations.h"
+#include "run/run_finding.h"
 #include "run/story.h"
 #include "services/metrics/data_report.h"
 
@@ -75,6 +76,8 @@ struct RunResult {
   DataReport data;
   LoadFinding load;
   std::vector<StoryLine> story;  // the first lines of it; see kStoryLimit
+
+  std::vector<RunFinding> findings = {};  // with RunDetail::all; the most severe first, and minor ones last
 
   std::vector<ProgramUse> programs = {};
   std::optional<ProgramFailure> program_failure = {};  // also in `invariants`, as kProgramInvariant

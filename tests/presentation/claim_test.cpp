@@ -5,10 +5,10 @@
 #include <catch2/catch.hpp>
 
 #include "patterns/registry.h"
-#include "presentation/claim/captions.h"
 #include "presentation/claim/chapters.h"
 #include "presentation/claim/framing.h"
 #include "presentation/text_metrics.h"
+#include "run/captions.h"
 #include "run/summary_queries.h"
 #include "run_file/replay.h"
 #include "scenario/expectations/read_sentence.h"

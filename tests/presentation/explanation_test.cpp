@@ -9,9 +9,9 @@
 
 #include "presentation/cards/activity.h"
 #include "presentation/cards/phrases.h"
-#include "presentation/claim/captions.h"
 #include "presentation/claim/figures.h"
 #include "presentation/claim/framing.h"
+#include "run/captions.h"
 #include "support/traced_run.h"
 
 namespace orrery::scene::explanation_tests {

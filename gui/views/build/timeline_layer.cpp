@@ -5,8 +5,8 @@
 
 #include "core/value_text.h"
 #include "models/qt_text.h"
-#include "presentation/claim/captions.h"
 #include "presentation/theme.h"
+#include "run/captions.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/timeline.h"
@@ -91,7 +91,7 @@ void TimelineLayer::addExpectations(std::vector<Item>& items, const Scenario& sc
     const auto position = positionOf(desk_.system().root(), one);
     const auto finding = std::ranges::find(findings_, one.line, &ExpectationFinding::line);
     if (!bound || !bound->bound || !position || finding == findings_.end() || !isAbout(claim, scenario, one)) continue;
-    const bool isTotal = scene::caption_of(*claim.metric).aggregation == scene::Aggregation::total;
+    const bool isTotal = caption_of(*claim.metric).aggregation == Aggregation::total;
     const double offset = isTotal ? claim.values[claim.index_at(bound->from)].value_or(0) : 0;
     const double y = plot.y_of(*bound->bound + offset);
     const Verdict verdict = finding->finding.verdict;
@@ -117,7 +117,7 @@ EditedText TimelineLayer::withUsualExpectation() const {
             .toStdString());
   const scene::Claim& claim = *room_.claims().at(0);
   ClaimBound bound = boundOfLine(claim, scale, {Instant::start(), claim.end.since_start()}, scale.top);
-  if (claim.metric->unit == MetricUnit::percent && scene::caption_of(*claim.metric).better == scene::Better::higher)
+  if (claim.metric->unit == MetricUnit::percent && caption_of(*claim.metric).better == Better::higher)
     bound.value = 0.95;
   return withExpectation(desk_.system(), claim, bound);
 }

@@ -14,12 +14,14 @@ constexpr Metric kOfEndpoints[] = {
     {.name = "endpoint_error_rate",
      .unit = MetricUnit::percent,
      .help = "Percentage of the requests to a backend that failed or timed out, as logged by the ambassadors that call "
-             "it. Each retry counts separately. Undefined unless an ambassador has `upstream_log: true`"},
+             "it. Each retry counts separately. Undefined unless an ambassador has `upstream_log: true`",
+     .caption = {"of proxied requests[ to ] fail", Aggregation::trailing, Better::zero}},
     {.name = "endpoint_latency",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "Duration of the requests to a backend, including failed ones, as logged by the ambassadors that call it. "
-             "Undefined unless an ambassador has `upstream_log: true`"},
+             "Undefined unless an ambassador has `upstream_log: true`",
+     .caption = {"latency of proxied requests[ to ]", Aggregation::trailing, Better::lower}},
 };
 
 class EndpointMeasure final : public Measure {

@@ -13,7 +13,8 @@ constexpr Metric kOfMovedKeys[] = {
      .unit = MetricUnit::percent,
      .help = "Percentage of request keys that a load balancer moved to another backend. Each key's last backend before "
              "the measured period is compared with its first backend in that period. Only first attempts count, and "
-             "only keys whose old backend is still in use. Undefined if there are no such keys"},
+             "only keys whose old backend is still in use. Undefined if there are no such keys",
+     .caption = {"of the remaining backends' keys moved[ at ]", Aggregation::since, Better::lower}},
 };
 
 }  // namespace

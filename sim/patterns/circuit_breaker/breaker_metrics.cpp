@@ -19,32 +19,38 @@ constexpr Metric kOfBreakers[] = {
      .help = "Number of times a circuit breaker went from closed to open and started rejecting calls; reopening after "
              "a failed test for recovery is not counted",
      .summary = "figure",
-     .policy = "breaker"},
+     .policy = "breaker",
+     .caption = {"breaker trip~"},
+     .harm = Harm::mechanism},
     {.name = "false_trips",
      .unit = MetricUnit::count,
      .help = "Number of times a circuit breaker opened although no injected fault directly affected the called service "
              "or the network path to it. If one breaker covers several services, an opening counts only when no fault "
              "is active anywhere",
      .summary = "figure",
-     .policy = "breaker"},
+     .policy = "breaker",
+     .caption = {"breaker trip~ without a fault", Aggregation::total, Better::zero}},
     {.name = "breaker_open_time",
      .unit = MetricUnit::duration,
      .help = "Total time that circuit breakers spent open (rejecting calls), including when forced open. The times of "
              "several breakers are added together. Counting stops when a breaker's node crashes",
      .summary = "figure",
      .by_phase = "figure",
-     .policy = "breaker"},
+     .policy = "breaker",
+     .caption = {"total time with the breaker[ of ] open", Aggregation::total, Better::lower}},
     {.name = "time_to_trip",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "Time from the start of a fault in a called service until the caller's circuit breaker opens. If several "
              "faults are active, the latest is used. Openings without such a fault are not measured",
      .summary = "p50",
-     .policy = "breaker"},
+     .policy = "breaker",
+     .caption = {"time until the breaker[ of ] opens", Aggregation::so_far, Better::lower}},
     {.name = "reopening_rate",
      .unit = MetricUnit::percent,
      .help = "Percentage of a circuit breaker's tests for recovery (half-open periods) that ended with the breaker "
-             "opening again; undefined if no test finished"},
+             "opening again; undefined if no test finished",
+     .caption = {"of half-open periods reopened the breaker[ of ]", Aggregation::so_far}},
 };
 
 }  // namespace

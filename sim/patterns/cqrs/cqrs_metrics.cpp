@@ -18,16 +18,21 @@ constexpr Metric kOfProjection[] = {
      .help = "Time from a write until a read model shows that write to queries. Each read model adds one sample per "
              "change. The oldest change still unapplied at the end of the run also counts",
      .summary = "p50 p99 max",
-     .by_phase = "p99"},
+     .by_phase = "p99",
+     .caption = {"lag of the read model[ ]", Aggregation::trailing, Better::lower},
+     .harm = Harm::backlog,
+     .harmless = 1e9},
     {.name = "catch_up_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "Time that a restarted read model takes to catch up on the changes it missed. Restarts with nothing to "
-             "catch up on are not counted"},
+             "catch up on are not counted",
+     .caption = {"time[ for ] to catch up", Aggregation::so_far, Better::lower}},
     {.name = "holes_remembered",
      .unit = MetricUnit::count,
      .help = "Peak number of missing sequence numbers in the change log that a read model remembered in order to check "
-             "for them again later"},
+             "for them again later",
+     .caption = {"largest number of gaps tracked[ by ]", Aggregation::so_far, Better::lower}},
 };
 
 constexpr Metric kOfViews[] = {
@@ -35,12 +40,14 @@ constexpr Metric kOfViews[] = {
      .unit = MetricUnit::count,
      .help = "Changes that read models applied and made visible to queries. Changes replayed to rebuild a read model "
              "are not counted",
-     .counts = {cqrs::kProjected}},
+     .counts = {cqrs::kProjected},
+     .caption = {"change~ applied to the read model[ ]"}},
     {.name = "queries_too_early",
      .unit = MetricUnit::count,
      .help =
          "Queries that a read model refused because its data was still older than the version that the client required",
-     .counts = {cqrs::kTooOld}},
+     .counts = {cqrs::kTooOld},
+     .caption = {"read~ refused as too early[ by ]", Aggregation::total, Better::lower}},
 };
 
 constexpr Metric kOfRelays[] = {
@@ -48,11 +55,13 @@ constexpr Metric kOfRelays[] = {
      .unit = MetricUnit::count,
      .help = "Changes that relays read from a store and published to a topic, including duplicates",
      .counts = {cqrs::kRelayed},
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"change~ published[ by ]"}},
     {.name = "vain_reads",
      .unit = MetricUnit::count,
      .help = "Times a relay failed to read changes from a store's log because the store had already deleted them",
-     .counts = {cqrs::kPositionGone}},
+     .counts = {cqrs::kPositionGone},
+     .caption = {"read~[ by ] found the log deleted", Aggregation::total, Better::zero}},
 };
 
 constexpr Metric kOfBacklogs[] = {
@@ -60,7 +69,8 @@ constexpr Metric kOfBacklogs[] = {
      .unit = MetricUnit::count,
      .help = "Peak number of changes that were written to a store but that a relay had not yet published to a topic",
      .summary = "figure",
-     .by_phase = "figure"},
+     .by_phase = "figure",
+     .caption = {"largest backlog of unpublished changes", Aggregation::so_far, Better::lower}},
 };
 
 std::int64_t rank_of(const Commit& change) {

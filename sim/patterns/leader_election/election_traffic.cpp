@@ -43,7 +43,8 @@ constexpr Metric kOfElectionTraffic[] = {
      .unit = MetricUnit::count,
      .help = "Number of election messages, counted at the receiver when they are delivered or dropped. Raft: vote and "
              "pre-vote requests and their replies. Bully: Election, Answer and Coordinator. Ring: Election and "
-             "Elected. Heartbeats and the ring's acknowledgements are not counted"}};
+             "Elected. Heartbeats and the ring's acknowledgements are not counted",
+     .caption = {"election message~[ in ]", Aggregation::total, Better::lower}}};
 
 }  // namespace
 

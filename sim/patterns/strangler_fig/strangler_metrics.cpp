@@ -13,47 +13,56 @@ constexpr Metric kOfFacades[] = {
      .unit = MetricUnit::percent,
      .help = "Percentage of requests that the facade routed to a new service, excluding shadow requests",
      .summary = "figure",
-     .by_phase = "figure"},
+     .by_phase = "figure",
+     .caption = {"of requests[ to ] go to new services", Aggregation::trailing}},
     {.name = "copies",
      .unit = MetricUnit::count,
      .help = "Shadow requests: copies of user requests that the facade sent to new services to test them",
-     .counts = {kCopied}},
+     .counts = {kCopied},
+     .caption = {"shadow request~ sent[ by ]"}},
     {.name = "copies_left_out",
      .unit = MetricUnit::count,
      .help = "Requests that the facade did not copy to a new service for testing, because they were too large or too "
              "many copies were in flight",
      .counts = {kTooLargeToCopy, kTooManyCopies},
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"request~ not mirrored[ by ]", Aggregation::total, Better::lower}},
     {.name = "answers_differ",
      .unit = MetricUnit::percent,
      .help = "Mismatch rate: percentage of compared requests for which the legacy and new responses differed; "
              "undefined without comparisons",
      .summary = "figure",
-     .by_phase = "figure"},
+     .by_phase = "figure",
+     .caption = {"of compared responses differ", Aggregation::trailing, Better::zero}},
     {.name = "answer_noise",
      .unit = MetricUnit::percent,
      .help = "Noise rate: percentage of requests sent twice to the legacy system whose two responses differed; "
              "undefined without such requests",
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"of repeated legacy responses differ", Aggregation::trailing}},
     {.name = "wrong_answers",
      .unit = MetricUnit::count,
      .help = "Incorrect responses that users received from a new service",
      .counts = {kWronglyAnswered},
      .summary = "figure",
-     .by_phase = "figure"},
+     .by_phase = "figure",
+     .caption = {"wrong response~[ from ] reached users", Aggregation::total, Better::zero},
+     .harm = Harm::wrong_data},
     {.name = "held_up_by_copies",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "Time that a user request waited for a shadow request (a test copy sent to a new service). One sample per "
              "delayed request",
      .samples = {kHeldUp, &Record::b},
-     .summary = "p99"},
+     .summary = "p99",
+     .caption = {"wait for a shadow request", Aggregation::trailing, Better::lower}},
     {.name = "half_written",
      .unit = MetricUnit::count,
      .help = "Writes sent to both the legacy and the new system that succeeded in one but then failed or timed out in "
              "the other",
      .counts = {kHalfWritten},
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"write~[ by ] reached only one system", Aggregation::total, Better::zero}},
 };
 
 constexpr Metric kOfReconcilers[] = {
@@ -63,7 +72,8 @@ constexpr Metric kOfReconcilers[] = {
              "every scan",
      .counts = {kDriftFound},
      .summary = "figure",
-     .by_phase = "figure"},
+     .by_phase = "figure",
+     .caption = {"mismatch report~[ by ]", Aggregation::total, Better::zero}},
 };
 
 constexpr Metric kOfControllers[] = {
@@ -71,7 +81,9 @@ constexpr Metric kOfControllers[] = {
      .unit = MetricUnit::count,
      .help = "Times the migration controller moved a new service's traffic back to the legacy system",
      .counts = {kRolledBack},
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"rollback~[ by ]"},
+     .harm = Harm::mechanism},
 };
 
 class RoutesMeasure final : public EventMeasure {

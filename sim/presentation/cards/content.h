@@ -117,6 +117,7 @@ struct Condition {
   Rank rank = Rank::steady;
   std::string text = {};  // without a full stop
   std::string group = {};
+  bool is_dated = false;  // it says when, or after what, so the headline puts no past fault before it
 };
 
 struct Content {

@@ -8,9 +8,9 @@
 
 #include "core/value_text.h"
 #include "patterns/registry.h"
-#include "presentation/claim/captions.h"
 #include "presentation/claim/damage.h"
 #include "presentation/claim/sampler.h"
+#include "run/captions.h"
 #include "run/expectation_text.h"
 #include "run/summary_queries.h"
 #include "run_file/closing.h"

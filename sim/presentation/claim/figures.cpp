@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "presentation/claim/captions.h"
+#include "run/captions.h"
 
 namespace orrery::scene {
 

@@ -9,9 +9,9 @@
 
 #include "patterns/registry.h"
 #include "presentation/cards/phrases.h"
-#include "presentation/claim/captions.h"
 #include "presentation/claim/chapters.h"
 #include "presentation/claim/framing.h"
+#include "run/captions.h"
 namespace orrery::scene {
 
 namespace {

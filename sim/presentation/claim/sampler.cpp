@@ -5,7 +5,7 @@
 #include <map>
 
 #include "patterns/registry.h"
-#include "presentation/claim/captions.h"
+#include "run/captions.h"
 #include "services/metrics/operation_metrics.h"
 
 namespace orrery::scene {

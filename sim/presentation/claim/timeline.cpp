@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "presentation/claim/captions.h"
 #include "presentation/claim/chapters.h"
 #include "presentation/claim/framing.h"
 #include "presentation/claim/sampler.h"
 #include "presentation/text_metrics.h"
+#include "run/captions.h"
 
 namespace orrery::scene {
 

@@ -208,12 +208,16 @@ std::vector<Damage> damage_of(const run_file::RunFile& file, const SystemGraph& 
   using picture::diagrams::ProjectionModel;
   static constexpr Metric kWrong{.name = "changes_wrong",
                                  .unit = MetricUnit::count,
-                                 .help = "Changes that a read model has missed, applied again or applied out of order"},
+                                 .help = "Changes that a read model has missed, applied again or applied out of order",
+                                 .caption = {"change~ missed or wrongly applied", Aggregation::total, Better::zero}},
       kTwice{.name = "events_duplicated",
              .unit = MetricUnit::count,
-             .help = "Events that their command had already stored"},
-      kInvalid{
-          .name = "events_invalid", .unit = MetricUnit::count, .help = "Events after which their aggregate is invalid"};
+             .help = "Events that their command had already stored",
+             .caption = {"event~ stored twice", Aggregation::total, Better::zero}},
+      kInvalid{.name = "events_invalid",
+               .unit = MetricUnit::count,
+               .help = "Events after which their aggregate is invalid",
+               .caption = {"event~ made the state invalid", Aggregation::total, Better::zero}};
   const auto read = [&](auto model) {
     picture::RecordFeed(file, model->events(), picture::diagrams::TopicModel::kinds())
         .read_all([&](const run_file::Event& event) { model->follow(event.record); });

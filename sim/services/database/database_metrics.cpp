@@ -17,7 +17,10 @@ constexpr Metric kOfReplication[] = {
              "heartbeat, each standby adds its highest lag since the previous one, even while it is down",
      .samples = {kLagMeasured, &Record::a},
      .summary = "p50 max",
-     .by_phase = "max"}};
+     .by_phase = "max",
+     .caption = {"replication lag[ of ]", Aggregation::trailing, Better::lower},
+     .harm = Harm::backlog,
+     .harmless = 1e9}};
 
 constexpr Metric kOfDatabases[] = {
     {.name = "retained_log",
@@ -25,24 +28,31 @@ constexpr Metric kOfDatabases[] = {
      .form = MetricForm::histogram,
      .help = "Size of the log that a primary retains, sampled at each heartbeat",
      .samples = {kLogMeasured, &Record::a},
-     .summary = "max"},
+     .summary = "max",
+     .caption = {"size of the retained log[ of ]", Aggregation::trailing, Better::lower}},
     {.name = "standby_promotions",
      .unit = MetricUnit::count,
      .help = "Times a standby became the primary, in a failover, in a switchover or by admin command",
      .counts = {kPromoted},
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"standby promotion~[ in ]"},
+     .harm = Harm::mechanism},
     {.name = "commits_lost",
      .unit = MetricUnit::count,
      .help = "Committed changes that a new primary lacks, plus those that a replaced primary commits afterwards",
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"commit~ lost[ by ]", Aggregation::total, Better::zero},
+     .harm = Harm::lost_data},
     {.name = "base_backups",
      .unit = MetricUnit::count,
      .help = "Full copies of the data that a primary sent to a standby that had an empty disk or needed deleted log",
-     .counts = {kBaseBackupSent}},
+     .counts = {kBaseBackupSent},
+     .caption = {"base backup~ sent[ by ]"}},
     {.name = "slots_invalidated",
      .unit = MetricUnit::count,
      .help = "Replication slots of change captures that a primary gave up because they exceeded slots.limit",
-     .counts = {kSlotInvalidated}}};
+     .counts = {kSlotInvalidated},
+     .caption = {"replication slot~ invalidated[ by ]", Aggregation::total, Better::zero}}};
 
 // The primary records the samples, but each belongs to a standby.
 class ReplicationLagMeasure final : public Measure {

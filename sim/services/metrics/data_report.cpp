@@ -8,8 +8,8 @@ namespace orrery {
 
 namespace {
 
-constexpr Metric data_metric(std::string_view name, std::string_view help) {
-  return {.name = name, .unit = MetricUnit::count, .help = help, .is_final = true};
+constexpr Metric data_metric(std::string_view name, std::string_view help, std::string_view caption = {}) {
+  return {.name = name, .unit = MetricUnit::count, .help = help, .is_final = true, .caption = {caption}};
 }
 
 constexpr Metric kOfData[] = {
@@ -20,31 +20,45 @@ constexpr Metric kOfData[] = {
                 "processed"),
     data_metric("data_pending",
                 "Acknowledged writes that can still arrive when the run ends: in flight, in a backlog, or on the disk "
-                "of a node that is down"),
+                "of a node that is down",
+                "write~ not yet processed[ by ]"),
     data_metric("data_set_aside",
                 "Acknowledged writes that were dead-lettered or parked, or published before the consumer group first "
-                "subscribed"),
+                "subscribed",
+                "event~ set aside[ by ]"),
     data_metric("data_lost",
                 "Acknowledged writes that a store no longer holds, or that can no longer reach a consumer. For a "
-                "consumer it includes committed writes whose client saw no success"),
+                "consumer it includes committed writes whose client saw no success",
+                "write~ lost[ by ]"),
     data_metric("data_duplicated",
                 "Times that a consumer processed an event again, a service repeated a side effect, or a store applied "
-                "a retry again"),
+                "a retry again",
+                "write~ applied again[ by ]"),
     data_metric("data_unknown",
                 "Acknowledged writes whose outcome Orrery cannot tell, such as those of a program node"),
-    data_metric("data_differing", "Keys whose final value in a copy or view differs from that of its source"),
+    data_metric("data_differing", "Keys whose final value in a copy or view differs from that of its source",
+                "key~ left with a wrong value[ in ]"),
     data_metric("data_ignored",
-                "Writes and messages that never arrived, because a handler ignored the failure or refusal of its call"),
+                "Writes and messages that never arrived, because a handler ignored the failure or refusal of its call",
+                "write~[ to ] failed and ignored"),
     data_metric("data_refused", "Processed events for which a consumer's calls ended with a refusal"),
     data_metric("data_unacknowledged",
                 "Writes that a store applied or a consumer processed, although their sender saw no success"),
     data_metric("sagas_done", "Sagas (handlers that compensate) that succeeded with all their steps in effect"),
     data_metric("sagas_undone", "Sagas that did not succeed and left none of their steps in effect"),
-    data_metric("sagas_broken", "Sagas that ended neither done nor undone"),
-    data_metric("sagas_overwritten", "Sagas that succeeded, and whose write ends erased by the undo of another saga"),
+    data_metric("sagas_broken", "Sagas that ended neither done nor undone", "saga~[ of ] left half done"),
+    data_metric("sagas_overwritten", "Sagas that succeeded, and whose write ends erased by the undo of another saga",
+                "saga~[ of ] overwritten by another's undo"),
 };
 
 }  // namespace
+
+void DataAccount::add_duplicate(Instant time, RecordId record) {
+  duplicates_end = time;
+  if (++duplicated > 1) return;
+  duplicates_begin = time;
+  first_duplicate = record;
+}
 
 std::int64_t DataAccount::differing() const {
   std::int64_t keys = 0;

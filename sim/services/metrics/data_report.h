@@ -56,6 +56,9 @@ struct DataIncident {
   bool is_expected = false;  // an expectation allows it
   bool is_acknowledged = true;
 
+  // For findings; not stored. The parts of `setting`: the group, "commit: asynchronous", and what the group does.
+  std::string blamed = {}, blamed_setting = {}, risk = {};
+
   // For a DataChecker; not stored.
   LossCause cause = LossCause::erased;
   bool is_overtaken = false;   // the consumer has handled a later write of some write's key
@@ -92,10 +95,15 @@ struct DataAccount {
   std::vector<DataAnomaly> differences = {};  // of those keys
   std::vector<DataAnomaly> anomalies = {};    // of writes, events and sagas
 
+  // Of the duplicates, for findings; not stored.
+  RecordId first_duplicate = {};
+  Instant duplicates_begin = {}, duplicates_end = {};
+
   // Of a consumer, for a DataChecker; not stored.
   std::vector<Instant> resting_since = {};  // of each pending event: when it or an earlier one last moved
   Duration longest_delay = {};              // of an event that met no fault
 
+  void add_duplicate(Instant time, RecordId record);
   std::int64_t sagas() const { return sagas_done + sagas_undone + sagas_pending + sagas_broken; }
   std::int64_t differing() const;
   std::int64_t count(Anomaly anomaly) const;  // among `anomalies`

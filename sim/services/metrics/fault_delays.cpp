@@ -19,7 +19,8 @@ constexpr Metric kOfWriteGaps[] = {
      .unit = MetricUnit::duration,
      .help = "Longest time without a successful write by any of the clients, including the time before the first and "
              "after the last. Every operation except get, get-many and count is a write. Idle time counts too. "
-             "Undefined if no write was in progress or completed"}};
+             "Undefined if no write was in progress or completed",
+     .caption = {"longest gap between writes[ by ]", Aggregation::so_far, Better::lower}}};
 
 constexpr Metric kOfEventDelays[] = {
     {.name = "time_to_EVENT",

@@ -12,26 +12,33 @@ constexpr Metric kOfStaleness[] = {
      .unit = MetricUnit::percent,
      .help = "Percentage of reads that returned out-of-date data: some client had seen a newer write of the key "
              "before the read started. A put that began after another was seen is newer, whatever its version or "
-             "timestamp"},
+             "timestamp",
+     .caption = {"of reads[ by ] are stale", Aggregation::trailing, Better::zero},
+     .harm = Harm::stale_reads},
     {.name = "own_writes_missed",
      .unit = MetricUnit::percent,
      .help = "Percentage of reads that missed the same client's earlier write (read-your-writes violations). Only "
              "reads of keys that the client had written are considered",
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"of reads[ by ] miss the reader's own write", Aggregation::trailing, Better::zero},
+     .harm = Harm::stale_reads},
     {.name = "reads_gone_back",
      .unit = MetricUnit::percent,
      .help = "Monotonic-reads violations: percentage of reads that returned an older write than the same client had "
-             "already read"},
+             "already read",
+     .caption = {"of reads[ by ] go back in time", Aggregation::trailing, Better::zero}},
     {.name = "staleness",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "How long the value returned by a read had been out of date. Measured from when any client first saw the "
-             "next version until the read started; 0 for an up-to-date read"},
+             "next version until the read started; 0 for an up-to-date read",
+     .caption = {"staleness of reads[ by ]", Aggregation::trailing, Better::lower}},
     {.name = "versions_behind",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
      .help = "Number of versions by which a read lagged behind the newest version that any client had seen before the "
-             "read started"},
+             "read started",
+     .caption = {"number of versions that reads[ by ] lag", Aggregation::trailing, Better::lower}},
 };
 
 }  // namespace

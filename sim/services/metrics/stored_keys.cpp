@@ -18,11 +18,13 @@ constexpr Metric kOfStoredKeys[] = {
     {.name = "written_key_share",
      .unit = MetricUnit::percent,
      .help = "Of the distinct keys that any store wrote, the percentage that the measured stores wrote. Undefined if "
-             "no store wrote a key"},
+             "no store wrote a key",
+     .caption = {"of all keys were written[ by ]", Aggregation::so_far}},
     {.name = "relocated_keys",
      .unit = MetricUnit::percent,
      .help = "Of the distinct keys that the measured stores wrote, the percentage that more than one of these stores "
-             "wrote. Undefined if they wrote no key"},
+             "wrote. Undefined if they wrote no key",
+     .caption = {"of keys changed their store", Aggregation::so_far, Better::lower}},
 };
 
 class StoredKeysMeasure final : public Measure {

@@ -16,16 +16,19 @@ constexpr Metric kOfCaches[] = {
     {.name = "hits",
      .unit = MetricUnit::count,
      .help = "Number of reads that a shared cache served from memory",
-     .counts = {kEntryFound}},
+     .counts = {kEntryFound},
+     .caption = {"cache hit~"}},
     {.name = "misses",
      .unit = MetricUnit::count,
      .help = "Number of reads for which a shared cache had no fresh entry",
-     .counts = {kEntryMissing}},
+     .counts = {kEntryMissing},
+     .caption = {"read~ missed the cache"}},
     {.name = "hit_rate",
      .unit = MetricUnit::percent,
      .help = "Percentage of the reads that a shared cache served from memory; undefined without reads",
      .summary = "figure",
-     .by_phase = "figure"},
+     .by_phase = "figure",
+     .caption = {"of reads hit the cache", Aggregation::trailing}},
 };
 
 class CacheMeasure final : public EventMeasure {

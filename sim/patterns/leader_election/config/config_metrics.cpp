@@ -20,19 +20,22 @@ constexpr Metric kConfigMetrics[] = {
      .help = "Time from the commit of a configuration version in etcd or ZooKeeper until an instance applies it or a "
              "later one. One sample per instance and version; versions older than the process do not count",
      .summary = "p50 max",
-     .policy = "config"},
+     .policy = "config",
+     .caption = {"time to apply a new configuration", Aggregation::so_far, Better::lower}},
     {.name = "stale_config_time",
      .unit = MetricUnit::duration,
      .help = "Total time during which at least one instance was up with an older configuration than the latest "
              "committed one",
      .summary = "figure",
-     .policy = "config"},
+     .policy = "config",
+     .caption = {"total time with an outdated configuration", Aggregation::total, Better::lower}},
     {.name = "stale_config_attempts",
      .unit = MetricUnit::count,
      .help = "Number of call attempts that instances made while their configuration was older than the latest "
              "committed one",
      .summary = "figure",
-     .policy = "config"},
+     .policy = "config",
+     .caption = {"call~[ from ] with an outdated configuration", Aggregation::total, Better::lower}},
 };
 
 // Reads all nodes, because the commits are events of other nodes.

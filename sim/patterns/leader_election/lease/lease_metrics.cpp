@@ -82,38 +82,49 @@ constexpr Metric kOfCandidates[] = {
      .unit = MetricUnit::count,
      .help = "Number of times that a watch notification made a waiting candidate check whether it leads",
      .counts = {kCandidateWoken},
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"candidate wake-up~[ in ]", Aggregation::total, Better::lower}},
     {.name = "stale_writes",
      .unit = MetricUnit::count,
      .help = "Number of acknowledged writes of a deposed leader that overwrote a later leader's write of the same key. "
              "Both leaders must be among the selected nodes",
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"stale write~ by a deposed leader[ of ]", Aggregation::total, Better::zero},
+     .harm = Harm::wrong_data},
     {.name = "fenced_writes",
      .unit = MetricUnit::count,
      .help = "Number of writes that a store rejected because it had seen a higher fencing token",
      .counts = {kWriteFenced},
-     .summary = "figure"}};
+     .summary = "figure",
+     .caption = {"write~[ by ] rejected by fencing"}}};
 
 constexpr Metric kOfJobs[] = {
     {.name = "job_runs",
      .unit = MetricUnit::count,
      .help = "Number of runs of a scheduled job that were completed, including their calls",
      .counts = {kJobCompleted},
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"job run~ completed[ by ]", Aggregation::total, Better::higher}},
     {.name = "failed_job_runs",
      .unit = MetricUnit::count,
      .help = "Number of runs of a scheduled job that were abandoned because a call failed or the worker stepped down",
      .counts = {kJobFailed},
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"job run~[ of ] failed", Aggregation::total, Better::zero},
+     .harm = Harm::failed_requests},
     {.name = "missed_job_runs",
      .unit = MetricUnit::count,
      .help = "Number of scheduled times for which none of the selected workers of a group started a run",
-     .summary = "figure"},
+     .summary = "figure",
+     .caption = {"job run~ missed[ by ]", Aggregation::total, Better::zero},
+     .harm = Harm::failed_requests},
     {.name = "duplicate_job_runs",
      .unit = MetricUnit::count,
      .help =
          "Number of runs that a worker started although another selected worker of its group had started the same run",
-     .summary = "figure"}};
+     .summary = "figure",
+     .caption = {"duplicate job run~[ by ]", Aggregation::total, Better::zero},
+     .harm = Harm::repeated_data}};
 
 bool is_candidate_kind(const NodeKind& kind) {
   return std::ranges::count(kind.fields, kFencingToken.id(), &Field::id) > 0;

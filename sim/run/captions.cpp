@@ -1,0 +1,54 @@
+#include "run/captions.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "run/metrics.h"
+
+namespace orrery {
+
+Caption caption_of(const Metric& metric) {
+  if (!metric.caption.text.empty()) return metric.caption;
+  const bool is_count = metric.form == MetricForm::figure && metric.unit == MetricUnit::count;
+  return {{}, is_count ? Aggregation::total : Aggregation::trailing};
+}
+
+std::string caption_text(const Metric& metric, std::string_view statistic, std::string_view scope, bool is_one) {
+  std::string text(caption_of(metric).text);
+  if (text.empty()) text = metric.name;
+  std::ranges::replace(text, '_', ' ');
+  if (const std::size_t plural = text.find('~'); plural != std::string::npos)
+    text.replace(plural, 1, is_one ? "" : "s");
+  if (text.find('[') == std::string::npos) text += "[ at ]";
+  const std::size_t open = text.find('['), length = text.find(']') - open;
+  text.replace(open, length + 1, scope.empty() ? "" : text.substr(open + 1, length - 1).append(scope));
+  if (statistic.empty()) return text;
+  return fmt::format("{} {}",
+                     statistic == "p50"   ? "median"
+                     : statistic == "max" ? "maximum"
+                     : statistic == "min" ? "minimum"
+                                          : statistic,
+                     text);
+}
+
+std::string short_figure(MetricUnit unit, double value) {
+  if (unit == MetricUnit::percent) {
+    const double percent = value > 0 && value < 1 ? std::clamp(value * 100, 0.1, 99.9) : value * 100;
+    return fmt::format("{:.{}g}%", percent, percent > 99 ? 3 : percent < 1 ? 1 : 2);
+  }
+  if (unit == MetricUnit::rate && value >= 10) value = std::round(value);
+  std::string text = figure_text(unit, value);
+  if (unit == MetricUnit::duration && text.ends_with(" us")) text.replace(text.size() - 2, 1, "µ");
+  const std::size_t point = text.find('.'), end = std::min(text.find_first_not_of("-.0123456789"), text.size());
+  if (point < end) {
+    const std::size_t last = text.find_last_not_of('0', end - 1), kept = last == point ? last : last + 1;
+    text.erase(kept, end - kept);
+  }
+  if (unit == MetricUnit::count && value > 0)
+    for (std::size_t at = end; at > 3; at -= 3) text.insert(at - 3, ",");
+  return text;
+}
+
+}  // namespace orrery

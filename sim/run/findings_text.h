@@ -1,0 +1,27 @@
+// Findings in words, without a capital or a full stop unless stated otherwise.
+#pragma once
+
+#include <span>
+#include <string>
+
+#include "run/run_finding.h"
+
+namespace orrery {
+
+std::string when_text(Instant time);               // "11.4 s", rounded down
+std::string amount_text(const RunFinding& finding);  // "233", "12%", "8.1 s"
+std::string label_text(const RunFinding& finding);   // what the amount counts: "requests from web failed"
+std::string harm_text(const RunFinding& finding);    // "233 of 4,260 requests from web failed"
+// The same with its extent: "..., from 11.4 s to 19.6 s".
+std::string dated_text(const RunFinding& finding);
+// The same with its occasion: "..., after the slowdown of psp".
+std::string finding_text(const RunFinding& finding);
+// "the cause may be that db acknowledges before replicating"; empty without a suspect.
+std::string suspicion_text(const RunFinding& finding);
+
+// Whether a short result must mention it.
+bool is_notable(const RunFinding& finding);
+// The closing headline, in whole sentences; empty if nothing is notable.
+std::string summary_text(std::span<const RunFinding> findings);
+
+}  // namespace orrery

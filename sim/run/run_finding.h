@@ -1,0 +1,52 @@
+// What happened in a run, as typed facts. Every front end words its result from this list (findings_text.h).
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/harm.h"
+#include "core/ids.h"
+#include "core/time.h"
+
+namespace orrery {
+
+// A stretch of the run with harm. Less than kEpisodeGap without harm does not end it.
+struct Episode {
+  Instant begin, last;
+  std::int64_t amount = 0;
+  std::vector<std::string> faults = {};  // the ids of those that came just before it; a rerun has not tested them
+  std::string occasion = {};             // the same in words: "the crash of db-1"
+};
+inline constexpr Duration kEpisodeGap = Duration::seconds(1);
+inline constexpr std::size_t kEpisodesMax = 64;  // the last then covers all that follows
+
+// In two runs of a scenario, the same harm has the same kind, subject and evidence.
+struct RunFinding {
+  Harm kind = Harm::none;
+  std::string subject = {};   // a group; empty for a violation or an expectation
+  std::string evidence = {};  // the metric, the invariant or the expectation's claim
+  double amount = 0;          // more is worse. Requests, violations, 1 for an expectation, or the metric's figure
+  std::int64_t total = 0;     // of requests: out of how many
+
+  std::vector<Episode> episodes = {};  // in order; none if only a total is known
+  bool is_ongoing = false;             // when the run ends
+  RecordId record = {};                // the first; 0 if unknown
+  std::string series = {};             // the metric that shows it over time; may be empty
+  Duration longest = {}, usual = {};   // of slow requests
+  std::string example = {};            // the first case, or the expectation's figure
+
+  // Possible causes, which only `orrery explain` tests.
+  std::string occasion = {};                         // of the largest episode, or else the faults that can bear on it
+  std::string saturated = {};                        // a group
+  std::string blamed = {}, setting = {}, risk = {};  // "db", "commit: asynchronous", "acknowledges before replicating"
+
+  bool is_minor = false;     // too small or too usual to lead the result
+  bool is_expected = false;  // the scenario's expectations or settings allow it
+
+  // The one that includes the time, or ended less than kEpisodeGap before it; nullptr if there is none.
+  const Episode* episode_at(Instant time) const;
+  const Episode* largest_episode() const;
+};
+
+}  // namespace orrery
