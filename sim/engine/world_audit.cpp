@@ -37,4 +37,13 @@ void WorldImpl::for_each_message(const std::function<void(NodeId to, const Envel
   }
 }
 
+// A stream retransmits what the network is about to lose.
+void WorldImpl::for_each_undelivered(const std::function<void(NodeId to, const Envelope&)>& visit) const {
+  for_each_message(visit);
+  network_.letters().for_each_acquired([&](const Letter& letter) {
+    if (letter.payload && letter.doom != nullptr)
+      visit(letter.to, Envelope(letter.from, letter.payload.type(), letter.payload.data()));
+  });
+}
+
 }  // namespace orrery

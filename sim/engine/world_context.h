@@ -5,7 +5,7 @@
 
 namespace orrery {
 
-class WorldContext final : public Context {
+class WorldContext final : public ContextWithHolds {
  public:
   explicit WorldContext(WorldImpl& world) : world_(world) {}
 
@@ -27,6 +27,7 @@ class WorldContext final : public Context {
   void cancel_timer(TimerId timer) override;
   RandomStream& random(Name purpose) override;
   Storage& storage() override;
+  LogHolds& holds() override { return world_; }
   WorkId start(Work work, double amount) override;
   double service_slowness() const override;
   double outage() const override;

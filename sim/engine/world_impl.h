@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "core/log_holds.h"
 #include "core/slab.h"
 #include "engine/disk.h"
 #include "engine/fabric.h"
@@ -25,7 +26,7 @@ namespace orrery {
 
 class WorldContext;
 
-class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformListener {
+class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkClient, PlatformListener {
  public:
   WorldImpl(WorldConfig config, std::unique_ptr<Platform> platform, std::vector<HostIndex> hosts);
   ~WorldImpl() override;
@@ -34,10 +35,14 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
   [[gnu::noinline]] void report_load(NodeId node, const LoadSample& sample) override {
     log_.add_load(sample, node, now());
   }
-  void set_tap(std::function<void(const Record&)> tap) override { log_.set_tap(std::move(tap)); }
+  void set_tap(std::function<void(const Record&)> tap) override {
+    expect_everywhere(kRestart | kDiskLoss | kCommand);  // a tap can add any fault
+    log_.set_tap(std::move(tap));
+  }
   void set_witness(Witness& witness) override;
   bool audit(NodeId node, Audit& audit) override;
   void for_each_message(const std::function<void(NodeId to, const Envelope&)>& visit) const override;
+  void for_each_undelivered(const std::function<void(NodeId to, const Envelope&)>& visit) const override;
   RunEnd run() override;
   void stop() override {
     fabric_.stop();

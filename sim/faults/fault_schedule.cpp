@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/log_holds.h"
 #include "core/value_text.h"
 #include "faults/heal.h"
 
@@ -59,6 +60,20 @@ Description whom_it_hits(const Fault& fault, const FaultHit& hit, const WorldCon
   return whom;
 }
 
+void announce_hazards(const Fault& fault, WorldControl& world) {
+  // Each verb that ends a process says what becomes of its disk, or is a rolling restart.
+  const bool names_disk = fault.options.has("disk");
+  LogHolds::Hazards hazards = is_admin_command(*fault.verb) ? LogHolds::kCommand : 0;
+  if (names_disk || fault.verb->name == Name("rolling-restart")) hazards |= LogHolds::kRestart;
+  if (names_disk && fault.options.word("disk") != "keep") hazards |= LogHolds::kDiskLoss;
+  auto* holds = dynamic_cast<LogHolds*>(&world);
+  const auto* selector = std::get_if<Selector>(&fault.target);
+  if (hazards == 0 || holds == nullptr || selector == nullptr) return;
+  for (const Selector* term : selector->terms())
+    for (const NodeId node : world.group(term->instance.empty() ? term->group : group_of_instance(term->instance)))
+      holds->expect(node, hazards);
+}
+
 }  // namespace
 
 FaultInjector::FaultInjector(WorldControl& world, std::span<const Fault> faults, const FaultTimes& times,
@@ -67,6 +82,7 @@ FaultInjector::FaultInjector(WorldControl& world, std::span<const Fault> faults,
   for (std::size_t i = 0; i < faults.size(); ++i) {
     faults_.push_back({&faults[i], times.of(i).end, RandomStream(world.seed(), faults[i].id, "target")});
     at({times.of(i).strike, Phase::strike, i}, [this, i] { strike(i); });
+    announce_hazards(faults[i], world);
     has_heal_ = has_heal_ || faults[i].verb->name == kHealVerb;
     if (faults[i].verb->name != kStartVerb) continue;
     // Validation allows only selectors that mean the same nodes now and when the fault strikes.

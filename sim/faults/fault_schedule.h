@@ -31,7 +31,7 @@ class FaultInjector {
   FaultInjector& operator=(const FaultInjector&) = delete;
 
   // Adds a fault with an absolute `at` that is not in the past, as if it were the next of the list. It may be called
-  // during the run. The fault must outlive the injector.
+  // during the run, by the world's tap. The fault must outlive the injector.
   void add(const Fault& fault);
 
   // One sentence for each strike that could not be: the fault, the instant, and the selector or the reason.
