@@ -470,4 +470,9 @@ void Ledger::had_effect(NodeId service, const Origin& origin, IdempotencyKey key
   ++account.repeated->count;
 }
 
+bool Ledger::is_owed(const Origin& origin) {
+  const Entry* entry = book_.find(origin);
+  return entry != nullptr && entry->unsettled > 0;
+}
+
 }  // namespace orrery::ledger

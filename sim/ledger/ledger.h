@@ -43,6 +43,7 @@ class Ledger final : public Sink, private Witness, private Journal {
   void subscribed(NodeId reader, std::int32_t partition) override;
   void subscription_saved(NodeId reader, bool is_saved) override;
   void handled(NodeId node, const StoredEvent& event, Handling handling) override;
+  bool is_owed(const Origin& origin) override;
   void refused(NodeId reader, const StoredEvent& event) override { tracer_.refused(reader, event); }
   void rebuilds(NodeId view, bool is_done) override;
   void had_effect(NodeId service, const Origin& origin, IdempotencyKey key, bool is_promised_once) override;

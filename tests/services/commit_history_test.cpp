@@ -105,6 +105,20 @@ TEST_CASE_METHOD(ReportingStores, "a restart that recovers nothing has erased th
   CHECK(history.version_of(kFirst, 7) == 0);
 }
 
+TEST_CASE_METHOD(ReportingStores, "forgotten commits count in versions and recoveries, until the disk is lost") {
+  for (int n = 0; n < 4; ++n) write_row(kFirst, 7);
+  history.forget(2);
+  CHECK(history.is_forgotten(7, 2));
+  CHECK(history.index_of(7, 3) == 0);
+  restart(kFirst, true);
+  report(kFirst, store::kRecalled, 3);
+  CHECK(history.version_of(kFirst, 7) == 3);
+  CHECK(history.log_length(kFirst) == 3);
+  restart(kFirst, false);
+  CHECK(history.version_of(kFirst, 7) == 0);
+  CHECK_FALSE(history.is_forgotten(7, 2));
+}
+
 TEST_CASE_METHOD(ReportingStores, "the loss of a disk erases the log at once") {
   write_row(kFirst, 7);
   CHECK(restart(kFirst, false).kind == HistoryUpdate::recovered);

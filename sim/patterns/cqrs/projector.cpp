@@ -7,6 +7,7 @@
 #include "core/log_compaction.h"
 #include "kit/node_kind.h"
 #include "patterns/cqrs/cqrs_events.h"
+#include "services/data/change_log.h"
 #include "services/data/journal.h"
 #include "services/protocol/stretched.h"
 
@@ -20,6 +21,7 @@ constexpr Name kProjectionDraws{"projection-time"};
 constexpr Name kLogs[] = {Name("view-a"), Name("view-b")};
 constexpr Name kCells[] = {Name("position-a"), Name("position-b")};
 constexpr Duration kNewsWait = Duration::milliseconds(100);
+constexpr std::size_t kBatchesPerHold = 16;
 
 std::int64_t& position_in(Positions& positions, std::int32_t partition) {
   const auto at = static_cast<std::size_t>(partition);
@@ -194,6 +196,8 @@ void Projector::on_synced(Context& ctx, SyncId sync) {
   if (has_view) show_batch(ctx);
   if (has_position) acknowledge(ctx);
   if (!is_first || rules_.checkpoint == Checkpoint::with_view) {
+    if (ctx.storage().length(log_) % kBatchesPerHold == 0 && rules_.holes.at != FeedHoles::Rule::At::remember)
+      hold_feed(ctx, source_, positions_);
     step_ = Step::idle;
     return take_next(ctx);
   }

@@ -12,6 +12,7 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/producer.h"
 #include "services/clients/client_events.h"
+#include "services/data/change_log.h"
 #include "services/data/journal.h"
 #include "services/protocol/stretched.h"
 
@@ -376,6 +377,10 @@ void Relay::on_synced(Context& ctx, SyncId) {
   saved_ = std::move(saving_.front().positions);
   saving_.pop_front();
   hand_down(ctx, saved_);
+  // A snapshot reads the log from its start, and a new leader resumes at the position of another instance.
+  if (candidate() == nullptr && values_.word("on_lost_position") != "snapshot" &&
+      values_.word("on_missing_offset") != "snapshot")
+    hold_feed(ctx, source_->nodes.front(), saved_);
   if (has_replication_slots(*source_) && !values_.has("confirm_every"))
     send_to_replicas(ctx, source_->nodes, ConfirmRead{saved_.front()});
 }

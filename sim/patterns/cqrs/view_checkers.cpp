@@ -59,13 +59,13 @@ void RebuiltIsLive::on_batch(const RecordBatch& batch) {
 void QueriesChangeNothing::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind == RecordKind::invoked && record.name == client_history::kGet.id())
-      queries_.set(CommitHistory::key_of(record.node, record.a), true);
-    if (record.kind == RecordKind::ok && queries_.contains(CommitHistory::key_of(record.node, record.a))) exercise();
+      queries_.set({record.a, index(record.node)});
+    if (record.kind == RecordKind::ok && queries_.find({record.a, index(record.node)})) exercise();
     if (record.kind != RecordKind::event || !stores_.position(record.node)) continue;
     Origin origin;
     if (const auto write = reported_write(record)) origin = write->origin;
     if (record.name == service::kEffectApplied.id()) origin = {NodeId{static_cast<std::uint32_t>(record.c)}, record.a};
-    if (origin.client != kNoNode && queries_.contains(CommitHistory::key_of(origin.client, origin.operation)))
+    if (origin.client != kNoNode && queries_.find({origin.operation, index(origin.client)}))
       violate(record, fmt::format("{} stores a change for operation {}, which is a query", stores_.name(record.node),
                                   origin.operation));
   }

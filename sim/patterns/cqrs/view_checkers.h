@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/packed_rows.h"
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "kit/node_kind.h"
@@ -67,7 +68,7 @@ class QueriesChangeNothing final : public Checker {
  private:
   std::vector<NodeId> observed_;
   CheckedNodes stores_;
-  FlatTable<bool> queries_;  // by client and operation
+  PackedMap<2> queries_;  // by operation and client
 };
 
 // A relay lets a store delete only what it will not need again: after a crash it goes on from the position on its own

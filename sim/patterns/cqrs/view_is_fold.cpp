@@ -62,11 +62,41 @@ void ViewIsFold::on_batch(const RecordBatch& batch) {
         record.name == cqrs::kRecovered.id())
       apply(*view, record);
   }
+  forget_applied();
+}
+
+void ViewIsFold::forget_applied() {
+  constexpr std::size_t kInterval = 4096;
+  const std::span<const Commit> all = commits_.commits();
+  if (all.size() < 2 * commits_kept_ + kInterval) return;
+  if (may_skip_ || path_.stores.size() != 1 || has_independent_instances(*path_.stores.front())) return;
+  const auto needed = std::ranges::find_if_not(all, [&](const Commit& change) { return may_forget(change); });
+  commits_.forget(static_cast<std::uint32_t>(needed - all.begin()));
+  commits_kept_ = commits_.commits().size();
+}
+
+// check_count() needs only the ordinal, and check_end() only positions that a view has not applied.
+bool ViewIsFold::may_forget(const Commit& change) const {
+  if (change.is_erased()) return true;
+  bool is_applied = change.position == kNoPosition;
+  for (const View& view : shown_)
+    if (const std::int64_t* shown = view.versions.find(CommitHistory::key_of(change.store, change.entity))) {
+      if (*shown < change.version) return false;
+      is_applied = true;
+    }
+  return is_applied && change.ordinal == change.version;
 }
 
 void ViewIsFold::apply(std::size_t number, const Record& record) {
   const std::size_t found = commits_.index_of(record.b, record.c, record.peer);
   const Commit* change = found == kNoCommit ? nullptr : &commits_.commits()[found];
+  Commit replayed;
+  if (change == nullptr && commits_.is_forgotten(record.b, record.c)) {
+    replayed = commits_.forgotten().at(record.b);
+    if (record.c < replayed.version) replayed.position = std::min<std::int64_t>(replayed.position, 0);  // a lower bound
+    replayed.version = replayed.ordinal = static_cast<std::uint32_t>(record.c);
+    change = &replayed;
+  }
   check_count(number, record, change);
   if (change == nullptr || (!may_skip_ && (change->store != record.peer || change->position == kNoPosition))) return;
   View& view = shown_[number];
@@ -103,8 +133,10 @@ void ViewIsFold::check_count(std::size_t number, const Record& record, const Com
 
 void ViewIsFold::on_finish(Instant end) {
   commits_.finish();
-  for (std::size_t number = 0; number < shown_.size(); ++number)
+  for (std::size_t number = 0; number < shown_.size(); ++number) {
+    for (const auto& [entity, change] : commits_.forgotten()) check_end(number, change, end);
     for (const Commit& change : commits_.commits()) check_end(number, change, end);
+  }
 }
 
 // The latest changes may still fill a gap. An entity that the view does not show may belong to another instance.

@@ -36,6 +36,8 @@ class ViewIsFold final : public Checker {
     FlatTable<std::int64_t> versions;       // by store and entity: the highest
     Record latest;
   };
+  void forget_applied();
+  bool may_forget(const Commit& change) const;
   void apply(std::size_t view, const Record& record);
   void check_end(std::size_t view, const Commit& change, Instant end);
   void check_count(std::size_t view, const Record& record, const Commit* change);
@@ -47,6 +49,7 @@ class ViewIsFold final : public Checker {
   CheckedNodes views_;
   CheckedNodes stores_;
   CommitHistory commits_;
+  std::size_t commits_kept_ = 0;  // by the latest forget_applied()
   FlatTable<bool> published_;  // with may_skip_: the operations that have a message at the broker
   std::vector<View> shown_;    // by view
   std::set<std::pair<std::size_t, std::int64_t>> reported_;

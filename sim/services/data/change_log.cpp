@@ -3,19 +3,42 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/log_holds.h"
 #include "kit/node_kind.h"
 #include "services/data/journal.h"
 #include "services/protocol/store_events.h"
 
 namespace orrery {
 
-bool is_followed(const SystemGraph& system, const GroupSpec* store) {
-  if (store == nullptr) return false;
+std::vector<NodeId> followers_of(const SystemGraph& system, const GroupSpec* store) {
+  if (store == nullptr) return {};
   const auto captures = [&](const GroupSpec& group) {
     return routing_of(group) == Routing::own_rule && !group.kind->server &&
            std::ranges::count(stores_behind(group), store) > 0;
   };
-  return !system.linked_to(*store, LinkType::reads).empty() || std::ranges::any_of(system.groups(), captures);
+  const SystemGraph::Groups consumers = system.linked_to(*store, LinkType::reads);
+  std::vector<NodeId> followers;
+  for (const GroupSpec& group : system.groups())
+    if (std::ranges::count(consumers, &group) > 0 || captures(group))
+      followers.insert(followers.end(), group.nodes.begin(), group.nodes.end());
+  return followers;
+}
+
+void hold_feed(Context& ctx, NodeId store, std::span<const std::int64_t> positions) {
+  if (LogHolds* holds = log_holds(ctx))
+    for (std::size_t partition = 0; partition < positions.size(); ++partition)
+      holds->hold({store, partition}, ctx.self(), {positions[partition]}, LogHolds::kDiskLoss | LogHolds::kCommand);
+}
+
+std::int64_t feed_held_from(Context& ctx, std::size_t partition, std::span<const NodeId> followers) {
+  const LogHolds* holds = log_holds(ctx);
+  if (holds == nullptr) return 0;
+  std::int64_t lowest = holds->lowest({ctx.peers().front(), partition}, followers);
+  holds->for_each_undelivered([&](NodeId to, const Envelope& envelope) {
+    if (const auto* fetch = envelope.as<Fetch>(); fetch != nullptr && to == ctx.self())
+      lowest = std::min(lowest, fetch->from);
+  });
+  return lowest;
 }
 
 const StoredEvent& ChangeLog::at(std::int64_t position) const {

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <vector>
 
 #include "kit/system_graph.h"
@@ -20,8 +21,17 @@ using Barrier = std::vector<std::int64_t>;
 // StoredEvent::what of a barrier in a feed. The body is a Barrier that includes all earlier ones of the partition.
 inline constexpr Name kFeedBarrier{"feed-barrier"};
 
-// Whether a consumer or a change capture reads the feed of this group.
-bool is_followed(const SystemGraph& system, const GroupSpec* store);
+// The consumers and change captures that read the feed of this group.
+std::vector<NodeId> followers_of(const SystemGraph& system, const GroupSpec* store);
+inline bool is_followed(const SystemGraph& system, const GroupSpec* store) {
+  return !followers_of(system, store).empty();
+}
+
+// Of a follower that has these positions on its disk, and goes back only if it loses that or gets an admin command.
+// `store` is the first node of its source.
+void hold_feed(Context& ctx, NodeId store, std::span<const std::int64_t> positions);
+// Of a store: the lowest position of the partition that one of its followers can still fetch.
+std::int64_t feed_held_from(Context& ctx, std::size_t partition, std::span<const NodeId> followers);
 
 // A value that is cheap to copy into snapshots: copies share their full segments.
 class ChangeLog {

@@ -98,7 +98,7 @@ CommitHistory::Update CommitHistory::follow(const Record& record) {
   Store& own = stores_[index(record.node)];
   if (record.kind == RecordKind::restarted) {
     own.restarted = record.id;
-    if (record.a != 0 || own.log.empty()) return {};
+    if (record.a != 0 || log_length(record.node) == 0) return {};
     truncate(own, 0, record.id);
     return {Update::recovered};
   }
@@ -126,10 +126,11 @@ CommitHistory::Update CommitHistory::append(Store& store, Commit commit) {
   const auto number = static_cast<std::uint32_t>(commits_.size());
   if (commit.form == Commit::Form::replicated) {
     commit.store = store.first_of_group;
-    if (find(commit.store, commit.entity, commit.version) != nullptr) return {};
+    if (find(commit.store, commit.entity, commit.version) != nullptr || is_forgotten(commit.entity, commit.version))
+      return {};
   } else {
     if (store.restarted != RecordId{}) truncate(store, 0, store.restarted);
-    if (commit.form == Commit::Form::event) commit.position = std::ssize(store.log);
+    if (commit.form == Commit::Form::event) commit.position = log_length(commit.store);
     store.log.push_back(number);
   }
   if (index_ == Index::by_entity) add_to_index(commit);
@@ -159,8 +160,10 @@ void CommitHistory::add_to_index(Commit& commit) {
   const Entity entity = entity_of(commit.entity);
   const bool is_merged = entity.commits > 0 && (entity.is_merged || entity.store != commit.store);
   entities_.set(static_cast<std::uint64_t>(commit.entity), {commit.store, entity.commits + 1, is_merged});
+  link_twin(commit, static_cast<std::uint32_t>(commits_.size()));
+}
 
-  const auto number = static_cast<std::uint32_t>(commits_.size());
+void CommitHistory::link_twin(const Commit& commit, std::uint32_t number) {
   if (std::uint32_t last = index_of(commit.entity, commit.version); last == kNoCommit) {
     first_twins_.set(key_of(kNoNode, commit.entity, commit.version), number);
   } else {
@@ -171,7 +174,7 @@ void CommitHistory::add_to_index(Commit& commit) {
 
 void CommitHistory::truncate(Store& store, std::size_t length, RecordId cause) {
   store.restarted = {};
-  for (; store.log.size() > length; store.log.pop_back()) {
+  for (; !store.log.empty() && store.forgotten + store.log.size() > length; store.log.pop_back()) {
     Commit& commit = commits_[store.log.back()];
     commit.erased = cause;
     if (index_ == Index::none) continue;
@@ -179,6 +182,34 @@ void CommitHistory::truncate(Store& store, std::size_t length, RecordId cause) {
     --entities_.find(static_cast<std::uint64_t>(commit.entity))->commits;
   }
   store.detailed = std::min(store.detailed, store.log.size());
+  if (length >= store.forgotten) return;
+  // The only store has lost its disk.
+  store.forgotten = 0;
+  forgotten_.clear();
+  streams_ = {};
+  entities_ = {};
+}
+
+void CommitHistory::forget(std::uint32_t count) {
+  for (const Commit& commit : commits().first(count))
+    if (!commit.is_erased()) forgotten_[commit.entity] = commit;
+  commits_.erase(commits_.begin(), commits_.begin() + static_cast<std::ptrdiff_t>(count));
+  for (Store& store : stores_) {
+    const std::size_t freed = std::erase_if(store.log, [&](std::uint32_t number) { return number < count; });
+    store.forgotten += static_cast<std::uint32_t>(freed);
+    store.detailed -= std::min(store.detailed, freed);
+    for (std::uint32_t& number : store.log) number -= count;
+  }
+  first_twins_ = {};
+  for (std::uint32_t number = 0; number < commits_.size(); ++number) {
+    commits_[number].twin = kNoCommit;
+    link_twin(commits_[number], number);
+  }
+}
+
+bool CommitHistory::is_forgotten(std::int64_t entity, std::int64_t version) const {
+  const auto latest = forgotten_.find(entity);
+  return latest != forgotten_.end() && version > 0 && version <= latest->second.version;
 }
 
 std::vector<Commit> CommitHistory::log(NodeId store) const {

@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <vector>
@@ -82,12 +83,20 @@ class CommitHistory {
   Update follow(const Record& record);
   // Call at the end of the run: a store that has restarted without recovering anything has lost its log.
   void finish();
+  // Frees the first `count` commits, and renumbers the others. It needs the index and a history of one store. Each of
+  // these commits must be erased, or be durable and have its ordinal as its version.
+  void forget(std::uint32_t count);
+  // By entity: the latest commit that was freed. The store also has all its earlier versions.
+  const std::map<std::int64_t, Commit>& forgotten() const { return forgotten_; }
+  bool is_forgotten(std::int64_t entity, std::int64_t version) const;
 
   // In the order of their Records, the erased ones too. References are valid until the next follow().
   std::span<const Commit> commits() const { return commits_; }
   // What a store on one node holds now, oldest first.
   std::vector<Commit> log(NodeId store) const;
-  std::int64_t log_length(NodeId store) const { return std::ssize(stores_[index(store)].log); }
+  std::int64_t log_length(NodeId store) const {
+    return std::ssize(stores_[index(store)].log) + stores_[index(store)].forgotten;
+  }
   NodeId first_of_group(NodeId node) const { return stores_[index(node)].first_of_group; }
 
   // The functions below need the index, and ignore erased commits.
@@ -108,6 +117,7 @@ class CommitHistory {
     std::vector<std::uint32_t> log = {};
     std::size_t detailed = 0;  // the entries of `log` whose further details have been recorded
     RecordId restarted = {};   // while it has not reported what it recovered
+    std::uint32_t forgotten = 0;  // the entries that preceded `log`
   };
   struct Stream {  // one entity in one store
     std::int64_t version = 0;
@@ -122,6 +132,7 @@ class CommitHistory {
   Update append(Store& store, Commit commit);
   Update attribute(Store& store, const Record& effect);
   void add_to_index(Commit& commit);
+  void link_twin(const Commit& commit, std::uint32_t number);
   void truncate(Store& store, std::size_t length, RecordId cause);
   Stream stream_of(NodeId store, std::int64_t entity) const;
   Entity entity_of(std::int64_t entity) const;
@@ -129,6 +140,7 @@ class CommitHistory {
   Index index_;
   std::vector<Store> stores_;  // by node
   std::vector<Commit> commits_;
+  std::map<std::int64_t, Commit> forgotten_;
   FlatTable<std::uint32_t> first_twins_;  // by entity and version
   FlatTable<Stream> streams_;
   FlatTable<Entity> entities_;

@@ -82,6 +82,8 @@ class Journal {
   // Until the source has saved the subscription, a crash undoes it, and the reader's next one counts as its first.
   virtual void subscription_saved(NodeId /*reader*/, bool /*is_saved*/) {}
   virtual void handled(NodeId /*reader*/, const StoredEvent&, Handling) {}
+  // Whether a reader still lacks an event of this operation. Its store must then keep the event for the audit.
+  virtual bool is_owed(const Origin&) { return false; }
   // The reader's calls for the event have ended with a refusal, which is final.
   virtual void refused(NodeId /*reader*/, const StoredEvent&) {}
   // A view is built again from the first event, beside the one that is served, or has replaced that one.

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "core/log_compaction.h"
+#include "services/data/change_log.h"
 #include "services/data/journal.h"
 #include "services/data/log_capture.h"
 #include "services/protocol/store_events.h"
@@ -116,7 +117,7 @@ Result Store::carry_out(Context& ctx, const Origin& origin, IdempotencyKey effec
     place(where, recalled_ + static_cast<std::int64_t>(disk_.latest()));
     if (rules_.numbers_at_begin) latest_.set(static_cast<std::uint64_t>(event.key), at);
     ctx.storage().append(kLog, Kept{where, event}, kStoredEventSize);
-    if (compacted_) compact(ctx.storage());
+    if (compacted_) compact(ctx);
     disk_.wrote();
     ctx.record(kStored, origin.client, at, origin.operation, event.key);
     journal(ctx).applied(ctx.self(), event);
@@ -148,12 +149,28 @@ void Store::redo(const Kept& kept, Data& data, CopiesTaken& copies) {
   copies.take(kept.source, *kept.batch);
 }
 
-void Store::compact(Storage& storage) {
+std::int64_t Store::first_needed(Context& ctx) const {
+  if (followers_.empty()) return settled_;
+  const std::int64_t held = std::min(feed_.settled(), feed_held_from(ctx, ctx.position(), followers_));
+  std::int64_t position = first_position_;
+  for (; position < held; ++position)
+    if (const std::int64_t entry = places_[slot(position)];
+        entry >= 0 &&
+        journal(ctx).is_owed(ctx.storage().entry<Kept>(kLog, static_cast<std::size_t>(entry)).event.origin))
+      break;
+  return position;
+}
+
+void Store::compact(Context& ctx) {
+  Storage& storage = ctx.storage();
   auto* disk = due_for_compaction(storage, kLog, static_cast<std::size_t>(checkpoint_.data.size / kStoredEventSize));
   if (disk == nullptr) return;
-  const std::size_t end = disk->durable_length(kLog);
-  for (std::size_t entry = storage.first(kLog); entry < end; ++entry) {
-    const Kept& kept = storage.entry<Kept>(kLog, entry);
+  const std::int64_t needed = first_needed(ctx);
+  if (needed == first_position_) return;
+  std::size_t end = storage.first(kLog);
+  for (const std::size_t durable = disk->durable_length(kLog); end < durable; ++end) {
+    const Kept& kept = storage.entry<Kept>(kLog, end);
+    if (kept.place.position >= needed) break;
     redo(kept, *compacted_, checkpoint_.copies);
     if (kept.batch) continue;
     ++checkpoint_.events;
@@ -161,9 +178,9 @@ void Store::compact(Storage& storage) {
   }
   checkpoint_.data = compacted_->part();
   disk->compact(kLog, end, StoredValue::of(checkpoint_));
-  const auto settled = static_cast<std::ptrdiff_t>(settled_ - std::exchange(first_position_, settled_));
-  places_.erase(places_.begin(), places_.begin() + settled);
-  begun_.erase(begun_.begin(), begun_.begin() + settled);
+  const auto freed = static_cast<std::ptrdiff_t>(needed - std::exchange(first_position_, needed));
+  places_.erase(places_.begin(), places_.begin() + freed);
+  begun_.erase(begun_.begin(), begun_.begin() + freed);
 }
 
 void Store::place(const FeedPlace& place, std::int64_t entry) {
@@ -210,6 +227,7 @@ bool Store::on_timer(Context& ctx, TimerId timer) {
 }
 
 void Store::read(Context& ctx, std::int64_t from, std::int64_t count, Feed::Page& page) const {
+  ORRERY_CHECK(from >= first_position_, "no read of a compacted position");
   for (std::int64_t position = from; position < from + count; ++position) {
     const std::int64_t entry = places_[slot(position)];
     if (entry < 0 || entry >= durable_entries()) continue;
@@ -223,8 +241,8 @@ void Store::audit(Context& ctx, Audit& audit) const {
   audit.holds(machine());
   if (!audit.wants_events()) return;
   outbox_.audit(audit);
-  if (checkpoint_.events > 0) return;  // nobody reads the feed
-  for (std::int64_t position = in_snapshot_.empty() ? feed_.first() : 0; position < next_position(); ++position)
+  const std::int64_t first = std::max(first_position_, in_snapshot_.empty() ? feed_.first() : 0);
+  for (std::int64_t position = first; position < next_position(); ++position)
     if (const std::int64_t entry = places_[slot(position)]; entry >= 0)
       audit.offers(Audit::kOwnPartition, position,
                    ctx.storage().entry<Kept>(kLog, static_cast<std::size_t>(entry)).event);

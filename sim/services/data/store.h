@@ -37,8 +37,11 @@ class Store {
   Store(const Store&) = delete;
   Store& operator=(const Store&) = delete;
 
-  // For a store whose feed nobody reads: replaces old log entries by a checkpoint, built in this empty machine.
-  void enable_compaction(std::unique_ptr<StateMachine> machine) { compacted_.emplace(std::move(machine)); }
+  // Replaces the log entries that the followers of its feed have passed by a checkpoint, built in this empty machine.
+  void enable_compaction(std::unique_ptr<StateMachine> machine, std::vector<NodeId> followers) {
+    compacted_.emplace(std::move(machine));
+    followers_ = std::move(followers);
+  }
   // At the node's start and restart: takes in what the disk has kept.
   void recall(Context& ctx);
 
@@ -93,7 +96,8 @@ class Store {
   static constexpr std::int64_t kOpen = -1, kHole = -2;
 
   static void redo(const Kept& kept, Data& data, CopiesTaken& copies);
-  void compact(Storage& storage);
+  void compact(Context& ctx);
+  std::int64_t first_needed(Context& ctx) const;
   std::size_t slot(std::int64_t position) const { return static_cast<std::size_t>(position - first_position_); }
   std::int64_t take_position(Context& ctx);
   void place(const FeedPlace& place, std::int64_t entry);
@@ -109,6 +113,7 @@ class Store {
   CopiesTaken copies_;
   SyncedDisk disk_;
   std::optional<Data> compacted_;
+  std::vector<NodeId> followers_;
   Checkpoint checkpoint_;
   std::int64_t first_position_ = 0;   // of places_ and begun_
   std::int64_t recalled_ = 0;         // how many entries the disk had kept

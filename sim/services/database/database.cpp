@@ -257,8 +257,10 @@ void Database::on_log(Context& ctx, NodeId sender, const StreamLog& message) {
     return ctx.send(sender, response);
   }
   const std::int64_t count = std::ssize(message.records);
-  for (std::int64_t n = log.length() - message.from; n < count; ++n)
+  for (std::int64_t n = log.length() - message.from; n < count; ++n) {
     log.append(ctx.storage(), message.records[static_cast<std::size_t>(n)], message.size / count);
+    if (WriteAheadLog::is_compaction_due(ctx.storage())) replica_->compact_log(ctx, log.length());
+  }
 }
 
 void Database::on_status(Context& ctx, NodeId sender, const StandbyStatus& status) {

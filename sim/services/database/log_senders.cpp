@@ -142,4 +142,8 @@ std::int64_t LogSenders::oldest_retained(std::int64_t limit) const {
   return oldest;
 }
 
+std::int64_t LogSenders::oldest_needed() const {
+  return standbys_.empty() ? replica_.log.length() : std::min(flushed_.front(), replayed_.front());
+}
+
 }  // namespace orrery::database

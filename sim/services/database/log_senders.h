@@ -37,6 +37,8 @@ class LogSenders {
   std::size_t heard_within(Instant now, Duration time) const;
   // The oldest position from `limit` on that a standby's slot retains; the end of the log if there is none.
   std::int64_t oldest_retained(std::int64_t limit) const;
+  // The oldest record that it may still send, or read to measure a lag.
+  std::int64_t oldest_needed() const;
   const std::vector<Standby>& standbys() const { return standbys_; }
 
  private:

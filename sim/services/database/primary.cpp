@@ -108,7 +108,7 @@ void Primary::append(Context& ctx, LogRecord record) {
   record.changes = replica_.log.changes_before(replica_.log.length()) + (record.change ? 1 : 0);
   record.committed = committed_;
   replica_.log.append(ctx.storage(), std::make_shared<const LogRecord>(std::move(record)), settings_.record_size);
-  if (replica_.compacts_log) replica_.log.compact(ctx.storage(), replica_.tables(), replica_.replayed());
+  if (WriteAheadLog::is_compaction_due(ctx.storage())) replica_.compact_log(ctx, senders_.oldest_needed());
 }
 
 void Primary::on_status(Context& ctx, NodeId from, const StandbyStatus& status) {
@@ -128,7 +128,8 @@ void Primary::advance_commit(Context& ctx) {
       senders_.reached_by(settings_.synchronous_standbys,
                           settings_.commit == Commit::remote_apply ? &Standby::replayed : &Standby::flushed);
   const Duration slack = settings_.synchronous_timeout.value_or(Duration()) / 2;
-  if (is_degraded_ && (confirmed >= flushed || ctx.clock() - replica_.log.at(confirmed)->written < slack)) {
+  if (is_degraded_ && confirmed >= replica_.log.first() &&
+      (confirmed >= flushed || ctx.clock() - replica_.log.at(confirmed)->written < slack)) {
     is_degraded_ = false;
     ctx.record(kCommitModeChanged, kNoNode, 0);
   }

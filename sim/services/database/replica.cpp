@@ -1,7 +1,13 @@
 #include "services/database/replica.h"
 
+#include <algorithm>
+#include <utility>
+
+#include "core/log_holds.h"
 #include "services/data/change_log.h"
+#include "services/data/journal.h"
 #include "services/data/machines.h"
+#include "services/database/database_messages.h"
 
 namespace orrery::database {
 
@@ -12,8 +18,7 @@ constexpr Bytes kRowSize = 128;
 
 Replica::Replica(const ParameterValues& values, std::size_t servers)
     : settings(values, servers),
-      compacts_log(servers == 1 && settings.synchronous_standbys == 0 &&
-                   !is_followed(system_of(values), &spec_of(values))),
+      followers_(followers_of(system_of(values), &spec_of(values))),
       tables_(std::make_unique<Data>(empty_tables())) {}
 
 Data Replica::empty_tables() const { return Data(make_machine(settings.data, kRowSize)); }
@@ -21,7 +26,8 @@ Data Replica::empty_tables() const { return Data(make_machine(settings.data, kRo
 void Replica::recover(Context& ctx) {
   if (const auto* control = ctx.storage().read<Control>(kControlCell)) control_ = *control;
   if (const auto* saved = ctx.storage().read<ReplicationSlots>(kSlotsCell)) slots = saved_slots_ = *saved;
-  replayed_ = log.recover(ctx.storage(), *tables_);
+  log.recover(ctx.storage());
+  replayed_ = WriteAheadLog::restore(ctx.storage(), *tables_);
 }
 
 void Replica::set_control(Context& ctx, const Control& control) {
@@ -50,10 +56,50 @@ Data Replica::copy_of_tables() const {
 
 void Replica::rewind(Context& ctx, std::int64_t length) {
   log.truncate(ctx.storage(), length);
+  pending_checkpoint_.reset();
+  hold_log(ctx, 0);
   if (replayed_ <= length) return;
   *tables_ = empty_tables();
-  replayed_ = 0;
+  replayed_ = WriteAheadLog::restore(ctx.storage(), *tables_);
   replay_to(length);
+}
+
+void Replica::hold_log(Context& ctx, std::int64_t position) const {
+  if (LogHolds* holds = log_holds(ctx))
+    holds->hold({ctx.peers().front(), 0}, ctx.self(), {position, log.history()->back().id}, LogHolds::kDiskLoss);
+}
+
+std::int64_t Replica::held_by_servers(Context& ctx) const {
+  if (settings.servers == 1) return log.length();
+  const LogHolds* holds = log_holds(ctx);
+  if (holds == nullptr) return 0;
+  std::int64_t lowest = holds->lowest({ctx.peers().front(), 0}, ctx.peers(), log.history()->back().id);
+  const auto may_rewind = [&](const PrimaryState& sender) {
+    lowest = std::min(lowest, log.common_length(*sender.history));
+  };
+  holds->for_each_undelivered([&](NodeId to, const Envelope& envelope) {
+    if (!std::ranges::binary_search(ctx.peers(), to)) return;
+    match(
+        envelope, [&](const StandbyStatus& status) { lowest = std::min({lowest, status.flushed, status.replayed}); },
+        [&](const StreamLog& message) { may_rewind(message.primary); },
+        [&](const PrimaryHeartbeat& message) { may_rewind(message.primary); });
+  });
+  return lowest;
+}
+
+void Replica::compact_log(Context& ctx, std::int64_t needed) {
+  // A restarted standby delays the younger records again, and a degraded primary asks for their age.
+  const Duration age_min = std::max(settings.replay_delay, settings.synchronous_timeout.value_or(Duration()));
+  std::int64_t held = std::min(replayed_, log.flushed());
+  while (age_min > Duration() && held > log.first() && ctx.clock() - log.at(held - 1)->written < age_min) --held;
+  hold_log(ctx, held);
+  if (replayed_ == 0) return;
+  if (!pending_checkpoint_) pending_checkpoint_ = WriteAheadLog::Checkpoint{tables_->part(), replayed_};
+  const std::int64_t end = pending_checkpoint_->replayed;
+  if (end > std::min({needed, held, held_by_servers(ctx), feed_held_from(ctx, 0, followers_)})) return;
+  for (std::int64_t position = log.first(); !followers_.empty() && position < end; ++position)
+    if (const auto& change = log.at(position)->change; change && journal(ctx).is_owed(change->origin)) return;
+  log.compact(ctx.storage(), *std::exchange(pending_checkpoint_, std::nullopt));
 }
 
 void Replica::sync(Context& ctx) {

@@ -36,6 +36,9 @@ class Replica {
   Data copy_of_tables() const;
   // Discards the log from `length` on, as pg_rewind does.
   void rewind(Context& ctx, std::int64_t length);
+  // Call when compaction is due. Takes a checkpoint, and frees its records at the first call at which every server has
+  // them and every follower has passed them. The caller itself reads from `needed` on.
+  void compact_log(Context& ctx, std::int64_t needed);
 
   // Sends the message once everything written so far is durable.
   void send_when_durable(NodeId to, Context::Parcel message) {
@@ -46,7 +49,6 @@ class Replica {
   void sync(Context& ctx);
 
   const Settings settings;
-  const bool compacts_log;  // no standby or consumer can ask for old records
   WriteAheadLog log;
   ReplicationSlots slots;
   std::optional<Ticks> renewals;  // of a primary's leader key, with failover.loop_wait
@@ -58,7 +60,11 @@ class Replica {
     Context::Parcel message;
   };
   Data empty_tables() const;
+  void hold_log(Context& ctx, std::int64_t position) const;
+  std::int64_t held_by_servers(Context& ctx) const;
 
+  const std::vector<NodeId> followers_;
+  std::optional<WriteAheadLog::Checkpoint> pending_checkpoint_;
   Control control_;
   ReplicationSlots saved_slots_;
   std::unique_ptr<Data> tables_;

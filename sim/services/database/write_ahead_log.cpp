@@ -9,27 +9,42 @@ namespace orrery::database {
 
 namespace {
 constexpr Name kWal{"wal"};
+
+History history_before(std::vector<Timeline> history, std::int64_t position) {
+  while (history.size() > 1 && history.back().start >= position) history.pop_back();
+  return std::make_shared<const std::vector<Timeline>>(std::move(history));
+}
 }  // namespace
 
-std::int64_t WriteAheadLog::recover(Storage& storage, Data& tables) {
+void WriteAheadLog::recover(Storage& storage) {
+  if (const auto* checkpoint = storage.read<Checkpoint>(kWal)) history_ = checkpoint->history;
   first_ = static_cast<std::int64_t>(storage.first(kWal));
   for (std::size_t position = storage.first(kWal); position < storage.length(kWal); ++position)
     hold(storage.shared_entry<LogRecord>(kWal, position));
   flushed_ = flushing_ = length();
+}
+
+std::int64_t WriteAheadLog::restore(const Storage& storage, Data& tables) {
   const auto* checkpoint = storage.read<Checkpoint>(kWal);
   if (checkpoint == nullptr) return 0;
   tables.restore(checkpoint->tables.state);
   return checkpoint->replayed;
 }
 
-void WriteAheadLog::compact(Storage& storage, const Data& tables, std::int64_t replayed) {
+bool WriteAheadLog::is_compaction_due(Storage& storage) {
   const auto* previous = storage.read<Checkpoint>(kWal);
   const Bytes size = previous == nullptr ? 0 : previous->tables.size;
-  auto* disk = due_for_compaction(storage, kWal, static_cast<std::size_t>(size / kStoredEventSize));
-  if (disk == nullptr || replayed == 0 || history_->size() > 1) return;
-  // A restarted primary commits again from known_committed(), and reads the record before it.
-  const std::int64_t first = std::max(first_, at(replayed - 1)->committed - 1);
-  disk->compact(kWal, static_cast<std::size_t>(first), StoredValue::of(Checkpoint{tables.part(), replayed}));
+  return due_for_compaction(storage, kWal, static_cast<std::size_t>(size / kStoredEventSize)) != nullptr;
+}
+
+void WriteAheadLog::compact(Storage& storage, Checkpoint checkpoint) {
+  auto& disk = dynamic_cast<CompactableStorage&>(storage);
+  if (static_cast<std::size_t>(checkpoint.replayed) > disk.durable_length(kWal)) return;
+  // A new primary commits again from known_committed(), and reads back to the change before it.
+  std::int64_t first = std::max(first_, at(checkpoint.replayed - 1)->committed - 1);
+  while (first > first_ && !at(first)->change) --first;
+  checkpoint.history = history_before(*history_, first);
+  disk.compact(kWal, static_cast<std::size_t>(first), StoredValue::of(std::move(checkpoint)));
   records_.erase(records_.begin(), records_.begin() + static_cast<std::ptrdiff_t>(first - first_));
   first_ = first;
 }
@@ -53,9 +68,7 @@ void WriteAheadLog::truncate(Storage& storage, std::int64_t length) {
   storage.truncate(kWal, static_cast<std::size_t>(length));
   disk_.wrote();
   records_.resize(static_cast<std::size_t>(length - first_));
-  auto history = std::make_shared<std::vector<Timeline>>(*history_);
-  while (history->size() > 1 && history->back().start >= length) history->pop_back();
-  history_ = std::move(history);
+  history_ = history_before(*history_, length);
   flushed_ = std::min(flushed_, length);
   flushing_ = std::min(flushing_, length);
 }

@@ -1,7 +1,7 @@
 // The log of one database server, and the timelines that its records belong to.
 //
-// Positions count records from 0. Base backups and snapshots for consumers are made of records, so only a server
-// without either compacts its log. Which part counts as retained log is decided by ReplicationSlots.
+// Positions count records from 0. Base backups and snapshots for consumers are made of records, so compaction follows
+// what can still be read (Replica::compact_log). Which part counts as retained log is decided by ReplicationSlots.
 #pragma once
 
 #include <memory>
@@ -40,10 +40,19 @@ struct LogEnd {
 
 class WriteAheadLog {
  public:
+  struct Checkpoint {
+    StateMachine::Part tables;
+    std::int64_t replayed = 0;  // the tables hold the log up to here
+    History history = {};       // of the compacted records
+  };
+
+  void recover(Storage& storage);
   // Restores the tables of the latest checkpoint, if any. Returns the position up to which they hold the log.
-  std::int64_t recover(Storage& storage, Data& tables);
-  // Call after each append. The tables hold the log up to `replayed`, which is flushed and will never be truncated.
-  void compact(Storage& storage, const Data& tables, std::int64_t replayed);
+  static std::int64_t restore(const Storage& storage, Data& tables);
+  // Ask after each append.
+  static bool is_compaction_due(Storage& storage);
+  // The records of the checkpoint must never be truncated. Does nothing unless they are durable.
+  void compact(Storage& storage, Checkpoint checkpoint);
   void append(Storage& storage, LogRecordPtr record, Bytes size);
   void truncate(Storage& storage, std::int64_t length);
 
@@ -51,7 +60,10 @@ class WriteAheadLog {
   std::int64_t length() const { return first_ + std::ssize(records_); }
   std::int64_t flushed() const { return flushed_; }
   LogEnd end() const { return {history_->back().number, length()}; }
-  const LogRecordPtr& at(std::int64_t position) const { return records_[static_cast<std::size_t>(position - first_)]; }
+  const LogRecordPtr& at(std::int64_t position) const {
+    ORRERY_CHECK(position >= first_, "no read of a compacted record");
+    return records_[static_cast<std::size_t>(position - first_)];
+  }
   std::int64_t changes_before(std::int64_t position) const { return position == 0 ? 0 : at(position - 1)->changes; }
   // A lower bound of what has been committed.
   std::int64_t known_committed() const { return records_.empty() ? 0 : records_.back()->committed; }
@@ -65,10 +77,6 @@ class WriteAheadLog {
   void on_synced(SyncId sync);
 
  private:
-  struct Checkpoint {
-    StateMachine::Part tables;
-    std::int64_t replayed = 0;
-  };
   void hold(LogRecordPtr record);
 
   std::vector<LogRecordPtr> records_;

@@ -153,8 +153,8 @@ Service::Service(const ParameterValues& values)
   store_ = std::make_unique<Store>(make_machine(values_.word("data"), kBytesPerKey),
                                    Store::FeedRules{values_.word("feed.numbers") == "at-begin",
                                                     values_.boolean("feed.outbox"), values_.duration("feed.delay")});
-  if (!is_followed(system_of(values), &spec_of(values)))
-    store_->enable_compaction(make_machine(values_.word("data"), kBytesPerKey));
+  store_->enable_compaction(make_machine(values_.word("data"), kBytesPerKey),
+                            followers_of(system_of(values), &spec_of(values)));
   copy_ = std::make_unique<StoreCopy>(*store_, values_.has("data_size") ? values_.size("data_size") : 0);
   operations_ = answers(values_);
   if (values_.word("data") == "key-value") operations_.push_back(kRaise);
