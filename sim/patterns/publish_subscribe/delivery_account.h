@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <tuple>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -21,7 +21,10 @@ class DeliveryAccount {
   using Message = TopicLogs::Message;
   // The account covers every group that has such a node, each by itself.
   using IsMember = std::function<bool(NodeId node)>;
-  explicit DeliveryAccount(IsMember is_member) : is_member_(std::move(is_member)) {}
+  // `promises` answers only passed() and done(), without Done::is_late. It archives what retention has deleted.
+  enum class Scope : std::uint8_t { everything, promises };
+  explicit DeliveryAccount(IsMember is_member, Scope scope = Scope::everything)
+      : is_member_(std::move(is_member)), scope_(scope) {}
 
   void on_start(const RunInfo& info);
   void on_record(const Record& record);
@@ -110,8 +113,8 @@ class DeliveryAccount {
     Instant subscribed = Instant::max();  // first
     std::int64_t first_generation = 0;
     std::map<std::int32_t, Progress> partitions;
-    std::vector<Fate> fates;                                     // by Message::number
-    std::unordered_map<std::int64_t, std::int64_t> completions;  // times, by digest of subscription and message
+    std::deque<Fate> fates;    // by Message::number
+    PackedMap<2> completions;  // times, by message and subscription
     MessageOrder::Progress order;
     std::map<NodeId, Producer> producers;
     Losses losses;
@@ -147,6 +150,7 @@ class DeliveryAccount {
     return index(node) < members_.size() && members_[index(node)].group != nullptr ? &members_[index(node)] : nullptr;
   }
   Progress& progress(Group& group, NodeId broker, std::int32_t partition);
+  void archive_deleted();
   void on_event_by(Member& member, const Record& event);
   void on_event_about(Member& member, const Record& event);
   void on_filtered(Group& group, const Record& filtered);
@@ -164,6 +168,7 @@ class DeliveryAccount {
   std::int64_t skipped_to(const Group& group, const Progress& progress) const;
 
   IsMember is_member_;
+  Scope scope_;
   TopicLogs logs_;
   MessageOrder order_;
   std::map<NodeId, Group> groups_;  // by first node

@@ -22,7 +22,8 @@ bool has_new_disk(const Record& record) { return record.kind == RecordKind::rest
 DeliveryPromise::DeliveryPromise(std::vector<NodeId> consumers, Promise promise)
     : consumers_(std::move(consumers)),
       promise_(promise),
-      account_([this](NodeId node) { return consumers_.position(node).has_value(); }) {}
+      account_([this](NodeId node) { return consumers_.position(node).has_value(); },
+               DeliveryAccount::Scope::promises) {}
 
 std::string DeliveryPromise::name() const {
   constexpr std::string_view kNames[] = {"at-most-once-delivery", "at-least-once-delivery", "exactly-once-delivery"};
@@ -80,6 +81,7 @@ void PartitionOrder::on_start(const RunInfo& info) {
 }
 
 void PartitionOrder::on_batch(const RecordBatch& batch) {
+  if (logs_.is_archiving_due()) logs_.archive_deleted();
   for (const Record& record : batch.records) {
     if (const TopicLogs::Log* truncated = logs_.on_record(record))
       for (auto& [number, partition] : partitions_)
@@ -111,7 +113,7 @@ void PartitionOrder::on_begun(const Record& record) {
   Partition& partition = partitions_[partition_in(record.b)];
   if (is_disk_lost_ && partition.owner != record.node) return;
   // It was fetched before the log was truncated.
-  if (partition.log != nullptr && partition.log->find(offset_in(record.b), record.a) == nullptr) return;
+  if (partition.log != nullptr && logs_.message_at(*partition.log, offset_in(record.b), record.a) == nullptr) return;
   const auto offset = static_cast<std::size_t>(offset_in(record.b));
   const bool is_late = offset < partition.begun.size();
   if (is_late && partition.begun[offset]) return;
@@ -211,37 +213,42 @@ void HandOuts::on_batch(const RecordBatch& batch) {
 // What is out, and what was acknowledged up to this state, can be handed out again.
 void HandOuts::forget(State up_to) {
   std::fill(outstanding_.begin(), outstanding_.end(), 0);
-  for (auto& [of, message] : messages_)
-    if (message.state <= up_to) message.state = State::free;
+  leases_.clear();
+  for (auto& [subscription, states] : states_)
+    std::ranges::replace_if(states, [&](State state) { return state <= up_to; }, State::free);
 }
 
 void HandOuts::detach(std::size_t subscriber) {
   outstanding_[subscriber] = 0;
-  for (auto& [of, message] : messages_)
-    if (message.holder == subscriber) message.is_detached = true;
+  for (auto& [of, lease] : leases_)
+    if (lease.holder == subscriber) lease.is_detached = true;
 }
 
 void HandOuts::on_event(const Record& event, std::size_t subscriber) {
   if (event.name == kSought.id()) return forget(State::confirmed);
   if (event.name == kLeasesDetached.id()) return detach(subscriber);
-  Message& message = messages_[{has_own_ ? subscriber : 0, event.c}];
+  const bool ends_lease = event.name == kAcknowledged.id() || event.name == kTakenBack.id();
+  if (!ends_lease && event.name != kHandedOut.id() && event.name != kAcknowledgementKept.id()) return;
+  const std::size_t subscription = has_own_ ? subscriber : 0, offset = static_cast<std::size_t>(event.c);
+  std::vector<State>& states = states_[subscription];
+  if (offset >= states.size()) states.resize(offset + 1);
   if (event.name == kHandedOut.id()) {
-    hand_out(event, subscriber, message);
-  } else if (event.name == kAcknowledged.id() || event.name == kTakenBack.id()) {
-    if (message.state != State::out) return;
-    if (!message.is_detached) --outstanding_[message.holder];
-    message.state = event.name == kAcknowledged.id() ? State::acknowledged : State::free;
-  } else if (event.name == kAcknowledgementKept.id()) {
-    message.state = State::confirmed;
+    hand_out(event, subscriber, std::exchange(states[offset], State::out));
+    leases_[{subscription, offset}] = {subscriber};
+  } else if (!ends_lease) {
+    states[offset] = State::confirmed;
+  } else if (states[offset] == State::out) {
+    const Lease lease = leases_.extract({subscription, offset}).mapped();
+    if (!lease.is_detached) --outstanding_[lease.holder];
+    states[offset] = event.name == kAcknowledged.id() ? State::acknowledged : State::free;
   }
 }
 
-void HandOuts::hand_out(const Record& handed_out, std::size_t subscriber, Message& message) {
+void HandOuts::hand_out(const Record& handed_out, std::size_t subscriber, State state) {
   exercise();
-  if (message.state != State::free)
+  if (state != State::free)
     violate(handed_out, fmt::format("{} is sent message {}, which {}", subscribers_.name(subscriber), handed_out.a,
-                                    message.state == State::out ? "is still outstanding" : "was acknowledged"));
-  message = {State::out, subscriber};
+                                    state == State::out ? "is still outstanding" : "was acknowledged"));
   if (outstanding_max_ > 0 && ++outstanding_[subscriber] > outstanding_max_)
     violate(handed_out, fmt::format("{} has {} unacknowledged messages, but its flow control limit is {}",
                                     subscribers_.name(subscriber), outstanding_[subscriber], outstanding_max_));
@@ -258,7 +265,7 @@ void NoneLeftOut::on_batch(const RecordBatch& batch) {
     const auto subscriber = record.kind == RecordKind::event ? subscribers_.position(record.peer) : std::nullopt;
     if (!subscriber) continue;
     Subscription& subscription = subscriptions_[has_own_ ? *subscriber : 0];
-    if (record.name == kExpired.id() || record.name == kMessageFiltered.id()) subscription.excused.insert(record.c);
+    if (record.name == kExpired.id() || record.name == kMessageFiltered.id()) subscription.excused.set({record.c});
     if (record.name == kSought.id()) {
       subscription.deleted_to = record.c == 0 ? 0 : subscription.reached;
       subscription.has_sought = true;
@@ -282,7 +289,7 @@ void NoneLeftOut::hand_out(const Record& handed_out, Subscription& subscription)
   if (offset < std::max(next, subscription.deleted_to)) return;
   exercise();
   for (std::int64_t passed = next; passed < offset; ++passed)
-    if (!subscription.excused.contains(passed))
+    if (!subscription.excused.find({passed}))
       violate(handed_out, fmt::format("message {} at offset {} is delivered to {}, but offset {} was skipped",
                                       handed_out.a, offset, subscribers_.name(handed_out.peer), passed));
   subscription.next = offset + 1;
@@ -308,10 +315,10 @@ void KeyOrder::on_event(const Record& event, Subscription& subscription) {
     call_back(*failed, subscription);
   if (event.name == kSought.id()) subscription = {};
   const std::int64_t offset = event.c;
-  if (event.name == kLinedUp.id()) keys_[offset] = event.b;
-  const auto key = keys_.find(offset);
-  if (key == keys_.end() || event.name == kSought.id()) return;
-  Line& line = subscription.lines[key->second];
+  if (event.name == kLinedUp.id()) keys_.set({offset}, {event.b});
+  const auto key = keys_.find({offset});
+  if (!key || event.name == kSought.id()) return;
+  Line& line = subscription.lines[key->front()];
   if (event.name == kLinedUp.id()) {
     line[offset] = State::waiting;
   } else if (event.name == kHandedOut.id()) {
@@ -325,7 +332,7 @@ void KeyOrder::on_event(const Record& event, Subscription& subscription) {
 }
 
 void KeyOrder::call_back(std::int64_t offset, Subscription& subscription) {
-  Line& line = subscription.lines[keys_[offset]];
+  Line& line = subscription.lines[keys_.find({offset}).value().front()];
   for (auto later = line.lower_bound(offset); later != line.end(); ++later)
     if (later->second != State::put_aside) later->second = State::waiting;
 }

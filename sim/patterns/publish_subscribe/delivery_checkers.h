@@ -141,13 +141,12 @@ class HandOuts final : public Checker {
 
  private:
   enum class State : std::uint8_t { free, out, acknowledged, confirmed };
-  struct Message {
-    State state = State::free;
-    std::size_t holder = 0;  // where it is out
+  struct Lease {
+    std::size_t holder = 0;
     bool is_detached = false;  // it is leased to an earlier stream, so flow control ignores it
   };
   void on_event(const Record& event, std::size_t subscriber);
-  void hand_out(const Record& handed_out, std::size_t subscriber, Message& message);
+  void hand_out(const Record& handed_out, std::size_t subscriber, State state);
   void forget(State up_to);
   void detach(std::size_t subscriber);
 
@@ -156,7 +155,8 @@ class HandOuts final : public Checker {
   const std::int64_t outstanding_max_;
   const bool has_own_;
   std::vector<std::int64_t> outstanding_;                             // by subscriber
-  std::map<std::pair<std::size_t, std::int64_t>, Message> messages_;  // by subscription and offset
+  std::map<std::size_t, std::vector<State>> states_;                  // by subscription and offset
+  std::map<std::pair<std::size_t, std::size_t>, Lease> leases_;       // by the same, of the messages that are out
 };
 
 // Messages are handed out for the first time in the order in which they were published, and only what is too old is
@@ -176,7 +176,7 @@ class NoneLeftOut final : public Checker {
  private:
   struct Subscription {
     std::optional<std::int64_t> next;  // offset; none before the first hand-out, and after a seek
-    std::set<std::int64_t> excused;    // offsets that expired or were filtered out
+    PackedMap<1> excused;              // offsets that expired or were filtered out
     std::int64_t deleted_to = 0;       // after a seek without retained messages: earlier offsets may be acknowledged
     std::int64_t reached = 0;          // the highest `next` so far
     bool has_sought = false;           // since the topic's last crash
@@ -220,7 +220,7 @@ class KeyOrder final : public Checker {
   CheckedNodes subscribers_;
   const NodeId topic_;
   const bool has_own_;
-  std::map<std::int64_t, std::int64_t> keys_;  // by offset
+  PackedMap<1> keys_;  // by offset
   std::map<std::size_t, Subscription> subscriptions_;
 };
 

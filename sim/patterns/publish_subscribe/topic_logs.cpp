@@ -38,8 +38,8 @@ bool PartitionLeaders::is_outdated(const Record& event) {
 }
 
 const TopicLogs::Entry* TopicLogs::Log::find(std::int64_t offset, std::int64_t operation) const {
-  if (offset < 0 || offset >= end()) return nullptr;
-  const Entry& entry = entries[static_cast<std::size_t>(offset)];
+  if (offset < first || offset >= end()) return nullptr;
+  const Entry& entry = at(offset);
   return entry.message != nullptr && entry.message->operation == operation ? &entry : nullptr;
 }
 
@@ -83,7 +83,7 @@ Instant TopicLogs::succeeded(std::int64_t operation) const {
 
 TopicLogs::Message& TopicLogs::add(std::int64_t operation, NodeId producer, std::int64_t sequence) {
   const Invocation& invoked = invocation(operation);
-  messages_.push_back({messages_.size(), operation, invoked.key, producer, sequence, invoked.time});
+  messages_.push_back({first_message_ + messages_.size(), operation, invoked.key, producer, sequence, invoked.time});
   messages_.back().arrived = invoked.time;
   return messages_.back();
 }
@@ -102,7 +102,7 @@ TopicLogs::Message& TopicLogs::identified(NodeId broker, const Record& event, No
   Brokers& brokers = brokers_[group_of(broker)];
   Message*& message = brokers.by_id[event.b];
   if (message == nullptr) {
-    message = &add(event.a, producer, static_cast<std::int64_t>(messages_.size()));
+    message = &add(event.a, producer, static_cast<std::int64_t>(first_message_ + messages_.size()));
     message->broker = group_of(broker);
     if (invocation(event.a).client == kNoNode) message->published = message->arrived = event.time;
   }
@@ -155,7 +155,7 @@ void TopicLogs::store(Log& log, const Record& stored, bool is_outdated) {
   const std::int64_t offset = offset_in(stored.b);
   if (is_outdated) return message.copies.push_back({&log, offset, true});
   truncate(log, offset);
-  log.entries.resize(static_cast<std::size_t>(offset));
+  log.entries.resize(static_cast<std::size_t>(offset - log.first));
   log.entries.push_back({&message, stored.peer, stored.time});
   message.copies.push_back({&log, offset});
 }
@@ -165,8 +165,9 @@ void TopicLogs::end_transaction(Log& log, const Record& marked) {
   const auto began = log.open.extract(marked.peer);
   if (began.empty()) return;
   log.marked[offset_in(marked.b)] = {marked.peer, began.mapped()};
-  for (std::int64_t offset = began.mapped(); offset < std::min(offset_in(marked.b), log.end()); ++offset) {
-    Entry& entry = log.entries[static_cast<std::size_t>(offset)];
+  for (std::int64_t offset = std::max(began.mapped(), log.first); offset < std::min(offset_in(marked.b), log.end());
+       ++offset) {
+    Entry& entry = log.entries[static_cast<std::size_t>(offset - log.first)];
     if (entry.producer != marked.peer || entry.message == nullptr) continue;
     Message& message = change(*entry.message);
     if (marked.c == 1) {
@@ -187,11 +188,55 @@ void TopicLogs::truncate(Log& log, std::int64_t end) {
   if (end >= log.end()) return;
   truncated_ = &log;
   truncated_to_ = end;
-  for (; log.end() > end; log.entries.pop_back())
+  for (; log.end() > std::max(end, log.first); log.entries.pop_back())
     if (Message* message = log.entries.back().message)
       find_copy(change(*message), log, log.end() - 1)->is_removed = true;
+  log.first = std::min(log.first, end);
   log.committed_to = std::min(log.committed_to, end);
   log.deleted_to = std::min(log.deleted_to, end);
+}
+
+void TopicLogs::archive(Log& log) {
+  const std::int64_t first = std::max(log.first, log.deleted_to - kNeverArchived);
+  for (std::int64_t offset = log.first; offset < first; ++offset) {
+    if (const Message* message = log.at(offset).message)
+      log.archive.set({offset},
+                      {message->operation, static_cast<std::int64_t>(message->number), message->copies_in_logs()});
+    else
+      log.archive.set({offset});
+  }
+  log.entries.erase(log.entries.begin(), log.entries.begin() + static_cast<std::ptrdiff_t>(first - log.first));
+  log.marked.erase(log.marked.begin(), log.marked.lower_bound(first));
+  log.first = first;
+}
+
+void TopicLogs::archive_deleted(std::size_t used_from) {
+  for (auto& [group, brokers] : brokers_)
+    for (auto& [partition, log] : brokers.logs) archive(log);
+  const auto has_entry = [](const Copy& copy) { return !copy.is_removed && copy.offset >= copy.log->first; };
+  const auto kept = std::find_if(messages_.begin(), messages_.end() - kNeverArchived, [&](const Message& message) {
+    return message.number >= used_from || &message == received_ || std::ranges::any_of(message.copies, has_entry);
+  });
+  first_message_ = kept->number;
+  const auto is_gone = [&](const Message* message) { return message == nullptr || message->number < first_message_; };
+  std::erase_if(invocations_, [&](const auto& one) { return is_gone(one.second.message); });
+  for (auto& [group, brokers] : brokers_)
+    for (auto* table : {&brokers.by_id, &brokers.latest})
+      std::erase_if(*table, [&](const auto& one) { return is_gone(one.second); });
+  while (is_gone(&messages_.front())) messages_.pop_front();
+  messages_kept_ = messages_.size();
+}
+
+const TopicLogs::Message* TopicLogs::message_at(const Log& log, std::int64_t offset, std::int64_t operation) {
+  if (const Entry* entry = log.find(offset, operation)) return entry->message;
+  if (offset < 0 || offset >= log.first) return nullptr;
+  const auto [archived_operation, archived_number, copies] = log.archive.find({offset}).value();
+  if (archived_operation != operation || copies == 0) return nullptr;
+  const auto number = static_cast<std::size_t>(archived_number);
+  if (number >= first_message_) return &messages_[number - first_message_];
+  Message& message = restored_[number] = {.number = number, .operation = operation};
+  message.copies.resize(static_cast<std::size_t>(copies), {&log, offset});
+  return &message;
 }
 
 }  // namespace orrery::pubsub

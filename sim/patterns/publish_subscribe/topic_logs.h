@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <deque>
+#include <limits>
 #include <map>
 #include <unordered_map>
 #include <utility>
@@ -11,6 +12,7 @@
 
 #include <boost/container/small_vector.hpp>
 
+#include "core/packed_rows.h"
 #include "core/sink.h"
 
 namespace orrery::pubsub {
@@ -55,12 +57,15 @@ class TopicLogs {
     Instant stored = {};
   };
   struct Log {
-    std::int64_t end() const { return static_cast<std::int64_t>(entries.size()); }
+    std::int64_t end() const { return first + std::ssize(entries); }
+    const Entry& at(std::int64_t offset) const { return entries[static_cast<std::size_t>(offset - first)]; }
     // nullptr unless the log has a message of that operation at the offset.
     const Entry* find(std::int64_t offset, std::int64_t operation) const;
 
     std::int32_t partition = 0;
-    std::vector<Entry> entries;  // by offset, as the latest leader has them
+    std::int64_t first = 0;
+    std::vector<Entry> entries;  // from offset `first` on, as the latest leader has them
+    PackedMap<1, 3> archive;     // by earlier offset: the operation, number and copies of its message
     std::int64_t committed_to = 0, deleted_to = 0;
     std::map<NodeId, std::int64_t> open;                             // where the transaction of a producer begins
     std::map<std::int64_t, std::pair<NodeId, std::int64_t>> marked;  // what was open, by the offset of its marker
@@ -88,7 +93,15 @@ class TopicLogs {
   // When the operation of a message was acknowledged; Instant::max() if it has not been.
   Instant succeeded(std::int64_t operation) const;
 
+  // For a reader that needs only the operation, number and count of copies of a message. Reduces what retention has
+  // deleted to these, except messages from the number `used_from` on. If one is published again, it is a new message.
+  void archive_deleted(std::size_t used_from = std::numeric_limits<std::size_t>::max());
+  bool is_archiving_due() const { return messages_.size() >= 2 * messages_kept_ + kNeverArchived; }
+  // As Log::find, but it also restores an archived message.
+  const Message* message_at(const Log& log, std::int64_t offset, std::int64_t operation);
+
  private:
+  static constexpr int kNeverArchived = 1024;  // the latest messages, and the latest deleted entries of each log
   struct Invocation {
     Instant time;
     std::int64_t key = 0;
@@ -108,6 +121,7 @@ class TopicLogs {
   Message& published_by(std::int64_t operation, NodeId client);
   Message& identified(NodeId broker, const Record& event, NodeId producer);
   Message& change(Message& message);
+  static void archive(Log& log);
   void on_event(const Record& event);
   void store(Log& log, const Record& stored, bool is_outdated);
   void end_transaction(Log& log, const Record& marked);
@@ -121,6 +135,9 @@ class TopicLogs {
   // By operation. The numbers are sparse: a reconciler and a change capture take theirs from the clock.
   std::unordered_map<std::int64_t, Invocation> invocations_;
   std::deque<Message> messages_;
+  std::size_t first_message_ = 0;            // the number of messages_[0]
+  std::size_t messages_kept_ = 0;            // by the latest archive_deleted()
+  std::map<std::size_t, Message> restored_;  // by number
   std::map<NodeId, Brokers> brokers_;
   Message* received_ = nullptr;  // the next message_stored is about it
   std::vector<const Message*> changed_;

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
+#include "patterns/publish_subscribe/broker_events.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
@@ -83,6 +84,32 @@ TEST_CASE("the lost messages do not depend on how often they are counted (sample
       runs_with_losses += result->metrics.size();
     }
   CHECK(runs_with_losses >= (is_quick_suite() ? 1 : 10));
+}
+
+TEST_CASE("a message that is processed again is recognised long after retention has deleted it") {
+  constexpr NodeId kPublisher{0}, kBroker{1}, kConsumer{2};
+  RunInfo info;
+  for (const char* kind : {"publisher", "broker", "consumer"}) info.nodes.push_back({"", kind, kind, ""});
+  pubsub::DeliveryAccount account([&](NodeId node) { return node == kConsumer; },
+                                  pubsub::DeliveryAccount::Scope::promises);
+  account.on_start(info);
+  const auto report = [&](NodeId node, Name event, NodeId peer, std::int64_t a, std::int64_t b, std::int64_t c = 0) {
+    account.on_record({{}, {}, {}, RecordKind::event, node, event.id(), peer, a, b, c});
+  };
+  const auto is_reread = [&](std::int64_t offset) {
+    report(kConsumer, pubsub::kMessageBegun, kPublisher, offset + 1, pubsub::place_of(0, offset));
+    report(kConsumer, pubsub::kMessageDone, kPublisher, offset + 1, pubsub::place_of(0, offset));
+    return account.done().at(0).is_reread;
+  };
+  report(kConsumer, pubsub::kPartitionTaken, kBroker, 0, 1);
+  for (std::int64_t offset = 0; offset < 10'000; ++offset) {
+    report(kBroker, pubsub::kMessageStored, kPublisher, offset + 1, pubsub::place_of(0, offset));
+    if (offset != 5) REQUIRE_FALSE(is_reread(offset));
+    report(kBroker, pubsub::kMessagesDeleted, kNoNode, 0, 1, offset);
+  }
+  CHECK(is_reread(4));
+  CHECK_FALSE(is_reread(5));
+  CHECK(is_reread(5));
 }
 
 }  // namespace orrery::test

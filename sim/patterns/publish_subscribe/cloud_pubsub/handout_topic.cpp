@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/log_compaction.h"
+#include "kit/node_kind.h"
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
 #include "patterns/publish_subscribe/handout_events.h"
@@ -63,23 +65,21 @@ std::unique_ptr<Node> HandoutTopic::make(const ParameterValues& values) {
   return std::make_unique<HandoutTopic>(values);
 }
 
-HandoutTopic::HandoutTopic(const ParameterValues& values) : memory_(values.integer("memory")) {}
+HandoutTopic::HandoutTopic(const ParameterValues& values)
+    : memory_(values.integer("memory")), readers_(system_of(values).linked_to(spec_of(values), LinkType::reads)) {}
 
 void HandoutTopic::on_start(Context& ctx) { end_handler(ctx); }
 
 // Each subscription resumes at its saved offset and skips durable acknowledgements. Subscribers renew their streams.
 void HandoutTopic::on_restart(Context& ctx) {
-  for (std::size_t at = 0; at < ctx.storage().length(kTopicLog); ++at) {
-    const BatchPtr batch = ctx.storage().shared_entry<MessageBatch>(kTopicLog, at);
-    log_.copy(batch);
-    add(*batch, kNoNode);
-  }
+  log_.recover(ctx.storage(), kTopicLog);
+  for (const BatchPtr& batch : log_.batches_from(0)) add(*batch, kNoNode);
   KeptSubscriptions kept;
   if (const auto* all = ctx.storage().read<KeptSubscriptions>(kSubscriptions)) kept = *all;
   for (std::size_t at = ctx.storage().first(kNewSubscriptions); at < ctx.storage().length(kNewSubscriptions); ++at)
     kept.insert(ctx.storage().entry<NewSubscription>(kNewSubscriptions, at));
   std::map<NodeId, std::set<Offset>> acknowledged;
-  for (std::size_t at = 0; at < ctx.storage().length(kAcknowledgements); ++at) {
+  for (std::size_t at = ctx.storage().first(kAcknowledgements); at < ctx.storage().length(kAcknowledgements); ++at) {
     const auto& entry = ctx.storage().entry<KeptAcknowledgement>(kAcknowledgements, at);
     if (entry.offset)
       acknowledged[entry.group].insert(*entry.offset);
@@ -205,7 +205,7 @@ void HandoutTopic::on_synced(Context& ctx, SyncId) {
   for (const NodeId group : std::exchange(unsaved_, {})) journal(ctx).subscription_saved(group, true);
   const std::vector<Unsynced> done(unsynced_.begin(), unsynced_.begin() + static_cast<std::ptrdiff_t>(syncing_));
   unsynced_.erase(unsynced_.begin(), unsynced_.begin() + static_cast<std::ptrdiff_t>(std::exchange(syncing_, 0)));
-  const auto before = static_cast<Offset>(messages_.size());
+  const auto before = synced_end();
   for (const Unsynced& one : done) {
     if (one.to == kNoNode) continue;
     if (one.receipt) {
@@ -218,24 +218,50 @@ void HandoutTopic::on_synced(Context& ctx, SyncId) {
       server_.respond(ctx, one.to, confirm(ctx, one.request->second, log_.message_at(one.first), one.request->first));
     else
       ctx.send(one.to, Produced{one.number, BrokerStatus::ok, one.first});
-    for (const BatchPtr& batch : log_.batches_from(static_cast<Offset>(messages_.size()))) {
+    for (const BatchPtr& batch : log_.batches_from(synced_end())) {
       if (batch->first >= one.end) break;
       add(*batch, one.to);
     }
   }
-  for (Offset offset = before; offset < static_cast<Offset>(messages_.size()); ++offset)
+  for (Offset offset = before; offset < synced_end(); ++offset)
     record_stored(ctx, message_at(offset).producer, message_at(offset).event, 0, offset);
   for (auto& [group, subscription] : subscriptions_) {
-    if (before == static_cast<Offset>(messages_.size())) break;
+    if (before == synced_end()) break;
     offer(ctx, group, subscription, before);
     touch(group);
   }
+  if (log_.is_worth_compacting(needed_)) compact(ctx.storage());
   end_handler(ctx);
+}
+
+// Only a `subscriber` seeks or filters. Until it has subscribed, either can reach any message.
+Offset HandoutTopic::oldest_needed() const {
+  Offset oldest = synced_end();
+  if (!log_.is_worth_compacting(oldest)) return 0;
+  for (const auto& [group, subscription] : subscriptions_) oldest = std::min(oldest, subscription.settled_to());
+  for (const GroupSpec* reader : readers_) {
+    if (reader->kind->name != "subscriber") continue;
+    const std::size_t count = shares_work(*reader->kind, reader->values) ? 1 : reader->nodes.size();
+    for (const NodeId group : std::span(reader->nodes).first(count))
+      oldest = std::min(oldest, subscriptions_.contains(group) ? subscriptions_.at(group).expired_to : 0);
+  }
+  return oldest;
+}
+
+void HandoutTopic::compact(Storage& storage) {
+  const Offset end = synced_end();
+  if (log_.compact(storage, kTopicLog, needed_).empty()) return;
+  while (synced_end() > end) messages_.pop_front();
+  auto& disk = dynamic_cast<CompactableStorage&>(storage);
+  const std::size_t durable = disk.durable_length(kAcknowledgements);
+  std::size_t first = disk.first(kAcknowledgements);
+  while (first < durable && disk.entry<KeptAcknowledgement>(kAcknowledgements, first).offset < needed_) ++first;
+  disk.compact(kAcknowledgements, first, {});
 }
 
 void HandoutTopic::offer(Context& ctx, NodeId group, Subscription& subscription, Offset from,
                          const std::set<Offset>& acknowledged) {
-  for (auto offset = from; offset < static_cast<Offset>(messages_.size()); ++offset) {
+  for (auto offset = from; offset < synced_end(); ++offset) {
     if (acknowledged.contains(offset) || passes_by(offset) || filters_out(ctx, group, subscription, offset)) continue;
     const StoredEvent& message = message_at(offset).event;
     if (subscription.settings.rules.keeps_order)
@@ -257,8 +283,7 @@ bool HandoutTopic::filters_out(Context& ctx, NodeId group, Subscription& subscri
 void HandoutTopic::on_subscribe(Context& ctx, NodeId subscriber, const Subscribe& subscribe) {
   const Settings settings{subscribe.rules,           subscribe.retention, subscribe.retains_acked,
                           subscribe.dead_letters_to, subscribe.is_pushed, subscribe.filter};
-  const auto [found, is_first] =
-      subscriptions_.try_emplace(subscribe.group, settings, static_cast<Offset>(messages_.size()), ctx.clock());
+  const auto [found, is_first] = subscriptions_.try_emplace(subscribe.group, settings, synced_end(), ctx.clock());
   Subscription& subscription = found->second;
   if (is_first) {
     ctx.record(kSubscriptionCreated, subscribe.group, subscription.begin);
@@ -317,7 +342,7 @@ void HandoutTopic::on_seek(Context& ctx, NodeId subscriber, const Seek& seek) {
   Subscription& subscription = found->second;
   touch(seek.group);
   drop_old(ctx, seek.group, subscription);
-  const Offset end = std::ssize(messages_);
+  const Offset end = synced_end();
   const Offset first =
       std::max(first_since(ctx.clock() - std::min(seek.back, ctx.clock().since_start())), subscription.expired_to);
   std::set<Offset> deleted;
@@ -379,13 +404,13 @@ void HandoutTopic::tell_acknowledged(Context& ctx, NodeId subscriber, const Ackn
 }
 
 void HandoutTopic::tell(Context& ctx, const Delivery::Handout& handout, Delivery::Fate fate, bool was_silent) const {
+  if (fate == Delivery::Fate::late) return;
   const Origin& origin = message_at(handout.position).event.origin;
   const NodeId subscriber{static_cast<std::uint32_t>(handout.consumer)};
   const auto record = [&](Name event, std::int64_t b) {
     ctx.record(event, subscriber, origin.operation, b, handout.position);
   };
   if (fate == Delivery::Fate::done) return record(kAcknowledged, handout.attempt);
-  if (fate == Delivery::Fate::late) return;
   record(kTakenBack, was_silent ? 1 : 0);
   if (fate == Delivery::Fate::parked) record(kDeadLettered, handout.attempt);
 }
@@ -401,7 +426,7 @@ void HandoutTopic::hand_out(Context& ctx, Subscription& subscription) {
 }
 
 Offset HandoutTopic::first_since(Instant time) const {
-  return std::ranges::lower_bound(messages_, time, {}, &Message::published) - messages_.begin();
+  return log_.compacted_to() + (std::ranges::lower_bound(messages_, time, {}, &Message::published) - messages_.begin());
 }
 
 // An outstanding message is dropped only if it comes back unacknowledged.
@@ -421,7 +446,7 @@ Instant HandoutTopic::due_of(Context& ctx, const Subscription& subscription) con
   if (subscription.backoff.is_paused(ctx.clock())) due = std::min(due, subscription.backoff.resumes());
   const Offset oldest = std::max(subscription.settled_to(), subscription.expired_to);
   const Duration retention = subscription.settings.retention;
-  if (oldest >= std::ssize(messages_) || retention >= Instant::max() - message_at(oldest).published) return due;
+  if (oldest >= synced_end() || retention >= Instant::max() - message_at(oldest).published) return due;
   return std::min(due, message_at(oldest).published + retention);
 }
 
@@ -469,6 +494,7 @@ void HandoutTopic::end_handler(Context& ctx) {
     keep(ctx);
     ctx.storage().sync();
     syncing_ = unsynced_.size();
+    needed_ = oldest_needed();
   }
   if (dues_.empty())
     ctx.cancel_timer(std::exchange(due_timer_, {}));
@@ -480,8 +506,7 @@ bool HandoutTopic::audit(Context&, Audit& audit) {
   audit_inbound(audit);
   for (const MessageBatch& batch : unread_batches_)
     for (const StoredEvent& message : *batch.messages) audit.carries(message.origin);
-  for (Offset offset = std::ssize(messages_); offset < log_.end(); ++offset)
-    audit.carries(log_.message_at(offset).origin);
+  for (Offset offset = synced_end(); offset < log_.end(); ++offset) audit.carries(log_.message_at(offset).origin);
   for (const auto& [topic, letters] : dead_letters_)
     for (const StoredEvent& message : letters.unsent()) audit.carries(message.origin);
   for (const auto& [group, subscription] : subscriptions_)

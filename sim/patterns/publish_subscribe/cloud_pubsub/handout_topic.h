@@ -24,6 +24,7 @@
 
 #include "core/node.h"
 #include "core/parameters.h"
+#include "kit/system_graph.h"
 #include "patterns/publish_subscribe/cloud_pubsub/dead_letters.h"
 #include "patterns/publish_subscribe/cloud_pubsub/handout_messages.h"
 #include "patterns/publish_subscribe/cloud_pubsub/push_limits.h"
@@ -142,7 +143,13 @@ class HandoutTopic : public Node {
   pubsub::Offset first_since(Instant time) const;
   Instant due_of(Context& ctx, const Subscription& subscription) const;
   void tell(Context& ctx, const Delivery::Handout& handout, Delivery::Fate fate, bool was_silent) const;
-  const Message& message_at(pubsub::Offset offset) const { return messages_[static_cast<std::size_t>(offset)]; }
+  const Message& message_at(pubsub::Offset offset) const {
+    return messages_.at(static_cast<std::size_t>(offset - log_.compacted_to()));
+  }
+  pubsub::Offset synced_end() const { return log_.compacted_to() + std::ssize(messages_); }
+  // The oldest message that a subscription can still receive, also after a seek.
+  pubsub::Offset oldest_needed() const;
+  void compact(Storage& storage);
   void add(const pubsub::MessageBatch& batch, NodeId producer);
   void keep(Context& ctx);
   pubsub::DeadLetters& dead_letters_to(Context& ctx, NodeId topic);
@@ -152,9 +159,11 @@ class HandoutTopic : public Node {
   std::int64_t longest_backlog();
 
   const std::int64_t memory_;  // messages; 0: no limit
+  const SystemGraph::Groups readers_;
   Server server_;
   pubsub::PartitionLog log_;
-  std::vector<Message> messages_;                 // by offset; only synced messages
+  std::deque<Message> messages_;                  // those of log_ that are synced
+  pubsub::Offset needed_ = 0;                     // oldest_needed() of the state that the running sync saves
   std::vector<Unsynced> unsynced_;                // in arrival order
   std::size_t syncing_ = 0;                       // how many of them the running sync covers
   std::map<NodeId, Subscription> subscriptions_;  // by the first node of the group

@@ -200,8 +200,7 @@ void Broker::grow(Context& ctx, std::int32_t partitions) {
     const std::int32_t n = this->partitions();
     PartitionLog& log =
         partitions_.emplace_back(Replica(self_, brokers, std::min(in_sync_min_, brokers))).replica.log();
-    for (std::size_t at = 0; at < ctx.storage().length(log_name(n)); ++at)
-      log.copy(ctx.storage().shared_entry<MessageBatch>(log_name(n), at));
+    log.recover(ctx.storage(), log_name(n));
     const BrokerPlace first = replica_of(n, 0, brokers, cluster_.topics);
     if (controller_.empty()) adopt(ctx, n, {first, 1, BrokerSet::of(first)});
   }
@@ -278,6 +277,7 @@ void Broker::on_timer(Context& ctx, TimerId timer) {
     ctx.storage().sync();
     flush_timer_ = ctx.set_timer(kFlush, flush_);
     delete_old(ctx);
+    for (std::int32_t n = kCoordination; n < partitions(); ++n) compact(ctx, n);
   } else if (timer == readers_timer_) {
     readers_timer_ = {};
     for (std::int32_t n = 0; n < partitions(); ++n) answer_readers(ctx, n);

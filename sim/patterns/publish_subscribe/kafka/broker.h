@@ -101,6 +101,14 @@ class Broker : public Node, private CallOwner {
     std::int32_t partitions = 0;  // of all topics, as far as its members know
     pubsub::TopicId topic = 0;
   };
+  using GroupPositions = std::map<NodeId, std::map<std::int32_t, Offset>>;
+  // The latest entries of the coordination partition, as Kafka's log compaction leaves them.
+  struct Coordination {
+    void replay(const std::vector<pubsub::BatchPtr>& batches);
+    GroupPositions positions;
+    std::map<NodeId, std::int32_t> generations;
+    std::map<std::int64_t, pubsub::Transaction> transactions;  // by producer
+  };
   // What the controller is asked, by the ticket of the call.
   struct Question {
     Name what;
@@ -138,6 +146,7 @@ class Broker : public Node, private CallOwner {
   void await(Context& ctx, std::int32_t n, Offset end, Continuation then);
   void write(Context& ctx, std::int32_t n, std::size_t from);
   void delete_old(Context& ctx);
+  void compact(Context& ctx, std::int32_t n);
   void on_committed(Context& ctx, std::int32_t n);
   void on_fetch(Context& ctx, NodeId consumer, const pubsub::FetchMessages& fetch);
   bool answer_reader(Context& ctx, const Reader& reader, bool is_over);
@@ -151,7 +160,7 @@ class Broker : public Node, private CallOwner {
 
   // Groups: broker_groups.cpp.
   void recall_coordination(Context& ctx);
-  void take_positions(const pubsub::Transaction& transaction);
+  static void take_positions(const pubsub::Transaction& transaction, GroupPositions& positions);
   bool coordinates(Context& ctx, NodeId member_node, pubsub::MemberId member);
   void on_join(Context& ctx, NodeId node, const pubsub::JoinGroup& join);
   void on_leave(Context& ctx, const pubsub::LeaveGroup& leave);
@@ -203,8 +212,9 @@ class Broker : public Node, private CallOwner {
   std::set<NodeId> refusing_;           // peers to reconnect to after a backoff
 
   std::map<NodeId, Group> groups_;                              // by the first node of the group
-  std::map<NodeId, std::map<std::int32_t, Offset>> positions_;  // committed by the group, by partition
+  GroupPositions positions_;                                    // committed by the group, by partition
   std::map<NodeId, std::int32_t> generations_;
+  Coordination compacted_coordination_;
 
   struct Marker {  // that is on its way
     pubsub::ProducerId producer;

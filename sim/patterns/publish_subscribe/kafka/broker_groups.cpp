@@ -37,22 +37,27 @@ MessageBatch about_group(NodeId group, std::vector<std::pair<std::int64_t, std::
 
 bool Broker::may_commit(GroupCoordinator::Answer answer) const { return answer == GroupCoordinator::Answer::ok; }
 
-// A new coordinator knows what its log says, also of what is not committed yet: it will be.
-void Broker::recall_coordination(Context& ctx) {
-  positions_.clear();
-  generations_.clear();
-  transactions_.clear();
-  for (const BatchPtr& batch : partition(kCoordination).replica.log().batches_from(0))
+void Broker::Coordination::replay(const std::vector<BatchPtr>& batches) {
+  for (const BatchPtr& batch : batches)
     for (const StoredEvent& entry : *batch->messages) {
       if (entry.what == kTransactionEntry) {
-        const Transaction& transaction = *entry.body.as<Transaction>();
-        transactions_.recall(transaction, ctx.clock());
-        if (transaction.state == Transaction::State::committing) take_positions(transaction);
+        const Transaction& transaction = transactions[entry.key] = *entry.body.as<Transaction>();
+        if (transaction.state == Transaction::State::committing) take_positions(transaction, positions);
       } else if (entry.key == kGenerationKey)
-        generations_[entry.origin.client] = static_cast<std::int32_t>(entry.value);
+        generations[entry.origin.client] = static_cast<std::int32_t>(entry.value);
       else
-        positions_[entry.origin.client][static_cast<std::int32_t>(entry.key)] = entry.value;
+        positions[entry.origin.client][static_cast<std::int32_t>(entry.key)] = entry.value;
     }
+}
+
+// A new coordinator knows what its log says, also of what is not committed yet: it will be.
+void Broker::recall_coordination(Context& ctx) {
+  Coordination known = compacted_coordination_;
+  known.replay(partition(kCoordination).replica.log().batches_from(0));
+  positions_ = std::move(known.positions);
+  generations_ = std::move(known.generations);
+  transactions_.clear();
+  for (const auto& [producer, transaction] : known.transactions) transactions_.recall(transaction, ctx.clock());
   const Offset end = partition(kCoordination).replica.log().end();
   for (const auto& [producer, transaction] : transactions_.all())
     if (transaction.is_ending())
@@ -62,10 +67,10 @@ void Broker::recall_coordination(Context& ctx) {
   await_transactions(ctx);
 }
 
-void Broker::take_positions(const Transaction& transaction) {
+void Broker::take_positions(const Transaction& transaction, GroupPositions& positions) {
   if (!transaction.positions) return;
   for (const CommitOffsets::Position& position : transaction.positions->positions)
-    positions_[transaction.positions->group][position.partition] = position.next;
+    positions[transaction.positions->group][position.partition] = position.next;
 }
 
 bool Broker::coordinates(Context& ctx, NodeId member_node, MemberId member) {

@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "core/log_holds.h"
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/broker_names.h"
@@ -102,6 +103,32 @@ void Broker::delete_old(Context& ctx) {
     log.delete_before(ctx.clock() - retention_);
     if (leads(n) && log.begin() > begin) ctx.record(kMessagesDeleted, kNoNode, n, log.begin() - begin, log.begin());
   }
+}
+
+// A restarted broker serves deleted messages until its first flush, so one that may restart holds its whole log.
+void Broker::compact(Context& ctx, std::int32_t n) {
+  Partition& here = partition(n);
+  PartitionLog& log = here.replica.log();
+  const Offset held = n == kCoordination ? log.high_watermark() : log.begin();
+  LogHolds* holds = log.is_worth_compacting(held) ? log_holds(ctx) : nullptr;
+  if (holds == nullptr) return;
+  holds->hold({brokers_.front(), n}, ctx.self(), {held, log.latest_epoch()}, LogHolds::kRestart);
+  const auto brokers = static_cast<std::int32_t>(brokers_.size());
+  std::vector<NodeId> replicas;
+  for (std::int32_t nth = 0; nth < cluster_.replicas; ++nth)
+    replicas.push_back(brokers_[static_cast<std::size_t>(replica_of(n, nth, brokers, cluster_.topics))]);
+  Offset needed = holds->lowest({brokers_.front(), n}, replicas, log.latest_epoch());
+  if (needed <= log.compacted_to()) return;
+  const auto keep_for = [&](const CopyLog& request) {
+    if (request.partition == n && request.epoch >= here.replica.leadership().epoch)
+      needed = std::min(needed, request.from);
+  };
+  for (const auto& [follower, request] : here.copiers) keep_for(request);
+  holds->for_each_undelivered([&](NodeId to, const Envelope& envelope) {
+    if (const auto* request = envelope.as<CopyLog>(); request != nullptr && to == ctx.self()) keep_for(*request);
+  });
+  const std::vector<BatchPtr> freed = log.compact(ctx.storage(), log_name(n), needed);
+  if (n == kCoordination) compacted_coordination_.replay(freed);
 }
 
 // The high watermark has risen.
@@ -248,6 +275,7 @@ void Broker::on_copied(Context& ctx, const CopiedLog& copied) {
     const Offset end = log.end();
     log.truncate(std::min(copied.common.end, log.end_of_epoch(copied.common.epoch).end));
     ctx.storage().truncate(log_name(copied.partition), log.batches());
+    if (LogHolds* holds = log_holds(ctx)) holds->hold({brokers_.front(), copied.partition}, ctx.self(), {}, 0);
     if (log.end() < end && copied.partition != kCoordination)
       ctx.record(kLogCut, kNoNode, copied.partition, end - log.end(), log.end());
   } else {

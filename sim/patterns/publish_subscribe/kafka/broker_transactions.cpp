@@ -70,7 +70,7 @@ void Broker::end_transaction(Context& ctx, std::int64_t producer) {
              static_cast<std::int64_t>(transaction->parts.size()), (ctx.clock() - transaction->began).nanoseconds(),
              transaction->answered);
   decided_.insert(producer);
-  if (is_committed) take_positions(*transaction);
+  if (is_committed) take_positions(*transaction, positions_);
   if (transaction->parts.empty())
     free_transaction(ctx, transaction->producer, {});
   else

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/check.h"
+#include "core/log_compaction.h"
 
 namespace orrery::pubsub {
 
@@ -46,16 +47,46 @@ void PartitionLog::add(BatchPtr added) {
 }
 
 void PartitionLog::truncate(Offset end) {
+  const Offset first = compacted_to();
   std::vector<BatchPtr> kept = std::move(batches_);
   while (!kept.empty() && kept.back()->end() > end) kept.pop_back();
   batches_.clear();
-  transactions_.clear();
+  ORRERY_CHECK(compacted_ == 0 || !kept.empty(), "no truncation of compacted batches");
+  std::erase_if(transactions_, [&](const Transaction& known) { return known.first >= first; });
+  for (Transaction& known : transactions_) known = {known.producer, known.first};
   settled_ = 0;
-  producers_.clear();
+  producers_ = checkpoint_;
   requests_.clear();
   for (BatchPtr& batch : kept) add(std::move(batch));
   high_watermark_ = std::min(high_watermark_, this->end());
   deleted_ = std::min(deleted_, batches_.size());
+}
+
+void PartitionLog::recover(const Storage& storage, Name name) {
+  if (const auto* saved = storage.read<ProducerStates>(name)) producers_ = checkpoint_ = *saved;
+  compacted_ = storage.first(name);
+  for (std::size_t at = compacted_; at < storage.length(name); ++at) add(storage.shared_entry<MessageBatch>(name, at));
+}
+
+// One durable batch remains, which tells the end of the log and its epoch.
+std::vector<BatchPtr> PartitionLog::compact(Storage& storage, Name name, Offset needed) {
+  auto* disk = dynamic_cast<CompactableStorage*>(&storage);
+  if (disk == nullptr) return {};
+  const std::size_t durable = disk->durable_length(name);
+  std::vector<BatchPtr> freed;
+  for (const BatchPtr& batch : batches_) {
+    if (compacted_ + 1 >= durable || batch->end() >= needed || batch->request) break;
+    checkpoint_.add(*batch);
+    freed.push_back(batch);
+    ++compacted_;
+  }
+  if (freed.empty()) return {};
+  disk->compact(name, compacted_, StoredValue::of(checkpoint_));
+  batches_.erase(batches_.begin(), batches_.begin() + std::ssize(freed));
+  deleted_ -= std::min(deleted_, freed.size());
+  settled_ -= std::min(
+      settled_, std::erase_if(transactions_, [&](const Transaction& known) { return known.marker < compacted_to(); }));
+  return freed;
 }
 
 void PartitionLog::delete_before(Instant written) {

@@ -31,6 +31,14 @@ class PartitionLog {
   // Drops every batch that does not end at or before `end`; the high watermark falls to the new end where it was above.
   void truncate(Offset end);
 
+  // Of an empty log: reads the batches that its owner has appended to `name`.
+  void recover(const Storage& storage, Name name);
+  // Frees durable batches that end before `needed`, here and in `name` (core/log_compaction.h), and returns them. It
+  // stops at the batch of a request, which a retry can ask for at any time.
+  std::vector<BatchPtr> compact(Storage& storage, Name name, Offset needed);
+  bool is_worth_compacting(Offset needed) const { return needed - compacted_to() >= kCompactedAtOnce; }
+  Offset compacted_to() const { return batches_.empty() ? 0 : batches_.front()->first; }
+
   Offset end() const { return batches_.empty() ? 0 : batches_.back()->end(); }
   // What lies before it was deleted: readers do not get it any more.
   Offset begin() const { return deleted_ == batches_.size() ? end() : batches_[deleted_]->first; }
@@ -49,8 +57,8 @@ class PartitionLog {
     Offset end = 0;
   };
   EpochEnd end_of_epoch(std::int32_t epoch) const;
-  const BatchPtr& batch(std::size_t position) const { return batches_[position]; }
-  std::size_t batches() const { return batches_.size(); }
+  const BatchPtr& batch(std::size_t position) const { return batches_[position - compacted_]; }
+  std::size_t batches() const { return compacted_ + batches_.size(); }
   std::int32_t latest_epoch() const { return batches_.empty() ? -1 : batches_.back()->leader_epoch; }
 
   // The batches from the one that holds `from` on, at most `records_max` records but at least one batch.
@@ -82,6 +90,7 @@ class PartitionLog {
     bool is_aborted = false;
   };
   static constexpr Offset kOpen = std::numeric_limits<Offset>::max();
+  static constexpr Offset kCompactedAtOnce = 1024;
 
   void add(BatchPtr batch);
   std::size_t position_of(Offset offset) const;  // of the batch that holds it, or the number of batches
@@ -93,6 +102,8 @@ class PartitionLog {
   std::size_t settled_ = 0;                // transactions before this one end below the high watermark
   Offset high_watermark_ = 0;
   ProducerStates producers_;
+  std::size_t compacted_ = 0;  // the batches before batches_
+  ProducerStates checkpoint_;  // after those
   std::unordered_map<IdempotencyKey, Offset> requests_;
 };
 

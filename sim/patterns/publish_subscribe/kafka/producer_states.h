@@ -35,7 +35,6 @@ class ProducerStates {
   std::optional<Offset> add(const MessageBatch& batch);
   // Forgets producers that have written nothing for so long and have no transaction open.
   void expire(Instant now, Duration after);
-  void clear() { producers_.clear(); }
   // Whether a transaction of the producer is open.
   bool has_open(std::int64_t producer) const;
 
