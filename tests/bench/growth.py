@@ -24,9 +24,6 @@ SUPERLINEAR = 2 * FACTOR
 MEMORY_SYSTEMS = yaml.safe_load(Path(__file__).with_name("memory_systems.yaml").read_text())
 MEMORY_SECONDS = 1000
 MEMORY_RATIO_MAX = 1.3
-# These models keep their whole log (docs/reference/limits.md), so they may add this many bytes for each write instead.
-BYTES_PER_WRITE_MAX = {"standbys": 400, "broker": 1300, "topic": 500, "read-model": 450, "relay": 700}
-WRITES_PER_SECOND = 100
 
 
 def subjects():
@@ -124,12 +121,9 @@ def check_memory(program, *names):
     failures = 0
     for name in names or MEMORY_SYSTEMS:
         before, after = (peak_memory(program, MEMORY_SYSTEMS[name], seconds) for seconds in (short, long))
-        remark = ""
-        if after > MEMORY_RATIO_MAX * before:
-            per_write = (after - before) / ((long - short) * WRITES_PER_SECOND)
-            is_known = per_write <= BYTES_PER_WRITE_MAX.get(name, 0)
-            failures += not is_known
-            remark = f"  {'known limit' if is_known else 'FAILED'}: {per_write:.0f} bytes for each write"
+        has_failed = after > MEMORY_RATIO_MAX * before
+        failures += has_failed
+        remark = "  FAILED" if has_failed else ""
         print(f"{name:16} {before / 1e6:8.0f} {after / 1e6:8.0f} {after / before:6.2f}{remark}", flush=True)
     return 1 if failures else 0
 
