@@ -149,14 +149,23 @@ bool Topology::feeds(std::uint32_t from, std::uint32_t to) const {
   std::vector<bool>& fed = fed_[from];
   if (!fed.empty()) return fed[to];
   fed.resize(size());
+  std::vector<bool> visited(size());
   for (std::vector<std::uint32_t> open{from}; !open.empty();) {
     const GroupSpec& group = *accounts_[open.back()].group;
     open.pop_back();
-    if (fed[index_of(group)]) continue;
+    if (visited[index_of(group)]) continue;
+    visited[index_of(group)] = true;
     fed[index_of(group)] = true;
-    for (const Link& link : group.links)
-      if (link.carries_requests() || link.publishes() || link.type == LinkType::dead_letters)
+    for (const Link& link : group.links) {
+      // A call without a topic may pass on the topic of its request.
+      if (link.publishes() && topics_offered(*link.to->kind) == SourceRole::Topics::declared &&
+          (link.call == nullptr || !link.topic.empty())) {
+        fed[index_of(*link.to)] = true;
+        for (const NodeId reader : find_readers(*link.to, link.topic)) open.push_back(index_of(reader));
+      } else if (link.carries_requests() || link.publishes()) {
         open.push_back(index_of(*link.to));
+      }
+    }
     for (const GroupSpec* consumer : system_.linked_to(group, LinkType::reads)) open.push_back(index_of(*consumer));
   }
   return fed[to];

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "kit/nothing_lost.h"
+#include "ledger/topology.h"
 #include "patterns/risks.h"
 #include "run/invariants.h"
 #include "scenario/checks/group_checks.h"
@@ -172,9 +173,16 @@ class DataJudge {
     }
     if (difference.anomaly == Anomaly::repeated)
       return allows("data_duplicated", difference.place) || allows("data_duplicated", difference.source);
+    const ledger::Topology topology(system_);
+    const auto account_of = [&](const std::string& group) { return topology.index_of(*system_.find(group)); };
+    const auto is_on_path = [&](const std::string& group) {
+      return topology.feeds(account_of(group), account_of(difference.place)) ||
+             topology.feeds(account_of(group), account_of(difference.source));
+    };
     bool has_loss = false;
     for (const DataAccount& account : result_.data.accounts)
       for (const DataIncident& loss : account.losses) {
+        if (!is_on_path(account.group) && !is_on_path(loss.place)) continue;
         if (!loss.is_chosen && !loss.is_expected) return false;
         has_loss = true;
       }

@@ -50,6 +50,14 @@ class FinalDataTest(ProgramTest):
                 self.accounts(self.design("replayed-dead-letter", EVERY, expected), code)
                 self.assertNotEqual(self.states["copies-agree"], "held")
 
+    def test_an_allowed_loss_elsewhere_excuses_no_difference(self):
+        self.accounts(self.design("unrelated-loss", EVERY, "{ metric: data_lost, of: visits, at_least: 1 }"), 1)
+        self.assertEqual(self.states["copies-agree"], "violated")
+
+    def test_a_backlog_for_another_topic_hides_no_difference(self):
+        [first] = self.accounts(self.design("unrelated-topic"), 1)["copy"]["differences"]
+        self.assertEqual((first["count"], first["cause"]), (5, "lost"))
+
     def test_a_batch_measures_differences_and_names_the_cause(self):
         self.orrery("batch", self.design("replayed-dead-letter"), "--seeds", "1..2", "--measure",
                     "data_differing of view", "--out", "batch", codes=(0, 1))
