@@ -229,8 +229,9 @@ void TopicLogs::archive_deleted(std::size_t used_from) {
 
 const TopicLogs::Message* TopicLogs::message_at(const Log& log, std::int64_t offset, std::int64_t operation) {
   if (const Entry* entry = log.find(offset, operation)) return entry->message;
-  if (offset < 0 || offset >= log.first) return nullptr;
-  const auto [archived_operation, archived_number, copies] = log.archive.find({offset}).value();
+  const auto archived = log.archive.find({offset});
+  if (!archived || offset >= log.first) return nullptr;
+  const auto [archived_operation, archived_number, copies] = *archived;
   if (archived_operation != operation || copies == 0) return nullptr;
   const auto number = static_cast<std::size_t>(archived_number);
   if (number >= first_message_) return &messages_[number - first_message_];

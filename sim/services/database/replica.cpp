@@ -1,7 +1,6 @@
 #include "services/database/replica.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "core/log_holds.h"
 #include "services/data/change_log.h"
@@ -95,11 +94,13 @@ void Replica::compact_log(Context& ctx, std::int64_t needed) {
   hold_log(ctx, held);
   if (replayed_ == 0) return;
   if (!pending_checkpoint_) pending_checkpoint_ = WriteAheadLog::Checkpoint{tables_->part(), replayed_};
-  const std::int64_t end = pending_checkpoint_->replayed;
+  const WriteAheadLog::Checkpoint checkpoint = *pending_checkpoint_;
+  const std::int64_t end = checkpoint.replayed;
   if (end > std::min({needed, held, held_by_servers(ctx), feed_held_from(ctx, 0, followers_)})) return;
   for (std::int64_t position = log.first(); !followers_.empty() && position < end; ++position)
     if (const auto& change = log.at(position)->change; change && journal(ctx).is_owed(change->origin)) return;
-  log.compact(ctx.storage(), *std::exchange(pending_checkpoint_, std::nullopt));
+  log.compact(ctx.storage(), checkpoint);
+  pending_checkpoint_.reset();
 }
 
 void Replica::sync(Context& ctx) {
