@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <set>
 #include <tuple>
+#include <utility>
+
+#include "patterns/registry.h"
+#include "services/calls/call_events.h"
 
 namespace orrery::run_file {
 
@@ -26,6 +30,80 @@ std::vector<Event> upheavals(const RunFile& file, RecordId first, RecordId last)
 
 bool waited(const Record& record) { return record.kind == RecordKind::timer_fired; }
 
+// The attempts that were sent when the timeout was set and got no response, and the first message lost on their way.
+std::vector<Event> unanswered(const RunFile& file, const Record& timeout) {
+  constexpr std::uint64_t kReach = 20'000;  // events
+  std::vector<Event> found;
+  std::set<RecordId> effects{timeout.cause};
+  const auto count =
+      static_cast<std::size_t>(std::min<std::uint64_t>(kReach, number(timeout.id) - number(timeout.cause)));
+  for (const Event& event : file.events(timeout.cause, count)) {
+    const Record& record = event.record;
+    // The caller's timers begin other requests.
+    if (!effects.contains(record.cause) || (waited(record) && record.node == timeout.node)) continue;
+    effects.insert(record.id);
+    if (record.cause == timeout.cause && record.name == calls::kAttempted.id()) found.push_back(event);
+    if (record.kind == RecordKind::delivered && record.node == timeout.node) {  // a parallel call is answered
+      std::erase_if(found, [&](const Event& attempt) { return attempt.record.peer == record.peer; });
+      effects.erase(record.id);
+    }
+    if (record.kind != RecordKind::dropped) continue;
+    found.push_back(event);
+    break;
+  }
+  if (found.size() > kMeanwhileShown) found.erase(found.begin(), found.end() - kMeanwhileShown);
+  return found;
+}
+
+// The latest faults that were in force during the wait, at the ends of the message or in the groups that they depend
+// on.
+std::vector<Event> faults_behind(const RunFile& file, const Record& timeout, const Record& message) {
+  std::set<std::string> path, callers;  // the names of nodes and groups; the groups whose calls count
+  for (const NodeId node : {message.node, message.peer}) {
+    if (index(node) >= file.info().nodes.size()) continue;
+    const RunInfo::NodeInfo& info = file.info().nodes[index(node)];
+    path.insert({info.name, info.group});
+    if (node != timeout.node) callers.insert(info.group);
+  }
+  const std::vector<Link> links = file.links();
+  for (std::size_t known = 0; std::exchange(known, callers.size()) < callers.size();)
+    for (const Link& link : links)
+      if (link.what == "calls" && callers.contains(link.from) && callers.insert(link.to).second)
+        for (const RunInfo::NodeInfo& node : file.info().nodes)
+          if (node.group == link.to) path.insert({node.name, node.group});
+
+  std::vector<Event> faults;
+  file.for_each_of(RecordKind::fault_began, [&](const Event& event) {
+    const FaultVerb* verb = find_fault_verb(file.name(NameId{static_cast<std::uint32_t>(event.record.a)}));
+    if (event.record.id < timeout.id && verb != nullptr && (verb->lasting || verb->takes != nullptr))
+      faults.push_back(event);
+  });
+  file.for_each_of(RecordKind::fault_ended, [&](const Event& end) {
+    const auto began = std::ranges::find_if(faults, [&](const Event& one) {
+      return one.record.name == end.record.name && one.record.peer == end.record.peer;
+    });
+    if (end.record.id < timeout.cause && began != faults.end()) faults.erase(began);
+  });
+  std::erase_if(faults, [&](const Event& fault) {
+    const Description whom = fault.description();
+    std::set<std::string> roles;
+    for (const auto& [role, name] : whom.items())
+      if (path.contains(name)) roles.emplace(role);
+    return !roles.contains("hit") && !(roles.contains("from") && roles.contains("to"));
+  });
+  if (faults.size() > kMeanwhileShown) faults.erase(faults.begin(), faults.end() - kMeanwhileShown);
+  return faults;
+}
+
+// Puts the event before the first cause that follows it, once.
+void add_meanwhile(Chain& chain, const Event& event) {
+  const RecordId id = event.record.id;
+  const auto cause = std::ranges::find_if(chain.causes, [&](const Cause& one) { return one.event.record.id >= id; });
+  if (cause == chain.causes.end() || cause->event.record.id == id) return;
+  const auto place = std::ranges::find_if(cause->meanwhile, [&](const Event& one) { return one.record.id >= id; });
+  if (place == cause->meanwhile.end() || place->record.id != id) cause->meanwhile.insert(place, event);
+}
+
 }  // namespace
 
 Chain chain_of(const RunFile& file, RecordId id, std::size_t limit) {
@@ -44,6 +122,14 @@ Chain chain_of(const RunFile& file, RecordId id, std::size_t limit) {
   }
   chain.goes_further_back = id != kNoCause;
   std::reverse(chain.causes.begin(), chain.causes.end());
+  for (const Cause& cause : chain.causes) {
+    const Record& timer = cause.event.record;
+    if (!waited(timer) || timer.name != calls::kTimeout.id()) continue;
+    for (const Event& message : unanswered(file, timer)) {
+      add_meanwhile(chain, message);
+      for (const Event& fault : faults_behind(file, timer, message.record)) add_meanwhile(chain, fault);
+    }
+  }
   return chain;
 }
 

@@ -10,7 +10,7 @@ namespace orrery::run_file {
 struct Cause {
   Event event;
   // What happened while a timer ran, or a message was under way, that bears on it: crashes, pauses, faults, restarts of
-  // others. The first few.
+  // others. The first few. A request's timeout also adds the unanswered or lost message, and the faults on its path.
   std::vector<Event> meanwhile;
 };
 
