@@ -13,7 +13,6 @@ namespace orrery {
 namespace {
 
 constexpr std::string_view kLoadMetrics[] = {"utilisation", "mean_busy_workers", "queue_growth"};
-constexpr double kNearlySaturated = 0.9;
 
 std::vector<const GroupSpec*> loaded_groups(const Scenario& scenario) {
   std::vector<const GroupSpec*> groups;

@@ -12,6 +12,8 @@
 
 namespace orrery {
 
+inline constexpr double kNearlySaturated = 0.9;  // a utilisation
+
 // For load_finding().
 std::vector<MetricQuery> load_queries(const Scenario& scenario);
 LoadFinding load_finding(const Scenario& scenario, const Metrics& metrics, std::size_t first_query);

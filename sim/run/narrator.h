@@ -7,9 +7,12 @@
 #pragma once
 
 #include <functional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "run/result.h"
 #include "run/story.h"
 #include "run/story_folder.h"
 #include "run/terminal.h"
@@ -20,8 +23,14 @@ class Narrator final : public Sink {
  public:
   using Writer = std::function<void(std::string_view text)>;
 
+  static constexpr std::size_t kLineLimit = 100;
+
   // A story of more lines than `line_limit` is cut there, with a word about it; with Weight::detail it never is.
-  Narrator(Weight least, Paint paint, Page page, Writer writer, std::size_t line_limit = 100);
+  Narrator(Weight least, Paint paint, Page page, Writer writer, std::size_t line_limit = kLineLimit);
+
+  // For one of several variants: when the run ends, writes only the main lines, in about `rows` rows, and without the
+  // beginning that it shares with an earlier run. `earlier` must outlive this.
+  void abridge(std::size_t rows, std::span<const RunResult> earlier);
 
   bool wants_descriptions() const override { return story_.wants_descriptions(); }
   bool reads_traffic() const override { return story_.reads_traffic(); }
@@ -30,6 +39,14 @@ class Narrator final : public Sink {
   void on_finish(Instant end) override;
 
  private:
+  struct HeldLine {
+    StoryLine line;
+    std::size_t count;
+  };
+
+  bool is_shared(const StoryLine& line);
+  void write_abridged(Instant end);
+  std::string line_text(const StoryLine& line) const;
   void take_line(const StoryLine& line);
   void write_line(const StoryLine& line, std::size_t count);
   std::string time_text(Instant instant) const;
@@ -46,6 +63,12 @@ class Narrator final : public Sink {
   std::size_t who_width_ = 0;
   Instant planned_end_;
   std::string pending_;  // written once a batch
+
+  std::size_t rows_ = 0;  // 0: not abridged
+  std::vector<HeldLine> held_;
+  std::vector<const RunResult*> alike_;  // the earlier runs whose stories begin with all lines so far
+  std::size_t position_ = 0;             // in those stories
+  std::string shared_note_;
 };
 
 }  // namespace orrery

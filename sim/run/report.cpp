@@ -104,8 +104,9 @@ std::string titled(const Paint& paint, std::string_view title, const std::string
 }  // namespace
 
 std::string report_text(const RunResult& result, const Paint& paint, const Page& page) {
-  std::string text = titled(paint, "Metrics of the whole run, including start-up", metrics_text(result.metrics));
   const std::span<const RunResult> alone(&result, 1);
+  std::string text = findings_block(alone, true, paint, page);
+  text += titled(paint, "Metrics of the whole run, including start-up", metrics_text(result.metrics));
   text += titled(paint, "By phase", phases_text(alone, page));
   text += titled(paint, "Breakers", breakers_text(alone, page));
   text += titled(paint, "Expectations", expectations_text(result.expectations, paint, page));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -98,6 +99,22 @@ std::string counts_text(const DataReport& data, std::size_t accounts_max) {
                      fmt::join(parts, "; "));
 }
 
+std::vector<std::pair<std::string_view, std::int64_t>> outcomes_of(const DataAccount& account) {
+  return {{account.role == "store" ? "kept" : "processed", account.kept},
+          {"on disk, node down", account.on_disk},
+          {"lost", account.count("data_lost")},
+          {"pending", account.pending - account.on_disk},
+          {"set aside", account.set_aside},
+          {"refused", account.count(Anomaly::refused)},
+          {"failed and ignored", account.count(Anomaly::ignored)},
+          {"duplicated", account.duplicated},
+          {"unknown", account.unknown},
+          {"keys that differ", account.differing()},
+          {"sagas done", account.sagas_done},
+          {"sagas undone", account.sagas_undone},
+          {"sagas broken", account.sagas_broken}};
+}
+
 struct Labelled {
   std::string label;
   const DataIncident* incident;
@@ -141,19 +158,46 @@ std::string data_text(std::span<const RunResult> results, DataDetail detail, con
   };
   bool has_explained = false;
   for (const RunResult* result : shown) {
-    const std::size_t accounts_max = is_full            ? result->data.accounts.size()
-                                     : shown.size() > 1 ? kBriefAccounts / 2
-                                                        : kBriefAccounts;
-    const std::string counts = counts_text(result->data, accounts_max);
+    const std::string counts = counts_text(result->data, is_full ? result->data.accounts.size() : kBriefAccounts);
     if (counts.empty()) continue;
     add(results.size() > 1 ? result->variant + ": " + counts : counts);
     for (const auto& [label, incident, rank] : incidents_of(result->data, is_full)) {
-      if (std::exchange(has_explained, true) && !is_full) break;
+      if (detail == DataDetail::brief || (std::exchange(has_explained, true) && !is_full)) break;
       add(fmt::format("{}: {} (orrery why RUN {})", label, incident->text, number(incident->record)));
       if (!incident->setting.empty()) add(incident->setting);
     }
   }
   return text;
+}
+
+TableRows data_rows(std::span<const RunResult> results) {
+  std::vector<const DataAccount*> accounts;
+  for (const RunResult& result : results)
+    for (const DataAccount& account : result.data.accounts)
+      if (account.acknowledged + account.duplicated + account.sagas() > 0 || has_incident(account))
+        accounts.push_back(&account);
+  std::ranges::stable_partition(accounts, [](const DataAccount* account) { return has_incident(*account); });
+  TableRows rows;
+  std::set<std::string_view> shown;
+  for (const DataAccount* account : accounts) {
+    if (!shown.insert(account->group).second || shown.size() > kBriefAccounts) continue;
+    std::string name = "writes at " + account->group;
+    const auto outcomes = outcomes_of(*account);
+    for (std::size_t i = 0; i < outcomes.size(); ++i) {
+      std::vector<std::string> row{name, std::string(outcomes[i].first)};
+      bool occurs = false;
+      for (const RunResult& result : results) {
+        const auto own = std::ranges::find(result.data.accounts, account->group, &DataAccount::group);
+        const std::int64_t count = own == result.data.accounts.end() ? 0 : outcomes_of(*own)[i].second;
+        occurs = occurs || count > 0;
+        row.push_back(std::to_string(count));
+      }
+      if (!occurs) continue;
+      rows.push_back(std::move(row));
+      name.clear();
+    }
+  }
+  return rows;
 }
 
 // It names the first group with each sort of damage.

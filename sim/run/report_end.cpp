@@ -8,8 +8,9 @@
 
 #include "core/value_text.h"
 #include "kit/story_clock.h"
-#include "run/bottleneck.h"
 #include "run/comparisons.h"
+#include "run/expectation_text.h"
+#include "run/findings_text.h"
 #include "run/report_data.h"
 #include "run/report_phases.h"
 #include "run/text_table.h"
@@ -22,6 +23,8 @@ constexpr std::size_t kVerdictColumn = 2;
 constexpr std::size_t kJudgedColumn = kVerdictColumn + 11;
 constexpr std::size_t kTopicLines = 11;        // a few figures, not all that there are
 constexpr std::size_t kJudgedLinesLeast = 10;  // before the figures may take the rest
+constexpr std::size_t kHeldLines = 5;          // if those that held need more, they are only counted
+constexpr std::size_t kFindingLines = 8;       // no further finding begins after so many
 
 std::size_t line_count(std::string_view text) {
   return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
@@ -38,28 +41,15 @@ struct Judged {
   std::string text(std::size_t variant_count) const;
 };
 
-// "99.98%; 100.00% (at least 99.9%)": what all figures end with is said once.
-std::string figures_text(const std::vector<std::string>& figures) {
-  const auto bounds_of = [](const std::string& figure) {
-    const std::size_t at = figure.rfind(" (");
-    return at == std::string::npos ? std::string() : figure.substr(at);
-  };
-  const std::string bounds = bounds_of(figures.front());
-  const bool is_same =
-      std::all_of(figures.begin(), figures.end(), [&](const std::string& figure) { return figure == figures.front(); });
-  if (is_same) return figures.front();
-  const bool has_same_bounds = std::all_of(figures.begin(), figures.end(),
-                                           [&](const std::string& figure) { return bounds_of(figure) == bounds; });
-  std::string text;
-  for (const std::string& figure : figures)
-    text += (text.empty() ? "" : "; ") + (has_same_bounds ? figure.substr(0, figure.size() - bounds.size()) : figure);
-  return has_same_bounds ? text + bounds : text;
-}
-
 std::string Judged::text(std::size_t variant_count) const {
-  const bool is_of_all = variants.size() == variant_count;
-  return fmt::format("{}{}: {}", claim, is_of_all ? "" : fmt::format(", {}", fmt::join(variants, " and ")),
-                     figures_text(figures));
+  if (std::ranges::count(figures, figures.front()) == std::ssize(figures))
+    return fmt::format("{}{}: {}", claim,
+                       variants.size() == variant_count ? "" : fmt::format(", {}", fmt::join(variants, " and ")),
+                       figures.front());
+  std::string text = claim;
+  for (std::size_t i = 0; i < figures.size(); ++i)
+    text += fmt::format("{} {}: {}", i == 0 ? "," : ";", variants[i], figures[i]);
+  return text;
 }
 
 std::string breach_text(const InvariantFinding::Breach& breach) {
@@ -116,17 +106,21 @@ std::string judged_line(const Judged& row, std::size_t variant_count, const Pain
 std::string judged_text(const std::vector<Judged>& rows, std::size_t variant_count, std::size_t lines_max,
                         const Paint& paint, const Page& page) {
   if (rows.empty()) return {};
-  std::string text = fmt::format("\n{}\n", paint.bold("Expected"));
+  std::size_t held_lines = 0;
+  for (const Judged& row : rows)
+    if (row.verdict == Verdict::held) held_lines += line_count(judged_line(row, variant_count, paint, page));
+  if (held_lines > kHeldLines && rows.front().verdict == Verdict::held)
+    return fmt::format("Expected     {} held; --metrics lists them\n", rows.size());
+  std::string text = paint.bold("Expected") + "\n";
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const std::string line = judged_line(rows[i], variant_count, paint, page);
     const bool is_last = i + 1 == rows.size();
-    if (line_count(text) + line_count(line) + (is_last ? 0 : 1) > lines_max) {
-      const bool all_held = rows[i].verdict == Verdict::held;
-      return text + fmt::format("  {} more{}; --metrics lists them\n", rows.size() - i, all_held ? " that held" : "");
-    }
+    const bool all_held = rows[i].verdict == Verdict::held;
+    if (line_count(text) + line_count(line) + (is_last ? 1 : 2) > lines_max || (all_held && held_lines > kHeldLines))
+      return text + fmt::format("  {} more{}; --metrics lists them\n\n", rows.size() - i, all_held ? " that held" : "");
     text += line;
   }
-  return text;
+  return text + "\n";
 }
 
 // For those who do not see the story.
@@ -174,7 +168,54 @@ std::string fingerprint_line(std::span<const RunResult> results, const Page& pag
                      hanging(fmt::format("{}  ({})", prints, run), 13, {page.width, true}));
 }
 
+std::string finding_with_evidence(const RunFinding& finding) {
+  std::string text = finding_text(finding);
+  if (const std::string suspicion = suspicion_text(finding); !suspicion.empty())
+    text += fmt::format("; {}{}", suspicion, finding.setting.empty() ? "" : " (" + finding.setting + ")");
+  if (!is_of_data(finding.kind) && finding.kind != Harm::violation) return text;
+  // An unexpected violation has its example under "Expected".
+  if (!finding.example.empty() && (finding.kind != Harm::violation || finding.is_expected))
+    text += ". The first: " + finding.example;
+  return finding.record == RecordId{} ? text : fmt::format("{} (orrery why RUN {})", text, number(finding.record));
+}
+
 }  // namespace
+
+bool expects_nothing(const RunResult& result) {
+  Expectation all_invariants;
+  all_invariants.kind = ExpectationKind::invariants;
+  all_invariants.subject = "all";
+  return result.compared.empty() && std::ranges::all_of(result.expectations, [&](const ExpectationFinding& one) {
+           return result.invariants.empty() && one.claim == claim_text(all_invariants);
+         });
+}
+
+std::string findings_block(std::span<const RunResult> results, bool lists_all, const Paint& paint, const Page& page) {
+  struct Row {
+    std::size_t place;  // in its run, so that each variant's worst finding comes before any second one
+    std::string text;
+    std::vector<std::string_view> variants = {};
+  };
+  std::vector<Row> rows;
+  for (const RunResult& result : results)
+    for (std::size_t place = 0; place < result.findings.size(); ++place) {
+      const RunFinding& finding = result.findings[place];
+      if (finding.kind == Harm::missed_expectation || !(lists_all || is_notable(finding))) continue;
+      const std::string text = finding_with_evidence(finding);
+      auto row = std::ranges::find(rows, text, &Row::text);
+      if (row == rows.end()) row = rows.insert(row, Row{place, text});
+      row->variants.push_back(result.variant);
+    }
+  std::ranges::stable_sort(rows, {}, &Row::place);
+  std::string text;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (!lists_all && line_count(text) >= kFindingLines)
+      return fmt::format("\n{}{:13}{} more; --metrics lists them\n", text, "", rows.size() - i);
+    const std::string where = results.size() > 1 ? fmt::format("{}: ", fmt::join(rows[i].variants, ", ")) : "";
+    text += fmt::format("{}  {}\n", paint.bold(padded("Finding", 11)), hanging(where + rows[i].text, 13, page));
+  }
+  return text.empty() ? text : "\n" + text;
+}
 
 bool has_idle_nemesis(const RunResult& result) {
   return !result.story.empty() && result.story.back().text == kIdleNemesis;
@@ -203,7 +244,9 @@ std::string held_text(std::span<const RunResult> results) {
       for (const InvariantFinding& invariant : result.invariants)
         if (invariant.state() == InvariantFinding::State::held) held.insert(invariant.name);
     }
-    text = "nothing was expected" + success.clause();
+    text = results.front().expectations.empty() ? "nothing was expected"
+                                                : "nothing was checked: the system has no invariants";
+    text += success.clause();
     if (!held.empty()) text += fmt::format("; {} invariant{} held", held.size(), held.size() == 1 ? "" : "s");
   }
   text += loss_clause(results);
@@ -219,13 +262,20 @@ std::vector<Finding> findings_of(std::span<const RunResult> results, std::span<c
   return findings;
 }
 
-std::string topics_text(std::span<const RunResult> results, std::size_t lines_max, const Page& page) {
-  std::string text;
+std::string topics_text(std::span<const RunResult> results, std::size_t lines_max, const Page& page,
+                        const TableRows& more) {
   const std::size_t count = results.front().topics.empty() ? 0 : results.front().topics.front().metrics.size();
   std::vector<RunResult> shown(results.size());
+  // Variants are compared by their success rates if no topic fits.
+  for (std::size_t i = 0; i < results.size(); ++i) {
+    shown[i].variant = results[i].variant;
+    std::ranges::copy_if(results[i].metrics, std::back_inserter(shown[i].phases.emplace_back().metrics),
+                         [](const MetricFinding& metric) { return metric.name == "success_rate"; });
+  }
+  std::string text = results.size() == 1 ? "" : variants_text(shown, more, page);
+  for (RunResult& result : shown) result.phases.clear();
   for (std::size_t topic = 0; topic < count; ++topic) {
     for (std::size_t i = 0; i < results.size(); ++i) {
-      shown[i].variant = results[i].variant;
       shown[i].phases.resize(results[i].topics.size());
       for (std::size_t phase = 0; phase < results[i].topics.size(); ++phase) {
         const PhaseFinding& whole = results[i].topics[phase];
@@ -237,7 +287,7 @@ std::string topics_text(std::span<const RunResult> results, std::size_t lines_ma
         part.metrics.push_back(whole.metrics[topic]);
       }
     }
-    const std::string longer = results.size() == 1 ? phases_text(shown, page) : variants_text(shown, page);
+    const std::string longer = results.size() == 1 ? phases_text(shown, page) : variants_text(shown, more, page);
     if (line_count(longer) > lines_max) break;
     text = longer;
   }
@@ -255,14 +305,19 @@ std::string end_text(const Outline& outline, std::span<const RunResult> results,
   }
   if (!head.empty()) head = "\n" + paint.bold(head.substr(0, head.size() - 1)) + "\n";
   const std::vector<Judged> rows = judged(results, comparisons);
-  const std::string tail = "\n" + load_text(results, page) + data_text(results, DataDetail::brief, page) +
+  const TableRows data = results.size() > 1 ? data_rows(results) : TableRows();
+  const std::string tail = (results.size() > 1 ? "" : data_text(results, DataDetail::brief, page)) +
                            verdict_line(rows, results, paint, page) + fingerprint_line(results, page);
-  const std::size_t room = kEndLines - std::min(kEndLines, line_count(head) + line_count(tail));
+  const std::size_t room = kEndLines - std::min(kEndLines, line_count(head) + line_count(tail) + 1);
   const std::size_t judged_least =
       std::min(line_count(judged_text(rows, results.size(), kEndLines, paint, page)), kJudgedLinesLeast);
-  std::string topics = topics_text(results, std::min(room - std::min(room, judged_least + 1), kTopicLines), page);
+  std::string topics =
+      topics_text(results, std::min(room - std::min(room, judged_least + 1), kTopicLines + data.size()), page, data);
   if (!topics.empty()) topics = "\n" + topics;
-  return head + topics + judged_text(rows, results.size(), room - line_count(topics), paint, page) + tail;
+  return head + topics + "\n" +
+         judged_text(rows, results.size(), std::max(judged_least, room - std::min(room, line_count(topics))), paint,
+                     page) +
+         tail;
 }
 
 std::string short_end_text(std::span<const RunResult> results, std::span<const ExpectationFinding> comparisons,

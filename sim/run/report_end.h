@@ -1,4 +1,4 @@
-// How a run ends on a screen: what came of it in a sentence, the few figures that it is about, what was expected.
+// A run's result in the terminal: findings, the scenario's sentence, a table of figures, and the expectations.
 #pragma once
 
 #include <span>
@@ -8,17 +8,22 @@
 #include "run/outline.h"
 #include "run/result.h"
 #include "run/terminal.h"
+#include "run/text_table.h"
 
 namespace orrery {
 
-// No end is longer, however many variants, phases and expectations there are.
+// Figures and expectations are left out to keep a result within this length. Findings come on top.
 inline constexpr std::size_t kEndLines = 30;
 
 // The text of a warning at the end of RunResult::story.
 inline constexpr std::string_view kIdleNemesis = "the nemesis injected no fault";
 bool has_idle_nemesis(const RunResult& result);
 
-inline bool expects_nothing(const RunResult& result) { return result.expectations.empty() && result.compared.empty(); }
+// Also true if it expects only that all invariants hold, and the system has none.
+bool expects_nothing(const RunResult& result);
+
+// The first few notable findings, or else all, after an empty line. Empty if there is none.
+std::string findings_block(std::span<const RunResult> results, bool lists_all, const Paint& paint, const Page& page);
 
 // The lowest success rate among the client groups of some runs.
 class LowestSuccess {
@@ -48,6 +53,8 @@ std::string short_end_text(std::span<const RunResult> results, std::span<const E
 std::vector<Finding> findings_of(std::span<const RunResult> results, std::span<const ExpectationFinding> comparisons);
 
 // The topics of the results, variants beside one another, by phase; of the metrics as many as fit into `lines_max`.
-std::string topics_text(std::span<const RunResult> results, std::size_t lines_max, const Page& page);
+// `more` is as for variants_text(), and always shown.
+std::string topics_text(std::span<const RunResult> results, std::size_t lines_max, const Page& page,
+                        const TableRows& more = {});
 
 }  // namespace orrery

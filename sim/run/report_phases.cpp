@@ -126,6 +126,18 @@ std::string stacked_text(const TableRows& rows) {
   return text;
 }
 
+// As many tables as `count` columns need on the page. rows_of(first, last) gives the stacked rows of those columns.
+std::string split_text(std::size_t count, const Page& page, const auto& rows_of) {
+  std::string text;
+  for (std::size_t first = 0; first < count;) {
+    std::size_t last = count;
+    while (last > first + 1 && stacked_width(rows_of(first, last)) > page.width) --last;
+    text += (first == 0 ? "" : "\n") + stacked_text(rows_of(first, last));
+    first = last;
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string phases_text(std::span<const RunResult> results, const Page& page) {
@@ -137,17 +149,11 @@ std::string phases_text(std::span<const RunResult> results, const Page& page) {
   const TableRows whole = phase_rows(results, 0, count, false);
   if (whole.size() == 2) return {};
   if (!page.breaks || table_width(whole) <= page.width) return table_text(whole);
-  std::string text;
-  for (std::size_t first = 0; first < count;) {
-    std::size_t last = count;
-    while (last > first + 1 && stacked_width(phase_rows(results, first, last, true)) > page.width) --last;
-    text += (first == 0 ? "" : "\n") + stacked_text(phase_rows(results, first, last, true));
-    first = last;
-  }
-  return text;
+  return split_text(count, page,
+                    [&](std::size_t first, std::size_t last) { return phase_rows(results, first, last, true); });
 }
 
-std::string variants_text(std::span<const RunResult> results, const Page& page) {
+std::string variants_text(std::span<const RunResult> results, const TableRows& more, const Page& page) {
   // Where a variant's faults are others, so may its phases be: then they go by their names.
   const bool is_same_everywhere = have_same_phases(results);
   std::vector<PhaseFinding> phases;
@@ -169,16 +175,14 @@ std::string variants_text(std::span<const RunResult> results, const Page& page) 
     return found == result.phases.end() ? nullptr : &*found;
   };
 
-  TableRows rows{std::vector<std::string>(phases.size() > 1 ? 2 : 1)};
+  TableRows rows{std::vector<std::string>(2)};
   for (const RunResult& result : results) rows.front().push_back(result.variant);
   for (const MetricFinding& metric : told_metrics(results)) {
     bool is_named = false;
     for (std::size_t i = 0; i < phases.size(); ++i) {
-      std::vector<std::string> row{is_named ? "" : name_text(metric)};
-      if (phases.size() > 1)
-        row.push_back(is_same_everywhere ? fmt::format("{}, {} to {}", phases[i].heading(),
-                                                       moment_text(phases[i].begin), moment_text(phases[i].end))
-                                         : phases[i].heading());
+      std::vector<std::string> row{is_named ? "" : name_text(metric), phases.size() > 1 ? phases[i].heading() : ""};
+      if (phases.size() > 1 && is_same_everywhere)
+        row[1] += fmt::format(", {} to {}", moment_text(phases[i].begin), moment_text(phases[i].end));
       bool has_figure = false;
       for (const RunResult& result : results) {
         const PhaseFinding* phase = find_phase(result, i);
@@ -191,9 +195,18 @@ std::string variants_text(std::span<const RunResult> results, const Page& page) 
       rows.push_back(std::move(row));
     }
   }
+  rows.insert(rows.end(), more.begin(), more.end());
   if (rows.size() == 1) return {};
-  const bool is_too_wide = page.breaks && table_width(rows) > page.width;
-  return is_too_wide && is_same_everywhere ? phases_text(results, page) : table_text(rows);
+  if (!page.breaks || table_width(rows) <= page.width) return table_text(rows);
+  return split_text(results.size(), page, [&](std::size_t first, std::size_t last) {
+    TableRows stacked;
+    for (const std::vector<std::string>& row : rows) {
+      if (!row[0].empty()) stacked.push_back({row[0]});
+      stacked.push_back({"  " + row[1]});
+      for (std::size_t i = first; i < last; ++i) stacked.back().push_back(row[2 + i]);
+    }
+    return stacked;
+  });
 }
 
 namespace {

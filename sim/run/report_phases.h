@@ -7,6 +7,7 @@
 
 #include "run/result.h"
 #include "run/terminal.h"
+#include "run/text_table.h"
 
 namespace orrery {
 
@@ -14,8 +15,8 @@ namespace orrery {
 // no phases, and where those of the variants are not the same. On a page that breaks, a table that is too wide has its
 // metrics on lines of their own and, where that is not enough, is cut into several.
 std::string phases_text(std::span<const RunResult> results, const Page& page);
-// The same with a column a variant and a row a phase of each metric; where that is too wide, as phases_text has it.
-std::string variants_text(std::span<const RunResult> results, const Page& page);
+// The same with a column a variant and a row a phase of each metric. `more` are further rows, each with two labels.
+std::string variants_text(std::span<const RunResult> results, const TableRows& more, const Page& page);
 // A line a breaker that opened; where there are many, a line for all of a group of nodes. Empty where none opened.
 std::string breakers_text(std::span<const RunResult> results, const Page& page);
 

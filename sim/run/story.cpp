@@ -67,7 +67,8 @@ void Story::on_start(const RunInfo& info) {
     group_of_.push_back(group->second);
     ++leadership_[group->second].size;
     const NodeKind* its_kind = find_node_kind(node.kind);
-    is_consumer_.push_back(its_kind != nullptr && originates_requests(*its_kind) && !its_kind->has_operations);
+    is_internal_.push_back(its_kind != nullptr && (originates_requests(*its_kind) || its_kind->server) &&
+                           !its_kind->has_operations);
   }
   outages_.emplace(group_of_, clock_);
   retries_.emplace(info, group_of_);
@@ -111,7 +112,7 @@ inline void Story::follow(const Record& record) {
       pending_narrators_.push_back(narrator.get());
   if (!is_of_operation(record.kind)) return;
   follow_read(record);
-  if (index(record.node) < is_consumer_.size() && is_consumer_[index(record.node)]) return;
+  if (index(record.node) < is_internal_.size() && is_internal_[index(record.node)]) return;
   if (const auto told = outages_->follow(record)) tell_outage(*told);
 }
 

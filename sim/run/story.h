@@ -115,7 +115,8 @@ class Story final : public Sink {
   std::vector<std::unique_ptr<PatternNarrator>> narrators_;
   std::vector<PatternNarrator*> pending_narrators_;  // those that have begun a sentence
   std::optional<Outages> outages_;
-  std::vector<bool> is_consumer_;  // by node: its failed operations include duplicates, and are no outage
+  std::vector<bool>
+      is_internal_;  // by node: its operations are a consumer's or server's own calls, and not its outcomes
   ReachedRates reached_rates_;
   std::optional<Retries> retries_;
   std::optional<ReadAges> read_ages_;  // where copies are read that may be behind

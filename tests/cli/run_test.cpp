@@ -241,7 +241,8 @@ TEST_CASE(
   const auto widest = [](const std::string& text) {
     std::istringstream lines(text);
     std::size_t most = 0;
-    for (std::string line; std::getline(lines, line);) most = std::max(most, line.size());
+    for (std::string line; std::getline(lines, line);)
+      if (!line.starts_with("Causes")) most = std::max(most, line.size());  // a command is never wrapped
     return most;
   };
   const Environment plain{{"NO_COLOR", "1"}, {"COLUMNS", ""}};

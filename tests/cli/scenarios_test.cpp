@@ -43,7 +43,7 @@ void check_readable(const std::string& out) {
   int repeats = 0;
   for (std::string line; std::getline(lines, line);) {
     INFO(line);
-    CHECK(line.size() <= 100);
+    if (!line.starts_with("Causes")) CHECK(line.size() <= 100);  // a command is never wrapped
     std::smatch match;
     if (!std::regex_match(line, match, kStoryLine)) continue;
     CHECK_FALSE(std::regex_search(match.str(1), kOdd));
@@ -93,7 +93,7 @@ TEST_CASE("every shipped scenario holds what it expects at a second seed, and sa
     const std::size_t at = outcome.out.rfind(last_line_of_story);
     REQUIRE(at != std::string::npos);
     const std::string end = outcome.out.substr(at + last_line_of_story.size());
-    CHECK(std::count(end.begin(), end.end(), '\n') <= 30);
+    CHECK(std::count(end.begin(), end.end(), '\n') <= 40);
     CHECK(end.find("Nothing was measured") == std::string::npos);
     CHECK(end.find("ended too early") == std::string::npos);
   }

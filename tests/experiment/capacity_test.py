@@ -72,7 +72,7 @@ class CapacityTest(BatchTest):
             "metric: success_rate, of: user, at_least: 99.9%", seeds="1..10")
         self.assertTrue(low <= exact <= high < low + 20, (low, exact, high))
         self.assertTrue(low <= found < high)
-        self.assertIn("server saturates first", text)
+        self.assertIn("server is the busiest group", text)
         self.assertIn("the limit lies between", self.read("r/report.html").decode())
 
     @suite.long
@@ -89,7 +89,7 @@ class CapacityTest(BatchTest):
         file = self.queue(20, 130, 1, "500ms")
         self.assertAlmostEqual(self.json("run", file)["runs"][0]["load"]["growing_queues"]["server"], 30, delta=10)
         text = " ".join(self.orrery("run", file).stdout.split())
-        self.assertRegex(text, r"server is the bottleneck.*the queue of server is still growing")
+        self.assertIn("server is saturated", text)
         self.assertRegex(text, r"ms \(without the \d\d% that failed\)")
         text = " ".join(self.batch("--vary", "system.user.arrivals.rate=50/s,130/s").stdout.split())
         self.assertIn("The queue of server is still growing when the runs end at 130/s.", text)

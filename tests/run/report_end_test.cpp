@@ -136,7 +136,7 @@ TEST_CASE(
   CHECK(sentence_text(outline_of({&silent, 1}).sentence, {&run, 1}).empty());
 }
 
-TEST_CASE("however much there is to tell, an end has thirty lines, and what failed comes first") {
+TEST_CASE("however much there is to tell, an end has at most thirty lines, and what failed comes first") {
   std::vector<RunResult> results{ended("patient", {}), ended("hedged", {})};
   for (RunResult& result : results) {
     result.fingerprint = "00112233445566778899aabbccddeeff";
@@ -156,7 +156,7 @@ TEST_CASE("however much there is to tell, an end has thirty lines, and what fail
   results[1].invariants = {
       {"one-vote-per-term", "one vote a term", 9, {{Instant::at(2_s), "server-1", "votes twice"}}, 4}};
   const std::string text = end_text({}, results, {}, Paint(), {});
-  CHECK(std::count(text.begin(), text.end(), '\n') == kEndLines);
+  CHECK(static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) <= kEndLines);
   const std::string goldens = ORRERY_SOURCE_DIR "/tests/run/golden/";
   check_golden_text(goldens + "end.txt", text);
   check_golden_text(goldens + "short_end.txt", short_end_text(results, {}, Paint(), {}));

@@ -14,6 +14,7 @@
 #include "frontend/loading.h"
 #include "kit/program_binding.h"
 #include "run/comparisons.h"
+#include "run/findings_text.h"
 #include "run/launch.h"
 #include "run/narrator.h"
 #include "run/programs.h"
@@ -157,17 +158,25 @@ std::string trace_path(const RunOptions& options, const Scenario& scenario, bool
 // Narrates while it runs, unless only the result is wanted.
 tl::expected<RunResult, RunError> run_in_child(const Scenario& scenario, const RunRequest& request,
                                                const RunOptions& options, const std::string& trace,
-                                               const std::string& heading, const Paint& paint) {
+                                               std::span<const RunResult> earlier, std::size_t variant_count,
+                                               const Paint& paint) {
+  constexpr std::size_t kRowsOfAll = 40, kFrameRows = 4, kRowsLeast = 5;
+  const bool is_abridged = variant_count > 1 && !options.narration && !options.verbose;
+  const std::string heading = heading_text(scenario, earlier.empty(), options, paint);
   return launch([&]() -> tl::expected<RunResult, std::string> {
     if (options.json) return run_file::run_traced(scenario, request, trace);
     RunRequest told = request;
-    Heading title(options.quiet ? heading : heading + "\n");
+    Heading title(options.quiet || is_abridged ? heading : heading + "\n");
     told.sinks.push_back(&title);
-    Narrator narrator(options.verbose ? Weight::detail : Weight::story, paint, run_page(options),
-                      [](std::string_view text) {
-                        print(text);
-                        std::fflush(stdout);
-                      });
+    Narrator narrator(
+        options.verbose ? Weight::detail : Weight::story, paint, run_page(options),
+        [](std::string_view text) {
+          print(text);
+          std::fflush(stdout);
+        },
+        options.narration ? 0 : Narrator::kLineLimit);
+    if (is_abridged)
+      narrator.abridge(std::max(kRowsOfAll / variant_count, kRowsLeast + kFrameRows) - kFrameRows, earlier);
     if (!options.quiet) told.sinks.push_back(&narrator);
     return run_file::run_traced(scenario, told, trace);
   });
@@ -178,14 +187,33 @@ std::string quoted_argument(const std::string& text) {
   return word == text ? "'" + text + "'" : word;
 }
 
-std::string replay_command(const RunOptions& options, const Scenario& scenario, std::uint64_t seed) {
-  std::string command = "orrery run " + shell_word(options.scenario) + binding_options();
+std::string scenario_arguments(const RunOptions& options, const Scenario& scenario, std::uint64_t seed) {
+  std::string command = shell_word(options.scenario) + binding_options();
   if (!options.as.empty()) command += " --as " + quoted_argument(options.as);
   command += fmt::format(" --seed {}", seed);
   if (!scenario.variant.empty()) command += " --variant " + scenario.variant;
   for (const std::string& change : options.set) command += " --set " + quoted_argument(change);
-  if (!options.until.empty()) command += " --until " + shell_word(options.until);
   return command;
+}
+
+std::string replay_command(const RunOptions& options, const Scenario& scenario, std::uint64_t seed) {
+  return "orrery run " + scenario_arguments(options, scenario, seed) +
+         (options.until.empty() ? "" : " --until " + shell_word(options.until));
+}
+
+std::string result_text(const RunOptions& options, const Plan& plan, Outline outline,
+                        std::span<const RunResult> results, std::span<const ExpectationFinding> comparisons,
+                        const Paint& paint) {
+  std::string text = findings_block(results, false, paint, run_page(options));
+  for (std::size_t i = 0; i < results.size(); ++i) {
+    if (std::ranges::none_of(results[i].findings, is_notable)) continue;
+    if (plan.scenarios[i].result.texts.empty()) outline.sentence = {};
+    if (options.text.empty())  // a rerun has no scenario file to name
+      text +=
+          fmt::format("Causes       orrery explain {}\n", scenario_arguments(options, plan.scenarios[i], options.seed));
+    break;
+  }
+  return text + end_text(outline, results, comparisons, paint, run_page(options));
 }
 
 ExitCode report_error(const RunError& error, const RunOptions& options, const Scenario& scenario) {
@@ -280,15 +308,13 @@ ExitCode run(const RunOptions& asked) {
   const Outline outline = outline_of(plan->scenarios);
   RunRequest request = plan->request;
   request.outline = &outline;
-  if (!options.json && !options.metrics && options.trace.empty())
-    request.detail = options.quiet ? RunDetail::verdict : RunDetail::outline;
+  if (options.quiet && !options.json && !options.metrics && options.trace.empty()) request.detail = RunDetail::verdict;
   ExitCode code = ExitCode::held;
   std::vector<RunResult> results;
   std::string run_files;
   for (const Scenario& scenario : plan->scenarios) {
-    const std::string heading = heading_text(scenario, results.empty(), options, paint);
     const std::string trace = trace_path(options, scenario, several);
-    auto result = run_in_child(scenario, request, options, trace, heading, paint);
+    auto result = run_in_child(scenario, request, options, trace, results, plan->scenarios.size(), paint);
     if (!result) return report_error(result.error(), options, scenario);
     report_programs(*result, options, scenario);
     if (!options.json) *result = outline.faults.reworded(*std::move(result));
@@ -314,7 +340,7 @@ ExitCode run(const RunOptions& asked) {
            std::ranges::any_of(results, [](const RunResult& one) { return one.program_failure.has_value(); }))
     print(short_end_text(results, comparisons, paint, run_page(options)) + run_files);
   else
-    print(end_text(outline, results, comparisons, paint, run_page(options)) + run_files);
+    print(result_text(options, *plan, outline, results, comparisons, paint) + run_files);
   for (const RunResult& result : results)
     if (!result.run_file_error.empty()) complain(result.run_file_error, "run");
   if (options.fingerprint.empty() || results.front().fingerprint == options.fingerprint) return code;

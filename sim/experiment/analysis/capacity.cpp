@@ -8,6 +8,7 @@
 
 #include "experiment/planning/levels.h"
 #include "experiment/planning/values.h"
+#include "run/bottleneck.h"
 #include "run/metrics.h"
 
 namespace orrery::experiment {
@@ -72,8 +73,9 @@ class Line {
     std::string text = fmt::format("The {} {} that meets it is {}; the limit lies between {} and {} (95% interval).",
                                    is_largest ? "largest" : "smallest", name, value_at(missed - 1), near, far);
     if (const NamedGroup& busiest = summary_.bottlenecks[levels_[missed]]; !busiest.group.empty())
-      text += fmt::format(" {} saturates first: at {} it is {:.0f}% utilised.", busiest.group, value_at(missed),
-                          100 * busiest.mean);
+      text += fmt::format(" {} {}: at {} it is {:.0f}% utilised.", busiest.group,
+                          busiest.mean >= kNearlySaturated ? "saturates first" : "is the busiest group",
+                          value_at(missed), 100 * busiest.mean);
     return text;
   }
 
