@@ -84,15 +84,39 @@ TEST_CASE("event cards: a read model's lag is the same on its card, diagram and 
   }
 }
 
-TEST_CASE("event cards: a missed change is shown as missed from then on, with its cause") {
+TEST_CASE("event cards: a missed change is shown as missed from then on") {
   EventRun run("cqrs/write-and-publish", "told-once", "2500ms");
   const std::int64_t lost = run.ledger("page", "data_lost");
   CHECK(run.losses(run.at(1900)).empty());
   CHECK(run.reader.at(run.at(1900)).settings.at("orders").at(0).text == "commits first and publishes later");
-  CHECK(run.losses(run.end()) ==
-        fmt::format("page has missed {} changes, because orders sends an event only from memory", lost));
+  CHECK(run.losses(run.end()) == fmt::format("page has missed at least {} changes", lost));
   CHECK_THAT(picture::diagrams_of(run.file).at(0).source->at(run.end()).summary,
              Catch::Contains(fmt::format(" {} missed", lost)) && !Catch::Contains("caught up"));
+}
+
+TEST_CASE("event cards: a count in mid-run is that of a run that ends there") {
+  const std::string mailer = ORRERY_SOURCE_DIR "/tests/presentation/discarding-mailer.yaml";
+  EventRun whole(mailer, "", "6s");
+  for (const std::int64_t time : {1730, 3000, 5000}) {
+    const EventRun cut(mailer, "", fmt::format("{}ms", time));
+    CHECK_THAT(whole.card("mailer", whole.at(time)),
+               Catch::Contains(fmt::format("{} messages lost", cut.ledger("mailer", "data_lost"))) &&
+                   !Catch::Contains("dead-lettered"));
+  }
+  EventRun view("cqrs/checkpoint", "position-first", "4s");
+  const EventRun cut("cqrs/checkpoint", "position-first", "3500ms");
+  const RunResult result = cut.file.result().value_or(RunResult());
+  const auto page = std::ranges::find(result.data.accounts, "page", &DataAccount::group);
+  CHECK_THAT(view.card("page", view.at(3500)),
+             Catch::Contains(fmt::format("|{} changes applied|", page->kept)) && Catch::Contains("|at least "));
+}
+
+TEST_CASE("event cards: no sentence names a setting that its group lacks") {
+  EventRun run(ORRERY_SOURCE_DIR "/tests/presentation/discarding-mailer.yaml", "", "3s");
+  std::string said;
+  for (const Condition& condition : run.reader.at(run.end()).conditions) said += condition.text + "\n";
+  CHECK_THAT(said, Catch::Contains("gateway is at its limit of retries") && Catch::Contains("mailer has discarded"));
+  CHECK_THAT(said, !Catch::Contains("budget") && !Catch::Contains("poison"));
 }
 
 TEST_CASE("event cards: a view that waits at gaps or remembers them misses nothing") {
@@ -112,7 +136,7 @@ TEST_CASE("event cards: losses and duplicates are those of the ledger (long)") {
            {"publish-subscribe/fail-over", "leader", "9s", "mailer", "data_lost", "messages lost"},
            {"publish-subscribe/away-for-too-long", "short", "25s", "reporter", "data_lost", "messages lost"},
            {"publish-subscribe/old-command", "retained", "90s", "gate", "data_duplicated", "processed again"},
-           {"event-sourcing/refused-transfer", "ticked", "7s", "clerk", "data_lost", "event lost"}}) {
+           {"event-sourcing/refused-transfer", "ticked", "7s", "clerk", "data_lost", "write lost"}}) {
     INFO(one.scenario);
     EventRun run(one.scenario, one.variant, one.until);
     CHECK_THAT(run.card(one.group, run.end()),

@@ -17,9 +17,13 @@ using picture::Colour;
 using picture::Ink;
 using picture::Subject;
 
+// What a text says, where another contributor or the drawing depends on it.
+enum class Fact : std::uint8_t { other, down, breaker, breaker_count, failing_fast, retry_load };
+
 struct Text {
   std::string text = {};
   Ink ink = Ink::quiet;
+  Fact fact = Fact::other;
 };
 
 constexpr bool is_emphasised(Ink ink) { return ink != Ink::quiet && ink != Ink::serving && ink != Ink::text; }
@@ -118,6 +122,7 @@ struct Condition {
   std::string text = {};  // without a full stop
   std::string group = {};
   bool is_dated = false;  // it says when, or after what, so the headline puts no past fault before it
+  Fact fact = Fact::other;
 };
 
 struct Content {
@@ -131,6 +136,7 @@ struct Content {
   std::vector<Flight> flights = {};
   std::vector<Wall> walls = {};
   std::vector<Condition> conditions = {};
+  std::string closing = {};  // at the end of a run: the summary of its findings, which replaces the conditions
 };
 
 }  // namespace orrery::scene

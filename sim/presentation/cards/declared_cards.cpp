@@ -8,6 +8,7 @@
 #include "presentation/theme.h"
 #include "run/state_text.h"
 #include "run_file/looks.h"
+#include "services/calls/breaker/breaker_events.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::scene {
@@ -26,7 +27,8 @@ Text state_word(const CardInput& input, const NodeKind& kind, NodeId node) {
     if (word == nullptr || (!state.text.empty() && word->standing <= standing)) continue;
     if (field.weight == Weight::detail && word->standing == Standing::serving) continue;
     standing = word->standing;
-    state = {run_file::caption_of(input.file.info(), field, shown->value), picture::ink_of(standing)};
+    state = {run_file::caption_of(input.file.info(), field, shown->value), picture::ink_of(standing),
+             field.name == calls::kBreaker.name ? Fact::breaker : Fact::other};
   }
   return state;
 }
@@ -105,10 +107,12 @@ Text group_state(const CardInput& input, const CardGroup& group, const Content& 
       holders[{state.ink, state.text}].push_back(node);
   if (holders.empty()) return {};
   const auto& [state, nodes] = *holders.rbegin();
-  if (nodes.size() == group.nodes.size()) return {std::string(state.second), state.first};
+  const Text& first = content.nodes[index(nodes[0])].state;
+  if (nodes.size() == group.nodes.size()) return first;
   if (state.first == Ink::in_charge && nodes.size() == 1) return {phrase::node(input.file, nodes[0]) + " leads"};
   return {fmt::format("{} of {} {}", nodes.size(), group.nodes.size(), state.second),
-          state.first == Ink::in_charge ? Ink::quiet : state.first};
+          state.first == Ink::in_charge ? Ink::quiet : state.first,
+          first.fact == Fact::breaker ? Fact::breaker_count : Fact::other};
 }
 
 }  // namespace

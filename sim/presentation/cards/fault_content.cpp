@@ -50,9 +50,10 @@ FaultPhrases node_fault_phrases(const run_file::RunFile& file, const gui::FaultS
   const std::string who = phrase::nodes(file, fault.hit);
   const std::string_view is = fault.hit.size() == 1 ? "is" : "are", s = fault.hit.size() == 1 ? "s" : "";
   if (verb == "slow") {
-    std::string_view factor = options.value("factor");
-    const std::string how = factor.starts_with("0") ? "faster" : fmt::format("{} times slower", factor);
-    const std::string label = factor.starts_with("0") ? "faster" : fmt::format("{}× slower", factor);
+    const std::string factor(options.value("factor"));
+    const bool is_faster = std::strtod(factor.c_str(), nullptr) < 1;
+    const std::string how = is_faster ? "faster" : fmt::format("{} times slower", factor);
+    const std::string label = is_faster ? "faster" : fmt::format("{}× slower", factor);
     for (const std::string_view what : {"cpu", "disk", "network"})
       if (options.has(what))
         return {fmt::format("The {}{} of {} {} {}", what == "cpu" ? "CPU" : what, s.empty() ? "s" : "", who, is, how),
@@ -160,7 +161,6 @@ bool has_lost_disk(const CardInput& input, NodeId node) {
 
 // A role such as "leader" stays the state, with the fault below it.
 void mark_card(Card& card, const Text& fault) {
-  if (card.state.text.starts_with(fault.text)) return;
   if (card.state.text.empty())
     card.state = fault;
   else if (card.state.ink == Ink::quiet || card.state.ink == Ink::serving)
@@ -170,9 +170,9 @@ void mark_card(Card& card, const Text& fault) {
 }
 
 void mark_stopped(Card& card, std::string_view why) {
-  if (!card.state.text.starts_with(why))
-    card.state.text = why == "paused" && !card.state.text.empty() ? "paused, " + card.state.text : std::string(why);
+  card.state.text = why == "paused" && !card.state.text.empty() ? "paused, " + card.state.text : std::string(why);
   card.state.ink = Ink::down;
+  card.state.fact = why == "down" ? Fact::down : Fact::other;
 }
 
 }  // namespace
@@ -180,7 +180,6 @@ void mark_stopped(Card& card, std::string_view why) {
 void add_faults(const CardInput& input, Content& content) {
   std::set<std::string> said;
   const auto say = [&](std::string sentence, NodeId node) {
-    if (sentence.starts_with("all ") || sentence.starts_with("both ")) sentence[0] = sentence[0] == 'a' ? 'A' : 'B';
     if (!sentence.empty() && said.insert(sentence).second)
       content.conditions.push_back(
           {Condition::Rank::fault, sentence, node == kNoNode ? "" : input.file.info().nodes[index(node)].group});
@@ -227,6 +226,7 @@ void add_faults(const CardInput& input, Content& content) {
 
 void mark_faulty_nodes(const CardInput& input, Content& content) {
   std::map<NodeId, Text> labels;
+  std::set<std::pair<NodeId, std::string>> marked;
   for (const gui::FaultSpan* fault : input.faults) {
     if (fault->hit.empty()) continue;
     const Text label = node_fault_phrases(input.file, *fault).label;
@@ -237,7 +237,7 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
         mark_card(content.nodes[index(node)], {"restarted", Ink::good});
       if (!input.state(node).up || (label.text.empty() && !is_draining)) continue;
       labels[node] = is_draining ? Text{"shutting down", Ink::undecided} : label;
-      mark_card(content.nodes[index(node)], labels[node]);
+      if (marked.emplace(node, labels[node].text).second) mark_card(content.nodes[index(node)], labels[node]);
     }
   }
   for (const CardGroup& group : input.groups) {

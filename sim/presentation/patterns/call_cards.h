@@ -53,6 +53,14 @@ inline void put_after_warnings(Card& card, Part part) {
   card.parts.insert(std::ranges::find_if(card.parts, is_routine), std::move(part));
 }
 
+// `now` if none of the group has crashed yet. A crash cannot explain what was already wrong at this event.
+inline RecordId first_crash(const RunInput& input, const GroupSpec& group, RecordId now) {
+  constexpr std::size_t kSearched = 100;
+  for (const run_file::Event& crash : input.file.events_of(RecordKind::crashed, kNoName, RecordId{1}, kSearched))
+    if (std::ranges::binary_search(group.nodes, crash.record.node)) return std::min(crash.record.id, now);
+  return now;
+}
+
 // The latest `configure` that has reached the group, after which its policies may differ from the scenario's.
 inline const gui::FaultSpan* reconfiguration_of(const RunInput& input, const GroupSpec& group, RecordId now) {
   const std::vector<gui::FaultSpan>& faults = input.marks.faults();

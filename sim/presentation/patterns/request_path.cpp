@@ -94,9 +94,9 @@ class RequestPath final : public Contributor {
       return part.is_filler || (part.label.ink == Ink::undecided && part.type != Part::Type::text);
     });
     for (Part& part : card.parts) {
-      const bool is_partition = part.type == Part::Type::log && part.label.text.find(' ') == std::string::npos;
+      const bool is_one_row = part.type == Part::Type::log && part.label.text.size() <= 4;
       if (part.label.ink == Ink::quiet && part.type != Part::Type::rows && part.type != Part::Type::owned &&
-          !is_partition)
+          !is_one_row)
         part = {.label = part.label, .is_filler = true};
     }
   }

@@ -107,7 +107,7 @@ double draw_settings(Sheet& sheet, std::span<const Text> settings, const Rect& r
   constexpr double kRuleGap = 4, kLeading = 15;
   std::vector<std::string> lines;
   const auto height = [](std::size_t count) { return kRuleGap + kLeading * static_cast<double>(count); };
-  for (const auto& [setting, ink] : settings) {
+  for (const auto& [setting, ink, fact] : settings) {
     if (!lines.empty() && text_width(fmt::format("{} · {}", lines.back(), setting), kBody) <= room.width) {
       lines.back().append(" · ").append(setting);
       continue;
@@ -161,7 +161,7 @@ Card card_of(const Place& place, const SceneGroup& group, const Content& content
                    ? Text{group.name_of(shown) + " leads"}
                    : Text{fmt::format("{} {}", group.name_of(shown), card.state.text), card.state.ink};
   if (const auto down = std::ranges::find(place.nodes, Ink::down, ink);
-      down != place.nodes.end() && *down != shown && content.nodes[index(*down)].state.text.starts_with("down"))
+      down != place.nodes.end() && *down != shown && content.nodes[index(*down)].state.fact == Fact::down)
     card.parts.insert(card.parts.begin(), {.label = {group.name_of(*down) + " is down", Ink::refusing}});
   return card;
 }

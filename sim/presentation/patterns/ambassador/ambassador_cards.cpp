@@ -65,7 +65,7 @@ class AmbassadorCards final : public Contributor {
             {Condition::Rank::fault,
              fmt::format("The certificate of {} expired at {}: open connections work on, but new handshakes fail",
                          group.name, phrase::duration(span.from.since_start())),
-             group.name});
+             group.name, true});
     }
   }
 

@@ -47,6 +47,9 @@ constexpr RateSign kRateSigns[] = {
     {strangler::kDriftMended, Ink::good, "repairs {}"},
     {strangler::kChangeCopied, Ink::quiet, "replicates {}"},
     {calls::kCacheHit, Ink::quiet, "cache hits {}"}};
+// A proxy's `limits.retries` records the same event as a budget.
+constexpr RateSign kRetryLimitSign{calls::kBudgetRefused, Ink::undecided, "limit denies retries, {}",
+                                   "{} is at its limit of retries"};
 
 double ratio_of(std::int64_t part, std::int64_t whole) {
   return static_cast<double>(part) / static_cast<double>(std::max<std::int64_t>(1, whole));
@@ -83,7 +86,10 @@ class PolicyCards final : public Contributor {
       const Moment moment{group, frame, activity, content};
       show_update(moment);
       show_compensations(moment);
-      for (const RateSign& sign : kRateSigns) show_rate(moment, sign);
+      const bool has_budget =
+          std::ranges::any_of(group.values.calls(), [](const Call& call) { return call.policies.has("retry_budget"); });
+      for (const RateSign& sign : kRateSigns)
+        show_rate(moment, sign.event == kRetryLimitSign.event && !has_budget ? kRetryLimitSign : sign);
       show_held_workers(moment);
       show_late_answers(moment);
       contends(group) ? show_contention(moment) : show_hidden_failures(moment);
@@ -104,8 +110,8 @@ class PolicyCards final : public Contributor {
     Content& content;
 
     std::string rate(std::int64_t count) const { return phrase::rate(activity.rate(count)); }
-    void say(std::string text, Condition::Rank rank = Condition::Rank::transition) const {
-      content.conditions.push_back({rank, std::move(text), group.name});
+    void say(std::string text, Condition::Rank rank = Condition::Rank::transition, Fact fact = Fact::other) const {
+      content.conditions.push_back({.rank = rank, .text = std::move(text), .group = group.name, .fact = fact});
     }
     // On each card whose nodes have a count.
     template <class Count>
@@ -146,7 +152,8 @@ class PolicyCards final : public Contributor {
     for (const gui::FaultSpan* fault : input_.marks.inForce(now.frame.event))
       for (const Link& link : now.group.links) {
         if (link.call == nullptr || fault->verb != name_id("slow") ||
-            std::ranges::find_first_of(fault->hit, link.to->nodes) == fault->hit.end())
+            std::ranges::find_first_of(fault->hit, link.to->nodes) == fault->hit.end() ||
+            (now.group.values.calls().size() > 1 && now.activity.between(now.group.nodes, link.to->nodes).calls() == 0))
           continue;
         now.content.links.push_back({now.group.name, link.to->name, {"holds the workers", Ink::slow}});
         return now.say(fmt::format("Calls to {} hold the workers of {}", link.to->name, now.group.name));
@@ -359,7 +366,8 @@ class PolicyCards final : public Contributor {
       const bool is_news = replication_of(*link.to->kind) == StoreRole::Replication::none &&
                            now.activity.count(calls::kAttempted, now.group.nodes) > 0;
       if (is_news && factor >= 1.7 && all.sent > all.retries)
-        now.say(fmt::format("Retries multiply the load on {} by {:.1f}", link.to->name, factor));
+        now.say(fmt::format("Retries multiply the load on {} by {:.1f}", link.to->name, factor),
+                Condition::Rank::transition, Fact::retry_load);
       else if (is_news)
         now.say(fmt::format("{} retries the calls that {}", now.group.name,
                             all.endings.main_failure() == Ending::timeout ? "time out" : "fail"));
@@ -393,7 +401,7 @@ class PolicyCards final : public Contributor {
         ++layers;
       }
       if (layers < 2) continue;
-      std::erase_if(content.conditions, [](const Condition& one) { return one.text.starts_with("Retries multiply"); });
+      std::erase_if(content.conditions, [](const Condition& one) { return one.fact == Fact::retry_load; });
       content.conditions.push_back(
           {Condition::Rank::transition,
            fmt::format("Retries in {} layers multiply the load on {} by {:.0f}", layers, last->name, factor),

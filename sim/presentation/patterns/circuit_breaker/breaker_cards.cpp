@@ -48,8 +48,8 @@ class BreakerCards final : public Contributor {
       for (const Link& link : group.links) {
         if (link.call == nullptr) continue;
         const bool is_declared = link.call->policies.has("breaker");
-        links_.push_back(
-            {&group, link.to, is_declared ? BreakerSettings(link.call->policies) : BreakerSettings(), is_declared});
+        links_.push_back({&group, link.to, is_declared ? BreakerSettings(link.call->policies) : BreakerSettings(),
+                          is_declared, link.call->policies.has("fallback")});
       }
   }
 
@@ -75,6 +75,7 @@ class BreakerCards final : public Contributor {
     const GroupSpec *from, *to;
     BreakerSettings settings;
     bool is_declared;  // otherwise only a reconfiguration can add a breaker
+    bool has_fallback;
   };
   static constexpr std::int64_t kCellsMax = 10;
 
@@ -148,7 +149,7 @@ class BreakerCards final : public Contributor {
   }
 
   // What follows "The breaker"; empty while it is closed and all is well.
-  static std::string predicate(const BreakerView& view, Instant time) {
+  static std::string predicate(const BreakerView& view, const BreakerSettings& settings, Instant time) {
     constexpr Duration kNews = Duration::seconds(2);
     const Duration age = time - view.phase.change.time;
     switch (view.phase.state) {
@@ -163,8 +164,11 @@ class BreakerCards final : public Contributor {
       case BreakerState::closed: break;
     }
     if (view.phase.change.name == calls::kBreakerClosed.id() && age < kNews)
-      return "has closed again: its probes succeeded";
-    return view.failed + view.slow > 0 ? "is still closed: " + view.evidence() : "";
+      return "has closed again: enough probes succeeded";
+    if (view.failed + view.slow == 0) return {};
+    const bool is_below = view.slow == 0 && !reaches(view.failed, view.calls, settings.failure_rate);
+    return "is still closed: " + view.evidence() +
+           (is_below ? ", below its threshold of " + phrase::percent(settings.failure_rate) : "");
   }
 
   static bool is_ignoring_slowness(const BreakerView& view, const BreakerSettings& settings) {
@@ -174,9 +178,13 @@ class BreakerCards final : public Contributor {
                                          }) > view.calls;
   }
 
+  static double error_rate_of(const GroupSpec& group) {
+    return group.kind->name == "service" ? group.values.number("error_rate") : 0;
+  }
+
   // The tail of a binomial distribution.
   static void say_chance_of_reopening(const Guarded& link, Content& content) {
-    const double rate = link.to->kind->name == "service" ? link.to->values.number("error_rate") : 0;
+    const double rate = error_rate_of(*link.to);
     const std::int64_t probes = link.settings.half_open_calls;
     if (rate <= 0 || rate >= 1) return;
     double closes = 0, term = std::pow(1 - rate, probes);
@@ -214,10 +222,13 @@ class BreakerCards final : public Contributor {
     for_each_card(*link.from, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
       const BreakerView& view =
           nodes.size() > 1 ? worst : *std::ranges::lower_bound(views, nodes[0], {}, &BreakerView::caller);
-      if (card.state.text.starts_with(is_small(input_.system) ? "breaker closed" : "breaker ")) card.state = {};
-      if (card.state.text.find(" breaker ") != std::string::npos) card.state = {};  // the link has this count
+      // The link has the count, and in a large system also the state.
+      if (card.state.fact == Fact::breaker_count ||
+          (card.state.fact == Fact::breaker &&
+           (!is_small(input_.system) || (view.phase.state == BreakerState::closed && !is_emphasised(card.state.ink)))))
+        card.state = {};
       if (view.position() != LinkNote::Switch::open)
-        std::erase_if(card.parts, [](const Part& part) { return part.label.text == "all requests fail fast"; });
+        std::erase_if(card.parts, [](const Part& part) { return part.label.fact == Fact::failing_fast; });
       if (!is_small(input_.system)) return;
       if ((view.calls > 0 || view.phase.countsProbes) && (is_subject || !view.is_closed()))
         put_first(card, window_part(view, link.settings));
@@ -236,19 +247,18 @@ class BreakerCards final : public Contributor {
     }
     content.links.insert(content.links.begin(), std::move(note));
 
-    std::string what = predicate(worst, frame.time);
-    if (what.starts_with("is still closed") && worst.slow == 0 &&
-        !reaches(worst.failed, worst.calls, link.settings.failure_rate))
-      what += fmt::format(", below its threshold of {}", phrase::percent(link.settings.failure_rate));
+    std::string what = predicate(worst, link.settings, frame.time);
     if (!is_subject && worst.is_closed()) return;
-    if (!worst.is_closed() && activity.count(calls::kFellBack, link.from->nodes) > 0)
+    if (!worst.is_closed() && link.has_fallback && activity.count(calls::kFellBack, link.from->nodes) > 0)
       what = worst.phase.state == BreakerState::forced_open
                  ? what + ", so not even a probe gets through"
                  : fmt::format("is {}, so calls get a fallback, except for a few probes",
                                phrase::spaced(breaker_state_text(worst.phase.state)));
     if (worst.phase.trips > 2 && !what.empty() && input_.marks.faults().empty())
-      what = fmt::format("has tripped {} times by chance, and {}", worst.phase.trips, what);
-    if (what.empty() && worst.opened != RecordId{}) {
+      what = fmt::format("has tripped {} times{}, and {}", worst.phase.trips,
+                         error_rate_of(*link.to) > 0 ? " by chance" : "", what);
+    const bool is_past = what.empty() && worst.opened != RecordId{};
+    if (is_past) {
       const BreakerView then = view_of(link, worst.caller, endpoint, worst.opened);
       what = fmt::format("{} at {}, because {}. It is closed now", then.phase.countsProbes ? "reopened" : "opened",
                          phrase::duration(then.phase.change.time.since_start()), then.evidence());
@@ -262,15 +272,16 @@ class BreakerCards final : public Contributor {
       });
     const std::string name =
         alike < std::ssize(views) ? "The breaker of " + phrase::node(input_.file, worst.caller)
-        : is_subject              ? "The breaker"
-                     : "The breaker on " + (endpoint == kNoNode ? link.to->name : phrase::node(input_.file, endpoint));
+        : is_subject && std::ranges::count(links_, true, &Guarded::is_declared) <= 1
+            ? "The breaker"
+            : "The breaker on " + (endpoint == kNoNode ? link.to->name : phrase::node(input_.file, endpoint));
     if (std::ranges::any_of(content.conditions, [&](const Condition& one) {
-          return one.text.starts_with(name + " ") && one.rank != Condition::Rank::steady;
+          return one.fact == Fact::breaker && one.group == link.to->name && one.rank != Condition::Rank::steady;
         }))
       return;
     content.conditions.push_back({what.empty() ? Condition::Rank::steady : Condition::Rank::transition,
                                   fmt::format("{} {}", name, what.empty() ? "is closed and lets calls through" : what),
-                                  link.to->name});
+                                  link.to->name, is_past, Fact::breaker});
   }
 
   const RunInput input_;

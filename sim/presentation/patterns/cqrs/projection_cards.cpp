@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "patterns/cqrs/cqrs_events.h"
+#include "presentation/patterns/call_cards.h"
 #include "presentation/patterns/cqrs/projection_model.h"
 #include "presentation/patterns/event_cards.h"
 
@@ -110,6 +111,15 @@ struct ProjectionCards {
     return {"caught up"};
   }
 
+  // The ledger can know of more. Where changes arrive out of order, some may yet be applied.
+  static std::string missed_text(const Progress& progress) {
+    return progress.late > 0 ? "some changes" : "at least " + counted(progress.missed, "change");
+  }
+
+  bool repeats_follow_crash(const Follower& one, const GroupSpec& crashed) const {
+    return one.progress.at(call_cards::first_crash(out.run, crashed, now)).repeated == 0;
+  }
+
   Parts view_parts(Nodes nodes, Card& card) const {
     const Follower& one = shown_for(nodes);
     const Progress progress = one.progress.at(now);
@@ -126,12 +136,12 @@ struct ProjectionCards {
            static_cast<double>(*rebuilt) / std::max(1.0, static_cast<double>(model.written(now)))});
     else if (model.recorded().count(cqrs::kRebuildEnded, nodes, now) > 0)
       parts.push_back({.label = {"serves the rebuilt view", Ink::good}});
-    const Text applied{counted(model.count(&Counts::applied, nodes.size() == 1 ? nodes : one.nodes, now), "change") +
-                       " applied"};
+    const Text applied{counted(progress.held, "change") +
+                       (nodes.size() < one.nodes.size() ? " applied by the group" : " applied")};
     if (progress.missed > 0)
-      parts.insert(parts.end(), {changes_around(progress.last_missed, one,
-                                                {counted(progress.missed, "change") + " missed", Ink::refusing}),
-                                 {.label = applied}});
+      parts.insert(parts.end(),
+                   {changes_around(progress.last_missed, one, {missed_text(progress) + " missed", Ink::refusing}),
+                    {.label = applied}});
     else
       parts.push_back(changes_around(progress.next, one, applied));
     if (const std::int64_t behind = model.behind(one, now); lags(one) && !has_one_key && out.is_up(nodes))
@@ -222,7 +232,7 @@ struct ProjectionCards {
     const GroupSpec& sender = *senders[0];
     const bool competes = sender.kind->consumer && sender.nodes.size() > 1 &&
                           !shares_work(*sender.kind, sender.values) && !sender.values.has("election");
-    if (!competes && sender.kind->consumer && out.frame.state.nodes[index(sender.nodes[0])].since > Instant::start())
+    if (!competes && sender.kind->consumer && repeats_follow_crash(shown_for(group.nodes), sender))
       return fmt::format("which {} resent from its last checkpoint", sender.name);
     return competes ? fmt::format("because every instance of {} publishes them", sender.name)
                     : fmt::format("since it does not detect duplicates from {}", sender.name);
@@ -234,16 +244,16 @@ struct ProjectionCards {
     const std::string name = out.name(one.nodes);
     const GroupSpec& source = *group.linked(LinkType::reads);
     if (progress.late > progress.missed)
-      out.say(
-          Rank::loss, group,
-          fmt::format("{} has applied {} out of order, so its view is wrong", name, counted(progress.late, "change")));
-    if (progress.missed > 0)
-      out.say_lost(group, fmt::format("{} has missed {}", name, counted(progress.missed, "change")));
+      out.say(Rank::loss, group,
+              fmt::format("{} has applied {} out of order, so its view can be wrong", name,
+                          counted(progress.late, "change")));
+    if (progress.missed > 0) out.say(Rank::loss, group, fmt::format("{} has missed {}", name, missed_text(progress)));
     if (progress.repeated > 0)
-      out.say(
-          Rank::loss, group,
-          fmt::format("{} has applied {} again, {}", name, counted(progress.repeated, "change"),
-                      is_broker(*source.kind) ? duplicate_cause(source) : "after restarting from an older checkpoint"));
+      out.say(Rank::loss, group,
+              fmt::format("{} has applied {} again, {}", name, counted(progress.repeated, "change"),
+                          is_broker(*source.kind) || !repeats_follow_crash(one, group)
+                              ? duplicate_cause(source)
+                              : "after restarting from an older checkpoint"));
     if (const Record* poison = poison_of(one))
       out.say(Rank::failing, group,
               fmt::format("{} is stuck on a poison event for key {}, and all later changes wait", name, poison->a));
@@ -291,7 +301,7 @@ struct ProjectionCards {
     const bool has_restarted = out.frame.state.nodes[index(group.nodes[0])].since > Instant::start();
     out.say(Rank::transition, group,
             rate * each >= 1 ? fmt::format("{} falls behind: {}", name, rates)
-            : static_cast<double>(behind) > rate
+            : static_cast<double>(behind) > rate || (has_restarted && lags(model.slowest(now)))
                 ? fmt::format("{} slowly works off {}: {}", name, counted(behind, "change"), rates)
             : has_restarted ? fmt::format("{} has caught up, using only its spare capacity: {}", name, rates)
                             : fmt::format("{} is {} busy, so changes queue by chance: {}{}", name,
@@ -337,19 +347,19 @@ struct ProjectionCards {
           Rank::steady, group,
           fmt::format("{} answers the reads from its own copy, and {} takes the writes", group.name, source_name()));
     if (!lags(one) && out.is_up(one.nodes) && one.progress.at(now).applied > 0 && one.progress.at(now).missed == 0)
-      out.say(
-          Rank::routine, group,
-          fmt::format("{} has applied {}, the last with a delay of {}", group.name,
-                      counted(one.progress.at(now).applied, "change"), phrase::duration(one.progress.at(now).delay)));
+      out.say(Rank::routine, group,
+              fmt::format("{} has applied {}, the last with a delay of {}", group.name,
+                          counted(one.progress.at(now).held, "change"), phrase::duration(one.progress.at(now).delay)));
   }
 
   void say_relay() const {
     const Follower& one = model.followers().front();
-    if (stopped_by(cqrs::kPositionGone, one) != nullptr) {
+    if (const Record* gone = stopped_by(cqrs::kPositionGone, one)) {
+      const bool has_released = std::ranges::any_of(model.recorded().until(cqrs::kReadConfirmed, gone->node, gone->id),
+                                                    [&](const Record& confirmed) { return confirmed.a > gone->a; });
       const std::string text = group.name + " has lost its place in the log";
-      if (!group.values.has("confirm_every") || group.values.word("confirms") != "published" ||
-          has_replication_slots(*group.linked(LinkType::reads)))
-        return out.say_lost(group, text);
+      if (!has_released || has_replication_slots(*group.linked(LinkType::reads)))
+        return out.say(Rank::loss, group, text);
       return out.say(Rank::loss, group,
                      fmt::format("{}, because it let {} delete the log beyond its checkpoint", text, source_name()));
     }
@@ -361,12 +371,10 @@ struct ProjectionCards {
       out.say(
           Rank::transition, group,
           fmt::format("{} has published {} again{}", group.name, counted(repeated, "change"),
-                      group.nodes.size() == 1 && out.frame.state.nodes[index(group.nodes[0])].since > Instant::start()
-                          ? ", from its last checkpoint"
-                          : ""));
+                      group.nodes.size() == 1 && repeats_follow_crash(one, group) ? ", from its last checkpoint" : ""));
     if (one.progress.at(now).applied > one.progress.at(out.earlier).applied && out.is_up(group.nodes))
       out.say(Rank::routine, group,
-              fmt::format("{} has published {} of {}", group.name, counted(one.progress.at(now).applied, "change"),
+              fmt::format("{} has published {} of {}", group.name, counted(one.progress.at(now).held, "change"),
                           source_name()));
   }
 };

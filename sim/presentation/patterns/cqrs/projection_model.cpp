@@ -202,6 +202,7 @@ void ProjectionModel::set_fate(Follower& follower, std::size_t change, Fate fate
   follower.fates[change].set(event, fate);
   Progress& progress = follower.progress.change(event);
   progress.settled -= gain(Fate::pending);
+  progress.held += gain(Fate::applied);
   progress.missed += gain(Fate::missed);
   if (fate == Fate::applied) progress.next = static_cast<std::int64_t>(change) + 1;
   if (fate == Fate::missed) progress.last_missed = static_cast<std::int64_t>(change);

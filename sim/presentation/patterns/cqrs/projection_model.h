@@ -23,7 +23,8 @@ class ProjectionModel {
   enum class Fate : std::uint8_t { pending, applied, missed, erased };
   struct Progress {
     std::int64_t settled = 0;  // changes that are not pending
-    std::int64_t missed = 0;
+    std::int64_t missed = 0;   // only those that a later change has revealed
+    std::int64_t held = 0;     // distinct changes that the view contains
     std::int64_t applied = 0;  // including the repeated ones
     std::int64_t repeated = 0, late = 0;
     std::int64_t next = 0, last_missed = 0;  // numbers of changes: after the one applied last, and the one missed last

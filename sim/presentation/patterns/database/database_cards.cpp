@@ -143,8 +143,8 @@ void DatabaseCards::describe(const GroupScene& scene) {
       if (!is_primary) parts.front() = {.label = parts.front().label};
       parts.insert(parts.begin(), part);
       summary.parts.insert(summary.parts.begin(), part);
-      scene.say(Rank::loss,
-                fmt::format("The failover lost {} that only {} had", counted(lost, "commit"), scene.name(node)));
+      scene.say(Rank::loss, fmt::format("The failover lost {} that {} had not passed to its successor",
+                                        counted(lost, "commit"), scene.name(node)));
     }
     // The load of a single server says more than its log.
     std::vector<Part>& shown = scene.card(node).parts;
@@ -161,7 +161,7 @@ void DatabaseCards::describe(const GroupScene& scene) {
   else if (primaries.empty() && group_.nodes.size() > 1 && exists(succession_.departure(scene.now)))
     scene.say(Rank::transition, fmt::format("{} takes no writes until it has a primary again", group_.name));
   else if (!primaries.empty() && exists(promoted))
-    scene.say(Rank::steady, succession_.sentence(scene, primaries.front()));
+    scene.say_dated(Rank::steady, succession_.sentence(scene, primaries.front()));
 }
 
 }  // namespace

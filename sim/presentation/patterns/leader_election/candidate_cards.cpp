@@ -105,8 +105,8 @@ void CandidateCards::describe(const GroupScene& scene) {
       later == contest->splitBrains.begin() ? gui::Contest::Overlap{} : *std::prev(later);
   if (split.to - split.from > Duration::milliseconds(100) &&
       split.to >= succession_.tenure(leaders[0], scene.now).since)
-    scene.say(Rank::steady, fmt::format("{} leads alone, after {} of split brain", scene.name(leaders[0]),
-                                        phrase::duration(split.to - split.from)));
+    scene.say_dated(Rank::steady, fmt::format("{} leads alone, after {} of split brain", scene.name(leaders[0]),
+                                              phrase::duration(split.to - split.from)));
   else if (const Succession::Tenure tenure = succession_.tenure(leaders[0], scene.now);
            coordinator_ == nullptr && tenure.predecessor != kNoNode &&
            scene.state(leaders[0]).since > Instant::start() && scene.is_running(tenure.predecessor) &&
@@ -114,7 +114,7 @@ void CandidateCards::describe(const GroupScene& scene) {
     scene.say(Rank::transition,
               fmt::format("{} came back and took over, because it has the highest id", scene.name(leaders[0])));
   else if (tenure.predecessor != kNoNode)
-    scene.say(Rank::steady, succession_.sentence(scene, leaders[0]));
+    scene.say_dated(Rank::steady, succession_.sentence(scene, leaders[0]));
   else if (const std::int64_t count = std::ssize(group_.nodes); is_kind(group_, "ring"))
     // Chang and Roberts, 1979, with one more lap for the announcement.
     scene.say(Rank::steady, fmt::format("Each id travelled until it met a higher one, and {} won. Ascending ids would "
@@ -123,7 +123,7 @@ void CandidateCards::describe(const GroupScene& scene) {
   else
     scene.say(Rank::steady,
               fmt::format("{} leads, {}", scene.name(leaders[0]),
-                          coordinator_ == nullptr ? "because it has the highest id" : "while its lease lasts"));
+                          coordinator_ == nullptr ? "with the highest id in the election" : "while its lease lasts"));
 }
 
 void CandidateCards::add_ranks(const GroupScene& scene, NodeSpan leaders) const {
@@ -251,14 +251,14 @@ void CandidateCards::add_writes(const GroupScene& scene) const {
   if (const Record write = records_.latest({election::kWriteFenced}, group_.nodes, scene.now); exists(write)) {
     mark(write, {counted(records_.count(election::kWriteFenced, group_.nodes, scene.now), "stale write") + " rejected",
                  Ink::good});
-    scene.say(Rank::steady, fmt::format("A late write of {} was rejected at {}: its token {} is below {}",
-                                        scene.name(write.node), time_text(write.time), write.a, write.c));
+    scene.say_dated(Rank::steady, fmt::format("A late write of {} was rejected at {}: its token {} is below {}",
+                                              scene.name(write.node), time_text(write.time), write.a, write.c));
   }
   if (const Overwrite stale = overwrites_.at(scene.now); stale.count > 0) {
     mark(stale.write, {counted(stale.count, "stale write") + " accepted", Ink::refusing});
-    scene.say(Rank::loss,
-              fmt::format("The former leader {} overwrote newer data at {}: token {} was accepted after {}",
-                          scene.name(stale.write.node), time_text(stale.write.time), stale.write.a, stale.token));
+    scene.say_dated(Rank::loss,
+                    fmt::format("The former leader {} overwrote newer data at {}: token {} was accepted after {}",
+                                scene.name(stale.write.node), time_text(stale.write.time), stale.write.a, stale.token));
   }
 }
 

@@ -60,8 +60,8 @@ std::string RaftSet::tenure_text(NodeId leader) const {
     return fmt::format("{} handed leadership to {} in {}, without waiting for a timeout", scene_.name(transfer.node),
                        name, phrase::duration(tenure.vacancy));
   if (is(ended, raft::kSteppedDown))
-    return fmt::format("{} came back with a higher term and deposed the leader; {} won the election at {}",
-                       scene_.name(ended.peer), name, since);
+    return fmt::format("{} deposed the leader with a higher term; {} won the election at {}", scene_.name(ended.peer),
+                       name, since);
   if (is(ended, raft::kQuorumLost))
     return fmt::format("{} stepped down without a quorum, and {} took over at {}", scene_.name(ended.node), name,
                        since);
@@ -75,17 +75,15 @@ std::string RaftSet::routine_text(NodeId leader) const {
   const std::string name = scene_.name(leader);
   if (log(leader).last <= 1)
     return fmt::format(
-        "{} timed out first, and won once it had {} of {} votes. Its heartbeats now reset the others' timeouts", name,
+        "{} timed out, and won once it had {} of {} votes. Its heartbeats now reset the others' timeouts", name,
         latest({raft::kBecameLeader}, leader).b, members_.size());
   const std::int64_t compacted = latest({raft::kSnapshotTaken}, leader).a;
   for (const NodeId node : members_)
     if (log(node).last < compacted && !scene_.state(node).up)
       return fmt::format("{} has compacted entries that {} lacks into a snapshot", name, scene_.name(node));
-  if (batch_ >= kBatchMin)
-    return fmt::format("Group commit writes {:.1f} entries with each disk flush, so the disk keeps up", batch_);
+  if (batch_ >= kBatchMin) return fmt::format("Group commit writes {:.1f} entries with each disk flush", batch_);
   if (reads_by_lease()) return fmt::format("{} answers reads alone, while its lease lasts by its own clock", name);
-  return fmt::format("{} commits each write once the fastest {} of {} servers have stored it", name, majority(),
-                     members_.size());
+  return {};
 }
 
 // The servers that have truncated their logs at the same entry.
@@ -102,7 +100,7 @@ std::vector<NodeId> RaftSet::truncated_with(const Record& change) const {
 void RaftSet::add_aftermath(NodeId leader) const {
   const Record change = latest({raft::kChangeCommitted, raft::kSnapshotInstalled, raft::kLogTruncated}, nodes_);
   if (const Succession::Tenure tenure = succession_.tenure(leader, scene_.now); is(change, raft::kChangeCommitted))
-    scene_.say(
+    scene_.say_dated(
         Rank::steady,
         fmt::format("{} {} at {}{}. Members change one at a time, so old and new majorities overlap",
                     scene_.name(change.peer), is_member(change.peer) ? "joined" : "was removed", time_text(change.time),
@@ -149,13 +147,13 @@ void RaftSet::add_conditions(bool is_main) const {
   const bool has_replaced_absentee = predecessor != kNoNode && scene_.reachable(foremost_, {&predecessor, 1}) == 0;
   if (const std::int64_t reached = scene_.reachable(foremost_, members_);
       is_main && reached < std::ssize(members_) && !has_replaced_absentee)
-    scene_.say(Rank::transition, fmt::format("{} keeps committing with {} of {} servers", scene_.name(foremost_),
+    scene_.say(Rank::transition, fmt::format("{} can still commit with {} of {} servers", scene_.name(foremost_),
                                              reached, members_.size()));
-  if (is_main || succession_.tenure(foremost_, scene_.now).predecessor != kNoNode) {
-    std::string text = tenure_text(foremost_);
-    const bool is_routine = text.find(" commits each write ") != std::string::npos;
-    scene_.say(is_routine ? Rank::routine : Rank::steady, std::move(text));
-  }
+  if (predecessor != kNoNode) return scene_.say_dated(Rank::steady, tenure_text(foremost_));
+  if (!is_main) return;
+  if (std::string text = tenure_text(foremost_); !text.empty()) return scene_.say(Rank::steady, std::move(text));
+  scene_.say(Rank::routine, fmt::format("{} commits each write once the fastest {} of {} servers have stored it",
+                                        scene_.name(foremost_), majority(), members_.size()));
 }
 
 }  // namespace orrery::scene::replicas

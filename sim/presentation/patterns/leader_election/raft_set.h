@@ -67,6 +67,7 @@ class RaftSet {
   void add_election() const;
   std::vector<NodeId> truncated_with(const Record& change) const;
   void add_aftermath(NodeId leader) const;
+  // These are empty if there is nothing unusual to say.
   std::string tenure_text(NodeId leader) const;
   std::string routine_text(NodeId leader) const;
 

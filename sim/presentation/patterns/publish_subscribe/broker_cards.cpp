@@ -4,7 +4,6 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "patterns/risks.h"
 #include "presentation/patterns/publish_subscribe/topic_cells.h"
 
 namespace orrery::scene::events {
@@ -72,11 +71,10 @@ struct BrokerCards {
   bool can_lose_in_election() const {
     SystemGraph::Groups involved = out.run.system.publishers_to(group);
     involved.push_back(&group);
-    for (const Risk& risk : risks())
-      for (const GroupSpec* one : involved)
+    for (const GroupSpec* one : involved)
+      for (const Risk& risk : one->kind->risks)
         if ((risk.event == pubsub::kPartitionLed.text() || risk.when == Risk::When::on_the_way) &&
-            risk.kind == one->kind->name && one->values.has(risk.setting) &&
-            one->values.text(risk.setting) == risk.value)
+            one->values.has(risk.setting) && one->values.text(risk.setting) == risk.value)
           return true;
     return group.values.integer("replication_factor") == 1;
   }

@@ -27,6 +27,16 @@ struct ConsumerCards {
   const RecordId now = out.now;
   const std::vector<std::int32_t> partitions = partitions_at(model, now);
   const bool has_offsets = model.protocol() == TopicModel::Protocol::offsets;
+  const bool keeps_letters = group.linked(LinkType::dead_letters) != nullptr;
+  const std::string failing =
+      (group.kind->name == "consumer" || group.kind->name == "subscriber") && group.values.number("poison_rate") > 0
+          ? "poison message"
+          : "failing message";
+
+  std::string lost_text() const {
+    const std::int64_t lost = subscription.lost(now), next = subscription.lost_next(now);
+    return (next > lost ? "at least " : next < lost ? "about " : "") + counted(lost, "message");
+  }
 
   std::int64_t count(Name event, Nodes nodes) const { return model.recorded().count(event, nodes, now); }
   const Record* latest(Name event, Nodes nodes) const { return model.recorded().latest(event, nodes, now); }
@@ -99,13 +109,13 @@ struct ConsumerCards {
       parts.push_back({.label = {fmt::format("a message keeps failing, attempt {}", failure->b), Ink::refusing}});
     // A loss belongs to the group, so an open group shows it once.
     if (const std::int64_t lost = subscription.lost(now); nodes[0] == group.nodes[0])
-      parts.push_back(lost_part(nodes.size() == group.nodes.size() ? counted(lost, "message") + " lost"
-                                                                   : fmt::format("{} lost by the group", lost),
-                                lost));
+      parts.push_back(
+          lost_part(lost_text() + (nodes.size() == group.nodes.size() ? " lost" : " lost by the group"), lost));
     const SubscriptionModel::Counts counts = subscription.counts(nodes, now);
     parts.push_back(count_part(counts.repeated, "", "processed again", Ink::refusing));
     if (promises_order()) parts.push_back(count_part(counts.late, "", "out of order", Ink::refusing));
-    parts.push_back(count_part(count(pubsub::kDeadLettered, nodes), "", "dead-lettered", Ink::undecided));
+    parts.push_back(count_part(count(pubsub::kDeadLettered, nodes), "", keeps_letters ? "dead-lettered" : "discarded",
+                               Ink::undecided));
     parts.push_back(count_part(counts.processed, "", "processed"));
     parts.push_back(count_part(reader.filtered.at(now), "", "filtered out"));
     parts.push_back(count_part(count(pubsub::kTransactionAborted, nodes), "transaction", "aborted"));
@@ -115,14 +125,17 @@ struct ConsumerCards {
   // Empty if the Records do not tell.
   std::string cause_of_repeats(const SubscriptionModel::Counts& counts) const {
     const std::string& broker = model.broker().name;
+    const auto follow_crash = [&](const GroupSpec& crashed) {
+      return subscription.counts(group.nodes, call_cards::first_crash(out.run, crashed, now)).repeated == 0;
+    };
     if (count(pubsub::kSought, group.nodes) > 0) return ", after a seek to an earlier time";
     if (const SystemGraph::Groups senders = out.run.system.publishers_to(model.broker());
         2 * counts.reread < counts.repeated)
       return senders.size() != 1 ? fmt::format(", because {} received them twice", broker)
-             : senders[0]->kind->consumer
+             : senders[0]->kind->consumer && follow_crash(*senders[0])
                  ? fmt::format(", which {} published again from its last committed offset", senders[0]->name)
                  : fmt::format(", which {} sent twice", senders[0]->name);
-    const bool has_crashed = subscription.crashes(now) > 0;
+    const bool has_crashed = follow_crash(group);
     if (has_offsets)
       return has_crashed ? ", because a crash came before the offset commit"
                          : ", because their offsets were not committed";
@@ -147,15 +160,16 @@ struct ConsumerCards {
     const SubscriptionModel::Counts counts = subscription.counts(group.nodes, now);
     if (const std::int64_t lost = subscription.lost(now); lost > 0 && count(pubsub::kExpired, group.nodes) >= lost)
       out.say(Rank::loss, group,
-              fmt::format("{} has lost {}, because the backlog expires after {}", group.name, counted(lost, "message"),
+              fmt::format("{} has lost {}, because the backlog expires after {}", group.name, lost_text(),
                           phrase::duration(group.values.duration("retention"))));
     else if (lost > 0)
-      out.say_lost(group, fmt::format("{} has lost {}", group.name, counted(lost, "message")));
+      out.say(Rank::loss, group, fmt::format("{} has lost {}", group.name, lost_text()));
     if (const Record* failure = poison(group.nodes);
         failure != nullptr && count(pubsub::kDeadLettered, group.nodes) == 0)
       out.say(Rank::failing, group,
-              has_offsets ? out.name(failure->node) + " keeps retrying a poison message, and all behind it wait"
-                          : group.name + " keeps retrying poison messages, which take the place of the others");
+              has_offsets
+                  ? fmt::format("{} keeps retrying a {}, and all behind it wait", out.name(failure->node), failing)
+                  : fmt::format("{} keeps retrying {}s, which take the place of the others", group.name, failing));
     // A stray duplicate is normal with at-least-once delivery.
     if (counts.repeated > 0)
       out.say(counts.repeated > 3 || 100 * counts.repeated > counts.processed ? Rank::failing : Rank::steady, group,
@@ -164,7 +178,11 @@ struct ConsumerCards {
     if (counts.late > 0 && promises_order())
       out.say(Rank::failing, group,
               fmt::format("{} has processed {} out of order{}", group.name, counted(counts.late, "message"),
-                          partitions.size() > partitions_at(model, {}).size()
+                          partitions.size() > partitions_at(model, {}).size() &&
+                                  subscription
+                                          .counts(group.nodes,
+                                                  model.partitions().at(partitions.back()).until(now).front().since)
+                                          .late == 0
                               ? ", because keys moved to the added partitions"
                               : ""));
     std::vector<NodeId> crashed = group.nodes;
@@ -227,7 +245,8 @@ struct ConsumerCards {
     const std::int64_t before = model.lag(subscription, out.earlier);
     std::string_view trend = lag < before ? ", and catching up" : "";
     for (const GroupSpec* sender : out.run.system.publishers_to(model.broker()))
-      if (call_cards::arrivals_of(*sender, "burst") != nullptr) trend = " after a burst";
+      if (call_cards::arrivals_of(*sender, "burst") != nullptr && out.run.marks.faults().empty())
+        trend = " after a burst";
     if (lag > before && before > lag / 2 && model.readers().size() > 1 && reader.filtered.at(now) == 0 &&
         reader.processed.at(now) > reader.processed.at(out.earlier))
       trend = ", since it gets every message and cannot keep pace";
@@ -237,7 +256,8 @@ struct ConsumerCards {
   void say_history() const {
     if (const std::int64_t letters = count(pubsub::kDeadLettered, group.nodes); letters > 0)
       out.say(Rank::steady, group,
-              fmt::format("{} has set {} aside and goes on", group.name, counted(letters, "poison message")));
+              fmt::format("{} has {} {}", group.name, keeps_letters ? "set aside" : "discarded",
+                          counted(letters, failing)));
     if (const std::int64_t filtered = model.reader_at(group.nodes[0]).filtered.at(now); filtered > 0)
       out.say(Rank::steady, group,
               fmt::format("A filter has spared {} {} of {}", group.name, filtered,

@@ -37,6 +37,10 @@ bool SubscriptionModel::follow(const Record& record) {
       ((is(pubsub::kHandedOut) || is(pubsub::kWorkFailed)) && record.b > 1) || (is(pubsub::kSentOn) && record.c == 1);
   if ((is_retry || is(pubsub::kDeadLettered)) && gui::messageOf(record))
     problems_.push_back({is_retry ? retried : dead_lettered, record.a, record.time});
+  if (is(pubsub::kDeadLettered) && group_.linked(LinkType::dead_letters) == nullptr) {
+    account_.update_losses();
+    lost_.set(record.id, static_cast<std::int64_t>(account_.lost_count()));
+  }
   return !account_.done().empty();
 }
 
@@ -44,7 +48,6 @@ void SubscriptionModel::follow_membership(const Record& record) {
   const auto is = [&](Name name) { return record.name == name.id(); };
   const auto partition = static_cast<std::int32_t>(record.a / slot_.count);
   if (record.kind == RecordKind::crashed) {
-    crashes_.add(record.id);
     for (const auto& [owned, spans] : owners_)
       if (spans.back().owner == record.node) assign(owned, kNoNode, record);
   } else if (is(pubsub::kRebalanceBegan) || is(pubsub::kRebalanceEnded)) {
@@ -79,6 +82,11 @@ void SubscriptionModel::find_lost(RecordId event, Instant time) {
     problems_.push_back({Problem::What::lost, message->operation, message->published,
                          since.try_emplace(message->operation, time).first->second});
   std::ranges::stable_sort(problems_, {}, &Problem::time);
+}
+
+std::int64_t SubscriptionModel::lost_next(RecordId now) const {
+  const auto later = lost_.until(RecordId{UINT64_MAX}).subspan(lost_.until(now).size());
+  return later.empty() ? lost(now) : later.front().value;
 }
 
 SubscriptionModel::Counts SubscriptionModel::counts(std::span<const NodeId> members, RecordId now) const {

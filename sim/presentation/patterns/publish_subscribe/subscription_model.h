@@ -43,7 +43,8 @@ class SubscriptionModel {
   bool is_counted() const { return is_counted_; }
   Counts counts(std::span<const NodeId> members, RecordId now) const;
   std::int64_t lost(RecordId now) const { return lost_.at(now); }
-  std::int64_t crashes(RecordId now) const { return crashes_.at(now); }
+  // Losses are counted at intervals, so `lost` is exact only if the next count is the same.
+  std::int64_t lost_next(RecordId now) const;
   const std::vector<Problem>& problems() const { return problems_; }  // by time
   const std::vector<Span>& rebalances() const { return rebalances_; }
   bool is_rebalancing(RecordId now) const { return is_rebalancing_.at(now); }
@@ -60,7 +61,6 @@ class SubscriptionModel {
   pubsub::DeliveryAccount account_;
   std::map<NodeId, Timeline<Counts>> counts_;
   Timeline<std::int64_t> lost_;
-  Tally crashes_;
   std::vector<Problem> problems_;
   std::vector<Span> rebalances_;
   Timeline<bool> is_rebalancing_;

@@ -66,6 +66,9 @@ struct GroupScene {
   void set_summary(const GroupSpec& folded, Card summary) const;
   // The headline has one sentence of each rank, so what explains a fault or failing requests is a transition.
   void say(Rank rank, std::string text) const { content.conditions.push_back({rank, std::move(text), group.name}); }
+  void say_dated(Rank rank, std::string text) const {
+    content.conditions.push_back({rank, std::move(text), group.name, true});
+  }
 };
 
 // Reads the events of one group's model, and describes any frame from it.

@@ -89,7 +89,7 @@ void add_holdings(const ShardScene& scene) {
   for (const auto& [held, before] : scene.held) most = std::max({most, held, before});
   for (std::size_t shard = 0; shard < model.shard_count(); ++shard) {
     const std::string_view word = model.membership(shard, scene.now).word;
-    const bool is_changing = word.ends_with("ing"), has_log = can_lead(*model.store.kind);
+    const bool is_changing = model.membership(shard, scene.now).is_changing, has_log = can_lead(*model.store.kind);
     for (const NodeId node : model.nodes_of(shard)) {
       std::vector<Part>& parts = scene.card(node).parts;
       // Of a Raft server's parts, only those that tell of an election or a lag need room.

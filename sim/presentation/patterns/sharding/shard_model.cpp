@@ -172,13 +172,13 @@ bool ShardModel::follow_placer(const Record& record) {
   } else if (is(sharding::kShardAdded)) {
     change_members(record, record.peer, {"", true}, "was added");
   } else if (is(sharding::kShardDrained)) {
-    change_members(record, record.peer, {"draining"}, "was told to drain");
+    change_members(record, record.peer, {"draining", false, true}, "was told to drain");
   } else if (is(sharding::kShardGivenUp)) {
     change_members(record, record.peer, {"abandoned"}, "was abandoned");
   } else if (is(sharding::kShardRemoved)) {
     members_[number_of(record.peer)].set(record.id, {"removed"});
   } else if (is(quorum::kJoins) || is(quorum::kLeaves)) {
-    change_members(record, record.node, {is(quorum::kJoins) ? "joining" : "leaving", true},
+    change_members(record, record.node, {is(quorum::kJoins) ? "joining" : "leaving", true, true},
                    is(quorum::kJoins) ? "was added" : "was told to leave");
   } else if (is(quorum::kChanged)) {
     members_[number_of(record.node)].set(record.id, {record.b == 1 ? "" : "removed", record.b == 1});

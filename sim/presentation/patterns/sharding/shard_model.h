@@ -35,7 +35,7 @@ class ShardModel {
  public:
   struct Membership {
     std::string_view word = {};  // "spare", "draining"; empty for an ordinary member
-    bool is_member = false;
+    bool is_member = false, is_changing = false;
   };
   struct Rebalance {
     RecordId began{};

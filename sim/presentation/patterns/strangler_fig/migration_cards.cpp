@@ -94,7 +94,8 @@ class FacadeCards {
     if (any_runs(frame, facade_.nodes)) say_progress(routes, frame.time, content);
     if (in_transit > 0 && std::ranges::none_of(routes, has_drift))
       say(content, Condition::Rank::steady, "Replication keeps both stores in sync");
-    if (facade_.values.has("captures") && facade_.values.boolean("fencing") && input_.scenario.variants.empty())
+    if (facade_.values.has("captures") && facade_.values.boolean("fencing") && input_.scenario.variants.empty() &&
+        std::ranges::none_of(routes, has_drift))
       say(content, Condition::Rank::averted, "Epochs let only one store at a time accept a user's writes");
   }
 
@@ -167,7 +168,8 @@ class FacadeCards {
         continue;
       content.links.push_back({caller->name, legacy_.name, {"bypasses the facade", Ink::refusing}});
       say(content, Condition::Rank::failing,
-          fmt::format("{} still uses the retired {}, which gets no updates", caller->name, legacy_.name));
+          fmt::format("{} still uses the retired {}, to which {} sends no updates", caller->name, legacy_.name,
+                      facade_.name));
     }
   }
 
@@ -295,8 +297,8 @@ class FacadeCards {
                          subject, route.total.differed);
     if (route.piece.isRollback)
       return fmt::format("{} rolled back{}{}{}", subject,
-                         alike > 1 && !route.piece.reason.empty() ? " because of " + name : "",
-                         route.piece.reason.empty() ? "" : ": ", route.piece.reason);
+                         alike > 1 && !route.piece.reasonText().empty() ? " because of " + name : "",
+                         route.piece.reasonText().empty() ? "" : ": ", route.piece.reasonText());
     if (route.is_backfilling()) return fmt::format("The data of {} is being copied to {}", legacy_.name, name);
     if (route.stage() == Stage::shadow)
       return route.in_stage.differed == 0
@@ -312,16 +314,13 @@ class FacadeCards {
   void say_progress(const std::vector<RouteView>& routes, Instant time, Content& content) const {
     // The latest change, but of routes that were rolled back together the one that caused it.
     const RouteView& latest = *std::ranges::max_element(routes, {}, [&](const RouteView& route) {
-      return std::tuple(!progress_of(route, 1).empty(), !route.piece.reason.starts_with("another"), route.piece.from);
+      return std::tuple(!progress_of(route, 1).empty(), route.piece.reason != strangler::Reason::together,
+                        route.piece.from);
     });
     const auto alike = std::ranges::count_if(routes, [&](const RouteView& route) {
       return route.piece.step == latest.piece.step && route.piece.isRollback == latest.piece.isRollback;
     });
     std::string progress = progress_of(latest, alike);
-    // A fault of the service has already given the reason.
-    if (progress.ends_with(": too many errors") &&
-        std::ranges::count(content.conditions, latest.service.name + " returns errors", &Condition::text) > 0)
-      progress.replace(progress.rfind(':'), std::string::npos, " to " + legacy_.name);
     if (const auto gone = std::ranges::find(routes, Stage::retired, &RouteView::stage);
         routes.size() == 2 && latest.piece.isRollback && gone != routes.end())
       progress += fmt::format(", while /{} stays migrated", gone->lane.name);

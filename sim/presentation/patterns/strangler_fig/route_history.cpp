@@ -34,6 +34,8 @@ RouteCounts totalsBefore(const RouteLane& lane, Instant time) {
 
 }  // namespace
 
+std::string_view RoutePiece::reasonText() const { return kRollbackReasons[static_cast<std::size_t>(reason)]; }
+
 RouteCounts RouteCounts::operator-(const RouteCounts& other) const {
   return {toOld - other.toOld,       toNew - other.toNew,       wrong - other.wrong,       failed - other.failed,
           compared - other.compared, differed - other.differed, controls - other.controls, noisy - other.noisy};
@@ -127,7 +129,7 @@ void RouteHistory::add(const Record& record) {
   RouteLane& lane = lanes_[route];
   if (record.name == kJudged.id()) lane.checks.set(record.id, record);
   if (record.name == kRolledBack.id() && static_cast<std::size_t>(record.b) < std::size(kRollbackReasons))
-    reasons_[route] = kRollbackReasons[record.b];
+    reasons_[route] = static_cast<strangler::Reason>(record.b);
   if (!areFacades_[index(record.node)]) return;
   if (record.name == kRouteSet.id()) return setRoute(route, record);
   if (record.name == kHalfWritten.id()) return lane.halfWritten.add(record.id);

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "patterns/strangler_fig/both_sides.h"
+#include "patterns/strangler_fig/guards.h"
 #include "presentation/patterns/diagrams/timeline.h"
 #include "presentation/record_feed.h"
 
@@ -22,7 +23,9 @@ struct RoutePiece {
   strangler::Step step;
   RecordId event{};  // of the first facade that went by it; 0: it was so from the start
   bool isRollback = false;
-  std::string_view reason = {};  // of a rollback; may be empty
+  strangler::Reason reason = {};  // of a rollback
+
+  std::string_view reasonText() const;  // may be empty
 };
 
 // Of a part of the run.
@@ -118,7 +121,7 @@ class RouteHistory {
   std::optional<picture::RecordFeed> feed_;
   std::set<NodeId> stopped_;  // facades
   std::vector<std::pair<Instant, Instant>> outages_;
-  std::map<std::size_t, std::string_view> reasons_;  // by route: of a rollback that no facade has adopted yet
+  std::map<std::size_t, strangler::Reason> reasons_;  // by route: of a rollback that no facade has adopted yet
   std::vector<RouteLane> lanes_;
   std::vector<std::int64_t> epochs_;                // by route: the latest
   std::vector<std::optional<std::size_t>> laneOf_;  // by node: that of its service

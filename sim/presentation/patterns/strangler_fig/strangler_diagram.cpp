@@ -191,7 +191,7 @@ void StranglerDiagram::draw_service(Canvas& canvas, const gui::RouteLane& route,
 
 void StranglerDiagram::draw_rollback(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) {
   const gui::RoutePiece& piece = route.piecesUntil(now).back();
-  const std::string_view reason = piece.reason;
+  const std::string_view reason = piece.reasonText();
   const double y = row.bottom() - std::min(18.0, row.height / 5);
   canvas.arrow({{row.x, y}, {kMonolith.right() - 8, y}}, {Ink::refusing}, 3).event = piece.event;
   const std::string text = reason.empty() ? "rollback" : fmt::format("rollback: {}", reason);
