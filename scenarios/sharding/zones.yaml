@@ -67,7 +67,7 @@ faults:
     partition: us-router and shard in us-east and directory <-> eu-router and shard in eu-west
 
 variants:
-  - { id: hashed, title: Consistent hashing, set: { system.directory.placement: ring, system.directory.zones: none } }
+  - { id: hashed, title: Consistent hashing, set: { system.directory.zones: none, system.directory.placement: ring } }
   - { id: zoned, title: Zones, set: {} }
 
 knobs:

@@ -22,6 +22,7 @@
 #include "core/ids.h"
 #include "core/message.h"
 #include "core/name.h"
+#include "core/setting_effects.h"
 #include "core/time.h"
 #include "core/value_files.h"
 
@@ -79,6 +80,7 @@ struct Parameter {
   std::string_view default_text;  // in the scenario language; empty: it must be given; see is_optional for "none"
   std::string_view range;  // allowed values: "1ms..1h" (both ends included, either may be empty); words for a choice
   std::string_view help;   // one line, no full stop
+  SettingEffects effects = {};
   const Forms* forms = nullptr;  // of ParameterType::form
   LinkType link = LinkType::none;
 };

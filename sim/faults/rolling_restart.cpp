@@ -10,7 +10,11 @@ const Parameters rolling_restart_options{
      "Time from taking a node down to restarting it, including a graceful shutdown"},
     {"gap", ParameterType::duration, "1s", "0ns..1h", "Time between restarting one node and stopping the next"},
     {"how", ParameterType::choice, "crash", "crash|kill|stop",
-     "How each node goes down. crash: the machine fails silently; kill: the process dies; stop: graceful shutdown"},
+     "How each node goes down. crash: the machine fails silently; kill: the process dies; stop: graceful shutdown",
+     against(harms::kRequests, "stop",
+             "crash: goes silent in a crash[, without closing its connections]|"
+             "kill: resets its connections when killed|"
+             "stop: shuts down gracefully[, with time to finish its requests]")},
     kGraceOption};
 
 namespace {

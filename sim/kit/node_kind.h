@@ -16,7 +16,9 @@
 #include "core/parameters.h"
 #include "kit/checker.h"
 #include "kit/client_records.h"
+#include "kit/risk.h"
 #include "kit/roles.h"
+#include "kit/setting_condition.h"
 #include "kit/system_graph.h"
 
 namespace orrery {
@@ -107,6 +109,11 @@ struct NodeKind {
   // Of a kind whose handlers run in a user's program. `make` then gives idle nodes, for validation.
   std::unique_ptr<ProgramHost> (*make_host)(const GroupSpec& group, const BoundProgram& program) = nullptr;
   std::vector<CardPart> card = {};  // the most important first
+
+  std::string_view rule = {};  // what sets it apart from rival kinds, as one phrase of SettingEffects::does
+  SettingEffects count = {};   // of the number of instances
+  std::vector<SettingCondition> conditions = {};  // what `contradiction` refuses needs none
+  std::vector<Risk> risks = {};
 };
 
 template <Message... Ms>

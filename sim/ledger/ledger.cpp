@@ -466,7 +466,10 @@ void Ledger::had_effect(NodeId service, const Origin& origin, IdempotencyKey key
                                          world_.node_name(service), kTurnClock.text(world_.now())),
                      .setting = fmt::format("{} does not recognise a request after a restart, after idempotency_ttl or "
                                             "at another instance (idempotent: true)",
-                                            account.group)};
+                                            account.group),
+                     .blamed = account.group,
+                     .blamed_setting = "idempotent: true",
+                     .risk = "recognises a retry only at the same instance, and only for a while"};
   ++account.repeated->count;
 }
 

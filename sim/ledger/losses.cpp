@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "kit/story_clock.h"
+#include "text/words.h"
 
 namespace orrery::ledger {
 
@@ -13,6 +14,32 @@ namespace {
 constexpr NameId kCrash = name_id(Risk::kCrash), kDiskLost = name_id(Risk::kDiskLost);
 // Of events that recur, such as deletions. The interval grows with the time, so their number stays small.
 constexpr std::int64_t kEventsPerAge = 1000;
+
+constexpr Risk kRisksOfAnyKind[] = {
+    {LossCause::erased, 20, Risk::kDiskLost, "", "", "erased", "loses its disk[ (disk: lose)]"},
+    {LossCause::erased, 110, Risk::kCrash, "", "", "erased", ""},
+    {LossCause::shadowed, 10, "", "", "", "shadowed by an earlier write with a later timestamp",
+     "orders writes by wall clocks, which can differ[ (last write wins)]"},
+    {LossCause::left_behind, 10, Risk::kDiskLost, "", "", "erased", "loses its disk[ (disk: lose)]"},
+    {LossCause::fallback, 10, "", "", "", "never stored",
+     "never gets the write, because a call on its path has a fallback that reports success"},
+    {LossCause::unpublished, 20, "", "", "", "never passed on",
+     "commits a write and passes it on in two steps[ (a dual write); a relay avoids that]"},
+    {LossCause::discarded, 30, "", "max_attempts", "", "discarded", "gives a message up after its last attempt"},
+    {LossCause::passed, 100, Risk::kDiskLost, "", "", "skipped after a restart",
+     "reuses log positions that a reader has passed[ (disk: lose)]", false, Risk::When::around},
+    {LossCause::gone, 20, Risk::kDiskLost, "", "", "erased", "loses its disk[ (disk: lose)]"},
+    {LossCause::gone, 210, Risk::kDiskLost, "", "", "missed after a restart",
+     "loses its subscriptions with its disk[ (disk: lose)]", false, Risk::When::around},
+    {LossCause::taken, 10, "", "", "", "marked as sent by another relay",
+     "shares one outbox with another group of relays[; use reads: capture]"},
+    {LossCause::view_erased, 10, Risk::kDiskLost, "", "", "erased",
+     "loses its disk, and its source no longer has the events"},
+    {LossCause::view_erased, 10, "rebuild_ended", "", "", "dropped",
+     "is rebuilt from a source that no longer has the events"},
+    {LossCause::letter_erased, 10, Risk::kDiskLost, "", "", "set aside, and then erased",
+     "loses its disk[ (disk: lose)]"},
+};
 
 std::string_view default_happening(LossCause cause) {
   return cause == LossCause::never_written ? "never stored"
@@ -25,7 +52,13 @@ std::string_view default_happening(LossCause cause) {
 }  // namespace
 
 Losses::Losses(const Topology& topology) : topology_(topology), sorts_(topology.size()) {
-  for (const Risk& risk : risks()) is_named_.set(static_cast<std::uint64_t>(name_id(risk.event)), true);
+  for (const Risk& risk : kRisksOfAnyKind) risks_.emplace_back(&risk, nullptr);
+  for (std::uint32_t account = 0; account < topology.size(); ++account) {
+    const NodeKind* kind = topology[account].group->kind;
+    for (const Risk& risk : kind->risks) risks_.emplace_back(&risk, kind);
+  }
+  std::ranges::stable_sort(risks_, {}, [](const auto& entry) { return entry.first->rank; });
+  for (const auto& [risk, kind] : risks_) is_named_.set(static_cast<std::uint64_t>(name_id(risk->event)), true);
 }
 
 void Losses::on_record(const Record& record) {
@@ -119,8 +152,7 @@ DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
   const Record* act = sort.loss.act ? &*sort.loss.act : nullptr;
   const std::vector<const GroupSpec*> groups = suspects(sort.loss);
   const auto applies = [&](const Risk& risk, const GroupSpec& group) {
-    if (risk.cause != sort.loss.cause || (!risk.kind.empty() && risk.kind != group.kind->name)) return false;
-    if (!risk.reader.empty() && risk.reader != groups.front()->kind->name) return false;
+    if (risk.cause != sort.loss.cause || !setting_has_effect(group, risk.setting)) return false;
     const ParameterValues& values = group.values;
     const bool has_setting = !risk.setting.empty();
     if (has_setting && (!values.has(risk.setting) || (!risk.value.empty() && values.text(risk.setting) != risk.value)))
@@ -130,21 +162,30 @@ DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
     if (event == nullptr && !risk.event.empty() && risk.event != Risk::kCrash && risk.event != Risk::kDiskLost)
       event = find_event(risk, *groups.front(), write, delay);
     if (event == nullptr && !risk.event.empty()) return false;
+    if (!risk.needs.empty() && !meets_needs(*groups.front(), risk.needs)) return false;
     act = event;
     happened = risk.happened;
     if (risk.when == Risk::When::on_the_way) incident.cause = LossCause::never_written;
     incident.is_chosen = risk.is_at_most_once;
-    if (!risk.text.empty()) incident.setting = fmt::format("{} {}", group.name, risk.text);
-    if (has_setting) incident.setting += fmt::format(" ({}: {})", risk.setting, values.text(risk.setting));
+    if (risk.text.empty()) return true;
+    incident.blamed = group.name;
+    incident.risk = short_phrase(risk.text);
+    incident.setting = fmt::format("{} {}", group.name, full_phrase(risk.text));
+    if (has_setting) {
+      incident.blamed_setting = fmt::format("{}: {}", risk.setting, values.text(risk.setting));
+      incident.setting += fmt::format(" ({})", incident.blamed_setting);
+    }
     return true;
   };
-  const auto explains = [&](const Risk& risk) {
-    return std::ranges::any_of(groups, [&](const GroupSpec* group) { return applies(risk, *group); });
+  const auto explains = [&](const auto& entry) {
+    return std::ranges::any_of(groups, [&](const GroupSpec* group) {
+      return (entry.second == nullptr || entry.second == group->kind) && applies(*entry.first, *group);
+    });
   };
   // If nothing has happened to the replica set that applied the write, its key may have moved to another.
   for (const NodeId store : {sort.first.store, kNoNode}) {
     write.store = store;
-    if (std::ranges::any_of(risks(), explains)) break;
+    if (std::ranges::any_of(risks_, explains)) break;
   }
 
   incident.text = fmt::format("{} key {}, {} at {}, {}", info.names->text(write.name), write.key,
@@ -157,6 +198,7 @@ DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
             : fmt::format("a write of key {} from before {}, {}", write.key, kTurnClock.text(write.invoked), happened);
   if (act == nullptr) return incident;
   incident.text += fmt::format(" by {} at {}", info.nodes[index(act->node)].name, kTurnClock.text(act->time));
+  incident.is_dated = act->time >= write.invoked;
   incident.time = act->time;
   incident.record = act->id;
   return incident;

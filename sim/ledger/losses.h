@@ -1,4 +1,4 @@
-// Collects the losses of a run, and explains the first of each sort by the table of risks.
+// Collects the losses of a run, and explains the first of each sort by the risks of the groups on its path.
 #pragma once
 
 #include <map>
@@ -9,7 +9,6 @@
 #include "core/flat_table.h"
 #include "ledger/key_history.h"
 #include "ledger/topology.h"
-#include "patterns/risks.h"
 #include "services/metrics/data_report.h"
 
 namespace orrery::ledger {
@@ -27,7 +26,7 @@ class Losses {
  public:
   explicit Losses(const Topology& topology);
 
-  // Keeps the Records that the table of risks names.
+  // Keeps the Records that the risks name.
   void on_record(const Record& record);
   void add(std::uint32_t account, const Loss& loss, const Write& first, std::int64_t count);
   std::vector<DataIncident> of(std::uint32_t account, const RunInfo& info) const;
@@ -45,6 +44,7 @@ class Losses {
   const Record* find_event(const Risk& risk, const GroupSpec& group, const Write& write, Duration delay) const;
 
   const Topology& topology_;
+  std::vector<std::pair<const Risk*, const NodeKind*>> risks_;  // by rank; nullptr: of any kind
   FlatTable<bool> is_named_;                                                                // events
   std::map<std::pair<std::uint32_t, NameId>, std::vector<Record>> events_;                  // by account and name
   std::vector<std::map<std::tuple<LossCause, std::uint32_t, std::uint32_t>, Sort>> sorts_;  // by account

@@ -12,6 +12,5 @@ endforeach()
 # The tables are separate libraries, so that a test program can link its own.
 orrery_library(pattern_table COLD SOURCES patterns.cpp LINKS orrery_patterns orrery_program)
 orrery_library(alias_table COLD SOURCES alias_table.cpp)
-orrery_library(registry COLD SOURCES registry.cpp aliases.cpp presets.cpp preset_table.cpp risks.cpp setting_conditions.cpp
-  size_limits.cpp
+orrery_library(registry COLD SOURCES registry.cpp aliases.cpp presets.cpp preset_table.cpp risks.cpp size_limits.cpp
   LINKS orrery_pattern_table orrery_alias_table)

@@ -25,7 +25,7 @@ const Forms kForms{
       {{"after", ParameterType::duration, "", "", "from"}, {"before", ParameterType::duration, "", "", "to"}},
       too_late},
      {"stay", "nowhere", {}}}};
-const Parameter kTrip{"trip", ParameterType::form, "stay", "", "how", &kForms};
+const Parameter kTrip{"trip", ParameterType::form, "stay", "", "how", kNoEffects, &kForms};
 const Parameter kMix{"mix", ParameterType::shares, "{ get: 100% }", "get|put|add", "which"};
 
 std::string error_of(const Parameter& parameter, std::string_view text) {

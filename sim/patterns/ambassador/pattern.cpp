@@ -76,7 +76,8 @@ const std::vector<NodeKind>& kinds() {
        .orders = Ambassador::orders,
        .main_settings = {"overhead", "health_check", "limits.connections", "limits.pending", "limits.retries",
                          "connection_pool", "tls"},
-       .follows = {&kEnvoy, 1}}};
+       .follows = {&kEnvoy, 1},
+       .count = against(harms::kStalls, "<count*2>")}};
   return kinds;
 }
 

@@ -25,7 +25,8 @@ constexpr Parameter kConnectionRows[] = {
      "Time without a request after which the proxy closes a connection (Envoy: idle_timeout)"},
     {"connection_pool.max_requests_per_connection", ParameterType::integer, "0", "0..1000000000",
      "Number of requests after which the proxy closes a connection. 1 disables reuse, and 0 means no limit (Envoy: "
-     "max_requests_per_connection)"},
+     "max_requests_per_connection)",
+     described_as("1: opens a connection for each request")},
     {"tls", ParameterType::section, "none", "",
      "TLS on the connections to the backends. Round trips, delays and certificate checks are modelled; cryptography "
      "is not"},
@@ -47,7 +48,8 @@ constexpr Parameter kConnectionRows[] = {
      "(Istio: PeerAuthentication mtls.mode)"},
     {"authorization", ParameterType::section, "none", "",
      "Access control: the proxy responds to all other callers with 403, which they do not retry (Istio: "
-     "AuthorizationPolicy; Envoy: RBAC filter)"},
+     "AuthorizationPolicy; Envoy: RBAC filter)",
+     described_as("none: has no authorization policy[ to restrict its callers]")},
     {"authorization.principals", ParameterType::text, "", "",
      "Ambassador groups that may call this proxy, such as [shop-proxy, admin-proxy]. They prove their identity with "
      "mutual TLS (Istio: source.principals)"},

@@ -22,11 +22,15 @@ const Parameters QueryRouter::parameters{
                                   "group and the group of read "
                                   "models"}),
     {"reads", ParameterType::choice, "copies", "copies|primary",
-     "Where queries are sent. copies: to the read models; primary: to the write model"},
+     "Where queries are sent. copies: to the read models; primary: to the write model",
+     against(harms::kStale, "primary")},
     {"on_stale", ParameterType::choice, "another", "any|wait|another|primary",
      "What the router does when a read model's data is older than what the client has already written or read. any: "
      "return the stale value; wait: wait up to max_wait, then query the write model; another: try the other read "
-     "models, then the write model; primary: query the write model immediately"},
+     "models, then the write model; primary: query the write model immediately",
+     against(harms::kStale | harms::kFailures, "primary",
+             "any: accepts stale answers|wait: waits for the client's version[, if a read carries one]|"
+             "another: retries stale reads on another view|primary: sends stale reads to the primary")},
     {"max_wait", ParameterType::duration, "50ms", "1us..1h",
      "Maximum time that a query waits for a read model to catch up. Applies only when `on_stale` is wait"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},

@@ -35,31 +35,45 @@ constexpr Parameter kRows[] = {
     {"projection.time", ParameterType::distribution, "100us", "0ns..1h",
      "Time that the read model takes to apply one change to its copy of the data"},
     {"projection.batch", ParameterType::integer, "100", "1..100000",
-     "Maximum number of changes that the read model applies to its copy of the data in one write"},
+     "Maximum number of changes that the read model applies to its copy of the data in one write",
+     against(harms::kStale | harms::kBacklog, "<projection.batch*4>")},
     {"projection.checkpoint", ParameterType::choice, "with-view", "with-view|after-view|before-view",
      "When the read model saves its position in the change log. with-view: atomically with its data; after-view: after "
-     "its data, so a crash can apply changes twice; before-view: before its data, so a crash can lose changes"},
+     "its data, so a crash can apply changes twice; before-view: before its data, so a crash can lose changes",
+     against(harms::kLoss | harms::kRepeats, "with-view",
+             "before-view: saves its position before its view[, so a crash can skip changes]|"
+             "after-view: saves its view before its position[, so a crash can repeat changes]|"
+             "with-view: saves view and position atomically")},
     {"projection.gaps", ParameterType::choice, "wait", "wait|skip|remember",
      "What the read model does at a gap in the change log, where a transaction has taken a sequence number but not yet "
      "committed. wait: stop until that transaction ends; skip: continue and miss that change; remember: continue and "
-     "recheck the gap later"},
+     "recheck the gap later",
+     against(harms::kLoss, "wait",
+             "skip: skips gaps in the log[, so it can miss a transaction that commits late]|"
+             "wait: waits at gaps in the log[ for transactions that commit late]")},
     {"projection.gap_timeout", ParameterType::duration, "none", "1ms..8760h",
      "Time after which the read model stops looking for a sequence number that is missing from the change log. If "
      "unset, it never stops. Applies when projection.gaps is remember (Axon Framework: gapTimeout) or wait (Marten: "
-     "StaleSequenceThreshold)"},
+     "StaleSequenceThreshold)",
+     against(harms::kLoss | harms::kBacklog, "none|1s", "none: never gives up on a gap|gives up on a gap after {0}")},
     {"projection.gap_clock", ParameterType::choice, "reader", "reader|writer",
      "When the timeout for an event missing from the log (projection.gap_timeout) starts. reader: when the read model "
-     "notices the gap; writer: when the transaction of the first event after the gap began"},
+     "notices the gap; writer: when the transaction of the first event after the gap began",
+     against(harms::kLoss, "reader",
+             "writer: times a gap in the log from when a transaction began[, which leaves a slow commit less time]|"
+             "reader: times a gap from when it sees it[, which gives a slow commit the whole timeout]")},
     {"projection.repeated", ParameterType::choice, "taken", "taken|ignored",
      "Handling of a change that is delivered twice. taken: apply it again; ignored: detect the duplicate by its "
-     "version, or by its id if it has none, and drop it"},
+     "version, or by its id if it has none, and drop it",
+     against(harms::kRepeats, "ignored", "taken: applies duplicates too|ignored: ignores duplicates by version")},
     {"projection.poison_key", ParameterType::integer, "none", "0..",
      "Key of an entity whose changes always fail to apply (poison events). If unset, no change fails"},
     {"projection.restart_after", ParameterType::duration, "10s", "1ms..24h",
      "Delay before the read model is restarted after it exits because of `projection.on_poison: crash`"},
     {"projection.on_poison", ParameterType::choice, "stop", "stop|skip|crash",
      "What the read model does when it fails to apply a change. stop: retry forever, blocking all later changes; skip: "
-     "drop the change and continue; crash: exit, and restart after projection.restart_after"},
+     "drop the change and continue; crash: exit, and restart after projection.restart_after",
+     against(harms::kLoss | harms::kStale | harms::kBacklog, "skip|stop", "skip: skips poison events")},
     {"projection.max_attempts", ParameterType::integer, "none", "1..1000000",
      "Attempts to apply a failing change before the read model gives up and applies projection.on_poison. If "
      "unset, stop retries forever, and skip and crash make one attempt"},

@@ -42,20 +42,26 @@ constexpr Parameter kRelayRows[] = {
      "databases and event stores do, otherwise capture"},
     {"shares", ParameterType::choice, "entities", "entities|messages|nothing",
      "How several relays divide the work. entities: each owns a subset of the keys; messages: each locks the next "
-     "unsent batch; nothing: every relay publishes every change"},
+     "unsent batch; nothing: every relay publishes every change",
+     against(harms::kRepeats, "entities",
+             "nothing: polls without coordination|messages: shares the outbox by row locks|"
+             "entities: shares the outbox by key")},
     {"time", ParameterType::distribution, "100us", "0ns..1h",
      "Time that the relay spends processing each change before publishing it"},
     {"batch", ParameterType::integer, "100", "1..100000",
      "Maximum number of changes that the relay fetches from the store in one request (Debezium: max.batch.size, 2048 "
-     "by default)"},
+     "by default)",
+     against(harms::kBacklog, "<batch*4>")},
     {"poll", ParameterType::duration, "100ms", "1ms..24h",
-     "Interval at which the relay asks the store for unsent messages. Applies only when `reads` is outbox"},
+     "Interval at which the relay asks the store for unsent messages. Applies only when `reads` is outbox",
+     against(harms::kStale | harms::kBacklog, "<poll/4>")},
     {"lock", ParameterType::duration, "30s", "1ms..24h",
      "Time for which a relay locks a batch of unsent messages. After this time, another relay may take the batch. "
      "Applies only when `shares` is messages"},
     {"save_every", ParameterType::duration, "1s", "1ms..24h",
      "Interval at which the relay saves its position in the store's log, to resume there after a restart. Applies only "
-     "when `reads` is capture (Kafka Connect: offset.flush.interval.ms)"},
+     "when `reads` is capture (Kafka Connect: offset.flush.interval.ms)",
+     against(harms::kRepeats, "<save_every/10>")},
     {"confirm_every", ParameterType::duration, "none", "1ms..24h",
      "Interval at which the relay tells the store which log entries it no longer needs, so that the store can delete "
      "them. Applies only when `reads` is capture. If unset, the relay tells a database whenever it has saved its "
@@ -63,17 +69,21 @@ constexpr Parameter kRelayRows[] = {
     {"confirms", ParameterType::choice, "saved", "saved|published",
      "How much of the store's log the relay allows to be deleted. saved: up to the relay's last saved position; "
      "published: up to the last published change, although a restarted relay may need those entries again. Applies "
-     "only when `reads` is capture"},
+     "only when `reads` is capture",
+     against(harms::kLoss, "saved",
+             "published: releases log that it has not checkpointed|saved: releases only checkpointed log")},
     {"on_missing_offset", ParameterType::choice, "slot", "slot|latest|snapshot",
      "Where a capturing relay resumes if it has no saved position, for example after losing its disk. slot: at the "
      "last "
      "position that it confirmed to the store (Debezium: snapshot.mode no_data); latest: at the end of the log, which "
-     "loses changes; snapshot: it publishes all the data again (snapshot.mode initial, Debezium's default)"},
+     "loses changes; snapshot: it publishes all the data again (snapshot.mode initial, Debezium's default)",
+     against(harms::kLoss, "slot")},
     {"on_lost_position", ParameterType::choice, "fail", "fail|slot|snapshot",
      "What a capturing relay does if the store no longer has the log at its position, for example after a failover. "
      "fail: it publishes nothing more; slot: it continues at the oldest available position, which can lose changes "
      "(Debezium: offset.mismatch.strategy trust_slot); snapshot: it publishes all the data again (snapshot.mode "
-     "when_needed)"},
+     "when_needed)",
+     against(harms::kLoss | harms::kBacklog, "snapshot")},
 };
 
 bool polls_outbox(const ParameterValues& values, const GroupSpec& source) {

@@ -37,19 +37,26 @@ const Parameters CommandHandler::parameters{
      "Time that the handler spends processing a command, excluding the time to load past events"},
     {"expects", ParameterType::choice, "version", "version|nothing",
      "What the event store checks before it appends the handler's events to a stream. version: the stream has not "
-     "changed since the handler loaded it (optimistic concurrency); nothing: no check"},
+     "changed since the handler loaded it (optimistic concurrency); nothing: no check",
+     against(harms::kWrong, "version", "nothing: appends without a version check|checks the version on each append")},
     {"answers", ParameterType::choice, "stored", "stored|handled",
      "When the handler acknowledges a command to the client. stored: once the command's events are on disk; handled: "
-     "once every event handler group has also processed them"},
+     "once every event handler group has also processed them",
+     against(harms::kRequests | harms::kStale, "stored|handled",
+             "handled: waits for all event handlers|stored: answers once the event is stored")},
     {"conflicts", ParameterType::integer, "10", "0..1000000",
      "Maximum times the handler retries a command after a version conflict (another command changed the same event "
      "stream first). With 0, the first conflict is returned to the client"},
     {"event_ids", ParameterType::choice, "command", "command|fresh",
      "How event ids are generated. command: a retried command reuses the same ids, so duplicates are detected; fresh: "
-     "each attempt gets new ids, so a retried command can be stored twice"},
+     "each attempt gets new ids, so a retried command can be stored twice",
+     against(harms::kRepeats, "command",
+             "fresh: gives each retry new event ids[, so a lost response can cause a duplicate]|"
+             "derives event ids from the command[, so a retry carries the same ones]")},
     {"snapshot_every", ParameterType::integer, "none", "1..1000000000",
      "Number of events between snapshots. A snapshot saves the state of one entity, such as an account, so that "
-     "loading it replays only later events. If unset, no snapshots are taken"},
+     "loading it replays only later events. If unset, no snapshots are taken",
+     against(harms::kRequests, "100", "none: takes no snapshots|takes a snapshot every {0} events")},
     {"cached_aggregates", ParameterType::integer, "0", "0..1000000",
      "Number of recently used aggregates that each handler keeps in memory, so that a command need not load its "
      "events. "
@@ -61,7 +68,8 @@ const Parameters CommandHandler::parameters{
      "Schema version of the events and snapshots that the handler writes; snapshots of another version are ignored"},
     {"upcast", ParameterType::boolean, "true", "",
      "Convert events of an older schema to the current one when loading (upcasting). If false, the handler skips "
-     "events of unknown types"},
+     "events of unknown types",
+     against(harms::kFailures | harms::kWrong, "true", "false: does not upcast old events|true: upcasts old events")},
 };
 const std::vector<DomainEvent> CommandHandler::events{kAggregateLoaded, kDecidedAgain,           kCommandRecognised,
                                                       kRebuildFailed,   kCommandAcknowledged,    kEventIdsGenerated,

@@ -49,17 +49,21 @@ const Parameters EventHandler::parameters{
          "Broker whose messages the handler processes, written GROUP or GROUP/TOPIC. Set either this or `follows`"}),
     {"start_from", ParameterType::choice, "earliest", "earliest|latest",
      "Start position of a new subscription. earliest: the first event in the log; latest: the next event appended "
-     "(KurrentDB: startFrom)"},
+     "(KurrentDB: startFrom)",
+     against(harms::kLoss, "earliest",
+             "earliest: starts from the earliest event[, however old]|starts from the {0} event")},
     {"begins_at", ParameterType::duration, "0s", "0s..8760h",
      "Simulated time at which the handler is deployed and first subscribes"},
     {"service_time", ParameterType::distribution, "5ms", "0ns..24h",
      "Processing time per event, excluding any command that the handler sends"},
     {"max_in_flight", ParameterType::integer, "10", "1..1000000",
      "Maximum number of events delivered to one handler but not yet acknowledged. The handler processes them one at a "
-     "time. Applies only to an event store"},
+     "time. Applies only to an event store",
+     against(harms::kBacklog, "<max_in_flight*4>")},
     {"idempotent", ParameterType::boolean, "true", "",
      "Do not repeat an event's side effect, such as sending an email, when the event is delivered to this handler "
-     "again. A crash makes the handler forget which events it has processed"},
+     "again. A crash makes the handler forget which events it has processed",
+     against(harms::kRepeats, "true")},
     {"poison_key", ParameterType::integer, "none", "0..",
      "Key of an entity, such as an account, whose events always fail in this handler (poison events). If unset, no "
      "event fails"},
@@ -68,13 +72,16 @@ const Parameters EventHandler::parameters{
      "service_time applies"},
     {"on_poison", ParameterType::choice, "retry", "retry|park|skip",
      "What the handler does with a poison event (an event that always fails). retry: request redelivery; park: set it "
-     "aside in a dead-letter list; skip: drop it"},
+     "aside in a dead-letter list; skip: drop it",
+     against(harms::kLoss | harms::kBacklog, "park")},
     {"answers", ParameterType::choice, "after", "after|before",
      "When an event is acknowledged. after: after processing (at-least-once); before: on receipt (at-most-once), "
-     "which requires an event store"},
+     "which requires an event store",
+     against(harms::kLoss, "after", "before: acknowledges before processing")},
     {"compensates", ParameterType::boolean, "true", "",
      "When a step of a saga (a multi-step transaction) is rejected, send a command that undoes the earlier step, such "
-     "as a refund"},
+     "as a refund",
+     against(harms::kWrong, "true", "false: does not refund a transfer whose credit is rejected")},
     {"entities", ParameterType::integer, "100", "1..1000000000",
      "Number of accounts that take part in money transfers. Account N pays account N + 1, and the last account pays "
      "the first"},

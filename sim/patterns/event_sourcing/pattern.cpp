@@ -97,7 +97,13 @@ const std::vector<NodeKind>& kinds() {
        .source = SourceRole{.make_reader = make_feed_reader, .has_outbox_table = true},
        .orders = EventStore::orders,
        .main_settings = {"read_time", "history", "delivery.deadline", "delivery.max_attempts", "delivery.ordering"},
-       .follows = kEventStoreFollows},
+       .follows = kEventStoreFollows,
+       .risks = {{LossCause::gone, 200, "", "history", "since-snapshot", "deleted",
+                  "deletes the events before a snapshot"},
+                 {LossCause::gone, 200, "truncated", "", "", "deleted",
+                  "deletes events that were not delivered[ (truncate-stream)]"},
+                 {LossCause::gone, 200, "buried", "", "", "deleted",
+                  "deletes events that were not delivered[ (bury-stream)]"}}},
       {.name = "command-handler",
        .pattern = "event-sourcing",
        .help = "Executes commands. It replays the events of an aggregate (an entity such as an account), checks the "
@@ -116,7 +122,9 @@ const std::vector<NodeKind>& kinds() {
                                   return std::vector<Name>(operations.begin(), operations.end());
                                 }},
        .orders = CommandHandler::orders,
-       .main_settings = {"store", "data", "expects", "conflicts", "event_ids", "snapshot_every"}},
+       .main_settings = {"store", "data", "expects", "conflicts", "event_ids", "snapshot_every"},
+       .count = against(harms::kStalls, "<count*2>"),
+       .conditions = {{"lock.max_holders", "lock.per: key"}}},
       with_election(
           {.name = "event-handler",
            .pattern = "event-sourcing",
@@ -137,7 +145,14 @@ const std::vector<NodeKind>& kinds() {
            .consumer = ConsumerRole{},
            .orders = EventHandler::orders,
            .main_settings = {"follows", "start_from", "service_time", "max_in_flight", "idempotent", "compensates"},
-           .follows = kEventHandlerFollows})};
+           .follows = kEventHandlerFollows,
+           .count = against(harms::kBacklog, "<count*2>"),
+           .conditions = {{"poison_time on_poison", "poison_key"}, {"compensates entities", "calls"}},
+           .risks = {
+               {LossCause::discarded, 20, "", "on_poison", "skip", "skipped", "skips an event that it cannot process"},
+               {LossCause::passed, 20, "", "answers", "before", "skipped", "acknowledges before processing", true},
+               {LossCause::passed, 90, "", "start_from", "latest", "skipped",
+                "continues with the newest message when it has no valid position"}}})};
   return kinds;
 }
 

@@ -11,27 +11,34 @@ namespace orrery::event_sourcing {
 std::vector<Parameter> subscription_parameters() {
   return {
       {"delivery.deadline", ParameterType::duration, "30s", "1ms..24h",
-       "Time that a handler has to acknowledge an event before it is redelivered (KurrentDB: messageTimeout)"},
+       "Time that a handler has to acknowledge an event before it is redelivered (KurrentDB: messageTimeout)",
+       against(harms::kRepeats | harms::kBacklog, "<delivery.deadline*4>|<delivery.deadline/4>")},
       {"delivery.max_attempts", ParameterType::integer, "11", "1..1000001",
        "Maximum deliveries of an event, including the first, before it is moved to the parked (dead-letter) list "
-       "(KurrentDB: maxRetryCount + 1)"},
+       "(KurrentDB: maxRetryCount + 1)",
+       against(harms::kBacklog, "3", "1000000: retries a failing event for ever|parks an event after {0} attempts")},
       {"delivery.retry_backoff", ParameterType::duration_range, "0ms..0ms", "0ms..24h",
        "Initial and maximum delay before an event is redelivered; the delay doubles with each attempt"},
       {"delivery.ordering", ParameterType::boolean, "false", "",
        "Deliver each entity's events in order: an event waits until handlers have finished with the earlier events of "
-       "the same entity"},
+       "the same entity",
+       against(harms::kWrong, "true", "true: delivers one event of a stream at a time")},
       {"delivery.buffer", ParameterType::integer, "500", "1..1000000",
        "Maximum number of events that the store buffers in memory for delivery to one group of event handlers"},
       {"delivery.late_answers", ParameterType::choice, "ignored", "ignored|obeyed",
        "What the store does when an event handler responds after delivery.deadline. ignored: discard the response; "
-       "obeyed: act on it, which can put the same event in the dead-letter list twice"},
+       "obeyed: act on it, which can put the same event in the dead-letter list twice",
+       described_as("obeyed: accepts late responses|ignores late responses")},
       {"delivery.checkpoint_events", ParameterType::integer, "1000", "1..1000000",
        "Number of events that a handler group processes before the store saves the group's position in the log (a "
        "checkpoint), regardless of time. A restart of the store redelivers the events after the checkpoint (KurrentDB: "
        "maxCheckPointCount)"},
       {"delivery.checkpoint_after", ParameterType::duration, "2s", "1ms..24h",
        "Time since the previous checkpoint after which the store saves the next, if the group has processed at least "
-       "checkpoint_min_events events (KurrentDB: checkPointAfter)"},
+       "checkpoint_min_events events (KurrentDB: checkPointAfter)",
+       against(harms::kRepeats, "500ms",
+               "24h: saves checkpoints only by count[, which light traffic is slow to reach]|"
+               "also checkpoints after {0}[, and restarts from there]")},
       {"delivery.checkpoint_min_events", ParameterType::integer, "10", "1..1000000",
        "Minimum number of processed events for a checkpoint after checkpoint_after. With 1, time alone suffices "
        "(KurrentDB: minCheckPointCount)"},

@@ -84,7 +84,11 @@ const std::vector<NodeKind>& kinds() {
         .orders = Raft::orders,
         .main_settings = {"election_timeout", "heartbeat", "pre_vote", "check_quorum", "reads", "disk.sync",
                           "snapshot_after"},
-        .follows = kRaftFollows};
+        .follows = kRaftFollows,
+        .rule = "elects the first to time out and win a majority[, whatever its id]",
+        .count = against(harms::kStalls | harms::kLoss, "<count+2>"),
+        .conditions = {{"clock_drift_bound", "reads: lease"},
+                       {"snapshot_holds_log snapshot_retry trailing_logs", "snapshot_after"}}};
     NodeKind measured = raft;
     measured.name = "measured-raft";
     measured.help =

@@ -8,7 +8,8 @@ namespace orrery {
 const Parameters Raft::parameters{
     {"election_timeout", ParameterType::duration_range, "150ms..300ms", "1ms..1h",
      "Time a server waits without a message from a leader before starting an election. Each wait is chosen at random "
-     "from this range (etcd: --election-timeout)"},
+     "from this range (etcd: --election-timeout)",
+     against(harms::kRequests, "<heartbeat*3>..<heartbeat*6>")},
     {"heartbeat", ParameterType::duration, "50ms", "100us..1h",
      "Interval between the leader's heartbeats to its followers (etcd: --heartbeat-interval)"},
     {"ticks", ParameterType::boolean, "false", "",
@@ -32,10 +33,16 @@ const Parameters Raft::parameters{
     {"pre_vote", ParameterType::boolean, "false", "",
      "Enable PreVote: a server starts an election only after a majority has indicated that it would vote for that "
      "server. This stops a disconnected server from disrupting the cluster when it returns (Raft dissertation 9.6; "
-     "on by default since etcd 3.5)"},
+     "on by default since etcd 3.5)",
+     against(harms::kRequests, "true",
+             "false: campaigns without a pre-vote[, so a node that rejoins can depose the leader]|"
+             "true: asks for pre-votes first[, and raises its term only if a majority agrees]")},
     {"check_quorum", ParameterType::boolean, "false", "",
      "Enable CheckQuorum: a leader that loses contact with a majority steps down, and a server in contact with a "
-     "leader refuses to vote (Raft dissertation 6.2 and 4.2.3; enabled in etcd)"},
+     "leader refuses to vote (Raft dissertation 6.2 and 4.2.3; enabled in etcd)",
+     against(harms::kRequests, "true",
+             "false: has no CheckQuorum[, so a leader never steps down by itself]|"
+             "true: has CheckQuorum[, so a leader that hears no majority steps down]")},
     {"batch.entries", ParameterType::integer, "1024", "1..1000000",
      "Maximum number of log entries that the leader sends to a follower in one message (AppendEntries)"},
     {"batch.bytes", ParameterType::size, "1MiB", "1B..1GiB",
@@ -58,11 +65,16 @@ const Parameters Raft::parameters{
     {"reads", ParameterType::choice, "read-index", "log|read-index|lease",
      "How the leader avoids stale reads. log: it replicates each read like a write; read-index: it first asks a "
      "majority to confirm that it is still the leader (etcd's default); lease: it reuses that confirmation for a short "
-     "time, which relies on accurate clocks"},
+     "time, which relies on accurate clocks",
+     against(harms::kStale, "read-index",
+             "lease: serves reads only under a lease[ that is valid by its own clock]|"
+             "read-index: confirms its leadership for each read")},
     {"clock_drift_bound", ParameterType::percent, "1%", "0%..100%",
      "Assumed maximum difference in speed between server clocks; used only with `reads: lease`. A lease is a period in "
      "which the leader answers reads without contacting its followers. It lasts the minimum election timeout divided "
-     "by (1 + this value)"},
+     "by (1 + this value)",
+     described_as("0%: allows for no clock drift[, so a slow leader can trust its lease for too long]|"
+                  "allows for {0} of clock drift[, and shortens its lease accordingly]")},
     {"initial_members", ParameterType::integer, "0", "0..1000000",
      "Initial size of the cluster: 3 means that the first three servers are members, and 0 means that all are. The "
      "admin command `join` adds the others"},

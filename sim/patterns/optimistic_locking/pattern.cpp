@@ -25,7 +25,8 @@ const std::vector<NodeKind>& kinds() {
                                 [](const ParameterValues&) {
                                   return std::vector<Name>{KeyValueStore::kGet, KeyValueStore::kPut};
                                 }},
-       .store = StoreRole{}},
+       .store = StoreRole{},
+       .risks = {{LossCause::erased, 70, Risk::kCrash, "", "", "erased", "keeps its row in memory"}}},
       {.name = "row-writer",
        .pattern = "optimistic-locking",
        .help = "Client that reads one row and writes it back on condition that the row is unchanged; retries if "

@@ -79,7 +79,13 @@ NodeKind consumer_kind() {
           .orders = Consumer::orders,
           .main_settings = {"subscribes_to", "start_from", "service_time", "commit", "assignor", "max_attempts",
                             "dead_letters_to"},
-          .follows = kConsumerFollows};
+          .follows = kConsumerFollows,
+          .count = against(harms::kBacklog, "<count*2>"),
+          .conditions = {{"commit_every", "commit: after"}},
+          .risks = {
+              {LossCause::passed, 10, "", "commit", "before", "skipped", "commits its offset before processing", true},
+              {LossCause::passed, 80, "", "start_from", "latest", "skipped",
+               "continues with the newest message when it has no valid position"}}};
 }
 
 NodeKind subscriber_kind() {
@@ -104,7 +110,12 @@ NodeKind subscriber_kind() {
           .orders = Subscriber::orders,
           .main_settings = {"subscribes_to", "service_time", "max_outstanding", "ack_deadline", "max_attempts",
                             "dead_letters_to", "ordering", "filter"},
-          .follows = kSubscriberFollows};
+          .follows = kSubscriberFollows,
+          .count = against(harms::kBacklog, "<count*2>"),
+          .conditions = {{"max_outstanding max_lease extension extension_min extension_max", "delivery: pull"},
+                         {"extension_max", "extension: learned"}},
+          .risks = {{LossCause::gone, 170, "expired", "retention", "", "expired",
+                     "limits how long the topic keeps a message", false, Risk::When::expired}}};
 }
 
 }  // namespace orrery

@@ -54,6 +54,7 @@ NodeKind controller_kind() {
   const NodeKind& raft = leader_election_pattern().kinds.front();
   NodeKind kind = raft;
   kind.name = "controller";
+  kind.conditions.push_back({"bytes_per_key", ""});
   kind.parameters = &Raft::parameters;
   kind.server = ServerRole{};  // no client can use its data
   kind.store.reset();
@@ -100,7 +101,22 @@ const std::vector<NodeKind>& kinds() {
                             .topics = SourceRole::Topics::declared},
        .orders = Broker::orders,
        .main_settings = {"topics", "partitions", "replication_factor", "min_in_sync", "unclean_election", "retention"},
-       .follows = kBrokerFollows},
+       .follows = kBrokerFollows,
+       .conditions = {{"leader_imbalance_check", "auto_leader_rebalance"}, {"unclean_election lag_max", "instances"}},
+       .risks = {{LossCause::passed, 60, "log_cut", "", "", "skipped after a truncation",
+                  "reuses offsets that the consumer has passed", false, Risk::When::around},
+                 {LossCause::passed, 110, Risk::kCrash, "flush", "", "skipped after a crash",
+                  "reuses offsets whose messages were not on disk", false, Risk::When::around},
+                 {LossCause::gone, 30, "messages_deleted", "retention", "", "deleted",
+                  "deletes messages whether or not they were read", false, Risk::When::expired},
+                 {LossCause::gone, 60, "partition_led", "unclean_election", "true", "truncated",
+                  "elects a leader that is not in sync", false, Risk::When::later, "replicas"},
+                 {LossCause::gone, 90, Risk::kCrash, "flush", "", "erased",
+                  "acknowledges before the message is on disk"},
+                 {LossCause::letter_erased, 20, "messages_deleted", "retention", "", "set aside, and then deleted",
+                  "deletes dead letters whether or not they were read", false, Risk::When::expired},
+                 {LossCause::letter_erased, 20, Risk::kCrash, "flush", "", "set aside, and then erased",
+                  "acknowledges before the message is on disk"}}},
       {.name = "publisher",
        .pattern = "publish-subscribe",
        .help = "Producer that publishes keyed messages to a topic, with batching, retries and optional transactions",
@@ -112,7 +128,15 @@ const std::vector<NodeKind>& kinds() {
        .misfit = Publisher::misfit,
        .has_operations = true,
        .main_settings = {"publishes_to", "arrivals", "keys", "acks", "idempotent"},
-       .follows = kPublisherFollows},
+       .follows = kPublisherFollows,
+       .conditions = {{"transaction_timeout", "transaction"}},
+       .risks = {{LossCause::gone, 40, "", "acks", "none", "not delivered",
+                  "does not wait for the broker's acknowledgement", false, Risk::When::on_the_way},
+                 {LossCause::gone, 70, "partition_led", "acks", "leader", "truncated",
+                  "does not wait for the broker's replicas", false, Risk::When::later, "replicas"},
+                 {LossCause::gone, 100, "partition_led", "acks", "leader", "truncated after an election",
+                  "trusts the acknowledgement of a leader that has been replaced", false, Risk::When::around,
+                  "replicas"}}},
       consumer_kind(),
       controller_kind(),
       {.name = "topic",
@@ -133,7 +157,9 @@ const std::vector<NodeKind>& kinds() {
                             .can_replay = false},
        .is_single = true,
        .main_settings = {"memory", "disk.sync"},
-       .follows = kTopicFollows},
+       .follows = kTopicFollows,
+       .risks = {{LossCause::gone, 160, "sought", "", "", "skipped",
+                  "is told to seek, which drops all earlier messages"}}},
       subscriber_kind(),
       mqtt_broker_kind(),
       mqtt_client_kind()};

@@ -34,9 +34,10 @@ const Parameters Publisher::parameters{with_producer({
                                   "Destination of the messages: a group of kind broker, topic or mqtt-broker. "
                                   "GROUP/TOPIC names one of its topics"}),
     {"arrivals", ParameterType::form, "poisson rate=100/s", "",
-     "Arrival process that determines when messages are published", &arrival_forms},
+     "Arrival process that determines when messages are published", kNoEffects, &arrival_forms},
     {"keys", ParameterType::form, "uniform items=1000", "",
-     "Distribution of message keys; messages with the same key go to the same partition", &key_forms},
+     "Distribution of message keys; messages with the same key go to the same partition",
+     described_as("hot-spot: concentrates its messages on hot keys[, and each key has one partition]"), &key_forms},
     {"attributes", ParameterType::text, "none", "",
      "Attributes of each message, for subscription filters: [region=eu|us, type=order:90%|refund:10%]. Each message "
      "gets a random value of each; values without a percentage share the remainder. If the percentages sum to less "

@@ -27,6 +27,11 @@ const Parameters ShardDirectory::parameters{
      "Group whose instances own the keys: shards (kind shard or replica-shard), or a stateless group that serves "
      "requests, such as command handlers"},
     {"placement", ParameterType::form, "ring points=160", "", "Strategy that assigns chunks (groups of keys) to shards",
+     against(harms::kRequests, "ring",
+             "modulo: uses hash modulo shard count[, so every key's place depends on that count]|"
+             "ring: uses a hash ring[, where a new shard takes over only its own arcs]|"
+             "ranges: places keys by range[, which keeps consecutive keys together]|"
+             "slots: hashes keys to slots[, which scatters consecutive keys]"),
      &placement_forms},
     {"hash", ParameterType::choice, "fixed", "fixed|seeded",
      "Hash function for keys and shards. fixed: the same at every seed; seeded: drawn from the seed, so that a batch "
@@ -39,7 +44,9 @@ const Parameters ShardDirectory::parameters{
      "mean (bounded loads). Applies when `placement` is ring or rendezvous. If unset, there is no limit"},
     {"zones", ParameterType::section, "none", "",
      "Zone sharding: stores ranges of keys only on the shards of a zone, for example to keep data in its users' "
-     "region. Requires `placement: ranges`"},
+     "region. Requires `placement: ranges`",
+     described_as("none: ignores regions[, so keys can lie far from their users]|"
+                  "pins key ranges to regions[, so requests can stay in their own]")},
     {"zones.shards", ParameterType::text, "", "",
      "Zone of each shard in order, such as [us, eu]. The list repeats if there are more shards, as `on` does. us+eu "
      "puts a shard in two zones, and `none` in no zone (MongoDB: sh.addShardToZone)"},
@@ -62,7 +69,9 @@ const Parameters ShardDirectory::parameters{
      "Size of the one unusually large value, whose key is set by `large.key`"},
     {"keys_per_tag", ParameterType::integer, "1", "1..1000000",
      "Number of consecutive keys that are hashed as one, so that they are stored on the same shard (Redis Cluster: "
-     "hash tags)"},
+     "hash tags)",
+     described_as("1: hashes each key separately[, so a query for several can span many shards]|"
+                  "keeps {0} consecutive keys together[ on one shard]")},
     {"range_max", ParameterType::size, "none", "1B..1GiB",
      "Target size of a chunk (a range of keys); requires `placement: ranges`. The balancer moves data, at most this "
      "much at a time, while one shard has at least three times this size more than another; it splits a larger chunk "

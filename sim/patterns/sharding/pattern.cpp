@@ -90,7 +90,17 @@ const std::vector<NodeKind>& kinds() {
        .source = SourceRole{.make_reader = make_shards_reader},
        .orders = Shard::orders,
        .main_settings = {"directory", "service_time", "hand_over", "replication_factor", "copy.batch", "copy.speed"},
-       .follows = kShardProducts},
+       .follows = kShardProducts,
+       .count = against(harms::kStalls, "<count*2>"),
+       .conditions = {{"node_timeout replica_validity_factor cron", "hand_over: redis"},
+                      {"fetch_time", "counts: owned"},
+                      {"disk_time compacts", "memory"}},
+       .risks = {{LossCause::erased, 50, "promoted", "hand_over", "redis", "rolled back",
+                  "acknowledges before its replicas have the write"},
+                 {LossCause::erased, 50, Risk::kCrash, "hand_over", "redis", "erased",
+                  "acknowledges before the write is on disk"},
+                 {LossCause::erased, 100, "promoted", "hand_over", "redis", "rolled back after a promotion",
+                  "lets a replaced master accept writes", false, Risk::When::around}}},
       {.name = "replica-shard",
        .pattern = "sharding",
        .help = "Member of a replica set that stores one shard and replicates it with Raft",
@@ -111,7 +121,10 @@ const std::vector<NodeKind>& kinds() {
        .store = StoreRole{.replication = StoreRole::Replication::sets, .checks_fencing_tokens = true},
        .source = SourceRole{.make_reader = make_shards_reader},
        .orders = ReplicaShard::orders(),
-       .main_settings = {"directory", "replication_factor", "copy.batch"}},
+       .main_settings = {"directory", "replication_factor", "copy.batch"},
+       .conditions = {{"catch_up_rounds", ""},
+                      {"clock_drift_bound", "reads: lease"},
+                      {"snapshot_holds_log snapshot_retry trailing_logs", "snapshot_after"}}},
       {.name = "shard-router",
        .pattern = "sharding",
        .help = "Router that forwards each request to the shard that owns the key, using a cached shard map (MongoDB: "
@@ -127,7 +140,9 @@ const std::vector<NodeKind>& kinds() {
        .caller = CallerRole{},
        .orders = ShardRouter::orders,
        .main_settings = {"directory", "refresh"},
-       .follows = kRouterProducts},
+       .follows = kRouterProducts,
+       .count = against(harms::kStalls, "<count*2>"),
+       .conditions = {{"topology_refresh.timeout", "topology_refresh.triggers"}}},
       {.name = "shard-directory",
        .pattern = "sharding",
        .help = "Directory that records which shard owns each key, and starts moving data when shards are added or "
@@ -142,16 +157,22 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = ShardDirectory::contradiction,
        .misfit = ShardDirectory::misfit,
        .main_settings = {"shards", "placement", "chunks", "members", "items", "value_size"},
-       .follows = kBalancerProducts},
-      with_election({.name = "shard-balancer",
-                     .pattern = "sharding",
-                     .help = "Balancer that periodically asks the shard directory to move data from the fullest shards "
-                             "to the emptiest",
-                     .parameters = &ShardBalancer::parameters,
-                     .messages = message_types<AskBalance, AskMove>(),
-                     .make = ShardBalancer::make,
-                     .main_settings = {"directory", "every"},
-                     .follows = kBalancerProducts})};
+       .follows = kBalancerProducts,
+       .conditions = {{"load_max", "placement: ring|rendezvous"}, {"large.size", "large.key"}},
+       .risks = {{LossCause::erased, 40, "shard_given_up", "", "", "given up",
+                  "drops the data of a shard[ (give-up-shard)]"}}},
+      with_election(
+          {.name = "shard-balancer",
+           .pattern = "sharding",
+           .help = "Balancer that periodically asks the shard directory to move data from the fullest shards "
+                   "to the emptiest",
+           .parameters = &ShardBalancer::parameters,
+           .messages = message_types<AskBalance, AskMove>(),
+           .make = ShardBalancer::make,
+           .main_settings = {"directory", "every"},
+           .follows = kBalancerProducts,
+           .count = described_as("1: is the only one that orders moves|"
+                                 "has {0} instances that read the same map[, so they can order the same move]")})};
   return kinds;
 }
 

@@ -32,7 +32,9 @@ const Parameters ShardRouter::parameters{
      "Name of the shard-directory group, which records the shard that owns each key"},
     {"refresh", ParameterType::duration, "none", "1ms..8760h",
      "Interval at which the router reloads its map of which shard owns each key. If unset, the router updates the map "
-     "only after redirects and failed calls, or as `topology_refresh` says"},
+     "only after redirects and failed calls, or as `topology_refresh` says",
+     against(harms::kRequests, "1s",
+             "none: does not poll the map[, so it relies on redirects]|reloads the map every {0}")},
     {"topology_refresh", ParameterType::section, "none", "",
      "Makes the router act as a Redis Cluster client such as Lettuce. It follows each redirect but remembers none, and "
      "keeps calling a failed master until it reloads the topology from the Redis nodes: at the interval `refresh`, or "

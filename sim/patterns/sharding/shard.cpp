@@ -37,10 +37,12 @@ const Parameters Shard::parameters{
      "replication and failover"},
     {"replication_factor", ParameterType::integer, "1", "1..100",
      "Number of nodes per shard. The first is the master and the others are its replicas. Values above 1 require "
-     "`hand_over` to be redis"},
+     "`hand_over` to be redis",
+     against(harms::kRequests | harms::kLoss, "2")},
     {"node_timeout", ParameterType::duration, "15s", "10ms..1h",
      "Time without a response after which a Redis node suspects that another has failed (Redis's cluster-node-timeout: "
-     "15s)"},
+     "15s)",
+     against(harms::kRequests, "<node_timeout/3>", "waits {0} for a silent master[ before a failover]")},
     {"cron", ParameterType::duration, "none", "1ms..1min",
      "Period of the timer with which a Redis node pings others, suspects them and starts a failover (100ms in Redis). "
      "Each node then has its own phase and Redis's rules for whom to ping. If unset, all nodes act together ten times "
@@ -51,13 +53,15 @@ const Parameters Shard::parameters{
      "(cluster-replica-validity-factor)"},
     {"workers", ParameterType::integer, "1", "1..1000000",
      "Number of worker threads per shard. Each handles one request, or one batch of data moving between shards, at a "
-     "time"},
+     "time",
+     against(harms::kStalls, "<workers*4>")},
     {"service_time", ParameterType::distribution, "100us", "0ns..24h", "Time for a worker to process one request"},
     {"queue.limit", ParameterType::integer, "none", "0..1000000",
      "Maximum requests waiting for a worker. Further requests are rejected. If unset, the queue is unbounded"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
     {"copy.batch", ParameterType::size, "1MiB", "1B..1GiB",
-     "Amount of data sent in one batch when keys move to another shard"},
+     "Amount of data sent in one batch when keys move to another shard",
+     described_as("copies in batches of {0}[, and requests wait behind each batch]")},
     {"copy.pause", ParameterType::duration, "0ns", "0ns..24h",
      "Delay between two batches of data when keys move to another shard"},
     {"copy.speed", ParameterType::bandwidth, "none", "1B/s..",
@@ -68,7 +72,10 @@ const Parameters Shard::parameters{
      "orphanCleanupDelaySecs). Redis deletes each key as it moves"},
     {"counts", ParameterType::choice, "owned", "owned|held",
      "Which records a shard includes when a client asks for the number of records. owned: only those that the shard "
-     "owns; held: all that it stores, including copies of records that have moved away or are still arriving"},
+     "owns; held: all that it stores, including copies of records that have moved away or are still arriving",
+     against(harms::kWrong, "owned",
+             "held: counts every stored record[, including moved ones that await their cleanup]|"
+             "counts only the records that it owns")},
     {"fetch_time", ParameterType::duration, "1us", "0ns..1s",
      "Time that a shard takes to check that it owns one record when a client asks for the number of records; used only "
      "with `counts: owned`"},
@@ -78,7 +85,8 @@ const Parameters Shard::parameters{
      "Extra time for a request whose record must be read from disk"},
     {"compacts", ParameterType::boolean, "true", "",
      "Whether a shard frees memory when it deletes data that has moved to another shard. If false, fragmentation keeps "
-     "the memory in use"},
+     "the memory in use",
+     described_as("true: compacts its data[ to free the memory of moved chunks]")},
     kDataParameter,
     kDeduplicateParameter,
     kRemembersUndoParameter,

@@ -53,10 +53,14 @@ const Parameters ChangeCapture::parameters{
      "format"},
     {"reverse", ParameterType::boolean, "true", "",
      "Also copy writes from the new services to the legacy system, so that switching users back to the legacy system "
-     "loses no data"},
+     "loses no data",
+     against(harms::kLoss, "true",
+             "true: copies writes in both directions|false: copies no writes back[ to the legacy system]")},
     {"counter_lead", ParameterType::integer, "1000", "0..1000000000",
      "Amount added to the legacy system's auto-increment id counter when it is copied to a new service, so that their "
-     "ids do not collide. With 0, the counter is not copied and the new service's ids start at 1"},
+     "ids do not collide. With 0, the counter is not copied and the new service's ids start at 1",
+     against(harms::kFailures | harms::kWrong, "1000",
+             "0: lets the new id sequence restart at 1|starts the new id sequence ahead of the old one")},
     {"backfill.batch", ParameterType::size, "1MiB", "1KiB..1GiB",
      "Size of each batch of the backfill, which copies existing legacy data to a new service"},
     {"backfill.pause", ParameterType::duration, "0ns", "0ns..24h",

@@ -59,7 +59,10 @@ const Parameters Facade::parameters{
     {"shadow.copies", ParameterType::choice, "beside", "beside|next-waits|in-line",
      "Whether users wait for shadow requests, the test copies sent to a new service. beside: nobody waits, as in "
      "Envoy; next-waits: the next request on the same connection waits, as in nginx; in-line: the original request "
-     "waits, as in GitHub's Scientist library"},
+     "waits, as in GitHub's Scientist library",
+     against(harms::kRequests, "beside",
+             "beside: never waits for a copy|next-waits: holds the next request until the copy is answered|"
+             "in-line: holds each response until the copy is answered")},
     {"shadow.sample", ParameterType::percent, "100%", "",
      "Percentage of reads that the facade copies to a new service during the shadow stage. In this stage, users still "
      "get the legacy system's responses"},
@@ -74,7 +77,8 @@ const Parameters Facade::parameters{
     {"dual_writes", ParameterType::choice, "none", "none|waited-for|in-background",
      "Whether the facade sends each write to both the legacy and the new system during a migration. none: write to "
      "only one; waited-for: respond after both writes; in-background: respond after the first write. A failed second "
-     "write is not repaired"},
+     "write is not repaired",
+     against(harms::kLoss, "waited-for", "waited-for: writes to both systems, without a transaction")},
     {"noise", ParameterType::percent, "0%", "",
      "Probability that two correct responses to one request differ, for example in a timestamp"},
     as_link(LinkType::synced_by, {"captures", ParameterType::group_name, "none", "change-capture",
@@ -83,7 +87,10 @@ const Parameters Facade::parameters{
                                   "switch systems without waiting for their data to be copied"}),
     {"fencing", ParameterType::boolean, "true", "",
      "Attach the version number of the routing rule to each request (a fencing token), so that stores reject requests "
-     "from a facade with an outdated rule. Applies only when `captures` is set"},
+     "from a facade with an outdated rule. Applies only when `captures` is set",
+     against(harms::kLoss, "true",
+             "true: sends the epoch of its routes[, for the stores to reject outdated ones]|"
+             "false: sends no epoch[, so with stale routes it can write to the wrong store]")},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
 };
 const std::vector<Field> Facade::fields{

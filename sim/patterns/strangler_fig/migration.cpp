@@ -51,7 +51,8 @@ const Parameters Migration::parameters{
      "Users may then not see their recent writes"},
     {"together", ParameterType::boolean, "false", "",
      "When one new service fails its checks and is rolled back, move the traffic of all other new services back to the "
-     "legacy system too"},
+     "legacy system too",
+     described_as("true: moves and rolls back all routes together|false: moves one route at a time")},
     {"guards.good", ParameterType::integer, "3", "1..1000000",
      "Number of periodic checks, such as of the error rate, that a new service must pass before its rollout advances "
      "one step"},
@@ -59,7 +60,8 @@ const Parameters Migration::parameters{
      "Number of periodic checks that a new service must fail for its traffic to return to the legacy system "
      "(analysis.threshold in the Flagger rollout tool)"},
     {"guards.requests", ParameterType::integer, "50", "1..1000000000",
-     "Minimum number of user requests to a new service before the controller judges its error rate and latency"},
+     "Minimum number of user requests to a new service before the controller judges its error rate and latency",
+     described_as("needs a sample of {0} for a verdict")},
     {"guards.silence", ParameterType::choice, "undecided", "undecided|bad",
      "Result of the controller's periodic check when a new service is open to users but has had no requests, or a "
      "metric guard has no data. "
@@ -69,7 +71,9 @@ const Parameters Migration::parameters{
      "judges whether the two systems agree"},
     {"guards.coverage", ParameterType::percent, "0%", "",
      "Minimum percentage of reads whose legacy and new responses must be compared before the rollout advances. It "
-     "applies separately to each range of request sizes, such as 1 to 2 KiB. With 0%, there is no minimum"},
+     "applies separately to each range of request sizes, such as 1 to 2 KiB. With 0%, there is no minimum",
+     described_as("0%: does not check the coverage[, so users can get untested responses]|"
+                  "needs {0} of each request size compared")},
     {"guards.errors", ParameterType::percent, "1%", "",
      "Highest error rate at which a new service that serves users still passes the controller's periodic check"},
     {"guards.latency", ParameterType::duration, "none", "1us..24h",

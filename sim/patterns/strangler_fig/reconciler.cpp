@@ -28,7 +28,10 @@ const Parameters Reconciler::parameters{
      "write was still in flight. With 0ns, it reports the difference immediately"},
     {"repair", ParameterType::choice, "newer", "newer|absent|nothing",
      "How the reconciler repairs an entity that differs between the legacy and new stores. newer: the higher version "
-     "overwrites the other; absent: only insert missing entities; nothing: only count the differences"},
+     "overwrites the other; absent: only insert missing entities; nothing: only count the differences",
+     against(harms::kWrong, "newer",
+             "absent: skips rows that already exist[, even stale ones]|"
+             "newer: keeps the newer version of each row|nothing: only reports differences")},
 };
 const std::vector<Field> Reconciler::fields{kDrifted, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                             calls::kProbesFailed};

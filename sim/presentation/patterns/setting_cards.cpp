@@ -5,8 +5,8 @@
 
 #include "patterns/registry.h"
 #include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/choice_words.h"
 #include "presentation/patterns/event_sourcing/log_model.h"
+#include "text/words.h"
 
 namespace orrery::scene {
 namespace call_cards {
@@ -17,7 +17,6 @@ struct SettingScope {
   std::string prefix;  // of their paths
   const ParameterValues& values;
   const GroupSpec* target;
-  std::string_view verb = {};
 
   std::string value(std::string_view key) const { return values.has(key) ? std::string(values.text(key)) : "none"; }
 };
@@ -29,6 +28,16 @@ std::vector<SettingScope> scopes_of(const GroupSpec& group) {
     if (link.call != nullptr)
       scopes.push_back({fmt::format("system.{}.calls.{}.", group.name, link.to->name), link.call->policies, link.to});
   return scopes;
+}
+
+// The phrase of SettingEffects::does for the value, or for the name of its form; empty if there is none.
+std::string_view phrase_for(std::string_view does, std::string_view value) {
+  for (const std::string_view entry : parts_between(does, "|")) {
+    const std::vector<std::string_view> parts = parts_between(entry, ": ");
+    if (parts.size() == 1 ? value != "none" : parts[0] == value || parts[0] == value.substr(0, value.find(' ')))
+      return parts.back();
+  }
+  return {};
 }
 
 std::vector<std::string> patterns_of(const GroupSpec& group, const Scenario& scenario) {
@@ -99,11 +108,10 @@ class SettingCards final : public Contributor {
 
   // Groups of different kinds that run side by side take the place of variants.
   bool compares_kinds() const {
-    std::set<const NodeKind*> kinds;
+    std::set<std::string_view> rules;
     for (const GroupSpec& group : input_.system.groups())
-      for (const ChoiceWords& row : choice_words())
-        if (row.setting.empty() && row.kind == group.kind->name) kinds.insert(group.kind);
-    return kinds.size() > 1;
+      if (!group.kind->rule.empty()) rules.insert(group.kind->rule);
+    return rules.size() > 1;
   }
 
   static void add_bursts(Settings& own) {
@@ -116,25 +124,33 @@ class SettingCards final : public Contributor {
     std::vector<SettingScope> scopes = scopes_of(*own.group);
     for (const Fault& fault : input_.scenario.faults)
       if (const auto* hit = std::get_if<Selector>(&fault.target); hit != nullptr && hit->group == own.group->name)
-        scopes.push_back({fmt::format("faults.{}.", fault.id), fault.options, nullptr, fault.verb->name.text()});
-    for (const ChoiceWords& row : choice_words())
-      for (const SettingScope& scope : scopes) {
-        std::string path = scope.prefix + std::string(row.setting);
-        if ((!row.kind.empty() && row.kind != (scope.verb.empty() ? own.group->kind->name : scope.verb)) ||
-            !(row.setting.empty() ? compares_kinds() : is_varied(path)))
-          continue;
-        const std::string value = row.setting.empty()      ? ""
-                                  : row.setting == "count" ? std::to_string(own.group->nodes.size())
-                                                           : scope.value(row.setting);
-        if (row.value.empty() ? value == "none" : value != row.value && value.substr(0, value.find(' ')) != row.value)
-          continue;
-        own.choice = fmt::format(fmt::runtime(row.text), phrase::setting(value),
-                                 scope.target == nullptr ? "its target" : scope.target->name);
-        own.chosen_path = std::move(path);
-        // The headline has the consequence.
-        own.lines.push_back(own.choice.substr(0, own.choice.find(", so ")));
-        return;
-      }
+        scopes.push_back({fmt::format("faults.{}.", fault.id), fault.options, nullptr});
+    // What this variant sets describes it better than what only the others set.
+    for (const bool is_shown : {true, false})
+      for (const Variant& variant : input_.scenario.variants)
+        for (const auto& change : variant.set)
+          for (const SettingScope& scope : scopes)
+            if ((variant.id == input_.scenario.variant) == is_shown && describe(own, scope, change.first)) return;
+    if (own.group->kind->rule.empty() || !compares_kinds()) return;
+    own.choice = full_phrase(own.group->kind->rule);
+    own.lines.push_back(short_phrase(own.group->kind->rule));
+  }
+
+  // Returns whether the path is a setting of the scope that has an effect, and a phrase for its value.
+  static bool describe(Settings& own, const SettingScope& scope, const std::string& path) {
+    if (!path.starts_with(scope.prefix)) return false;
+    const std::string key = path.substr(scope.prefix.size());
+    const bool is_of_group = &scope.values == &own.group->values, is_count = is_of_group && key == "count";
+    const Parameter* setting = scope.values.declared().find(key);
+    if ((setting == nullptr && !is_count) || (is_of_group && !setting_has_effect(*own.group, key))) return false;
+    const std::string value = is_count ? std::to_string(own.group->nodes.size()) : scope.value(key);
+    const std::string_view does = phrase_for((is_count ? own.group->kind->count : setting->effects).does, value);
+    if (does.empty()) return false;
+    const std::string target = scope.target == nullptr ? "its target" : scope.target->name;
+    own.choice = fmt::format(fmt::runtime(full_phrase(does)), phrase::setting(value), target);
+    own.lines.push_back(fmt::format(fmt::runtime(short_phrase(does)), phrase::setting(value), target));
+    own.chosen_path = path;
+    return true;
   }
 
   // The picture itself shows the number of nodes and the load.

@@ -6,37 +6,11 @@
 #include <fmt/ranges.h>
 
 #include "kit/node_kind.h"
-#include "patterns/setting_conditions.h"
 #include "text/words.h"
 
 namespace orrery {
 
 namespace {
-
-std::vector<std::string_view> parts_between(std::string_view text, std::string_view separator) {
-  std::vector<std::string_view> parts;
-  for (std::size_t at = 0; at <= text.size(); at += parts.back().size() + separator.size())
-    parts.push_back(text.substr(at, text.find(separator, at) - at));
-  return parts;
-}
-
-bool holds(const GroupSpec& group, std::string_view need) {
-  if (need.empty()) return false;
-  if (need == "calls") return !group.values.calls().empty();
-  if (need == "instances") return group.nodes.size() > 1;
-  if (need.starts_with("a "))
-    return std::ranges::any_of(system_of(group.values).linked_to(group, LinkType::uses),
-                               [&](const GroupSpec* user) { return user->kind->name == need.substr(2); });
-  const std::vector<std::string_view> parts = parts_between(need, ": ");
-  if (!group.values.has(parts[0])) return false;
-  const std::string_view text = group.values.text(parts[0]);
-  if (parts.size() > 1) return std::ranges::count(parts_between(parts[1], "|"), text.substr(0, text.find(' '))) > 0;
-  const ParameterType type = group.values.declared().find(parts[0])->type;
-  if (type == ParameterType::boolean) return group.values.boolean(parts[0]);
-  if (type == ParameterType::duration) return group.values.duration(parts[0]) > Duration();
-  if (type == ParameterType::integer) return parts[0].ends_with("key") || group.values.integer(parts[0]) > 0;
-  return type == ParameterType::section || text != "none";
-}
 
 std::string need_text(std::string_view need) {
   if (need == "instances") return "a count above 1";
@@ -73,10 +47,9 @@ void check_drop_expired(LoadContext& load, const YamlNode& written, const GroupS
 void find_idle_settings(LoadContext& load, const YamlNode& written, const GroupSpec& group) {
   check_drop_expired(load, written, group);
   const std::size_t first = load.conditional.size();
-  for (const SettingCondition& condition : setting_conditions()) {
-    if (std::ranges::count(words(condition.kinds), group.kind->name) == 0) continue;
+  for (const SettingCondition& condition : group.kind->conditions) {
     const std::vector<std::string_view> needs = parts_between(condition.needs, " or ");
-    const bool is_met = std::ranges::any_of(needs, [&](std::string_view need) { return holds(group, need); });
+    const bool is_met = meets_needs(group, condition.needs);
     for (const std::string_view path : words(condition.settings)) {
       const YamlEntry* entry = entry_at(written, path);
       if (entry == nullptr || entry->value.is_none()) continue;

@@ -109,7 +109,7 @@ constexpr Key kStep[] = {
     value("operation", text, "", "",
           "Operation to send, or the name of the event to publish; by default that of the request"),
     {{"key", form, "", "", "Distribution from which the call's key is drawn; by default it is the request's key",
-      &key_forms}},
+      kNoEffects, &key_forms}},
     value(
         "key_by", choice, "request", "request|key",
         "What the drawn key depends on. request: it is drawn anew for each; key: the request's key always leads to the "
@@ -149,6 +149,7 @@ constexpr Key kFault[] = {
     value("for", duration, "", "1ns..", "Duration of the fault; by default until the end of the run"),
     shaped("set", Shape::settings, "Call policies that a configure fault changes, as calls.TARGET.POLICY: VALUE"),
     value("optional", boolean, "false", "", "Allow the fault to match no node; otherwise that is an error"),
+    value("enabled", boolean, "true", "", "If false, the fault does not happen, but its id still names its times"),
 };
 
 constexpr Key kNemesis[] = {

@@ -162,7 +162,8 @@ const Parameter* alias_parameter(const Alias& alias) {
       one.range = alias_range(row, *declared);
       one.help = fmt::format("Alias of {}{}: {}", row.declared,
                              row.offset == 0 ? "" : fmt::format(" (= this value {:+})", row.offset), declared->help);
-      one.parameter = {row.spelling, declared->type, one.default_text, one.range, one.help, declared->forms};
+      one.parameter = {row.spelling, declared->type, one.default_text, one.range,
+                       one.help,     kNoEffects,     declared->forms};
     }
     return all;
   }();

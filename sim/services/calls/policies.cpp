@@ -41,10 +41,12 @@ constexpr Parameter kTimesRows[] = {
      "Consistency level of a call to a quorum-store with `like: cassandra`: how many replicas must respond. LOCAL "
      "levels count only the caller's region; EACH_QUORUM needs a quorum in every region. As with Cassandra's drivers, "
      "a call with a level goes to the nodes in the caller's region, if there are any. With `none`, the store's `reads` "
-     "and `writes` apply"},
+     "and `writes` apply",
+     against(harms::kFailures | harms::kStale | harms::kLoss, "QUORUM|ONE", "asks for {0}")},
     {"write_consistency", ParameterType::choice, "none",
      "none|ANY|ONE|TWO|THREE|QUORUM|ALL|LOCAL_ONE|LOCAL_QUORUM|EACH_QUORUM",
-     "Consistency level of writes, if it differs from `consistency`. With ANY, storing a hint counts as success"},
+     "Consistency level of writes, if it differs from `consistency`. With ANY, storing a hint counts as success",
+     against(harms::kStale | harms::kLoss, "QUORUM")},
 };
 constexpr Parameter kDeadlineRows[] = {
     {"deadline", ParameterType::duration, "none", "1us..24h",
@@ -57,18 +59,25 @@ constexpr Parameter kDeadlineRows[] = {
 constexpr Parameter kRetryRows[] = {
     {"idempotent", ParameterType::boolean, "true", "",
      "Whether the call is safe to execute more than once. If false, retry.non_idempotent decides whether it is "
-     "retried, and a store applies every attempt that arrives"},
-    {"retry", ParameterType::section, "none", "", "Retry policy: repeats an attempt that failed or timed out"},
+     "retried, and a store applies every attempt that arrives",
+     against(harms::kRepeats, "true")},
+    {"retry", ParameterType::section, "none", "", "Retry policy: repeats an attempt that failed or timed out",
+     against(harms::kStalls | harms::kRepeats | harms::kLoss, "{ max_attempts: 3 }|none", "none: does not retry")},
     {"retry.max_attempts", ParameterType::integer, "3", "1..1000",
-     "Maximum attempts per call, including the first (resilience4j and gRPC: maxAttempts)"},
+     "Maximum attempts per call, including the first (resilience4j and gRPC: maxAttempts)",
+     against(harms::kFailures, "<retry.max_attempts*3>")},
     {"retry.backoff", ParameterType::duration_range, "50ms..1s", "0ms..24h",
      "Exponential backoff before a retry, written base..cap: the delay starts at base and doubles with each retry, up "
-     "to cap"},
+     "to cap",
+     against(harms::kFailures, "500ms..5s", "0ms..0ms: retries at once[, without a backoff]")},
     {"retry.jitter", ParameterType::choice, "full", "none|full|equal|decorrelated|envoy|grpc",
      "Randomisation of the delay before a retry. Let d be the delay from exponential backoff, and base the lower end "
      "of retry.backoff. `none` waits exactly d. `full` picks from 0 to d. `equal` picks from d/2 to d. `decorrelated` "
      "picks from base to 3 times the previous delay. `envoy` picks from 0 to 2d - base. `grpc` picks from 0.8d to "
-     "1.2d"},
+     "1.2d",
+     against(harms::kRequests, "full",
+             "none: backs off without jitter[, so all callers wait equally long]|"
+             "backs off with {0} jitter[, which spreads its retries over time]")},
     {"retry.previous_hosts", ParameterType::choice, "avoid", "avoid|allow|exclude|avoid-last|same",
      "Whether retries and hedged requests avoid the instances that the call has tried. `avoid` asks the load balancer "
      "up to three times for another one (Envoy: the previous_hosts predicate). `allow` takes its first choice, as "
@@ -79,7 +88,8 @@ constexpr Parameter kRetryRows[] = {
 constexpr Parameter kTimeoutRows[] = {
     {"timeout", ParameterType::duration, "", "1us..24h",
      "Time to wait for the response to one attempt before treating the attempt as failed. The target goes on working "
-     "(Envoy: per_try_timeout)"},
+     "(Envoy: per_try_timeout)",
+     against(harms::kStalls | harms::kRepeats, "<timeout/3>|<timeout*4>", "waits up to {0} for each attempt")},
 };
 constexpr Parameter kWeightRows[] = {
     {"weights", ParameterType::text, "equal", "",

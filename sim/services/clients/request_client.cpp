@@ -22,7 +22,7 @@ constexpr Name kWithoutAmount[] = {client_history::kGet,    client_history::kPut
 const Parameters RequestClient::parameters{
     {"arrivals", ParameterType::form, "poisson rate=100/s", "",
      "Timing of the operations that each client instance starts, such as at fixed intervals, at random or in bursts",
-     &arrival_forms},
+     kNoEffects, &arrival_forms},
     {"operation", ParameterType::name, "request", "",
      "Name of the operation that the client sends. Operation types given in the `mix` setting or in a trace file of "
      "recorded requests take precedence"},
@@ -38,9 +38,10 @@ const Parameters RequestClient::parameters{
     {"many", ParameterType::integer, "10", "1..10000", "Number of consecutive keys read by one get-many operation"},
     {"session", ParameterType::boolean, "false", "",
      "When reading a key, the client asks for a version at least as new as any it has already read or written "
-     "(read-your-writes and monotonic reads). Applies only if the client's `mix` setting includes get operations"},
+     "(read-your-writes and monotonic reads). Applies only if the client's `mix` setting includes get operations",
+     against(harms::kStale, "true")},
     {"keys", ParameterType::form, "uniform items=1000", "", "Distribution of the keys that operations access",
-     &key_forms},
+     kNoEffects, &key_forms},
     {"request_size", ParameterType::size, "128B", "1B..1GiB",
      "Size of a request on the network, including headers. If requests are replayed from a trace file, sizes in that "
      "file take precedence"},

@@ -5,9 +5,9 @@ namespace orrery {
 const Parameters workload::parameters{
     {"arrivals", ParameterType::form, "poisson rate=100/s", "",
      "Timing of the operations that each client instance starts, such as at fixed intervals, at random or in bursts",
-     &arrival_forms},
+     kNoEffects, &arrival_forms},
     {"keys", ParameterType::form, "uniform items=100", "", "Distribution of the keys that operations access",
-     &key_forms},
+     kNoEffects, &key_forms},
     {"mix", ParameterType::shares, "{ get: 50%, put: 50% }", "get|put|add|delete",
      "Percentage of each operation type: get (read), put (write), add (increment by 1) and delete"},
     {"request_size", ParameterType::size, "128B", "1B..1GiB", "Size of a request on the network, including headers"},

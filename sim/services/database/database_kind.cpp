@@ -57,32 +57,54 @@ FaultUndo strike_promote(FaultEffects& effects, const FaultHit& hit, const Param
 }  // namespace
 
 NodeKind database_kind() {
-  return {.name = "database",
-          .pattern = "cqrs",
-          .help =
-              "Database with a primary and standbys, as in PostgreSQL: streaming replication, failover, and a "
-              "retained log with replication slots for change data capture",
-          .parameters = &parameters(),
-          .uses = {.service_time = true, .disk = true},
-          .fields = {kRole, kTimeline, service::kQueueLength, service::kBusyWorkers},
-          .events = {kPromoted, kDemoted, kSwitchoverAborted, kLogCommitted, kRewound, kBaseBackupSent, kLagMeasured,
-                     kLogMeasured, kLogDiskChanged, kCommitModeChanged, kSlotInvalidated, store::kCommitted,
-                     service::kQueueFull, service::kErrorAnswered},
-          .messages = message_types<PrimaryHeartbeat, StreamLog, StandbyStatus, TakeOver, AskPromotion, PromotionVote,
-                                    ServiceAnswer, HealthReport, Fetched, Unsent>(),
-          .make = [](const ParameterValues& values) { return std::make_unique<Database>(values); },
-          .make_checkers = database_checkers,
-          .contradiction = contradiction,
-          .misfit = misfit,
-          .server = ServerRole{
-              .operations = [](const ParameterValues& values) { return machine_operations(data_of(values)); },
-              .serves_copies = [](const ParameterValues& values) { return values.word("reads") == "any"; }},
-          .store = StoreRole{.replication = StoreRole::Replication::primary, .checks_fencing_tokens = true},
-          .source = SourceRole{.make_reader = make_database_reader, .has_outbox_table = true},
-          .orders = {kSwitchover.text(), kPromote.text()},
-          .main_settings = {"commit", "reads", "replay.time", "failover.mode", "failover.after", "log.keep",
-                            "slots.limit", "slots.failover"},
-          .follows = kDatabaseFollows};
+  return {
+      .name = "database",
+      .pattern = "cqrs",
+      .help =
+          "Database with a primary and standbys, as in PostgreSQL: streaming replication, failover, and a "
+          "retained log with replication slots for change data capture",
+      .parameters = &parameters(),
+      .uses = {.service_time = true, .disk = true},
+      .fields = {kRole, kTimeline, service::kQueueLength, service::kBusyWorkers},
+      .events = {kPromoted, kDemoted, kSwitchoverAborted, kLogCommitted, kRewound, kBaseBackupSent, kLagMeasured,
+                 kLogMeasured, kLogDiskChanged, kCommitModeChanged, kSlotInvalidated, store::kCommitted,
+                 service::kQueueFull, service::kErrorAnswered},
+      .messages = message_types<PrimaryHeartbeat, StreamLog, StandbyStatus, TakeOver, AskPromotion, PromotionVote,
+                                ServiceAnswer, HealthReport, Fetched, Unsent>(),
+      .make = [](const ParameterValues& values) { return std::make_unique<Database>(values); },
+      .make_checkers = database_checkers,
+      .contradiction = contradiction,
+      .misfit = misfit,
+      .server =
+          ServerRole{.operations = [](const ParameterValues& values) { return machine_operations(data_of(values)); },
+                     .serves_copies = [](const ParameterValues& values) { return values.word("reads") == "any"; }},
+      .store = StoreRole{.replication = StoreRole::Replication::primary, .checks_fencing_tokens = true},
+      .source = SourceRole{.make_reader = make_database_reader, .has_outbox_table = true},
+      .orders = {kSwitchover.text(), kPromote.text()},
+      .main_settings = {"commit", "reads", "replay.time", "failover.mode", "failover.after", "log.keep", "slots.limit",
+                        "slots.failover"},
+      .follows = kDatabaseFollows,
+      .count = against(harms::kStalls | harms::kLoss, "<count+2>"),
+      .conditions = {{"synchronous_standbys synchronous_timeout", "commit: synchronous|remote-apply"},
+                     {"failover.max_lag failover.fencing", "failover.mode: automatic"},
+                     {"failover.retry_timeout", "failover.loop_wait"},
+                     {"failover replay reads slots.standbys slots.failover feed.wait_for_standbys", "instances"}},
+      .risks = {
+          {LossCause::erased, 10, "standby_promoted", "commit", "asynchronous", "rolled back",
+           "acknowledges before its standbys have the write"},
+          {LossCause::erased, 10, "commit_mode_changed", "synchronous_timeout", "", "left unreplicated",
+           "falls back to asynchronous commit"},
+          {LossCause::erased, 30, "standby_promoted", "", "", "rolled back", "promotes a standby that lacks the write"},
+          {LossCause::erased, 90, "standby_promoted", "", "", "rolled back after a promotion",
+           "lets a replaced primary accept writes", false, Risk::When::around},
+          {LossCause::left_behind, 20, "standby_promoted", "commit", "asynchronous", "rolled back",
+           "acknowledges before its standbys have the write"},
+          {LossCause::passed, 40, "slot_invalidated", "slots.limit", "", "deleted",
+           "limits the log that a slot retains"},
+          {LossCause::passed, 40, "standby_promoted", "slots.failover", "false", "skipped",
+           "does not copy its replication slots to the standbys", false, Risk::When::later, "kind: relay"},
+          {LossCause::passed, 70, "standby_promoted", "feed.wait_for_standbys", "false", "skipped after a promotion",
+           "reuses log positions that a reader has passed", false, Risk::When::around}}};
 }
 
 FaultVerb switchover_verb() {

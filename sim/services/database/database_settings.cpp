@@ -19,8 +19,8 @@ constexpr Parameter kDatabaseRows[] = {
     {"data_size", ParameterType::size, "none", "1B..1024GiB",
      "Amount of data that the database holds when the run starts. More data makes a base backup, and the backfill of a "
      "migration, take longer"},
-    {"workers", ParameterType::integer, "16", "1..1000000",
-     "Number of requests that each server executes concurrently"},
+    {"workers", ParameterType::integer, "16", "1..1000000", "Number of requests that each server executes concurrently",
+     against(harms::kStalls, "<workers*4>")},
     {"service_time", ParameterType::distribution, "1ms", "0ns..24h",
      "Time a worker spends executing one request, excluding queueing and the commit"},
     {"queue.limit", ParameterType::integer, "none", "0..1000000",
@@ -32,16 +32,21 @@ constexpr Parameter kDatabaseRows[] = {
      "When the primary acknowledges a write. asynchronous: once it is on the primary's disk, so a failover can lose "
      "it; "
      "synchronous: once standbys have it on disk too; remote-apply: once they have also replayed it (PostgreSQL: "
-     "synchronous_commit)"},
+     "synchronous_commit)",
+     against(harms::kLoss | harms::kStale, "synchronous|remote-apply",
+             "asynchronous: acknowledges before replicating|"
+             "synchronous: is set to wait for a standby[ before acknowledging]")},
     {"synchronous_standbys", ParameterType::integer, "1", "1..1000",
      "Number of standbys that must confirm each write, unless `commit` is asynchronous (PostgreSQL: ANY n in "
      "synchronous_standby_names)"},
     {"synchronous_timeout", ParameterType::duration, "none", "1ms..24h",
      "Time after which a primary that waits for standbys commits asynchronously until they catch up (MySQL: "
-     "rpl_semi_sync_source_timeout). If unset, writes wait indefinitely, as in PostgreSQL"},
+     "rpl_semi_sync_source_timeout). If unset, writes wait indefinitely, as in PostgreSQL",
+     against(harms::kLoss | harms::kRequests, "none|1s")},
     {"reads", ParameterType::choice, "primary", "primary|any",
      "Servers that answer reads. primary: standbys redirect every request; any: standbys answer reads from their own, "
-     "possibly stale, data, and redirect a session that has seen a newer version (PostgreSQL: hot_standby)"},
+     "possibly stale, data, and redirect a session that has seen a newer version (PostgreSQL: hot_standby)",
+     against(harms::kStale | harms::kRequests, "primary|any")},
     {"replay.time", ParameterType::duration, "20us", "0ns..1h",
      "Time that a standby takes to replay one log record. It replays one record at a time"},
     {"replay.delay", ParameterType::duration, "0s", "0ns..8760h",
@@ -51,10 +56,12 @@ constexpr Parameter kDatabaseRows[] = {
     {"failover.mode", ParameterType::choice, "automatic", "automatic|manual",
      "Who replaces a failed primary. automatic: the most advanced standby promotes itself with the votes of a "
      "majority, "
-     "or alone in a group of two; manual: nobody, until the admin command `promote`"},
+     "or alone in a group of two; manual: nobody, until the admin command `promote`",
+     against(harms::kStalls, "automatic")},
     {"failover.after", ParameterType::duration, "5s", "10ms..24h",
      "Time without a heartbeat after which standbys consider the primary failed. It also limits a switchover (Patroni: "
-     "ttl)"},
+     "ttl)",
+     against(harms::kStalls, "<failover.after/3>")},
     {"failover.loop_wait", ParameterType::duration, "none", "1ms..24h",
      "Interval at which the primary renews its leader key. `failover.after` then counts from the last renewal, not "
      "from the last heartbeat (Patroni: loop_wait)"},
@@ -73,7 +80,8 @@ constexpr Parameter kDatabaseRows[] = {
     {"failover.fencing", ParameterType::boolean, "true", "",
      "If true, a primary that is cut off steps down before an automatic failover can replace it. If false, or with "
      "only "
-     "two servers, two primaries can accept writes at once (split brain)"},
+     "two servers, two primaries can accept writes at once (split brain)",
+     against(harms::kLoss, "true")},
     {"failover.max_lag", ParameterType::size, "none", "1B..1024GiB",
      "A standby that knows that it lacks more log than this does not promote itself (Patroni: "
      "maximum_lag_on_failover)"},
@@ -87,13 +95,16 @@ constexpr Parameter kDatabaseRows[] = {
      "If true, each standby has a replication slot, so the primary retains all the log that the standby lacks"},
     {"slots.limit", ParameterType::size, "none", "1B..1024GiB",
      "Maximum amount of log that a replication slot retains. A slot that falls further behind is invalidated "
-     "(PostgreSQL: max_slot_wal_keep_size)"},
+     "(PostgreSQL: max_slot_wal_keep_size)",
+     against(harms::kLoss, "none")},
     {"slots.failover", ParameterType::boolean, "false", "",
      "If true, standbys copy the replication slots of change captures, which then survive a failover. If false, a "
-     "capture gets a new slot at the end of the new primary's log (PostgreSQL 17: sync_replication_slots)"},
+     "capture gets a new slot at the end of the new primary's log (PostgreSQL 17: sync_replication_slots)",
+     against(harms::kLoss | harms::kBacklog, "true")},
     {"feed.wait_for_standbys", ParameterType::boolean, "false", "",
      "If true, consumers see a change only once enough standbys have it to survive an automatic failover. If false, a "
-     "consumer can be ahead of a new primary and miss its first changes (PostgreSQL 17: synchronized_standby_slots)"},
+     "consumer can be ahead of a new primary and miss its first changes (PostgreSQL 17: synchronized_standby_slots)",
+     against(harms::kLoss, "true")},
 };
 
 bool is_changed(const ParameterValues& values, std::string_view path) {

@@ -14,9 +14,14 @@ namespace orrery {
 namespace {
 
 constexpr Parameter kFencingRow{
-    "election.fencing", ParameterType::boolean, "none", "",
+    "election.fencing",
+    ParameterType::boolean,
+    "none",
+    "",
     "Whether writes carry the leader's fencing token, so that stores reject those of a deposed leader. If unset, they "
-    "carry it to every called store that can check it"};
+    "carry it to every called store that can check it",
+    against(harms::kLoss | harms::kRepeats, "true",
+            "false: is not fenced[, so a paused leader can overwrite newer data]")};
 
 std::unique_ptr<election::Candidate> make_candidate(const ParameterValues& values) {
   switch (election::Settings(values).recipe) {

@@ -17,7 +17,8 @@ constexpr Parameter kElectionRows[] = {
      "kubernetes: candidates poll one lease record in etcd; auto: the coordinator's own recipe"},
     {"election.lease_duration", ParameterType::duration, "15s", "10ms..24h",
      "Time after the last renewal at which another candidate may take over (etcd: lease TTL; ZooKeeper: session "
-     "timeout; Kubernetes: --leader-elect-lease-duration)"},
+     "timeout; Kubernetes: --leader-elect-lease-duration)",
+     against(harms::kStalls, "<election.lease_duration/3>")},
     {"election.renew_deadline", ParameterType::duration, "none", "1ms..24h",
      "Time after its last successful renewal at which a leader steps down. If unset, the lease duration with the etcd "
      "recipe, otherwise two thirds of it (Kubernetes: --leader-elect-renew-deadline)"},
@@ -26,7 +27,8 @@ constexpr Parameter kElectionRows[] = {
      "kubernetes recipe. If unset, 2/15 of the lease duration (--leader-elect-retry-period)"},
     {"election.watch", ParameterType::choice, "predecessor", "predecessor|all",
      "What a waiting candidate watches in the zookeeper recipe. predecessor: the node just before its own; all: the "
-     "whole queue, so that every change wakes every candidate (herd effect)"},
+     "whole queue, so that every change wakes every candidate (herd effect)",
+     described_as("all: watches the whole queue")},
     {"election.release_on_stop", ParameterType::boolean, "true", "",
      "Whether a leader that is stopped releases its lease. If false, the successor waits for the lease to expire "
      "(client-go: ReleaseOnCancel, which is off by default)"},

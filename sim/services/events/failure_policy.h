@@ -27,18 +27,26 @@ struct FailurePolicy {
 
   // Rows for a kind's parameters. A kind with other names for these settings fills the members itself.
   static constexpr Parameter kMaxAttempts{
-      "max_attempts", ParameterType::integer, "0", "0..1000000",
+      "max_attempts",
+      ParameterType::integer,
+      "0",
+      "0..1000000",
       "Maximum attempts to process a message that fails, because it is poison or a call fails, before `on_failure` "
-      "applies. With 0, the consumer retries forever, which blocks later messages (Spring Kafka: 10)"};
+      "applies. With 0, the consumer retries forever, which blocks later messages (Spring Kafka: 10)",
+      against(harms::kLoss | harms::kBacklog, "0|3")};
   static constexpr Parameter kRetryBackoff{
       "retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
       "Minimum and maximum delay (backoff) before the consumer retries a message whose processing failed"};
   static constexpr Parameter kOnFailure{
-      "on_failure", ParameterType::choice, "dead-letter", "dead-letter|skip|block|crash",
+      "on_failure",
+      ParameterType::choice,
+      "dead-letter",
+      "dead-letter|skip|block|crash",
       "What the consumer does after `max_attempts` failures. dead-letter: send the message to `dead_letters_to`, if "
       "set, and continue; skip: discard it and continue; block: stop consuming until the consumer restarts; crash: "
       "exit, "
-      "and restart after `restart_after`"};
+      "and restart after `restart_after`",
+      against(harms::kLoss | harms::kBacklog, "dead-letter")};
   static constexpr Parameter kRestartAfter{
       "restart_after", ParameterType::duration, "10s", "1ms..24h",
       "Delay before a consumer is restarted after it exits because of `on_failure: crash` (Kubernetes: the first "

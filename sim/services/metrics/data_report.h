@@ -9,24 +9,9 @@
 
 #include "kit/checker.h"
 #include "kit/measure.h"
+#include "kit/risk.h"
 
 namespace orrery {
-
-// What the ledger sees of a loss.
-enum class LossCause : std::uint8_t {
-  erased,         // a store applied the write and no longer holds it
-  shadowed,       // an earlier write has a later timestamp
-  left_behind,    // only a store that no longer serves the key holds it
-  fallback,       // a fallback acknowledged it, and it never reached the store
-  never_written,  // the same without a fallback, which no setting allows
-  unpublished,    // it was committed, and never given to the broker
-  discarded,      // the consumer gave it up
-  gone,           // the source no longer has it for the consumer
-  passed,         // the source has it, and the consumer is past its position
-  taken,          // the outbox has it marked as sent
-  view_erased,    // a view had it, and cannot read it again
-  letter_erased,  // the consumer set it aside, and the dead letter no longer exists
-};
 
 // What is wrong with data, other than a loss: why a key differs from its source, or what became of a write.
 enum class Anomaly : std::uint8_t {
@@ -58,6 +43,7 @@ struct DataIncident {
 
   // For findings; not stored. The parts of `setting`: the group, "commit: asynchronous", and what the group does.
   std::string blamed = {}, blamed_setting = {}, risk = {};
+  bool is_dated = false;  // `time` is when the damage was done, not only that of the write
 
   // For a DataChecker; not stored.
   LossCause cause = LossCause::erased;

@@ -13,8 +13,12 @@
 namespace orrery {
 
 inline constexpr Parameter kLockParameter{
-    "lock", ParameterType::section, "none", "",
-    "Lock that an instance holds from the start of a request until its response. Other instances do not see it"};
+    "lock",
+    ParameterType::section,
+    "none",
+    "",
+    "Lock that an instance holds from the start of a request until its response. Other instances do not see it",
+    against(harms::kWrong, "{ per: key }")};
 inline constexpr Parameter kLockPerParameter{
     "lock.per", ParameterType::choice, "key", "key|instance",
     "What the lock covers. key: the request's key, such as an aggregate or a row; instance: all requests"};

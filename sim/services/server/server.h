@@ -20,13 +20,23 @@ inline Result forwarded_result(const CallEnd& end) {
 }
 
 inline constexpr Parameter kDeduplicateParameter{
-    "deduplicate", ParameterType::boolean, "true", "",
+    "deduplicate",
+    ParameterType::boolean,
+    "true",
+    "",
     "Whether the store recognises a repeated write by its idempotency key. If false, it applies every attempt, as a "
-    "plain SQL update does"};
+    "plain SQL update does",
+    against(harms::kRepeats, "true")};
 inline constexpr Parameter kRemembersUndoParameter{
-    "remembers_undo", ParameterType::boolean, "false", "",
+    "remembers_undo",
+    ParameterType::boolean,
+    "false",
+    "",
     "Whether the `undo` of a saga's step leaves a mark. The undo then does nothing if the step has not been applied, "
-    "and the step is refused if it arrives later"};
+    "and the step is refused if it arrives later",
+    against(harms::kWrong, "true",
+            "false: forgets an undo that overtakes its step[, and accepts the step later]|"
+            "true: remembers each undo[, and refuses a step that arrives after it]")};
 
 // How a server treats the idempotency keys of requests.
 struct KeyRules {

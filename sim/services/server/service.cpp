@@ -25,17 +25,20 @@ using namespace service;
 
 const Parameters Service::parameters{
     {"workers", ParameterType::integer, "1", "1..1000000",
-     "Number of requests that each instance processes concurrently (thread pool size)"},
+     "Number of requests that each instance processes concurrently (thread pool size)",
+     against(harms::kStalls, "<workers*4>")},
     {"service_time", ParameterType::distribution, "5ms", "0ns..24h",
      "Time a worker spends processing one request, excluding queueing and downstream calls"},
     {"queue.limit", ParameterType::integer, "none", "0..1000000",
      "Maximum number of requests waiting for a worker. Further requests are rejected. If unset, the queue is "
-     "unbounded"},
+     "unbounded",
+     against(harms::kRequests, "<workers*2>|<queue.limit*4>")},
     {"queue.discipline", ParameterType::choice, "fifo", "fifo|lifo|codel",
      "Order in which queued requests are served: fifo is oldest first; lifo is newest first; codel (Controlled Delay, "
      "RFC 8289) is oldest first, but drops requests while queueing delay stays high"},
     {"queue.drop_expired", ParameterType::boolean, "false", "",
-     "Drop a queued request instead of processing it if the caller's timeout or deadline has passed"},
+     "Drop a queued request instead of processing it if the caller's timeout or deadline has passed",
+     against(harms::kRequests, "true")},
     {"queue.target", ParameterType::duration, "5ms", "1us..24h",
      "Acceptable queueing delay: the service drops requests if the delay stays above this value. Applies only if "
      "queue.discipline is codel (Controlled Delay)"},
@@ -54,7 +57,8 @@ const Parameters Service::parameters{
      "Record a side effect, such as a card charge, for each successful request, so that duplicates can be counted"},
     {"idempotent", ParameterType::boolean, "false", "",
      "Recognise repeated requests by their unique id (idempotency key). A repeat sent to the same instance succeeds "
-     "without applying its side effect again. A crash erases the remembered ids"},
+     "without applying its side effect again. A crash erases the remembered ids",
+     against(harms::kRepeats, "true")},
     {"idempotency_ttl", ParameterType::duration, "24h", "1us..8760h",
      "How long the service remembers a request's id (idempotency key) to recognise repeats. Applies only if "
      "`idempotent` is true"},
@@ -88,7 +92,10 @@ const Parameters Service::parameters{
      "service publishes)"},
     {"feed.outbox", ParameterType::boolean, "true", "",
      "If true, each write is stored atomically with the event that announces it to other nodes (transactional outbox). "
-     "If false, the event is sent once after the write commits, so a crash can lose the event"},
+     "If false, the event is sent once after the write commits, so a crash can lose the event",
+     against(harms::kLoss, "true",
+             "false: commits first and publishes later[, from memory]|"
+             "true: stores each event in an outbox with its commit[, and publishes from there]")},
 };
 const std::vector<Field> Service::fields{
     kQueueLength,       kBusyWorkers,        kInFlight, calls::kBreaker, calls::kProbesPermitted,

@@ -59,16 +59,23 @@ constinit const MetricFamily cache_metrics{"a shared cache", is_cache, kOfCaches
 
 NodeKind SharedCache::kind() {
   static const Parameters parameters{
-      {"ttl", ParameterType::duration, "60s", "1us..8760h", "Time for which an entry is served after it was stored"},
+      {"ttl", ParameterType::duration, "60s", "1us..8760h", "Time for which an entry is served after it was stored",
+       against(harms::kStale | harms::kRequests, "<ttl/10>|<ttl*10>")},
       {"capacity", ParameterType::integer, "10000", "1..100000000",
-       "Maximum number of entries in each instance. The one that was used least recently is evicted"},
+       "Maximum number of entries in each instance. The one that was used least recently is evicted",
+       against(harms::kRequests, "<capacity*4>")},
       {"on_write", ParameterType::choice, "invalidate", "invalidate|update|keep",
        "What happens to a key's entry once the store has taken a write. invalidate: it is removed; update: it gets the "
-       "new value (write-through); keep: it stays until its ttl ends"},
+       "new value (write-through); keep: it stays until its ttl ends",
+       against(harms::kStale, "invalidate")},
       {"coalesce", ParameterType::boolean, "false", "",
-       "Whether concurrent misses of one key share one call to the store, which prevents a cache stampede"},
+       "Whether concurrent misses of one key share one call to the store, which prevents a cache stampede",
+       against(harms::kRequests, "true",
+               "false: sends every miss to {1}[, even for a key that it is already fetching]|"
+               "true: joins concurrent misses[ of a key into one fetch]")},
       {"workers", ParameterType::integer, "1", "1..1000000",
-       "Number of requests that each instance looks up concurrently. A worker is free while the store is called"},
+       "Number of requests that each instance looks up concurrently. A worker is free while the store is called",
+       against(harms::kStalls, "<workers*4>")},
       {"service_time", ParameterType::distribution, "50us", "0ns..24h", "Time that a worker spends on one request"},
   };
   return {.name = "shared-cache",

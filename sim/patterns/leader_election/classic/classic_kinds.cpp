@@ -31,7 +31,8 @@ NodeKind bully_kind() {
           .make_checkers = ranked_checkers,
           .contradiction = RankedNode::contradiction,
           .misfit = initiators_misfit,
-          .main_settings = {"election_timeout", "heartbeat", "answer_timeout"}};
+          .main_settings = {"election_timeout", "heartbeat", "answer_timeout"},
+          .rule = "elects the highest id that answers[, without needing a majority]"};
 }
 
 NodeKind ring_kind() {
@@ -46,7 +47,8 @@ NodeKind ring_kind() {
           .make_checkers = ranked_checkers,
           .contradiction = RankedNode::contradiction,
           .misfit = initiators_misfit,
-          .main_settings = {"ids", "election_timeout", "heartbeat", "answer_timeout"}};
+          .main_settings = {"ids", "election_timeout", "heartbeat", "answer_timeout"},
+          .rule = "passes ids round the ring until the highest returns"};
 }
 
 }  // namespace orrery

@@ -42,22 +42,28 @@ const Parameters Subscriber::parameters{
     {"filter", ParameterType::text, "none", "",
      "Condition on message attributes, such as attributes.type = \"order\" AND NOT attributes:test. The topic delivers "
      "only matching messages; the others are not lost messages. Also !=, OR and hasPrefix(attributes.NAME, \"TEXT\") "
-     "(Cloud Pub/Sub: filter; SNS: filter policy)"},
+     "(Cloud Pub/Sub: filter; SNS: filter policy)",
+     described_as("none: has no filter[ on its subscription]")},
     {"delivery", ParameterType::choice, "pull", "pull|push",
      "Delivery mode. pull: the subscriber limits deliveries with max_outstanding; push: the topic sets the pace, "
      "sending more after successes and fewer after failures. A failed push also pauses the whole subscription for "
-     "100ms to 60s, depending on the share of recent failures (push backoff)"},
+     "100ms to 60s, depending on the share of recent failures (push backoff)",
+     against(harms::kRepeats, "pull",
+             "push: lets the topic set the pace[, so it can get more than it finishes in time]|"
+             "pull: pulls only what it has room for[, and leaves the rest in the topic]")},
     {"service_time", ParameterType::distribution, "1ms", "0ms..24h",
      "Time to process one message, excluding calls to other services"},
     {"workers", ParameterType::integer, "1", "1..100000",
-     "Number of messages that each instance processes concurrently"},
+     "Number of messages that each instance processes concurrently", against(harms::kBacklog, "<workers*4>")},
     {"max_outstanding", ParameterType::integer, "1000", "1..1000000000",
      "Maximum number of unacknowledged messages that each subscriber instance holds (flow control); used only with "
-     "`delivery: pull` (Cloud Pub/Sub client libraries: 1000; RabbitMQ: prefetch count)"},
+     "`delivery: pull` (Cloud Pub/Sub client libraries: 1000; RabbitMQ: prefetch count)",
+     against(harms::kRepeats | harms::kBacklog, "<workers*2>", "accepts up to {0} messages at once")},
     {"ack_deadline", ParameterType::duration, "10s", "1ms..12h",
      "Time after which the topic redelivers an unacknowledged message. Without `exactly_once`, it also does so when "
      "the subscriber restarts (Cloud Pub/Sub: 10s by default, limited to 10s..600s; RabbitMQ: consumer_timeout, 30min; "
-     "SQS: visibility timeout, 30s)"},
+     "SQS: visibility timeout, 30s)",
+     against(harms::kRepeats | harms::kBacklog, "<ack_deadline*4>|<ack_deadline/4>")},
     {"late_acks", ParameterType::choice, "ignored", "ignored|accepted",
      "What the topic does with an acknowledgement that arrives after the deadline, while the message waits for "
      "redelivery. ignored: it redelivers the message; accepted: it does not, which requires pull delivery without "
@@ -65,11 +71,15 @@ const Parameters Subscriber::parameters{
     {"max_lease", ParameterType::duration, "60min", "0ms..24h",
      "Total time for which a subscriber postpones the redelivery of an unfinished message by extending its "
      "acknowledgement deadline; used only with `delivery: pull`. With 0ms, the deadline is never extended (Cloud "
-     "Pub/Sub client libraries: 60min; SQS: ChangeMessageVisibility)"},
+     "Pub/Sub client libraries: 60min; SQS: ChangeMessageVisibility)",
+     against(harms::kRepeats, "60min", "0ms: never extends a deadline|extends deadlines while it works")},
     {"extension", ParameterType::choice, "deadline", "deadline|learned",
      "How a subscriber extends the acknowledgement deadline of a message. deadline: by `ack_deadline`, at every half "
      "of it; learned: as the Cloud Pub/Sub client libraries do, by the 99th percentile of the times taken to "
-     "acknowledge earlier messages, on receipt and then at random before 90% of the extension has passed"},
+     "acknowledge earlier messages, on receipt and then at random before 90% of the extension has passed",
+     described_as(
+         "deadline: extends leases in short fixed steps[, and a crashed node holds its messages for one step]|"
+         "learned: extends leases by its p99 work time[, and a crashed node holds its messages for that long]")},
     {"extension_min", ParameterType::duration, "none", "1ms..1h",
      "Minimum time by which a subscriber extends a deadline in one step, regardless of `ack_deadline`; requires "
      "`extension: learned`. If unset, 10s, or 60s with `exactly_once`, but at most `extension_max` (Cloud Pub/Sub: "
@@ -81,13 +91,15 @@ const Parameters Subscriber::parameters{
      "Whether the topic persists and confirms each acknowledgement, so that only a seek redelivers a confirmed "
      "message. An unacknowledged message is not redelivered before its deadline, unless the subscriber returns it, the "
      "topic restarts or, with `ordering`, an earlier message of its key fails. A publisher's retries still add "
-     "duplicates. Requires pull delivery (Cloud Pub/Sub: exactly-once delivery)"},
+     "duplicates. Requires pull delivery (Cloud Pub/Sub: exactly-once delivery)",
+     against(harms::kRepeats, "true")},
     {"retry_backoff", ParameterType::duration_range, "0ms..0ms", "0ms..10min",
      "Minimum and maximum backoff before a failed message is redelivered. With 0ms..0ms, there is no delay (Cloud "
      "Pub/Sub: no delay without a retry policy; a policy defaults to 10s..600s and allows 0s..600s)"},
     {"max_attempts", ParameterType::integer, "0", "0..1000",
      "Maximum attempts to deliver a message before the topic gives up and sends it to `dead_letters_to`, if set. With "
-     "0, there is no limit (Cloud Pub/Sub: 5..100; RabbitMQ: delivery-limit; SQS: maxReceiveCount)"},
+     "0, there is no limit (Cloud Pub/Sub: 5..100; RabbitMQ: delivery-limit; SQS: maxReceiveCount)",
+     against(harms::kLoss | harms::kBacklog, "0|5")},
     FailurePolicy::kOnFailure,
     FailurePolicy::kRestartAfter,
     as_link(LinkType::dead_letters,
@@ -97,7 +109,8 @@ const Parameters Subscriber::parameters{
              "those messages are discarded (RabbitMQ: dead-letter exchange; SQS: dead-letter queue)"}),
     {"retention", ParameterType::duration, "168h", "1ms..744h",
      "Time after publishing at which the subscription deletes a message, even if it is unacknowledged (Cloud Pub/Sub: "
-     "168h, 7 days; RabbitMQ: message TTL; SQS: MessageRetentionPeriod, 96h)"},
+     "168h, 7 days; RabbitMQ: message TTL; SQS: MessageRetentionPeriod, 96h)",
+     against(harms::kLoss, "168h", "lets unread messages expire after {0}")},
     {"retain_acked", ParameterType::boolean, "true", "",
      "Whether acknowledged messages are kept until `retention` ends, so that `seek` can replay them. With false, a "
      "seek redelivers only unacknowledged messages (Cloud Pub/Sub: retain_acked_messages, false by default, or "
@@ -105,14 +118,18 @@ const Parameters Subscriber::parameters{
     {"ordering", ParameterType::boolean, "false", "",
      "Whether messages with the same key are processed one at a time, in the order in which the topic stored them. "
      "With push delivery, only one message of a key is outstanding (Cloud Pub/Sub: ordering keys; SQS: "
-     "MessageGroupId)"},
+     "MessageGroupId)",
+     against(harms::kWrong, "true")},
     {"ack_after", ParameterType::duration, "0ms", "0ms..1h",
      "Delay between processing a message and acknowledging it, which models batched acknowledgements; a subscriber "
-     "that crashes loses its unsent acknowledgements (SQS: DeleteMessageBatch)"},
+     "that crashes loses its unsent acknowledgements (SQS: DeleteMessageBatch)",
+     against(harms::kRepeats, "0ms",
+             "0ms: acknowledges each message as soon as it is done|batches acknowledgements for {0}")},
     {"connection_of", ParameterType::group_name, "none", "publisher",
      "Publisher whose connection this subscriber shares. When the topic runs low on memory and blocks that publisher, "
      "the subscriber's acknowledgements are blocked too. If unset, the subscriber has its own connection (RabbitMQ: "
-     "two channels on one connection)"},
+     "two channels on one connection)",
+     described_as("acknowledges on the connection of {0}")},
     {"poison_rate", ParameterType::percent, "0%", "",
      "Percentage of keys whose messages always fail processing (poison messages)"},
 };

@@ -52,15 +52,21 @@ const Parameters Broker::parameters{
      "Names of the topics, such as [orders, mails]. A link names one as GROUP/TOPIC and a call with `topic`; the "
      "default is the first. With none, the group has one unnamed topic"},
     {"partitions", ParameterType::integer, "1", "1..998",
-     "Number of partitions in each topic; each key maps to one partition (Kafka's num.partitions: 1)"},
+     "Number of partitions in each topic; each key maps to one partition (Kafka's num.partitions: 1)",
+     against(harms::kBacklog, "<partitions*4>")},
     {"replication_factor", ParameterType::integer, "1", "1..16",
-     "Number of replicas of each partition, including the leader (Kafka's default.replication.factor: 1)"},
+     "Number of replicas of each partition, including the leader (Kafka's default.replication.factor: 1)",
+     against(harms::kLoss | harms::kStalls, "3")},
     {"min_in_sync", ParameterType::integer, "1", "1..16",
      "Minimum number of in-sync (up-to-date) replicas, including the leader, that a partition needs to commit a "
-     "message or a consumer's position (Kafka's min.insync.replicas: 1)"},
+     "message or a consumer's position (Kafka's min.insync.replicas: 1)",
+     against(harms::kLoss | harms::kRequests, "2|1")},
     {"unclean_election", ParameterType::boolean, "false", "",
      "Whether a replica that has fallen behind may become partition leader when no up-to-date replica is available. "
-     "This can lose committed messages (Kafka's unclean.leader.election.enable: false)"},
+     "This can lose committed messages (Kafka's unclean.leader.election.enable: false)",
+     against(harms::kLoss, "false",
+             "true: may elect an outdated replica|"
+             "false: elects only in-sync replicas[, and refuses writes without one]")},
     {"auto_leader_rebalance", ParameterType::boolean, "true", "",
      "Whether the controller periodically moves each partition's leadership back to its preferred (first) replica, if "
      "that is in sync. With false, only `elect-preferred-leaders` does so (Kafka's auto.leader.rebalance.enable: "
@@ -79,7 +85,8 @@ const Parameters Broker::parameters{
      "broker.heartbeat.interval.ms: 2s)"},
     {"session", ParameterType::duration, "9s", "1ms..1h",
      "Time without a heartbeat from a broker after which the cluster's controller declares that broker failed (Kafka's "
-     "broker.session.timeout.ms: 9s)"},
+     "broker.session.timeout.ms: 9s)",
+     against(harms::kStalls, "<session/3>")},
     {"fetch_wait", ParameterType::duration, "500ms", "1ms..1h",
      "Maximum time for which a consumer's fetch request waits for new messages (Kafka's fetch.max.wait.ms: 500ms)"},
     {"initial_delay", ParameterType::duration, "3s", "0ms..1h",
@@ -87,11 +94,13 @@ const Parameters Broker::parameters{
      "(Kafka's group.initial.rebalance.delay.ms: 3s)"},
     {"retention", ParameterType::duration, "none", "1ms..8760h",
      "Age at which messages are deleted, whether consumed or not; checked at each flush. If unset, messages are kept "
-     "forever (Kafka's retention.ms: 168h, 7 days)"},
+     "forever (Kafka's retention.ms: 168h, 7 days)",
+     against(harms::kLoss, "none", "deletes messages after {0}")},
     {"flush", ParameterType::duration, "1s", "1ms..1h",
      "Interval at which a broker's writes reach the disk; a crash can lose later writes. The default is not Kafka's: "
      "its flush.ms and flush.messages are unlimited, which leaves flushing to the operating system. For Linux's "
-     "default write-back delay, use 30s"},
+     "default write-back delay, use 30s",
+     against(harms::kLoss, "<flush/100>")},
 };
 const std::vector<Field> Broker::fields{kBrokerRole, kPartitionsLed};
 const std::vector<DomainEvent> Broker::events =

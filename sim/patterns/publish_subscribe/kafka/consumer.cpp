@@ -37,16 +37,21 @@ const Parameters Consumer::parameters{
              "Broker group that hosts the topic to consume, or GROUP/TOPIC if the brokers have several topics"}),
     {"start_from", ParameterType::choice, "latest", "earliest|latest",
      "Where a consumer starts reading a partition if its group has no valid saved position (committed offset). "
-     "earliest: the oldest retained message; latest: the next new message (Kafka's auto.offset.reset: latest)"},
+     "earliest: the oldest retained message; latest: the next new message (Kafka's auto.offset.reset: latest)",
+     against(harms::kLoss, "earliest")},
     {"service_time", ParameterType::distribution, "1ms", "0ms..24h",
      "Time to process one message, excluding calls to other services"},
     {"commit", ParameterType::choice, "after", "before|after|with-results",
      "When the consumer saves its position in a partition (commits its offset). before: before processing a batch "
      "(at-most-once); after: after processing (at-least-once); with-results: in one transaction with the published "
-     "results (exactly-once)"},
+     "results (exactly-once)",
+     against(harms::kLoss | harms::kRepeats, "after|with-results",
+             "before: commits offsets before processing|after: commits offsets after processing|"
+             "with-results: commits offsets and results in one transaction")},
     {"commit_every", ParameterType::duration, "0ms", "0ms..1h",
      "Interval at which the consumer saves its position (commits its offset); used only with `commit: after`. With "
-     "0ms, the consumer commits after every batch (Kafka's auto.commit.interval.ms: 5s)"},
+     "0ms, the consumer commits after every batch (Kafka's auto.commit.interval.ms: 5s)",
+     against(harms::kRepeats, "0ms")},
     as_link(
         LinkType::publishes,
         {"publishes_to", ParameterType::group_name, "none", "",
@@ -55,26 +60,35 @@ const Parameters Consumer::parameters{
     {"transaction_timeout", ParameterType::duration, "60s", "1ms..15min",
      "Time after which the brokers abort a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
     {"poll_max", ParameterType::integer, "500", "1..1000000",
-     "Maximum number of messages that the consumer takes for processing in one batch (Kafka's max.poll.records: 500)"},
+     "Maximum number of messages that the consumer takes for processing in one batch (Kafka's max.poll.records: 500)",
+     against(harms::kRepeats, "<poll_max/10>")},
     {"max_poll_interval", ParameterType::duration, "5min", "1ms..24h",
      "Time limit for processing one batch of messages; a slower consumer leaves its group. It also limits how long the "
-     "group waits for a consumer when partitions are reassigned (Kafka's max.poll.interval.ms: 5min)"},
+     "group waits for a consumer when partitions are reassigned (Kafka's max.poll.interval.ms: 5min)",
+     against(harms::kRepeats | harms::kBacklog, "<max_poll_interval*4>")},
     {"session", ParameterType::duration, "45s", "1ms..1h",
      "Time without a heartbeat after which a consumer is removed from its group and its partitions are reassigned "
-     "(Kafka's session.timeout.ms: 45s)"},
+     "(Kafka's session.timeout.ms: 45s)",
+     against(harms::kBacklog, "<heartbeat*2>")},
     {"heartbeat", ParameterType::duration, "3s", "1ms..1h",
      "Interval between a consumer's heartbeats to the broker that coordinates its group (Kafka's "
      "heartbeat.interval.ms: 3s)"},
     {"assignor", ParameterType::choice, "range", "range|round-robin|sticky|cooperative-sticky",
      "How partitions are assigned to consumers. range: in contiguous blocks; round-robin: in turn; sticky: consumers "
      "keep their current partitions where possible; cooperative-sticky: like sticky, but reading pauses only on "
-     "partitions that change consumer (Kafka's partition.assignment.strategy)"},
+     "partitions that change consumer (Kafka's partition.assignment.strategy)",
+     against(harms::kBacklog, "cooperative-sticky",
+             "cooperative-sticky: rebalances cooperatively[, revoking only the partitions that move]|"
+             "range: rebalances eagerly[, revoking all partitions each time]")},
     {"static_members", ParameterType::boolean, "false", "",
      "Whether a consumer that restarts within the `session` timeout keeps its partitions, so that the group need not "
-     "reassign them (Kafka's group.instance.id)"},
+     "reassign them (Kafka's group.instance.id)",
+     against(harms::kBacklog, "true",
+             "true: has static members[, which can rejoin without a rebalance]|false: rebalances on every restart")},
     {"isolation", ParameterType::choice, "read-uncommitted", "read-uncommitted|read-committed",
      "Whether the consumer sees messages of unfinished or aborted transactions. read-uncommitted: it sees them; "
-     "read-committed: it does not (Kafka's isolation.level)"},
+     "read-committed: it does not (Kafka's isolation.level)",
+     against(harms::kRepeats, "read-committed")},
     {"poison_rate", ParameterType::percent, "0%", "",
      "Percentage of keys whose messages always fail processing (poison messages)"},
     FailurePolicy::kMaxAttempts,

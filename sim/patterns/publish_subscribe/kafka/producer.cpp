@@ -25,12 +25,14 @@ const std::vector<Parameter>& Producer::parameters() {
   static const std::vector<Parameter> all{
       {"acks", ParameterType::choice, "all", "none|leader|all",
        "When the producer treats a message as published. none: as soon as it is sent; leader: when the partition "
-       "leader has stored it; all: when every in-sync (up-to-date) replica has stored it (Kafka's acks: 0, 1 and all)"},
+       "leader has stored it; all: when every in-sync (up-to-date) replica has stored it (Kafka's acks: 0, 1 and all)",
+       against(harms::kLoss, "all", "leader: waits only for the leader's ack|all: waits for all in-sync replicas")},
       {"idempotent", ParameterType::boolean, "none", "",
        "Whether the producer numbers its batches of messages, so that retries cannot duplicate or reorder them. "
        "If unset, it does so towards a broker when `acks` is all, like Kafka's enable.idempotence. Towards a group of "
        "kind topic, retries then keep their order but add duplicates, as in Cloud Pub/Sub. Kafka rejects true with "
-       "other `acks`; here it also takes effect with leader"},
+       "other `acks`; here it also takes effect with leader",
+       against(harms::kRepeats, "true")},
       {"linger", ParameterType::duration, "5ms", "0ms..1h",
        "Time for which the producer waits for more messages before sending a batch (Kafka's linger.ms: 5ms)"},
       {"batch_size", ParameterType::size, "16KiB", "1B..1GiB",
@@ -41,7 +43,8 @@ const std::vector<Parameter>& Producer::parameters() {
        "acknowledgement. For an idempotent producer, the limit is at most 5 (Kafka's "
        "max.in.flight.requests.per.connection: 5)"},
       {"request_timeout", ParameterType::duration, "30s", "1ms..1h",
-       "Time to wait for a broker's response before retrying (Kafka's request.timeout.ms: 30s)"},
+       "Time to wait for a broker's response before retrying (Kafka's request.timeout.ms: 30s)",
+       against(harms::kStalls, "<request_timeout/10>")},
       {"delivery_timeout", ParameterType::duration, "120s", "1ms..24h",
        "Total time allowed to publish a message, including retries (Kafka's delivery.timeout.ms: 120s)"},
       {"retry_backoff", ParameterType::duration_range, "100ms..1s", "0ms..1h",

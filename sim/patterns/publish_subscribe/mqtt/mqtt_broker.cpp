@@ -31,7 +31,8 @@ const Parameters MqttBroker::parameters{
      "Maximum number of messages waiting to be sent to one client; further messages are dropped. 0 means no limit. "
      "Counts only messages "
      "that need an acknowledgement, with `qos` 1 or 2. A connected client can also have `receive_maximum` messages in "
-     "flight, and as many more waiting (Mosquitto's max_queued_messages: 1000)"},
+     "flight, and as many more waiting (Mosquitto's max_queued_messages: 1000)",
+     against(harms::kLoss, "<max_queued*10>")},
     {"keep_alive_check", ParameterType::duration, "none", "1s..1h",
      "Interval at which the broker looks for clients that have been silent for more than 1.5 keep-alive intervals, "
      "counted in whole seconds (Mosquitto up to 2.0.20: 6s). The checks and the pings of its clients then have random "
@@ -39,14 +40,16 @@ const Parameters MqttBroker::parameters{
     {"persistence", ParameterType::boolean, "false", "",
      "Whether the broker saves sessions, their messages and retained messages to disk, and restores them when it "
      "restarts. It saves when it is stopped, and at each autosave. A crash returns to the latest save, which can lose "
-     "and repeat messages of any QoS (Mosquitto's persistence: false)"},
+     "and repeat messages of any QoS (Mosquitto's persistence: false)",
+     against(harms::kLoss, "true")},
     {"autosave_interval", ParameterType::duration, "30min", "0ms..24h",
      "Interval between saves with `persistence`. With 0ms, the broker saves only when it is stopped (Mosquitto's "
      "autosave_interval: 1800s)"},
     {"autosave_on_changes", ParameterType::integer, "none", "1..1000000000",
      "Number of subscription changes, retained messages and queued messages after which the broker saves, instead of "
      "at an interval. With 1, it saves after each (Mosquitto's autosave_on_changes, with this number as "
-     "autosave_interval)"},
+     "autosave_interval)",
+     against(harms::kLoss, "1")},
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to sync a save to disk, excluding the transfer of its bytes; requires `persistence`"},
 };

@@ -32,9 +32,10 @@ const Parameters MqttClient::parameters{
          "Topic to publish to, in which `{n}` stands for the client's instance number. If unset, the client does not "
          "publish"}),
     {"arrivals", ParameterType::form, "poisson rate=1/s", "",
-     "Arrival process that determines when the client publishes to its topic", &arrival_forms},
+     "Arrival process that determines when the client publishes to its topic", kNoEffects, &arrival_forms},
     {"retain", ParameterType::boolean, "false", "",
-     "Whether the broker retains the last message on the client's topic and sends it to each new subscriber"},
+     "Whether the broker retains the last message on the client's topic and sends it to each new subscriber",
+     described_as("true: publishes retained messages")},
     as_link(LinkType::reads, {"filter", ParameterType::text, "none", "",
                               "Topics to subscribe to. In home/+/door, + matches one level of a topic name; in home/#, "
                               "# matches all remaining "
@@ -42,13 +43,19 @@ const Parameters MqttClient::parameters{
                               "unset, the client does not "
                               "subscribe"}),
     {"qos", ParameterType::integer, "1", "0..2",
-     "Quality of service between client and broker. 0: at most once; 1: at least once; 2: exactly once"},
+     "Quality of service between client and broker. 0: at most once; 1: at least once; 2: exactly once",
+     against(harms::kLoss | harms::kRepeats, "2",
+             "0: uses QoS 0[, which never sends a message again]|"
+             "1: uses QoS 1[, which resends unacknowledged messages]|"
+             "2: uses QoS 2[, which resends messages and discards duplicates]")},
     {"clean_start", ParameterType::boolean, "false", "",
      "Whether the client discards its previous session (the subscriptions and messages that the broker stores for it) "
-     "each time it connects (MQTT's Clean Start)"},
+     "each time it connects (MQTT's Clean Start)",
+     against(harms::kLoss, "false")},
     {"session_expiry", ParameterType::duration, "0ms", "0ms..8760h",
      "Time for which the broker stores the client's subscriptions and messages after a disconnect. With 0ms, the "
-     "session ends with the connection"},
+     "session ends with the connection",
+     against(harms::kLoss, "1h")},
     {"receive_maximum", ParameterType::integer, "20", "1..65535",
      "Maximum number of messages that the broker sends to the client without waiting for an acknowledgement; applies "
      "to `qos` 1 and 2. In Mosquitto it replaces max_inflight_messages, which is 20"},
@@ -59,7 +66,10 @@ const Parameters MqttClient::parameters{
      "attempt, up to 1s"},
     {"client_id", ParameterType::choice, "own", "own|shared|new",
      "MQTT client ID. own: a stable ID per instance; shared: one ID for all instances; new: a fresh ID after each "
-     "restart"},
+     "restart",
+     against(harms::kLoss, "own",
+             "shared: reuses one client ID[, so a new connection closes the old one at once]|"
+             "new: changes its ID[, so its old connection and its last will remain until a timeout]")},
     {"announces", ParameterType::boolean, "false", "",
      "Whether the client publishes its status instead of regular messages. It publishes 'online' on connecting. If the "
      "connection is lost, the broker publishes 'offline' for it (MQTT's last will)"},

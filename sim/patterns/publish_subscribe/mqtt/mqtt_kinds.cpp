@@ -49,29 +49,45 @@ NodeKind mqtt_broker_kind() {
                                .can_replay = false},
           .is_single = true,
           .main_settings = {"max_queued", "persistence"},
-          .follows = kMqttBrokerFollows};
+          .follows = kMqttBrokerFollows,
+          .conditions = {{"autosave_interval autosave_on_changes disk.sync", "persistence"}},
+          .risks = {
+              {LossCause::gone, 120, "session_full", "max_queued", "", "dropped", "limits the queue of a session"},
+              {LossCause::gone, 120, Risk::kCrash, "persistence", "false", "erased", "keeps its sessions in memory"},
+              {LossCause::gone, 120, Risk::kCrash, "", "", "erased", "restarts from its last save"},
+              {LossCause::gone, 140, Risk::kCrash, "", "", "missed after a crash",
+               "restarts without a subscription that it had not saved", false, Risk::When::around}}};
 }
 
 NodeKind mqtt_client_kind() {
-  return {.name = "mqtt-client",
-          .pattern = "publish-subscribe",
-          .help = "MQTT client, such as a device or a dashboard, that publishes, subscribes or both",
-          .parameters = &MqttClient::parameters,
-          .fields = MqttClient::fields,
-          .events = MqttClient::events,
-          .messages = message_types<MqttConnect, MqttSubscribe, MqttPublish, MqttAck, MqttPing, MqttDisconnect>(),
-          .make = MqttClient::make,
-          .make_checkers = mqtt_checkers,
-          .contradiction = MqttClient::contradiction,
-          .has_operations = true,
-          .consumer = ConsumerRole{.effect = ConsumerRole::Effect::none,
-                                   .shares_work =
-                                       [](const ParameterValues& values) {
-                                         return !split_shared(values.word("filter")).group.empty() ||
-                                                values.word("client_id") == "shared";
-                                       }},
-          .main_settings = {"connects_to", "topic", "filter", "qos", "retain", "session_expiry"},
-          .follows = kMqttClientFollows};
+  return {
+      .name = "mqtt-client",
+      .pattern = "publish-subscribe",
+      .help = "MQTT client, such as a device or a dashboard, that publishes, subscribes or both",
+      .parameters = &MqttClient::parameters,
+      .fields = MqttClient::fields,
+      .events = MqttClient::events,
+      .messages = message_types<MqttConnect, MqttSubscribe, MqttPublish, MqttAck, MqttPing, MqttDisconnect>(),
+      .make = MqttClient::make,
+      .make_checkers = mqtt_checkers,
+      .contradiction = MqttClient::contradiction,
+      .has_operations = true,
+      .consumer = ConsumerRole{.effect = ConsumerRole::Effect::none,
+                               .shares_work =
+                                   [](const ParameterValues& values) {
+                                     return !split_shared(values.word("filter")).group.empty() ||
+                                            values.word("client_id") == "shared";
+                                   }},
+      .main_settings = {"connects_to", "topic", "filter", "qos", "retain", "session_expiry"},
+      .follows = kMqttClientFollows,
+      .conditions = {{"will_delay", "announces"}, {"will_delay", "session_expiry"}},
+      .risks = {
+          {LossCause::gone, 10, "", "qos", "0", "not delivered", "uses at-most-once delivery", true},
+          {LossCause::gone, 130, Risk::kCrash, "session_expiry", "0ms", "missed after a crash",
+           "loses its session while it is offline", false, Risk::When::around},
+          {LossCause::gone, 150, "", "clean_start", "true", "not delivered", "discards its session when it connects"},
+          {LossCause::gone, 150, "", "client_id", "new", "not delivered", "starts a new session after each restart"},
+          {LossCause::gone, 150, "", "session_expiry", "", "not delivered", "loses its session while it is offline"}}};
 }
 
 }  // namespace orrery

@@ -25,9 +25,11 @@ const Parameters QuorumStore::parameters{
     {"replication_factor", ParameterType::integer, "3", "1..1000",
      "Number of nodes that store each key (N), at most the number of nodes in the cluster"},
     {"reads", ParameterType::integer, "2", "1..1000",
-     "Read quorum (R): number of replicas that must respond to a read, unless the call sets `consistency`"},
+     "Read quorum (R): number of replicas that must respond to a read, unless the call sets `consistency`",
+     against(harms::kStale | harms::kFailures, "<reads+1>|1")},
     {"writes", ParameterType::integer, "2", "1..1000",
-     "Write quorum (W): number of replicas that must acknowledge a write, unless the call sets `consistency`"},
+     "Write quorum (W): number of replicas that must acknowledge a write, unless the call sets `consistency`",
+     against(harms::kStale | harms::kLoss | harms::kFailures, "<writes+1>|1")},
     {"timeout", ParameterType::duration, "1s", "1us..1h",
      "Time for which the node handling a client's request waits for enough replicas (a quorum) to respond before the "
      "request fails (Cassandra: 2s for writes and 5s for reads)"},
@@ -46,7 +48,8 @@ const Parameters QuorumStore::parameters{
      "Size of one row (a key and its value) when nodes copy their data to each other"},
     {"grace", ParameterType::duration, "none", "1ms..8760h",
      "Age at which a tombstone (the record of a delete) is purged. If unset, tombstones are kept forever, or "
-     "for 240h with `like: cassandra` (gc_grace_seconds). Hints expire at the same age"},
+     "for 240h with `like: cassandra` (gc_grace_seconds). Hints expire at the same age",
+     against(harms::kLoss, "none", "keeps tombstones for {0}[, so a longer outage can bring deleted rows back]")},
     {"repair", ParameterType::duration, "none", "1ms..8760h",
      "Interval between anti-entropy repairs, in which a node sends its rows to the other nodes that replicate them. If "
      "unset, no repairs run"},
@@ -70,7 +73,8 @@ const Parameters QuorumStore::parameters{
      "Time for which hints are stored for a replica after it is marked down. Requires `like: cassandra`"},
     {"commitlog_sync", ParameterType::choice, "periodic", "periodic|batch",
      "periodic: a replica acknowledges a write before it is synced, so a `crash` can lose it; batch: only after the "
-     "sync. Requires `like: cassandra`"},
+     "sync. Requires `like: cassandra`",
+     against(harms::kLoss, "batch")},
     {"commitlog_sync_period", ParameterType::duration, "10s", "1ms..1h",
      "Interval between periodic syncs of the commit log. Requires `like: cassandra`"},
     {"phi_convict_threshold", ParameterType::number, "8", "5..16",
@@ -264,7 +268,12 @@ NodeKind quorum_store_kind() {
           .store = StoreRole{.replication = StoreRole::Replication::leaderless},
           .orders = {sharding::kAddShard.text(), sharding::kRemoveShard.text()},
           .main_settings = {"like", "replication_factor", "reads", "writes", "grace", "repair"},
-          .follows = kQuorumProducts};
+          .follows = kQuorumProducts,
+          .count = against(harms::kStalls | harms::kLoss, "<count+2>"),
+          .risks = {{LossCause::erased, 60, "deleted_rows_returned", "grace", "", "undone",
+                     "purges a tombstone that a replica has missed"},
+                    {LossCause::erased, 60, Risk::kCrash, "commitlog_sync", "periodic", "erased",
+                     "acknowledges before the write is on disk"}}};
 }
 
 }  // namespace orrery

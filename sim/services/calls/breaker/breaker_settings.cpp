@@ -12,15 +12,21 @@ namespace {
 constexpr Parameter kBreakerRows[] = {
     {"breaker", ParameterType::section, "none", "",
      "Circuit breaker: rejects calls to a failing or slow target, then sends probe calls after a wait to test for "
-     "recovery"},
+     "recovery",
+     against(harms::kRequests, "{ window: { calls: 20 }, min_calls: 10, wait_open: 2s }",
+             "none: has no circuit breaker[, so it keeps calling {1}]")},
     {"breaker.like", ParameterType::choice, "resilience4j", "resilience4j|hystrix",
      "Library whose circuit breaker rules and defaults apply: resilience4j, or hystrix (version 1.5.12)"},
     {"breaker.per", ParameterType::choice, "target", "caller|target|endpoint",
      "Which calls share a circuit breaker. With caller, a node has one breaker for all its calls. With target, it has "
-     "one per called group. With endpoint, it has one per called instance"},
+     "one per called group. With endpoint, it has one per called instance",
+     against(harms::kFailures, "endpoint",
+             "target: has one breaker for all {1} nodes[, so healthy ones can hide a failing one]|"
+             "endpoint: has a breaker for each {1} node")},
     {"breaker.window.calls", ParameterType::integer, "none", "1..1000000",
      "Number of recent calls over which the breaker computes its failure rate (a count-based sliding window). If "
-     "unset, the number is 100 (resilience4j: slidingWindowSize)"},
+     "unset, the number is 100 (resilience4j: slidingWindowSize)",
+     described_as("judges by its last {0} calls")},
     {"breaker.window.time", ParameterType::duration, "none", "1s..1h",
      "Period over which the breaker computes its failure rate (a time-based sliding window), in whole seconds. If "
      "unset, a resilience4j breaker uses a fixed number of recent calls, and a Hystrix breaker uses 10s"},
@@ -39,7 +45,8 @@ constexpr Parameter kBreakerRows[] = {
      "the threshold is 100% (resilience4j: slowCallRateThreshold)"},
     {"breaker.wait_open", ParameterType::duration, "none", "1ms..24h",
      "Time for which an open breaker rejects all calls before it lets probe calls test the target. If unset, the wait "
-     "is 60s, or 5s for Hystrix (resilience4j: waitDurationInOpenState)"},
+     "is 60s, or 5s for Hystrix (resilience4j: waitDurationInOpenState)",
+     against(harms::kFailures, "1s", "keeps its breaker open for {0}[, even if {1} recovers sooner]")},
     {"breaker.wait_open_factor", ParameterType::number, "none", "1..100",
      "Factor by which the breaker's time in the open state grows after each failed test for recovery; 2 doubles the "
      "time. If unset, the time stays constant"},
@@ -51,7 +58,8 @@ constexpr Parameter kBreakerRows[] = {
      "are allowed. With `like: hystrix` the number is always 1 (resilience4j: permittedNumberOfCallsInHalfOpenState)"},
     {"breaker.half_open_wait", ParameterType::duration, "none", "1ms..24h",
      "Maximum time that the breaker stays half-open (testing the target with a few calls) before it opens again. If "
-     "unset, there is no limit (resilience4j: maxWaitDurationInHalfOpenState)"},
+     "unset, there is no limit (resilience4j: maxWaitDurationInHalfOpenState)",
+     described_as("none: waits for its probes without a timeout")},
     {"breaker.half_open_timeout", ParameterType::duration, "none", "1us..24h",
      "Timeout of a probe call, which a half-open breaker sends to test the target. If unset, the call's timeout "
      "applies (Semian: half_open_resource_timeout)"},

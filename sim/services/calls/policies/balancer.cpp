@@ -18,7 +18,16 @@ namespace {
 
 constexpr Parameter kBalanceRows[] = {
     {"balance", ParameterType::form, "round-robin", "",
-     "Load-balancing algorithm that selects the target instance for each attempt (Envoy: lb_policy)", &balance_forms},
+     "Load-balancing algorithm that selects the target instance for each attempt (Envoy: lb_policy)",
+     against(harms::kStalls, "least-request",
+             "random: picks one node at random, whatever its load|"
+             "round-robin: calls the nodes in turn[, however busy they are]|"
+             "least-request choices=2: samples two nodes and picks the less busy|"
+             "least-request: picks the least busy of a random sample|"
+             "ring-hash min=1: keeps its ring points[ when a node leaves]|"
+             "ring-hash: gives each remaining node more ring points, which can take keys from the others too|"
+             "maglev: picks a node from a Maglev table[, which it refills when a node leaves]"),
+     &balance_forms},
 };
 
 class RandomBalancer final : public Balancer {

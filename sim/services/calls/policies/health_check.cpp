@@ -6,7 +6,9 @@ namespace {
 
 constexpr Parameter kHealthCheckRows[] = {
     {"health_check", ParameterType::section, "none", "",
-     "Active health checking: probes every host periodically and stops routing to unhealthy hosts"},
+     "Active health checking: probes every host periodically and stops routing to unhealthy hosts",
+     against(harms::kStalls, "{ interval: 500ms, timeout: 250ms, unhealthy: 2 }",
+             "none: has no health checks[ to find a failing {1} node]|checks the health of each node")},
     {"health_check.interval", ParameterType::duration, "5s", "1ms..24h",
      "Time from the end of one health check to the start of the next"},
     {"health_check.timeout", ParameterType::duration, "1s", "1us..24h",

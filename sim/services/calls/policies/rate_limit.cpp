@@ -12,7 +12,7 @@ namespace {
 constexpr Parameter kRateLimitRows[] = {
     {"rate_limit", ParameterType::form, "none", "",
      "Client-side rate limiter: calls above the limit are delayed or rejected. If unset, there is no limit",
-     &rate_limit_forms},
+     against(harms::kFailures, "none", "none: has no rate limit[ on its calls to {1}]"), &rate_limit_forms},
 };
 constexpr Parameter wait(std::string_view default_text) {
   return {"wait", ParameterType::duration, default_text, "0ms..24h",

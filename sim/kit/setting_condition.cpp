@@ -1,0 +1,45 @@
+#include "kit/setting_condition.h"
+
+#include "kit/node_kind.h"
+#include "text/words.h"
+
+namespace orrery {
+
+namespace {
+
+bool meets_need(const GroupSpec& group, std::string_view need) {
+  if (need.empty()) return false;
+  if (need == "calls") return !group.values.calls().empty();
+  if (need == "instances") return group.nodes.size() > 1;
+  if (need == "replicas") return group.values.integer("replication_factor") > 1;
+  if (need.starts_with("a "))
+    return std::ranges::any_of(system_of(group.values).linked_to(group, LinkType::uses),
+                               [&](const GroupSpec* user) { return user->kind->name == need.substr(2); });
+  const std::vector<std::string_view> parts = parts_between(need, ": ");
+  if (parts[0] == "kind") return group.kind->name == parts[1];
+  if (!group.values.has(parts[0])) return false;
+  const std::string_view text = group.values.text(parts[0]);
+  if (parts.size() > 1) return std::ranges::count(parts_between(parts[1], "|"), text.substr(0, text.find(' '))) > 0;
+  const ParameterType type = group.values.declared().find(parts[0])->type;
+  if (type == ParameterType::boolean) return group.values.boolean(parts[0]);
+  if (type == ParameterType::duration) return group.values.duration(parts[0]) > Duration();
+  if (type == ParameterType::integer) return parts[0].ends_with("key") || group.values.integer(parts[0]) > 0;
+  return type == ParameterType::section || text != "none";
+}
+
+}  // namespace
+
+bool meets_needs(const GroupSpec& group, std::string_view needs) {
+  return std::ranges::any_of(parts_between(needs, " or "),
+                             [&](std::string_view need) { return meets_need(group, need); });
+}
+
+bool setting_has_effect(const GroupSpec& group, std::string_view setting) {
+  const std::string_view section = setting.substr(0, setting.find('.'));
+  for (const SettingCondition& condition : group.kind->conditions)
+    for (const std::string_view path : words(condition.settings))
+      if ((path == setting || path == section) && !meets_needs(group, condition.needs)) return false;
+  return true;
+}
+
+}  // namespace orrery
