@@ -70,7 +70,7 @@ orrery_profile(hot OPTIMISE -O2 HEADERS ${common_headers})
 orrery_profile(cold OPTIMISE ${cold_level} HEADERS ${common_headers} <fstream> <nlohmann/json.hpp>)
 
 foreach(folder text core input engine faults kit services program patterns scenario ledger run reference run_file
-               frontend cli output presentation editing lesson experiment fuzz exercise export web tools)
+               frontend cli output presentation editing lesson experiment fuzz explain exercise export web tools)
   if(NOT (EMSCRIPTEN AND folder MATCHES "^(cli|exercise|tools)$"))
     add_subdirectory(sim/${folder})
   endif()

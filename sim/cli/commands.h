@@ -34,8 +34,15 @@ struct RunOptions {
   std::string text, fingerprint;
   std::string recorded_by;  // the version of Orrery that recorded that run
   bool uses_scenario_seed = false;  // instead of `seed`
+  bool narration = false;           // the whole narration of every variant
 };
 ExitCode run(const RunOptions& options);
+
+struct ExplainOptions {
+  std::string runs_text;
+  std::optional<std::uint64_t> runs;  // the limit
+  bool causes_only = false, progress = false;
+};
 
 struct RerunOptions {
   std::string results;  // the folder of an experiment's results

@@ -19,6 +19,7 @@ namespace orrery::cli {
 struct Tools {
   ExitCode (*batch)(const BatchOptions& options);
   ExitCode (*rerun)(const RerunOptions& options);
+  ExitCode (*explain)(const RunOptions& run, const ExplainOptions& options);
   ExitCode (*fuzz)(const FuzzOptions& options);
   ExitCode (*shrink)(const FuzzOptions& options);
   ExitCode (*exercise)(const ExerciseOptions& options);

@@ -87,6 +87,7 @@ struct Fault {
   bool optional = false;                      // true: hitting nothing is no error
   // Where the scenario file says whom it hits: from 1, the column in bytes; 0: not in the file.
   int line = 0, column = 0;
+  bool is_enabled = true;  // false: it never strikes, but others can still refer to its times
 };
 
 }  // namespace orrery

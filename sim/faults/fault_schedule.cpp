@@ -81,6 +81,7 @@ FaultInjector::FaultInjector(WorldControl& world, std::span<const Fault> faults,
     : world_(world), effects_(world), on_error_(std::move(on_error)) {
   for (std::size_t i = 0; i < faults.size(); ++i) {
     faults_.push_back({&faults[i], times.of(i).end, RandomStream(world.seed(), faults[i].id, "target")});
+    if (!faults[i].is_enabled) continue;
     at({times.of(i).strike, Phase::strike, i}, [this, i] { strike(i); });
     announce_hazards(faults[i], world);
     has_heal_ = has_heal_ || faults[i].verb->name == kHealVerb;

@@ -321,6 +321,7 @@ Fault nemesis_window(const Nemesis& nemesis) {
 }
 
 std::vector<Fault> draw_nemesis(const Nemesis& nemesis, Instant begin, Instant end, std::uint64_t seed, Instant until) {
+  if (!nemesis.values.boolean("enabled")) return {};
   RandomStream times(seed, kNemesisId, "times");
   const Distribution gap = Distribution::exponential(1 / nemesis.values.number("rate"));
   NemesisDraw draw(nemesis, end, seed);

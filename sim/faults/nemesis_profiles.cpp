@@ -30,7 +30,10 @@ const Parameters nemesis_parameters{
     {"skew", ParameterType::duration, "100ms", "4ns..24h",
      "Maximum wall clock offset, forwards or backwards, of a random `skew` fault"},
     {"drift", ParameterType::number, "200", "0..100000",
-     "Maximum clock rate error of a random `drift` fault, in parts per million"}};
+     "Maximum clock rate error of a random `drift` fault, in parts per million"},
+    {"enabled", ParameterType::boolean, "true", "",
+     "If false, no fault is injected, but `nemesis` still names its times"},
+};
 
 namespace {
 

@@ -9,6 +9,7 @@ namespace orrery::cli {
 const Tools* all_tools() {
   static constexpr Tools kTools{.batch = batch,
                                 .rerun = rerun,
+                                .explain = explain_command,
                                 .fuzz = fuzz_scenario,
                                 .shrink = shrink_run,
                                 .exercise = exercise_command,

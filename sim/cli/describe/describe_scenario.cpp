@@ -38,6 +38,7 @@ std::string fault_text(const Fault& fault) {
   else if (fault.verb->lasting && fault.schedule.kind != FaultSchedule::Kind::during)
     text += ", to the end of the run";
   if (fault.optional) text += ", skipped if no target matches";
+  if (!fault.is_enabled) text += ", disabled";
   std::string options;
   for (const Parameter& option : fault.options.declared())
     if (fault.options.has(option.path))

@@ -178,7 +178,7 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   }
   if (command == "schema") return {"scenario", "experiment", "lesson", "exercise"};
   if ((command == "exercise" || command == "grade") && words.size() == 2) return exercise::shipped_exercises();
-  if (command == "fuzz" || command == "shrink") return scenario_names();
+  if (command == "explain" || command == "fuzz" || command == "shrink") return scenario_names();
   if (command == "list") return list_topics();
   if (command == "completion") return {"bash", "zsh", "fish"};
   if (command == "help") return command_names();

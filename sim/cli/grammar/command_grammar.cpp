@@ -87,6 +87,7 @@ CommandGrammar::CommandGrammar() : app_(kAbout, "orrery") {
   // Whatever is left over is explained by us, with what was probably meant.
   app_.allow_extras();
   add_run();
+  add_explain();
   add_batch();
   add_fuzz(kRunning);
   add_list();
@@ -126,11 +127,7 @@ CLI::App& CommandGrammar::add(const char* group, const std::string& name, const 
   return command;
 }
 
-void CommandGrammar::add_run() {
-  CLI::App& command = add(kRunning, "run", "Run a scenario and print its story and results", [this] {
-    asked_.run.color = color();
-    return run(asked_.run);
-  });
+void CommandGrammar::add_scenario_options(CLI::App& command) {
   command
       .add_option("scenario", asked_.run.scenario,
                   "A scenario id (pattern/name, see `orrery list`), a file, or - for standard input")
@@ -143,19 +140,27 @@ void CommandGrammar::add_run() {
                   "Random seed; the same seed gives the same run (default: the scenario's, or 1)")
       ->type_name("N");
   command
-      .add_option("--seeds", asked_.run.seeds, "Run many seeds, such as 1..300 or 1,5,9, and report which ones fail")
-      ->type_name("A..B");
-  command.add_option("--jobs", asked_.jobs_text, "Number of parallel runs with --seeds (default: one per processor)")
-      ->type_name("N");
-  command.add_option("--variant", asked_.run.variant, "Run only this variant (default: all variants, side by side)")
-      ->type_name("ID");
-  command
       .add_option("--set", asked_.run.set,
                   "Change a value of the scenario, such as system.server.count=7, or add a fault, such as "
                   "'faults.more={ at: 2.5s, crash: server-1 }'; may be repeated")
       ->type_name("PATH=VALUE")
       ->expected(1)
       ->take_all();
+}
+
+void CommandGrammar::add_run() {
+  CLI::App& command = add(kRunning, "run", "Run a scenario and print its story and results", [this] {
+    asked_.run.color = color();
+    return run(asked_.run);
+  });
+  add_scenario_options(command);
+  command
+      .add_option("--seeds", asked_.run.seeds, "Run many seeds, such as 1..300 or 1,5,9, and report which ones fail")
+      ->type_name("A..B");
+  command.add_option("--jobs", asked_.jobs_text, "Number of parallel runs with --seeds (default: one per processor)")
+      ->type_name("N");
+  command.add_option("--variant", asked_.run.variant, "Run only this variant (default: all variants, side by side)")
+      ->type_name("ID");
   command.add_option("--until", asked_.run.until, "End the run at this time, such as 2.5s")->type_name("TIME");
   command
       .add_option("--trace", asked_.run.trace,
@@ -166,9 +171,32 @@ void CommandGrammar::add_run() {
                    "Print only the verdict, the fingerprint and the checks that did not hold");
   command.add_flag("--metrics", asked_.run.metrics,
                    "Print the main metrics and all invariants; with --quiet, omit the story");
+  command.add_flag("--narration", asked_.run.narration, "Print the whole narration of every variant");
   command.add_flag("-v,--verbose", asked_.run.verbose, "Print every message, timer and state change");
   command.add_option("--color", asked_.color_text, "Colour: auto (on a terminal), always or never")->type_name("WHEN");
   command.footer(kRunExamples);
+}
+
+void CommandGrammar::add_explain() {
+  CLI::App& command =
+      add(kRunning, "explain", "Find the causes of what went wrong, and remedies, by rerunning", [this] {
+        asked_.run.color = color();
+        return tools().explain(asked_.run, asked_.explain);
+      });
+  add_scenario_options(command);
+  command
+      .add_option("--variant", asked_.run.variant,
+                  "Variant to explain (default: the first in which something goes wrong)")
+      ->type_name("ID");
+  command.add_option("--runs", asked_.explain.runs_text, "Maximum number of runs (default 200)")->type_name("N");
+  command.add_option("--jobs", asked_.jobs_text, "Number of parallel runs (default: one per processor)")
+      ->type_name("N");
+  command.add_flag("--causes-only", asked_.explain.causes_only, "Find only the causes, which takes far fewer runs");
+  command.add_flag("--json", asked_.run.json, "Print the explanation as JSON");
+  command.add_flag("--progress", asked_.explain.progress,
+                   "Write progress to standard error as JSON Lines, several times a second");
+  command.add_option("--color", asked_.color_text, "Colour: auto (on a terminal), always or never")->type_name("WHEN");
+  command.footer(kExplainExamples);
 }
 
 void CommandGrammar::add_batch() {
@@ -438,7 +466,7 @@ void CommandGrammar::add_script_commands() {
 
 // For every command that runs a scenario.
 void CommandGrammar::add_node_options() {
-  constexpr std::string_view kCommands[] = {"run", "batch", "rerun", "fuzz", "shrink", "export"};
+  constexpr std::string_view kCommands[] = {"run", "explain", "batch", "rerun", "fuzz", "shrink", "export"};
   for (CLI::App* command : app_.get_subcommands({}))
     if (std::ranges::count(kCommands, command->get_name()) > 0)
       command

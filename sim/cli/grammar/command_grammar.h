@@ -27,6 +27,7 @@ std::string_view why_unavailable(std::string_view command);
 // What was asked on the command line; texts that are not checked yet end in `text`.
 struct Asked {
   RunOptions run;
+  ExplainOptions explain;
   BatchOptions batch;
   RerunOptions rerun;
   FuzzOptions fuzz;
@@ -70,6 +71,8 @@ class CommandGrammar {
 
  private:
   void add_run();
+  void add_scenario_options(CLI::App& command);
+  void add_explain();
   void add_batch();
   void add_fuzz(const char* group);
   void add_exercises();

@@ -89,6 +89,7 @@ std::optional<Fault> FaultReader::read() {
     read_set();
     check_life_cycle();
   }
+  fault_.is_enabled = fields_->value<bool>("enabled").value_or(true);
   fault_.optional = fields_->value<bool>("optional").value_or(false);
   if (has_unknown_keys_ || load_.reporter.error_count() != errors_before) return std::nullopt;
   warn_if_unaffected();

@@ -1,0 +1,1 @@
+orrery_library(explain COLD LINKS orrery_run)

@@ -1,0 +1,167 @@
+// A cause is a set of faults without which the harm disappears. If there is none, half the load is tried.
+#include <algorithm>
+
+#include <fmt/ranges.h>
+
+#include "explain/inquiry.h"
+#include "run/fault_names.h"
+#include "scenario/faults/fault_plan.h"
+
+namespace orrery::explain {
+
+namespace {
+
+using Faults = std::vector<const Fault*>;  // the nemesis is one fault, without a verb
+constexpr std::size_t kFaultsNamed = 3;
+
+std::string fault_label(const Fault& fault) {
+  if (fault.verb == nullptr) return "the random faults of the nemesis";
+  const std::string label =
+      fmt::format("the {} {}", fault.verb->told.empty() ? noun_of(*fault.verb) + " to" : std::string(fault.verb->told),
+                  std::visit([](const auto& target) { return target.text(); }, fault.target));
+  const FaultSchedule& schedule = fault.schedule;
+  if (schedule.kind == FaultSchedule::Kind::every) return label + " every " + exact_text(schedule.every);
+  const bool is_fixed = schedule.when.begin.fault.empty() && schedule.kind != FaultSchedule::Kind::at_window;
+  return is_fixed ? label + " at " + exact_text(schedule.when.begin.offset) : label;
+}
+
+Overrides disabling(const Faults& faults) {
+  Overrides overrides;
+  for (const Fault* fault : faults)
+    overrides.emplace_back(fmt::format("{}{}.enabled", fault->verb == nullptr ? "" : "faults.", fault->id), "false");
+  return overrides;
+}
+
+class CauseSearch {
+ public:
+  CauseSearch(Inquiry& inquiry, Reruns& reruns)
+      : inquiry_(inquiry),
+        finding_(inquiry.finding),
+        reruns_(reruns),
+        named_(named_faults(reruns.scenario().faults, reruns.scenario().nemesis)) {
+    const std::optional<Nemesis>& nemesis = reruns.scenario().nemesis;
+    for (const Fault& fault : named_)
+      if (fault.verb != nullptr ? fault.is_enabled : nemesis && nemesis->values.boolean("enabled"))
+        all_.push_back(&fault);
+  }
+
+  void run() {
+    if (reruns_.result({without(all_)}) == nullptr)
+      return inquiry_.lines.push_back({Line::Type::note, "no cause found: no run without the faults was completed"});
+    const double rest = amount_without(all_);
+    if (rest > kReduced * finding_.amount) return blame_load_or_design();
+    blame_faults(rest + kNearlyGone * (finding_.amount - rest));
+    if (rest > kNearlyGone * finding_.amount)
+      inquiry_.lines.push_back(rerun_line(Line::Type::cause, "in part the design or the load. Without any fault",
+                                          finding_, without(all_), reruns_));
+  }
+
+ private:
+  void blame_faults(double nearly_gone) {
+    std::vector<Trial> singles;
+    for (const Fault* fault : all_) singles.push_back({disabling({fault})});
+    reruns_.run(singles);
+    Faults needed, contributing;
+    for (const Fault* fault : all_) {
+      const double amount = amount_without({fault});
+      if (amount <= std::min(nearly_gone, kReduced * finding_.amount)) needed.push_back(fault);
+      if (amount < finding_.amount) contributing.push_back(fault);
+    }
+    for (const Fault* fault : needed) blame({fault}, needed.size() > 1 ? ", combined with another fault" : "");
+    if (!needed.empty()) return;
+
+    // Several faults do the harm independently. Put back each one that does none.
+    Faults removed = amount_without(contributing) <= nearly_gone ? contributing : all_;
+    for (const Fault* fault : all_) {
+      Faults fewer = removed;
+      if (std::erase(fewer, fault) > 0 && amount_without(fewer) <= nearly_gone) removed = fewer;
+    }
+    blame(removed);
+    for (const Fault* fault : removed)
+      if (removed.size() > 1 && amount_without({fault}) <= kReduced * finding_.amount) blame({fault});
+  }
+
+  // Makes the run. A fault that remains may then have no target, such as the restart of a node that has not crashed.
+  Overrides without(const Faults& removed) {
+    Overrides overrides = disabling(removed);
+    reruns_.run({Trial{overrides}});
+    if (reruns_.result({overrides}) != nullptr) return overrides;
+    for (const Fault* fault : all_)
+      if (fault->verb != nullptr && !fault->optional && std::ranges::count(removed, fault) == 0)
+        overrides.emplace_back(fmt::format("faults.{}.optional", fault->id), "true");
+    reruns_.run({Trial{overrides}});
+    return overrides;
+  }
+
+  double amount_without(const Faults& removed) { return amount_in(finding_, reruns_.result({without(removed)})); }
+
+  void focus_on(const Selector& target) {
+    for (const Selector* term : target.terms())
+      inquiry_.focus.insert(
+          reruns_.system().find(term->instance.empty() ? term->group : group_of_instance(term->instance)));
+  }
+
+  void blame(const Faults& faults, std::string_view remark = {}) {
+    std::vector<std::string> labels, ids;
+    for (const Fault* fault : faults) {
+      ids.push_back(fault->id);
+      if (labels.size() < kFaultsNamed) labels.push_back(fault_label(*fault));
+      if (const auto* link = std::get_if<LinkSelector>(&fault->target)) {
+        focus_on(link->from);
+        focus_on(link->to);
+      } else {
+        const std::optional<Nemesis>& nemesis = reruns_.scenario().nemesis;
+        focus_on(fault->verb == nullptr && nemesis ? nemesis->of : std::get<Selector>(fault->target));
+      }
+    }
+    if (faults.size() > kFaultsNamed) labels.push_back(fmt::format("{} more", faults.size() - kFaultsNamed));
+    const double share = amount_without(faults) / finding_.amount;
+    const std::string text = fmt::format("{}{}{}. Without {}",
+                                         share == 0             ? ""
+                                         : share <= kNearlyGone ? "mainly "
+                                                                : "in part ",
+                                         fmt::join(labels, " and "), remark,
+                                         faults.size() > 1 || faults.front()->verb == nullptr ? "them" : "it");
+    if (inquiry_.control.empty()) inquiry_.control = without(faults);
+    inquiry_.lines.emplace_back(rerun_line(Line::Type::cause, text, finding_, without(faults), reruns_)).faults = ids;
+  }
+
+  void blame_load_or_design() {
+    constexpr double kBeyondChance = 10;  // fewer cases can vanish just because there are fewer requests
+    Overrides halved;
+    for (const GroupSpec& group : reruns_.system().groups())
+      for (const Parameter& setting : group.values.declared()) {
+        if (!group.kind->has_operations || setting.forms == nullptr || !group.values.has(setting.path)) continue;
+        if (const ParameterValues& form = *group.values.form(setting.path).arguments; form.has("rate"))
+          halved.emplace_back(fmt::format("system.{}.{}.rate", group.name, setting.path),
+                              fmt::format("{}/s", form.number("rate") / 2));
+      }
+    reruns_.run({Trial{halved}});
+    const bool is_load = amount_in(finding_, reruns_.result({halved})) <= kNearlyGone * finding_.amount &&
+                         (finding_.amount >= kBeyondChance || finding_.kind > Harm::overdue_requests);
+    const auto add = [&](Line::Type type, const char* text, const Overrides& overrides) {
+      if (!overrides.empty() && reruns_.result({overrides}) != nullptr)
+        inquiry_.lines.push_back(rerun_line(type, text, finding_, overrides, reruns_));
+    };
+    if (is_load) {
+      inquiry_.control = halved;
+      add(Line::Type::cause, "the load. At half the request rate", halved);
+    } else {
+      inquiry_.lines.push_back({Line::Type::cause, "the design or the load: it happens without any fault"});
+      add(Line::Type::note, "at half the request rate", halved);
+    }
+    add(Line::Type::note, "without any fault", without(all_));
+  }
+
+  Inquiry& inquiry_;
+  const RunFinding& finding_;
+  Reruns& reruns_;
+  const std::vector<Fault> named_;
+  Faults all_;
+};
+
+}  // namespace
+
+void find_causes(Inquiry& inquiry, Reruns& reruns) { CauseSearch(inquiry, reruns).run(); }
+
+}  // namespace orrery::explain

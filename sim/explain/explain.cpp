@@ -1,0 +1,141 @@
+#include "explain/explain.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "explain/inquiry.h"
+#include "patterns/registry.h"
+#include "run/expectation_text.h"
+#include "run/fault_names.h"
+#include "run/findings_text.h"
+#include "text/json.h"
+
+namespace orrery::explain {
+
+namespace {
+
+// nullptr unless the finding is a missed expectation.
+const Expectation* expectation_of(const RunFinding& finding, const Scenario& scenario) {
+  for (const Expectation& one : scenario.expectations)
+    if (finding.kind == Harm::missed_expectation && claim_text(one) == finding.evidence) return &one;
+  return nullptr;
+}
+
+Inquiry inquiry_into(const RunFinding& finding, const Reruns& reruns) {
+  const SystemGraph& system = reruns.system();
+  RunFinding worded = finding;
+  unsigned sought = harms::of(finding.kind);
+  if (const Expectation* missed = expectation_of(finding, reruns.scenario())) {
+    worded.evidence = FaultNames({&reruns.scenario(), 1}).claim(finding.evidence);
+    const Metric* metric = find_metric(missed->subject);
+    sought = metric != nullptr && metric->harm < Harm::mechanism ? harms::of(metric->harm) : ~0U;
+  }
+  Inquiry inquiry{{finding, dated_text(worded)}, sought};
+  const GroupSpec* subject = system.find(finding.subject);
+  inquiry.focus = {system.find(finding.blamed), system.find(finding.saturated), finding.total > 0 ? nullptr : subject};
+  // Data also depends on those who write it, through any number of stores and brokers.
+  for (const GroupSpec& group : system.groups())
+    if (subject == nullptr || finding.total == 0 || depends_on(*subject, &group)) inquiry.path.insert(&group);
+  return inquiry;
+}
+
+std::vector<Inquiry> inquiries_of(const Reruns& reruns) {
+  std::vector<Inquiry> inquiries;
+  for (const RunFinding& finding : reruns.result()->findings) {
+    const Expectation* missed = expectation_of(finding, reruns.scenario());
+    const bool is_secondary = missed != nullptr && !inquiries.empty();
+    // A violated invariant is a finding of its own.
+    const bool is_told = is_secondary && missed->kind == ExpectationKind::invariants && missed->is != kViolated;
+    if (finding.amount > 0 && !is_told && (is_notable(finding) || finding.kind == Harm::missed_expectation))
+      inquiries.emplace_back(inquiry_into(finding, reruns)).is_secondary = is_secondary;
+  }
+  return inquiries;
+}
+
+std::string closing_text(const Report& report, const Request& request, bool is_undecided) {
+  std::string text = fmt::format("{} run{}.", report.runs, report.runs == 1 ? "" : "s");
+  if (report.findings.empty())
+    text = fmt::format("Nothing went wrong at seed {}{}, in {}", report.seed,
+                       is_undecided ? " as far as the checks could decide" : "", text);
+  if (report.is_cut_short)
+    text += fmt::format(" The search was cut short (the limit is {}), so it may have missed causes and remedies.",
+                        request.runs_max);
+  return text;
+}
+
+}  // namespace
+
+bool depends_on(const GroupSpec& from, const GroupSpec* to) {
+  std::vector<const GroupSpec*> reached{&from};
+  for (std::size_t i = 0; i < reached.size(); ++i)
+    for (const Link& link : reached[i]->links)
+      if (std::ranges::count(reached, link.to) == 0) reached.push_back(link.to);
+  return std::ranges::count(reached, to) > 0;
+}
+
+tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const Request& request) {
+  const ParsedScenario parsed(text);
+  const auto variants = parsed.load_each(request.load);
+  if (!variants) return tl::unexpected(RunError{RunError::Kind::input, variants.error().str()});
+  Report report{text.name, request.load.variant, request.seed.value_or(variants->front().seed)};
+  bool is_undecided = false;
+  for (const Scenario& scenario : *variants) {
+    Reruns reruns(parsed, scenario, request, report);
+    reruns.run({Trial()});
+    const RunResult* result = reruns.result();
+    std::vector<Inquiry> inquiries = result != nullptr ? inquiries_of(reruns) : std::vector<Inquiry>();
+    for (Inquiry& inquiry : inquiries) find_causes(inquiry, reruns);
+    for (Inquiry& inquiry : inquiries)
+      if (request.seeks_remedies && !inquiry.is_secondary) find_symptoms(inquiry, reruns);
+    if (request.seeks_remedies) find_remedies(inquiries, reruns);
+    if (const auto& error = reruns.error()) return tl::unexpected(*error);
+    is_undecided = is_undecided || result == nullptr || verdict_of(*result) == Verdict::undecided;
+    report.findings.assign(inquiries.begin(), inquiries.end());
+    if (!inquiries.empty()) report.variant = scenario.variant;
+    if (!inquiries.empty() || report.is_cut_short) break;
+  }
+  report.summary = closing_text(report, request, is_undecided);
+  return report;
+}
+
+std::string report_json(const Report& report) {
+  using Json = nlohmann::ordered_json;
+  constexpr std::string_view kTypes[] = {"cause", "how", "helps", "no_help", "note"};
+  Json findings = Json::array();
+  for (const auto& [finding, text, lines] : report.findings) {
+    Json rows = Json::array();
+    for (const Line& line : lines) {
+      Json overrides = Json::array();
+      for (const auto& [path, value] : line.overrides) overrides.push_back({{"path", path}, {"value", value}});
+      Json amount;
+      if (line.amount) amount = *line.amount;
+      const auto type = static_cast<std::size_t>(line.type);
+      rows.push_back({{"type", kTypes[type]},
+                      {"label", kLineLabels[type]},
+                      {"text", line.text},
+                      {"overrides", overrides},
+                      {"option", line.option},
+                      {"amount", amount},
+                      {"faults", line.faults},
+                      {"adds", line.adds}});
+    }
+    findings.push_back({{"kind", kHarmNames[static_cast<std::size_t>(finding.kind)]},
+                        {"subject", finding.subject},
+                        {"evidence", finding.evidence},
+                        {"amount", finding.amount},
+                        {"text", text},
+                        {"lines", rows}});
+  }
+  return dump_json({{"scenario", report.scenario},
+                    {"variant", report.variant},
+                    {"seed", report.seed},
+                    {"runs", report.runs},
+                    {"cut_short", report.is_cut_short},
+                    {"summary", report.summary},
+                    {"findings", findings}},
+                   2);
+}
+
+}  // namespace orrery::explain

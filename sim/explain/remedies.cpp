@@ -1,0 +1,181 @@
+// Tries the candidates at the report's seed, then pairs of the best, and repeats those that help at further seeds.
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "explain/candidates.h"
+#include "patterns/registry.h"
+#include "run/captions.h"
+#include "run/findings_text.h"
+
+namespace orrery::explain {
+
+namespace {
+
+constexpr std::size_t kRemediesShown = 3, kFailuresShown = 2, kPairsMax = 5;
+constexpr std::uint64_t kSeeds = 3;
+
+// The harms that a change adds or worsens.
+struct Price {
+  std::vector<std::string> texts;
+  Harm worst = Harm::none;
+
+  void add(Harm harm, const std::string& text, const std::string& before = {}) {
+    texts.push_back(before.empty() ? text : fmt::format("{}; before: {}", text, before));
+    worst = std::min(worst, harm);
+  }
+};
+
+Price price_of(const RunResult& changed, const RunResult& original) {
+  constexpr double kWorse = 1.1, kSlower = 1.5;
+  Price price;
+  for (const RunFinding& found : changed.findings) {
+    if (!is_notable(found) && found.kind != Harm::missed_expectation && found.evidence != "fallback_rate") continue;
+    const RunFinding* known = same_harm(found, original);
+    // Requests that used to fail after a wait may now only wait.
+    if (known == nullptr || (is_notable(found) && !is_notable(*known)))
+      price.add(found.kind, harm_text(found));
+    else if (found.amount > (found.kind < Harm::failed_requests ? 1 : kWorse) * known->amount)
+      price.add(found.kind, harm_text(found), amount_text(*known));
+  }
+  // A client that is slow throughout has no overdue requests.
+  for (std::size_t i = 0; i < changed.told.size(); ++i) {
+    const MetricFinding& told = changed.told[i];
+    const Metric& metric = *find_metric(told.name);
+    const double now = told.figure.value_or(0), before = original.told[i].figure.value_or(0);
+    const bool is_latency = metric.unit == MetricUnit::duration;
+    if (before > 0 && (is_latency ? now > kSlower * before : now * kWorse < before))
+      price.add(is_latency ? Harm::high_latency : Harm::failed_requests,
+                fmt::format("the {} of {} is {}", is_latency ? "p99 latency" : "throughput", told.of,
+                            short_figure(metric.unit, now)),
+                short_figure(metric.unit, before));
+  }
+  if (verdict_of(changed) == Verdict::undecided && verdict_of(original) != Verdict::undecided)
+    price.add(Harm::missed_expectation, "the run's verdict is undecided");
+  return price;
+}
+
+class RemedySearch {
+ public:
+  RemedySearch(Inquiry& inquiry, const Reruns& reruns)
+      : inquiry_(inquiry), reruns_(reruns), candidates_(candidates_for(inquiry, reruns)) {}
+
+  // These four give the trials of one round each.
+  std::vector<Trial> near_focus() { return up_to(Candidate::Promise::before_focus); }
+  std::vector<Trial> elsewhere() {
+    return inquiry_.is_secondary || !best(1).empty() ? std::vector<Trial>() : up_to(Candidate::Promise::elsewhere);
+  }
+
+  std::vector<Trial> pairs() {
+    const std::vector<Candidate> helpful = best(kPairsMax + 1);
+    std::vector<Trial> trials;
+    for (std::size_t i = 1; i < helpful.size() && share_with(helpful[0]) > kNearlyGone; ++i) {
+      const auto &first = helpful[0].overrides[0], &second = helpful[i].overrides[0];
+      if (first.first.starts_with(second.first) || second.first.starts_with(first.first)) continue;
+      candidates_.push_back({helpful[i].promise, {first, second}, helpful[0].text + ", and " + helpful[i].text});
+      trials.push_back({candidates_.back().overrides});
+    }
+    return trials;
+  }
+
+  std::vector<Trial> other_seeds() {
+    std::vector<Trial> trials;
+    for (const Candidate& candidate : best(kRemediesShown))
+      for (std::uint64_t offset = 1; offset < kSeeds; ++offset)
+        trials.insert(trials.end(), {Trial{{}, offset}, Trial{candidate.overrides, offset}});
+    return trials;
+  }
+
+  void conclude() {
+    std::vector<Line>& lines = inquiry_.lines;
+    for (const Candidate& candidate : best(kRemediesShown)) lines.push_back(remedy_line(candidate));
+    std::size_t tried = 0, failures = 0;
+    for (const Candidate& candidate : candidates_) {
+      const RunResult* result = reruns_.result({candidate.overrides});
+      tried += result != nullptr ? 1 : 0;
+      if (result != nullptr && result->fingerprint != reruns_.result()->fingerprint && share_with(candidate) >= 1 &&
+          inquiry_.finding.kind != Harm::missed_expectation && same_harm(inquiry_.finding, *result) != nullptr &&
+          failures++ < kFailuresShown)
+        lines.push_back(
+            rerun_line(Line::Type::no_help, candidate.text, inquiry_.finding, candidate.overrides, reruns_));
+    }
+    if (std::ranges::count(lines, Line::Type::helps, &Line::type) == 0)
+      lines.push_back(
+          {Line::Type::note, fmt::format("no remedy found; {} change{} tried", tried, tried == 1 ? "" : "s")});
+  }
+
+ private:
+  std::vector<Trial> up_to(Candidate::Promise promise) const {
+    std::vector<Trial> trials;
+    for (const Candidate& candidate : candidates_)
+      if (candidate.promise <= promise) trials.push_back({candidate.overrides});
+    return trials;
+  }
+
+  // How much of the harm remains.
+  double share_with(const Candidate& candidate) const {
+    return amount_in(inquiry_.finding, reruns_.result({candidate.overrides})) / inquiry_.finding.amount;
+  }
+
+  // Those that help. A change that adds a harm at least as severe comes last; a pair must beat its first half.
+  std::vector<Candidate> best(std::size_t count) const {
+    std::vector<Candidate> helpful;
+    for (const Candidate& one : candidates_) {
+      const double bar = one.overrides.size() == 1 ? 1 : share_with({one.promise, {one.overrides[0]}, {}});
+      if (share_with(one) <= kReduced * bar) helpful.push_back(one);
+    }
+    std::ranges::stable_sort(helpful, {}, [&](const Candidate& one) {
+      const Price price = price_of(*reruns_.result({one.overrides}), *reruns_.result());
+      return std::tuple(price.worst <= inquiry_.finding.kind, std::ceil(share_with(one) / kNearlyGone),
+                        one.promise != Candidate::Promise::blamed, price.texts.size());
+    });
+    helpful.resize(std::min(helpful.size(), count));
+    return helpful;
+  }
+
+  Line remedy_line(const Candidate& candidate) const {
+    const RunFinding& finding = inquiry_.finding;
+    int harmed = 0, helped = 0;
+    for (std::uint64_t offset = 0; offset < kSeeds; ++offset) {
+      const RunResult *before = reruns_.result({{}, offset}), *after = reruns_.result({candidate.overrides, offset});
+      const RunFinding* harm = before != nullptr && after != nullptr ? same_harm(finding, *before) : nullptr;
+      harmed += harm != nullptr ? 1 : 0;
+      helped += harm != nullptr && amount_in(*harm, after) <= kReduced * harm->amount ? 1 : 0;
+    }
+    Line line = rerun_line(2 * helped > harmed ? Line::Type::helps : Line::Type::no_help, candidate.text, finding,
+                           candidate.overrides, reruns_);
+    line.text +=
+        harmed == 1 ? " (not confirmed at another seed)" : fmt::format(" (better at {} of {} seeds)", helped, harmed);
+    line.adds = price_of(*reruns_.result({candidate.overrides}), *reruns_.result()).texts;
+    return line;
+  }
+
+  Inquiry& inquiry_;
+  const Reruns& reruns_;
+  std::vector<Candidate> candidates_;
+};
+
+}  // namespace
+
+void find_remedies(std::vector<Inquiry>& inquiries, Reruns& reruns) {
+  std::vector<RemedySearch> searches;
+  searches.reserve(inquiries.size());
+  for (Inquiry& inquiry : inquiries) searches.emplace_back(inquiry, reruns);
+  const std::size_t for_seeds =
+      std::min<std::size_t>(reruns.runs_left() / 3, (kSeeds - 1) * (kRemediesShown * searches.size() + 1));
+  for (const auto round :
+       {&RemedySearch::near_focus, &RemedySearch::elsewhere, &RemedySearch::pairs, &RemedySearch::other_seeds}) {
+    // The findings take turns, so that the limit leaves none without its most promising trials.
+    std::multimap<std::size_t, Trial> turns;
+    for (RemedySearch& search : searches)
+      for (std::size_t turn = 0; Trial & trial : (search.*round)()) turns.emplace(turn++, std::move(trial));
+    std::vector<Trial> trials;
+    trials.reserve(turns.size());
+    for (auto& [turn, trial] : turns) trials.push_back(std::move(trial));
+    reruns.run(trials, round == &RemedySearch::other_seeds ? 0 : for_seeds);
+  }
+  for (RemedySearch& search : searches) search.conclude();
+}
+
+}  // namespace orrery::explain

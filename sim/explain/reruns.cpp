@@ -1,0 +1,148 @@
+#include "explain/reruns.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "run/findings_text.h"
+#include "run/run.h"
+#include "text/shell_word.h"
+
+namespace orrery::explain {
+
+namespace {
+
+std::string option_of(const Overrides& overrides) {
+  std::string text;
+  for (const auto& [path, value] : overrides)
+    text += fmt::format("{}--set {}", text.empty() ? "" : " ", shell_word(fmt::format("{}={}", path, value)));
+  return text;
+}
+
+std::string key_of(const Trial& trial) {
+  const std::string window =
+      trial.probes.empty() ? "" : trial.probes.front().during.value_or(WindowExpression()).text();
+  return fmt::format("{} {} {}", trial.seed_offset, window, option_of(trial.overrides));
+}
+
+Finding check_in(const RunFinding& missed, const RunResult& result) {
+  Finding worst;
+  for (const ExpectationFinding& one : result.expectations)
+    if (one.claim == missed.evidence && (worst.figure.empty() || one.finding.verdict != Verdict::held))
+      worst = one.finding;
+  return worst;
+}
+
+std::string outcome_text(const RunFinding& finding, const RunResult& result) {
+  if (finding.kind == Harm::missed_expectation) {
+    const Finding check = check_in(finding, result);
+    return fmt::format("{}, {}", verdict_text(check.verdict), check.figure);
+  }
+  if (const RunFinding* same = same_harm(finding, result))
+    return same->amount == finding.amount ? "still " + amount_text(finding)
+                                          : fmt::format("{} instead of {}", amount_text(*same), amount_text(finding));
+  if (amount_in(finding, &result) > 0) return "not checked";
+  // The milder harms are findings only above a threshold.
+  return finding.kind <= Harm::stale_reads ? "none" : "below the reporting threshold";
+}
+
+}  // namespace
+
+Expectation probe_of(std::string_view metric, std::string_view statistic, const GroupSpec& group) {
+  Expectation probe;
+  probe.kind = ExpectationKind::metric;
+  probe.subject = metric;
+  probe.statistic = statistic;
+  probe.of.emplace().group = group.name;
+  return probe;
+}
+
+RunBody Reruns::body_of(const Trial& trial, const Scenario& changed) const {
+  return [this, &trial, &changed] {
+    Outline outline;
+    outline.sentence.figures = trial.probes;
+    for (const GroupSpec& group : system().groups())
+      if (group.kind->has_operations)
+        for (const auto& [metric, statistic] : {std::pair("throughput", ""), std::pair("latency", "p99")})
+          outline.sentence.figures.push_back(probe_of(metric, statistic, group));
+    RunRequest request;
+    request.seed = report_.seed + trial.seed_offset;
+    request.outline = &outline;
+    return run_scenario(changed, request);
+  };
+}
+
+void Reruns::run(const std::vector<Trial>& trials, std::size_t reserve) {
+  std::vector<std::pair<const Trial*, Scenario>> fresh;
+  for (const Trial& trial : trials) {
+    if (results_.contains(key_of(trial))) continue;
+    LoadOptions options{scenario_.variant, scenario_.overrides};
+    options.overrides.insert(options.overrides.end(), trial.overrides.begin(), trial.overrides.end());
+    auto changed = parsed_.load(options);
+    if (changed && fresh.size() + reserve >= runs_left()) {
+      report_.is_cut_short = true;
+      break;
+    }
+    results_.emplace(key_of(trial), std::nullopt);
+    if (changed) fresh.emplace_back(&trial, *std::move(changed));
+  }
+  if (fresh.empty()) return;
+  const std::size_t planned = report_.runs + fresh.size();
+  const auto keep = [&](std::size_t number, tl::expected<RunResult, RunError> outcome) {
+    const Trial& trial = *fresh[number].first;
+    if (outcome) {
+      results_[key_of(trial)] = *std::move(outcome);
+    } else if (result() == nullptr) {
+      error_ = outcome.error();
+    } else if (outcome.error().kind != RunError::Kind::input) {
+      error_ = outcome.error();
+      error_->text += fmt::format(" (--seed {} {})", report_.seed + trial.seed_offset, option_of(trial.overrides));
+    }
+    ++report_.runs;
+    is_cancelled_ = error_ || (request_.on_progress && !request_.on_progress(report_.runs, planned));
+    return !is_cancelled_;
+  };
+  launch_all(
+      fresh.size(), request_.jobs,
+      [&](std::size_t number) { return body_of(*fresh[number].first, fresh[number].second); }, keep, Telling::in_order,
+      request_.is_cancelled);
+  if (report_.runs < planned) is_cancelled_ = report_.is_cut_short = true;
+}
+
+const RunResult* Reruns::result(const Trial& trial) const {
+  const auto known = results_.find(key_of(trial));
+  if (known == results_.end()) return nullptr;
+  const std::optional<RunResult>& found = known->second;
+  return found ? &*found : nullptr;
+}
+
+const RunFinding* same_harm(const RunFinding& finding, const RunResult& result) {
+  for (const RunFinding& other : result.findings)
+    if (other.kind == finding.kind && other.subject == finding.subject && other.evidence == finding.evidence)
+      return &other;
+  return nullptr;
+}
+
+double amount_in(const RunFinding& finding, const RunResult* result) {
+  if (result == nullptr) return finding.amount;
+  if (const RunFinding* same = same_harm(finding, *result)) return same->amount;
+  if (finding.kind == Harm::missed_expectation) return check_in(finding, *result).verdict == Verdict::held ? 0 : 1;
+  if (finding.kind != Harm::violation) return 0;
+  const auto is_open = [](const InvariantFinding& one) {
+    return one.breach_count + one.doubt_count > 0 || (!one.unpromised.empty() && one.exercised == 0);
+  };
+  // A safer setting can replace the invariant by a stronger one.
+  const auto same = std::ranges::find(result->invariants, finding.evidence, &InvariantFinding::name);
+  const bool is_unknown =
+      same != result->invariants.end() ? is_open(*same) : std::ranges::any_of(result->invariants, is_open);
+  return is_unknown ? finding.amount : 0;
+}
+
+Line rerun_line(Line::Type type, const std::string& text, const RunFinding& finding, const Overrides& overrides,
+                const Reruns& reruns) {
+  const RunResult* result = reruns.result({overrides});
+  return {type, fmt::format("{}: {}", text, outcome_text(finding, *result)), overrides, option_of(overrides),
+          amount_in(finding, result)};
+}
+
+}  // namespace orrery::explain

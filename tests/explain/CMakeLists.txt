@@ -1,0 +1,2 @@
+orrery_tests(explain SOURCES declarations_test.cpp LINKS orrery_explain)
+orrery_python_test("explain: command" command_test.py)

@@ -1,0 +1,154 @@
+"""`orrery explain` on small systems whose causes are known."""
+import re
+import shlex
+import unittest
+from pathlib import Path
+
+from harness import ProgramTest
+
+SYSTEM = """orrery: 1
+title: A service with two instances
+run_for: 4s
+system:
+  user: { kind: client, arrivals: constant rate=40/s, calls: { api: { timeout: 100ms } } }
+  api: { kind: service, count: 2 }
+  idle: { kind: service }
+"""
+RETRY = "--set", "system.user.calls.api.retry={ max_attempts: 2, backoff: 0ms..0ms }"
+FIRST = "{ id: first, at: 1s, crash: api-1, for: 1s }"
+DATABASE = """orrery: 1
+title: A failover loses commits
+run_for: 5s
+system:
+  user: { kind: client, mix: { put: 100% }, keys: uniform items=9, calls: { db: { timeout: 200ms, balance: leader } } }
+  db: { kind: database, count: 3, failover: { after: 2s } }
+faults: [{ at: 1s, partition: db-1 <-> db-2 and db-3 }, { at: 1500ms, crash: db-1 }]
+"""
+BROKER = """orrery: 1
+title: A single replica loses unflushed messages
+run_for: 10s
+system:
+  shop: { kind: publisher, publishes_to: bus, arrivals: constant rate=30/s, request_timeout: 500ms }
+  bus: { kind: broker, initial_delay: 100ms, flush: 5s, unclean_election: true }
+  sink: { kind: consumer, subscribes_to: bus, start_from: earliest, request_timeout: 500ms }
+faults: [{ at: 5500ms, pause: sink, for: 3s }, { at: 8s, crash: bus, for: 1s }]
+"""
+
+
+def with_faults(*faults):
+    return f"{SYSTEM}faults: [{', '.join(faults)}]\n"
+
+
+def lines(finding, kind):
+    return [line for line in finding["lines"] if line["type"] == kind]
+
+
+class Explain(ProgramTest):
+    def explain(self, scenario, *options):
+        return self.json("explain", self.write("scenario.yaml", scenario), *options)
+
+    def causes(self, scenario, *options, position=0):
+        finding = self.explain(scenario, "--causes-only", *options)["findings"][position]
+        return [(line["faults"], line["amount"]) for line in lines(finding, "cause")]
+
+    def test_a_healthy_run(self):
+        report = self.explain(SYSTEM)
+        self.assertEqual((report["findings"], report["summary"]), ([], "Nothing went wrong at seed 1, in 1 run."))
+
+    def test_a_harmless_fault_is_no_cause_even_if_it_refers_to_the_cause(self):
+        self.assertEqual(self.causes(with_faults(FIRST, "{ at: first - 1ms, crash: idle }")), [(["first"], 0)])
+
+    def test_faults_that_do_harm_only_together(self):
+        scenario = with_faults(FIRST, "{ id: second, at: 1s, crash: api-2, for: 1s }")
+        self.assertEqual(self.causes(scenario, *RETRY), [(["first"], 0), (["second"], 0)])
+
+    def test_faults_that_each_suffice(self):
+        scenario = with_faults(FIRST, "{ at: 1s, crash: idle }", "{ id: second, at: 1s, outage: api-1, for: 1s }")
+        self.assertEqual(self.causes(scenario), [(["first", "second"], 0)])
+
+    def test_faults_that_each_contribute(self):
+        scenario = with_faults(FIRST, "{ id: second, at: 2510ms, crash: api-2, for: 500ms }")
+        self.assertEqual(self.causes(scenario), [(["first", "second"], 0), (["first"], 10), (["second"], 20)])
+
+    def test_a_fault_that_another_one_reverts(self):
+        scenario = with_faults("{ id: first, at: 1s, pause: api-1 }", "{ at: 2s, heal: api-1 }")
+        self.assertEqual(self.causes(scenario), [(["first"], 0)])
+
+    def test_an_expectation_that_refers_to_the_nemesis(self):
+        scenario = (f"{SYSTEM}"
+                    "nemesis: { profile: rough, during: 1s..3s, of: api, kinds: [crash], down: 1, rate: 5/s }\n"
+                    "expect: [{ metric: success_rate, during: nemesis..nemesis.end, at_least: 99% }]\n")
+        self.assertEqual(self.causes(scenario, position=-1), [(["nemesis"], 0)])
+
+    def test_load_and_design(self):
+        scenario = with_faults("{ at: 1s, crash: idle }")
+        overloaded = self.explain(scenario, "--set", "system.api.service_time=70ms")["findings"][0]
+        self.assertEqual(lines(overloaded, "cause")[0]["option"], "--set system.user.arrivals.rate=20/s")
+        self.assertIn("the utilisation of api", lines(overloaded, "how")[0]["text"])
+        self.assertEqual(lines(overloaded, "helps")[0]["option"], "--set system.api.workers=4")
+        broken = self.explain(scenario, "--set", "system.api.error_rate=100%")["findings"][0]
+        self.assertIn("without any fault", lines(broken, "cause")[0]["text"])
+        self.assertIn("no remedy found", broken["lines"][-1]["text"])
+
+    def test_a_remedy_that_turns_failures_into_waits_says_so(self):
+        finding = self.explain(with_faults(FIRST))["findings"][0]
+        retry = next(line for line in lines(finding, "helps") if ".retry=" in line["option"])
+        self.assertIn("none (better at 3 of 3 seeds)", retry["text"])
+        self.assertIn("overdue", retry["adds"][0])
+
+    def test_the_printed_command_repeats_a_run_of_the_harmed_variant(self):
+        variants = "variants: [{ id: calm, set: { faults.first: none } }, { id: rough }]\n"
+        arguments = self.write("it's mine.yaml", with_faults(FIRST) + variants), "--seed", "7", "--set", "run_for=3s"
+        text = self.orrery("explain", *arguments, "--jobs", "1").stdout
+        self.assertEqual(text, self.orrery("explain", *arguments, "--jobs", "3").stdout)
+        command = shlex.split(text.splitlines()[-1].partition(": orrery ")[2])
+        for line in self.json("explain", *arguments)["findings"][0]["lines"]:
+            if line["option"]:
+                self.assertIn(line["option"], text)
+                run = self.json(*command, *shlex.split(line["option"]))["runs"][0]
+                self.assertEqual((run["variant"], run["seed"]), ("rough", 7))
+                failed = sum(one["amount"] for one in run["findings"] if one["kind"] == "failed_requests")
+                self.assertEqual(failed, line["amount"])
+
+    def test_the_limit_on_runs(self):
+        for limit in (1, 2, 9):
+            one, four = (self.explain(with_faults(FIRST), "--runs", str(limit), "--jobs", jobs) for jobs in "14")
+            self.assertEqual(one, four)
+            self.assertLessEqual(one["runs"], limit)
+            self.assertIn("cut short", one["summary"])
+            self.assertEqual("no cause found" in one["findings"][0]["lines"][0]["text"], limit == 1)
+
+    def test_a_setting_without_effect_is_neither_blamed_nor_tried(self):
+        for options in ([], ["--set", "system.shop.acks=leader"]):
+            run = self.json("run", self.write("broker.yaml", BROKER), *options)["runs"][0]
+            self.assertEqual(run["findings"][0]["setting"], "flush: 5s")
+        report = self.explain(BROKER)
+        self.assertNotIn("unclean_election", str(report))
+        self.assertIn("system.bus.flush=", lines(report["findings"][0], "helps")[0]["option"])
+
+    def test_a_harm_that_partly_remains_without_faults(self):
+        fault, design = self.causes(with_faults(FIRST), "--set", "system.api.error_rate=10%")
+        self.assertEqual((fault[0], design), (["first"], ([], fault[1])))
+
+    def test_a_remedy_that_replaces_the_violated_invariant_by_a_stronger_one(self):
+        finding = self.explain(DATABASE)["findings"][0]
+        self.assertEqual(finding["evidence"], "nothing-lost")
+        self.assertIn("--set system.db.commit=synchronous", [line["option"] for line in lines(finding, "helps")])
+
+    def test_the_manual_shows_real_output(self):
+        printed = self.orrery("explain", "ambassador/slow-replica").stdout.splitlines()
+        for page in ("README.md", "docs/guide/explain.md"):
+            text = (Path(__file__).parents[2] / page).read_text().partition("explain ambassador/slow-replica")[2]
+            for line in re.search(r"(\n    .*)+", text)[0].split("\n    ")[1:]:
+                self.assertIn(line, [*printed, "..."])
+
+    def test_bad_input(self):
+        file = self.write("scenario.yaml", SYSTEM)
+        for options in (["--runs", "0"], ["--jobs", "0"], ["--seed", "x"], ["--variant", "x"], ["--set", "x=1"],
+                        ["--set", "faults.more={ at: 1s, heal: api }"]):
+            done = self.orrery("explain", file, *options, codes=(2,))
+            self.assertEqual((done.stdout, bool(done.stderr)), ("", True))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,79 @@
+"""Checks `orrery explain` on random systems against plain runs. ORRERY_SYSTEMS=300 checks the causes of that many."""
+import json
+import os
+import shlex
+import subprocess
+import unittest
+from functools import cache
+
+import suite
+import sweep
+from configuration import Configuration
+from registry import Registry
+from runner import scenario_text
+
+PROGRAM = os.environ["ORRERY_PROGRAM"]
+SYSTEMS = int(os.environ.get("ORRERY_SYSTEMS", 24))
+
+
+@cache
+def ask(command, text, seed, *options):
+    done = subprocess.run([PROGRAM, command, "-", "--json", "--seed", str(seed), *options], input=text,
+                          capture_output=True, text=True)
+    assert done.returncode in (0, 1, 4), f"seed {seed}: {done.stderr}"
+    return json.loads(done.stdout)
+
+
+def amount(finding, run):
+    return next((one["amount"] for one in run["runs"][0]["findings"]
+                 if all(one[key] == finding[key] for key in ("kind", "subject", "evidence"))), 0)
+
+
+def without(scenario, ids):
+    """The other faults keep their ids, which name their streams of random numbers."""
+    faults = [{"id": f"fault-{number}", **fault} for number, fault in enumerate(scenario["faults"], 1)]
+    kept = {key: value for key, value in scenario.items() if key not in ids}
+    return {**kept, "faults": [fault for fault in faults if fault["id"] not in ids]}
+
+
+class RandomSystems(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.addClassCleanup(sweep.RUNNER.close)
+        cls.registry = Registry(PROGRAM, sweep.RUNNER)
+
+    def lines(self, seeds, *options):
+        for seed in seeds:
+            configuration = Configuration(self.registry, seed)
+            configuration.settle(sweep.RUNNER, run=False)
+            for finding in ask("explain", scenario_text(configuration.scenario), seed, *options)["findings"]:
+                yield from ((seed, configuration.scenario, finding, line) for line in finding["lines"])
+
+    @suite.sampled
+    def test_deleting_a_cause_from_the_file_removes_the_harm(self):
+        checked = 0
+        for seed, scenario, finding, line in self.lines(suite.sample(range(1, SYSTEMS + 1), 6), "--causes-only"):
+            if not line["faults"]:
+                continue
+            checked += 1
+            with self.subTest(seed=seed, cause=line["text"]):
+                rest = amount(finding, ask("run", scenario_text(without(scenario, line["faults"])), seed))
+                self.assertEqual(rest, line["amount"])
+                self.assertLess(rest, finding["amount"])
+                self.assertEqual(rest > 0, line["text"].startswith(("mainly", "in part")))
+        print(f"{checked} causes checked")
+        self.assertGreater(checked, 0)
+
+    @suite.long
+    def test_each_option_reproduces_its_figure(self):
+        types = set()
+        for seed, scenario, finding, line in self.lines(range(1, 11), "--runs", "50"):
+            if line["option"]:
+                types.add(line["type"])
+                run = ask("run", scenario_text(scenario), seed, *shlex.split(line["option"]))
+                self.assertEqual(amount(finding, run), line["amount"], f"seed {seed}: {line}")
+        self.assertLessEqual({"cause", "helps", "no_help"}, types)
+
+
+if __name__ == "__main__":
+    suite.main()
