@@ -109,15 +109,13 @@ std::string report_json(const Report& report) {
     for (const Line& line : lines) {
       Json overrides = Json::array();
       for (const auto& [path, value] : line.overrides) overrides.push_back({{"path", path}, {"value", value}});
-      Json amount;
-      if (line.amount) amount = *line.amount;
       const auto type = static_cast<std::size_t>(line.type);
       rows.push_back({{"type", kTypes[type]},
                       {"label", kLineLabels[type]},
                       {"text", line.text},
                       {"overrides", overrides},
                       {"option", line.option},
-                      {"amount", amount},
+                      {"amount", line.amount ? Json(line.amount.value_or(0)) : Json()},
                       {"faults", line.faults},
                       {"adds", line.adds}});
     }
