@@ -53,6 +53,7 @@ void Book::add_anomaly(std::uint32_t account, Anomaly anomaly, const Write& writ
   first->key = write.key;
   first->record = act.id;
   first->is_chosen = true;
+  first->is_dated = true;
   const std::string_view happened = anomaly == Anomaly::ignored     ? "failed and ignored by"
                                     : anomaly == Anomaly::set_aside ? "set aside by"
                                     : anomaly == Anomaly::repeated  ? "applied again by"

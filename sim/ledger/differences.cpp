@@ -10,16 +10,16 @@ namespace orrery::ledger {
 
 namespace {
 
-// By Anomaly. The arguments are the copy and its source.
+// By Anomaly. Each follows the copy's name, and its argument is the source.
 constexpr std::string_view kReasons[] = {
-    "a write reached only one of {0} and {1}, because a handler ignores a failure or refusal",
-    "a write reached only one of {0} and {1}, because its event was set aside",
-    "sagas write to {0} without isolation from each other",
-    "one of {0} and {1} lacks a write that was lost, or rolled back after the other had it",
-    "one of {0} and {1} refused a write that the other accepted, as when an event overtakes an earlier one",
-    "a write was applied again in one of {0} and {1}",
-    "an operation wrote only one of {0} and {1} (a dual write); a relay avoids that",
-    "{0} applied the writes of the key in another order than {1}"};
+    "or {} missed a write, because a handler ignores a failure or refusal",
+    "or {} missed a write, because its event was set aside",
+    "is written by sagas without isolation from each other",
+    "or {} lacks a write that was lost, or rolled back after the other had it",
+    "or {} refused a write that the other accepted, as when an event overtakes an earlier one",
+    "or {} applied a write again",
+    "or {} missed its part of a dual write",
+    "applied the writes of the key in another order than {}"};
 
 class KeyComparison {
  public:
@@ -183,8 +183,9 @@ class KeyComparison {
     if (last.node != kNoNode)
       first->text +=
           fmt::format("; last written by {} at {}", info.nodes[index(last.node)].name, kTurnClock.text(last.time));
-    first->setting =
-        fmt::format(fmt::runtime(kReasons[static_cast<std::size_t>(anomaly)]), account.group, first->source);
+    first->blamed = account.group;
+    first->risk = fmt::format(fmt::runtime(kReasons[static_cast<std::size_t>(anomaly)]), first->source);
+    first->setting = account.group + " " + first->risk;
   }
 
   Book& book_;

@@ -152,6 +152,7 @@ class DataJudge {
     const auto later =
         std::ranges::find_if(finding.breaches, [&](const auto& one) { return one.time > incident.time; });
     finding.breaches.insert(later, {incident.time, {}, std::move(text), incident.record});
+    finding.is_of_ledger = true;
     finding.breach_count += static_cast<std::uint64_t>(incident.count);
   }
 

@@ -12,6 +12,7 @@
 #include "run/expectation_text.h"
 #include "run/watch_event.h"
 #include "run/watch_state.h"
+#include "services/metrics/operation_metrics.h"
 
 namespace orrery {
 
@@ -127,6 +128,10 @@ MetricQuery query_of(const Scenario& scenario, const Expectation& expectation, c
     const auto means = [&](const Selector* term) { return term->can_mean(placement.node, placement.group); };
     if (!expectation.of || std::any_of(terms.begin(), terms.end(), means)) query.nodes.push_back(NodeId{i});
   }
+  // Services and consumers record some of their calls as operations too, but those are not users' requests.
+  const auto is_inner = [&](NodeId node) { return !query.system->group_of(node)->kind->has_operations; };
+  if (!expectation.of && query.system != nullptr && &family_of(*query.metric) == &operation_metrics && !std::ranges::all_of(query.nodes, is_inner))
+    std::erase_if(query.nodes, is_inner);
   return query;
 }
 

@@ -42,6 +42,7 @@ struct InvariantFinding {
   std::uint64_t doubt_count = 0;
   bool breach_is_expected = false;  // the scenario is to show it broken
   std::string unpromised = {};      // why some group does not promise it; empty: all do
+  bool is_of_ledger = false;        // its breaches restate the incidents of RunResult::data; not stored
 
   enum class State : std::uint8_t { held, violated, not_promised, not_exercised, not_checked };
   State state() const {

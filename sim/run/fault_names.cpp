@@ -10,15 +10,14 @@
 
 namespace orrery {
 
-namespace {
-
-// "clock drift" of "clock drift at"; an admin command goes by its name.
-std::string fault_noun(const Fault& fault) {
-  std::string_view noun = fault.verb->told;
-  if (noun.empty()) return fmt::format("{} command", fault.verb->name.text());
+std::string noun_of(const FaultVerb& verb) {
+  std::string_view noun = verb.told;
+  if (noun.empty()) return fmt::format("{} command", verb.name.text());
   noun = noun.substr(0, noun.rfind(' '));
   return std::string(noun.substr(0, noun.find(" bridged")));
 }
+
+namespace {
 
 std::string fault_time(const Fault& fault) {
   const InstantExpression& begin = fault.schedule.when.begin;
@@ -55,7 +54,7 @@ FaultNames::FaultNames(std::span<const Scenario> scenarios) {
   std::map<std::string, std::set<std::string>> nouns, qualifiers;
   for (const Scenario& scenario : scenarios)
     for (const Fault& fault : scenario.faults) {
-      nouns[fault.id].insert(fault_noun(fault));
+      nouns[fault.id].insert(noun_of(*fault.verb));
       qualifiers[fault.id].insert(fault_qualifier(fault, scenario.faults));
     }
   for (const auto& [id, its_nouns] : nouns) {

@@ -9,6 +9,7 @@
 #include "core/check.h"
 #include "patterns/registry.h"
 #include "run/data_json.h"
+#include "run/findings.h"
 #include "run/tone_text.h"
 
 namespace orrery {
@@ -253,6 +254,7 @@ Json to_json(const RunResult& result) {
       {"end_ns", result.end.nanoseconds()},
       {"planned_end_ns", result.planned_end.nanoseconds()},
       {"records", result.records},
+      {"findings", list_json(result.findings, run_finding_json)},
       {"metrics", list_json(result.metrics, metric_json)},
       {"phases", list_json(result.phases, phase_json)},
       {"breakers", list_json(result.breakers, breaker_json)},
@@ -296,6 +298,8 @@ tl::expected<RunResult, std::string> result_from_json(const Json& json) {
     result.story = list_from<StoryLine>(json.at("story"), line_from);
     result.programs = list_from<ProgramUse>(json.value("programs", Json::array()), program_from);
     if (json.contains("program_failure")) result.program_failure = failure_from(json.at("program_failure"));
+    result.findings = json.contains("findings") ? list_from<RunFinding>(json.at("findings"), run_finding_from)
+                                                : verdict_findings(result);
     return result;
   } catch (const std::exception& wrong) {
     return tl::unexpected(std::string(wrong.what()));

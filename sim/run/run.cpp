@@ -18,6 +18,7 @@
 #include "run/breaker_log.h"
 #include "run/data_verdict.h"
 #include "run/expectations.h"
+#include "run/findings.h"
 #include "run/fingerprint.h"
 #include "run/invariants.h"
 #include "run/metrics.h"
@@ -204,6 +205,7 @@ class Judgement {
         summary_(summary_at(detail, scenario)),
         phases_(scenario, detail == RunDetail::all ? phases_of(scenario, times) : std::vector<Phase>()),
         outline_(scenario, outline != nullptr && detail != RunDetail::verdict ? *outline : Outline(), times),
+        findings_(detail == RunDetail::all ? std::make_unique<FindingWatch>(scenario) : nullptr),
         metrics_(scenario.placements.size(), all_queries()),
         story_(Weight::story, [this](const StoryLine& line) {
           if (lines_.size() < (line.is_warning ? 2 * kStoryLimit : kStoryLimit)) lines_.push_back(line);
@@ -218,6 +220,8 @@ class Judgement {
     world.add_sink(story_);
     world.add_sink(invariants_);
     if (detail_ == RunDetail::all) world.add_sink(breakers_);
+    if (findings_) world.add_sink(*findings_);
+    if (findings_) world.add_sink(findings_->metric_episodes());
   }
 
   void report(RunResult& result) {
@@ -242,6 +246,13 @@ class Judgement {
     result.story = std::move(lines_);
   }
 
+  // Once the rest of the result is complete.
+  void report_findings(RunResult& result) {
+    if (!findings_) return;
+    const std::vector<SummaryQuery>& asked = findings_->queries();
+    result.findings = findings_->finish(result, summary_findings(asked, metrics_, all_queries().size() - asked.size()));
+  }
+
  private:
   std::vector<MetricQuery> all_queries() const {
     std::vector<MetricQuery> queries = expectations_.queries();
@@ -250,6 +261,8 @@ class Judgement {
     queries.insert(queries.end(), outline_.queries().begin(), outline_.queries().end());
     if (detail_ == RunDetail::verdict) return queries;
     for (MetricQuery& query : load_queries(scenario_)) queries.push_back(std::move(query));
+    if (findings_)
+      for (const SummaryQuery& asked : findings_->queries()) queries.push_back(asked.query);
     return queries;
   }
 
@@ -261,6 +274,7 @@ class Judgement {
   PhaseQueries phases_;
   OutlineQueries outline_;
   BreakerLog breakers_;
+  std::unique_ptr<FindingWatch> findings_;
   Metrics metrics_;
   std::vector<StoryLine> lines_;
   Story story_;
@@ -354,6 +368,7 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   if (scenario.nemesis && !nemesis.has_struck() && result.end >= result.planned_end)
     result.story.push_back({.time = result.end, .who = "fault", .text = std::string(kIdleNemesis), .is_warning = true});
   programs.report(result, request.replays_programs);
+  if (judgement) judgement->report_findings(result);
   return result;
 } catch (const std::bad_alloc&) {
   return tl::unexpected(error_in(

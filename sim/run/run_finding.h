@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include <nlohmann/json_fwd.hpp>
+
 #include "core/harm.h"
 #include "core/ids.h"
 #include "core/time.h"
@@ -14,7 +16,7 @@ namespace orrery {
 // A stretch of the run with harm. Less than kEpisodeGap without harm does not end it.
 struct Episode {
   Instant begin, last;
-  std::int64_t amount = 0;
+  std::int64_t amount = 0;               // 0 if only its beginning is known
   std::vector<std::string> faults = {};  // the ids of those that came just before it; a rerun has not tested them
   std::string occasion = {};             // the same in words: "the crash of db-1"
 };
@@ -30,6 +32,7 @@ struct RunFinding {
   std::int64_t total = 0;     // of requests: out of how many
 
   std::vector<Episode> episodes = {};  // in order; none if only a total is known
+  Duration resolution = {};            // an episode can have begun this much earlier, if its metric was polled
   bool is_ongoing = false;             // when the run ends
   RecordId record = {};                // the first; 0 if unknown
   std::string series = {};             // the metric that shows it over time; may be empty
@@ -44,9 +47,14 @@ struct RunFinding {
   bool is_minor = false;     // too small or too usual to lead the result
   bool is_expected = false;  // the scenario's expectations or settings allow it
 
+  // Adds its amount too. Episodes must arrive in the order of their ends.
+  void add(Episode added, RecordId first = {});
   // The one that includes the time, or ended less than kEpisodeGap before it; nullptr if there is none.
   const Episode* episode_at(Instant time) const;
   const Episode* largest_episode() const;
 };
+
+nlohmann::ordered_json run_finding_json(const RunFinding& finding);
+RunFinding run_finding_from(const nlohmann::ordered_json& json);  // throws if it is malformed
 
 }  // namespace orrery

@@ -5,6 +5,7 @@
 
 #include "core/recoverable_checks.h"
 #include "run/comparisons.h"
+#include "run/findings_text.h"
 #include "run/outline.h"
 #include "scenario/loader.h"
 
@@ -48,6 +49,10 @@ std::string closing_sentence(const RunFile& file, const Scenario& scenario, std:
   const RecoverableChecks recoverable;
   const auto result = result_alone(file, scenario.result);
   if (!result) return {};
+  // An author's sentence describes the run as written, and only its expectations vouch for it.
+  if (scenario.result.texts.empty() || verdict_of(*result) == Verdict::failed)
+    if (std::string summary = summary_text(result->findings); !summary.empty() || scenario.result.texts.empty())
+      return summary;
   std::vector<RunResult> all{*result};
   const auto origin_of = [](const RunFile& run) {
     return std::tie(run.head().source, run.head().seed, run.head().overrides);

@@ -14,7 +14,8 @@ namespace orrery::run_file {
 std::optional<Scenario> scenario_of(const RunFile& file);
 
 // The scenario's `result` with its figures; empty before the run is complete. Where it tells of several variants, and
-// `others` lacks a run of one that is like this run in all else, the figures of this variant alone.
+// `others` lacks a run of one that is like this run in all else, the figures of this variant alone. Without a
+// `result`, or if the run has failed, the summary of its findings.
 std::string closing_sentence(const RunFile& file, const Scenario& scenario, std::span<const RunFile> others = {});
 
 }  // namespace orrery::run_file

@@ -31,7 +31,8 @@ constexpr Metric kOfLoad[] = {
     {.name = "queue_growth",
      .unit = MetricUnit::rate,
      .help = "Rate at which the queue is still growing at the end of the window. It is 0 unless the queue has grown "
-             "steadily, and by more than chance explains, over the last half or the last eighth of the window"},
+             "steadily, and by more than chance explains, over the last half or the last eighth of the window",
+     .caption = {"growth of the queue[ of ]", Aggregation::level}},
     {.name = "server_latency",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,

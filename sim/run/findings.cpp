@@ -1,0 +1,232 @@
+#include "run/findings.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "patterns/registry.h"
+#include "run/fault_names.h"
+
+namespace orrery {
+
+namespace {
+
+RunFinding incident_finding(Harm kind, const DataAccount& account, std::string metric, const DataIncident& first) {
+  RunFinding finding{kind, account.group, std::move(metric)};
+  finding.amount = static_cast<double>(account.count(finding.evidence));
+  if (first.is_dated) finding.episodes.push_back({first.time, first.time});
+  finding.record = first.record;
+  finding.example = first.text;
+  finding.blamed = first.blamed;
+  finding.setting = first.blamed_setting;
+  finding.risk = first.risk;
+  finding.is_expected = first.is_chosen || first.is_expected;
+  return finding;
+}
+
+void add_data_findings(const DataAccount& account, std::vector<RunFinding>& findings) {
+  const auto add = [&](Harm kind, const char* metric, const DataIncident& first) -> RunFinding& {
+    return findings.emplace_back(incident_finding(kind, account, metric, first));
+  };
+  // Consumers downstream lose the same writes.
+  if (const auto own = std::ranges::find(account.losses, account.group, &DataIncident::place);
+      own != account.losses.end())
+    add(Harm::lost_data, "data_lost", *own);
+  for (const DataAnomaly& one : account.anomalies) {
+    if (one.anomaly == Anomaly::ignored) add(Harm::lost_data, "data_ignored", one);
+    if (one.anomaly == Anomaly::not_isolated) add(Harm::wrong_data, "sagas_overwritten", one);
+    if (one.anomaly == Anomaly::set_aside && account.set_aside > 0) add(Harm::backlog, "data_set_aside", one);
+  }
+  if (account.broken_saga) add(Harm::wrong_data, "sagas_broken", *account.broken_saga);
+  // A difference that only follows from a loss adds little to it.
+  if (!account.differences.empty())
+    add(Harm::wrong_data, "data_differing", account.differences.front()).is_minor = std::ranges::all_of(
+        account.differences,
+        [](const DataAnomaly& one) { return one.anomaly == Anomaly::lost || one.anomaly == Anomaly::ignored; });
+  if (account.duplicated > 0) {
+    RunFinding& repeated = add(Harm::repeated_data, "data_duplicated", account.repeated.value_or(DataIncident()));
+    if (account.first_duplicate != RecordId{}) {
+      repeated.episodes = {{account.duplicates_begin, account.duplicates_end, account.duplicated}};
+      repeated.record = account.first_duplicate;
+    }
+    repeated.is_minor = account.role == "consumer";  // at-least-once delivery
+  }
+  constexpr std::int64_t kBacklogMin = 20;
+  if (account.role == "consumer" && account.pending > std::max(kBacklogMin, account.acknowledged / 10))
+    add(Harm::backlog, "data_pending", {}).is_ongoing = true;
+}
+
+std::vector<SummaryQuery> harm_queries(const SystemGraph& system) {
+  std::vector<SummaryQuery> queries;
+  for (const GroupSpec& group : system.groups())
+    for (const MetricFamily* family : metric_families())
+      for (const Metric& metric : family->metrics)
+        if (metric.harm != Harm::none && family->concerns(*group.kind) &&
+            !(family->is_of_callers && group.values.calls().empty()))
+          queries.push_back(
+              {group.name, {&metric, metric.form == MetricForm::histogram ? "max" : "", group.nodes, {}, &system}});
+  return queries;
+}
+
+bool is_in_ledger(const SummaryQuery& asked) {
+  const Harm harm = asked.query.metric->harm;
+  return (harm == Harm::lost_data || harm == Harm::repeated_data) &&
+         data_metrics.concerns(*asked.query.system->find(asked.of)->kind);
+}
+
+std::vector<MetricQuery> undated_queries(const std::vector<SummaryQuery>& all) {
+  std::vector<MetricQuery> queries;
+  for (const SummaryQuery& asked : all)
+    if (!is_in_ledger(asked) && asked.query.metric->harm != Harm::mechanism && !asked.query.metric->is_final)
+      queries.emplace_back(asked.query).window.is_sliding = true;
+  return queries;
+}
+
+// A metric that agrees with the ledger shows the same over time.
+void add_metric_finding(const MetricFinding& figure, const SummaryQuery& asked, std::vector<RunFinding>& findings) {
+  const Metric& metric = *asked.query.metric;
+  const double amount = figure.figure.value_or(0);
+  if (amount <= metric.harmless || !std::isfinite(amount)) return;
+  const auto known = std::ranges::find_if(
+      findings, [&](const RunFinding& one) { return one.kind == metric.harm && one.subject == figure.of; });
+  if (is_in_ledger(asked)) {
+    if (known != findings.end() && known->amount == amount) known->series = figure.name;
+    return;
+  }
+  const bool is_minor = metric.harm == Harm::mechanism || (known != findings.end() && !known->series.empty()) ||
+                        (metric.unit == MetricUnit::percent && amount < kNoticeableShare);
+  findings.push_back({.kind = metric.harm,
+                      .subject = figure.of,
+                      .evidence = figure.name,
+                      .amount = amount,
+                      .series = figure.name,
+                      .is_minor = is_minor});
+}
+
+void add_dependencies(const GroupSpec& group, std::set<const GroupSpec*>& groups) {
+  if (!groups.insert(&group).second) return;
+  for (const Link& link : group.links) add_dependencies(*link.to, groups);
+}
+
+}  // namespace
+
+std::vector<RunFinding> verdict_findings(const RunResult& result) {
+  std::vector<RunFinding> findings;
+  for (const DataAccount& account : result.data.accounts) add_data_findings(account, findings);
+  for (const InvariantFinding& invariant : result.invariants) {
+    if (invariant.breaches.empty() || invariant.is_of_ledger) continue;
+    const InvariantFinding::Breach& first = invariant.breaches.front();
+    const bool is_repetition = std::ranges::count(findings, first.record, &RunFinding::record) > 0;
+    findings.push_back({.kind = Harm::violation,
+                        .evidence = invariant.name,
+                        .amount = static_cast<double>(invariant.breach_count),
+                        .episodes = {{first.time, first.time}},
+                        .record = first.record,
+                        .example = first.text,
+                        .is_minor = is_repetition,
+                        .is_expected = invariant.breach_is_expected});
+  }
+  for (const ExpectationFinding& one : result.expectations)
+    if (one.finding.verdict == Verdict::failed)
+      findings.push_back(
+          {.kind = Harm::missed_expectation, .evidence = one.claim, .amount = 1, .example = one.finding.figure});
+  return findings;
+}
+
+FindingWatch::FindingWatch(const Scenario& scenario)
+    : system_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values)),
+      queries_(harm_queries(system_)),
+      metric_episodes_(scenario.placements.size(), undated_queries(queries_), scenario.run_for) {
+  for (const GroupSpec& group : system_.groups())
+    client_of_.insert(client_of_.end(), group.nodes.size(),
+                      group.kind->has_operations ? &clients_.emplace_back() : nullptr);
+}
+
+void FindingWatch::on_batch(const RecordBatch& batch) {
+  for (const Record& record : batch.records) {
+    if (record.kind == RecordKind::event || record.kind == RecordKind::state) continue;
+    if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended)
+      follow_fault(record);
+    else if (index(record.node) < client_of_.size() && client_of_[index(record.node)] != nullptr)
+      client_of_[index(record.node)]->follow(record);
+  }
+}
+
+void FindingWatch::follow_fault(const Record& record) {
+  for (RequestWatch& client : clients_) client.follow(record);
+  const FaultVerb* verb = find_fault_verb(info_.names->text(static_cast<NameId>(record.a)));
+  if (verb == nullptr || record.peer == kNoNode) return;
+  if (record.kind == RecordKind::fault_began)
+    return strikes_.push_back({record, verb->lasting || verb->takes != nullptr ? Instant::max() : record.time});
+  const auto ended = std::find_if(strikes_.rbegin(), strikes_.rend(), [&](const Strike& one) {
+    return one.began.name == record.name && one.end == Instant::max();
+  });
+  if (ended != strikes_.rend()) ended->end = record.time;
+}
+
+std::string FindingWatch::label_of(const Record& began) const {
+  const FaultVerb& verb = *find_fault_verb(info_.names->text(static_cast<NameId>(began.a)));
+  if (verb.told.empty() || verb.target == FaultTarget::link) return "the " + noun_of(verb);
+  const GroupSpec& group = *system_.group_of(began.peer);
+  std::string whom = group.nodes.size() == 1 ? group.name : info_.nodes[index(began.peer)].name;
+  if (began.b > 1) {
+    const auto fault = std::ranges::find(info_.faults, info_.names->text(began.name), &RunInfo::FaultInfo::id);
+    whom = fault != info_.faults.end() && fault->target == group.name ? group.name : fmt::format("{} nodes", began.b);
+  }
+  return fmt::format("the {} {}", verb.told, whom);
+}
+
+// Requests depend on the groups that their client reaches, and on the load of others. Data can depend on any group.
+void FindingWatch::add_occasions(RunFinding& finding, const RunResult& result) const {
+  constexpr Duration kAftermath = Duration::seconds(3);
+  constexpr double kSaturated = 0.9;
+  std::set<const GroupSpec*> groups;
+  if (finding.total > 0) add_dependencies(*system_.find(finding.subject), groups);
+  const auto describe = [&](Episode& episode, Duration delay) {
+    std::vector<std::string> labels;
+    for (const auto& [began, end] : strikes_) {
+      const GroupSpec* hit = system_.group_of(began.peer);
+      const bool is_near = groups.empty() || began.b > 1 || groups.contains(hit) || hit->kind->has_operations;
+      if (!is_near || began.time + finding.resolution / 2 > episode.begin || episode.begin - end > delay) continue;
+      const std::string id(info_.names->text(began.name)), label = label_of(began);
+      if (std::ranges::count(episode.faults, id) == 0) episode.faults.push_back(id);
+      if (std::ranges::count(labels, label) == 0) labels.push_back(label);
+    }
+    episode.occasion = labels.size() > 2 ? "several faults" : fmt::to_string(fmt::join(labels, " and "));
+  };
+  for (Episode& episode : finding.episodes) {
+    for (const Duration delay : {Duration(), kAftermath + finding.longest})
+      if (episode.faults.empty()) describe(episode, delay);
+    if (episode.faults.empty() && groups.empty()) describe(episode, Duration::max());
+  }
+  Episode whole{result.end, result.end};
+  if (finding.episodes.empty()) describe(whole, Duration::max());
+  finding.occasion = (finding.episodes.empty() ? &whole : finding.largest_episode())->occasion;
+  if (result.load.utilisation >= kSaturated &&
+      (groups.contains(system_.find(result.load.busiest)) ||
+       (finding.kind == Harm::backlog && finding.subject == result.load.busiest)))
+    finding.saturated = result.load.busiest;
+}
+
+std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std::vector<MetricFinding>& figures) {
+  std::vector<RunFinding> findings = verdict_findings(result);
+  for (const GroupSpec& group : system_.groups())
+    if (group.kind->has_operations)
+      std::ranges::move(client_of_[index(group.nodes.front())]->finish(group.name, result.end),
+                        std::back_inserter(findings));
+  for (std::size_t i = 0; i < figures.size(); ++i) add_metric_finding(figures[i], queries_[i], findings);
+  for (RunFinding& finding : findings) metric_episodes_.date(finding);
+  for (const auto& [group, rate] : result.load.growing)
+    findings.push_back(
+        {.kind = Harm::backlog, .subject = group, .evidence = "queue_growth", .amount = rate, .is_ongoing = true});
+  for (RunFinding& finding : findings)
+    if (finding.kind < Harm::missed_expectation) add_occasions(finding, result);
+  std::ranges::stable_sort(findings, {}, [](const RunFinding& one) {
+    return std::tuple(one.is_minor, one.kind, one.total > 0 ? -one.amount : 0);
+  });
+  return findings;
+}
+
+}  // namespace orrery

@@ -1,0 +1,51 @@
+// Derives a run's findings from its requests, its metrics, the ledger and the checkers.
+#pragma once
+
+#include <deque>
+#include <string>
+#include <vector>
+
+#include "run/metric_episodes.h"
+#include "run/request_watch.h"
+#include "run/summary_queries.h"
+
+namespace orrery {
+
+// Those that follow from the violations, the ledger's report and the expectations, without occasions.
+std::vector<RunFinding> verdict_findings(const RunResult& result);
+
+class FindingWatch final : public Sink {
+ public:
+  explicit FindingWatch(const Scenario& scenario);
+
+  // Of the metrics that declare a harm.
+  const std::vector<SummaryQuery>& queries() const { return queries_; }
+  // A second sink that the run must feed.
+  Sink& metric_episodes() { return metric_episodes_; }
+
+  bool reads_traffic() const override { return false; }
+  void on_start(const RunInfo& info) override { info_ = info; }
+  void on_batch(const RecordBatch& batch) override;
+  // `result` is otherwise complete, and `figures` are the answers to queries().
+  std::vector<RunFinding> finish(const RunResult& result, const std::vector<MetricFinding>& figures);
+
+ private:
+  struct Strike {
+    Record began;
+    Instant end;
+  };
+
+  void follow_fault(const Record& record);
+  std::string label_of(const Record& began) const;
+  void add_occasions(RunFinding& finding, const RunResult& result) const;
+
+  const SystemGraph& system_;
+  RunInfo info_;
+  std::vector<SummaryQuery> queries_;
+  MetricEpisodes metric_episodes_;
+  std::deque<RequestWatch> clients_;
+  std::vector<RequestWatch*> client_of_;  // by node; nullptr if it is no client
+  std::vector<Strike> strikes_;
+};
+
+}  // namespace orrery

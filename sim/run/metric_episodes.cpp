@@ -1,0 +1,49 @@
+#include "run/metric_episodes.h"
+
+#include <algorithm>
+
+#include "kit/system_graph.h"
+
+namespace orrery {
+
+MetricEpisodes::MetricEpisodes(std::size_t node_count, std::vector<MetricQuery> queries, Duration run_for)
+    : queries_(std::move(queries)),
+      metrics_(node_count, queries_),
+      step_(Duration::milliseconds(100) * std::max<std::int64_t>(1, run_for / Duration::seconds(10))),
+      extents_(queries_.size(), {.resolution = step_}) {}
+
+void MetricEpisodes::on_batch(const RecordBatch& batch) {
+  for (std::span<const Record> rest = batch.records; !rest.empty() && !queries_.empty();) {
+    const auto later =
+        std::ranges::partition_point(rest, [&](const Record& one) { return one.time - polled_ < step_; });
+    metrics_.on_batch({{rest.begin(), later}, batch.descriptions});
+    rest = {later, rest.end()};
+    if (!rest.empty()) poll(polled_ + step_);
+  }
+}
+
+void MetricEpisodes::on_finish(Instant end) {
+  while (end - polled_ > step_) poll(polled_ + step_);
+  poll(end);
+}
+
+void MetricEpisodes::poll(Instant now) {
+  metrics_.slide_to(polled_);
+  metrics_.on_finish(now);
+  polled_ = now;
+  for (std::size_t i = 0; i < queries_.size(); ++i)
+    if (metrics_.figure(i) > queries_[i].metric->harmless) extents_[i].add({now, now});
+}
+
+void MetricEpisodes::date(RunFinding& finding) const {
+  for (std::size_t i = 0; i < queries_.size(); ++i) {
+    const MetricQuery& query = queries_[i];
+    if (query.metric->name != finding.evidence || query.system->group_of(query.nodes.front())->name != finding.subject)
+      continue;
+    finding.episodes = extents_[i].episodes;
+    finding.resolution = step_;
+    finding.is_ongoing = !finding.episodes.empty() && finding.episodes.back().last == polled_;
+  }
+}
+
+}  // namespace orrery

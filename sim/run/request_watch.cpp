@@ -1,0 +1,137 @@
+#include "run/request_watch.h"
+
+#include <algorithm>
+
+namespace orrery {
+
+namespace {
+
+constexpr std::int64_t kOverdueFactor = 10;
+constexpr Duration kOverdueMin = Duration::milliseconds(100);
+constexpr std::int64_t kBaselineMin = 3, kLatencyBlock = 32;  // successes
+
+}  // namespace
+
+void RequestWatch::Baseline::add(Duration latency) {
+  constexpr std::size_t kHalf = 128;
+  if (++count % stride != 0) return;
+  sorted.insert(std::ranges::upper_bound(sorted, latency), latency);
+  if (sorted.size() < 2 * kHalf) return;
+  for (std::size_t i = 0; i < kHalf; ++i) sorted[i] = sorted[2 * i];
+  sorted.resize(kHalf);
+  stride *= 2;
+}
+
+void RequestWatch::follow(const Record& record) {
+  if (record.kind == RecordKind::invoked) {
+    begin(record);
+  } else if (ends_operation(record.kind)) {
+    end(record);
+  } else if (record.kind == RecordKind::fault_began) {
+    start_up_end_ = std::min(start_up_end_, record.time);
+    has_met_fault_ = has_met_fault_ || successes_ >= kBaselineMin;
+  } else if (record.kind == RecordKind::crashed) {
+    for (std::size_t i = open_.size(); i-- > 0;)
+      if (open_[i].invoked.node == record.node) count_overdue(take(i), record.time, false);
+  }
+}
+
+void RequestWatch::begin(const Record& invoked) {
+  Baseline& baseline = baselines_[invoked.name];
+  Instant due = Instant::max();
+  if (baseline.count >= kBaselineMin && baseline.percentile(50) < (due - invoked.time) / (2 * kOverdueFactor))
+    due = invoked.time + std::max(kOverdueMin, baseline.percentile(50) * kOverdueFactor);
+  positions_.set(operation_key(invoked), open_.size());
+  open_.push_back({invoked, due, &baseline});
+  slow_.total = ++overdue_.total;
+}
+
+RequestWatch::Request RequestWatch::take(std::size_t position) {
+  const Request request = open_[position];
+  open_[position] = open_.back();
+  positions_.set(operation_key(open_.back().invoked), position);
+  positions_.take(operation_key(request.invoked));
+  open_.pop_back();
+  return request;
+}
+
+void RequestWatch::end(const Record& ended) {
+  const std::size_t* position = positions_.find(operation_key(ended));
+  if (position == nullptr) return;
+  const Request request = take(*position);
+  const bool has_failed = ended.kind != RecordKind::ok;
+  ++failed_.total;
+  count_overdue(request, ended.time, has_failed);
+  if (has_failed) {
+    // However rare the requests are, only a success ends an episode.
+    failed_.add({has_last_failed_ ? failed_.episodes.back().last : ended.time, ended.time, 1}, ended.id);
+    failed_.longest = std::max(failed_.longest, ended.time - request.invoked.time);
+  } else {
+    count_success(request, ended);
+  }
+  has_last_failed_ = has_failed;
+}
+
+void RequestWatch::count_overdue(const Request& request, Instant now, bool has_failed) {
+  if (now <= request.due) return;
+  overdue_.add({request.due, now, 1}, request.invoked.id);
+  if (!has_failed) ++late_;
+  if (now - request.invoked.time <= overdue_.longest) return;
+  overdue_.longest = now - request.invoked.time;
+  overdue_.usual = request.baseline->count > 0 ? request.baseline->percentile(50) : Duration();
+}
+
+void RequestWatch::count_success(const Request& request, const Record& ended) {
+  Baseline& baseline = *request.baseline;
+  const Duration latency = ended.time - request.invoked.time;
+  const bool is_known = baseline.count >= (has_met_fault_ ? kBaselineMin : kLatencyBlock);
+  if (is_known && latency / 2 > baseline.percentile(90)) {
+    if (block_.amount++ == 0) block_.begin = ended.time;
+    block_.last = ended.time;
+    if (latency > std::max(block_longest_, slow_.longest)) slow_.usual = baseline.percentile(50);
+    block_longest_ = std::max(block_longest_, latency);
+  }
+  if (!is_known || (!has_met_fault_ && ended.time <= request.due)) baseline.add(latency);
+  if (++successes_ % kLatencyBlock != 0) return;
+  if (4 * block_.amount >= kLatencyBlock) {
+    slow_.add(block_);
+    slow_.longest = std::max(slow_.longest, block_longest_);
+  }
+  block_.amount = 0;
+  block_longest_ = {};
+}
+
+std::int64_t RequestWatch::overdue_at(Instant time) const {
+  return std::ranges::count_if(open_, [&](const Request& request) { return request.due < time; });
+}
+
+std::vector<RunFinding> RequestWatch::finish(const std::string& group, Instant end) {
+  constexpr double kNoticeable = 0.01, kWidespread = 0.05;
+  constexpr Duration kStallMin = Duration::milliseconds(250);
+  // An operation that hardly ever succeeds has no usual latency.
+  for (Request& request : open_)
+    if (request.baseline->count < kBaselineMin && end - request.invoked.time > end.since_start() / 2)
+      request.due = request.invoked.time + kEpisodeGap;
+  for (const Request& request : open_) count_overdue(request, end, false);
+
+  const auto total = static_cast<double>(overdue_.total);
+  const bool has_stall = overdue_.longest >= kStallMin && overdue_.longest / (5 * kOverdueFactor) >= overdue_.usual;
+  overdue_.is_minor = late_ <= failed_.amount || (late_ < kNoticeable * total && !has_stall);
+  slow_.is_minor = slow_.amount < kWidespread * total || 4 * overdue_.amount > slow_.amount;
+  // A few requests usually suffer before the first leader is elected.
+  for (RunFinding* finding : {&failed_, &overdue_})
+    if (finding->amount > 0 && finding->amount < kWidespread * total && finding->episodes.back().last < start_up_end_)
+      finding->is_minor = true;
+  overdue_.is_ongoing = overdue_at(end) > 0;
+  for (RunFinding* finding : {&failed_, &slow_})
+    if (const Episode* last = finding->episode_at(end))
+      finding->is_ongoing = end - last->last < (last->last - last->begin) / 20;
+  failed_.is_ongoing = failed_.is_ongoing || has_last_failed_;
+
+  std::vector<RunFinding> findings{failed_, overdue_, slow_};
+  std::erase_if(findings, [](const RunFinding& finding) { return finding.amount == 0; });
+  for (RunFinding& finding : findings) finding.subject = group;
+  return findings;
+}
+
+}  // namespace orrery

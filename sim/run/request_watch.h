@@ -1,0 +1,62 @@
+// Follows the requests of one client group, and finds those that fail, are overdue or are slow.
+//
+// The usual latency of an operation is the median of its successes before the first fault. A request is overdue once it
+// has waited ten times that long, and at least 100 ms. Latency is high while a quarter of the requests take more than
+// twice the usual 90th percentile.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/flat_table.h"
+#include "core/record.h"
+#include "run/run_finding.h"
+
+namespace orrery {
+
+class RequestWatch {
+ public:
+  // Takes the Records of the group's nodes, and those of faults.
+  void follow(const Record& record);
+  // Of the open requests. The time is not before that of the last Record.
+  std::int64_t overdue_at(Instant time) const;
+  // Once, at the end of the run.
+  std::vector<RunFinding> finish(const std::string& group, Instant end);
+
+ private:
+  // An even sample of bounded size.
+  struct Baseline {
+    std::vector<Duration> sorted;
+    std::int64_t count = 0, stride = 1;
+
+    void add(Duration latency);
+    Duration percentile(std::size_t percent) const { return sorted[sorted.size() * percent / 100]; }
+  };
+  struct Request {
+    Record invoked;
+    Instant due;
+    Baseline* baseline;
+  };
+
+  void begin(const Record& invoked);
+  void end(const Record& ended);
+  Request take(std::size_t position);
+  void count_overdue(const Request& request, Instant now, bool has_failed);
+  void count_success(const Request& request, const Record& ended);
+
+  std::map<NameId, Baseline> baselines_;  // by operation
+  std::vector<Request> open_;
+  FlatTable<std::size_t> positions_;  // in open_, by operation_key
+  Instant start_up_end_ = Instant::start() + kEpisodeGap;
+  bool has_met_fault_ = false, has_last_failed_ = false;
+  RunFinding failed_{.kind = Harm::failed_requests, .evidence = "success_rate", .series = "success_rate"};
+  RunFinding overdue_{.kind = Harm::overdue_requests, .evidence = "latency", .series = "latency"};
+  RunFinding slow_{.kind = Harm::high_latency, .evidence = "latency", .series = "latency"};
+  double late_ = 0;  // overdue requests that have not failed
+  std::int64_t successes_ = 0;
+  Episode block_;  // the slow ones of the latest successes
+  Duration block_longest_;
+};
+
+}  // namespace orrery

@@ -1,0 +1,89 @@
+#include "run/run_finding.h"
+
+#include <algorithm>
+
+#include <nlohmann/json.hpp>
+
+#include "patterns/registry.h"
+#include "run/findings_text.h"
+
+namespace orrery {
+
+namespace {
+
+constexpr std::pair<const char*, std::string RunFinding::*> kFindingTexts[] = {
+    {"subject", &RunFinding::subject}, {"evidence", &RunFinding::evidence}, {"series", &RunFinding::series},
+    {"example", &RunFinding::example}, {"occasion", &RunFinding::occasion}, {"saturated", &RunFinding::saturated},
+    {"blamed", &RunFinding::blamed},   {"setting", &RunFinding::setting},   {"risk", &RunFinding::risk}};
+constexpr std::pair<const char*, bool RunFinding::*> kFindingFlags[] = {
+    {"ongoing", &RunFinding::is_ongoing}, {"minor", &RunFinding::is_minor}, {"expected", &RunFinding::is_expected}};
+
+}  // namespace
+
+void RunFinding::add(Episode added, RecordId first) {
+  if (episodes.empty() || added.begin < episodes.front().begin) record = first;
+  amount += static_cast<double>(added.amount);
+  while (!episodes.empty() &&
+         (added.begin - episodes.back().last < kEpisodeGap + resolution || episodes.size() == kEpisodesMax)) {
+    added.begin = std::min(added.begin, episodes.back().begin);
+    added.amount += episodes.back().amount;
+    episodes.pop_back();
+  }
+  episodes.push_back(std::move(added));
+}
+
+const Episode* RunFinding::episode_at(Instant time) const {
+  const auto later = std::ranges::upper_bound(episodes, time, {}, &Episode::begin);
+  return later != episodes.begin() && time - (later - 1)->last < kEpisodeGap ? &*(later - 1) : nullptr;
+}
+
+const Episode* RunFinding::largest_episode() const {
+  return episodes.empty() ? nullptr : &*std::ranges::max_element(episodes, {}, [](const Episode& one) {
+    return std::pair(one.amount, one.last - one.begin);
+  });
+}
+
+nlohmann::ordered_json run_finding_json(const RunFinding& finding) {
+  nlohmann::ordered_json json{{"kind", kHarmNames[static_cast<std::size_t>(finding.kind)]},
+                              {"text", finding_text(finding)},
+                              {"amount", finding.amount},
+                              {"total", finding.total},
+                              {"record", number(finding.record)},
+                              {"resolution_ns", finding.resolution.nanoseconds()},
+                              {"longest_ns", finding.longest.nanoseconds()},
+                              {"usual_ns", finding.usual.nanoseconds()}};
+  for (const auto& [key, text] : kFindingTexts) json[key] = finding.*text;
+  for (const auto& [key, flag] : kFindingFlags) json[key] = finding.*flag;
+  json["episodes"] = nlohmann::ordered_json::array();
+  for (const Episode& episode : finding.episodes)
+    json["episodes"].push_back({{"begin_ns", episode.begin.nanoseconds()},
+                                {"last_ns", episode.last.nanoseconds()},
+                                {"amount", episode.amount},
+                                {"faults", episode.faults},
+                                {"occasion", episode.occasion}});
+  return json;
+}
+
+RunFinding run_finding_from(const nlohmann::ordered_json& json) {
+  RunFinding finding{
+      .kind = static_cast<Harm>(std::ranges::find(kHarmNames, json.at("kind").get<std::string>()) - kHarmNames),
+      .amount = json.at("amount"),
+      .total = json.at("total"),
+      .resolution = Duration::nanoseconds(json.at("resolution_ns")),
+      .record = RecordId{json.at("record").get<std::uint64_t>()},
+      .longest = Duration::nanoseconds(json.at("longest_ns")),
+      .usual = Duration::nanoseconds(json.at("usual_ns"))};
+  for (const auto& [key, text] : kFindingTexts) finding.*text = json.at(key);
+  for (const auto& [key, flag] : kFindingFlags) finding.*flag = json.at(key);
+  for (const nlohmann::ordered_json& one : json.at("episodes"))
+    finding.episodes.push_back({Instant::nanoseconds(one.at("begin_ns")), Instant::nanoseconds(one.at("last_ns")),
+                                one.at("amount"), one.at("faults").get<std::vector<std::string>>(),
+                                one.at("occasion")});
+  const bool has_metric = finding.kind != Harm::violation && finding.kind != Harm::missed_expectation;
+  if (finding.kind >= Harm::none || (has_metric && find_metric(finding.evidence) == nullptr) ||
+      (!finding.series.empty() && find_metric(finding.series) == nullptr))
+    throw std::invalid_argument("a finding has an unknown kind or metric");
+  return finding;
+}
+
+}  // namespace orrery
