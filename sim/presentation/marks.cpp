@@ -54,6 +54,7 @@ bool Marks::readOn() {
   if (!hasViolations_ && file_.completeness() == run_file::Completeness::complete) {
     hasViolations_ = true;
     readViolations();
+    if (std::optional<RunResult> result = file_.result()) findings_ = std::move(result->findings);
   }
   std::stable_sort(all_.begin(), all_.end(), [](const Mark& a, const Mark& b) { return a.event < b.event; });
   return all_.size() != known;

@@ -12,6 +12,7 @@
 #include "core/observed.h"
 #include "core/record.h"
 #include "core/time.h"
+#include "run/run_finding.h"
 
 namespace orrery::run_file {
 class RunFile;
@@ -66,6 +67,7 @@ class Marks {
 
   const std::vector<Mark>& all() const { return all_; }
   const std::vector<FaultSpan>& faults() const { return faults_; }
+  std::span<const RunFinding> findings() const { return findings_; }  // none until the run is complete
   // The first milestones of the scenario's patterns, in order; each text is the name of a chapter.
   const std::vector<Mark>& reached() const { return reached_; }
 
@@ -90,6 +92,7 @@ class Marks {
   std::vector<Mark> all_;  // by event
   std::vector<FaultSpan> faults_;
   std::vector<Mark> reached_;
+  std::vector<RunFinding> findings_;
   RecordId read_{};  // everything up to this event is in
   bool hasViolations_ = false;
 };

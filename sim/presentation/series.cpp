@@ -61,20 +61,13 @@ std::optional<ExpectedBound> boundOf(const run_file::RunFile& file, const Scenar
   const Metric* metric = find_metric(expectation.subject);
   if (metric == nullptr) return std::nullopt;
   bound.isLeast = expectation.at_least.has_value();
+  bound.isExact = !expectation.at_least && !expectation.at_most;
   const auto& text = bound.isLeast ? expectation.at_least : expectation.at_most ? expectation.at_most : expectation.is;
   if (text && measuredAgainst(*metric) != Against::nothing) bound.bound = read_bound(metric->unit, *text);
   return bound;
 }
 
-MetricQuery queryOf(const Scenario& scenario, const Expectation& figure) {
-  MetricQuery query{find_metric(figure.subject), figure.statistic, {}, {}, scenario.groups.front().values.system()};
-  for (std::uint32_t i = 0; i < scenario.placements.size(); ++i) {
-    const Scenario::Placement& placement = scenario.placements[i];
-    const auto selects = [&](const Selector* term) { return term->can_mean(placement.node, placement.group); };
-    if (!figure.of || std::ranges::any_of(figure.of->terms(), selects)) query.nodes.push_back(NodeId{i});
-  }
-  return query;
-}
+MetricQuery queryOf(const Scenario& scenario, const Expectation& figure) { return query_of(scenario, figure, {}); }
 
 namespace {
 

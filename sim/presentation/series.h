@@ -43,6 +43,7 @@ struct ExpectedBound {
   std::optional<Verdict> verdict = {};  // nothing while the run goes on
   std::optional<double> bound = {};     // in the base unit
   bool isLeast = false;                 // otherwise: at most
+  bool isExact = false;
 };
 
 // Nothing where the fault has not struck.

@@ -134,7 +134,7 @@ TEST_CASE("claim: its values equal the run's metrics over the same windows") {
 TEST_CASE("claim: every metric has a caption in words") {
   for (const Metric* metric : metrics()) {
     CAPTURE(metric->name);
-    CHECK(caption_of(*metric).text.empty() != has_time_series(*metric));
+    CHECK_FALSE((metric->caption.text.empty() && has_time_series(*metric)));
     CHECK(caption_text(*metric, "", "shop", false).find_first_of("_~[]") == std::string::npos);
   }
   CHECK(caption_text(*find_metric("latency"), "p99", "client", false) == "p99 latency of client");

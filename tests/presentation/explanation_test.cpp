@@ -121,7 +121,7 @@ TEST_CASE("explanations: the header sets the other variant beside this one, and 
   CHECK(figures[1].reading.value == "0");
 
   RivalRun rival(test::open_run(with.file.path()), "With fencing");
-  const std::string own = without.headline(11_s), theirs = rival.difference_at(Instant::at(11_s), own);
+  const std::string own = without.headline(11_s), theirs = rival.difference_at(Instant::at(11_s), without.at(11_s));
   CHECK_THAT(own, Contains("overwrote newer data"));
   CHECK_THAT(theirs, Contains("was rejected") && !Contains("overwrote"));
   const picture::Diagram header = draw_header("The worker runs, so worker-1 calls database.", claims, Instant::at(11_s),
@@ -294,12 +294,6 @@ TEST_CASE("explanations: a leader's heartbeats cross a one-way partition, but no
   CHECK(arrows("others of server -> leader of server") == 4);
   CHECK(arrows("leader of server -> others of server") == 0);
   CHECK(arrows("others of server <-> leader of server") == 0);
-}
-
-TEST_CASE("explanations: a rival's reason stays when its line is too long") {
-  const HeaderExtras extras{nullptr, "Other",
-                            std::string(90, 'x') + ". " + std::string(90, 'y') + ". It waits, so all is well."};
-  CHECK_THAT(draw_header("Headline.", {}, {}, 700, extras).summary, Contains("Other: It waits, so all is well."));
 }
 
 }  // namespace

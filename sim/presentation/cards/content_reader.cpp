@@ -82,8 +82,14 @@ Content ContentReader::at(const run_file::Frame& frame) {
   Content content{.nodes = std::vector<Card>(frame.state.nodes.size())};
   if (content.nodes.empty()) return content;
   if (frame.event > generic_->feed.position()) refresh();
-  const CardInput input{
-      file_, frame, generic_->groups, generic_->activity.at(frame), marks_.inForce(frame.event), generic_->claimed};
+  const CardInput input{file_,
+                        frame,
+                        generic_->groups,
+                        generic_->activity.at(frame),
+                        marks_.inForce(frame.event),
+                        generic_->claimed,
+                        marks_.findings(),
+                        scenario_ && has_own_claim(*scenario_)};
   content.is_sparse = input.activity.is_sparse;
   add_faults(input, content);
   add_traffic(input, content);

@@ -16,6 +16,9 @@ class ActivityReader;
 // A scenario with so many patterns is about how they work together.
 inline constexpr std::size_t kComposedPatterns = 4;
 
+// Otherwise the run's findings choose the claim.
+inline bool has_own_claim(const Scenario& scenario) { return scenario.show.claim || !scenario.result.figures.empty(); }
+
 // All of these outlive the contributors.
 struct RunInput {
   const run_file::RunFile& file;

@@ -29,6 +29,8 @@ struct CardInput {
   const Activity& activity;
   std::vector<const gui::FaultSpan*> faults;  // in force
   std::string_view claimed;                   // the claim's metric
+  std::span<const RunFinding> findings;
+  bool has_own_claim;
 
   const run_file::NodeState& state(NodeId node) const { return frame.state.nodes[index(node)]; }
   bool runs(NodeId node) const { return state(node).up && !state(node).paused; }

@@ -31,15 +31,20 @@ constexpr EndingWords kEndingWords[kEndingCount] = {{"succeed", "succeeded"},
 std::string_view failure_verb(Ending ending) { return kEndingWords[static_cast<std::size_t>(ending)].present; }
 std::string_view past_tense(Ending ending) { return kEndingWords[static_cast<std::size_t>(ending)].past; }
 
-// Without a figure, which the link or the claim has.
-std::string failure_text(const Endings& endings) {
+// Without a figure, which the link or the claim has. `whose` is " from GROUP" or empty.
+std::string failure_text(const Endings& endings, std::string_view whose = {}) {
   const double share = endings.failing();
-  return fmt::format("{} requests {}",
+  return fmt::format("{} requests{} {}",
                      share == 1     ? "all"
                      : share > 0.6  ? "most"
                      : share > 0.25 ? "many"
                                     : "some",
-                     failure_verb(endings.main_failure()));
+                     whose, failure_verb(endings.main_failure()));
+}
+
+Text failure_label(const Endings& endings) {
+  const bool fails_fast = endings.failing() == 1 && endings.main_failure() == Ending::breaker;
+  return {failure_text(endings), Ink::refusing, fails_fast ? Fact::failing_fast : Fact::other};
 }
 
 struct ServerLoad {
@@ -86,7 +91,7 @@ void show_server(const CardInput& input, const CardGroup& group, const ServerLoa
   // A line to a whole group does not say which of its nodes fails.
   if (group.nodes.size() > 1 && group.workers > 0 && !load.is_overloaded() && load.incoming.arrived > 0 &&
       endings.failing() > kNotableFailures)
-    card.parts.push_back({.label = {failure_text(endings), Ink::refusing}});
+    card.parts.push_back({.label = failure_label(endings)});
   if (load.workers > 0 && (load.is_overloaded() || 4 * load.busy_mean >= static_cast<double>(load.workers)))
     card.parts.push_back(workers_part(load, input.activity.is_sparse));
   if (load.waiting > 0 && !load.is_overloaded()) card.parts.push_back(queue);
@@ -152,13 +157,20 @@ void show_waiting(std::int64_t waiting, Card& card) {
         {Part::Type::queue, {fmt::format("{} unanswered", waiting), Ink::slow}, static_cast<double>(waiting)});
 }
 
-void show_outcomes(const CardInput& input, const NodeActivity& activity, std::int64_t waiting, Card& card) {
+bool has_any_failed(const CardInput& input) {
+  return std::ranges::any_of(input.findings, [&](const RunFinding& one) {
+    return one.kind == Harm::failed_requests && one.total > 0 && !one.is_minor && one.record <= input.frame.event;
+  });
+}
+
+void show_outcomes(const CardInput& input, const NodeActivity& activity, std::int64_t waiting, bool is_late,
+                   Card& card) {
   const Endings& endings = activity.endings;
-  if (endings.failed() > 0) card.parts.push_back({.label = {failure_text(endings), Ink::refusing}});
+  if (endings.failed() > 0) card.parts.push_back({.label = failure_label(endings)});
   if (const std::int64_t degraded = endings.of(Ending::fallback); degraded > 0)
     card.parts.push_back({.label = {phrase::percent(endings.share(degraded)) + " get a fallback", Ink::undecided}});
-  if (endings.total() > 0 && endings.of(Ending::ok) == endings.total() && waiting < endings.total())
-    card.parts.push_back({.label = {"no errors"}});
+  if (endings.total() > 0 && endings.of(Ending::ok) == endings.total() && waiting < endings.total() && !is_late)
+    card.parts.push_back({.label = {has_any_failed(input) ? "no errors now" : "no errors"}});
   if (waiting >= endings.total() && (endings.total() == 0 || input.claimed != "latency")) show_waiting(waiting, card);
   if (activity.latencies.empty() || endings.failing() >= 0.5 || std::ranges::max(activity.latencies) == Duration())
     return;
@@ -188,19 +200,20 @@ Part request_cells(const std::vector<Observation>& ends) {
 
 bool are_clients(const CardGroup& group) { return group.kind != nullptr && group.kind->has_operations; }
 
-// Empty if hardly any request fails. `whose` is " from GROUP" or empty.
+// Empty if hardly any request fails.
 std::string failing_sentence(const Endings& endings, const std::string& whose) {
   if (endings.failing() <= kNotableFailures) return {};
   if (endings.failed() == 1) return fmt::format("A request{} {}", whose, past_tense(endings.main_failure()));
-  std::string text = failure_text(endings);
-  return text.insert(text.find(" requests") + std::string_view(" requests").size(), whose);
+  return failure_text(endings, whose);
 }
 
-// Just after a change, the claim's longer window still includes the time before it.
-std::string dated(const CardInput& input, const std::string& sentence) {
-  if (!input.activity.follows_change || input.activity.from.seconds() < 1) return sentence;
-  return fmt::format("Since {:.4g} s, {}", std::round(input.activity.from.seconds() * 10) / 10,
-                     phrase::uncapitalised(sentence));
+// A failure counts for as long as the large figure includes it.
+bool is_affected(const CardInput& input, const std::string& client, Harm harm) {
+  return std::ranges::any_of(input.findings, [&](const RunFinding& one) {
+    const Episode* episode = one.kind == harm && one.subject == client ? one.episode_at(input.frame.time) : nullptr;
+    return episode != nullptr && (harm == Harm::failed_requests || input.frame.time <= episode->last) &&
+           (harm != Harm::high_latency || !one.is_minor);
+  });
 }
 
 // A folded group would hide that some of its queues are long while other nodes are idle.
@@ -328,6 +341,10 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
     const std::string whose = has_several ? " from " + group.name : "";
     const NodeActivity all = client_activity(input, group.nodes);
     std::string sentence = failing_sentence(all.endings, whose);
+    // Just after a change, the window can be too short to tell how many.
+    if (!sentence.empty() && input.activity.follows_change && all.endings.total() < 3 && !input.activity.is_sparse)
+      sentence = fmt::format("Requests{} fail", whose);
+    const bool is_late = is_affected(input, group.name, Harm::overdue_requests);
     std::int64_t all_waiting = 0;
     for (const NodeId& node : group.nodes) {
       if (!input.runs(node)) continue;
@@ -339,7 +356,7 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
       if (group.nodes.size() > 1 && own.failed() > 4 && own.failed() == all.endings.failed())
         sentence = failing_sentence(own, " from " + phrase::node(input.file, node));
       if (!input.activity.is_sparse || group.nodes.size() > 1) {
-        show_outcomes(input, client_activity(input, {&node, 1}), waiting[index(node)], card);
+        show_outcomes(input, client_activity(input, {&node, 1}), waiting[index(node)], is_late, card);
         continue;
       }
       if (const auto ends = reader.last_requests(node, input.frame.event, kCellsShown); !ends.empty()) {
@@ -349,12 +366,15 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
       }
       show_waiting(all_waiting, card);
     }
-    if (group.nodes.size() > 1) show_outcomes(input, all, all_waiting, content.groups[group.name]);
-    if (all.endings.total() == 0 && all_waiting > 1)
-      sentence = fmt::format("{} requests{} wait for an answer", all_waiting, whose);
+    if (group.nodes.size() > 1) show_outcomes(input, all, all_waiting, is_late, content.groups[group.name]);
+    if (all.endings.total() == 0 && all_waiting > 1) sentence = fmt::format("Requests{} wait for an answer", whose);
+    if (sentence.empty() && !input.has_own_claim && (is_late || is_affected(input, group.name, Harm::high_latency)))
+      sentence = fmt::format("{}{} take much longer than usual", all.endings.total() > 0 ? "Some requests" : "Requests",
+                             whose);
     if (!sentence.empty())
-      content.conditions.push_back({Condition::Rank::failing, dated(input, sentence), group.name});
-    else if (all.endings.total() > 0 && all.endings.failed() == 0 && all_waiting < all.endings.total())
+      content.conditions.push_back({Condition::Rank::failing, sentence, group.name});
+    else if (all.endings.total() > 0 && all.endings.failed() == 0 && all_waiting < all.endings.total() && !is_late &&
+             !is_affected(input, group.name, Harm::failed_requests))
       spared.push_back(&group);
     is_any_troubled = is_any_troubled || !sentence.empty();
   }
@@ -370,11 +390,15 @@ void add_steady_state(const CardInput& input, Content& content) {
   const NodeActivity all = client_activity(input, clients);
   const bool is_troubled = std::ranges::any_of(
       content.conditions, [](const Condition& condition) { return condition.rank <= Condition::Rank::failing; });
+  const bool is_late = std::ranges::any_of(
+      input.groups, [&](const CardGroup& group) { return is_affected(input, group.name, Harm::overdue_requests); });
   std::string text;
   if (all.endings.total() > 0 && !is_troubled) {
-    text = all.endings.failing() > kNotableFailures ? "Some recent requests failed"
-           : all.endings.failed() > 0               ? "Nearly all requests succeed"
-                                                    : "Requests succeed";
+    text = all.endings.failing() > kNotableFailures      ? "Some recent requests failed"
+           : is_late                                     ? "Some requests take much longer than usual"
+           : all.endings.failed() > 0                    ? "Nearly all requests succeed"
+           : input.activity.follows_change || has_any_failed(input) ? "Requests succeed now"
+                                                         : "Requests succeed";
   } else if (content.conditions.empty()) {
     const auto running = std::ranges::count(input.frame.state.nodes, true, &run_file::NodeState::up);
     text = running == 0 ? "The system is about to start"
@@ -382,9 +406,7 @@ void add_steady_state(const CardInput& input, Content& content) {
                ? "No client sends a request at the moment"
                : fmt::format("{} {} running", phrase::count(running, "node"), running == 1 ? "is" : "are");
   }
-  if (!text.empty())
-    content.conditions.push_back(
-        {Condition::Rank::steady, text == "Requests succeed" && input.activity.follows_change ? text + " now" : text});
+  if (!text.empty()) content.conditions.push_back({Condition::Rank::steady, text});
 }
 
 }  // namespace orrery::scene

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "patterns/registry.h"
+#include "run/fault_names.h"
 #include "run_file/run_file.h"
 
 namespace orrery::scene {
@@ -23,15 +24,27 @@ std::string victims_name(const run_file::RunFile& file, const std::set<NodeId>& 
   return hit.size() == 1 ? nodes[index(*hit.begin())].name : fmt::format("{} nodes", hit.size());
 }
 
-std::vector<Chapter> fault_chapters(const run_file::RunFile& file, const std::vector<FaultBar>& bars) {
+bool loses_disk(const run_file::RunFile& file, const gui::FaultSpan& span) {
+  constexpr std::size_t kRestartsRead = 8;
+  for (const run_file::Event& restart : file.events_of(RecordKind::restarted, kNoName, span.began, kRestartsRead))
+    if (std::ranges::count(span.hit, restart.record.node) > 0) return restart.record.a == 0;
+  return false;
+}
+
+std::vector<Chapter> fault_chapters(const run_file::RunFile& file, const gui::Marks& marks) {
+  const std::vector<FaultBar> bars = fault_bars(file, marks, Instant::max());
   if (bars.empty()) return {};
+  const bool has_early_harm = std::ranges::any_of(marks.findings(), [&](const RunFinding& one) {
+    return !one.is_minor && !one.episodes.empty() && one.episodes.front().begin < bars.front().from;
+  });
+  const std::string calm = has_early_harm ? "before the " + bars.front().noun : "normal";
   std::set<Instant> cuts{Instant::start()};
   for (const FaultBar& bar : bars) cuts.insert({bar.from, bar.to});
   if (cuts.size() > kChaptersMax)
-    return {{Instant::start(), "normal"}, {bars.front().from, "repeated faults"}, {*cuts.rbegin(), "after the faults"}};
+    return {{Instant::start(), calm}, {bars.front().from, "repeated faults"}, {*cuts.rbegin(), "after the faults"}};
   std::vector<Chapter> chapters;
   for (const Instant cut : cuts) {
-    std::string name = "normal";
+    std::string name = calm;
     for (const FaultBar& bar : bars)
       if (bar.to == cut) name = fmt::format("after the {}", bar.noun);
     for (const FaultBar& bar : bars)
@@ -80,13 +93,13 @@ std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks
     const FaultVerb* verb = find_fault_verb(file.name(span.verb));
     bar.is_command = verb == nullptr || is_admin_command(*verb);
     std::string told(verb != nullptr ? verb->told : "");
-    bar.noun = told.substr(0, std::min(told.rfind(' '), told.find(" bridged")));
+    bar.noun = told.empty() ? std::string(file.name(span.verb)) : noun_of(*verb);
     if (told.empty()) {
-      bar.noun = file.name(span.verb);
       std::ranges::replace(bar.noun, '-', ' ');
       told = bar.noun + ":";
     }
-    if (bar.tip.find("disk lost") != std::string::npos) told = (bar.noun = "disk loss") + " of";
+    if (verb != nullptr && verb->options->find("disk") != nullptr && loses_disk(file, span))
+      told = (bar.noun = "disk loss") + " of";
     // The endpoint is not the node that gets the command.
     bar.label =
         hit.empty() || bar.noun.ends_with("endpoint") ? bar.noun : fmt::format("{} {}", told, victims_name(file, hit));
@@ -95,7 +108,7 @@ std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks
 }
 
 std::vector<Chapter> chapters_of(const run_file::RunFile& file, const gui::Marks& marks, Instant seen) {
-  std::vector<Chapter> chapters = fault_chapters(file, fault_bars(file, marks, Instant::max()));
+  std::vector<Chapter> chapters = fault_chapters(file, marks);
   add_milestones(chapters, marks.reached());
   // A run in which little else happens is divided by the changes of role.
   if (chapters.empty() && marks.all().size() < kChaptersMax) {

@@ -12,6 +12,7 @@
 #include "presentation/claim/sampler.h"
 #include "run/captions.h"
 #include "run/expectation_text.h"
+#include "run/findings_text.h"
 #include "run/summary_queries.h"
 #include "run_file/closing.h"
 #include "run_file/replay.h"
@@ -86,6 +87,44 @@ void add_peers(Claim& claim, const run_file::RunFile& file, const Scenario& scen
   }
 }
 
+Expectation figure_of_group(std::string_view metric, const std::string& group) {
+  Expectation figure = figure_named(metric, find_metric(metric)->form == MetricForm::histogram ? "p99" : "");
+  figure.of.emplace().group = group;
+  return figure;
+}
+
+bool is_missed(const Expectation& expectation, const RunResult& result) {
+  return std::ranges::any_of(result.expectations, [&](const ExpectationFinding& one) {
+    return one.line == expectation.line && one.claim == claim_text(expectation) &&
+           one.finding.verdict == Verdict::failed;
+  });
+}
+
+// A missed bound, or else the most severe finding that a metric shows over time.
+Expectation found_figure(const Scenario& scenario, const RunResult& result) {
+  for (const Expectation& one : scenario.expectations)
+    if (one.kind == ExpectationKind::metric && has_time_series(*find_metric(one.subject)) && is_missed(one, result))
+      return one;
+  for (const RunFinding& finding : result.findings)
+    if (is_notable(finding) && !finding.series.empty()) return figure_of_group(finding.series, finding.subject);
+  return claimed_figure(scenario);
+}
+
+void add_other_harms(Claim& claim, const run_file::RunFile& file, const Scenario& scenario, const RunResult& result) {
+  constexpr std::size_t kHarmsMax = 4;
+  for (const RunFinding& finding : result.findings) {
+    const bool is_of_client = is_of_requests(finding.kind) && finding.total > 0;
+    if (finding.is_minor || finding.series.empty() || !(is_of_client || is_of_data(finding.kind))) continue;
+    const Expectation figure = figure_of_group(is_of_client ? "success_rate" : finding.series, finding.subject);
+    const auto is_same = [&](const Claim& known) {
+      return is_same_metric(known.figure, figure) &&
+             measured_nodes(scenario, known.figure) == measured_nodes(scenario, figure);
+    };
+    if (!is_same(claim) && std::ranges::none_of(claim.peers, is_same) && claim.peers.size() < kHarmsMax)
+      claim.peers.push_back(unmeasured_claim(file, scenario, figure));
+  }
+}
+
 // A short window forgets an outage, and its worst value says nothing of how long that lasted.
 void add_since_fault(Claim& claim, const run_file::RunFile& file, const Claim* like) {
   if (claim.metric->name != "success_rate") return;
@@ -104,8 +143,8 @@ void prefer_damage(Claim& claim, const run_file::RunFile& file, const Scenario& 
   const Caption caption = caption_of(*claim.metric);
   const bool is_fallback = claim.metric->name == "success_rate" &&
                            std::ranges::count(scenario.result.figures, "success_rate", &Expectation::subject) == 0;
-  const bool hides_damage =
-      !scenario.show.claim && scenario.variants.size() > 1 && (caption.better == Better::neither || is_fallback);
+  const bool hides_damage = !claim.is_found && !scenario.show.claim && scenario.variants.size() > 1 &&
+                            (caption.better == Better::neither || is_fallback);
   if (like != nullptr ? !like->is_damage : !hides_damage) return;
   for (const Damage& damage : damage_of(file, system_of(scenario.groups[0].values))) {
     if (like != nullptr ? damage.metric != like->metric : damage.count_at(file.last()) == 0) continue;
@@ -117,16 +156,21 @@ void prefer_damage(Claim& claim, const run_file::RunFile& file, const Scenario& 
     claim.bound.reset();
     claim.since_fault.clear();
     std::ranges::fill(claim.left_out, 0);
+    std::ranges::fill(claim.overdue, 0);
     claim.is_stalled.assign(claim.values.size(), false);
     for (std::size_t i = 0; i < claim.values.size(); ++i)
       claim.values[i] = static_cast<double>(damage.count_at(file.last_until(claim.time_of(i))));
+    // The models see a missed change only once a later one of its key arrives. The ledger sees them all.
+    for (const RunFinding& finding : claim.findings)
+      if (finding.kind == Harm::lost_data && finding.subject == damage.view)
+        claim.values.back() = std::max(claim.values.back().value_or(0), finding.amount);
     return;
   }
 }
 
-// The first goal for the claim's figure, or else its first bound.
-std::optional<gui::ExpectedBound> bound_of(const Claim& claim, const run_file::RunFile& file,
-                                           const Scenario& scenario) {
+// Of the bounds on the claim's figure: one that is missed, or the first goal, or the first.
+std::optional<gui::ExpectedBound> bound_of(const Claim& claim, const run_file::RunFile& file, const Scenario& scenario,
+                                           const RunResult& result) {
   const Aggregation aggregation = caption_of(*claim.metric).aggregation;
   std::optional<gui::ExpectedBound> first;
   for (const Expectation& expectation : scenario.expectations) {
@@ -136,6 +180,7 @@ std::optional<gui::ExpectedBound> bound_of(const Claim& claim, const run_file::R
     const auto found = gui::boundOf(file, scenario, expectation);
     if (!found) continue;
     gui::ExpectedBound bound = *found;
+    if (is_missed(expectation, result)) bound.verdict = Verdict::failed;
     if (aggregation == Aggregation::total && bound.from >= claim.begin) {
       const double before = claim.values[claim.index_at(bound.from)].value_or(0);
       bound.bound = bound.bound.value_or(0) + before;
@@ -143,8 +188,8 @@ std::optional<gui::ExpectedBound> bound_of(const Claim& claim, const run_file::R
     } else if (!claim.trailing && bound.from != claim.begin) {
       continue;
     }
-    if (is_goal(*claim.metric, bound)) return bound;
-    if (!first) first = bound;
+    if (bound.verdict) return bound;
+    if (!first || (is_goal(*claim.metric, bound) && !is_goal(*claim.metric, *first))) first = bound;
   }
   return first;
 }
@@ -170,6 +215,21 @@ picture::Ink ink_of_value(const Claim& claim, double value, Instant time) {
 }
 
 }  // namespace
+
+std::optional<double> Claim::shown(std::size_t position) const {
+  const std::optional<double> value = values[position];
+  if (metric->unit != MetricUnit::percent) return value;
+  if (is_stalled[position]) return 0.0;
+  return value && metric->caption.better == Better::higher ? *value * (1 - overdue[position]) : value;
+}
+
+bool Claim::is_troubled(Instant time) const {
+  return std::ranges::any_of(findings, [&](const RunFinding& one) {
+    if (is_of_requests(one.kind)) return one.episode_at(time) != nullptr;
+    return one.kind <= Harm::repeated_data && !one.is_minor &&
+           time >= (one.episodes.empty() ? end : one.episodes.front().begin);
+  });
+}
 
 std::size_t Claim::index_at(Instant time) const {
   return time >= end ? values.size() - 1
@@ -205,8 +265,7 @@ double contrast_of(const Claim& one, const Claim& other, Instant time) {
 
 bool is_goal(const Metric& metric, const gui::ExpectedBound& bound) {
   const Better better = caption_of(metric).better;
-  if (bound.figure.starts_with("exactly"))
-    return better != Better::neither && bound.bound == (better == Better::higher ? 1.0 : 0.0);
+  if (bound.isExact) return better != Better::neither && bound.bound == (better == Better::higher ? 1.0 : 0.0);
   return better != Better::neither && bound.isLeast == (better == Better::higher);
 }
 
@@ -249,15 +308,24 @@ tl::expected<Claim, std::string> read_claim(const std::string& run_file, const C
   const Scenario& scenario = *loaded;
   if (file->info().nodes.empty()) return tl::unexpected(run_file + ": the run has not started");
   if (like != nullptr && like->metric == nullptr) like = nullptr;
-  Claim claim = unmeasured_claim(*file, scenario, like != nullptr ? like->figure : claimed_figure(scenario));
+  const RunResult result = file->result().value_or(RunResult());
+  const bool is_found = !has_own_claim(scenario);
+  Claim claim = unmeasured_claim(*file, scenario,
+                                 like != nullptr ? like->figure
+                                 : is_found      ? found_figure(scenario, result)
+                                                 : claimed_figure(scenario));
+  claim.is_found = is_found;
+  claim.has_failed = verdict_of(result) == Verdict::failed;
   if (like == nullptr && scenario.variants.size() < 2) add_peers(claim, *file, scenario);
   add_since_fault(claim, *file, like);
+  if (is_found) add_other_harms(claim, *file, scenario, result);
 
   bool is_wanted = true;
   const std::function<bool()> proceeds = [&] { return is_wanted = is_wanted && (!goes_on || goes_on()); };
   std::vector<std::unique_ptr<Sink>> samplers;
   std::vector<Sink*> sinks;
   const auto measure = [&](Claim& line, const Claim* model) {
+    line.findings = result.findings;
     MetricQuery query = gui::queryOf(scenario, line.figure);
     query.window.begin = line.begin;
     query.window.end = line.until;
@@ -265,13 +333,13 @@ tl::expected<Claim, std::string> read_claim(const std::string& run_file, const C
         samplers.emplace_back(make_sampler(line, query, scenario.placements.size(), model, proceeds)).get());
   };
   measure(claim, like);
-  for (Claim& peer : claim.peers) measure(peer, &claim);
+  for (Claim& peer : claim.peers) measure(peer, peer.metric == claim.metric ? &claim : nullptr);
   for (Claim& since : claim.since_fault) measure(since, nullptr);
   run_file::replay(*file, sinks, [&](RecordId) { return proceeds(); });
   if (!is_wanted) return tl::unexpected(std::string("cancelled"));
   // Another variant may lack the nodes; a count of 0 would be a false figure.
   if (measured_nodes(scenario, claim.figure).empty()) std::ranges::fill(claim.values, std::optional<double>());
-  claim.bound = bound_of(claim, *file, scenario);
+  claim.bound = bound_of(claim, *file, scenario, result);
   prefer_damage(claim, *file, scenario, like);
   return claim;
 } catch (const SqliteError& error) {
@@ -281,10 +349,12 @@ tl::expected<Claim, std::string> read_claim(const std::string& run_file, const C
 Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
   if (claim.values.empty()) return {};
   const std::size_t position = claim.index_at(time);
-  const std::optional<double> value = claim.values[position];
+  const std::optional<double> value = claim.shown(position);
   const Caption declared = caption_of(*claim.metric);
-  std::string period =
-      declared.aggregation == Aggregation::level || declared.text.starts_with("total") ? "" : " so far";
+  std::string period = declared.aggregation == Aggregation::level || (declared.aggregation == Aggregation::total &&
+                                                                      claim.metric->unit == MetricUnit::duration)
+                           ? ""
+                           : " so far";
   const auto text_of = [](Instant one) {
     return short_figure(MetricUnit::duration, static_cast<double>(one.nanoseconds()));
   };
@@ -299,11 +369,19 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
   const std::string caption =
       caption_text(*claim.metric, claim.figure.statistic, names_scope ? claim.scope : "", value == 1.0);
   if (!value) return {"–", caption + (claim.trailing ? " (no recent sample)" : " (no sample yet)")};
-  if (const double failed = claim.left_out[position]; failed >= 0.05)
-    return {short_figure(claim.metric->unit, *value),
-            fmt::format("{}, but {} fail{}", caption, short_figure(MetricUnit::percent, failed), period),
-            picture::Ink::refusing};
-  return {short_figure(claim.metric->unit, *value), caption + period, ink_of_value(claim, *value, time)};
+  constexpr double kNotable = 0.05;
+  Reading reading{short_figure(claim.metric->unit, *value), caption, ink_of_value(claim, *value, time),
+                  claim.metric->help};
+  const double failed = claim.left_out[position], overdue = claim.overdue[position];
+  if (failed >= kNotable)
+    reading.caption += fmt::format(", but {} fail", short_figure(MetricUnit::percent, failed));
+  else if (overdue >= kNotable || value != claim.values[position])
+    reading.caption += fmt::format(", {} are overdue", short_figure(MetricUnit::percent, overdue));
+  reading.caption += period;
+  if (reading.ink == picture::Ink::good && claim.is_troubled(time)) reading.ink = picture::Ink::serving;
+  if (std::max(failed, overdue) >= kNotable || (claim.has_failed && time >= claim.end))
+    reading.ink = picture::Ink::refusing;
+  return reading;
 }
 
 }  // namespace orrery::scene

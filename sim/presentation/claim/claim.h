@@ -12,6 +12,7 @@
 #include "core/time.h"
 #include "presentation/picture.h"
 #include "presentation/series.h"
+#include "run/run_finding.h"
 #include "scenario/scenario.h"
 
 namespace orrery::scene {
@@ -23,6 +24,7 @@ struct Claim {
   std::vector<std::optional<double>> values = {};
   std::vector<bool> is_stalled = {};  // by value: it is missing because requests hang or fail
   std::vector<double> left_out = {};  // by value: the share of requests that it omits because they failed
+  std::vector<double> overdue = {};   // by value: the share of overdue requests, among them and those that it covers
   Duration step = Duration::seconds(1);
 
   std::string foil = {};     // the first other variant that `result` names
@@ -34,9 +36,17 @@ struct Claim {
   Instant begin = {}, until = Instant::max();
   bool is_damage = false;  // `metric` is one of damage.h, not that of `figure`; no expectation can name it
   std::optional<gui::ExpectedBound> bound = {};  // of a running total, it includes the total before its window
-  std::vector<Claim> peers = {};                 // the same figure of other nodes, where `result` compares them
+  std::vector<Claim> peers = {};                 // the same figure of other nodes, or the other harms of the findings
   std::vector<Claim> since_fault = {};           // at most one: a success rate over all the time since the first fault
 
+  std::vector<RunFinding> findings = {};
+  bool is_found = false;    // the findings have chosen it, because the scenario names none
+  bool has_failed = false;  // the run's verdict
+
+  // The value as it is shown. Overdue requests count against a share of successes.
+  std::optional<double> shown(std::size_t position) const;
+  // Whether a client is failing or overdue, or data has been damaged.
+  bool is_troubled(Instant time) const;
   std::size_t index_at(Instant time) const;  // of the latest value
   Instant time_of(std::size_t position) const;
 };
@@ -56,8 +66,11 @@ struct Reading {
   std::string value;    // "90%"
   std::string caption;  // "of requests succeed (last 1 s)"
   picture::Ink ink = picture::Ink::quiet;
+  std::string_view help = {};  // the definition of its metric
 };
 Reading reading_at(const Claim& claim, Instant time, bool names_scope = true);
+// The large figure of a run that is shown alone: the most severe harm at that time, or else the claim.
+Reading lead_reading(const Claim& claim, Instant time);
 
 // The lines that the first claim is compared with: those of the other runs, or else its peers. With `by_contrast`, its
 // foil comes first, unless another differs far more, and then those that differ most.

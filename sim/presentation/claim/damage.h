@@ -12,6 +12,7 @@ namespace orrery::scene {
 struct Damage {
   const Metric* metric;
   std::function<std::int64_t(RecordId)> count_at;
+  std::string view = {};  // the group, if the count includes changes that it has missed
 };
 
 // Reads the whole run. The result refers to the system. Its table is in patterns/event_cards.cpp.

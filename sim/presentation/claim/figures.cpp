@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "run/captions.h"
+#include "run/findings_text.h"
 
 namespace orrery::scene {
 
@@ -15,10 +17,7 @@ struct ClaimAt {
   const Claim& claim;
   Instant time;
 
-  std::optional<double> value() const {
-    const std::size_t position = claim.index_at(time);
-    return claim.is_stalled[position] && claim.metric->unit == MetricUnit::percent ? 0.0 : claim.values[position];
-  }
+  std::optional<double> value() const { return claim.shown(claim.index_at(time)); }
 
   bool is_clearly_worse_than(const ClaimAt& other, double factor = 1.2) const {
     constexpr double kClearShare = 0.02;
@@ -30,10 +29,13 @@ struct ClaimAt {
   }
 };
 
-// Without the start-up, in which nothing has a leader or a connection yet.
+// Without the start-up, in which nothing has a leader or a connection yet, unless requests failed in it.
 ClaimAt worst_of(const Claim& claim, Instant until) {
   const double sign = caption_of(*claim.metric).better == Better::higher ? -1 : 1;
-  const Instant from = Instant::at(claim.end.since_start() / 20 + claim.trailing.value_or(Duration()));
+  Instant from = Instant::at(claim.end.since_start() / 20 + claim.trailing.value_or(Duration()));
+  for (const RunFinding& finding : claim.findings)
+    if ((finding.kind == Harm::failed_requests || claim.is_found) && !finding.episodes.empty())
+      from = std::min(from, finding.episodes.front().begin);
   Instant worst = until;
   for (std::size_t i = claim.index_at(from), last = claim.index_at(until); i < last; ++i)
     if (const auto value = ClaimAt{claim, claim.time_of(i)}.value(), known = ClaimAt{claim, worst}.value();
@@ -67,10 +69,10 @@ void rank_against(Figure& figure, const ClaimAt& at, Figure& own, const ClaimAt&
   Ink& ink = figure.reading.ink;
   if (own_at.is_clearly_worse_than(at)) {
     own.reading.ink = Ink::refusing;
-    ink = ink == Ink::refusing ? Ink::quiet : Ink::good;
+    ink = ink == Ink::refusing || at.claim.is_troubled(at.time) ? Ink::quiet : Ink::good;
   } else if (at.is_clearly_worse_than(own_at)) {
     ink = Ink::refusing;
-    if (own.reading.ink != Ink::refusing) own.reading.ink = Ink::good;
+    if (own.reading.ink != Ink::refusing && !own_at.claim.is_troubled(own_at.time)) own.reading.ink = Ink::good;
   } else if (ink != Ink::refusing) {
     ink = Ink::quiet;
   }
@@ -86,11 +88,54 @@ bool differs_more_since_fault(const Claim& own, const Claim& rival, Instant time
   return gap(own.since_fault[0], rival.since_fault[0]) > std::max(kClearShare, 2 * gap(own, rival));
 }
 
+// The totals of the findings. Otherwise a recovery would make a harmful run end looking healthy.
+std::vector<Reading> closing_readings(const Claim& claim) {
+  std::vector<Reading> readings;
+  Harm previous = Harm::none;
+  for (const RunFinding& finding : claim.findings)
+    if ((is_notable(finding) || (readings.empty() && finding.kind == Harm::missed_expectation)) &&
+        std::exchange(previous, finding.kind) != finding.kind)
+      readings.push_back({amount_text(finding), label_text(finding),
+                          claim.has_failed || (finding.kind <= Harm::failed_requests && !finding.is_minor)
+                              ? Ink::refusing
+                              : Ink::slow});
+  return readings;
+}
+
+// What takes the place of the claim, the most severe first. Empty if the claim itself shows the worst.
+std::vector<Reading> harm_readings(const Claim& claim, Instant time) {
+  if (time >= claim.end && (claim.is_found || claim.has_failed)) return closing_readings(claim);
+  if (!claim.is_found) return {};
+  std::vector<Reading> readings;
+  const Claim* worst = nullptr;
+  double lowest = 1;
+  const auto consider = [&](const Claim& line) {
+    const std::optional<double> value = ClaimAt{line, time}.value();
+    if (is_of_data(line.metric->harm) && value > 0 && readings.empty()) readings.push_back(reading_at(line, time));
+    if (line.metric->name != "success_rate" || value.value_or(1) >= lowest) return;
+    worst = &line;
+    lowest = value.value_or(1);
+  };
+  consider(claim);
+  std::ranges::for_each(claim.peers, consider);
+  // A latency says more than the share of requests that are late.
+  if (worst != nullptr && (worst != &claim || !readings.empty()) &&
+      (claim.metric->name != "latency" || worst->scope != claim.scope))
+    readings.push_back(reading_at(*worst, time));
+  return readings;
+}
+
 }  // namespace
+
+Reading lead_reading(const Claim& claim, Instant time) {
+  if (claim.values.empty()) return {};
+  const std::vector<Reading> harms = harm_readings(claim, time);
+  return harms.empty() ? reading_at(claim, time) : harms.front();
+}
 
 std::vector<Figure> figures_of(std::span<const Claim> claims, Instant time, double width, picture::Font font) {
   constexpr std::size_t kFiguresMax = 3;
-  constexpr double kFigureWidthMin = 90, kPeakFactor = 3;
+  constexpr double kFigureWidthMin = 90, kPeakFactor = 3, kCaptionWidthMax = 235;
   const Claim& own = claims.front();
   const bool are_peers = claims.size() == 1;
   const auto name_of = [&](const Claim& claim) { return are_peers ? claim.scope : claim.name; };
@@ -101,7 +146,16 @@ std::vector<Figure> figures_of(std::span<const Claim> claims, Instant time, doub
     figures.push_back(std::move(figure));
     return true;
   };
-  const std::vector<const Claim*> rivals = rivals_of(claims, true);
+  if (are_peers)
+    for (const Reading& harm : harm_readings(own, time)) {
+      const std::string name = picture::clauses_within(harm.caption, kCaptionWidthMax, font);
+      if (!add({name.empty() ? harm.caption : name, harm})) break;
+    }
+  if (figures.size() > 1) figures.front().reading.caption = figures.front().name;
+  if (!figures.empty()) return figures;
+
+  const std::vector<const Claim*> rivals =
+      are_peers && own.is_found ? std::vector<const Claim*>() : rivals_of(claims, true);
   if (!rivals.empty() && differs_more_since_fault(own, *rivals.front(), time)) {
     add({own.name, reading_at(own.since_fault[0], time)});
     for (const Claim* rival : rivals)

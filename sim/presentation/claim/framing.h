@@ -24,8 +24,8 @@ class RivalRun {
       : file_(std::move(file)), name_(std::move(name)), reader_(file_), frames_(file_) {}
 
   const std::string& name() const { return name_; }
-  // The sentences of its headline that `own` lacks.
-  std::string difference_at(Instant time, const std::string& own);
+  // A headline of its conditions that `own` lacks.
+  std::string difference_at(Instant time, const Content& own);
 
  private:
   run_file::RunFile file_;

@@ -110,7 +110,7 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
   if (!claims.empty() && !claims.front().values.empty())
     figures = figures_of(claims, time, width < 600 ? 0 : width * 0.36, small);
   const Reading reading = figures.empty() ? Reading() : figures.front().reading;
-  const std::string help(figures.empty() ? "" : claims.front().metric->help);
+  const std::string help(reading.help);
   HeaderDrawing header(width, headline, extras.run);
   if (!figures.empty()) header.diagram.summary += fmt::format(" {} {}.", reading.value, reading.caption);
   for (std::size_t i = 1; i < figures.size(); ++i)
@@ -131,20 +131,13 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
   constexpr double kInset = 24, kRivalSize = 14, kLastLine = 65, kKeyWidth = 32;
   std::string caption = picture::clauses_within(reading.caption, width * 0.55, small);
   if (caption.empty()) caption = picture::elided(reading.caption, width * 0.55, small);
+  // Figures that measure different things have their captions as their names.
+  if (figures.size() > 1 && figures.front().name == reading.caption) caption.clear();
   const double beside_figures = header.add_figures(figures, width - kInset, small, help) - kInset;
   const double beside_caption = width - 3 * kInset - text_width(caption, small);
   if (!figures.empty())
     header.add_text(caption, {width - kInset, kLastLine}, small, Ink::quiet, picture::Align::right).tip = help;
-  std::string rival = fmt::format("{}: {}", extras.rival, extras.rival_text);
-  // A last sentence that gives a reason outlasts those before it.
-  for (std::size_t last = rival.rfind(". ");
-       last != std::string::npos && last > extras.rival.size() && rival.find(", so ", last) != std::string::npos &&
-       text_width(rival, {kRivalSize}) > 0.97 * (beside_caption - kKeyWidth);
-       last = rival.rfind(". ")) {
-    const std::size_t before = rival.rfind(". ", last - 1),
-                      from = before == std::string::npos ? extras.rival.size() : std::max(before, extras.rival.size());
-    rival.erase(from + 2, last - from);
-  }
+  const std::string rival = fmt::format("{}: {}", extras.rival, extras.rival_text);
   const bool has_rival =
       !extras.rival_text.empty() && !headline.empty() &&
       text_width(rival.substr(0, rival.find(". ")), {kRivalSize}) < 0.97 * (beside_caption - kKeyWidth);

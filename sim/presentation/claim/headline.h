@@ -1,4 +1,4 @@
-// The conditions that come from a run's violations and narration. framing.h declares the headline itself.
+// The conditions that come from a run's findings and narration. framing.h declares the headline itself.
 #pragma once
 
 #include <memory>
@@ -7,7 +7,8 @@
 
 namespace orrery::scene {
 
-// It must follow the patterns' contributors, because it adds only what they leave unsaid.
+// These must follow the patterns' contributors, because they add only what those leave unsaid.
+std::unique_ptr<Contributor> finding_cards(const RunInput& input);
 std::unique_ptr<Contributor> narration_contributor(const RunInput& input);
 
 }  // namespace orrery::scene

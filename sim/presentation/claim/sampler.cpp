@@ -6,6 +6,7 @@
 
 #include "patterns/registry.h"
 #include "run/captions.h"
+#include "run/request_watch.h"
 #include "services/metrics/operation_metrics.h"
 
 namespace orrery::scene {
@@ -21,6 +22,7 @@ void divide_run(Claim& claim, double steps_max) {
   const auto steps = (claim.end.since_start() + claim.step - Duration::nanoseconds(1)) / claim.step;
   claim.values.assign(static_cast<std::size_t>(steps) + 1, std::nullopt);
   claim.left_out.assign(claim.values.size(), 0);
+  claim.overdue.assign(claim.values.size(), 0);
   claim.is_stalled.assign(claim.values.size(), false);
 }
 
@@ -83,7 +85,8 @@ class TrailingSampler final : public Sink {
   void on_batch(const RecordBatch& batch) override {
     for (const Record& record : batch.records) {
       const bool is_own = nodes_.contains(record.node);
-      if (is_own || reads_all_nodes_) records_.push_back(record);
+      if (is_own || reads_all_nodes_ || (is_of_operations() && record.kind == RecordKind::fault_began))
+        records_.push_back(record);
       if (record.kind == RecordKind::fault_began) ++faults_;
       if (record.kind == RecordKind::invoked) ++(is_own ? own_requests_ : other_requests_);
     }
@@ -124,7 +127,10 @@ class TrailingSampler final : public Sink {
 
   void sample_all() {
     query_.window.is_sliding = true;
-    Metrics metrics(info_.nodes.size(), {query_});
+    std::vector<MetricQuery> queries{query_};
+    if (is_of_operations())
+      queries.push_back({find_metric("operations"), {}, query_.nodes, query_.window, query_.system});
+    Metrics metrics(info_.nodes.size(), queries);
     metrics.on_start(info_);
     std::size_t first = 0, fed = 0;
     for (std::size_t i = 0; i < claim_.values.size() && goes_on_(); ++i) {
@@ -132,15 +138,29 @@ class TrailingSampler final : public Sink {
       const Instant begin = std::max(Instant::start(), now - claim_.trailing.value_or(now.since_start()));
       const std::size_t last = now == claim_.end ? records_.size() : count_before(records_, now);
       metrics.on_batch({std::span(records_).subspan(fed, last - fed), {}});
+      const double overdue = is_of_operations() ? count_overdue(std::span(records_).subspan(fed, last - fed), now) : 0;
       fed = last;
       metrics.slide_to(begin);
       metrics.on_finish(now);
       claim_.values[i] = metrics.figure(0);
       claim_.left_out[i] = metrics.left_out(0);
+      if (overdue > 0) claim_.overdue[i] = overdue / (overdue + metrics.figure(1).value_or(0));
       if (!is_of_operations() || claim_.values[i]) continue;
       for (; first < last && records_[first].time < begin; ++first) count_open(records_[first]);
       claim_.is_stalled[i] = is_stalled(std::span(records_).subspan(first, last - first));
     }
+  }
+
+  double count_overdue(std::span<const Record> records, Instant now) {
+    for (const Record& record : records) {
+      if (record.kind != RecordKind::fault_began)
+        watches_[query_.system->group_of(record.node)].follow(record);
+      else
+        for (auto& [group, watch] : watches_) watch.follow(record);
+    }
+    std::int64_t overdue = 0;
+    for (const auto& [group, watch] : watches_) overdue += watch.overdue_at(now);
+    return static_cast<double>(overdue);
   }
 
   void count_open(const Record& record) {
@@ -163,6 +183,7 @@ class TrailingSampler final : public Sink {
   bool reads_all_nodes_ = false, reads_traffic_ = false;
   RunInfo info_;
   std::vector<Record> records_;
+  std::map<const GroupSpec*, RequestWatch> watches_;
   std::int64_t faults_ = 0;
   double own_requests_ = 0, other_requests_ = 0;
   std::map<NodeId, std::int64_t> open_;  // by client: its open operations when the window begins

@@ -119,6 +119,12 @@ class TimelineDrawing {
     std::vector<double> ends(lines.size());
     for (std::size_t i = lines.size(); i-- > 0;) ends[i] = add_line(*lines[i], colour_of(i), i == 0);
     for (const double value : {high_, low_}) add_scale_label(short_figure(own.metric->unit, value), y_of(value));
+    // The large figure may show another harm, so the axis needs a title.
+    if (own.is_found && view_.width >= 600) {
+      const bool has_peers = shows_peers && lines.size() > 1;
+      const std::string unit = own.metric->unit == MetricUnit::percent ? "% " : "";
+      add_scale_label(unit + caption_text(*own.metric, own.figure.statistic, has_peers ? "" : own.scope, false), (kTop + bottom_) / 2 + 4);
+    }
     tag("scale");
     // The labels stand in the order of their lines. A line that has been like this run's lies hidden beneath it.
     constexpr double kAlike = 0.03;
@@ -236,7 +242,7 @@ class TimelineDrawing {
 
   // At the right edge, until the playhead needs that room.
   void add_scale_label(const std::string& text, double y) {
-    const bool is_right = x_of(view_.time) < view_.width - 70;
+    const bool is_right = x_of(view_.time) < view_.width - std::max(70.0, picture::text_width(text) + 10);
     add_label(text, {is_right ? view_.width - picture::text_width(text) : 3, y}, {Ink::quiet}, {}, 0.85);
   }
 
@@ -264,17 +270,13 @@ class TimelineDrawing {
   }
 
   // A share of successes falls to zero while requests hang.
-  static std::optional<double> plotted_value(const Claim& claim, std::size_t i) {
-    return claim.is_stalled[i] && claim.metric->unit == MetricUnit::percent ? 0.0 : claim.values[i];
-  }
-
   // From the whole span, so that the scale stays still during playback.
   void choose_scale(const std::vector<const Claim*>& lines) {
     const Claim& own = *lines.front();
     double least = 1, most = 0;
     for (const Claim* claim : lines)
       for (std::size_t i = claim->index_at(view_.span.from), last = claim->index_at(view_.span.to()); i <= last; ++i)
-        if (const auto value = plotted_value(*claim, i)) {
+        if (const auto value = claim->shown(i)) {
           least = std::min(least, *value);
           most = std::max(most, *value);
         }
@@ -314,7 +316,7 @@ class TimelineDrawing {
       tag("line");
     };
     for (std::size_t i = claim.index_at(view_.span.from), last = claim.index_at(until); i <= last; ++i) {
-      if (const auto value = plotted_value(claim, i)) {
+      if (const auto value = claim.shown(i)) {
         extend({x_of(claim.time_of(i)), y_of(*value)});
       } else if (!points.empty() && x_of(claim.time_of(i)) > points.back().x + 8) {  // a narrower gap is bridged
         end_at(claim.time_of(i));
@@ -336,11 +338,13 @@ class TimelineDrawing {
   }
 
   void add_bound(const gui::ExpectedBound& bound, const Claim& claim) {
-    const Colour colour{Ink::good};
+    const bool is_missed = bound.verdict == Verdict::failed && view_.time >= bound.to;
+    const Colour colour{is_missed ? Ink::refusing : Ink::quiet};
     // It holds for its whole window, not for each value of the line.
-    const std::string prefix = bound.from > Instant::start() || bound.to < claim.end ? "expected for this span: "
-                               : claim.trailing                                      ? "expected overall: "
-                                                                                     : "expected: ";
+    const std::string prefix = is_missed                                               ? "missed the expectation: "
+                               : bound.from > Instant::start() || bound.to < claim.end ? "expected for this span: "
+                               : claim.trailing                                        ? "expected overall: "
+                                                                                       : "expected: ";
     const double limit = bound.bound.value_or(0), left = x_of(bound.from), right = x_of(bound.to), y = y_of(limit);
     if (right <= left || bound.from > view_.seen || limit < low_ || limit > high_ * (1 + 1e-9)) return;
     if (!add_plot_label(prefix + (bound.figure == "at least 100%" ? "100%" : bound.figure),

@@ -28,6 +28,7 @@ std::vector<std::unique_ptr<Contributor>> pattern_contributors([[maybe_unused]] 
   all.push_back(setting_cards(input));
   all.push_back(request_path(input));
   std::erase(all, nullptr);
+  all.push_back(finding_cards(input));
   all.push_back(narration_contributor(input));
   return all;
 }

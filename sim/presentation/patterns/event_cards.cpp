@@ -44,14 +44,13 @@ class EventCards final : public Contributor {
     if (feed_) feed_->read_all([&](const run_file::Event& event) { follow(event.record); });
     if (input_.file.completeness() != run_file::Completeness::complete || std::exchange(is_complete_, true)) return;
     for (TopicModel& topic : topics_) topic.find_lost(input_.file.last(), input_.file.reached());
-    if (const std::optional<RunResult> result = input_.file.result()) read_losses(result->data);
   }
 
   void add(const run_file::Frame& frame, Content& content) override {
     constexpr std::size_t kRecentSamples = picture::diagrams::SamplePoints::kCount / 12;
     const auto sample = static_cast<std::size_t>(frame.time.since_start() / samples_.interval());
-    const CardWriter out{input_,  frame,       content,
-                         losses_, frame.event, samples_.before(sample - std::min(sample, kRecentSamples))};
+    const CardWriter out{input_, frame, content, frame.event,
+                         samples_.before(sample - std::min(sample, kRecentSamples))};
     for (const ProjectionModel& model : projections_)
       if (is_view(*model.group().kind)) add_projection_cards(out, model);
     for (const ProjectionModel& model : projections_)
@@ -59,55 +58,14 @@ class EventCards final : public Contributor {
     for (const LogModel& model : logs_) add_log_cards(out, model);
     for (const TopicModel& model : topics_) add_consumer_cards(out, model);
     for (const TopicModel& model : topics_) add_broker_cards(out, model);
-    for (const auto& [place, loss] : losses_by_group_)
-      if (const GroupSpec* group = input_.system.find(place); group != nullptr && loss.since <= frame.event)
-        mark_loss(out, *group, loss);
   }
 
  private:
-  struct GroupLoss {
-    RecordId since{};
-    NodeId node = kNoNode;  // that caused the first
-    std::int64_t count = 0;
-  };
-
   void follow(const Record& record) {
     samples_.add(record);
     for (LogModel& model : logs_) model.follow(record);
     for (ProjectionModel& model : projections_) model.follow(record);
     for (TopicModel& model : topics_) model.follow(record);
-  }
-
-  // Where the ledger names only the operation and not the event that lost it, the loss is known from the end on.
-  void read_losses(const DataReport& report) {
-    for (const DataAccount& account : report.accounts)
-      for (const DataIncident& incident : account.losses) {
-        if (incident.place != account.group) continue;
-        losses_.push_back(incident);
-        GroupLoss& loss = losses_by_group_.try_emplace(incident.place, GroupLoss{input_.file.last()}).first->second;
-        loss.count += incident.count;
-        const std::optional<run_file::Event> act = input_.file.event(incident.record);
-        if (act && act->record.id < loss.since && act->record.kind != RecordKind::ok &&
-            act->record.kind != RecordKind::invoked)
-          loss = {act->record.id, act->record.node, loss.count};
-      }
-  }
-
-  // The count is that of the whole run, so it appears only at the end.
-  void mark_loss(const CardWriter& out, const GroupSpec& group, const GroupLoss& loss) const {
-    const auto reports_it = [&](const Condition& one) { return one.rank == Rank::loss && one.group == group.name; };
-    if (std::ranges::any_of(out.content.conditions, reports_it)) return;
-    const GroupSpec* source = group.linked(LinkType::reads);
-    const std::string noun = source == nullptr ? "acknowledged write" : is_broker(*source->kind) ? "message" : "event";
-    const std::string what = out.now == input_.file.last() ? counted(loss.count, noun) : noun + "s";
-    // The metrics count a consumer's loss only once it reads on.
-    const bool is_ahead = source != nullptr && !out.is_up(group.nodes) && out.now < input_.file.last();
-    const bool is_member = std::ranges::binary_search(group.nodes, loss.node);
-    out.show(group, [&](Nodes nodes, Card&) {
-      if (is_member && !std::ranges::binary_search(nodes, loss.node)) return Parts{};
-      return Parts{{.label = {is_ahead ? "will miss " + what : what + " lost", Ink::refusing}}};
-    });
-    out.say_lost(group, fmt::format("{} {} {}", group.name, is_ahead ? "will miss" : "has lost", what));
   }
 
   const RunInput input_;
@@ -117,8 +75,6 @@ class EventCards final : public Contributor {
   std::deque<ProjectionModel> projections_;
   std::deque<TopicModel> topics_;
   bool is_complete_ = false;
-  std::vector<DataIncident> losses_;
-  std::map<std::string, GroupLoss> losses_by_group_;
 };
 
 }  // namespace
@@ -167,16 +123,6 @@ void CardWriter::name_link(const GroupSpec& from, const GroupSpec& to, std::stri
 
 void CardWriter::say(Rank rank, const GroupSpec& group, std::string text) const {
   content.conditions.push_back({rank, std::move(text), group.name});
-}
-
-void CardWriter::say_lost(const GroupSpec& group, const std::string& text) const {
-  const auto loss = std::ranges::find(losses, group.name, &DataIncident::place);
-  // The sentence without the setting's name and without advice.
-  std::string cause =
-      loss == losses.end() ? "" : loss->setting.substr(0, std::min(loss->setting.find(" ("), loss->setting.find(';')));
-  if (cause.starts_with(group.name + " ")) cause.replace(0, group.name.size(), "it");
-  if (cause.find("loses its disk") != std::string::npos) cause = "a disk was lost";
-  say(Rank::loss, group, cause.empty() ? text : fmt::format("{}, because {}", text, cause));
 }
 
 Part count_part(std::int64_t count, std::string_view noun, std::string_view rest, Ink ink) {
@@ -238,7 +184,7 @@ std::vector<Damage> damage_of(const run_file::RunFile& file, const SystemGraph& 
                        most = std::max(most, progress.missed + progress.repeated + progress.late);
                      }
                      return most;
-                   }});
+                   }, group.name});
   }
   return all;
 }

@@ -27,7 +27,6 @@ struct CardWriter {
   const RunInput& run;
   const run_file::Frame& frame;
   Content& content;
-  std::span<const DataIncident> losses;  // that the ledger found in the whole run; none while it is being recorded
   RecordId now = frame.event;
   RecordId earlier = {};  // events after this one are recent
 
@@ -47,8 +46,6 @@ struct CardWriter {
   // Labels a healthy line with what it carries. Its rate would count fetches, which carry any number of events.
   void name_link(const GroupSpec& from, const GroupSpec& to, std::string label) const;
   void say(Rank rank, const GroupSpec& group, std::string text) const;
-  // Adds the setting that the ledger holds responsible, if any.
-  void say_lost(const GroupSpec& group, const std::string& text) const;
 };
 
 // "3 events parked"; without content if the count is 0. The noun may be empty.
@@ -63,7 +60,6 @@ void add_projection_cards(const CardWriter& out, const picture::diagrams::Projec
 void add_broker_cards(const CardWriter& out, const picture::diagrams::TopicModel& model);
 void add_consumer_cards(const CardWriter& out, const picture::diagrams::TopicModel& model);
 
-// It also marks the losses that only the ledger knows, in any kind of store, so it comes last.
 std::unique_ptr<Contributor> make_contributor(const RunInput& input);
 
 }  // namespace orrery::scene::events

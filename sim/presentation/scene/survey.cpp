@@ -176,7 +176,7 @@ Survey survey_of(const Scenario& scenario) {
   Content& sample = survey.samples.emplace_back(Content{.nodes = std::vector<Card>(scenario.placements.size())});
   for (const Fault& fault : scenario.faults) {
     const auto* target = std::get_if<Selector>(&fault.target);
-    if (target == nullptr) continue;
+    if (target == nullptr || !fault.is_enabled) continue;
     const auto hit = std::ranges::find_if(
         scenario.placements, [&](const Scenario::Placement& node) { return target->can_mean(node.node, node.group); });
     if (hit != scenario.placements.end()) sample.nodes[hit - scenario.placements.begin()].state.ink = Ink::refusing;

@@ -1,0 +1,104 @@
+// Shows a run's findings on the cards and in the headline. Their amounts are those of the whole run, so they appear
+// only at its end.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "presentation/claim/headline.h"
+#include "presentation/text_metrics.h"
+#include "run/findings_text.h"
+
+namespace orrery::scene {
+
+namespace {
+
+class FindingCards final : public Contributor {
+ public:
+  explicit FindingCards(const RunInput& input) : input_(input) {}
+
+  void refresh() override {
+    const std::optional<RunResult> result = input_.file.result();
+    if (!result || !input_.scenario.result.texts.empty()) return;
+    closing_ = summary_text(result->findings);
+    const auto is_rate = [](const MetricFinding& one) { return one.name == "success_rate"; };
+    const auto is_flawed = [&](const MetricFinding& one) { return is_rate(one) && one.figure != 1.0; };
+    if (std::ranges::any_of(result->metrics, is_rate) && std::ranges::none_of(result->metrics, is_flawed))
+      all_clear_ =
+          result->data.acknowledged > 0 ? "No request has failed and no write is lost" : "No request has failed";
+  }
+
+  void add(const run_file::Frame& frame, Content& content) override {
+    const std::span<const RunFinding> findings = input_.marks.findings();
+    const bool is_over = frame.time >= input_.file.reached();
+    for (const RunFinding& finding : findings) {
+      const bool has_begun = is_over || (!finding.episodes.empty() && finding.episodes.front().begin <= frame.time);
+      if (is_of_data(finding.kind) && !finding.is_minor) add_damage(finding, has_begun, is_over, content);
+      // Nothing has been averted while a client waits or fails.
+      if (is_of_requests(finding.kind) && !finding.is_minor && has_begun && !has_own_claim(input_.scenario))
+        std::erase_if(content.conditions, [](const Condition& one) { return one.rank == Rank::averted; });
+    }
+    for (const RunFinding& finding : findings)
+      if (finding.kind == Harm::violation && finding.record <= frame.event && !finding.episodes.empty() &&
+          finding.episodes.front().begin <= frame.time &&
+          std::ranges::count(content.conditions, Rank::loss, &Condition::rank) == 0)
+        content.conditions.push_back({Rank::loss, violation_text(finding), {}, true});
+    if (!is_over) return;
+    content.closing = closing_;
+    if (closing_.empty() && !all_clear_.empty()) content.conditions.push_back({Rank::steady, all_clear_});
+  }
+
+ private:
+  using Rank = Condition::Rank;
+
+  // A name of one word is the standard term, and says more than the example.
+  static std::string violation_text(const RunFinding& finding) {
+    constexpr double kWidthMax = 720;
+    const std::string time = when_text(finding.episodes.front().begin);
+    std::string example = picture::clauses_within(finding.example.substr(0, finding.example.find('\n')), kWidthMax);
+    std::erase(example, '`');
+    if (finding.evidence.find('-') == std::string::npos || example.empty())
+      return fmt::format("{} was violated at {}", finding.evidence, time);
+    return fmt::format("Violation at {}: {}", time, example);
+  }
+
+  // A pattern's own account of the damage is more specific, and has the present count as far as it can tell.
+  void add_damage(const RunFinding& finding, bool has_begun, bool is_over, Content& content) const {
+    const GroupSpec* group = input_.system.find(finding.subject);
+    const auto told = std::ranges::find_if(content.conditions, [&](const Condition& one) {
+      return one.rank == Rank::loss && one.group == finding.subject;
+    });
+    const bool is_told = told != content.conditions.end();
+    if (is_told && is_over && finding.kind == Harm::lost_data && finding.series.empty())
+      told->text = harm_text(finding);
+    if (group == nullptr || !(is_told || has_begun)) return;
+    if (!finding.risk.empty() && std::ranges::count(content.conditions, Rank::choice, &Condition::rank) == 0)
+      content.conditions.push_back({Rank::choice, finding.blamed + " " + finding.risk, finding.blamed});
+    if (is_told) return;
+    const auto text_of = [&](const RunFinding& one) { return is_over ? harm_text(one) : label_text(one); };
+    const std::string since =
+        is_over || finding.resolution > Duration() ? "" : ", first at " + when_text(finding.episodes.front().begin);
+    content.conditions.push_back({Rank::loss, text_of(finding) + since, finding.subject, !since.empty()});
+
+    RunFinding unnamed = finding;
+    unnamed.subject.clear();
+    const auto mark = [&](Card& card) {
+      card.parts.insert(card.parts.begin(), {.label = {text_of(unnamed), Ink::refusing}});
+    };
+    if (group->nodes.size() > 1) {
+      mark(content.groups[group->name]);
+      unnamed.subject = "the group";
+    }
+    const std::optional<run_file::Event> first = input_.file.event(finding.record);
+    const bool is_member = first && std::ranges::binary_search(group->nodes, first->record.node);
+    mark(content.nodes[index(is_member ? first->record.node : group->nodes.front())]);
+  }
+
+  const RunInput input_;
+  std::string closing_, all_clear_;  // of a scenario without a `result`
+};
+
+}  // namespace
+
+std::unique_ptr<Contributor> finding_cards(const RunInput& input) { return std::make_unique<FindingCards>(input); }
+
+}  // namespace orrery::scene

@@ -1,0 +1,7 @@
+add_executable(orrery_headlines headlines.cpp)
+target_link_libraries(orrery_headlines PRIVATE orrery_presentation)
+orrery_compile(orrery_headlines test)
+
+orrery_python_test("findings: headlines" headlines_test.py
+  ENVIRONMENT ORRERY_HEADLINES=$<TARGET_FILE:orrery_headlines> ORRERY_SWEEP_RUNNER=$<TARGET_FILE:orrery_sweep>)
+orrery_tests_need(orrery_headlines orrery_sweep)

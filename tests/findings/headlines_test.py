@@ -1,0 +1,186 @@
+"""Findings and the scene's header, against the table of operations and against runs that end at that instant.
+
+ORRERY_SYSTEMS=FIRST..LAST chooses the seeds of the random systems.
+"""
+import json
+import os
+import random
+import re
+import statistics
+import subprocess
+import sys
+from collections import Counter, namedtuple
+from pathlib import Path
+
+import suite
+from harness import ProgramTest
+
+HERE = Path(__file__).resolve().parent
+sys.path.insert(0, str(HERE.parent / "hostile" / "sweep"))
+from configuration import Configuration  # noqa: E402
+from registry import Registry  # noqa: E402
+from runner import Runner, scenario_text  # noqa: E402
+
+MS, SECOND, END = 10**6, 10**9, 10**9
+Request = namedtuple("Request", "group name began ended is_ok")
+NAME, COUNT = r"(?P<group>[\w-]+)", r"(?P<count>\d[\d,]*)"
+# The counts of harm that a headline can give, and the metrics of which one must agree.
+COUNTS = {
+    rf"{COUNT} (acknowledged )?(write|commit)s? lost by {NAME}": ["data_lost"],
+    rf"{COUNT} messages? for {NAME} lost": ["data_lost"],
+    rf"{NAME} has (lost|missed) {COUNT} ": ["data_lost", "lost_messages"],
+    rf"{COUNT} (side effects? repeated|\w+ (applied|processed) again) by {NAME}": ["data_duplicated"],
+    rf"{NAME} has (processed|handled) {COUNT} (duplicate|events? again)": ["handled_again", "events_handled_again"],
+    rf"{COUNT} keys? left with a wrong value in {NAME}": ["data_differing"],
+}
+
+
+def numbers(text):
+    return set(re.findall(r"(?<![\w.,-])\d+(?:[.,]\d+)*", text))
+
+
+class HeadlinesTest(ProgramTest):
+    def record(self, file, *options, trace="run.orrery"):
+        (self.folder / trace).unlink(missing_ok=True)
+        return self.json("run", file, "--trace", trace, *options, codes=(0, 1, 4))["runs"][0]
+
+    def headers(self, *times, trace="run.orrery"):
+        lines = subprocess.check_output([os.environ["ORRERY_HEADLINES"], self.folder / trace, *map(str, times)])
+        return [json.loads(line) for line in lines.splitlines()]
+
+    def watch(self, name, *times):
+        self.result = self.record(HERE / "systems" / f"{name}.yaml")
+        return [dict(header["figures"][0], **header) for header in self.headers(*times)]
+
+    def requests(self, result):
+        clients = {one.get("of") for one in result["metrics"] if one["name"] == "success_rate"}
+        rows = self.sql("run.orrery", """SELECT n."group", o.name, began, began + took, outcome = 'ok'
+            FROM operations o JOIN nodes n ON n.id = o.node JOIN events e ON e.id = o.ended
+            JOIN kinds kind ON kind.id = e.kind WHERE kind.text != 'crashed'""")
+        return [Request(*row) for row in rows if row[0] in clients]
+
+    def test_a_failed_run_ends_red_with_its_harm_duration_and_occasion(self):
+        middle, end = self.watch("checkout", 15000, END)
+        self.assertIn("ide effects repeated by psp", middle["headline"])
+        self.assertRegex(end["headline"], r"^50 side effects repeated by psp from .* following the slowdown of psp\. "
+                                          r"\d+ of [\d,]+ requests from web failed from 11\.\d s to 18\.\d s")
+        self.assertTrue(all(figure["red"] for figure in end["figures"]))
+
+    def test_a_count_is_that_of_the_moment(self):
+        early, end = self.watch("refunds", 3000, END)
+        self.assertEqual((early["value"], end["value"]), ("8", "100"))
+        self.assertNotIn("100", early["headline"])
+
+    def test_calls_between_services_are_not_requests(self):
+        for name, time in (("mailer", 8000), ("optional-call", 6000)):
+            now, end = self.watch(name, time, END)
+            self.assertNotRegex(f"{now['value']} {now['caption']}", r"^\d\d?% of requests")
+            self.assertEqual(self.result["findings"][0]["kind"], "lost_data")
+            self.assertTrue(end["red"] and not now["green"])
+        system = (HERE / "systems" / "optional-call.yaml").read_text().split("expect:")[0]
+        result = self.record(self.write("all.yaml", system + "expect: [{ metric: success_rate, is: 100% }]"))
+        self.assertEqual(result["expectations"][0]["verdict"], "held")
+
+    def test_the_worst_client_is_named(self):
+        early, cut_off, healed, end = self.watch("regions", 2600, 14000, 29000, END)
+        self.assertNotIn("still succeed", early["headline"])
+        self.assertEqual(cut_off["value"], "0%")
+        self.assertIn("eu-users", cut_off["caption"])
+        self.assertEqual((healed["figures"][1]["name"], healed["figures"][1]["value"]), ("at worst", "0%"))
+        self.assertRegex(end["headline"], "eu-users failed.*following the partition.*us-users failed.*start-up")
+
+    @suite.long
+    def test_a_stall_counts_before_its_requests_time_out(self):
+        stalled, end = self.watch("telemetry", 12500, END)
+        self.assertTrue(stalled["red"])
+        self.assertIn("devices", stalled["caption"])
+        self.assertRegex(end["headline"], "requests from devices failed.*crash of kafka-2")
+
+    def check_counts(self, headline, result):
+        figures = {(one.get("of"), one["name"]): one["figure"] for one in result["metrics"]}
+        for account in result["data"]["accounts"]:
+            figures[account["group"], "data_duplicated"] = account["duplicated"]
+        for pattern, metrics in COUNTS.items():
+            for match in re.finditer(pattern, headline):
+                known = [figures[match["group"], name] for name in metrics if (match["group"], name) in figures]
+                if known:
+                    self.assertIn(int(match["count"].replace(",", "")), known, headline)
+                    self.checked["counts of damage"] += 1
+
+    def check_figure(self, figure, time, requests):
+        if figure["green"]:
+            self.checked["green figures"] += 1
+            self.assertFalse([one for one in requests if not one.is_ok and time - SECOND < one.ended <= time])
+            for one in requests:
+                if one.began + 100 * MS < time < one.ended:
+                    earlier = [other.ended - other.began for other in requests
+                               if other[:2] == one[:2] and other.is_ok and other.ended < one.began]
+                    self.assertFalse(len(earlier) > 10 and time - one.began > 20 * statistics.median(earlier), one)
+        match = re.fullmatch(r"of requests(?: from (\S+))? succeed(, .* overdue)? \(last (\d+) s\)", figure["caption"])
+        recent = match and [one.is_ok for one in requests
+                            if match[1] in (None, one.group) and time - int(match[3]) * SECOND <= one.ended < time]
+        if recent:
+            self.checked["success rates"] += 1
+            excess = float(figure["value"][:-1]) - 100 * statistics.mean(recent)
+            self.assertLessEqual(excess if match[2] else abs(excess), 0.51, figure)
+
+    def check_end(self, end, result, requests):
+        self.check_counts(end["headline"], result)
+        failed = {one["subject"]: one for one in result["findings"] if one["evidence"] == "success_rate"}
+        self.assertEqual({group: one["amount"] for group, one in failed.items()},
+                         Counter(one.group for one in requests if not one.is_ok))
+        for group, finding in failed.items():
+            times = [one.ended for one in requests if one.group == group and not one.is_ok]
+            self.assertEqual(finding["total"], sum(one.group == group for one in requests))
+            for episode in finding["episodes"]:
+                within = [time for time in times if episode["begin_ns"] <= time <= episode["last_ns"]]
+                self.assertEqual((min(within), max(within), len(within)),
+                                 (episode["begin_ns"], episode["last_ns"], episode["amount"]))
+                self.checked["episodes"] += 1
+        has_loss = any(account["lost"] for account in result["data"]["accounts"])
+        if has_loss:
+            self.assertRegex(end["headline"], "lost|deleted|ignored")
+        if any(account["duplicated"] for account in result["data"]["accounts"]):
+            self.assertRegex(end["headline"], "again|repeated")
+        if result["verdict"] == "failed" or has_loss or any(not one.is_ok and one.ended > SECOND for one in requests):
+            self.assertTrue(end["figures"][0]["red"], end)
+
+    def check_system(self, file, seed):
+        result = self.record(file, "--seed", seed)
+        requests = self.requests(result)
+        draw = random.Random(seed)
+        times = [200 * draw.randrange(low, high) for low, high in ((5, 20), (20, 40), (40, 60))]
+        *headers, end = self.headers(*times, END)
+        self.check_end(end, result, requests)
+        for time, header in zip(times, headers):
+            self.check_figure(header["figures"][0], time * MS, requests)
+            if not numbers(header["headline"]):
+                continue
+            # A frame includes the events of its instant, and a run excludes those of its end.
+            until = self.record(file, "--seed", seed, "--until", f"{time * MS + 1}ns", trace="until.orrery")
+            self.check_counts(header["headline"], until)
+            known = " ".join(self.headers(time, trace="until.orrery")[0]["conditions"] +
+                             [one["text"] for one in until["findings"]] +
+                             [f"{when // (100 * MS) / 10:g} {when // (10 * MS) / 100:g} {text}"
+                              for when, text in self.sql("until.orrery", "SELECT time, text FROM notes")[-20:]])
+            self.assertLessEqual(numbers(header["headline"]), numbers(known), (time, header["headline"], known))
+            self.checked["headlines with numbers"] += 1
+
+    @suite.sampled
+    def test_random_systems(self):
+        first, last = map(int, os.environ.get("ORRERY_SYSTEMS", "1..30").split(".."))
+        runner = Runner(os.environ["ORRERY_SWEEP_RUNNER"])
+        self.addCleanup(runner.close)
+        registry = Registry(os.environ["ORRERY_PROGRAM"], runner)
+        self.checked = Counter()
+        for seed in suite.sample(range(first, last + 1), 10):
+            configuration = Configuration(registry, seed)
+            configuration.settle(runner, run=False)
+            with self.subTest(seed=seed):
+                self.check_system(self.write("system.yaml", scenario_text(configuration.scenario)), seed)
+        print(dict(self.checked))
+        self.assertTrue(self.checked["success rates"] and self.checked["episodes"])
+
+
+if __name__ == "__main__":
+    suite.main()
