@@ -28,7 +28,11 @@ std::string ExpectationList::summary() const {
   switch (whole->verdict.value_or(Verdict::undecided)) {
     case Verdict::failed: return partly("✗", Verdict::failed, "failed");
     case Verdict::undecided: return partly("?", Verdict::undecided, "undecided");
-    case Verdict::held: return lines.empty() ? "○ no expectation" : fmt::format("✓ {} held", lines.size());
+    case Verdict::held:
+      if (!warning.empty())
+        return checksNothing ? "⚠ " + warning : fmt::format("⚠ {} held, but {}", lines.size(), warning);
+      if (checksNothing && !lines.empty()) return "○ nothing checked";
+      return lines.empty() ? "○ no expectation" : fmt::format("✓ {} held", lines.size());
   }
   return {};
 }
@@ -41,22 +45,24 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
   } catch (const SqliteError&) {
     // What cannot be read is told by the session; here it is as if there were no result.
   }
+  const FaultNames faults = scenario ? FaultNames({&*scenario, 1}) : FaultNames();
   if (result) {
+    list.findings = listed_findings(*result, faults);
     for (const ExpectationFinding& one : result->expectations)
       list.lines.push_back({one.finding.verdict, one.claim, one.finding.figure});
     list.whole = {verdict_of(*result), "Overall result",
                   fmt::format("{} events, fingerprint {}", result->records, result->fingerprint.substr(0, 12))};
-    if (list.whole->verdict == Verdict::held && (expects_nothing(*result) || has_idle_nemesis(*result)))
+    if (list.whole->verdict == Verdict::held) {
       list.whole->claim += ": " + held_text({&*result, 1});
+      list.warning = data_warning(*result);
+      list.checksNothing = expects_nothing(*result);
+    }
   } else if (scenario) {
     for (const Expectation& one : scenario->expectations)
       if (one.variant.empty() || one.variant == session.file().head().variant)
         list.lines.push_back({std::nullopt, claim_text(one), bounds_text(one)});
   }
-  if (scenario) {
-    const FaultNames faults({&*scenario, 1});
-    for (auto& line : list.lines) line.claim = faults.claim(line.claim);
-  }
+  for (auto& line : list.lines) line.claim = faults.claim(line.claim);
   return list;
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "presentation/finding_list.h"
 #include "run/verdict.h"
 #include "scenario/scenario.h"
 
@@ -20,6 +21,9 @@ struct ExpectationLine {
 struct ExpectationList {
   std::vector<ExpectationLine> lines;
   std::optional<ExpectationLine> whole = {};  // of the run; nothing while it goes on
+  std::vector<ListedFinding> findings = {};
+  std::string warning = {};  // about data, in a run that held
+  bool checksNothing = false;
 
   std::size_t count(Verdict verdict) const;
   // "✗ 1 of 4 failed", "✓ 4 held", "○ 4 to be seen".

@@ -34,6 +34,11 @@ class Branches final : public QAbstractItemModel {
   int branchOff(int from, const RunOrder& order, const QString& name, std::optional<Instant> at,
                 std::optional<int> document = {});
 
+  // A branch that is run only to be compared, and is not to replace the one that is shown.
+  void setAside(int branch) { all_[static_cast<std::size_t>(branch)]->isAside = true; }
+  bool isAside(int branch) const { return one(branch).isAside; }
+
+  const QString& program() const { return program_; }
   int count() const { return static_cast<int>(all_.size()); }
   const RunOrder& order(int branch) const { return one(branch).order; }
   const QString& name(int branch) const { return one(branch).name; }
@@ -79,6 +84,7 @@ class Branches final : public QAbstractItemModel {
     QString why;  // of failed
     std::optional<Instant> at;
     int document = newDocument();
+    bool isAside = false;
     std::unique_ptr<ReproductionCheck> check;  // of a stored run, from its first branch on
   };
 

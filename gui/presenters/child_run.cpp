@@ -36,6 +36,14 @@ RunOrder firstOrderOf(const QString& scenario) {
   return {scenario, loaded ? loaded->seed : 1, {}, {}};
 }
 
+QStringList scenarioOptions(const RunOrder& order) {
+  QStringList options;
+  if (!order.variant.isEmpty()) options << QStringLiteral("--variant") << order.variant;
+  for (const QString& change : order.set) options << QStringLiteral("--set") << change;
+  if (!order.draft.isEmpty()) options << QStringLiteral("--as") << order.scenario;
+  return options;
+}
+
 ChildRun::ChildRun(const QString& program, RunOrder order, QObject* parent)
     : QObject(parent), order_(std::move(order)), process_(program) {
   connect(&process_, &ChildCommand::finished, this, &ChildRun::end);
@@ -66,11 +74,8 @@ void ChildRun::start(bool mayAsk) {
                         QStringLiteral("--trace"),
                         path()};
   if (isStored) arguments << QStringLiteral("--level=") + order_.level;
-  if (!order_.variant.isEmpty()) arguments << QStringLiteral("--variant") << order_.variant;
-  for (const QString& change : order_.set) arguments << QStringLiteral("--set") << change;
-  if (isDraft) arguments << QStringLiteral("--as") << order_.scenario;
   poll_.start(kPollMs);
-  process_.start(arguments + programs, order_.draft.toUtf8());
+  process_.start(arguments + scenarioOptions(order_) + programs, order_.draft.toUtf8());
 }
 
 void ChildRun::cancel() {

@@ -36,6 +36,8 @@ struct RunOrder {
 RunOrder orderOf(const run_file::Head& head);
 // A scenario as it stands, with its own seed.
 RunOrder firstOrderOf(const QString& scenario);
+// --variant, --set and, for a draft, --as.
+QStringList scenarioOptions(const RunOrder& order);
 
 class ChildRun final : public QObject {
   Q_OBJECT

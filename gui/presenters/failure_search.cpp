@@ -43,6 +43,8 @@ SearchOutcome outcomeOf(const QJsonObject& report, const QString& scenario) {
   outcome.runs = variant[u"runs"].toInt() - variant[u"aborted_runs"].toInt();
   for (const auto& name : variant[u"never_exercised"].toArray()) outcome.unexercised << name.toString();
   outcome.whyNoRecovery = variant[u"recovery_not_checked_because"].toString();
+  outcome.hasInvariants = !variant[u"invariants"].toArray().isEmpty();
+  outcome.whyNoEvidence = variant[u"no_evidence_because"].toString();
   if (!findings.isEmpty())
     outcome.error =
         QObject::tr("A run failed, but not again as a scenario file: %1").arg(findings[0][u"text"].toString());
@@ -65,10 +67,8 @@ void FailureSearch::start(const RunOrder& order, int firstSeed, int runs, bool c
                               .arg(firstSeed)
                               .arg(runs)
                               .split(QLatin1Char(' '));
-  arguments << QStringLiteral("--as") << order.scenario << QStringLiteral("--out") << folder_.path();
+  arguments << scenarioOptions(order) << QStringLiteral("--out") << folder_.path();
   if (checksExpectations) arguments << QStringLiteral("--expectations");
-  if (!order.variant.isEmpty()) arguments << QStringLiteral("--variant") << order.variant;
-  for (const QString& change : order.set) arguments << QStringLiteral("--set") << change;
   process_.start(arguments + ProgramChoices::instance().argumentsFor(order), order.draft.toUtf8());
 }
 

@@ -25,6 +25,8 @@ struct SearchOutcome {
   QStringList unexercised = {};  // invariants
   QString whyNoRecovery = {};    // why recovery was not checked; empty: it was
   QString error = {};            // empty: the search ran to its end
+  QString whyNoEvidence = {};    // why the runs prove nothing; empty: they do
+  bool hasInvariants = false;
 };
 
 class FailureSearch final : public QObject {

@@ -18,9 +18,7 @@ ReproductionCheck::ReproductionCheck(const QString& program, const QString& runF
   const RunOrder order = orderOf(file->head());
   QStringList arguments{QStringLiteral("run"), QStringLiteral("--json"), QStringLiteral("--seed=%1").arg(order.seed),
                         QStringLiteral("--until=%1ns").arg(file->reached().nanoseconds())};
-  if (!order.variant.isEmpty()) arguments << QStringLiteral("--variant") << order.variant;
-  for (const QString& change : order.set) arguments << QStringLiteral("--set") << change;
-  arguments << order.scenario << ProgramChoices::instance().argumentsFor(order, false);
+  arguments << scenarioOptions(order) << order.scenario << ProgramChoices::instance().argumentsFor(order, false);
   if (const auto result = file->result(); result && ProgramChoices::instance().differFrom(result->programs)) {
     warning_ = QObject::tr(
         "The stored run was recorded with another version of the program. Branches may differ from it before they "

@@ -33,7 +33,10 @@ tl::expected<Scenario, Diagnostics> load(const Json& request) {
   for (const YamlNode* variant : items_at(root, "variants"))
     if (const std::string id = text_at(*variant, "id"); chosen.empty() || id == request.value("variant", ""))
       chosen = id;
-  return load_scenario_text(text, {chosen, {}, true});
+  LoadOptions options{chosen, {}, true};
+  for (const Json& one : request.value("overrides", Json::array()))
+    options.overrides.emplace_back(one.at("path").get<std::string>(), one.at("value").get<std::string>());
+  return load_scenario_text(text, options);
 }
 
 Json problems_json(const Diagnostics& diagnostics) {

@@ -32,13 +32,17 @@ Json without_failure(const fuzz::VariantReport& report) {
   Json notes = Json::array();
   if (const std::string why = report.why_no_evidence(); !why.empty())
     notes.push_back("This proves nothing: " + why + ".");
+  else if (report.invariants.empty() && !report.checks_expectations)
+    notes.push_back(
+        "This system has no invariants, so the search checked only that it recovers. Failed requests count only if an "
+        "expectation limits them.");
+  const std::string headline = notes.empty() ? "No failure in " : "No invariant was checked in ";
   if (const auto names = report.never_exercised(); !names.empty())
     notes.push_back(fmt::format("Never exercised: {}.", fmt::join(names, ", ")));
   if (!report.why_no_recovery.empty()) notes.push_back("Recovery was not checked: " + report.why_no_recovery + ".");
   if (report.aborted > 0)
     notes.push_back(counted_noun(report.aborted, "run") + " gave no result: " + report.why_aborted);
-  return {{"headline", "No failure in " + counted_noun(report.runs - report.aborted, "run")},
-          {"notes", std::move(notes)}};
+  return {{"headline", headline + counted_noun(report.runs - report.aborted, "run")}, {"notes", std::move(notes)}};
 }
 
 }  // namespace

@@ -22,7 +22,7 @@ Value required(tl::expected<Value, std::string> result) {
 
 // A request names its document by `scenario`, and gives its `text` unless that is the library's.
 ScenarioText text_of(const Json& request);
-// The document with its `variant`, or the first if it has no such variant, and at the request's `seed` if there is one.
+// The document with its `variant`, or the first if it has no such variant, and with any `seed` and `overrides`.
 Scenario scenario_of(const Json& request);
 
 // gallery.cpp
@@ -42,6 +42,7 @@ Json on_edit(const Json& request);
 Json on_run(const Json& request);
 Json on_verdict(const Json& request);
 Json on_summarise(const Json& request);
+Json on_explain(const Json& request);
 
 // failure_search.cpp
 Json on_fuzz(const Json& request);

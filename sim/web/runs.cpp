@@ -4,8 +4,10 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "explain/explain.h"
 #include "frontend/loading.h"
 #include "patterns/registry.h"
+#include "presentation/finding_list.h"
 #include "run/bottleneck.h"
 #include "run/comparisons.h"
 #include "run/expectation_text.h"
@@ -14,6 +16,7 @@
 #include "run/report_end.h"
 #include "run/run.h"
 #include "run_file/writer.h"
+#include "text/json.h"
 #include "web/handlers.h"
 
 namespace orrery::web {
@@ -99,6 +102,8 @@ Json on_verdict(const Json& request) {
     checks.push_back({{"verdict", verdict_text(one.verdict)}, {"text", outline.faults.claim(one.figure)}});
   return {{"sentence", sentence},
           {"checks", std::move(checks)},
+          {"warning", gui::data_warning(own.front())},
+          {"expectsNothing", expects_nothing(own.front())},
           {"data", load_text(own, {}) + data_text(own, DataDetail::brief, {})}};
 }
 
@@ -130,6 +135,17 @@ Json on_summarise(const Json& request) {
   for (const RunResult& result : results)
     if (has_idle_nemesis(result)) notes.push_back(fmt::format("Seed {}: {}", result.seed, kIdleNemesis));
   return {{"figures", std::move(figures)}, {"notes", std::move(notes)}};
+}
+
+Json on_explain(const Json& request) {
+  explain::Request wanted{.load = {scenario_of(request).variant, {}}};
+  wanted.on_progress = [](std::size_t done, std::size_t planned) {
+    report_progress(static_cast<double>(done) / static_cast<double>(planned));
+    return true;
+  };
+  const auto report = explain::explain_scenario(text_of(request), wanted);
+  if (!report) throw std::runtime_error(report.error().text);
+  return parse_json(explain::report_json(*report));
 }
 
 }  // namespace orrery::web

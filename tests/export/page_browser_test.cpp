@@ -5,11 +5,13 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "export/page/tables.h"
 #include "export/run_html.h"
 #include "presentation/claim/framing.h"
 #include "presentation/scene/scene.h"
 #include "presentation/text_metrics.h"
 #include "presentation/theme.h"
+#include "run/findings_text.h"
 #include "run_file/causes.h"
 #include "run_file/event_text.h"
 #include "support/browser.h"
@@ -121,6 +123,38 @@ TEST_CASE("the page says of every event, sentence, cause and node what the windo
   CHECK(runs.at(0).at("unseen").empty());
   REQUIRE(runs.at(0).at("votes").size() >= 3);
   for (const nlohmann::json& ms : runs.at(0).at("votes")) CHECK(ms.get<double>() >= 1'000);
+}
+
+TEST_CASE("the page has the window's large figure at any instant, and a finding leads to its beginning", "[chromium]") {
+  if (test::skip_without_browser()) return;
+  PageInBrowser browser;
+  const std::array files{&browser.add(test::scenario_of("leader-election/leader-crash")),
+                         &browser.add(test::scenario_of("circuit-breaker/first-trip"))};
+  const auto runs = browser.ask(1366, 768, R"(page.runs.map((run, k) => {
+    followAddress("#0s&panel=events&variant=" + (k + 1));
+    showRun(k);
+    const wasCovered = element("found").hidden, figures = [];
+    for (const time of [2.1e9, ...Array.from({ length: 998 }, (_, i) => Math.round(run.end * i / 997))]) {
+      view.now = time;
+      drawHeadline();
+      figures.push([time, element("value").textContent, element("measure").textContent, valueAt(run.timeline.readings, time)[2]]);
+    }
+    show(run.end);
+    element("found").querySelector("button")?.click();
+    return { wasCovered, figures, text: element("log").innerText, now: view.now };
+  }))");
+  for (std::size_t run = 0; run < files.size(); ++run) {
+    const scene::Claim claim = scene::read_claim(files[run]->path()).value();
+    for (const nlohmann::json& figure : runs.at(run).at("figures")) {
+      const auto time = figure.at(0).get<std::int64_t>();
+      const scene::Reading reading = scene::lead_reading(claim, Instant::nanoseconds(time));
+      REQUIRE(figure == nlohmann::json{time, reading.value, reading.caption, page::colour_json({reading.ink})});
+    }
+  }
+  const RunFinding first = files[1]->result().value_or(RunResult()).findings.at(0);
+  CHECK(runs.at(1).at("wasCovered") == true);
+  CHECK_THAT(runs.at(1).at("text").get<std::string>(), Catch::Contains(finding_text(first)));
+  CHECK(runs.at(1).at("now") == first.episodes.at(0).begin.nanoseconds());
 }
 
 TEST_CASE("the page draws the window's scene, diagram and panel at the moment of its address (long)", "[chromium]") {

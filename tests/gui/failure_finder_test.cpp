@@ -136,7 +136,8 @@ expect:
   one.finder.action()->trigger();
   CHECK(one.said().contains("its expectations"));
   one.click("Ignore the expectations");
-  REQUIRE(one.comesToSay("No failure found in 200 runs"));
+  REQUIRE(one.comesToSay("No invariant was checked in 200 runs"));
+  CHECK(one.said().contains("This system has no invariants"));
   CHECK(one.said().contains("expectations were not checked"));
   one.click("Include the expectations");
   RunRoom& room = one.roomOfFinding();

@@ -4,6 +4,7 @@
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTest>
+#include <QTextBrowser>
 #include <catch2/catch.hpp>
 
 #include "gui/patience.h"
@@ -31,6 +32,9 @@ TEST_CASE("a verdict in a word: how many failed, else how many are undecided, el
   // An invariant can be broken of which the scenario says nothing.
   CHECK(listOf({held}, failed).summary() == "✗ failed");
   CHECK(listOf({}, held).summary() == "○ no expectation");
+  ExpectationList idle = listOf({held}, held);
+  idle.checksNothing = true;
+  CHECK(idle.summary() == "○ nothing checked");
   ExpectationList open = listOf({}, held);
   open.whole.reset();
   open.lines.push_back({std::nullopt, "claim", "at most 1"});
@@ -57,8 +61,10 @@ TEST_CASE("a failed expectation is seen in the top bar, and explained by a click
     window.room()->bringToFront("stage");
     act();
     const auto* list = window.findChild<VerdictView*>();
-    const QString told = list != nullptr && list->isVisible() ? list->toPlainText() : QString();
-    return told.startsWith("Changed run") && told.contains("leaderless_time of server") && told.contains("✗ not as expected:");
+    const QString told =
+        list != nullptr && list->isVisible() ? list->findChild<QTextBrowser*>()->toPlainText() : QString();
+    return told.contains("Changed run") && told.contains("leaderless_time of server") &&
+           told.contains("✗ not as expected:");
   };
   CHECK(opens([&] { button->click(); }));
   CHECK(opens([&] { QTest::keyClick(&window.room()->stage(), Qt::Key_V); }));

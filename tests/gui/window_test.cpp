@@ -10,6 +10,7 @@
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTest>
+#include <QTextBrowser>
 
 #include "gui/gallery_window.h"
 #include "gui/patience.h"
@@ -94,7 +95,7 @@ TEST_CASE("a run that is watched for the first time gives nothing away until it 
   RunSession& session = one.window.room()->session();
   REQUIRE(QTest::qWaitFor([&] { return !session.isRecording(); }, test::kPatienceMs));
   one.press(Qt::Key_V);
-  const auto expected = [&] { return one.window.findChild<VerdictView*>()->toPlainText(); };
+  const auto expected = [&] { return one.window.findChild<VerdictView*>()->findChild<QTextBrowser*>()->toPlainText(); };
   CHECK(session.isCovered());
   CHECK_FALSE(expected().contains("✓ as expected:"));
   session.seek(Instant::at(500_ms));

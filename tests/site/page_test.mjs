@@ -191,6 +191,37 @@ test("Find a failure gives the example that orrery fuzz gives", async t => {
   await user.sees("#verdict", /Failed/);
 });
 
+test("Explain agrees with orrery explain, can be cancelled, and compares a remedy", async t => {
+  const text = SERVICE.replace("exponential mean=", "") + "faults:\n  - { at: 1s, slow: web, factor: 6, for: 1s }\n";
+  const user = await visit(t, linkTo(text)), first = await user.ran();
+  const { findings: [finding], summary } = JSON.parse(native("explain", text, "--json"));
+  await user.press("Explain");
+  await user.sees("#findings", /helps/);
+  assert.equal(await user.text("#explain-status"), summary);
+  for (const line of finding.lines) assert.ok((await user.text("#findings")).includes(line.text), line.text);
+  assert.deepEqual(await user.seriousFindings(), []);
+  await user.press(finding.text);
+  await user.sees("#here", /^1\./);
+  await user.press(finding.lines.find(({ type }) => type === "helps").text);
+  await user.sees("#differences", /success_rate of users.*worse/);
+
+  await user.enter("#seed", "2");
+  await user.ran(first);
+  await user.page.evaluate(() => ["explain", "explain-cancel"].forEach(id => document.getElementById(id).click()));
+  await user.sees("#explain-status", /Cancelled/);
+  assert.equal(await user.text("#findings dl"), "");
+});
+
+test("neither the verdict nor Find a failure reassures without a check", async t => {
+  const user = await visit(t, linkTo(SERVICE.split("expect:")[0].replace("50/s", "5/s")));
+  await user.sees("#verdict.quiet", /^○ Nothing was expected/);
+  await user.press("Find a failure");
+  await user.sees("#batch", /No invariant was checked[^]*has no invariants/);
+  await user.press("Close");
+  await user.openFile("twice.yaml", SERVICE.replace("100ms", "20ms, retry: { max_attempts: 3 }").replace("workers: 2", "workers: 9, effects: true"));
+  await user.sees("#verdict", /⚠ All held, but data was repeated/);
+});
+
 test("a link's text stays text, runs no program, and has limits", async t => {
   const markup = "<img src=x onerror=alert(1)></script>";
   const user = await visit(t, linkTo(SERVICE.replace("A service", `"${markup}"\nstory: "${markup}"`), markup));

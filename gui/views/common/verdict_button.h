@@ -1,9 +1,7 @@
-// The verdict of a run: in a word on a button, and as a list of its expectations.
+// The verdict of a run: in a word on a button, and as a list of its findings and expectations.
 #pragma once
 
 #include <optional>
-
-#include <QTextBrowser>
 
 #include "models/expectation_list.h"
 #include "views/common/pill.h"
@@ -18,7 +16,7 @@ class VerdictButton final : public Pill {
   VerdictButton(RunSession& session, const std::optional<Scenario>& scenario, QWidget* parent);
 };
 
-class VerdictView final : public QTextBrowser {
+class VerdictView final : public QWidget {
   Q_OBJECT
  public:
   VerdictView(RunSession& session, QWidget* parent);

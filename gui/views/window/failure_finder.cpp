@@ -135,11 +135,19 @@ void FailureFinder::onEnded(const SearchOutcome& outcome) {
   QString text = tr("No invariant %1was violated under random faults. This is not a proof: a rare failure can take "
                     "thousands of runs.")
                      .arg(checksExpectations_ ? tr("or expectation ") : QString());
+  QString heading = tr("No failure found in %1 runs").arg(runsDone_);
+  if (!checksExpectations_ && (!outcome.hasInvariants || !outcome.whyNoEvidence.isEmpty())) {
+    heading = tr("No invariant was checked in %1 runs").arg(outcome.hasInvariants ? outcome.runs : runsDone_);
+    text = outcome.whyNoEvidence.isEmpty()
+               ? tr("This system has no invariants, so the search checked only that it recovers. Failed requests "
+                    "count only if an expectation limits them.")
+               : tr("This proves nothing: %1.").arg(outcome.whyNoEvidence);
+  }
   if (expectations_ > 0 && !checksExpectations_) text += tr("\n\nThe scenario's expectations were not checked.");
   if (!unexercised_.isEmpty())
     text += tr("\n\nNo run exercised these invariants: %1.").arg(unexercised_.join(QLatin1String(", ")));
   if (!outcome.whyNoRecovery.isEmpty()) text += tr("\n\nRecovery was not checked: %1.").arg(outcome.whyNoRecovery);
-  tell(tr("No failure found in %1 runs").arg(runsDone_), text, true);
+  tell(heading, text, true);
 }
 
 void FailureFinder::tell(const QString& heading, const QString& text, bool offersMore) {

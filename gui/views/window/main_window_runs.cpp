@@ -43,8 +43,10 @@ bool hasMistakes(const RunOrder& order) {
 void MainWindow::watch(Branches& branches) {
   connect(&branches, &Branches::opened, &branches, [this, &branches](int branch) {
     afterGestures(branches, [this, &branches, branch] {
+      if (branches.isAside(branch)) return starting_->setVisible(branches.isAnyStarting());
       // A tree whose first run failed is about to be deleted.
-      if (&branches == coming_.get() || (&branches == branches_.get() && branch >= firstWanted_)) enter(branches, branch);
+      if (&branches == coming_.get() || (&branches == branches_.get() && branch >= firstWanted_))
+        enter(branches, branch);
     });
   });
   connectAfterDialogs(&branches, &Branches::warned,
@@ -52,7 +54,9 @@ void MainWindow::watch(Branches& branches) {
   connectAfterDialogs(&branches, &Branches::failed, [this, &branches](int branch, const QString& why) {
     starting_->setVisible(branches.isAnyStarting());
     if (!branches.path(branch).isEmpty()) {
-      if (room_ != nullptr && &room_->branches() == &branches && room_->branch() == branch) room_->showFailure(why);
+      if (room_ != nullptr && &room_->branches() == &branches &&
+          (room_->branch() == branch || branches.isAside(branch)))
+        room_->showFailure(why);
       return;
     }
     if (!branches.isAnyStarting() && room_ != nullptr) seekTo_.reset();

@@ -9,10 +9,12 @@
 #include "models/qt_text.h"
 #include "presentation/run_scenario.h"
 #include "presenters/branches.h"
+#include "presenters/explainer.h"
 #include "presenters/shared_axis.h"
 #include "run_file/sqlite.h"
 #include "views/common/actions.h"
 #include "views/common/failure_note.h"
+#include "views/common/later.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/playback_actions.h"
@@ -116,6 +118,16 @@ void RunRoom::makeActions() {
                  [this] { branchPanel_->compare(); });
   add(whatIfMenu_, tr("Save the branch…"), tr("Save the selected branch as a scenario file"),
       {QKeySequence(Qt::CTRL | Qt::Key_B)}, [this] { branchPanel_->save(); });
+  RunOrder asRun = order();
+  asRun.draft = scenarioText();
+  auto* explainer = new Explainer(branches_.program(), asRun, *session_);
+  connect(explainer, &Explainer::comparisonWanted, this, &RunRoom::compareWithRerun);
+  connect(&branches_, &Branches::dataChanged, this, &RunRoom::followRerun);
+  explain_ = add(whatIfMenu_, tr("Explain"), tr("Test the causes of what went wrong, and remedies, by rerunning"),
+                 {QKeySequence(Qt::SHIFT | Qt::Key_E)}, [this, explainer] {
+                   bringToFront(QStringLiteral("verdict"));
+                   explainer->start();
+                 });
 
   QAction* cover = add(viewMenu_, tr("Hide future events"), tr("Hide or reveal events that have not been played yet"),
                        {key(Qt::Key_U)}, [this] { session_->setCovered(!session_->isCovered()); });
@@ -139,7 +151,7 @@ void RunRoom::makeActions() {
         if (isIntroducing_) showDrawer(Drawer::none);
         filmPassage(*stage_, *session_, *playback_, timeline_->passage(), [this] { return filmPicture(); });
       });
-  verdict_ = add(viewMenu_, tr("Verdict"), tr("Show the run's expectations and their results"), {key(Qt::Key_V)},
+  verdict_ = add(viewMenu_, tr("Verdict"), tr("Show the run's findings and expectations"), {key(Qt::Key_V)},
                  [this] { bringToFront(QStringLiteral("verdict")); });
   add(viewMenu_, tr("Blank screen"), tr("Blank or restore the screen"), {key(Qt::Key_B)}, [this] { toggleBlank(); });
   makeAction(*this, tr("Dismiss message"), tr("Dismiss the error or status message"),
@@ -163,6 +175,26 @@ void RunRoom::chooseVariant(const QString& variant) {
   RunOrder wanted = order();
   wanted.variant = variant;
   emit runWanted(wanted);
+}
+
+void RunRoom::compareWithRerun(const RunOrder& order, const QString& name) {
+  rerun_.reset();
+  for (int other = 0; other < branches_.count(); ++other)
+    if (branches_.order(other) == order && branches_.progress(other) != Branches::Progress::failed) rerun_ = other;
+  if (!rerun_) rerun_ = branches_.branchOff(branch_, order, withLabels(name), std::nullopt);
+  branches_.setAside(*rerun_);
+  status_->setText(tr("Running the comparison…"));
+  followRerun();
+}
+
+void RunRoom::followRerun() {
+  if (!rerun_ || branches_.progress(*rerun_) != Branches::Progress::ended) return;
+  const int other = *rerun_;
+  rerun_.reset();
+  showStatus();
+  afterGestures(*this, [this, other] {
+    if (isVisible()) emit comparisonWanted(branch_, other);
+  });
 }
 
 void RunRoom::readClaims(const QString& program) {

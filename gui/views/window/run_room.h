@@ -161,6 +161,9 @@ class RunRoom final : public QWidget {
   void chooseVariant(const QString& variant);
   void offerNext();
   void goOn();
+  // Runs the order as a branch, unless there is one, and then asks for its comparison with this run.
+  void compareWithRerun(const RunOrder& order, const QString& name);
+  void followRerun();
   void toggleBlank();
   void readOn();
   // The narrated event of this very moment; otherwise the event at hand.
@@ -202,6 +205,8 @@ class RunRoom final : public QWidget {
   Transport* transport_ = nullptr;
   QWidget* blank_ = nullptr;
 
+  QAction* explain_ = nullptr;
+  std::optional<int> rerun_;  // the branch that is compared once it has ended
   std::optional<RunOrder> nextOrder_;
   Drawer drawer_ = Drawer::none;
   bool isIntroducing_ = false, isEditing_ = false;

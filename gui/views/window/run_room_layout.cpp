@@ -174,7 +174,7 @@ QWidget* RunRoom::makeStageBox() {
   viewMenu_ << makeDiagramActions(*this, *stage_);
   breaks->operate()->setIconText(tr("Operate"));
   breaks->cut()->setIconText(tr("Partition"));
-  for (QAction* tool : {breaks->operate(), breaks->cut(), following.first()}) addTool(tool);
+  for (QAction* tool : {breaks->operate(), breaks->cut(), following.first(), explain_}) addTool(tool);
   return box;
 }
 

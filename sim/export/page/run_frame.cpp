@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <iterator>
+#include <numeric>
+#include <set>
 
 #include "export/page/scene_frames.h"
 #include "export/page/story.h"
@@ -76,6 +78,43 @@ Json timeline_view_json(const Source& source, std::span<const scene::Claim> clai
           {"growing", shapes.add(growing)}};
 }
 
+// The large figure changes at the steps of its lines. Its colour can also change between them, which bisection finds.
+std::vector<Instant> reading_changes(const Source& source, const scene::Claim& claim) {
+  std::set<std::int64_t> steps;
+  for (const std::span<const scene::Claim> lines : {std::span(&claim, 1), std::span(claim.peers)})
+    for (const scene::Claim& line : lines)
+      for (std::size_t i = 0; i < line.values.size(); ++i)
+        steps.insert(std::clamp(line.time_of(i), source.begin, source.end).nanoseconds());
+  const auto ink_at = [&](std::int64_t time) { return scene::lead_reading(claim, Instant::nanoseconds(time)).ink; };
+  std::vector<Instant> changes;
+  std::int64_t time = source.begin.nanoseconds();
+  for (const std::int64_t step : steps) {
+    while (time < step && ink_at(time) != ink_at(step - 1)) {
+      const picture::Ink ink = ink_at(time);
+      for (std::int64_t changed = step - 1; time < changed;) {
+        const std::int64_t middle = std::midpoint(time, changed);
+        if (ink_at(middle) == ink)
+          time = middle + 1;
+        else
+          changed = middle;
+      }
+      changes.push_back(Instant::nanoseconds(time));
+    }
+    time = step;
+    changes.push_back(Instant::nanoseconds(time));
+  }
+  return changes;
+}
+
+Json readings_json(std::span<const scene::Claim> claims, const std::vector<Instant>& times, ShapeTable& shapes) {
+  Track readings;
+  for (const Instant time : times) {
+    const scene::Reading reading = claims.empty() ? scene::Reading() : scene::lead_reading(claims.front(), time);
+    readings.set(time.nanoseconds(), {reading.value, shapes.add_string(reading.caption), colour_json({reading.ink})});
+  }
+  return readings.json();
+}
+
 }  // namespace
 
 std::vector<std::vector<scene::Claim>> claims_of(std::span<const Source> all) {
@@ -127,19 +166,17 @@ Json run_scene_json(const Source& source, const Pace& pace, ShapeTable& shapes) 
 }
 
 Json timeline_json(const Source& source, std::span<const scene::Claim> claims, ShapeTable& shapes) {
-  return timeline_json(source, claims, timeline_instants(source, claims), {336, 700, 1040}, shapes);
+  Json json = timeline_json(source, claims, timeline_instants(source, claims), {336, 700, 1040}, shapes);
+  if (!claims.empty() && !claims.front().values.empty())
+    json["readings"] = readings_json(claims, reading_changes(source, claims.front()), shapes);
+  return json;
 }
 
 Json timeline_json(const Source& source, std::span<const scene::Claim> claims, const std::vector<Instant>& times,
                    const std::vector<double>& widths, ShapeTable& shapes) {
   Json json{{"at", Json::array()}, {"views", Json::array()}};
-  Track readings;
-  for (const Instant time : times) {
-    json["at"].push_back(time.nanoseconds());
-    const scene::Reading reading = claims.empty() ? scene::Reading() : scene::reading_at(claims.front(), time);
-    readings.set(time.nanoseconds(), {reading.value, shapes.add_string(reading.caption), colour_json({reading.ink})});
-  }
-  json["readings"] = readings.json();
+  for (const Instant time : times) json["at"].push_back(time.nanoseconds());
+  json["readings"] = readings_json(claims, times, shapes);
   for (const double width : widths) json["views"].push_back(timeline_view_json(source, claims, width, times, shapes));
   return json;
 }

@@ -4,7 +4,9 @@
 
 #include <fmt/format.h>
 
+#include "presentation/finding_list.h"
 #include "run/fault_names.h"
+#include "run/findings_text.h"
 #include "run/programs.h"
 #include "run/state_text.h"
 #include "run/tone_text.h"
@@ -51,6 +53,21 @@ std::string result_of(const Source& source, std::span<const Source> all) {
     if (other.file.head().variant != source.file.head().variant)
       if (auto file = run_file::RunFile::open(other.file.path())) others.push_back(*std::move(file));
   return run_file::closing_sentence(source.file, *source.scenario, others);
+}
+
+Json listed_findings_json(const Source& source, const FaultNames& faults) {
+  Json all = Json::array();
+  const auto result = source.file.result();
+  if (!result || source.run.last != source.file.last()) return all;
+  for (const auto& [finding, text, suspicion, begin] : gui::listed_findings(*result, faults))
+    all.push_back({{"kind", kHarmNames[static_cast<int>(finding.kind)]},
+                   {"subject", finding.subject},
+                   {"evidence", finding.evidence},
+                   {"text", text},
+                   {"suspicion", suspicion},
+                   {"begin", begin ? Json(begin->nanoseconds()) : Json()},
+                   {"isNotable", is_notable(finding)}});
+  return all;
 }
 
 // Of each node before the first exported event.
@@ -121,6 +138,7 @@ Json story_json(const Source& source, std::span<const Source> all) {
           {"nodes", std::move(nodes)},
           {"state", state_json(source)},
           {"notes", std::move(notes)},
+          {"findings", listed_findings_json(source, faults)},
           {"expectations", std::move(expectations)}};
 }
 

@@ -1,4 +1,4 @@
-// The current sentence, the list of narrated or all events, and the causal chain.
+// The current sentence, the list of narrated or all events, the findings, and the causal chain.
 import { pause } from "./playback.js";
 import { durationText, element, make, seconds, setText } from "./support.js";
 import { currentNote, explain, isRevealed, show, showEvent, view } from "./view.js";
@@ -42,6 +42,10 @@ function openStory() {
   element("story").textContent = run.story;
   element("notes").replaceChildren();
   for (const row of shownStory.rows) element("notes").append(row);
+  element("found").replaceChildren(make("h2", "", "Findings"), ...run.findings.map(({ text, suspicion, begin, isNotable }) => {
+    const row = storyRow(isNotable ? "failing" : "", begin === null ? "" : seconds(begin), "", suspicion ? `${text}; ${suspicion}` : text, () => show(begin ?? 0));
+    return Object.assign(row, { disabled: begin === null });
+  }));
 }
 
 /** Only the rows that are scrolled into view exist. */
@@ -82,7 +86,9 @@ function drawLog() {
     row.classList.toggle("later", notes[k].at >= view.count);
     row.hidden = !isRevealed(notes[k].at);
   });
-  const row = current && shownStory.rows[notes.indexOf(current)];
+  const found = element("found");
+  found.hidden = !view.run.findings.length || (view.isCovered && view.seenTime < view.run.end);
+  const row = view.now >= view.run.end && !found.hidden ? found : current && shownStory.rows[notes.indexOf(current)];
   if (row && hasMoved) scrollLogTo(row.offsetTop, row.offsetHeight);
   setText(element("ahead"), view.isCovered ? "Show future events (u)" : "Hide future events (u)");
   element("ahead").hidden = !notes.some(note => note.at >= (view.isCovered ? view.seenCount : view.count));
@@ -100,7 +106,8 @@ function drawChain() {
 }
 
 export function drawSentence() {
-  const { run } = view, result = view.now >= run.end ? run.result : "", note = result ? undefined : currentNote();
+  const { run } = view, isInHeadline = run.result === element("headline").textContent;
+  const result = view.now >= run.end && !isInHeadline ? run.result : "", note = result ? undefined : currentNote();
   setText(element("clock"), seconds(note?.time ?? view.now));
   setText(element("speaker"), note ? speakerOf(note) + " " : "");
   element("speaker").className = note?.tone ?? "";

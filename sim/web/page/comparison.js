@@ -1,6 +1,6 @@
 // Compares the run with another: where they diverge, which metrics differ, and both scenes at the same time.
 import { element, make } from "../../export/player/support.js";
-import { chooser, gallery, messageOf, table } from "./controls.js";
+import { chooser, gallery, messageOf, showTab, table } from "./controls.js";
 import { runAside } from "./engine.js";
 import { session } from "./session.js";
 import { refreshStage, stage } from "./stage.js";
@@ -9,14 +9,22 @@ const MAIN_METRICS = 4, HEADINGS = ["Metric", "Other", "This run", "Change"];
 let work = new AbortController(), chosenName = "";
 
 /** @param {import("./session.js").ShownRun} shown @returns {Map<string, import("./types.js").Order>} by name */
-function candidates({ order, outline }) {
+function candidates({ order, outline, rerun }) {
   const { link, previous } = session, all = new Map(), seed = String(BigInt.asUintN(64, BigInt(outline.seed) + BigInt(1)));
+  if (rerun) all.set(rerun.map(({ path, value }) => `${path} = ${value}`).join(", "), { ...order, overrides: rerun });
   if (link.text !== order.text) all.set("Before your changes", { ...order, text: link.text });
   if (previous) all.set("The previous run", previous);
   for (const { id, title } of outline.variants) if (id !== order.variant) all.set(title, { ...order, variant: id });
   all.set(`Seed ${seed}`, { ...order, seed });
   if (gallery.scenarios.some(({ name }) => name === order.scenario)) all.set("The shipped scenario", { ...order, text: undefined });
   return all;
+}
+
+/** @param {import("./types.js").Override[]} overrides */
+export function compareWithRerun(overrides) {
+  if (session.shown) session.shown.rerun = overrides;
+  chosenName = "";
+  showTab("compare-tab");
 }
 
 /** Compares only while its tab is open. */

@@ -9,6 +9,7 @@ import { complain, dialogOf, download, gallery, inputOf, notify, showTab } from 
 import { storedDraft } from "./drafts.js";
 import { currentText, redoEdit, revealCursor, undoEdit } from "./editor.js";
 import { deskEngine } from "./engine.js";
+import { explainRun } from "./findings.js";
 import { limitLoad, showKnobs } from "./knobs.js";
 import { fragmentOf, linkOf } from "./link.js";
 import { closeDocument, currentOrder, isCurrent, openDocument, openNew, rerun, session, stopRun } from "./session.js";
@@ -63,6 +64,7 @@ const ACTIONS = {
   "open": () => element("file").click(),
   "download": () => download(session.link.scenario.replace(/^.*\/|\.ya?ml$/g, "") + ".yaml", currentText()),
   "copy-link": copyLink,
+  "explain": explainRun,
   "seeds": runSeeds,
   "find": () => findFailure(false),
   "inject": openCardAtSelection,

@@ -21,6 +21,7 @@ const TRACE = "/tmp/shown.orrery";
  * @property {import("./types.js").Outline} outline
  * @property {import("./engine.js").Engine} engine
  * @property {object} result
+ * @property {import("./types.js").Override[]} [rerun] the change from Explain that was last compared
  * @property {AbortController} life ends its engine and all work for it
  */
 

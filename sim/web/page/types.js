@@ -6,7 +6,13 @@
 
 /**
  * What a request says about the scenario. Without `text`, it is the library's; without `seed`, the text's applies.
- * @typedef {{scenario: string, variant: string, text?: string, seed?: string}} Order
+ * @typedef {{scenario: string, variant: string, text?: string, seed?: string, overrides?: Override[]}} Order
+ * @typedef {{path: string, value: string}} Override
+ */
+
+/**
+ * @typedef {{kind: string, subject: string, evidence: string, text: string,
+ *   lines: {label: string, text: string, overrides: Override[], adds: string[]}[]}} Explained
  */
 
 /**
@@ -56,7 +62,8 @@
  * @property {{typed: number, options: {label: string, info: string}[]}} complete
  * @property {{text: string}} edit
  * @property {{result: object, verdict: string, file?: Uint8Array}} run
- * @property {{sentence: string, data: string, checks: {verdict: string, text: string}[]}} verdict the first check is the whole
+ * @property {{sentence: string, data: string, warning: string, expectsNothing: boolean, checks: {verdict: string, text: string}[]}} verdict the first check is the whole
+ * @property {{findings: Explained[], summary: string}} explain
  * @property {{figures: string[][], notes: string[]}} summarise
  * @property {{report: object, hasFailed: boolean}} fuzz
  * @property {{headline: string, notes: string[], text?: string, at?: number}} shrink

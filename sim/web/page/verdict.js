@@ -4,6 +4,7 @@ import { element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
 import { button, markOf, messageOf, notify } from "./controls.js";
 import { runAside } from "./engine.js";
+import { showFindings } from "./findings.js";
 import { refreshStage } from "./stage.js";
 
 // Reading the line of a longer run would interrupt playback for too long.
@@ -13,10 +14,15 @@ const RIVAL_DELAY_MS = 400;
 
 /** @param {import("./session.js").ShownRun} shown @param {object[]} results @param {boolean} isComplete */
 async function drawVerdict({ engine, order }, results, isComplete) {
-  const { sentence, data, checks: [whole, ...checks] } = await engine.ask("verdict", { ...order, results });
+  const { sentence, data, warning, expectsNothing, checks: [whole, ...checks] } = await engine.ask("verdict", { ...order, results });
   const waits = !isComplete && whole.verdict === "undecided";
-  setText(element("verdict"), waits ? "Running the other variants…" : `${markOf(whole.verdict)} ${whole.text[0].toUpperCase()}${whole.text.slice(1)}`);
-  element("verdict").className = waits ? "quiet" : whole.verdict;
+  const summary = whole.text[0].toUpperCase() + whole.text.slice(1);
+  let badge = [whole.verdict, `${markOf(whole.verdict)} ${summary}`];
+  if (whole.verdict === "held" && expectsNothing) badge = ["quiet", `○ ${summary}`];
+  if (whole.verdict === "held" && warning) badge = ["slow", `⚠ ${expectsNothing ? "No check failed" : "All held"}, but ${warning}`];
+  if (waits) badge = ["quiet", "Running the other variants…"];
+  element("verdict").className = badge[0];
+  setText(element("verdict"), badge[1]);
   setText(element("outcome"), view.run.result = sentence);
   element("checks").replaceChildren(...checks.map(({ verdict, text }) => make("li", "", make("b", verdict, `${markOf(verdict)} ${verdict} `), text)));
   // The text is the terminal's, where a command explains a lost write.
@@ -33,6 +39,7 @@ export async function showVerdict(shown) {
   setText(element("fingerprint"), fingerprint);
   view.run.result = "";
   for (const id of ["verdict", "outcome", "checks", "accounts"]) element(id).replaceChildren();
+  showFindings();
   await drawVerdict(shown, results, !others.length);
   if (!others.length) return;
   await new Promise(resolve => setTimeout(resolve, RIVAL_DELAY_MS));

@@ -1,0 +1,24 @@
+// A run's findings, as the window and the pages list them.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "run/fault_names.h"
+#include "run/result.h"
+
+namespace orrery::gui {
+
+struct ListedFinding {
+  RunFinding finding = {};
+  std::string text = {}, suspicion = {};
+  std::optional<Instant> begin = {};  // of the episode with at least half of the harm, or else of the first
+};
+
+std::vector<ListedFinding> listed_findings(const RunResult& result, const FaultNames& faults);
+
+// What a badge must add to "held": "data was lost". Empty if the data is intact.
+std::string data_warning(const RunResult& result);
+
+}  // namespace orrery::gui
