@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "patterns/presets.h"
 #include "text/words.h"
 
 namespace orrery::explain {
@@ -23,6 +24,26 @@ struct Scope {
   }
 };
 
+std::string rounded_text(std::int64_t milliseconds) {
+  return duration_text(milliseconds > 1000 ? Duration::seconds((milliseconds + 500) / 1000)
+                                           : Duration::milliseconds(milliseconds));
+}
+
+// A scenario that gives a setting by its product's name refuses the kind's name for it.
+std::string written_path(const Scope& scope, const Parameter& setting, const std::string& source) {
+  if (scope.group != nullptr)
+    for (const Preset* preset : presets_of(*scope.group->kind)) {
+      const ParameterValues& values = scope.group->values;
+      const std::string like = preset->full_path("like");
+      if (!values.has(like) || values.text(like) != preset->name) continue;
+      for (const ProductSetting& own : preset->settings)
+        if (!own.name.empty() && preset->full_path(own.path) == setting.path &&
+            source.find(own.name) != std::string::npos)
+          return fmt::format("system.{}.{}", scope.group->name, preset->full_path(own.name));
+    }
+  return fmt::format("{}.{}", scope.path, setting.path);
+}
+
 // Evaluates each `<workers*4>`. Empty if such a setting has no value.
 std::string resolved(std::string text, const Scope& scope) {
   for (std::size_t open = text.find('<'); open != std::string::npos; open = text.find('<')) {
@@ -38,13 +59,13 @@ std::string resolved(std::string text, const Scope& scope) {
     const auto length = read_duration(now);
     if (!count && !length) return {};
     text.replace(open, close + 1 - open,
-                 count ? std::to_string(apply(*count))
-                       : duration_text(Duration::milliseconds(apply(length->nanoseconds() / 1000) / 1000)));
+                 count ? std::to_string(apply(*count)) : rounded_text(apply(length->nanoseconds() / 1000) / 1000));
   }
   return text;
 }
 
-void add_values(const Inquiry& inquiry, const Scope& scope, const Parameter& setting, std::vector<Candidate>& all) {
+void add_values(const Inquiry& inquiry, const Scope& scope, const Parameter& setting, const std::string& source,
+                std::vector<Candidate>& all) {
   if ((setting.effects.bears_on & inquiry.sought) == 0) return;
   const bool is_own = scope.group != nullptr && &scope.values == &scope.group->values;
   if (is_own && !setting_has_effect(*scope.group, setting.path)) return;
@@ -63,7 +84,7 @@ void add_values(const Inquiry& inquiry, const Scope& scope, const Parameter& set
                                : is_section    ? fmt::format("adding {}", setting.path)
                                                : fmt::format("{} {} (now {})", setting.path, value, now);
     all.push_back({is_blamed ? Candidate::Promise::blamed : scope.promise,
-                   {{fmt::format("{}.{}", scope.path, setting.path), value}},
+                   {{written_path(scope, setting, source), value}},
                    fmt::format("{} {}", change, scope.place)});
   }
 }
@@ -80,7 +101,8 @@ std::vector<Candidate> candidates_for(const Inquiry& inquiry, const Reruns& reru
   };
   std::vector<Candidate> all;
   const auto add = [&](const Scope& scope) {
-    for (const Parameter& setting : scope.values.declared()) add_values(inquiry, scope, setting, all);
+    for (const Parameter& setting : scope.values.declared())
+      add_values(inquiry, scope, setting, reruns.scenario().source, all);
   };
   // The innermost first. The set has the order of the scenario, because the groups are in one array.
   SystemGraph::Groups path(inquiry.path.begin(), inquiry.path.end());
@@ -92,7 +114,7 @@ std::vector<Candidate> candidates_for(const Inquiry& inquiry, const Reruns& reru
     // More instances of an unreplicated table would be separate stores.
     if (!has_table(*group.kind) || !executes_operations(group) ||
         replication_of(*group.kind) != StoreRole::Replication::none)
-      add_values(inquiry, own, {"count", ParameterType::integer, {}, {}, {}, group.kind->count}, all);
+      add_values(inquiry, own, {"count", ParameterType::integer, {}, {}, {}, group.kind->count}, {}, all);
     for (const Link& link : group.links)
       if (link.call != nullptr)
         add({link.call->policies, &group, fmt::format("{}.calls.{}", own.path, link.to->name),

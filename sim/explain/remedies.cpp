@@ -13,7 +13,7 @@ namespace orrery::explain {
 
 namespace {
 
-constexpr std::size_t kRemediesShown = 3, kFailuresShown = 2, kPairsMax = 5;
+constexpr std::size_t kRemediesShown = 3, kFailuresShown = 1, kPairsMax = 5;
 constexpr std::uint64_t kSeeds = 3;
 
 // The harms that a change adds or worsens.
@@ -89,12 +89,17 @@ class RemedySearch {
 
   void conclude() {
     std::vector<Line>& lines = inquiry_.lines;
-    for (const Candidate& candidate : best(kRemediesShown)) lines.push_back(remedy_line(candidate));
+    for (const Candidate& candidate : best(kRemediesShown))
+      if (Line line = remedy_line(candidate); line.type == Line::Type::helps || !inquiry_.is_secondary) {
+        lines.push_back(std::move(line));
+        if (inquiry_.is_secondary) break;
+      }
     std::size_t tried = 0, failures = 0;
     for (const Candidate& candidate : candidates_) {
       const RunResult* result = reruns_.result({candidate.overrides});
       tried += result != nullptr ? 1 : 0;
-      if (result != nullptr && result->fingerprint != reruns_.result()->fingerprint && share_with(candidate) >= 1 &&
+      if (result != nullptr && result->fingerprint != reruns_.result()->fingerprint &&
+          amount_in(inquiry_.finding, result) >= inquiry_.finding.amount &&
           inquiry_.finding.kind != Harm::missed_expectation && same_harm(inquiry_.finding, *result) != nullptr &&
           failures++ < kFailuresShown)
         lines.push_back(
@@ -113,9 +118,14 @@ class RemedySearch {
     return trials;
   }
 
-  // How much of the harm remains.
+  // How much of the harm remains. A slow request that fails instead is no better off.
   double share_with(const Candidate& candidate) const {
-    return amount_in(inquiry_.finding, reruns_.result({candidate.overrides})) / inquiry_.finding.amount;
+    const RunFinding& finding = inquiry_.finding;
+    const RunResult* result = reruns_.result({candidate.overrides});
+    const RunFinding failures{Harm::failed_requests, finding.subject, "success_rate"};
+    const bool is_delay = finding.kind == Harm::overdue_requests || finding.kind == Harm::high_latency;
+    const double added = is_delay ? amount_in(failures, result) - amount_in(failures, reruns_.result()) : 0;
+    return (amount_in(finding, result) + std::max(0.0, added)) / finding.amount;
   }
 
   // Those that help. A change that adds a harm at least as severe comes last; a pair must beat its first half.
@@ -145,8 +155,9 @@ class RemedySearch {
     }
     Line line = rerun_line(2 * helped > harmed ? Line::Type::helps : Line::Type::no_help, candidate.text, finding,
                            candidate.overrides, reruns_);
-    line.text +=
-        harmed == 1 ? " (not confirmed at another seed)" : fmt::format(" (better at {} of {} seeds)", helped, harmed);
+    line.text += harmed == 1
+                     ? " (not confirmed at another seed)"
+                     : fmt::format(" (better at {}{} of {} seeds)", 2 * helped > harmed ? "" : "only ", helped, harmed);
     line.adds = price_of(*reruns_.result({candidate.overrides}), *reruns_.result()).texts;
     return line;
   }

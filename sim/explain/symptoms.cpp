@@ -54,10 +54,31 @@ std::string symptom_text(const Symptom& symptom, const std::string& group, doubl
   return usual > 0 ? fmt::format("{} (otherwise {})", text, short_figure(metric.unit, usual)) : text;
 }
 
+// What the servers did in the window and not in the control run: the first step of each group in each direction.
+void add_reactions(Inquiry& inquiry, const SystemGraph& system, const RunResult& with, const RunResult& without,
+                   Instant begin, Instant end) {
+  constexpr std::size_t kReactionsMax = 3;
+  std::set<std::pair<const GroupSpec*, Tone>> told;
+  for (const StoryLine& line : with.story) {
+    // The lines of whole groups only report rates.
+    const GroupSpec* group =
+        system.find(line.who) != nullptr || line.who == "fault" ? nullptr : system.find(group_of_instance(line.who));
+    const auto is_same = [&](const StoryLine& other) { return other.who == line.who && other.time == line.time; };
+    if (line.time < begin || line.time > end || !inquiry.path.contains(group) || line.tone == Tone::down ||
+        line.tone == Tone::paused || std::ranges::any_of(without.story, is_same) ||
+        !told.emplace(group, line.tone).second)
+      continue;
+    inquiry.focus.insert(group);
+    if (told.size() <= kReactionsMax)
+      inquiry.lines.push_back(
+          {Line::Type::how, fmt::format("at {}, {} {}", when_text(line.time), line.who, line.text)});
+  }
+}
+
 }  // namespace
 
 void find_symptoms(Inquiry& inquiry, Reruns& reruns) {
-  constexpr std::size_t kFactsMax = 4;
+  constexpr std::size_t kFactsMax = 3;
   constexpr Duration kGrain = Duration::milliseconds(100);
   const RunFinding& finding = inquiry.finding;
   if (finding.kind != Harm::missed_expectation && !finding.example.empty())
@@ -66,9 +87,10 @@ void find_symptoms(Inquiry& inquiry, Reruns& reruns) {
   WindowExpression window;
   Duration &begin = window.begin.offset, &end = window.end.offset;
   end = reruns.result()->end.since_start();
-  if (const Episode* main = finding.largest_episode(); main != nullptr && main->amount > 0) {
+  if (const Episode* main = finding.largest_episode();
+      main != nullptr && (main->amount > 0 || finding.resolution > Duration())) {
     const auto rounded = [&](Duration time) { return kGrain * (time.nanoseconds() / kGrain.nanoseconds()); };
-    const Duration lead = finding.kind == Harm::failed_requests ? finding.longest : kGrain;
+    const Duration lead = finding.resolution + (finding.kind == Harm::failed_requests ? finding.longest : kGrain);
     begin = rounded(std::max(Duration(), main->begin.since_start() - lead));
     end = std::min(end, rounded(main->last.since_start()) + kGrain);
   }
@@ -96,6 +118,7 @@ void find_symptoms(Inquiry& inquiry, Reruns& reruns) {
   if (!facts.empty())
     inquiry.lines.push_back({Line::Type::how, fmt::format("from {} to {}, {}", when_text(Instant::at(begin)),
                                                           when_text(Instant::at(end)), fmt::join(facts, "; "))});
+  add_reactions(inquiry, reruns.system(), *with, *without, Instant::at(begin), Instant::at(end + kEpisodeGap));
 }
 
 }  // namespace orrery::explain

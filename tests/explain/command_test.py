@@ -142,6 +142,12 @@ class Explain(ProgramTest):
             for line in re.search(r"(\n    .*)+", text)[0].split("\n    ")[1:]:
                 self.assertIn(line, [*printed, "..."])
 
+    def test_a_remedy_uses_the_name_that_the_scenario_gives_a_setting(self):
+        scenario = Path(__file__).with_name("killed-master.yaml").read_text()
+        finding = self.explain(scenario, "--set", "run_for=16s")["findings"][0]
+        self.assertIn("--set system.redis.cluster-node-timeout=1s", [one["option"] for one in lines(finding, "helps")])
+        self.assertIn("redis-2 is promoted", " ".join(one["text"] for one in lines(finding, "how")))
+
     def test_bad_input(self):
         file = self.write("scenario.yaml", SYSTEM)
         for options in (["--runs", "0"], ["--jobs", "0"], ["--seed", "x"], ["--variant", "x"], ["--set", "x=1"],
