@@ -180,7 +180,9 @@ std::string_view Sagas::flaw_of(const Book* book, const Saga& saga, const Step& 
   if (!step.has_undo) return "has taken effect and has no undo";
   if (step.undo.operations.empty())
     return saga.end ? "has taken effect and is never undone" : "has taken effect, and a crash interrupted the saga";
-  return step.undo.begun < order ? "has taken effect after its undo" : "has taken effect, and its undo has not";
+  const bool has_arrived = step.undo.has_succeeded || !step.undo.effects.empty();
+  return has_arrived && step.undo.begun < order ? "has taken effect after its undo"
+                                                : "has taken effect, and its undo has not";
 }
 
 void Sagas::close(Book& book, const Findings& findings, const RunInfo& info) const {

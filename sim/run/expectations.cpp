@@ -130,7 +130,8 @@ MetricQuery query_of(const Scenario& scenario, const Expectation& expectation, c
   }
   // Services and consumers record some of their calls as operations too, but those are not users' requests.
   const auto is_inner = [&](NodeId node) { return !query.system->group_of(node)->kind->has_operations; };
-  if (!expectation.of && query.system != nullptr && &family_of(*query.metric) == &operation_metrics && !std::ranges::all_of(query.nodes, is_inner))
+  if (!expectation.of && query.system != nullptr && &family_of(*query.metric) == &operation_metrics &&
+      !std::ranges::all_of(query.nodes, is_inner))
     std::erase_if(query.nodes, is_inner);
   return query;
 }

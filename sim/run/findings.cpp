@@ -8,6 +8,7 @@
 
 #include "patterns/registry.h"
 #include "run/fault_names.h"
+#include "scenario/expectations/read_sentence.h"
 
 namespace orrery {
 
@@ -58,7 +59,13 @@ void add_data_findings(const DataAccount& account, std::vector<RunFinding>& find
     add(Harm::backlog, "data_pending", {}).is_ongoing = true;
 }
 
-std::vector<SummaryQuery> harm_queries(const SystemGraph& system) {
+bool is_in_ledger(const SummaryQuery& asked) {
+  const Harm harm = asked.query.metric->harm;
+  return (harm == Harm::lost_data || harm == Harm::repeated_data) &&
+         data_metrics.concerns(*asked.query.system->find(asked.of)->kind);
+}
+
+std::vector<SummaryQuery> harm_queries(const SystemGraph& system, bool keeps_history) {
   std::vector<SummaryQuery> queries;
   for (const GroupSpec& group : system.groups())
     for (const MetricFamily* family : metric_families())
@@ -67,19 +74,18 @@ std::vector<SummaryQuery> harm_queries(const SystemGraph& system) {
             !(family->is_of_callers && group.values.calls().empty()))
           queries.push_back(
               {group.name, {&metric, metric.form == MetricForm::histogram ? "max" : "", group.nodes, {}, &system}});
+  std::erase_if(queries, [&](const SummaryQuery& asked) {
+    const Harm harm = asked.query.metric->harm;
+    return !keeps_history && (harm >= Harm::stale_reads || is_in_ledger(asked));
+  });
   return queries;
-}
-
-bool is_in_ledger(const SummaryQuery& asked) {
-  const Harm harm = asked.query.metric->harm;
-  return (harm == Harm::lost_data || harm == Harm::repeated_data) &&
-         data_metrics.concerns(*asked.query.system->find(asked.of)->kind);
 }
 
 std::vector<MetricQuery> undated_queries(const std::vector<SummaryQuery>& all) {
   std::vector<MetricQuery> queries;
   for (const SummaryQuery& asked : all)
-    if (!is_in_ledger(asked) && asked.query.metric->harm != Harm::mechanism && !asked.query.metric->is_final)
+    if (!is_in_ledger(asked) && asked.query.metric->harm != Harm::mechanism && !asked.query.metric->is_final &&
+        has_time_series(*asked.query.metric))
       queries.emplace_back(asked.query).window.is_sliding = true;
   return queries;
 }
@@ -95,13 +101,14 @@ void add_metric_finding(const MetricFinding& figure, const SummaryQuery& asked, 
     if (known != findings.end() && known->amount == amount) known->series = figure.name;
     return;
   }
-  const bool is_minor = metric.harm == Harm::mechanism || (known != findings.end() && !known->series.empty()) ||
+  const bool is_minor = metric.harm == Harm::mechanism ||
+                        (known != findings.end() && metric.harm == Harm::stale_reads) ||
                         (metric.unit == MetricUnit::percent && amount < kNoticeableShare);
   findings.push_back({.kind = metric.harm,
                       .subject = figure.of,
                       .evidence = figure.name,
                       .amount = amount,
-                      .series = figure.name,
+                      .series = has_time_series(metric) ? figure.name : "",
                       .is_minor = is_minor});
 }
 
@@ -135,9 +142,9 @@ std::vector<RunFinding> verdict_findings(const RunResult& result) {
   return findings;
 }
 
-FindingWatch::FindingWatch(const Scenario& scenario)
+FindingWatch::FindingWatch(const Scenario& scenario, bool keeps_history)
     : system_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values)),
-      queries_(harm_queries(system_)),
+      queries_(harm_queries(system_, keeps_history)),
       metric_episodes_(scenario.placements.size(), undated_queries(queries_), scenario.run_for) {
   for (const GroupSpec& group : system_.groups())
     client_of_.insert(client_of_.end(), group.nodes.size(),
@@ -217,6 +224,13 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
       std::ranges::move(client_of_[index(group.nodes.front())]->finish(group.name, result.end),
                         std::back_inserter(findings));
   for (std::size_t i = 0; i < figures.size(); ++i) add_metric_finding(figures[i], queries_[i], findings);
+  // A long queue usually shows as late requests or a lag. It leads only where nothing else tells of it.
+  for (RunFinding& queue : findings)
+    if (queue.evidence == "max_queue_length")
+      queue.is_minor =
+          system_.find(queue.subject)->kind->server || std::ranges::any_of(findings, [&](const RunFinding& other) {
+            return &other != &queue && other.kind == Harm::backlog && other.subject == queue.subject;
+          });
   for (RunFinding& finding : findings) metric_episodes_.date(finding);
   for (const auto& [group, rate] : result.load.growing)
     findings.push_back(
@@ -224,7 +238,7 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
   for (RunFinding& finding : findings)
     if (finding.kind < Harm::missed_expectation) add_occasions(finding, result);
   std::ranges::stable_sort(findings, {}, [](const RunFinding& one) {
-    return std::tuple(one.is_minor, one.kind, one.total > 0 ? -one.amount : 0);
+    return std::tuple(one.is_minor, one.kind, is_of_requests(one.kind) ? -one.amount : 0);
   });
   return findings;
 }

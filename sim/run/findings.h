@@ -16,7 +16,8 @@ std::vector<RunFinding> verdict_findings(const RunResult& result);
 
 class FindingWatch final : public Sink {
  public:
-  explicit FindingWatch(const Scenario& scenario);
+  // Without `keeps_history`, it omits the metrics whose memory grows with each write.
+  FindingWatch(const Scenario& scenario, bool keeps_history);
 
   // Of the metrics that declare a harm.
   const std::vector<SummaryQuery>& queries() const { return queries_; }

@@ -23,26 +23,26 @@ std::string short_duration(Duration length) {
 }
 
 bool is_scattered(const RunFinding& finding) {
-  return finding.resolution > Duration() ||
-         (finding.episodes.size() > 2 && 2 * static_cast<double>(finding.largest_episode()->amount) < finding.amount);
+  return finding.resolution == Duration() && finding.episodes.size() > 2 &&
+         2 * static_cast<double>(finding.largest_episode()->amount) < finding.amount;
 }
 
 std::string extent_text(const RunFinding& finding) {
   const Episode* main = finding.largest_episode();
   if (main == nullptr) return finding.is_ongoing ? " when the run ends" : "";
+  const bool reaches_end = finding.is_ongoing && main == &finding.episodes.back();
   if (finding.resolution > Duration())
-    return fmt::format(
-        "{} between {} and {}",
-        metric_of_amount(finding) != nullptr && metric_of_amount(finding)->unit == MetricUnit::percent ? ", all" : "",
-        when_text(std::max(Instant::start(), finding.episodes.front().begin - finding.resolution)),
-        finding.is_ongoing ? "the end" : when_text(finding.episodes.back().last));
+    return fmt::format(", {} between {} and {}",
+                       finding.episodes.size() > 1 ? "with the longest episode" : "in one episode",
+                       when_text(std::max(Instant::start(), main->begin - finding.resolution)),
+                       reaches_end ? "the end" : when_text(main->last));
   if (is_scattered(finding))
     return fmt::format(", on and off from {} to {}", when_text(finding.episodes.front().begin),
                        when_text(finding.episodes.back().last));
   const std::string from = when_text(main->begin), to = when_text(main->last);
   if (main->amount == 0) return (finding.amount > 1 ? ", first at " : " at ") + from;
   const std::string part = finding.episodes.size() > 1 ? fmt::format(", {} of them", grouped_count(main->amount)) : "";
-  if (finding.is_ongoing && main == &finding.episodes.back()) return fmt::format("{} from {} to the end", part, from);
+  if (reaches_end) return fmt::format("{} from {} to the end", part, from);
   return from == to ? fmt::format("{} at {}", part, from) : fmt::format("{} from {} to {}", part, from, to);
 }
 
@@ -113,7 +113,7 @@ bool is_notable(const RunFinding& finding) {
 }
 
 std::string summary_text(std::span<const RunFinding> findings) {
-  constexpr std::size_t kLengthMax = 190;
+  constexpr std::size_t kLengthMax = 180;
   std::string summary, occasion;
   const auto add = [&](const std::string& text, bool is_needed = false) {
     if (text.empty() || (!is_needed && summary.size() + text.size() > kLengthMax)) return false;
@@ -132,10 +132,10 @@ std::string summary_text(std::span<const RunFinding> findings) {
     const bool is_known = std::exchange(occasion, finding->occasion) == finding->occasion && !occasion.empty();
     if (!add(is_known ? dated_text(*finding) : finding_text(*finding), summary.empty()))
       add(harm_text(*finding), finding->kind <= Harm::failed_requests && is_first_of_kind(finding));
-    if (finding == told.front()) add(suspicion_text(*finding));
+    if (finding != told.front()) continue;
+    if (!add(suspicion_text(*finding), true) && finding->kind <= Harm::wrong_data && !finding->example.empty())
+      add("the first: " + finding->example);
   }
-  for (const RunFinding& finding : findings)
-    if (finding.kind == Harm::mechanism && !summary.empty() && summary.size() < kLengthMax / 2) add(harm_text(finding));
   return summary;
 }
 

@@ -37,7 +37,9 @@ std::vector<InForce> stretches_of(const Scenario& scenario, const FaultTimes& ti
   const Instant run_end = Instant::at(scenario.run_for);
   for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
     const Fault& fault = scenario.faults[i];
-    if (!fault.is_enabled || fault.schedule.kind == FaultSchedule::Kind::every || (only_lasting && !fault.verb->lasting)) continue;
+    if (!fault.is_enabled || fault.schedule.kind == FaultSchedule::Kind::every ||
+        (only_lasting && !fault.verb->lasting))
+      continue;
     const Instant begin = times.of(i).strike;
     if (begin >= run_end) continue;
     Instant end = fault.verb->lasting ? times.of(i).end.value_or(run_end) : begin;

@@ -226,6 +226,8 @@ std::string loss_clause(std::span<const RunResult> results) {
         if (one.anomaly == Anomaly::not_isolated) add(sort, one.count, "saga", "overwritten by another's undo", "");
         if (one.anomaly == Anomaly::repeated) add(sort, one.count, "write", "applied again", "");
       }
+      if (account.role == "service" && account.duplicated > 0)
+        add(static_cast<int>(Anomaly::repeated), account.duplicated, "side effect", "repeated", "");
       for (const DataAnomaly& one : account.differences)
         add(kDifference, account.differing(), "key", "differing",
             one.is_chosen || one.is_expected ? "" : "; no expectation asks for copies-agree");

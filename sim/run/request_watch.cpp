@@ -122,6 +122,8 @@ std::vector<RunFinding> RequestWatch::finish(const std::string& group, Instant e
   for (RunFinding* finding : {&failed_, &overdue_})
     if (finding->amount > 0 && finding->amount < kWidespread * total && finding->episodes.back().last < start_up_end_)
       finding->is_minor = true;
+  // A latency shows a long stall only when it is over.
+  if (has_stall && overdue_.longest > kEpisodeGap) overdue_.series = failed_.series;
   overdue_.is_ongoing = overdue_at(end) > 0;
   for (RunFinding* finding : {&failed_, &slow_})
     if (const Episode* last = finding->episode_at(end))

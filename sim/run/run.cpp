@@ -14,6 +14,7 @@
 #include "engine/world.h"
 #include "faults/fault_schedule.h"
 #include "ledger/ledger.h"
+#include "patterns/registry.h"
 #include "run/bottleneck.h"
 #include "run/breaker_log.h"
 #include "run/data_verdict.h"
@@ -29,6 +30,7 @@
 #include "run/story.h"
 #include "run/summary_queries.h"
 #include "scenario/faults/fault_plan.h"
+#include "services/metrics/operation_metrics.h"
 
 namespace orrery {
 
@@ -187,6 +189,11 @@ class NemesisWatch final : public Sink {
 // The verdict of a run without expectations gives the success rate, at every level of detail.
 std::vector<SummaryQuery> summary_at(RunDetail detail, const Scenario& scenario) {
   if (detail == RunDetail::all) return summary_queries(scenario);
+  if (detail == RunDetail::findings) {
+    std::vector<SummaryQuery> queries = summary_queries(scenario);
+    std::erase_if(queries, [](const SummaryQuery& one) { return &family_of(*one.query.metric) != &operation_metrics; });
+    return queries;
+  }
   const auto applies = [&](const Expectation& one) { return one.variant.empty() || one.variant == scenario.variant; };
   if (std::ranges::any_of(scenario.expectations, applies)) return {};
   std::vector<SummaryQuery> queries = summary_queries(scenario);
@@ -205,13 +212,16 @@ class Judgement {
         summary_(summary_at(detail, scenario)),
         phases_(scenario, detail == RunDetail::all ? phases_of(scenario, times) : std::vector<Phase>()),
         outline_(scenario, outline != nullptr && detail != RunDetail::verdict ? *outline : Outline(), times),
-        findings_(detail == RunDetail::all ? std::make_unique<FindingWatch>(scenario) : nullptr),
+        findings_(detail >= RunDetail::findings
+                      ? std::make_unique<FindingWatch>(scenario,
+                                                       detail == RunDetail::all || scenario.run_for <= kWriteHistoryMax)
+                      : nullptr),
         metrics_(scenario.placements.size(), all_queries()),
         story_(Weight::story, [this](const StoryLine& line) {
           if (lines_.size() < (line.is_warning ? 2 * kStoryLimit : kStoryLimit)) lines_.push_back(line);
           if (lines_.size() == kStoryLimit) story_.tell_only_warnings();
         }) {
-    if (detail != RunDetail::all) story_.tell_only_warnings();
+    if (detail < RunDetail::findings) story_.tell_only_warnings();
   }
 
   void attach(World& world) {

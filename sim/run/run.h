@@ -22,9 +22,12 @@ class World;
 // What a result holds besides the verdict, the ledger's report and the warnings of the story. Each costs time.
 enum class RunDetail {
   verdict,
-  outline,  // the figures of the request's outline, and the load
-  all,      // also the main metrics, by phase too, the breakers and the story
+  outline,   // the figures of the request's outline, and the load
+  findings,  // also the findings, the clients' metrics and the story
+  all,       // also the main metrics, by phase too, and the breakers
 };
+// The metrics of stale reads and lags remember every write, so RunDetail::findings omits them from a longer run.
+inline constexpr Duration kWriteHistoryMax = Duration::seconds(900);
 
 struct RunRequest {
   std::uint64_t seed = 1;

@@ -102,7 +102,7 @@ def peak_memory(program, system, seconds):
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "memory.yaml"
         path.write_text(json.dumps(scenario))
-        with subprocess.Popen([program, "run", path, "--quiet"], stdout=subprocess.DEVNULL) as child:
+        with subprocess.Popen([program, "run", path], stdout=subprocess.DEVNULL) as child:
             _, status, usage = os.wait4(child.pid, 0)
             child.returncode = os.waitstatus_to_exitcode(status)
     if child.returncode != 0:

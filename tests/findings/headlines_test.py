@@ -89,6 +89,25 @@ class HeadlinesTest(ProgramTest):
         self.assertEqual((healed["figures"][1]["name"], healed["figures"][1]["value"]), ("at worst", "0%"))
         self.assertRegex(end["headline"], "eu-users failed.*following the partition.*us-users failed.*start-up")
 
+    def test_an_undo_that_a_breaker_rejects_is_not_said_to_have_come_first(self):
+        result = self.record(HERE / "systems" / "rejected-undo.yaml", "--until", "15s")
+        self.assertIn("and its undo has not", result["findings"][0]["example"])
+
+    def test_missed_jobs_lead_although_every_request_succeeds(self):
+        frozen, end = self.watch("frozen-scheduler", 15000, END)
+        self.assertNotIn("succeed", frozen["headline"])
+        self.assertRegex(end["headline"], r"^18 job runs missed by biller.* 10 s and 17.6 s, following the pause")
+
+    def test_a_long_run_says_which_findings_it_omits(self):
+        file = self.write("long.yaml", """{ orrery: 1, title: Long, run_for: 901s, system: { db: { kind: database },
+            user: { kind: client, arrivals: constant rate=1/s, mix: { put: 100% }, calls: { db: {} } } } }""")
+        self.assertIn("Not checked", self.orrery("run", file).stdout)
+        self.assertNotIn("Not checked", self.orrery("run", file, "--set", "run_for=900s").stdout)
+
+    def test_a_consumer_without_a_lag_metric_has_a_backlog(self):
+        first = self.record(HERE / "systems" / "cold-chain.yaml")["findings"][0]
+        self.assertEqual((first["kind"], first["subject"], first["minor"]), ("backlog", "ingest", False))
+
     @suite.long
     def test_a_stall_counts_before_its_requests_time_out(self):
         stalled, end = self.watch("telemetry", 12500, END)

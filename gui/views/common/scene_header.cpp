@@ -30,7 +30,8 @@ void SceneHeader::setNarration(Narration narration) {
 std::string SceneHeader::headline() const try {
   if (narration_ == Narration::none) return {};
   const bool isOver = narration_ == Narration::conditionThenResult && session_.time() >= session_.reached();
-  if (isOver && !claims_.closingSentence().empty()) return qt(claims_.closingSentence()).simplified().toStdString();
+  if (isOver && stage_.content().closing.empty() && !claims_.closingSentence().empty())
+    return qt(claims_.closingSentence()).simplified().toStdString();
   return scene::headline_of(stage_.scene().reader(), stage_.content());
 } catch (const SqliteError& error) {
   return error.what();
@@ -45,7 +46,7 @@ picture::Diagram SceneHeader::draw() const {
   if (scene::RivalRun* rival = claims_.rival(); rival != nullptr && session_.time() < session_.reached()) {
     extras.rival = rival->name();
     try {
-      extras.rival_text = rival->difference_at(session_.time(), text);
+      extras.rival_text = rival->difference_at(session_.time(), stage_.content());
     } catch (const SqliteError& error) {
       extras.rival_text = error.what();
     }

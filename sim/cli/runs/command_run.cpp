@@ -308,7 +308,8 @@ ExitCode run(const RunOptions& asked) {
   const Outline outline = outline_of(plan->scenarios);
   RunRequest request = plan->request;
   request.outline = &outline;
-  if (options.quiet && !options.json && !options.metrics && options.trace.empty()) request.detail = RunDetail::verdict;
+  if (!options.json && !options.metrics && options.trace.empty())
+    request.detail = options.quiet ? RunDetail::verdict : RunDetail::findings;
   ExitCode code = ExitCode::held;
   std::vector<RunResult> results;
   std::string run_files;
@@ -341,6 +342,10 @@ ExitCode run(const RunOptions& asked) {
     print(short_end_text(results, comparisons, paint, run_page(options)) + run_files);
   else
     print(result_text(options, *plan, outline, results, comparisons, paint) + run_files);
+  if (request.detail == RunDetail::findings && std::ranges::any_of(results, [](const RunResult& one) {
+        return one.planned_end.since_start() > kWriteHistoryMax && one.data.acknowledged > 0;
+      }))
+    print("Not checked  stale reads and lags, to save memory in a long run; --metrics finds them\n");
   for (const RunResult& result : results)
     if (!result.run_file_error.empty()) complain(result.run_file_error, "run");
   if (options.fingerprint.empty() || results.front().fingerprint == options.fingerprint) return code;

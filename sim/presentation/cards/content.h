@@ -18,7 +18,7 @@ using picture::Ink;
 using picture::Subject;
 
 // What a text says, where another contributor or the drawing depends on it.
-enum class Fact : std::uint8_t { other, down, breaker, breaker_count, failing_fast, retry_load };
+enum class Fact : std::uint8_t { other, fault, down, breaker, breaker_count, failing_fast, retry_load };
 
 struct Text {
   std::string text = {};

@@ -5,6 +5,7 @@
 #include "patterns/registry.h"
 #include "presentation/cards/generic_content.h"
 #include "presentation/claim/claim.h"
+#include "presentation/claim/headline.h"
 #include "presentation/record_feed.h"
 #include "run_file/closing.h"
 #include "services/protocol/service_events.h"
@@ -50,6 +51,7 @@ struct ContentReader::Generic {
   CardTallies tallies = {};
   std::vector<Flight> flights = {};
   std::string claimed = {};
+  std::optional<std::string> recalled = {};
 };
 
 ContentReader::ContentReader(const run_file::RunFile& file) : file_(file), marks_(file) { refresh(); }
@@ -92,6 +94,7 @@ Content ContentReader::at(const run_file::Frame& frame) {
                         scenario_ && has_own_claim(*scenario_)};
   content.is_sparse = input.activity.is_sparse;
   add_faults(input, content);
+  for (Condition& condition : content.conditions) condition.fact = Fact::fault;
   add_traffic(input, content);
   add_declared_cards(input, generic_->tallies, content);
   add_server_load(input, content);
@@ -101,6 +104,10 @@ Content ContentReader::at(const run_file::Frame& frame) {
   fill_empty_cards(input, content);
   mark_faulty_nodes(input, content);
   add_steady_state(input, content);
+  if (content.closing.empty()) return content;
+  std::optional<std::string>& recalled = generic_->recalled;
+  if (!recalled) recalled = recalled_mechanism(*this);
+  content.closing += *recalled;
   return content;
 }
 

@@ -151,10 +151,12 @@ std::vector<std::int64_t> waiting_requests(const CardInput& input) {
   return waiting;
 }
 
+// Of many requests, some are too recent to be counted.
 void show_waiting(std::int64_t waiting, Card& card) {
   if (waiting > 0)
-    card.parts.push_back(
-        {Part::Type::queue, {fmt::format("{} unanswered", waiting), Ink::slow}, static_cast<double>(waiting)});
+    card.parts.push_back({Part::Type::queue,
+                          {fmt::format("{}{} unanswered", waiting, waiting > 5 ? "+" : ""), Ink::slow},
+                          static_cast<double>(waiting)});
 }
 
 bool has_any_failed(const CardInput& input) {
@@ -394,11 +396,11 @@ void add_steady_state(const CardInput& input, Content& content) {
       input.groups, [&](const CardGroup& group) { return is_affected(input, group.name, Harm::overdue_requests); });
   std::string text;
   if (all.endings.total() > 0 && !is_troubled) {
-    text = all.endings.failing() > kNotableFailures      ? "Some recent requests failed"
-           : is_late                                     ? "Some requests take much longer than usual"
-           : all.endings.failed() > 0                    ? "Nearly all requests succeed"
+    text = all.endings.failing() > kNotableFailures                 ? "Some recent requests failed"
+           : is_late                                                ? "Some requests take much longer than usual"
+           : all.endings.failed() > 0                               ? "Nearly all requests succeed"
            : input.activity.follows_change || has_any_failed(input) ? "Requests succeed now"
-                                                         : "Requests succeed";
+                                                                    : "Requests succeed";
   } else if (content.conditions.empty()) {
     const auto running = std::ranges::count(input.frame.state.nodes, true, &run_file::NodeState::up);
     text = running == 0 ? "The system is about to start"

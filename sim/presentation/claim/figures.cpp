@@ -118,9 +118,9 @@ std::vector<Reading> harm_readings(const Claim& claim, Instant time) {
   };
   consider(claim);
   std::ranges::for_each(claim.peers, consider);
-  // A latency says more than the share of requests that are late.
+  // A latency says more than a small share of late requests, but it omits those that are stuck.
   if (worst != nullptr && (worst != &claim || !readings.empty()) &&
-      (claim.metric->name != "latency" || worst->scope != claim.scope))
+      (claim.metric->name != "latency" || worst->scope != claim.scope || lowest < 0.9))
     readings.push_back(reading_at(*worst, time));
   return readings;
 }

@@ -1,9 +1,11 @@
 // Shows a run's findings on the cards and in the headline. Their amounts are those of the whole run, so they appear
 // only at its end.
 #include <algorithm>
+#include <functional>
 
 #include <fmt/format.h>
 
+#include "presentation/cards/phrases.h"
 #include "presentation/claim/headline.h"
 #include "presentation/text_metrics.h"
 #include "run/findings_text.h"
@@ -33,6 +35,10 @@ class FindingCards final : public Contributor {
     for (const RunFinding& finding : findings) {
       const bool has_begun = is_over || (!finding.episodes.empty() && finding.episodes.front().begin <= frame.time);
       if (is_of_data(finding.kind) && !finding.is_minor) add_damage(finding, has_begun, is_over, content);
+      if (const Episode* episode = finding.episode_at(frame.time);
+          episode != nullptr && frame.time <= episode->last && finding.resolution > Duration() &&
+          finding.kind != Harm::stale_reads && !finding.is_minor && !has_own_claim(input_.scenario))
+        add_trouble(finding, content);
       // Nothing has been averted while a client waits or fails.
       if (is_of_requests(finding.kind) && !finding.is_minor && has_begun && !has_own_claim(input_.scenario))
         std::erase_if(content.conditions, [](const Condition& one) { return one.rank == Rank::averted; });
@@ -49,6 +55,19 @@ class FindingCards final : public Contributor {
 
  private:
   using Rank = Condition::Rank;
+
+  // What the pattern says of the group becomes the first thing to say.
+  static void add_trouble(const RunFinding& finding, Content& content) {
+    const auto told = std::ranges::find_if(content.conditions, [&](const Condition& one) {
+      return one.group == finding.subject && one.rank <= Rank::transition && one.fact != Fact::fault;
+    });
+    if (told != content.conditions.end())
+      told->rank = std::min(told->rank, Rank::failing);
+    else if (finding.kind == Harm::failed_requests)
+      content.conditions.push_back({Rank::failing, label_text(finding)});
+    else if (finding.kind == Harm::backlog)
+      content.conditions.push_back({Rank::failing, finding.subject + " is more than a second behind"});
+  }
 
   // A name of one word is the standard term, and says more than the example.
   static std::string violation_text(const RunFinding& finding) {
@@ -98,6 +117,33 @@ class FindingCards final : public Contributor {
 };
 
 }  // namespace
+
+std::string recalled_mechanism(ContentReader& reader) {
+  using Rank = Condition::Rank;
+  const std::span<const RunFinding> findings = reader.marks().findings();
+  const auto main = std::ranges::find_if(findings, is_notable);
+  const Episode* episode = main == findings.end() || !main->risk.empty() ? nullptr : main->largest_episode();
+  if (episode == nullptr) return {};
+  constexpr Duration kGrain = Duration::milliseconds(100);
+  const SystemGraph& system = system_of(reader.scenario()->groups.front().values);
+  const auto is_mechanism = [&](const Condition& one) {
+    const GroupSpec* group = system.find(one.group);
+    return one.rank >= Rank::failing && one.rank <= Rank::transition && one.fact != Fact::fault && !one.is_dated &&
+           group != nullptr && !group->kind->has_operations;
+  };
+  run_file::FrameReader frames(reader.file());
+  for (const std::int64_t part : {3, 8}) {
+    const Instant time =
+        Instant::at(kGrain * ((episode->begin.since_start() + (episode->last - episode->begin) / part) / kGrain));
+    if (time < episode->begin || time >= reader.file().reached()) continue;
+    std::vector<Condition> conditions = reader.at(frames.at(time)).conditions;
+    std::erase_if(conditions, std::not_fn(is_mechanism));
+    if (!conditions.empty())
+      return fmt::format(" At {}, {}.", when_text(time),
+                         phrase::uncapitalised(std::ranges::min(conditions, {}, &Condition::rank).text));
+  }
+  return {};
+}
 
 std::unique_ptr<Contributor> finding_cards(const RunInput& input) { return std::make_unique<FindingCards>(input); }
 

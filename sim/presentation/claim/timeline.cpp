@@ -123,7 +123,8 @@ class TimelineDrawing {
     if (own.is_found && view_.width >= 600) {
       const bool has_peers = shows_peers && lines.size() > 1;
       const std::string unit = own.metric->unit == MetricUnit::percent ? "% " : "";
-      add_scale_label(unit + caption_text(*own.metric, own.figure.statistic, has_peers ? "" : own.scope, false), (kTop + bottom_) / 2 + 4);
+      add_scale_label(unit + caption_text(*own.metric, own.figure.statistic, has_peers ? "" : own.scope, false),
+                      (kTop + bottom_) / 2 + 4);
     }
     tag("scale");
     // The labels stand in the order of their lines. A line that has been like this run's lies hidden beneath it.

@@ -177,14 +177,16 @@ std::vector<Damage> damage_of(const run_file::RunFile& file, const SystemGraph& 
       all.push_back({&kTwice, [log](RecordId now) { return std::ssize(log->duplicates().until(now)); }});
     }
     if (group.linked(LinkType::reads) == nullptr || !is_view(*group.kind)) continue;
-    all.push_back({&kWrong, [view = read(std::make_shared<ProjectionModel>(system, file.info(), group))](RecordId now) {
+    all.push_back({&kWrong,
+                   [view = read(std::make_shared<ProjectionModel>(system, file.info(), group))](RecordId now) {
                      std::int64_t most = 0;
                      for (const ProjectionModel::Follower& one : view->followers()) {
                        const ProjectionModel::Progress progress = one.progress.at(now);
                        most = std::max(most, progress.missed + progress.repeated + progress.late);
                      }
                      return most;
-                   }, group.name});
+                   },
+                   group.name});
   }
   return all;
 }

@@ -18,9 +18,7 @@ constexpr Metric kOfReplication[] = {
      .samples = {kLagMeasured, &Record::a},
      .summary = "p50 max",
      .by_phase = "max",
-     .caption = {"replication lag[ of ]", Aggregation::trailing, Better::lower},
-     .harm = Harm::backlog,
-     .harmless = 1e9}};
+     .caption = {"replication lag[ of ]", Aggregation::trailing, Better::lower}}};
 
 constexpr Metric kOfDatabases[] = {
     {.name = "retained_log",

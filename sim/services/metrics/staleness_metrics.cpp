@@ -13,7 +13,7 @@ constexpr Metric kOfStaleness[] = {
      .help = "Percentage of reads that returned out-of-date data: some client had seen a newer write of the key "
              "before the read started. A put that began after another was seen is newer, whatever its version or "
              "timestamp",
-     .caption = {"of reads[ by ] are stale", Aggregation::trailing, Better::zero},
+     .caption = {"of reads of written keys[ by ] are stale", Aggregation::trailing, Better::zero},
      .harm = Harm::stale_reads},
     {.name = "own_writes_missed",
      .unit = MetricUnit::percent,

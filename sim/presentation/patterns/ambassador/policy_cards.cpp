@@ -342,7 +342,9 @@ class PolicyCards final : public Contributor {
               found != now.activity.operations.end())
             count += found->second;
       if (count == 0 || ordinary[key] > 0) continue;
-      now.note({fmt::format("compensates {} ({})", now.rate(count), operation.text()), Ink::undecided});
+      now.note({fmt::format("{}compensates {} at {}", now.group.nodes.size() > 1 ? "the group " : "", now.rate(count),
+                            target.name),
+                Ink::undecided});
       if (now.activity.between(now.group.nodes, target.nodes).endings.of(Ending::timeout) == 0) {
         now.say(fmt::format("{} undoes the steps of failed sagas at {}", now.group.name, target.name),
                 Condition::Rank::routine);

@@ -116,7 +116,10 @@ std::vector<Part> DatabaseCards::primary_parts(const GroupScene& scene, NodeId n
 }
 
 Part DatabaseCards::standby_part(const GroupScene& scene, NodeId node) const {
-  const Record lag = records_.latest({database::kLagMeasured}, node, scene.now);
+  constexpr Duration kInFlight = Duration::milliseconds(20);
+  Record lag = records_.latest({database::kLagMeasured}, node, scene.now);
+  // A record that was in flight at the latest measurement has arrived by now.
+  if (lag.a < kInFlight.nanoseconds()) lag.b = 0;
   Text label{exists(lag) ? "log: up to date" : "log"};
   if (lag.b > 0) label = {counted(lag.b, "log record") + " behind", lag.b > kMarkedCells ? Ink::undecided : Ink::quiet};
   return commits_part(std::move(label), commits(group_.nodes, scene.now), lag.b);
@@ -134,9 +137,9 @@ void DatabaseCards::describe(const GroupScene& scene) {
     if (node == newest) summary.parts.insert(summary.parts.end(), parts.begin(), parts.end());
     if (const auto timer = timers.find(node);
         timer != timers.end() && !is_primary && scene.reachable(node, primaries) == 0)
-      parts.push_back(
-          scene.countdown({"failover in " + phrase::duration(timer->second.due - scene.frame.time), Ink::undecided},
-                          timer->second.set_at, timer->second.due));
+      parts.push_back(scene.countdown(
+          {"may take over in " + phrase::duration(timer->second.due - scene.frame.time), Ink::undecided},
+          timer->second.set_at, timer->second.due));
     if (const std::int64_t lost = value_at(lost_, node, scene.now); lost > 0) {
       const Part part = commits_part({counted(lost, "commit") + " lost", Ink::refusing}, commits(node, scene.now), lost,
                                      Item::Style::lost);
