@@ -32,6 +32,10 @@ Inquiry inquiry_into(const RunFinding& finding, const Reruns& reruns) {
     const Metric* metric = find_metric(missed->subject);
     sought = metric != nullptr && metric->harm < Harm::mechanism ? harms::of(metric->harm) : ~0U;
   }
+  // Stale reads and backlogs often follow from another harm, whose remedies are run anyway.
+  if (finding.total == 0 && !is_of_data(finding.kind))
+    for (const RunFinding& other : reruns.result()->findings)
+      if (is_notable(other)) sought |= harms::of(other.kind);
   Inquiry inquiry{{finding, dated_text(worded)}, sought};
   const GroupSpec* subject = system.find(finding.subject);
   inquiry.focus = {system.find(finding.blamed), system.find(finding.saturated), finding.total > 0 ? nullptr : subject};

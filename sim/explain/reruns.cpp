@@ -39,8 +39,9 @@ std::string outcome_text(const RunFinding& finding, const RunResult& result) {
     return fmt::format("{}, {}", verdict_text(check.verdict), check.figure);
   }
   if (const RunFinding* same = same_harm(finding, result))
-    return same->amount == finding.amount ? "still " + amount_text(finding)
-                                          : fmt::format("{} instead of {}", amount_text(*same), amount_text(finding));
+    return amount_text(*same) == amount_text(finding)
+               ? "still " + amount_text(finding)
+               : fmt::format("{} instead of {}", amount_text(*same), amount_text(finding));
   if (amount_in(finding, &result) > 0) return "not checked";
   // The milder harms are findings only above a threshold.
   return finding.kind <= Harm::stale_reads ? "none" : "below the reporting threshold";

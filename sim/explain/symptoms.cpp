@@ -21,6 +21,7 @@ constexpr Symptom kSymptoms[] = {
     {"server_latency", "mean", 0, 3, "{0} responded in {1} on average"},
     {"leaderless_time", {}, 0, 2, "{0} had no leader for {1}"},
     {"utilisation", {}, 0.8, 1.2, "the utilisation of {0} was {1}"},
+    {"connect_failures"},
     {"rejected"},
     {"shed_by_breaker"},
     {"shed_by_bulkhead"},
@@ -65,7 +66,7 @@ void add_reactions(Inquiry& inquiry, const SystemGraph& system, const RunResult&
         system.find(line.who) != nullptr || line.who == "fault" ? nullptr : system.find(group_of_instance(line.who));
     const auto is_same = [&](const StoryLine& other) { return other.who == line.who && other.time == line.time; };
     if (line.time < begin || line.time > end || !inquiry.path.contains(group) || line.tone == Tone::down ||
-        line.tone == Tone::paused || std::ranges::any_of(without.story, is_same) ||
+        line.tone == Tone::paused || (&with != &without && std::ranges::any_of(without.story, is_same)) ||
         !told.emplace(group, line.tone).second)
       continue;
     inquiry.focus.insert(group);

@@ -42,7 +42,8 @@ constexpr Parameter kConnectionRows[] = {
      "Expiring certificate, which the proxy obtains when it starts or restarts and on rotate-certificate. If unset, "
      "its certificate never expires"},
     {"certificate.ttl", ParameterType::duration, "24h", "1ms..8760h",
-     "Time for which a certificate is valid. After that, new TLS connections that need it fail (Istio: SECRET_TTL)"},
+     "Time for which a certificate is valid. After that, new TLS connections that need it fail (Istio: SECRET_TTL)",
+     against(harms::kFailures, "<certificate.ttl*4>")},
     {"peer_authentication", ParameterType::choice, "permissive", "permissive|strict",
      "Requests that the proxy accepts from its callers. permissive: all; strict: only those sent over mutual TLS "
      "(Istio: PeerAuthentication mtls.mode)"},

@@ -67,7 +67,7 @@ const Parameters Raft::parameters{
      "majority to confirm that it is still the leader (etcd's default); lease: it reuses that confirmation for a short "
      "time, which relies on accurate clocks",
      against(harms::kStale, "read-index",
-             "lease: serves reads only under a lease[ that is valid by its own clock]|"
+             "lease: refuses reads without a lease[, which expires by its own clock]|"
              "read-index: confirms its leadership for each read")},
     {"clock_drift_bound", ParameterType::percent, "1%", "0%..100%",
      "Assumed maximum difference in speed between server clocks; used only with `reads: lease`. A lease is a period in "

@@ -88,7 +88,10 @@ void add_peers(Claim& claim, const run_file::RunFile& file, const Scenario& scen
 }
 
 Expectation figure_of_group(std::string_view metric, const std::string& group) {
-  Expectation figure = figure_named(metric, find_metric(metric)->form == MetricForm::histogram ? "p99" : "");
+  // Only the maximum of a lag shows a message that still waits.
+  const Metric& declared = *find_metric(metric);
+  const std::string_view statistic = declared.harm == Harm::backlog ? "max" : "p99";
+  Expectation figure = figure_named(metric, declared.form == MetricForm::histogram ? statistic : "");
   figure.of.emplace().group = group;
   return figure;
 }
@@ -220,7 +223,10 @@ std::optional<double> Claim::shown(std::size_t position) const {
   const std::optional<double> value = values[position];
   if (metric->unit != MetricUnit::percent) return value;
   if (is_stalled[position]) return 0.0;
-  return value && metric->caption.better == Better::higher ? *value * (1 - overdue[position]) : value;
+  // An author's figure may include requests that are slow by design, such as those that end in a fallback.
+  constexpr double kStall = 0.2;
+  const bool counts_overdue = metric->caption.better == Better::higher && (is_found || overdue[position] >= kStall);
+  return value && counts_overdue ? *value * (1 - overdue[position]) : value;
 }
 
 bool Claim::is_troubled(Instant time) const {
@@ -314,7 +320,6 @@ tl::expected<Claim, std::string> read_claim(const std::string& run_file, const C
                                  like != nullptr ? like->figure
                                  : is_found      ? found_figure(scenario, result)
                                                  : claimed_figure(scenario));
-  claim.is_found = is_found;
   claim.has_failed = verdict_of(result) == Verdict::failed;
   if (like == nullptr && scenario.variants.size() < 2) add_peers(claim, *file, scenario);
   add_since_fault(claim, *file, like);
@@ -326,6 +331,7 @@ tl::expected<Claim, std::string> read_claim(const std::string& run_file, const C
   std::vector<Sink*> sinks;
   const auto measure = [&](Claim& line, const Claim* model) {
     line.findings = result.findings;
+    line.is_found = is_found;
     MetricQuery query = gui::queryOf(scenario, line.figure);
     query.window.begin = line.begin;
     query.window.end = line.until;
@@ -379,7 +385,7 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
     reading.caption += fmt::format(", {} are overdue", short_figure(MetricUnit::percent, overdue));
   reading.caption += period;
   if (reading.ink == picture::Ink::good && claim.is_troubled(time)) reading.ink = picture::Ink::serving;
-  if (std::max(failed, overdue) >= kNotable || (claim.has_failed && time >= claim.end))
+  if (failed >= kNotable || (overdue >= kNotable && claim.is_found) || (claim.has_failed && time >= claim.end))
     reading.ink = picture::Ink::refusing;
   return reading;
 }

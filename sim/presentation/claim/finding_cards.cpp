@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "presentation/cards/phrases.h"
+#include "presentation/claim/claim.h"
 #include "presentation/claim/headline.h"
 #include "presentation/text_metrics.h"
 #include "run/findings_text.h"
@@ -16,7 +17,7 @@ namespace {
 
 class FindingCards final : public Contributor {
  public:
-  explicit FindingCards(const RunInput& input) : input_(input) {}
+  explicit FindingCards(const RunInput& input) : input_(input), claimed_(claimed_figure(input.scenario).subject) {}
 
   void refresh() override {
     const std::optional<RunResult> result = input_.file.result();
@@ -34,7 +35,9 @@ class FindingCards final : public Contributor {
     const bool is_over = frame.time >= input_.file.reached();
     for (const RunFinding& finding : findings) {
       const bool has_begun = is_over || (!finding.episodes.empty() && finding.episodes.front().begin <= frame.time);
-      if (is_of_data(finding.kind) && !finding.is_minor) add_damage(finding, has_begun, is_over, content);
+      const bool is_claimed = has_own_claim(input_.scenario) && finding.evidence == claimed_;
+      if (is_of_data(finding.kind) && !finding.is_minor && !is_claimed)
+        add_damage(finding, has_begun, is_over, content);
       if (const Episode* episode = finding.episode_at(frame.time);
           episode != nullptr && frame.time <= episode->last && finding.resolution > Duration() &&
           finding.kind != Harm::stale_reads && !finding.is_minor && !has_own_claim(input_.scenario))
@@ -113,6 +116,7 @@ class FindingCards final : public Contributor {
   }
 
   const RunInput input_;
+  const std::string claimed_;        // the large figure shows this metric
   std::string closing_, all_clear_;  // of a scenario without a `result`
 };
 

@@ -17,7 +17,7 @@ struct BeginSnapshot {
 
 // The reader cannot go on. peer: the store, a: the position that it needs, b: the oldest that there is.
 inline constexpr DomainEvent kLogPositionGone{"position_gone", Tone::failing, Weight::story,
-                                              "needs position {a}, but the log of {peer} now starts at {b}"};
+                                              "needs position {a}, but its source's log now starts at {b}"};
 // It goes on elsewhere. As position_gone; c: 1 with a snapshot, 0 at b.
 inline constexpr DomainEvent kLogPositionReset{
     "position_reset", Tone::undecided, Weight::story,

@@ -102,7 +102,7 @@ NodeKind database_kind() {
           {LossCause::passed, 40, "slot_invalidated", "slots.limit", "", "deleted",
            "limits the log that a slot retains"},
           {LossCause::passed, 40, "standby_promoted", "slots.failover", "false", "skipped",
-           "does not copy its replication slots to the standbys", false, Risk::When::later, "kind: relay"},
+           "does not copy its replication slots to the standbys", false, Risk::When::around, "kind: relay"},
           {LossCause::passed, 70, "standby_promoted", "feed.wait_for_standbys", "false", "skipped after a promotion",
            "reuses log positions that a reader has passed", false, Risk::When::around}}};
 }

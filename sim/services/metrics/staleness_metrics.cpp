@@ -20,7 +20,7 @@ constexpr Metric kOfStaleness[] = {
      .help = "Percentage of reads that missed the same client's earlier write (read-your-writes violations). Only "
              "reads of keys that the client had written are considered",
      .summary = "figure",
-     .caption = {"of reads[ by ] miss the reader's own write", Aggregation::trailing, Better::zero},
+     .caption = {"of reads of own keys[ by ] miss the reader's write", Aggregation::trailing, Better::zero},
      .harm = Harm::stale_reads},
     {.name = "reads_gone_back",
      .unit = MetricUnit::percent,

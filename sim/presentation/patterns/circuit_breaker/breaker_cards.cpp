@@ -233,7 +233,9 @@ class BreakerCards final : public Contributor {
       if ((view.calls > 0 || view.phase.countsProbes) && (is_subject || !view.is_closed()))
         put_first(card, window_part(view, link.settings));
       if (view.phase.trips > 1)
-        card.parts.push_back({.label = {fmt::format("tripped {} times so far", view.phase.trips), Ink::refusing}});
+        card.parts.push_back(
+            {.label = {fmt::format("{}tripped {} times so far", nodes.size() > 1 ? "one " : "", view.phase.trips),
+                       Ink::refusing}});
     });
 
     if (is_idle || (!is_small(input_.system) && worst.is_closed() && !is_proxy(*link.from->kind))) return;
