@@ -113,7 +113,7 @@ bool is_notable(const RunFinding& finding) {
 }
 
 std::string summary_text(std::span<const RunFinding> findings) {
-  constexpr std::size_t kLengthMax = 180;
+  constexpr std::size_t kLengthMax = 190;
   std::string summary, occasion;
   const auto add = [&](const std::string& text, bool is_needed = false) {
     if (text.empty() || (!is_needed && summary.size() + text.size() > kLengthMax)) return false;

@@ -100,7 +100,8 @@ class HeadlinesTest(ProgramTest):
 
     def test_a_long_run_says_which_findings_it_omits(self):
         file = self.write("long.yaml", """{ orrery: 1, title: Long, run_for: 901s, system: { db: { kind: database },
-            user: { kind: client, arrivals: constant rate=1/s, mix: { put: 100% }, calls: { db: {} } } } }""")
+            user: { kind: client, arrivals: constant rate=1/s, mix: { put: 100% },
+                    calls: { db: { timeout: 1s } } } } }""")
         self.assertIn("Not checked", self.orrery("run", file).stdout)
         self.assertNotIn("Not checked", self.orrery("run", file, "--set", "run_for=900s").stdout)
 
@@ -170,6 +171,11 @@ class HeadlinesTest(ProgramTest):
         draw = random.Random(seed)
         times = [200 * draw.randrange(low, high) for low, high in ((5, 20), (20, 40), (40, 60))]
         *headers, end = self.headers(*times, END)
+        # The closing headline can recall an earlier moment.
+        end["headline"], *recalled = re.split(r" At ([\d.]+) s, ", end["headline"], maxsplit=1)
+        if recalled:
+            self.check_counts(recalled[1], self.record(file, "--seed", seed, "--until", f"{recalled[0]}s",
+                                                       trace="until.orrery"))
         self.check_end(end, result, requests)
         for time, header in zip(times, headers):
             self.check_figure(header["figures"][0], time * MS, requests)

@@ -145,6 +145,7 @@ VerdictButton::VerdictButton(RunSession& session, const std::optional<Scenario>&
 }
 
 VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent) {
+  setAccessibleName(tr("Verdict"));
   auto* explainer = session.findChild<Explainer*>();  // a lesson has none
   auto* text = new QTextBrowser(this);
   text->setAccessibleName(tr("Findings and expectations"));
