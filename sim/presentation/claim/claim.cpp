@@ -108,8 +108,15 @@ Expectation found_figure(const Scenario& scenario, const RunResult& result) {
   for (const Expectation& one : scenario.expectations)
     if (one.kind == ExpectationKind::metric && has_time_series(*find_metric(one.subject)) && is_missed(one, result))
       return one;
-  for (const RunFinding& finding : result.findings)
-    if (is_notable(finding) && !finding.series.empty()) return figure_of_group(finding.series, finding.subject);
+  for (const RunFinding& finding : result.findings) {
+    if (!is_notable(finding) || finding.series.empty()) continue;
+    Expectation figure = figure_of_group(finding.series, finding.subject);
+    // The builder edits the scenario's own bound on the timeline, and writes a new one without a needless group.
+    for (const Expectation& one : scenario.expectations)
+      if (is_same_metric(one, figure) && measured_nodes(scenario, one) == measured_nodes(scenario, figure)) return one;
+    if (measured_nodes(scenario, figure) == measured_nodes(scenario, figure_named(finding.series))) figure.of.reset();
+    return figure;
+  }
   return claimed_figure(scenario);
 }
 
