@@ -44,9 +44,9 @@ class Losses {
   const Record* find_event(const Risk& risk, const GroupSpec& group, const Write& write, Duration delay) const;
 
   const Topology& topology_;
-  std::vector<std::pair<const Risk*, const NodeKind*>> risks_;  // by rank; nullptr: of any kind
-  FlatTable<bool> is_named_;                                                                // events
-  std::map<std::pair<std::uint32_t, NameId>, std::vector<Record>> events_;                  // by account and name
+  std::vector<std::pair<const Risk*, const NodeKind*>> risks_;              // by rank; nullptr: of any kind
+  FlatTable<bool> is_named_;                                                // events
+  std::map<std::pair<std::uint32_t, NameId>, std::vector<Record>> events_;  // by account and name
   std::vector<std::map<std::tuple<LossCause, std::uint32_t, std::uint32_t>, Sort>> sorts_;  // by account
 };
 

@@ -94,9 +94,10 @@ std::string harm_text(const RunFinding& finding) {
     return fmt::format("the {} is {}", label_text(finding), amount_text(finding));
   const std::string share = finding.total > 0 && finding.amount > 1 ? " of " + grouped_count(finding.total) : "";
   const std::string text = fmt::format("{}{} {}", amount_text(finding), share, label_text(finding));
-  return finding.usual == Duration() ? text
-                                     : fmt::format("{} ({}{} instead of {})", text, finding.amount > 1 ? "the slowest: " : "",
-                                                   short_duration(finding.longest), short_duration(finding.usual));
+  return finding.usual == Duration()
+             ? text
+             : fmt::format("{} ({}{} instead of {})", text, finding.amount > 1 ? "the slowest: " : "",
+                           short_duration(finding.longest), short_duration(finding.usual));
 }
 
 std::string dated_text(const RunFinding& finding) { return harm_text(finding) + extent_text(finding); }

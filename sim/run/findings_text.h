@@ -8,7 +8,7 @@
 
 namespace orrery {
 
-std::string when_text(Instant time);               // "11.4 s", rounded down
+std::string when_text(Instant time);                 // "11.4 s", rounded down
 std::string amount_text(const RunFinding& finding);  // "233", "12%", "8.1 s"
 std::string label_text(const RunFinding& finding);   // what the amount counts: "requests from web failed"
 std::string harm_text(const RunFinding& finding);    // "233 of 4,260 requests from web failed"

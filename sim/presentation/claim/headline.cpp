@@ -95,7 +95,7 @@ class NarrationContributor final : public Contributor {
 
   const run_file::RunFile& file_;
   const gui::Marks& marks_;
-  std::string invariants_;  // that hold; empty until the run has a result
+  std::string invariants_;        // that hold; empty until the run has a result
   std::vector<FaultBar> faults_;  // those that last
 };
 

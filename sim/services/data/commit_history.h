@@ -115,8 +115,8 @@ class CommitHistory {
   struct Store {
     NodeId first_of_group = kNoNode;
     std::vector<std::uint32_t> log = {};
-    std::size_t detailed = 0;  // the entries of `log` whose further details have been recorded
-    RecordId restarted = {};   // while it has not reported what it recovered
+    std::size_t detailed = 0;     // the entries of `log` whose further details have been recorded
+    RecordId restarted = {};      // while it has not reported what it recovered
     std::uint32_t forgotten = 0;  // the entries that preceded `log`
   };
   struct Stream {  // one entity in one store

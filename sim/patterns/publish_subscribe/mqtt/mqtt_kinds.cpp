@@ -24,39 +24,39 @@ std::vector<std::unique_ptr<Checker>> mqtt_checkers(const CheckedGroup& group) {
 }  // namespace
 
 NodeKind mqtt_broker_kind() {
-  return {.name = "mqtt-broker",
-          .pattern = "publish-subscribe",
-          .help =
-              "Broker for MQTT 5, a messaging protocol for devices. It forwards messages to subscribed clients and "
-              "can store them for offline clients",
-          .parameters = &MqttBroker::parameters,
-          .uses = {.disk = true},
-          .events = MqttBroker::events,
-          .messages =
-              message_types<MqttConnack, MqttDisconnect, MqttPublish, MqttAck, MqttPong, ServiceAnswer, HealthReport>(),
-          .make = MqttBroker::make,
-          .contradiction = MqttBroker::contradiction,
-          .misfit = mqtt_link_misfit,
-          .server = ServerRole{},
-          .source = SourceRole{.make_reader = make_mqtt_reader,
-                               .make_writer = make_mqtt_writer,
-                               .topics = SourceRole::Topics::any,
-                               .selects =
-                                   [](std::string_view read, std::string_view published) {
-                                     return read.empty() || matches(split_shared(read).filter,
-                                                                    published.empty() ? kDefaultMqttTopic : published);
-                                   },
-                               .can_replay = false},
-          .is_single = true,
-          .main_settings = {"max_queued", "persistence"},
-          .follows = kMqttBrokerFollows,
-          .conditions = {{"autosave_interval autosave_on_changes disk.sync", "persistence"}},
-          .risks = {
-              {LossCause::gone, 120, "session_full", "max_queued", "", "dropped", "limits the queue of a session"},
-              {LossCause::gone, 120, Risk::kCrash, "persistence", "false", "erased", "keeps its sessions in memory"},
-              {LossCause::gone, 120, Risk::kCrash, "", "", "erased", "restarts from its last save"},
-              {LossCause::gone, 140, Risk::kCrash, "", "", "missed after a crash",
-               "restarts without a subscription that it had not saved", false, Risk::When::around}}};
+  return {
+      .name = "mqtt-broker",
+      .pattern = "publish-subscribe",
+      .help =
+          "Broker for MQTT 5, a messaging protocol for devices. It forwards messages to subscribed clients and "
+          "can store them for offline clients",
+      .parameters = &MqttBroker::parameters,
+      .uses = {.disk = true},
+      .events = MqttBroker::events,
+      .messages =
+          message_types<MqttConnack, MqttDisconnect, MqttPublish, MqttAck, MqttPong, ServiceAnswer, HealthReport>(),
+      .make = MqttBroker::make,
+      .contradiction = MqttBroker::contradiction,
+      .misfit = mqtt_link_misfit,
+      .server = ServerRole{},
+      .source = SourceRole{.make_reader = make_mqtt_reader,
+                           .make_writer = make_mqtt_writer,
+                           .topics = SourceRole::Topics::any,
+                           .selects =
+                               [](std::string_view read, std::string_view published) {
+                                 return read.empty() || matches(split_shared(read).filter,
+                                                                published.empty() ? kDefaultMqttTopic : published);
+                               },
+                           .can_replay = false},
+      .is_single = true,
+      .main_settings = {"max_queued", "persistence"},
+      .follows = kMqttBrokerFollows,
+      .conditions = {{"autosave_interval autosave_on_changes disk.sync", "persistence"}},
+      .risks = {{LossCause::gone, 120, "session_full", "max_queued", "", "dropped", "limits the queue of a session"},
+                {LossCause::gone, 120, Risk::kCrash, "persistence", "false", "erased", "keeps its sessions in memory"},
+                {LossCause::gone, 120, Risk::kCrash, "", "", "erased", "restarts from its last save"},
+                {LossCause::gone, 140, Risk::kCrash, "", "", "missed after a crash",
+                 "restarts without a subscription that it had not saved", false, Risk::When::around}}};
 }
 
 NodeKind mqtt_client_kind() {
