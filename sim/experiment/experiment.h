@@ -100,7 +100,8 @@ struct Experiment {
 
 // What qualifies the figures of a run.
 struct Diagnosis {
-  static constexpr std::string_view kUtilisation = "utilisation";   // of the bottleneck, which is the subject
+  static constexpr std::string_view kUtilisation = "utilisation";  // of the busiest group, which is the subject
+  static constexpr std::string_view kLinkUtilisation = "link_utilisation";  // of a link that is the bottleneck
   static constexpr std::string_view kQueueGrowth = "queue_growth";  // of a group, per second
   static constexpr std::string_view kLeftOut = "left_out";          // the share of failed requests that a measure omits
   std::string kind, subject;

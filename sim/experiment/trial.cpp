@@ -118,7 +118,8 @@ tl::expected<RunResult, std::string> run_measured(const Scenario& scenario, cons
   std::vector<MetricQuery> all = queries.queries();
   for (MetricQuery& query : load_queries(scenario)) all.push_back(std::move(query));
   Metrics metrics(scenario.placements.size(), all);
-  request.sinks.push_back(&metrics);
+  LinkWatch links;
+  request.sinks.insert(request.sinks.end(), {&metrics, &links});
   request.keeps_ledger = std::ranges::any_of(queries.queries(), [](const MetricQuery& query) {
     return &family_of(*query.metric) == &data_metrics || &family_of(*query.metric) == &load_metrics;
   });
@@ -126,7 +127,7 @@ tl::expected<RunResult, std::string> run_measured(const Scenario& scenario, cons
   if (!result) return result;
   metrics.read(result->data);
   queries.report(*result, metrics, 0);
-  result->load = load_finding(scenario, metrics, queries.queries().size());
+  result->load = load_finding(scenario, metrics, queries.queries().size(), links);
   return result;
 }
 
@@ -165,6 +166,7 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
     if (value > 0) trial.diagnoses.push_back({std::string(kind), subject, value});
   };
   diagnose(Diagnosis::kUtilisation, result->load.busiest, result->load.utilisation);
+  diagnose(Diagnosis::kLinkUtilisation, result->load.link, result->load.link_utilisation);
   for (const auto& [group, rate] : result->load.growing) diagnose(Diagnosis::kQueueGrowth, group, rate);
   auto told = result->told.begin();
   for (const Measure& measure : experiment.measures) {

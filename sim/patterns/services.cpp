@@ -12,6 +12,7 @@
 #include "services/events/feed_source.h"
 #include "services/metrics/data_report.h"
 #include "services/metrics/fault_delays.h"
+#include "services/metrics/link_metrics.h"
 #include "services/metrics/load_metrics.h"
 #include "services/metrics/operation_metrics.h"
 #include "services/metrics/recovery_metric.h"
@@ -121,7 +122,7 @@ const Pattern& services_pattern() {
       .kinds = kinds(),
       .metrics = {&operation_metrics, &recovery_metrics, &write_gap_metrics, &event_delay_metrics, &staleness_metrics,
                   &call_metrics, &arrival_metrics, &request_metrics, &queue_metrics, &load_metrics, &cache_metrics,
-                  &quorum_metrics, &stored_key_metrics, &data_metrics}};
+                  &quorum_metrics, &stored_key_metrics, &data_metrics, &link_metrics}};
   return pattern;
 }
 

@@ -23,6 +23,16 @@ std::vector<const GroupSpec*> loaded_groups(const Scenario& scenario) {
 
 }  // namespace
 
+void LinkWatch::on_finish(Instant end) {
+  constexpr double kNotable = 0.5;
+  for (std::size_t link = 0; links_ != nullptr && end > Instant() && link < links_->count(); ++link) {
+    const double utilisation = std::min(1.0, links_->totals(link).busy.seconds() / end.since_start().seconds());
+    if (utilisation < kNotable || utilisation <= found.link_utilisation) continue;
+    found.link = links_->name(link);
+    found.link_utilisation = utilisation;
+  }
+}
+
 std::vector<MetricQuery> load_queries(const Scenario& scenario) {
   std::vector<MetricQuery> queries;
   for (const GroupSpec* group : loaded_groups(scenario))
@@ -32,7 +42,9 @@ std::vector<MetricQuery> load_queries(const Scenario& scenario) {
 }
 
 // A saturated group occupies the workers of its callers too, so of the busiest groups the innermost is the cause.
-LoadFinding load_finding(const Scenario& scenario, const Metrics& metrics, std::size_t first_query) {
+// The same goes for a saturated link.
+LoadFinding load_finding(const Scenario& scenario, const Metrics& metrics, std::size_t first_query,
+                         const LinkWatch& links) {
   struct Figures {
     const GroupSpec* group;
     double utilisation, growth;
@@ -55,7 +67,7 @@ LoadFinding load_finding(const Scenario& scenario, const Metrics& metrics, std::
     return one.utilisation >= kNearlySaturated * highest && highest >= kNearlySaturated;
   };
   const auto is_growing = [](const Figures& one) { return one.growth > 0; };
-  LoadFinding found;
+  LoadFinding found = links.found.link_utilisation >= std::min(highest, kNearlySaturated) ? links.found : LoadFinding();
   for (const Figures& one : all) {
     if (one.utilisation > found.utilisation && !calls_one(one, is_saturated)) {
       found.busiest = one.group->name;
@@ -75,8 +87,11 @@ std::string load_text(std::span<const RunResult> results, const Page& page) {
   for (const RunResult& result : results) {
     const LoadFinding& load = result.load;
     std::vector<std::string> parts;
-    if (load.utilisation >= kNearlySaturated)
-      parts.push_back(fmt::format("{} is the bottleneck, {:.0f}% utilised", load.busiest, 100 * load.utilisation));
+    for (const auto& [name, share] :
+         {std::pair("link " + load.link, load.link_utilisation), std::pair(load.busiest, load.utilisation)})
+      if (share >= kNearlySaturated)
+        parts.push_back(
+            fmt::format("{} is {}{:.0f}% utilised", name, parts.empty() ? "the bottleneck, " : "", 100 * share));
     for (const auto& [group, rate] : load.growing)
       parts.push_back(
           fmt::format("the queue of {} is still growing, by {}", group, figure_text(MetricUnit::rate, rate)));

@@ -1,4 +1,4 @@
-// Finds the group that limits a run's capacity, and the queues that are still growing when it ends.
+// Finds the group or link that limits a run's capacity, and the queues that are still growing when it ends.
 #pragma once
 
 #include <span>
@@ -14,11 +14,26 @@ namespace orrery {
 
 inline constexpr double kNearlySaturated = 0.9;  // a utilisation
 
+// Finds the busiest link from the network's totals, which cost nothing for each message.
+class LinkWatch final : public Sink {
+ public:
+  bool reads_traffic() const override { return false; }
+  void on_start(const RunInfo& info) override { links_ = info.links; }
+  void on_batch(const RecordBatch&) override {}
+  void on_finish(Instant end) override;
+
+  LoadFinding found;  // only the link
+
+ private:
+  const LinkLoads* links_ = nullptr;
+};
+
 // For load_finding().
 std::vector<MetricQuery> load_queries(const Scenario& scenario);
-LoadFinding load_finding(const Scenario& scenario, const Metrics& metrics, std::size_t first_query);
+LoadFinding load_finding(const Scenario& scenario, const Metrics& metrics, std::size_t first_query,
+                         const LinkWatch& links);
 
-// The lines "Load" of a report; empty unless a queue is growing or a group is nearly saturated.
+// The lines "Load" of a report; empty unless a queue is growing or a group or link is nearly saturated.
 std::string load_text(std::span<const RunResult> results, const Page& page);
 
 }  // namespace orrery

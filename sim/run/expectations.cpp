@@ -12,6 +12,7 @@
 #include "run/expectation_text.h"
 #include "run/watch_event.h"
 #include "run/watch_state.h"
+#include "services/metrics/link_metrics.h"
 #include "services/metrics/operation_metrics.h"
 
 namespace orrery {
@@ -122,6 +123,7 @@ MetricQuery query_of(const Scenario& scenario, const Expectation& expectation, c
   MetricQuery query{
       find_metric(expectation.subject), expectation.statistic, {}, window, scenario.groups.front().values.system()};
   ORRERY_CHECK(query.metric != nullptr, "a metric that was validated with its scenario");
+  if (expectation.of && &family_of(*query.metric) == &link_metrics) query.link = expectation.of->instance;
   const std::vector<const Selector*> terms = expectation.of ? expectation.of->terms() : std::vector<const Selector*>();
   for (std::uint32_t i = 0; i < scenario.placements.size(); ++i) {
     const Scenario::Placement& placement = scenario.placements[i];

@@ -10,6 +10,7 @@
 #include "kit/measure_events.h"
 #include "patterns/registry.h"
 #include "services/metrics/data_report.h"
+#include "services/metrics/link_metrics.h"
 #include "services/metrics/load_metrics.h"
 
 namespace orrery {
@@ -37,7 +38,7 @@ Metrics::Metrics(std::size_t node_count, const std::vector<MetricQuery>& queries
 
 Measure& Metrics::measure_for(const MetricQuery& query, std::size_t node_count) {
   const MetricFamily& family = family_of(*query.metric);
-  auto& known = measures_[{&family, query.window.begin, query.window.end, query.nodes}];
+  auto& known = measures_[{&family, query.window.begin, query.window.end, query.nodes, query.link}];
   if (known != nullptr) return *known;
   NodeSet nodes(node_count, query.nodes);
   known = family.make != nullptr ? family.make(std::move(nodes), query.window, family.metrics)
@@ -46,9 +47,12 @@ Measure& Metrics::measure_for(const MetricQuery& query, std::size_t node_count) 
   if (query.system != nullptr) measure.on_system(*query.system);
   reads_traffic_ = reads_traffic_ || measure.reads_traffic();
   if (measure.reads_all_nodes()) readers_of_all_nodes_.push_back(&measure);
-  if (measure.reads_loads()) {
-    load_readers_.resize(node_count);
+  if (measure.reads_loads() || &family == &link_metrics) load_readers_.resize(node_count);
+  if (measure.reads_loads())
     for (const NodeId node : query.nodes) load_readers_[index(node)].push_back(&measure);
+  if (auto* of_links = dynamic_cast<LinkMeasure*>(&measure)) {
+    of_links->select(query.link);
+    link_readers_.push_back(of_links);
   }
   if (measure.reads_faults()) fault_readers_.push_back(&measure);
   return measure;
@@ -96,7 +100,9 @@ void Metrics::tell_of_fault(const Record& record, const RecordBatch& batch) {
 
 void Metrics::on_batch(const RecordBatch& batch) {
   for (const LoadSample& sample : wants_loads() ? batch.loads : std::span<const LoadSample>())
-    for (Measure* measure : load_readers_[index(sample.node)]) measure->on_load(sample);
+    for (Measure* measure :
+         sample.kind >= LoadSample::Kind::link_busy ? link_readers_ : load_readers_[index(sample.node)])
+      measure->on_load(sample);
   for (const Record& record : batch.records) {
     const bool is_of_fault = record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended;
     if (is_of_fault && !fault_readers_.empty()) tell_of_fault(record, batch);

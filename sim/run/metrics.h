@@ -23,6 +23,7 @@ struct MetricQuery {
   std::vector<NodeId> nodes;
   Window window;
   const SystemGraph* system = nullptr;
+  std::string link = {};  // for a metric of links; empty: all of them
 };
 
 inline constexpr double kNoticeableShare = 0.01;
@@ -33,6 +34,7 @@ class Metrics final : public Sink {
 
   bool reads_traffic() const override { return reads_traffic_; }
   bool wants_loads() const override { return !load_readers_.empty(); }
+  bool wants_links() const override { return !link_readers_.empty(); }
   void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
   // May be called repeatedly, with more batches in between.
@@ -65,12 +67,12 @@ class Metrics final : public Sink {
   void tell_of_fault(const Record& record, const RecordBatch& batch);
   Measure& measure_for(const MetricQuery& query, std::size_t node_count);
 
-  // What the queries of one measure have in common: the family, the window's two ends, and the nodes.
-  using Subject = std::tuple<const MetricFamily*, Instant, Instant, std::vector<NodeId>>;
+  // What the queries of one measure have in common: the family, the window's two ends, the nodes and the link.
+  using Subject = std::tuple<const MetricFamily*, Instant, Instant, std::vector<NodeId>, std::string>;
   std::map<Subject, std::unique_ptr<Measure>> measures_;
   std::vector<Question> questions_;
   std::vector<std::vector<Measure*>> load_readers_;  // by node
-  std::vector<Measure*> fault_readers_;
+  std::vector<Measure*> fault_readers_, link_readers_;
   std::vector<RunInfo::NodeInfo> nodes_;  // where somebody reads faults
   std::vector<Measure*> readers_of_all_nodes_;
   std::vector<Readers> readers_;

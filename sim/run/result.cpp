@@ -45,11 +45,13 @@ Json metric_json(const MetricFinding& metric) {
 Json load_json(const LoadFinding& load) {
   Json json{{"busiest", load.busiest}, {"utilisation", load.utilisation}, {"growing_queues", Json::object()}};
   for (const auto& [group, rate] : load.growing) json["growing_queues"][group] = rate;
+  if (!load.link.empty()) json.update({{"link", load.link}, {"link_utilisation", load.link_utilisation}});
   return json;
 }
 
 LoadFinding load_from(const Json& json) {
-  LoadFinding load{json.at("busiest"), json.at("utilisation")};
+  LoadFinding load{
+      json.at("busiest"), json.at("utilisation"), {}, json.value("link", ""), json.value("link_utilisation", 0.0)};
   for (const auto& queue : json.at("growing_queues").items()) load.growing.emplace_back(queue.key(), queue.value());
   return load;
 }
@@ -167,6 +169,7 @@ Json line_json(const StoryLine& line) {
   Json json{
       {"time_ns", line.time.nanoseconds()}, {"who", line.who}, {"text", line.text}, {"tone", tone_text(line.tone)}};
   if (line.is_warning) json["warning"] = true;
+  if (line.is_output) json["output"] = true;
   return json;
 }
 
@@ -179,7 +182,9 @@ StoryLine line_from(const Json& json) {
           Weight::story,
           json.at("text"),
           {},
-          json.value("warning", false)};
+          json.value("warning", false),
+          false,
+          json.value("output", false)};
 }
 
 Json program_json(const ProgramUse& program) {

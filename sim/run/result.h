@@ -45,11 +45,13 @@ struct BreakerFinding {
   std::int64_t probings = 0;      // how often it was half-open
 };
 
-// Which groups are at the limit of their capacity.
+// Which groups and links are at the limit of their capacity.
 struct LoadFinding {
   std::string busiest;  // of the groups with workers; empty if there is none
   double utilisation = 0;
   std::vector<std::pair<std::string, double>> growing = {};  // queues: the group, and by how many per second
+  std::string link = {};  // the busiest; empty unless it is more of a bottleneck than `busiest`
+  double link_utilisation = 0;
 };
 
 struct RunResult {

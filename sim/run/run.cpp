@@ -29,6 +29,7 @@
 #include "run/report_end.h"
 #include "run/story.h"
 #include "run/summary_queries.h"
+#include "scenario/expectations/read_expectations.h"
 #include "scenario/faults/fault_plan.h"
 #include "services/metrics/operation_metrics.h"
 
@@ -124,8 +125,8 @@ void add_standing_conditions(const Scenario& scenario, World& world) {
     RandomStream random(world.seed(), owner, "target");
     const std::vector<NodeId> from = resolve(standing.link.from, world, random);
     const std::vector<NodeId> to = resolve(standing.link.to, world, random);
-    world.add_condition(owner, from, to, standing.condition);
-    if (standing.link.both_ways) world.add_condition(owner, to, from, standing.condition);
+    world.add_condition(owner, from, to, standing.link.directed(standing.condition, false));
+    if (standing.link.both_ways) world.add_condition(owner, to, from, standing.link.directed(standing.condition, true));
   }
 }
 
@@ -165,6 +166,28 @@ class RecordCount final : public Sink {
 
  private:
   std::uint64_t count_ = 0;
+};
+
+// Ends the run at once if a metric names a link that the platform file lacks.
+class LinkNameCheck final : public Sink {
+ public:
+  explicit LinkNameCheck(const Scenario& scenario) : scenario_(scenario) {}
+  void on_batch(const RecordBatch&) override {}
+  void on_start(const RunInfo& info) override {
+    reporter_.add_source(scenario_.path, scenario_.source);
+    std::vector<std::string> links(info.links->count());
+    for (std::size_t link = 0; link < links.size(); ++link) links[link] = info.links->name(link);
+    for (const auto* figures : {&scenario_.expectations, &scenario_.result.figures})
+      for (const Expectation& figure : *figures)
+        if (const auto place = figure.unchecked_link)
+          check_link(reporter_, place->source == 0 ? *place : place_of_network(scenario_), figure.of->instance, links);
+    if (reporter_.has_errors()) info.stop();
+  }
+  std::string errors() const { return reporter_.errors().str(); }
+
+ private:
+  const Scenario& scenario_;
+  Reporter reporter_;
 };
 
 // Whether any fault of the nemesis has hit a node. A drawn fault misses if it aims at a leader and there is none.
@@ -226,6 +249,7 @@ class Judgement {
 
   void attach(World& world) {
     world.add_sink(metrics_);
+    if (detail_ != RunDetail::verdict) world.add_sink(links_);
     world.add_sink(expectations_);
     world.add_sink(story_);
     world.add_sink(invariants_);
@@ -251,7 +275,9 @@ class Judgement {
     const std::size_t of_phases = of_summary + summary_.size();
     result.phases = phases_.findings(metrics_, of_phases, result.end);
     outline_.report(result, metrics_, of_phases + phases_.queries().size());
-    if (detail_ != RunDetail::verdict) result.load = load_finding(scenario_, metrics_, of_phases + phases_.queries().size() + outline_.queries().size());
+    if (detail_ != RunDetail::verdict)
+      result.load =
+          load_finding(scenario_, metrics_, of_phases + phases_.queries().size() + outline_.queries().size(), links_);
     result.breakers = breakers_.findings();
     result.story = std::move(lines_);
   }
@@ -284,6 +310,7 @@ class Judgement {
   PhaseQueries phases_;
   OutlineQueries outline_;
   BreakerLog breakers_;
+  LinkWatch links_;
   std::unique_ptr<FindingWatch> findings_;
   Metrics metrics_;
   std::vector<StoryLine> lines_;
@@ -338,6 +365,8 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   world.add_sink(records);
   NemesisWatch nemesis(std::span(plan->faults).subspan(scenario.faults.size()));
   if (scenario.nemesis) world.add_sink(nemesis);
+  LinkNameCheck link_names(scenario);
+  if (!scenario.platform.file.empty()) world.add_sink(link_names);
   if (!monitor.is_empty()) world.add_sink(monitor);
   std::unique_ptr<Judgement> judgement;
   if (request.measures) {
@@ -361,7 +390,8 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   if (request.before_run) request.before_run(world, injector);
   const RunEnd end = world.run();
   if (!end.error.empty()) return tl::unexpected(error_in(scenario, end.error, {}, place_of(scenario, end.node)));
-  if (std::string errors = errors_of(injector, scenario); !errors.empty()) return tl::unexpected(std::move(errors));
+  if (std::string errors = link_names.errors() + errors_of(injector, scenario); !errors.empty())
+    return tl::unexpected(std::move(errors));
 
   RunResult result;
   result.scenario = scenario.name;

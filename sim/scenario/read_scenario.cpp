@@ -127,8 +127,9 @@ Scenario read_scenario(LoadContext& load, const YamlNode& root, const std::strin
   const std::vector<Fault> named = named_faults(out.faults, out.nemesis);
   out.inputs = check_inputs(load, run_for);
 
-  ExpectedOf expected_of{references, has_checkers ? &checkers : nullptr, has_times ? &named : nullptr, {}, variant,
-                         run_for};
+  ExpectedOf expected_of{
+      references, has_checkers ? &checkers : nullptr,         has_times ? &named : nullptr, {}, variant,
+      run_for,    load.reporter.has_errors() ? nullptr : &out};
   for (const ReadVariant& one : load.variants != nullptr ? *load.variants : read_variants(load, fields)) {
     expected_of.variants.push_back(one.variant.id);
     out.variants.push_back(one.variant);

@@ -54,7 +54,7 @@ struct Expectation {
   ExpectationKind kind = ExpectationKind::invariants;
   std::string text;     // as written, on one line, for reports
   std::string subject;  // metric, event or field; the invariant or "all"
-  std::optional<Selector> of;
+  std::optional<Selector> of;              // for a metric of links, `instance` is the link's name
   std::optional<WindowExpression> during;  // otherwise the whole run
   std::optional<InstantExpression> after;  // with `within`
   std::optional<Duration> within;
@@ -66,6 +66,7 @@ struct Expectation {
   std::string than;
   int line = 0;           // in the file
   std::string hint = {};  // shown after the figure unless the expectation holds
+  std::optional<Place> unchecked_link = {};  // where `of` names a link of a platform file, which only a run can check
 };
 
 // What came of a run in a sentence with figures: texts[0] figures[0] texts[1] ... texts[n].

@@ -342,7 +342,12 @@
 - term: bottleneck
   definition: >-
     The resource that saturates first and so limits the throughput of the whole system.
-  see: [utilisation, hot spot]
+  see: [utilisation, link_utilisation, hot spot]
+- term: link saturation
+  definition: >-
+    The state of a network link that is offered as much data as it can carry, or more, so that messages queue for it.
+  synonyms: [saturated link]
+  see: [link_utilisation, link_queueing_delay, link_drops]
 - term: stateless service
   definition: >-
     A service that stores no data between requests, so any instance can handle any request.

@@ -72,7 +72,7 @@ class CapacityTest(BatchTest):
             "metric: success_rate, of: user, at_least: 99.9%", seeds="1..10")
         self.assertTrue(low <= exact <= high < low + 20, (low, exact, high))
         self.assertTrue(low <= found < high)
-        self.assertIn("server is the busiest group", text)
+        self.assertIn("server is the busiest", text)
         self.assertIn("the limit lies between", self.read("r/report.html").decode())
 
     @suite.long

@@ -11,6 +11,7 @@
 #include "scenario/library.h"
 #include "scenario/loader.h"
 #include "services/metrics/fault_delays.h"
+#include "services/metrics/link_metrics.h"
 #include "services/metrics/load_metrics.h"
 #include "support/suite.h"
 
@@ -19,7 +20,8 @@ namespace orrery::test {
 namespace {
 
 bool can_slide(const MetricFamily* family) {
-  return family != &data_metrics && family != &load_metrics && family != &event_delay_metrics;
+  return family != &data_metrics && family != &load_metrics && family != &event_delay_metrics &&
+         family != &link_metrics;
 }
 
 std::vector<MetricQuery> every_query(const SystemGraph& system, Window window) {

@@ -74,7 +74,7 @@ class Line {
                                    is_largest ? "largest" : "smallest", name, value_at(missed - 1), near, far);
     if (const NamedGroup& busiest = summary_.bottlenecks[levels_[missed]]; !busiest.group.empty())
       text += fmt::format(" {} {}: at {} it is {:.0f}% utilised.", busiest.group,
-                          busiest.mean >= kNearlySaturated ? "saturates first" : "is the busiest group",
+                          busiest.mean >= kNearlySaturated ? "saturates first" : "is the busiest resource",
                           value_at(missed), 100 * busiest.mean);
     return text;
   }
@@ -160,7 +160,7 @@ std::string target_text(const Experiment& experiment, const Summary& summary) {
 TextTable target_table(const Experiment& experiment, const Summary& summary) {
   if (experiment.target.empty()) return {};
   constexpr std::string_view kResults[] = {"missed", "missed\n(within noise)", "met\n(within noise)", "met"};
-  TextTable table{{"", "target", "busiest group", "growing queue"}};
+  TextTable table{{"", "target", "busiest resource", "growing queue"}};
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     const NamedGroup& queue = summary.growing_queues[level];
     table.push_back({experiment.levels[level].label(),

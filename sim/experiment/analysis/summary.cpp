@@ -172,7 +172,11 @@ NamedGroup most_named(const std::vector<Diagnosis>& diagnoses, std::string_view 
 
 void add_diagnoses(Summary& summary, const Experiment& experiment, const Store& store, std::size_t level) {
   const std::vector<Diagnosis> diagnoses = store.diagnoses(level, experiment.seeds);
-  summary.bottlenecks.push_back(most_named(diagnoses, Diagnosis::kUtilisation));
+  const NamedGroup group = most_named(diagnoses, Diagnosis::kUtilisation);
+  NamedGroup link = most_named(diagnoses, Diagnosis::kLinkUtilisation);
+  link.group.insert(0, "link ");
+  const auto runs_with_link = std::ranges::count(diagnoses, Diagnosis::kLinkUtilisation, &Diagnosis::kind);
+  summary.bottlenecks.push_back(2 * static_cast<std::size_t>(runs_with_link) > group.runs ? link : group);
   summary.growing_queues.push_back(most_named(diagnoses, Diagnosis::kQueueGrowth));
   for (std::size_t measure = 0; measure < summary.figures.size(); ++measure) {
     LevelFigures& figures = summary.figures[measure][level];

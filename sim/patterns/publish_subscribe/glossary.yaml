@@ -114,7 +114,7 @@
   related: [dead letter, dead-letter exchange, dead-lettering]
   see: [subscriber.dead_letters_to, consumer.dead_letters_to, dead_lettered]
 - term: head-of-line blocking
-  definition: "A delay of everything in an ordered queue because the first item is slow or keeps failing."
+  definition: "A delay of everything in an ordered queue because the first item is large or slow, or keeps failing."
   synonyms: [HOL blocking]
   see: [consumer.max_attempts]
 - term: backpressure

@@ -152,6 +152,10 @@
 - term: jumbo chunk
   definition: "A chunk that exceeds the size limit but cannot be split."
   see: [jumbo_chunk_found, sharding/jumbo-chunk]
+- term: heartbeat starvation
+  definition: >-
+    A delay of heartbeats by other traffic, long enough that a healthy node is taken to have failed.
+  see: [head-of-line blocking, migration throttling, election timeout]
 - term: migration throttling
   definition: "Limiting the batch size or rate of a migration to protect request latency."
   synonyms: [throttled migration]

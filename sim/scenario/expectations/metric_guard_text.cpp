@@ -11,6 +11,7 @@
 #include "scenario/expectations/read_expectations.h"
 #include "services/metrics/data_report.h"
 #include "services/metrics/fault_delays.h"
+#include "services/metrics/link_metrics.h"
 #include "services/metrics/load_metrics.h"
 #include "text/words.h"
 
@@ -30,7 +31,7 @@ tl::expected<const Metric*, std::string> guarded_metric(std::string_view name, s
                                   nearest.empty() ? "`orrery list metrics` shows them all" : nearest));
   }
   if (&family_of(*metric) == &data_metrics || &family_of(*metric) == &load_metrics ||
-      &family_of(*metric) == &event_delay_metrics)
+      &family_of(*metric) == &event_delay_metrics || &family_of(*metric) == &link_metrics)
     return GuardError(
         fmt::format("the metric '{}' is known only when the run has ended, so it cannot guard a step", name));
   if (metric->form == MetricForm::figure && !statistic.empty())

@@ -14,6 +14,7 @@
 #include "scenario/expectations/multiple.h"
 #include "services/metrics/data_report.h"
 #include "services/metrics/fault_delays.h"
+#include "services/metrics/link_metrics.h"
 
 namespace orrery {
 namespace {
@@ -47,6 +48,42 @@ ReadBound bound_of(MetricUnit unit) {
 
 tl::expected<double, ValueError> read_count(std::string_view text) {
   return read_integer(text).map([](std::int64_t count) { return double(count); });
+}
+
+// As LinkLoads::name, without the links of a platform file. A limit between two groups has a link for each pair of
+// nodes, so only the nodes that occur in `wanted` are paired.
+std::vector<std::string> link_names(const Scenario& scenario, std::string_view wanted) {
+  std::vector<std::string> names;
+  const auto add = [&](const std::string& from, const std::string& to, bool both_ways = true) {
+    names.push_back(from + " -> " + to);
+    if (both_ways) names.push_back(to + " -> " + from);
+  };
+  const auto nodes_in = [&](const Selector& side) {
+    std::vector<std::string> nodes;
+    for (const Selector* term : side.terms())
+      for (const Scenario::Placement& one : scenario.placements)
+        if (wanted.find(one.node) != wanted.npos && term->can_mean(one.node, one.group)) nodes.push_back(one.node);
+    return nodes;
+  };
+  const auto add_limit = [&](const LinkSelector& link) {
+    LinkCondition limit;
+    limit.bandwidth = 1;
+    if (link.has_whole_zone()) {
+      names.push_back(link.directed(limit, false).shared_link);
+      if (link.both_ways) names.push_back(link.directed(limit, true).shared_link);
+      return;
+    }
+    for (const std::string& from : nodes_in(link.from))
+      for (const std::string& to : nodes_in(link.to))
+        if (from != to) add(from, to, link.both_ways);
+  };
+  for (const StandingCondition& standing : scenario.conditions)
+    if (standing.condition.bandwidth) add_limit(standing.link);
+  for (const Fault& fault : scenario.faults)
+    if (fault.verb->name == Name("bandwidth")) add_limit(std::get<LinkSelector>(fault.target));
+  for (const ZoneLinkSpec& link : scenario.platform.links) add(link.from, link.to);
+  for (const HostSpec& host : scenario.platform.hosts) add(host.name, host.zone);
+  return names;
 }
 
 class ExpectationReader {
@@ -123,9 +160,10 @@ class ExpectationReader {
   const Metric* read_measured() {
     read_subject(ExpectationKind::metric, "metric");
     out_.subject = declared_name(NameCategory::metric, out_.subject);
-    read_of(SelectorUse::nodes);
-    read_during();
     const Metric* metric = find_metric(out_.subject);
+    const bool is_of_links = metric != nullptr && &family_of(*metric) == &link_metrics;
+    is_of_links ? read_link() : read_of(SelectorUse::nodes);
+    read_during();
     const bool is_delay =
         metric != nullptr ? &family_of(*metric) == &event_delay_metrics : out_.subject.starts_with(kDelayPrefix);
     if (is_delay && !check_delayed_event()) return nullptr;
@@ -146,7 +184,7 @@ class ExpectationReader {
     if (metric->form == MetricForm::figure && fields_.has("stat"))
       load_.reporter.error(fields_.place_of("stat"),
                            fmt::format("the metric '{}' is a single value: remove 'stat'", metric->name));
-    check_source(*metric);
+    if (!is_of_links) check_source(*metric);
     return metric;
   }
   // Of time_to_EVENT: one of the nodes can record the event.
@@ -272,6 +310,17 @@ class ExpectationReader {
       load_.reporter.error(fields_.place(), "this expectation lacks the key 'of': the nodes to check");
       of_is_wrong_ = true;
     }
+  }
+  void read_link() {
+    const YamlNode* of = fields_.node("of");
+    const auto name = of != nullptr ? read_scalar(load_, *of, "a link such as office -> cloud", "of") : std::nullopt;
+    if (!name || expected_of_.sound == nullptr) return;
+    out_.of.emplace().instance = *name;
+    const std::vector<std::string> known = link_names(*expected_of_.sound, *name);
+    if (expected_of_.sound->platform.file.empty())
+      check_link(load_.reporter, of->place, *name, known);
+    else if (std::ranges::count(known, *name) == 0)
+      out_.unchecked_link = of->place;
   }
   void read_during() {
     const YamlNode* during = fields_.node("during");
@@ -454,6 +503,13 @@ class ExpectationReader {
 };
 
 }  // namespace
+
+void check_link(Reporter& reporter, Place place, const std::string& name, const std::vector<std::string>& links) {
+  if (std::ranges::count(links, name) > 0) return;
+  const std::vector<std::string_view> known(links.begin(), links.end());
+  reporter.error(place, fmt::format("there is no link {}; links are: {}", in_quotes(name), one_of(known)),
+                 did_you_mean(name, known));
+}
 
 bool check_variant(LoadContext& load, const YamlNode& variant, const ExpectedOf& expected_of) {
   const std::vector<std::string_view> known(expected_of.variants.begin(), expected_of.variants.end());

@@ -21,6 +21,7 @@ struct ExpectedOf {
   std::vector<std::string> variants;
   std::string variant;  // the one that is read
   Duration run_for;
+  const Scenario* sound = nullptr;  // for its network and faults; nullptr if it has errors
 };
 
 // Reads those that hold for the variant at hand; of the others, only that there is such a variant: what they name may
@@ -31,6 +32,8 @@ std::vector<Expectation> read_expectations(LoadContext& load, const Fields& scen
 std::optional<Expectation> read_figure(LoadContext& load, const YamlNode& item, const ExpectedOf& expected_of);
 // Reports where there is no variant of this name, and returns false.
 bool check_variant(LoadContext& load, const YamlNode& variant, const ExpectedOf& expected_of);
+// Reports if `links` lacks the name.
+void check_link(Reporter& reporter, Place place, const std::string& name, const std::vector<std::string>& links);
 
 // A figure with the unit of a metric, such as 500ms or 99%, in its base unit.
 tl::expected<double, ValueError> read_metric_bound(MetricUnit unit, std::string_view text);

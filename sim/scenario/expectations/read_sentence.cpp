@@ -9,6 +9,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "services/metrics/data_report.h"
 #include "services/metrics/fault_delays.h"
+#include "services/metrics/link_metrics.h"
 #include "services/metrics/load_metrics.h"
 #include "services/metrics/recovery_metric.h"
 
@@ -135,7 +136,7 @@ Sentence read_result(LoadContext& load, const Fields& scenario, const ExpectedOf
 bool has_time_series(const Metric& metric) {
   const MetricFamily* family = &family_of(metric);
   return family != &data_metrics && family != &load_metrics && family != &recovery_metrics &&
-         family != &event_delay_metrics;
+         family != &event_delay_metrics && family != &link_metrics;
 }
 
 std::optional<Expectation> read_shown_claim(LoadContext& load, const Fields& scenario, const ExpectedOf& expected_of) {

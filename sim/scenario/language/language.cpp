@@ -19,12 +19,16 @@ constexpr Key kStream[] = {
 constexpr Key kCondition[] = {
     required_shaped("link", Shape::link,
                     "Affected link, between groups or instances, optionally restricted to a region or zone"),
-    value("loss", percent, "", "", "Probability that a message is lost"),
+    value("loss", percent, "", "",
+          "Probability that a segment of 1460 bytes is lost. A datagram is lost with any of its segments; a stream "
+          "sends them again"),
     value("duplicate", percent, "", "", "Probability that a datagram is delivered twice"),
     value("reorder", percent, "", "", "Probability that a datagram is delayed, so that later ones can overtake it"),
     value("reorder_by", distribution, "uniform 1ms..10ms", "0ns..", "Extra delay of a reordered datagram"),
     value("delay", distribution, "", "0ns..", "Extra latency added to every message"),
-    value("bandwidth", bandwidth, "", "1B/s..", "Bandwidth limit of the link"),
+    value("bandwidth", bandwidth, "", "1B/s..",
+          "Bandwidth limit in each direction: for each pair of nodes, or for all together if the link names a whole "
+          "zone. Messages of every size queue for it"),
     value("cut", boolean, "false", "", "Block all messages on the link"),
 };
 
@@ -69,9 +73,11 @@ constexpr Key kNetwork[] = {
     value("bandwidth", bandwidth, "10Gbit/s", "1B/s..", kUplinkBandwidth),
     value("speed", number, "10", "0.000001..1000000", kSpeed),
     value("disk", bandwidth, "500MB/s", "1B/s..", kDisk),
-    value(
-        "messages", choice, "fabric", "fabric|flow",
-        "Network model. fabric: small messages use Orrery's faster event queue; flow: every message is a SimGrid flow"),
+    value("messages", choice, "fabric", "fabric|flow",
+          "How transfers are computed; the network model is the same. fabric: small messages use Orrery's faster event "
+          "queue; flow: every message is a SimGrid flow"),
+    value("buffer", size, "256KiB", "",
+          "Bytes of datagrams that can wait for each link. Further datagrams are dropped; a stream waits instead"),
     shaped("stream", Shape::section, "Timeouts of the ordered, reliable (TCP-like) transport", &stream),
     shaped("conditions", Shape::section_list,
            "Loss, delay and other link conditions that apply from the start of the run", &condition),
@@ -184,7 +190,8 @@ constexpr Key kExpectation[] = {
     value("event", text, "", "", "Event that the selected nodes must record"),
     value("state", text, "", "", "State field that must satisfy the bounds throughout the window"),
     shaped("of", Shape::selector,
-           "Nodes to check. any GROUP: at least one node; each GROUP: every node; GROUP: the aggregate"),
+           "Nodes to check. any GROUP: at least one node; each GROUP: every node; GROUP: the aggregate. For a metric "
+           "of links, one link, such as office -> cloud"),
     shaped("during", Shape::window, "Time window to check; by default the whole run"),
     shaped("after", Shape::instant, "Start of the period in which the event must occur; requires `within`"),
     value("within", duration, "", "1ns..", "Length of the period in which the event must occur; requires `after`"),
@@ -248,7 +255,7 @@ constexpr Key kPublished[] = {
 
 constexpr Key kTarget[] = {
     required_value("metric", text, "", "Metric whose mean over the seeds must be within the bounds"),
-    value("of", text, "", "", "Nodes to measure; by default all"),
+    value("of", text, "", "", "Nodes or link to measure; by default all"),
     value("during", text, "", "", "Time window to measure; by default the whole run"),
     value("stat", text, "", "", "Statistic of a metric with many samples, such as p99"),
     shaped("at_least", Shape::bound, "Lower bound"),

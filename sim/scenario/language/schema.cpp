@@ -44,7 +44,7 @@ constexpr std::string_view kNumberedName = "[a-z][a-z0-9-]*";
 // A shape alone: a constant, or a word and its arguments.
 constexpr std::string_view kDistributionWords = "(uniform|exponential|normal|lognormal|pareto|empirical) .+";
 constexpr std::string_view kInstantTail = "( [+-] [0-9].*)?";
-constexpr std::string_view kLink = ".+ (->|<->) .+";
+constexpr std::string_view kLink = "(.+ (->|<->) .+|(zone|region) [^ ]+)";
 
 Json pattern(std::string_view body) { return {{"type", "string"}, {"pattern", fmt::format("^{}$", body)}}; }
 
