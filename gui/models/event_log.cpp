@@ -75,7 +75,7 @@ const run_file::EventText& EventLogModel::told(Row& row) const {
     row.told = teller_.tell(row.event);
     // In the words of the story, where it speaks of this event.
     const std::vector<run_file::Note> notes = file_.notes(row.event.record.id, row.event.record.id);
-    if (!notes.empty() && !is_program_output(notes[0].text))
+    if (!notes.empty() && !notes[0].is_output)
       row.told = run_file::EventText{notes[0].who, notes[0].tone, Weight::story, notes[0].text};
   } catch (const SqliteError& error) {
     row.told = run_file::EventText{"-", Tone::failing, Weight::detail, error.what()};

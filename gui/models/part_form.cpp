@@ -95,7 +95,7 @@ PartForm faultForm(const YamlNode& root, const std::string& id) {
   for (const YamlEntry& entry : fault->entries) {
     const FaultVerb* verb = find_fault_verb(entry.key);
     if (verb == nullptr || !form.fields.empty()) continue;
-    form.title = fmt::format("{} {}", verb->told.empty() ? entry.key + ":" : verb->told, flow_text(entry.value));
+    form.title = fmt::format("{} {}", verb->told.empty() ? entry.key + ":" : verb->told.text(), flow_text(entry.value));
     form.fields.push_back(fieldOf({verb->name.text(), ParameterType::text, "", "", verb->help}));
     main = {verb->name.text()};
     if (child(*fault, "during") == nullptr && child(*fault, "every") == nullptr) main.emplace_back("at");

@@ -24,8 +24,10 @@ struct DomainEvent {
   // How it is told, after the name of its node. {a}, {b}, {c}: the event's numbers; {peer}: its peer, "itself" where
   // that is the node; {from}: the sender of the message that caused it; {waited}: how long the timer that caused it had
   // run; {unanswered}: the same of the timeout of an attempt alone. Of a breaker {on}: whom its calls go to, a group or
-  // an endpoint, {slow}: its slow calls, {reached}: which of its rates reached its threshold. Choices, plurals and
-  // parts that can be left out: run/phrase_text.h.
+  // an endpoint, {slow}: its slow calls, {reached}: which of its rates reached its threshold. {link}: the link that
+  // `a` names. Choices, plurals and parts that can be left out: run/phrase_text.h. Three gaps also declare a meaning,
+  // for tracing requests: {op} is `a` as the number of an operation, {version} is `c` as a version of entity `b`,
+  // {next} is the peer as the next hop.
   std::string_view told = {};
 
   constexpr operator Name() const { return name; }

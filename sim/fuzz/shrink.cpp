@@ -75,7 +75,7 @@ std::string fault_phrase(const YamlNode& fault) {
   const FaultVerb& verb = *verb_of(fault);
   const std::string target = flow_text(fault.find(verb.name.text())->value);
   std::string text = verb.told.empty() ? fmt::format("the command {} for {}", verb.name.text(), target)
-                                       : fmt::format("{} {}", verb.told, target);
+                                       : fmt::format("{} {}", verb.told.text(), target);
   for (const std::string_view key : {"at", "every", "for"})
     if (const auto time = duration_at(fault, key)) text += fmt::format(" {} {}", key, in_prose(time_text(*time)));
   return text;

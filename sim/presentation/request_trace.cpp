@@ -22,10 +22,10 @@ constexpr std::uint64_t kTraceHorizon = 400'000;  // events
 constexpr std::size_t kMostHops = 200;
 constexpr int kLongestCauseWalk = 120;
 
-// An event's declared sentence says what its numbers mean.
-bool eventSays(const Record& record, std::string_view phrase) {
+// The gaps of DomainEvent::told declare what an event's numbers mean.
+bool hasGap(const Record& record, std::string_view gap) {
   const DomainEvent* declared = record.kind == RecordKind::event ? find_event(record.name) : nullptr;
-  return declared != nullptr && declared->told.find(phrase) != std::string_view::npos;
+  return declared != nullptr && declared->told.find(gap) != std::string_view::npos;
 }
 
 bool endsOperation(RecordKind kind) {
@@ -36,8 +36,7 @@ bool endsOperation(RecordKind kind) {
 std::int64_t operationNamedBy(const run_file::Event& event) {
   const Record& record = event.record;
   if (record.kind == RecordKind::invoked || endsOperation(record.kind)) return record.a;
-  if (!isMessage(record.kind))
-    return eventSays(record, "operation {a}") || eventSays(record, "message {a}") ? record.a : 0;
+  if (!isMessage(record.kind)) return hasGap(record, "{op}") ? record.a : 0;
   constexpr std::string_view kNumber = "{\"number\":";
   std::int64_t number = 0;
   if (event.details.starts_with(kNumber))
@@ -79,7 +78,7 @@ class RequestTracer {
   }
 
   bool isAboutWrite(const Record& record) const {
-    return write_ == std::pair(record.b, record.c) && eventSays(record, "version {c} of entity {b}");
+    return write_ == std::pair(record.b, record.c) && hasGap(record, "{version}");
   }
 
   void take(const Record& record) {
@@ -88,7 +87,7 @@ class RequestTracer {
       if (reached_.contains(record.peer)) add(record.id);
       return;
     }
-    if (eventSays(record, "version {c} of entity {b} for operation {a}")) write_.emplace(record.b, record.c);
+    if (hasGap(record, "{version}") && hasGap(record, "{op}")) write_.emplace(record.b, record.c);
     isOver_ = isOver_ || endsOperation(record.kind);
     explain(record.cause, record.node, record.id);
     if (record.kind == RecordKind::event && reached_.contains(record.node)) annotate(record);
@@ -184,7 +183,7 @@ class RequestTracer {
 
   // The last thing that the receiver does with the request, other than sending it on, completes the hop's text.
   void annotate(const Record& record) {
-    if (eventSays(record, "sends operation")) return;
+    if (hasGap(record, "{next}")) return;
     const auto hop =
         std::find_if(hops_.rbegin(), hops_.rend(), [&](const auto& entry) { return entry.second.to == record.node; });
     if (hop == hops_.rend()) return;

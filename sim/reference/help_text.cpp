@@ -66,7 +66,8 @@ std::string placeholder(std::string_view gap) {
   if (choices.size() == 1) return std::string(choices.front());
   if (!choices.empty()) return fmt::format("({})", fmt::join(choices, " | "));
   if (gap == "s") return "s";
-  if (gap == "peer" || gap == "from") return "NODE";
+  if (gap == "peer" || gap == "next" || gap == "from") return "NODE";
+  if (gap == "link") return "LINK";
   if (gap == "on") return "GROUP";
   if (gap == "waited" || gap == "unanswered") return "DURATION";
   return gap == "reached" ? "REASON" : "N";

@@ -11,10 +11,7 @@
 namespace orrery {
 
 std::string noun_of(const FaultVerb& verb) {
-  std::string_view noun = verb.told;
-  if (noun.empty()) return fmt::format("{} command", verb.name.text());
-  noun = noun.substr(0, noun.rfind(' '));
-  return std::string(noun.substr(0, noun.find(" bridged")));
+  return verb.told.empty() ? fmt::format("{} command", verb.name.text()) : std::string(verb.told.noun);
 }
 
 namespace {

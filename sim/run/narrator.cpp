@@ -78,7 +78,7 @@ void Narrator::write_abridged(Instant end) {
   for (std::size_t i = 0; i < held_.size(); ++i) {
     const StoryLine& line = held_[i].line;
     const std::size_t quota = line.tone == Tone::fault ? rows_ / 2 : line.tone == Tone::failing ? 1 : 0;
-    if (line.is_warning || (is_program_output(line.text) && i < line_limit_))
+    if (line.is_warning || (line.is_output && i < line_limit_))
       ranked.emplace_back(Priority::required, Duration(), i);
     else if (seen[line.tone]++ < quota)
       ranked.emplace_back(Priority::leading, Duration(), i);
@@ -131,8 +131,7 @@ std::string Narrator::line_text(const StoryLine& line) const {
   const std::size_t used = columns(time) + 2 + columns(who) + 2;
   bool is_first = true;
   // What a program printed stays on one line, where its author will search for it.
-  for (const std::string& part :
-       broken(line.text, used, {page_.width, page_.breaks && !is_program_output(line.text)})) {
+  for (const std::string& part : broken(line.text, used, {page_.width, page_.breaks && !line.is_output})) {
     if (!std::exchange(is_first, false)) text += std::string(used, ' ');
     text += (is_detail && line.tone == Tone::plain ? paint_.faint(part) : paint_.tone(line.tone, part)) + '\n';
   }

@@ -24,11 +24,9 @@
 
 namespace orrery {
 
-// How the lines begin that tell what a user's program printed, and how it failed.
+// How the lines begin that tell what a user's program printed, and how it failed. They are part of the run file's
+// format, whose notes have no other mark for such lines.
 inline constexpr std::string_view kPrinted = "prints: ", kProgramError = "error: ";
-inline bool is_program_output(std::string_view line) {
-  return line.starts_with(kPrinted) || line.starts_with(kProgramError);
-}
 
 class Story final : public Sink {
  public:

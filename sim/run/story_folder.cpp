@@ -32,10 +32,9 @@ bool is_numeral(std::string_view word) {
 bool is_time_unit(std::string_view word) { return word == "s" || word == "ms" || word == "us" || word == "ns"; }
 
 // Some numbers make a different event: a step of a rollout ("5% of the users"), or nothing at all ("discards 0
-// writes"). `before` and `after` are the rest of the sentence. What follows a colon is only the explanation.
-bool is_significant(std::string_view before, std::string_view numeral, std::string_view after) {
-  if (before.find(':') != std::string_view::npos) return false;
-  return numeral == "0" || (numeral.ends_with('%') && after.starts_with(" of "));
+// writes"). What follows a colon is only the explanation.
+bool is_significant(std::string_view before, std::string_view numeral) {
+  return before.find(':') == std::string_view::npos && (numeral == "0" || numeral.ends_with('%'));
 }
 
 }  // namespace
@@ -53,8 +52,7 @@ StoryFolder::Entry StoryFolder::entry_of(const StoryLine& line) {
       entry.nodes.emplace_back(word);
       word = prefix;
     } else if (!has_settings && at > 0) {
-      if (is_time_unit(word) || (is_numeral(word) && !is_significant(text.substr(0, at), word, text.substr(end))))
-        word = "#";
+      if (is_time_unit(word) || (is_numeral(word) && !is_significant(text.substr(0, at), word))) word = "#";
       if (word.ends_with('s')) word.remove_suffix(1);  // "1 vote", "2 votes"
     }
     entry.kind.append(" ").append(word);
@@ -72,7 +70,7 @@ void StoryFolder::Entry::absorb(const Entry& later) {
 }
 
 void StoryFolder::add(const StoryLine& line) {
-  if (line.is_warning || is_program_output(line.text)) {
+  if (line.is_warning || line.is_output) {
     flush();
     return listener_(line, 1);
   }

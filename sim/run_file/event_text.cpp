@@ -16,7 +16,7 @@ EventText with_output(EventText told, const RunFile& file, const Record& record)
   constexpr std::size_t kMaxLines = 20;
   std::size_t lines = 0;
   for (const Note& note : file.notes(record.id, record.id)) {
-    if (!is_program_output(note.text)) continue;
+    if (!note.is_output) continue;
     if (note.tone == Tone::failing) told.tone = note.tone;
     if (++lines <= kMaxLines || note.tone == Tone::failing)
       told.text.append("; ").append(note.text);
@@ -50,7 +50,7 @@ EventText EventTeller::tell(const Event& event) {
   // The story knew who led when it told this.
   if (!is_traffic(record.kind))
     for (const Note& note : file_.notes(record.id, record.id))
-      if (!is_program_output(note.text) && (note.who == file_.node_name(record.node) || record.node == kNoNode))
+      if (!note.is_output && (note.who == file_.node_name(record.node) || record.node == kNoNode))
         return with_output({note.who, note.tone, Weight::story, note.text}, file_, record);
 
   recent_.place(record.id) = record;

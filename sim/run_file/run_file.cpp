@@ -12,6 +12,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/value_text.h"
+#include "run/story.h"
 #include "run/tone_text.h"
 #include "run_file/damage.h"
 #include "run_file/event_rows.h"
@@ -362,6 +363,7 @@ std::vector<Note> read_notes(Statement& rows, const EventRows& events) {
     notes.push_back({events.event_from(rows, 0, "the event of a note"), events.time_from(rows, 1, "the time of a note"),
                      std::string(rows.text(2)), tone_from(rows.text(3)).value_or(Tone::plain),
                      std::string(rows.text(4))});
+  for (Note& note : notes) note.is_output = note.text.starts_with(kPrinted) || note.text.starts_with(kProgramError);
   return notes;
 }
 

@@ -62,6 +62,7 @@ struct Note {
   std::string who;
   Tone tone = Tone::plain;
   std::string text;
+  bool is_output = false;  // of a user's program
 };
 
 struct Operation {

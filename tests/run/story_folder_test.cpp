@@ -64,6 +64,7 @@ TEST_CASE("steps of a rollout, settings of faults, other groups and a program's 
     std::vector<StoryLine> lines;
     for (std::int64_t i = 1; i <= 9; ++i)
       lines.push_back(line_at(i, fmt::format(fmt::runtime(who), i), fmt::format(fmt::runtime(text), i)));
+    for (StoryLine& line : lines) line.is_output = line.who == "api-1";
     CHECK(folded(lines).size() == lines.size());
   }
 }

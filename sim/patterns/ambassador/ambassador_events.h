@@ -22,24 +22,24 @@ inline constexpr Field kHealthyEndpoints{"healthy_endpoints"};
 
 // The access log. A request came in; peer: from whom.
 inline constexpr DomainEvent kAccepted{"accepted", Tone::plain, Weight::detail,
-                                       "accepts {peer}'s request for operation {a}"};
+                                       "accepts {peer}'s request for operation {op}"};
 // It is given on; peer: from whom it is, b: how long it was held here, in nanoseconds.
 inline constexpr DomainEvent kForwarded{"forwarded", Tone::plain, Weight::detail,
-                                        "forwards {peer}'s request for operation {a}"};
+                                        "forwards {peer}'s request for operation {op}"};
 // Its end, which is answered at the same instant: one of these for each kAccepted. peer: the endpoint whose answer
 // ended it, or none; b: attempts made; c: how long it was here, in nanoseconds.
 // well
 inline constexpr DomainEvent kAnswered{"proxy_answered", Tone::plain, Weight::detail,
-                                       "responds to operation {a} after {b} attempt{s}"};
+                                       "responds to operation {op} after {b} attempt{s}"};
 // 500 or 503: the endpoints failed it, or there are none
 inline constexpr DomainEvent kProxyFailed{"proxy_failed", Tone::failing, Weight::detail,
-                                          "fails operation {a} after {b} attempt{s}"};
+                                          "fails operation {op} after {b} attempt{s}"};
 // 504: the route's timeout, or the last attempt's
 inline constexpr DomainEvent kProxyTimedOut{"proxy_timed_out", Tone::failing, Weight::detail,
-                                            "fails operation {a}: timed out after {b} attempt{s}"};
+                                            "fails operation {op}: timed out after {b} attempt{s}"};
 // 503: a limit or a policy turned it away
 inline constexpr DomainEvent kProxyOverflowed{"proxy_overflowed", Tone::failing, Weight::detail,
-                                              "rejects operation {a}: limit reached"};
+                                              "rejects operation {op}: limit reached"};
 
 // Those ends, and the fields that count them, in the same order.
 inline constexpr DomainEvent kEnds[] = {kAnswered, kProxyFailed, kProxyTimedOut, kProxyOverflowed};

@@ -32,14 +32,14 @@ inline constexpr DomainEvent kPeerAuthenticated{"peer_authenticated", Tone::plai
 // peer: the caller, a: the client's operation, b: 0 under peer_authentication, 1 under authorization.
 inline constexpr DomainEvent kRequestDenied{
     "request_denied", Tone::failing, Weight::detail,
-    "denies {peer}'s request for operation {a}: {b|mutual TLS is required|the caller is not authorized}"};
+    "denies {peer}'s request for operation {op}: {b|mutual TLS is required|the caller is not authorized}"};
 
 // The upstream log: one of these for each request to an endpoint, unless it was redirected or lost to a hedged request.
 // peer: the endpoint, a: the client's operation, b: the AttemptOutcome, c: the duration in microseconds.
 inline constexpr DomainEvent kUpstreamSucceeded{"upstream_succeeded", Tone::plain, Weight::detail,
-                                                "logs operation {a} to {peer}: ok after {c} us"};
+                                                "logs operation {op} to {peer}: ok after {c} us"};
 inline constexpr DomainEvent kUpstreamFailed{
     "upstream_failed", Tone::failing, Weight::detail,
-    "logs operation {a} to {peer}: {b||error|rejected|deadline expired|timeout|connection failure} after {c} us"};
+    "logs operation {op} to {peer}: {b||error|rejected|deadline expired|timeout|connection failure} after {c} us"};
 
 }  // namespace orrery::ambassador

@@ -64,14 +64,14 @@ inline constexpr DomainEvent kDecidedAgain{"decided_again", Tone::undecided, Wei
 // A command has come again, and the events say what it led to. peer: who sent it, a: the number of the client's
 // operation, c: the stream.
 inline constexpr DomainEvent kCommandRecognised{"command_recognised", Tone::plain, Weight::detail,
-                                                "detects that operation {a} was already executed"};
+                                                "detects that operation {op} was already executed"};
 // A command handler reports a write as done. peer: the caller, a: the number of the client's operation, b: the
 // idempotency key that its events are stored with, c: the client.
 inline constexpr DomainEvent kCommandAcknowledged{"command_acknowledged", Tone::plain, Weight::detail,
-                                                  "acknowledges operation {a} to {peer}"};
+                                                  "acknowledges operation {op} to {peer}"};
 // With event_ids: fresh. a: the number of the client's operation, b: the key that its events get, c: the request's key.
 inline constexpr DomainEvent kEventIdsGenerated{"event_ids_generated", Tone::plain, Weight::detail,
-                                                "generates new event ids for operation {a}"};
+                                                "generates new event ids for operation {op}"};
 // The events that would be needed are gone. c: the stream.
 inline constexpr DomainEvent kRebuildFailed{"rebuild_failed", Tone::failing, Weight::detail,
                                             "cannot load stream {c}: it is truncated and has no usable snapshot"};
@@ -85,7 +85,7 @@ inline constexpr DomainEvent kHandlerSubscribed{"handler_subscribed", Tone::plai
 // The handler's next operations result from this event. peer: the client that caused it, a: that client's operation,
 // b: a digest that identifies the event, c: the event's value.
 inline constexpr DomainEvent kCallsBegun{"event_calls_begun", Tone::plain, Weight::detail,
-                                         "makes a call for an event of {peer}'s operation {a}"};
+                                         "makes a call for an event of {peer}'s operation {op}"};
 // on_failure: block. a: the event, b: attempts, c: its stream.
 inline constexpr DomainEvent kHandlerBlocked{"handler_blocked", Tone::failing, Weight::story,
                                              "stops processing: event {a} of stream {c} failed {b} time{s}"};
@@ -95,7 +95,7 @@ inline constexpr DomainEvent kEventHandled{"event_handled", Tone::plain, Weight:
 // With a source other than an event store: the handler has processed, parked or skipped an event. peer: its source,
 // a: the client's operation, b: the key, c: the version, or 0.
 inline constexpr DomainEvent kEventFinished{"event_finished", Tone::plain, Weight::detail,
-                                            "moves past the event of operation {a} with key {b}"};
+                                            "moves past the event of operation {op} with key {b}"};
 // An event leads to something: an effect in the world, or a command. a: the event's position, b: 1 for a command, c:
 // the stream that it is about.
 inline constexpr DomainEvent kActedOn{"acted_on", Tone::plain, Weight::detail,

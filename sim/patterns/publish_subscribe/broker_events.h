@@ -40,15 +40,15 @@ inline constexpr DomainEvent kCoordinates{"coordinates", Tone::in_charge, Weight
 // A leader has a message in its log. peer: who published it there, a: the client's operation, b: its place, c: the
 // client.
 inline constexpr DomainEvent kMessageStored{"message_stored", Tone::plain, Weight::detail,
-                                            "appends {peer}'s message {a} to its log"};
+                                            "appends {peer}'s message {op} to its log"};
 // Precedes message_stored for a message from a relay, service or consumer. peer: the producer, a: the client's
 // operation, b: its message_id, c: its key.
 inline constexpr DomainEvent kMessageReceived{"message_received", Tone::plain, Weight::detail,
-                                              "receives a message for key {c} from {peer}, caused by operation {a}"};
+                                              "receives a message for key {c} from {peer}, caused by operation {op}"};
 // Such a message counts as published. Its producer records this, or the broker that responds to a request. peer: the
 // broker, a and b as in message_received.
 inline constexpr DomainEvent kMessageConfirmed{"message_confirmed", Tone::plain, Weight::detail,
-                                               "confirms that {peer} has the message caused by operation {a}"};
+                                               "confirms that {peer} has the message caused by operation {op}"};
 // They are older than the topic keeps them, whoever has read them. a: partition, b: how many, c: the offset of the
 // first that is left.
 inline constexpr DomainEvent kMessagesDeleted{"messages_deleted", Tone::plain, Weight::detail,
@@ -120,14 +120,14 @@ inline constexpr DomainEvent kPositionDeleted{"position_deleted", Tone::failing,
                                               "skips {b} message{s} of partition {a}: its offset is past retention"};
 // Its work on a message begins. peer: who published it, a: the client's operation, b: its place, c: the client.
 inline constexpr DomainEvent kMessageBegun{"message_begun", Tone::plain, Weight::detail,
-                                           "starts processing {peer}'s message {a}"};
+                                           "starts processing {peer}'s message {op}"};
 // The services that it calls have done what the message asks for; without such the consumer has the effect itself
 // (effect_applied). As message_begun.
 inline constexpr DomainEvent kMessageDone{"message_done", Tone::plain, Weight::detail,
-                                          "finishes processing {peer}'s message {a}"};
+                                          "finishes processing {peer}'s message {op}"};
 // It has published what came of a message, in a transaction: done when that is committed. As message_begun.
 inline constexpr DomainEvent kResultPublished{"result_published", Tone::plain, Weight::detail,
-                                              "publishes the result of {peer}'s message {a}"};
+                                              "publishes the result of {peer}'s message {op}"};
 // The work that it has begun takes longer than a member may stay away. a: messages that are left of it.
 inline constexpr DomainEvent kStayedTooLong{"stayed_too_long", Tone::failing, Weight::story,
                                             "leaves its group: processing exceeded max_poll_interval"};

@@ -15,27 +15,28 @@ inline constexpr Field kHeld{"held", ValueType::integer, {}, Shown::as_load, "{}
 // Of a topic; peer: the subscriber, a: the client's operation, c: the offset, which tells two copies of a message
 // apart. b: which attempt it is, from 1.
 inline constexpr DomainEvent kHandedOut{"handed_out", Tone::plain, Weight::detail,
-                                        "delivers message {a} to {peer}, attempt {b}"};
+                                        "delivers message {op} to {peer}, attempt {b}"};
 // Of a subscription that keeps the order: the message has its place behind the others of its key. peer: the first of
 // the subscribers, b: the key.
 inline constexpr DomainEvent kLinedUp{"lined_up", Tone::plain, Weight::detail,
-                                      "queues message {a} for {peer} under ordering key {b}"};
+                                      "queues message {op} for {peer} under ordering key {b}"};
 // It is acknowledged in time, and never handed out again.
 inline constexpr DomainEvent kAcknowledged{"acknowledged", Tone::serving, Weight::detail,
-                                           "receives {peer}'s acknowledgement of message {a}"};
+                                           "receives {peer}'s acknowledgement of message {op}"};
 // With exactly-once delivery: the acknowledgement is on the disk, and outlasts a crash.
 inline constexpr DomainEvent kAcknowledgementKept{"acknowledgement_kept", Tone::plain, Weight::detail,
-                                                  "persists {peer}'s acknowledgement of message {a}"};
+                                                  "persists {peer}'s acknowledgement of message {op}"};
 // The subscriber sends it back, or is silent until its deadline: it will be handed out again. b: 1 where it was silent.
-inline constexpr DomainEvent kTakenBack{"taken_back", Tone::undecided, Weight::detail,
-                                        "requeues message {a} from {peer}[: {b|negative acknowledgement|lease ended}]"};
+inline constexpr DomainEvent kTakenBack{
+    "taken_back", Tone::undecided, Weight::detail,
+    "requeues message {op} from {peer}[: {b|negative acknowledgement|lease ended}]"};
 // It has failed too often. b: attempts.
 inline constexpr DomainEvent kDeadLettered{"dead_lettered", Tone::failing, Weight::story,
-                                           "dead-letters message {a} after {b} failed attempt{s}"};
+                                           "dead-letters message {op} after {b} failed attempt{s}"};
 
 // Follows dead_lettered if the subscription has no dead-letter topic. peer: the subscriber, c: the offset.
 inline constexpr DomainEvent kMessageDiscarded{"message_discarded", Tone::failing, Weight::detail,
-                                               "discards message {a}: {peer} has no dead-letter topic"};
+                                               "discards message {op}: {peer} has no dead-letter topic"};
 // peer: its subscriber, or the first node of a group that shares it, a: the offset at which it starts.
 inline constexpr DomainEvent kSubscriptionCreated{"subscription_created", Tone::plain, Weight::detail,
                                                   "creates a subscription for {peer} at offset {a}"};
@@ -43,16 +44,16 @@ inline constexpr DomainEvent kSubscriptionCreated{"subscription_created", Tone::
 // The message does not match the subscription's filter, and is never delivered to it. peer: as above, a: the client's
 // operation, c: the offset.
 inline constexpr DomainEvent kMessageFiltered{"message_filtered", Tone::plain, Weight::detail,
-                                              "skips message {a} for {peer}: it does not match the filter"};
+                                              "skips message {op} for {peer}: it does not match the filter"};
 
 // Of a topic: another one has a message that this one put aside. peer: that topic, a: the client's operation, c: the
 // client.
 inline constexpr DomainEvent kDeadLetterKept{"dead_letter_kept", Tone::undecided, Weight::detail,
-                                             "stores message {a} in the dead-letter topic {peer}"};
+                                             "stores message {op} in the dead-letter topic {peer}"};
 
 // Nobody has acknowledged it for as long as the subscription keeps messages. b: how long it was kept, in nanoseconds.
 inline constexpr DomainEvent kExpired{"expired", Tone::failing, Weight::detail,
-                                      "drops message {a}: retention expired before {peer} acknowledged it"};
+                                      "drops message {op}: retention expired before {peer} acknowledged it"};
 // The subscription goes on elsewhere. peer: the subscriber that asked for it, a: messages that are handed out from now
 // on, b: how far back it went, in nanoseconds, c: messages of that period that the subscription did not retain.
 inline constexpr DomainEvent kSought{"sought", Tone::undecided, Weight::story,
@@ -74,6 +75,6 @@ inline constexpr DomainEvent kAlarmEnded{"alarm_ended", Tone::serving, Weight::s
 inline constexpr DomainEvent kSubscribed{"subscribed", Tone::serving, Weight::detail, "subscribes to {peer}"};
 // peer: who published it, a: the client's operation, b: the attempt, c: the client.
 inline constexpr DomainEvent kWorkFailed{"work_failed", Tone::failing, Weight::detail,
-                                         "fails to process message {a}, attempt {b}"};
+                                         "fails to process message {op}, attempt {b}"};
 
 }  // namespace orrery::pubsub

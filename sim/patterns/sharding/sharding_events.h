@@ -90,7 +90,7 @@ inline constexpr DomainEvent kBatchReceived{"batch_received", Tone::plain, Weigh
                                             "applies a migration batch of {a} bytes from {peer}"};
 // a: the client's operation, b: the position, c: the client. peer: who has it, as far as the shard knows.
 inline constexpr DomainEvent kMisrouted{"misrouted", Tone::undecided, Weight::detail,
-                                        "redirects operation {a} to {peer}, the owner of key position {b}"};
+                                        "redirects operation {op} to {peer}, the owner of key position {b}"};
 
 // A router has asked all shards how many records they have. a: the client's operation, b: the sum.
 inline constexpr DomainEvent kCounted{"counted", Tone::plain, Weight::detail, "counts {b} record{s} across all shards"};
@@ -126,7 +126,7 @@ inline constexpr DomainEvent kWriteStreamed{"write_streamed", Tone::plain, Weigh
 inline constexpr DomainEvent kSlotsClaimed{"slots_claimed", Tone::undecided, Weight::story,
                                            "claims {a} unserved slot{s}, whose keys may be lost"};
 inline constexpr DomainEvent kWritesLost{"writes_lost", Tone::failing, Weight::story,
-                                         "becomes a replica of {peer} and discards {a} acknowledged write{s}"};
+                                         "becomes a replica of {peer} and discards {a} unreplicated write{s}"};
 inline constexpr DomainEvent kCameBack{"came_back_from_disk", Tone::undecided, Weight::story,
                                        "recovers from disk; the last second of acknowledged writes may be lost"};
 inline constexpr DomainEvent kClusterDown{

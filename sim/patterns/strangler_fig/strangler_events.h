@@ -22,30 +22,30 @@ inline constexpr DomainEvent kRouteSet{"route_set", Tone::plain, Weight::detail,
 
 // A request is given on. b: its key.
 inline constexpr DomainEvent kToOld{"passed_to_old", Tone::plain, Weight::detail,
-                                    "sends operation {a} to the legacy system instead of {peer}"};
-inline constexpr DomainEvent kToNew{"passed_to_new", Tone::plain, Weight::detail, "sends operation {a} to {peer}"};
+                                    "sends operation {op} to the legacy system instead of {next}"};
+inline constexpr DomainEvent kToNew{"passed_to_new", Tone::plain, Weight::detail, "sends operation {op} to {next}"};
 
 // A copy is made for the new system, or for the old one, to know its noise. b: the copy's IdempotencyKey.
-inline constexpr DomainEvent kCopied{"copied", Tone::plain, Weight::detail, "mirrors operation {a} to {peer}"};
+inline constexpr DomainEvent kCopied{"copied", Tone::plain, Weight::detail, "mirrors operation {op} to {peer}"};
 inline constexpr DomainEvent kControlCopied{"control_copied", Tone::plain, Weight::detail,
-                                            "repeats operation {a} on the legacy system to measure noise"};
+                                            "repeats operation {op} on the legacy system to measure noise"};
 // No copy is made. b: what there is too much of, the request's bytes or the copies under way.
 inline constexpr DomainEvent kTooLargeToCopy{"too_large_to_copy", Tone::undecided, Weight::detail,
-                                             "does not mirror operation {a}: {b} bytes exceed the limit"};
+                                             "does not mirror operation {op}: {b} bytes exceed the limit"};
 inline constexpr DomainEvent kTooManyCopies{"too_many_copies", Tone::undecided, Weight::detail,
-                                            "does not mirror operation {a}: {b} shadow requests are in flight"};
+                                            "does not mirror operation {op}: {b} shadow requests are in flight"};
 // Two answers to one request are held against each other. b: 1 where they differ.
 inline constexpr DomainEvent kCompared{
     "answers_compared", Tone::plain, Weight::detail,
-    "compares the legacy and {peer} responses to operation {a}: {b|equal|different}"};
+    "compares the legacy and {peer} responses to operation {op}: {b|equal|different}"};
 inline constexpr DomainEvent kNoiseCompared{"controls_compared", Tone::plain, Weight::detail,
-                                            "compares two legacy responses to operation {a}: {b|equal|different}"};
+                                            "compares two legacy responses to operation {op}: {b|equal|different}"};
 // A user waited for a copy: for his answer, or until his next request was taken. b: how long, in nanoseconds.
 inline constexpr DomainEvent kHeldUp{"held_up_by_copy", Tone::slow, Weight::detail,
-                                     "delays operation {a} until a shadow request completes"};
+                                     "delays operation {op} until a shadow request completes"};
 // A user got an answer that the old system would not have given.
 inline constexpr DomainEvent kWronglyAnswered{"wrongly_answered", Tone::failing, Weight::detail,
-                                              "returns an incorrect response from {peer} for operation {a}"};
+                                              "returns an incorrect response from {peer} for operation {op}"};
 
 // A change is written to the other side, or not: that one is as far already. peer: the other side, a: the entity, b:
 // the version, c: the value, or the version that is there.
@@ -67,7 +67,7 @@ inline constexpr DomainEvent kAlike{"sides_alike", Tone::plain, Weight::detail,
 
 // Of a write that goes to both systems only one half was done. b: its key.
 inline constexpr DomainEvent kHalfWritten{"half_written", Tone::failing, Weight::detail,
-                                          "writes operation {a} to only one of the legacy system and {peer}"};
+                                          "writes operation {op} to only one of the legacy system and {peer}"};
 
 // A reconciler finds an entity that differs between the old system and the new service. a: the entity, b, c: its
 // versions there and here.
@@ -82,11 +82,11 @@ inline constexpr DomainEvent kOnlyLate{"only_late", Tone::plain, Weight::detail,
 
 // A store refused a request: it knows a later epoch of the route. b: the request's epoch.
 inline constexpr DomainEvent kEpochRefused{"epoch_refused", Tone::undecided, Weight::detail,
-                                           "is fenced on operation {a}: its route for {peer} is stale"};
+                                           "is fenced on operation {op}: its route for {peer} is stale"};
 // A request waits at the facade because its user is about to change sides, or because a later map holds.
 // b: its key.
 inline constexpr DomainEvent kWaitsForMove{"waits_for_move", Tone::slow, Weight::detail,
-                                           "holds operation {a} until the user's cutover completes"};
+                                           "holds operation {op} until the user's cutover completes"};
 // The data did not become alike in time. a: 1 where the route goes all the same, 0 where it stays.
 inline constexpr DomainEvent kHandoverLate{
     "handover_late", Tone::failing, Weight::story,

@@ -14,52 +14,54 @@ namespace orrery::calls {
 
 // An attempt is sent. peer: to whom, b: which attempt of its call it is, from 1.
 inline constexpr DomainEvent kAttempted{"attempted", Tone::plain, Weight::detail,
-                                        "sends operation {a} to {peer}: attempt {b}"};
+                                        "sends operation {op} to {next}: attempt {b}"};
 // An attempt that has no answer yet sends a further try. peer: to whom, b: which attempt it belongs to.
 inline constexpr DomainEvent kHedged{"hedged", Tone::undecided, Weight::detail,
-                                     "hedges operation {a} to {peer}: attempt {b} has no response yet"};
+                                     "hedges operation {op} to {peer}: attempt {b} has no response yet"};
 // The one that was asked named another. peer: who is asked now, b: which attempt this belongs to.
 inline constexpr DomainEvent kRedirected{"redirected", Tone::plain, Weight::detail,
-                                         "follows a redirect to {peer} for operation {a}[: {from} is not the leader]"};
+                                         "follows a redirect to {peer} for operation {op}[: {from} is not the leader]"};
 // No further attempt is made, and the call has failed unless a fallback follows. peer: who was asked last, b: attempts
 // made, those that a policy refused included; 0: it was too late for any. c: 1 where it may have taken effect.
 inline constexpr DomainEvent kGaveUp{
     "gave_up", Tone::failing, Weight::detail,
-    "gives up on operation {a} after {b} attempt{s}[; the last had no response within {unanswered}]"};
+    "gives up on operation {op} after {b} attempt{s}[; the last had no response within {unanswered}]"};
 // A fallback answers in place of the target. b: attempts made.
 inline constexpr DomainEvent kFellBack{"fell_back", Tone::undecided, Weight::detail,
-                                       "uses the fallback for operation {a} after {b} attempt{s}"};
+                                       "uses the fallback for operation {op} after {b} attempt{s}"};
 // Of a client: its operation ends ok, with a fallback for a part of the answer. It comes right before the operation's
 // `ok`.
 inline constexpr DomainEvent kPartAnswered{client_history::kFallbackUsed, Tone::undecided, Weight::detail,
-                                           "completes operation {a} with a degraded (fallback) response"};
+                                           "completes operation {op} with a degraded (fallback) response"};
 
 // As kBreakerRefused, by another policy of the caller's own.
 inline constexpr DomainEvent kThrottleRefused{"throttle_refused", Tone::failing, Weight::detail,
-                                              "rejects attempt {b} of operation {a}: adaptive throttling"};
+                                              "rejects attempt {b} of operation {op}: adaptive throttling"};
 inline constexpr DomainEvent kRateLimitRefused{"rate_limit_refused", Tone::failing, Weight::detail,
-                                               "rejects attempt {b} of operation {a}: rate limit exceeded"};
+                                               "rejects attempt {b} of operation {op}: rate limit exceeded"};
 // at once, or after it had waited
 inline constexpr DomainEvent kBulkheadRefused{"bulkhead_refused", Tone::failing, Weight::detail,
-                                              "rejects attempt {b} of operation {a}: the bulkhead is full"};
+                                              "rejects attempt {b} of operation {op}: the bulkhead is full"};
 // of a proxy: at once, or after it had waited
-inline constexpr DomainEvent kLimitRefused{"limit_refused", Tone::failing, Weight::detail,
-                                           "rejects attempt {b} of operation {a}: connection or request limit reached"};
+inline constexpr DomainEvent kLimitRefused{
+    "limit_refused", Tone::failing, Weight::detail,
+    "rejects attempt {b} of operation {op}: connection or request limit reached"};
 // every instance is out of order
 inline constexpr DomainEvent kNoHost{"no_host", Tone::failing, Weight::detail,
-                                     "has no healthy host for attempt {b} of operation {a}"};
+                                     "has no healthy host for attempt {b} of operation {op}"};
 // An attempt waits at a rate limit, a bulkhead or a proxy's limits; told once where it waits at several. b: which
 // attempt it is.
 inline constexpr DomainEvent kQueued{"queued", Tone::plain, Weight::detail,
-                                     "queues attempt {b} of operation {a} at a rate or concurrency limit"};
+                                     "queues attempt {b} of operation {op} at a rate or concurrency limit"};
 // A retry that all else allows is within the retry budget: it counts as under way from now on. Or it is beyond. peer:
 // who was asked last, b: attempts made.
 inline constexpr DomainEvent kRetryAdmitted{"retry_admitted", Tone::plain, Weight::detail,
-                                            "schedules a retry of operation {a} within the retry budget"};
+                                            "schedules a retry of operation {op} within the retry budget"};
 inline constexpr DomainEvent kBudgetRefused{"budget_refused", Tone::failing, Weight::detail,
-                                            "does not retry operation {a}: the retry budget is exhausted"};
+                                            "does not retry operation {op}: the retry budget is exhausted"};
 // The cache answers; nothing is asked. b: how old the answer is, in nanoseconds.
-inline constexpr DomainEvent kCacheHit{"cache_hit", Tone::plain, Weight::detail, "serves operation {a} from its cache"};
+inline constexpr DomainEvent kCacheHit{"cache_hit", Tone::plain, Weight::detail,
+                                       "serves operation {op} from its cache"};
 
 // Of a host among those that are called. peer: the host, a: an OutlierReason, b: how many are ejected now.
 inline constexpr DomainEvent kHostEjected{
@@ -85,7 +87,7 @@ inline constexpr DomainEvent kPoliciesSet{"policies_set", Tone::plain, Weight::d
                                           "applies its policies: at most {b} attempt{s} per request"};
 // Directly before an attempt or refusal of a call that began before an update. Proxies do not record it.
 inline constexpr DomainEvent kOldPoliciesUsed{"old_policies_used", Tone::plain, Weight::detail,
-                                              "continues operation {a} under its previous policies"};
+                                              "continues operation {op} under its previous policies"};
 // They contradict one another: those before are kept.
 inline constexpr DomainEvent kPoliciesRefused{"policies_refused", Tone::plain, Weight::story,
                                               "rejects the configuration update: conflicting policies"};

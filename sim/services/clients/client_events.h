@@ -11,13 +11,13 @@ inline constexpr Field kLeaderBelieved{"leader_believed", ValueType::node};
 
 // A further attempt is made. peer: who is asked, b: which attempt it is, 2 or more.
 inline constexpr DomainEvent kRetried{"retried", Tone::undecided, Weight::detail,
-                                      "retries operation {a} at {peer}[ after {waited}]: attempt {b}"};
+                                      "retries operation {op} at {peer}[ after {waited}]: attempt {b}"};
 using calls::kGaveUp;
 using calls::kRedirected;
 // The operation was meant to begin earlier, but the client was paused. b: by how much, in nanoseconds of its clock. It
 // comes right after the operation's `invoked`; latency is counted from the intended start.
 inline constexpr DomainEvent kStartedLate{"started_late", Tone::paused, Weight::detail,
-                                          "starts operation {a} late because of a process pause"};
+                                          "starts operation {op} late because of a process pause"};
 // A timer of a clock that drifts fires up to a few nanoseconds late; only what is later than this was held up.
 inline constexpr Duration kLateness = Duration::microseconds(1);
 

@@ -15,27 +15,27 @@ inline constexpr Field kInFlight{"in_flight"};
 
 // Sent away as it came: the queue was full. b: how many waited.
 inline constexpr DomainEvent kQueueFull{"queue_full", Tone::failing, Weight::detail,
-                                        "rejects {peer}'s request for operation {a}: the queue is full ({b} waiting)"};
+                                        "rejects {peer}'s request for operation {op}: the queue is full ({b} waiting)"};
 // Sent away from the head of the queue by CoDel. b: how long it had waited, in nanoseconds.
 inline constexpr DomainEvent kCodelDropped{
     "codel_dropped", Tone::failing, Weight::detail,
-    "rejects {peer}'s request for operation {a}: queueing delay is above the CoDel target"};
+    "rejects {peer}'s request for operation {op}: queueing delay is above the CoDel target"};
 // Thrown away when a worker was free for it: nobody waits for the answer. b: how long it had waited, in nanoseconds.
 inline constexpr DomainEvent kRequestExpired{"request_expired", Tone::failing, Weight::detail,
-                                             "drops {peer}'s request for operation {a}: the deadline has passed"};
+                                             "drops {peer}'s request for operation {op}: the deadline has passed"};
 // An error of the service itself is answered. b: 1 where an outage makes it, 0 otherwise.
 inline constexpr DomainEvent kErrorAnswered{"error_answered", Tone::failing, Weight::detail,
-                                            "returns an error to {peer} for operation {a}"};
+                                            "returns an error to {peer} for operation {op}"};
 // What the request asks for is done. b: its IdempotencyKey.
 inline constexpr DomainEvent kEffectApplied{"effect_applied", Tone::plain, Weight::detail,
-                                            "applies the side effect of operation {a} for {peer}"};
+                                            "applies the side effect of operation {op} for {peer}"};
 // It had been done before, and is not done again. b: its IdempotencyKey.
 inline constexpr DomainEvent kEffectKnown{"effect_known", Tone::plain, Weight::detail,
-                                          "deduplicates operation {a} from {peer}: already applied"};
+                                          "deduplicates operation {op} from {peer}: already applied"};
 
 // b: how long it has waited, in nanoseconds.
 inline constexpr DomainEvent kLockAwaited{"lock_awaited", Tone::undecided, Weight::detail,
-                                          "gets the lock for operation {a} after waiting"};
+                                          "gets the lock for operation {op} after waiting"};
 
 inline constexpr Name kServed{"served"};  // the service time of a request is over
 

@@ -12,7 +12,7 @@ inline constexpr DomainEvent kStored{"event_stored", Tone::plain, Weight::detail
 // A replicated or sharded store that has consumers has committed a change. Any replica may record it, and more than
 // once. peer: the client, a: the number of its operation, b: the entity, c: the entity's new version.
 inline constexpr DomainEvent kCommitted{"write_committed", Tone::plain, Weight::detail,
-                                        "commits version {c} of entity {b} for operation {a}"};
+                                        "commits version {version} of entity {b} for operation {op}"};
 // With `data_audit`, after event_stored. peer: the caller, a: key, b: version, c: value.
 inline constexpr DomainEvent kValueStored{"value_stored", Tone::plain, Weight::detail,
                                           "stores {c} as version {b} of key {a} for {peer}"};

@@ -10,6 +10,6 @@ inline constexpr Name kWorked{"worked-on"};  // the work on a message is over, b
 
 // `on_failure: block`. peer: the client, a: its operation, b: attempts.
 inline constexpr DomainEvent kConsumerBlocked{"consumer_blocked", Tone::failing, Weight::story,
-                                              "stops consuming at message {a} after {b} failed attempt{s}"};
+                                              "stops consuming at message {op} after {b} failed attempt{s}"};
 
 }  // namespace orrery::pubsub

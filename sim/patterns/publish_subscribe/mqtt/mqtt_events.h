@@ -25,13 +25,13 @@ inline constexpr DomainEvent kClientConnected{"client_connected", Tone::serving,
                                               "accepts a connection from {peer}"};
 // The session of a client has a message of QoS 1 or 2 to come. peer: the node that had the session last, a: the
 // client's operation, b: the QoS, c: the name of the session's client.
-inline constexpr DomainEvent kQueued{"session_queued", Tone::plain, Weight::detail, "queues message {a} for {peer}"};
+inline constexpr DomainEvent kQueued{"session_queued", Tone::plain, Weight::detail, "queues message {op} for {peer}"};
 // So many wait for the client that this one is dropped. As session_queued.
 inline constexpr DomainEvent kNotQueued{"session_full", Tone::failing, Weight::detail,
-                                        "drops message {a}: the queue for {peer} is full"};
+                                        "drops message {op}: the queue for {peer} is full"};
 // A PUBLISH sets out for a subscriber. peer: its node, a: the client's operation, b: the QoS, c: 1 with the DUP flag.
 inline constexpr DomainEvent kSentOn{"sent_on", Tone::plain, Weight::detail,
-                                     "{c|sends|resends} message {a} to {peer} at QoS {b}"};
+                                     "{c|sends|resends} message {op} to {peer} at QoS {b}"};
 // peer: the node whose connection ends, b: the client's name.
 inline constexpr DomainEvent kTakenOver{"taken_over", Tone::failing, Weight::story,
                                         "disconnects {peer}: another connection uses the same client ID"};

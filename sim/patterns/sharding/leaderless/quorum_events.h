@@ -25,11 +25,11 @@ inline constexpr DomainEvent kMarkedUp{"peer_marked_up", Tone::plain, Weight::de
 // peer: the client, a: its operation, b: the Consistency, c: the coordinator's datacenter (cassandra/replication.h).
 inline constexpr DomainEvent kLevelReached{
     "consistency_reached", Tone::plain, Weight::detail,
-    "reaches {b|its quorum|ANY|ONE|TWO|THREE|QUORUM|ALL|LOCAL_ONE|LOCAL_QUORUM|EACH_QUORUM} for operation {a} of "
+    "reaches {b|its quorum|ANY|ONE|TWO|THREE|QUORUM|ALL|LOCAL_ONE|LOCAL_QUORUM|EACH_QUORUM} for operation {op} of "
     "{peer}"};
 inline constexpr DomainEvent kUnavailable{
     "replicas_unavailable", Tone::failing, Weight::detail,
-    "rejects operation {a} of {peer}: too few replicas are up for "
+    "rejects operation {op} of {peer}: too few replicas are up for "
     "{b|its quorum|ANY|ONE|TWO|THREE|QUORUM|ALL|LOCAL_ONE|LOCAL_QUORUM|EACH_QUORUM}"};
 inline constexpr DomainEvent kReadRepaired{"read_repaired", Tone::plain, Weight::detail,
                                            "sends the latest version of key {a} to the stale replica {peer}"};

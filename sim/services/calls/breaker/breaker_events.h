@@ -10,7 +10,7 @@ namespace orrery::calls {
 
 // A breaker refuses an attempt; nothing is sent. b: which attempt it is, c: the client.
 inline constexpr DomainEvent kBreakerRefused{"breaker_refused", Tone::failing, Weight::detail,
-                                             "rejects attempt {b} of operation {a}: blocked by the circuit breaker"};
+                                             "rejects attempt {b} of operation {op}: blocked by the circuit breaker"};
 
 // Of a circuit breaker. peer: an instance of the group that is called (of an endpoint's own breaker that endpoint;
 // kNoNode where calls to several groups share it), a: calls in its window, b: those that failed, c: those that were
