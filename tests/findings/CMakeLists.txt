@@ -4,4 +4,5 @@ orrery_compile(orrery_headlines test)
 
 orrery_python_test("findings: headlines" headlines_test.py
   ENVIRONMENT ORRERY_HEADLINES=$<TARGET_FILE:orrery_headlines> ORRERY_SWEEP_RUNNER=$<TARGET_FILE:orrery_sweep>)
+orrery_python_test("findings: cards" cards_test.py ENVIRONMENT ORRERY_HEADLINES=$<TARGET_FILE:orrery_headlines>)
 orrery_tests_need(orrery_headlines orrery_sweep)

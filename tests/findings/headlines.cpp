@@ -1,4 +1,4 @@
-// orrery_headlines RUN MILLISECONDS...: prints the scene's header at each time as a line of JSON, without a layout.
+// orrery_headlines RUN MILLISECONDS...: prints the scene's texts at each time as a line of JSON, without a layout.
 #include <iostream>
 
 #include <nlohmann/json.hpp>
@@ -20,6 +20,12 @@ int main(int count, char** arguments) try {
     nlohmann::ordered_json header{{"headline", scene::headline_of(reader, content)},
                                   {"conditions", nlohmann::ordered_json::array()}};
     for (const scene::Condition& condition : content.conditions) header["conditions"].push_back(condition.text);
+    const auto add_card = [&](const std::string& name, const scene::Card& card) {
+      header["cards"][name].push_back(card.state.text);
+      for (const scene::Part& part : card.parts) header["cards"][name].push_back(part.label.text);
+    };
+    for (std::size_t n = 0; n < content.nodes.size(); ++n) add_card(file.info().nodes[n].name, content.nodes[n]);
+    for (const auto& [name, card] : content.groups) add_card(name, card);
     for (const auto& [name, reading] : scene::figures_of({&claim, 1}, time, 490, {13}))
       header["figures"].push_back({{"name", name},
                                    {"value", reading.value},

@@ -62,8 +62,8 @@ class HeadlinesTest(ProgramTest):
     def test_a_failed_run_ends_red_with_its_harm_duration_and_occasion(self):
         middle, end = self.watch("checkout", 15000, END)
         self.assertIn("ide effects repeated by psp", middle["headline"])
-        self.assertRegex(end["headline"], r"^50 side effects repeated by psp from .* following the slowdown of psp\. "
-                                          r"\d+ of [\d,]+ requests from web failed from 11\.\d s to 18\.\d s")
+        self.assertRegex(end["headline"], r"^50 side effects repeated by psp from .* following the slowdown of psp: .*"
+                                          r"\d+ of [\d,]+ requests from web failed")
         self.assertTrue(all(figure["red"] for figure in end["figures"]))
 
     def test_a_count_is_that_of_the_moment(self):
@@ -87,7 +87,8 @@ class HeadlinesTest(ProgramTest):
         self.assertEqual(cut_off["value"], "0%")
         self.assertIn("eu-users", cut_off["caption"])
         self.assertEqual((healed["figures"][1]["name"], healed["figures"][1]["value"]), ("at worst", "0%"))
-        self.assertRegex(end["headline"], "eu-users failed.*following the partition.*us-users failed.*start-up")
+        self.assertRegex(end["headline"], "eu-users failed.*following the partition")
+        self.assertRegex(str(self.result["findings"]), "us-users failed[^']*start-up")
 
     def test_an_undo_that_a_breaker_rejects_is_not_said_to_have_come_first(self):
         result = self.record(HERE / "systems" / "rejected-undo.yaml", "--until", "15s")
@@ -96,7 +97,7 @@ class HeadlinesTest(ProgramTest):
     def test_missed_jobs_lead_although_every_request_succeeds(self):
         frozen, end = self.watch("frozen-scheduler", 15000, END)
         self.assertNotIn("succeed", frozen["headline"])
-        self.assertRegex(end["headline"], r"^18 job runs missed by biller.* 10 s and 17.6 s, following the pause")
+        self.assertRegex(end["headline"], r"^18 job runs missed by biller.* 10 s to 17.6 s\), following the pause")
 
     def test_a_long_run_says_which_findings_it_omits(self):
         file = self.write("long.yaml", """{ orrery: 1, title: Long, run_for: 901s, system: { db: { kind: database },
@@ -190,6 +191,13 @@ class HeadlinesTest(ProgramTest):
                               for when, text in self.sql("until.orrery", "SELECT time, text FROM notes")[-20:]])
             self.assertLessEqual(numbers(header["headline"]), numbers(known), (time, header["headline"], known))
             self.checked["headlines with numbers"] += 1
+
+    @suite.long
+    def test_a_headline_does_not_depend_on_when_the_recording_ends(self):
+        self.checked = Counter()
+        for name, seed in (("stalled-start", 1077), ("bursts", 1236), ("drifting-rows", 1247)):
+            with self.subTest(name):
+                self.check_system(HERE / "systems" / f"{name}.yaml", seed)
 
     @suite.sampled
     def test_random_systems(self):

@@ -19,9 +19,7 @@ TEST_CASE("a migration shows where routes stand, and how many entities both syst
   const RouteLane& lane = history.lanes().front();
   CHECK(lane.name == "orders");
   CHECK(lane.pieces.back().step.stage == strangler::Stage::shadow);
-  const auto differing = [&](Duration at) {
-    return lane.data[static_cast<std::size_t>(at / history.bucket())].differing;
-  };
+  const auto differing = [&](Duration at) { return lane.dataAt(Instant::at(at)).differing; };
   CHECK(differing(9_s) < 10);
   CHECK(differing(15_s) > 20);
 }

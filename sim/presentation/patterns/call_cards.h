@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/life_cycle.h"
 #include "presentation/cards/activity.h"
 #include "presentation/cards/content_reader.h"
 #include "presentation/cards/phrases.h"
@@ -53,11 +54,16 @@ inline void put_after_warnings(Card& card, Part part) {
   card.parts.insert(std::ranges::find_if(card.parts, is_routine), std::move(part));
 }
 
-// `now` if none of the group has crashed yet. A crash cannot explain what was already wrong at this event.
+// A crash cannot explain what was already wrong at this event. `now` if none of the group has crashed yet, or if a
+// fault elsewhere could be the cause as well.
 inline RecordId first_crash(const RunInput& input, const GroupSpec& group, RecordId now) {
   constexpr std::size_t kSearched = 100;
+  for (const gui::FaultSpan& fault : input.marks.faults())
+    if (fault.began <= now && std::ranges::find_first_of(fault.hit, group.nodes) == fault.hit.end()) return now;
   for (const run_file::Event& crash : input.file.events_of(RecordKind::crashed, kNoName, RecordId{1}, kSearched))
-    if (std::ranges::binary_search(group.nodes, crash.record.node)) return std::min(crash.record.id, now);
+    if (std::ranges::binary_search(group.nodes, crash.record.node) &&
+        static_cast<life_cycle::End>(crash.record.c) != life_cycle::End::stop)
+      return std::min(crash.record.id, now);
   return now;
 }
 

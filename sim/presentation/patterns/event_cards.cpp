@@ -22,7 +22,7 @@ using picture::diagrams::TopicModel;
 
 class EventCards final : public Contributor {
  public:
-  explicit EventCards(const RunInput& input) : input_(input), samples_(input.file.info().end) {
+  explicit EventCards(const RunInput& input) : input_(input) {
     const RunInfo& info = input.file.info();
     for (const GroupSpec& group : input.system.groups()) {
       if (has_event_log(*group.kind)) logs_.emplace_back(input.system, info, group);
@@ -47,22 +47,21 @@ class EventCards final : public Contributor {
   }
 
   void add(const run_file::Frame& frame, Content& content) override {
-    constexpr std::size_t kRecentSamples = picture::diagrams::SamplePoints::kCount / 12;
-    const auto sample = static_cast<std::size_t>(frame.time.since_start() / samples_.interval());
+    // Not a share of the recording, or a run that stops early would describe the same moment differently.
+    const Instant earlier = frame.time - input_.scenario.run_for / 12;
     const CardWriter out{input_, frame, content, frame.event,
-                         samples_.before(sample - std::min(sample, kRecentSamples))};
+                         earlier > Instant::start() ? input_.file.last_until(earlier) : RecordId{}};
     for (const ProjectionModel& model : projections_)
       if (is_view(*model.group().kind)) add_projection_cards(out, model);
     for (const ProjectionModel& model : projections_)
       if (!is_view(*model.group().kind)) add_projection_cards(out, model);
     for (const LogModel& model : logs_) add_log_cards(out, model);
     for (const TopicModel& model : topics_) add_consumer_cards(out, model);
-    for (const TopicModel& model : topics_) add_broker_cards(out, model);
+    for (auto model = topics_.rbegin(); model != topics_.rend(); ++model) add_broker_cards(out, *model);
   }
 
  private:
   void follow(const Record& record) {
-    samples_.add(record);
     for (LogModel& model : logs_) model.follow(record);
     for (ProjectionModel& model : projections_) model.follow(record);
     for (TopicModel& model : topics_) model.follow(record);
@@ -70,7 +69,6 @@ class EventCards final : public Contributor {
 
   const RunInput input_;
   std::optional<picture::RecordFeed> feed_;
-  picture::diagrams::SamplePoints samples_;
   std::deque<LogModel> logs_;
   std::deque<ProjectionModel> projections_;
   std::deque<TopicModel> topics_;

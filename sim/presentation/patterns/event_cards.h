@@ -39,7 +39,6 @@ struct CardWriter {
   std::string name(NodeId node) const { return name({&node, 1}); }
 
   // Puts the parts first on the card of each node, and on that of the folded group. Parts without content are omitted.
-  //
   void show(const GroupSpec& group, const std::function<Parts(Nodes, Card&)>& parts) const;
   // Removes the generic part that shows the field.
   void hide(const Field& load, Card& card) const;

@@ -22,13 +22,6 @@ std::string role_of(const GroupSpec& group, const GroupSpec* next) {
   return routing_of(group) == Routing::own_rule ? "routes it" : "forwards it";
 }
 
-// A card that has something of its own to say keeps it.
-void say_role(Card& card, const std::string& role) {
-  std::erase_if(card.parts, [](const Part& part) { return part.is_filler; });
-  if (!is_emphasised(card.state.ink) && card.state.text != "legacy") card.state = {};
-  if (card.parts.empty()) card.parts.push_back({.label = {role, Ink::text}});
-}
-
 class RequestPath final : public Contributor {
  public:
   explicit RequestPath(const RunInput& input) : input_(input) {}
@@ -37,10 +30,12 @@ class RequestPath final : public Contributor {
 
   // The request changes rarely, so that its numbers can be read. It began long enough ago to have had its effects.
   void add(const run_file::Frame& frame, Content& content) override {
-    for (Card& card : content.nodes) drop_routine_parts(card);
-    for (auto& [group, card] : content.groups) drop_routine_parts(card);
+    for (const GroupSpec& group : input_.system.groups()) {
+      for (const NodeId node : group.nodes) drop_routine_parts(content.nodes[index(node)], group);
+      if (content.groups.contains(group.name)) drop_routine_parts(content.groups[group.name], group);
+    }
     if (input_.marks.faults().empty()) content.links.clear();
-    const Duration period = std::max(input_.file.info().end.since_start() / 15, Duration::milliseconds(1));
+    const Duration period = std::max(input_.scenario.run_for / 15, Duration::milliseconds(1));
     const Instant until = frame.time - frame.time.since_start() % period;
     if (until == Instant::start() || !input_.marks.inForce(frame.event).empty()) return;
     if (traced_ != until) {
@@ -71,8 +66,12 @@ class RequestPath final : public Contributor {
     if (input_.marks.faults().empty())
       for (const auto& [node, next] : next_of) {
         const GroupSpec& group = *input_.system.group_of(node);
-        for (Card* card : {&content.nodes[index(node)], &content.groups[group.name]})
-          say_role(*card, &group == client ? "sends it" : role_of(group, next));
+        for (Card* card : {&content.nodes[index(node)], &content.groups[group.name]}) {
+          std::erase_if(card->parts, [](const Part& part) { return part.is_filler; });
+          if (!is_emphasised(card->state.ink) && !is_legacy(group)) card->state = {};
+          if (card->parts.empty())
+            card->parts.push_back({.label = {&group == client ? "sends it" : role_of(group, next), Ink::text}});
+        }
       }
     content.conditions.push_back(
         {Condition::Rank::transition,
@@ -84,11 +83,11 @@ class RequestPath final : public Contributor {
  private:
   // Routes stay, and whatever warns; in a run with faults also chunks and partitions. Other routine figures only fill
   // spare room.
-  void drop_routine_parts(Card& card) const {
+  void drop_routine_parts(Card& card, const GroupSpec& group) const {
     if (input_.marks.faults().empty())
       std::erase_if(card.parts, [&](Part& part) {
         if (part.type == Part::Type::owned) part = {.label = part.label};
-        return part.label.ink == Ink::quiet && (part.type == Part::Type::log || card.state.text == "legacy");
+        return part.label.ink == Ink::quiet && (part.type == Part::Type::log || is_legacy(group));
       });
     std::erase_if(card.parts, [](const Part& part) {
       return part.is_filler || (part.label.ink == Ink::undecided && part.type != Part::Type::text);
@@ -101,6 +100,11 @@ class RequestPath final : public Contributor {
     }
   }
 
+  bool is_legacy(const GroupSpec& group) const {
+    return std::ranges::any_of(input_.system.groups(), [&](const GroupSpec& facade) {
+      return facade.linked(LinkType::calls) == &group && splits_traffic(facade);
+    });
+  }
   bool is_hidden(const GroupSpec& group) const { return std::ranges::count(input_.scenario.show.hide, group.name) > 0; }
 
   const RunInput input_;

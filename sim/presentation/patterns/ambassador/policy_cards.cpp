@@ -165,11 +165,13 @@ class PolicyCards final : public Contributor {
     if (update == nullptr) return;
     const auto refusals =
         input_.file.latest_of(RecordKind::event, calls::kPoliciesRefused.id(), update->hit[0], now.frame.event, 1);
+    const auto is_hit = [&](NodeId node) { return std::ranges::count(update->hit, node) > 0; };
     const bool is_refused = !refusals.empty() && refusals[0].record.time >= update->from;
-    now.note({fmt::format("{} at {}", is_refused ? "update rejected" : "new policies",
-                          phrase::duration(update->from.since_start())),
-              is_refused ? Ink::refusing : Ink::good});
-    now.say(now.group.name +
+    now.show(now.group,
+             (is_refused ? "update rejected at " : "new policies at ") + phrase::duration(update->from.since_start()),
+             is_refused ? Ink::refusing : Ink::good,
+             [&](auto nodes) { return std::ranges::all_of(nodes, is_hit) ? 1 : 0; });
+    now.say((update->hit.size() < now.group.nodes.size() ? phrase::node(input_.file, update->hit[0]) : now.group.name) +
             (is_refused ? " has rejected new call policies" : " runs with new call policies, without a restart"));
   }
 
@@ -356,6 +358,11 @@ class PolicyCards final : public Contributor {
     }
   }
 
+  std::string load_text(const GroupSpec& from, const GroupSpec& to) const {
+    const bool has_others = input_.system.linked_to(to, LinkType::calls).size() > 1;
+    return fmt::format("the load{} on {}", has_others ? " from " + from.name : "", to.name);
+  }
+
   void show_calls(const Moment& now, const Link& link) const {
     const LinkActivity all = now.activity.between(now.group.nodes, link.to->nodes);
     if (all.calls() == 0) return;
@@ -368,7 +375,7 @@ class PolicyCards final : public Contributor {
       const bool is_news = replication_of(*link.to->kind) == StoreRole::Replication::none &&
                            now.activity.count(calls::kAttempted, now.group.nodes) > 0;
       if (is_news && factor >= 1.7 && all.sent > all.retries)
-        now.say(fmt::format("Retries multiply the load on {} by {:.1f}", link.to->name, factor),
+        now.say(fmt::format("Retries multiply {} by {:.1f}", load_text(now.group, *link.to), factor),
                 Condition::Rank::transition, Fact::retry_load);
       else if (is_news)
         now.say(fmt::format("{} retries the calls that {}", now.group.name,
@@ -406,7 +413,7 @@ class PolicyCards final : public Contributor {
       std::erase_if(content.conditions, [](const Condition& one) { return one.fact == Fact::retry_load; });
       content.conditions.push_back(
           {Condition::Rank::transition,
-           fmt::format("Retries in {} layers multiply the load on {} by {:.0f}", layers, last->name, factor),
+           fmt::format("Retries in {} layers multiply {} by {:.0f}", layers, load_text(origin, *last), factor),
            last->name});
     }
   }

@@ -272,11 +272,15 @@ class BreakerCards final : public Contributor {
       std::erase_if(content.conditions, [&](const Condition& one) {
         return one.rank == Condition::Rank::failing && one.group == link.from->name;
       });
-    const std::string name =
-        alike < std::ssize(views) ? "The breaker of " + phrase::node(input_.file, worst.caller)
-        : is_subject && std::ranges::count(links_, true, &Guarded::is_declared) <= 1
-            ? "The breaker"
-            : "The breaker on " + (endpoint == kNoNode ? link.to->name : phrase::node(input_.file, endpoint));
+    const auto guards_it = [&](const Guarded& other) { return other.is_declared && other.to == link.to; };
+    std::string name = "The breaker";
+    if (alike < std::ssize(views) || (is_past && views.size() > 1))
+      name += " of " + phrase::node(input_.file, worst.caller);
+    else if (std::ranges::count_if(links_, guards_it) > 1)
+      name += " of " + link.from->name;
+    if (!is_subject || std::ranges::count(links_, true, &Guarded::is_declared) > 1 ||
+        link.from->values.calls().size() > 1)
+      name += " on " + (endpoint == kNoNode ? link.to->name : phrase::node(input_.file, endpoint));
     if (std::ranges::any_of(content.conditions, [&](const Condition& one) {
           return one.fact == Fact::breaker && one.group == link.to->name && one.rank != Condition::Rank::steady;
         }))

@@ -164,7 +164,7 @@ void CqrsDiagram::draw_read_side(Canvas& canvas, std::int64_t key, RecordId now)
   const Ink ink = behind + missed > 0 ? Ink::refusing : Ink::quiet;
   canvas.arrow({{gap.x, y}, {gap.right(), y}}, {ink}, 3);
   if (missed > 0)
-    canvas.statement({gap.x, gap.y - kLine, gap.width}, fmt::format("{} missed", missed), ink).align = Align::centre;
+    canvas.statement({gap.x, gap.y - kLine, gap.width}, fmt::format("≥ {} missed", missed), ink).align = Align::centre;
   canvas.statement({gap.x, y + 8, gap.width}, behind + missed > 0 ? fmt::format("{} behind", behind) : "caught up", ink)
       .align = Align::centre;
   if (delay > Duration()) {

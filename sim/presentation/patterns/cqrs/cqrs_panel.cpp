@@ -93,7 +93,7 @@ class CqrsPanel final : public PanelSource {
   Lane lag_lane(const Model& model, const Axis& axis, double height, Instant seen) const {
     Lane lane{.label = writers_of(model), .height = height};
     const Band band{20, height - 26};
-    const std::vector<Column> columns = axis.columns(samples_.interval(), diagrams::SamplePoints::kCount, 2);
+    const std::vector<Column> columns = axis.columns(samples_.interval(), SamplePoints::kCount, 2);
     if (columns.empty()) return lane;
     std::int64_t most = 1;
     for (const Model::Follower& view : model.followers())
@@ -126,7 +126,7 @@ class CqrsPanel final : public PanelSource {
     Lane lane{.label = "reads",
               .height = kReadsHeight,
               .legend = {{"fresh", kLayers[2]}, {"stale", kLayers[1]}, {"own write missed", kLayers[0]}}};
-    std::vector<Column> columns = axis.columns(samples_.interval(), diagrams::SamplePoints::kCount);
+    std::vector<Column> columns = axis.columns(samples_.interval(), SamplePoints::kCount);
     for (Column& column : columns) {
       const ReadCounts sum = reads_between(samples_.before(column.first), samples_.before(column.end));
       const double all = std::max(1.0, sum.all);
@@ -155,7 +155,7 @@ class CqrsPanel final : public PanelSource {
       const std::int64_t lag = model.behind(view, now), missed = view.progress.at(now).missed;
       text += fmt::format("; {} {}", name_of(view.nodes),
                           lag + missed > 0 ? fmt::format("lags by {}", lag) : "is up to date");
-      if (missed > 0) text += fmt::format(" and has missed {}", missed);
+      if (missed > 0) text += fmt::format(" and has missed at least {}", missed);
     }
     return text;
   }
@@ -171,7 +171,7 @@ class CqrsPanel final : public PanelSource {
   const run_file::RunFile& file_;
   const std::optional<Scenario> scenario_;
   RecordFeed feed_;
-  diagrams::SamplePoints samples_;
+  SamplePoints samples_;
   std::vector<Model> models_;
 };
 

@@ -36,7 +36,7 @@ struct ProjectionCards {
 
   // The incident, if the follower has applied nothing since.
   const Record* stopped_by(Name incident, const Follower& one) const {
-    const Record* record = model.recorded().latest(incident, one.nodes, now);
+    const Record* record = model.recorded().find_latest(incident, one.nodes, now);
     if (record == nullptr || one.progress.at(record->id).applied != one.progress.at(now).applied) return nullptr;
     return record;
   }
@@ -75,8 +75,7 @@ struct ProjectionCards {
   Part batch_progress(NodeId node) const {
     for (const auto& [number, timer] : out.frame.state.timers) {
       const Duration whole = timer.due - timer.set_at, left = std::max(Duration(), timer.due - out.frame.time);
-      if (timer.node == node && timer.name == name_id("projecting") &&
-          whole * 50 > out.run.file.info().end.since_start())
+      if (timer.node == node && timer.name == name_id("projecting") && whole * 50 > out.run.scenario.run_for)
         return {Part::Type::gauge,
                 {"applies the next in " + phrase::duration(left), Ink::slow},
                 1 - left.seconds() / whole.seconds()};
@@ -172,9 +171,9 @@ struct ProjectionCards {
     parts.push_back(
         changes_around(progress.next, one, {fmt::format("{} published", model.count(&Counts::applied, nodes, now))}));
     parts.push_back(count_part(model.count(&Counts::repeated, nodes, now), "", "published again", Ink::refusing));
-    if (const Record* reset = model.recorded().latest(kLogPositionReset, nodes, now))
+    if (const Record* reset = model.recorded().find_latest(kLogPositionReset, nodes, now))
       parts.push_back({.label = {reset->c == 1 ? "took a new snapshot" : "skipped ahead in the log", Ink::undecided}});
-    if (const Record* confirmed = model.recorded().latest(cqrs::kReadConfirmed, nodes, now))
+    if (const Record* confirmed = model.recorded().find_latest(cqrs::kReadConfirmed, nodes, now))
       parts.push_back({.label = {fmt::format("checkpoint at {}, log released up to {}", confirmed->b, confirmed->a),
                                  confirmed->a > confirmed->b ? Ink::undecided : Ink::quiet}});
     return parts;
@@ -284,6 +283,11 @@ struct ProjectionCards {
                        source.values.integer("number_step"));
   }
 
+  // Any fault but a surge can keep it from working at its capacity.
+  bool is_hindered() const {
+    return std::ranges::any_of(out.run.marks.inForce(now), [](auto* one) { return one->verb != name_id("overload"); });
+  }
+
   // A view is a queue with one worker.
   void say_capacity(const std::string& name, std::int64_t behind) const {
     const std::optional<run_file::Event> then = out.run.file.event(out.earlier);
@@ -291,7 +295,7 @@ struct ProjectionCards {
     if (!then || then->record.time >= out.frame.time || each <= 0) return;
     const double rate = static_cast<double>(model.changes(now) - model.changes(out.earlier)) /
                         (out.frame.time - then->record.time).seconds();
-    if (rate * each < 0.5) return;
+    if (rate * each < 0.5 || model.slowest(now).nodes.size() > 1 || is_hindered()) return;
     const std::string rates =
         fmt::format("it can apply {}, and about {} arrive", phrase::rate(1 / each), phrase::rate(rate));
     const bool is_exponential = group.values.text("projection.time").starts_with("exponential") && rate * each < 1;
@@ -316,7 +320,8 @@ struct ProjectionCards {
       if (model.rebuilt(node, now) && out.is_up({&node, 1}))
         out.say(Rank::transition, group,
                 out.name(node) + " replays all changes into a new view, while the old one answers");
-    if (has_one_key && one.progress.at(now).missed == 0) return say_one_key(name, behind);
+    if (has_one_key && one.progress.at(now).missed == 0 && call_cards::any_runs(out.frame, one.nodes))
+      return say_one_key(name, behind);
     const std::string changes = counted(behind, "change");
     const std::string lag = out.is_up(one.nodes) ? fmt::format("{} is {} behind {}", name, changes, source_name())
                                                  : fmt::format("Writes to {} do not wait for {}, which is {} behind",
@@ -328,24 +333,26 @@ struct ProjectionCards {
               is_often_stale() ? lag + ", so reads are stale" : lag);
     if (is_often_stale() && recent(model.reads().own_missed) > 0)
       out.say(Rank::failing, group,
-              fmt::format("Some reads miss the client's own write, since {} applies it a moment later", group.name));
+              fmt::format("Some reads miss the client's own write, since {} applies it only later", group.name));
     if (const std::int64_t gaps = out.value(cqrs::kHoles, one.nodes); gaps > 0)
       out.say(Rank::transition, group,
               fmt::format("{} remembers {} in the log{}", name, counted(gaps, "gap"), gap_cause()));
     if (is_often_stale() && model.reads().own_missed.at(now) == 0 &&
         model.count(&Counts::stale, group.nodes, now) > 0 && !lags(one))
       out.say(Rank::steady, group, "Some reads are stale, but none misses the client's own write");
-    if (model.recorded().count(cqrs::kRebuildEnded, group.nodes, now) > 0)
-      out.say(Rank::steady, group, group.name + " has switched to its rebuilt view");
+    if (const Record* rebuilt = model.recorded().find_latest(cqrs::kRebuildEnded, group.nodes, now))
+      out.say(Rank::steady, group, out.name(rebuilt->node) + " has switched to its rebuilt view");
     const std::int64_t reads = recent(model.reads().all), from_views = recent(model.reads().from_views);
     if (reads > 0 && from_views == 0 && out.is_up(group.nodes))
       out.say(
           Rank::transition, group,
           fmt::format("{} answers the reads as well as the writes, and {} answers none", source_name(), group.name));
-    if (reads > 0 && from_views == reads && !lags(one) && !is_often_stale())
-      out.say(
-          Rank::steady, group,
-          fmt::format("{} answers the reads from its own copy, and {} takes the writes", group.name, source_name()));
+    if (reads > 0 && from_views == reads && !is_hindered() && !lags(one) && !is_often_stale())
+      out.say(Rank::steady, group,
+              fmt::format("{} answers the reads from its own copy, and {} {} the writes", group.name, source_name(),
+                          model.sources().size() != 1                ? "have"
+                          : model.sources()[0]->kind->has_operations ? "makes"
+                                                                     : "takes"));
     if (!lags(one) && out.is_up(one.nodes) && one.progress.at(now).applied > 0 && one.progress.at(now).missed == 0)
       out.say(Rank::routine, group,
               fmt::format("{} has applied {}, the last with a delay of {}", group.name,

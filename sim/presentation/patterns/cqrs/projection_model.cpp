@@ -120,7 +120,7 @@ bool ProjectionModel::follow_member(const Record& record) {
   const auto is = [&](Name name) { return record.name == name.id(); };
   Follower& follower = followers_[follower_index(record.node)];
   const bool is_incident = std::ranges::any_of(kProjectionIncidents, is);
-  if (is_incident) recorded_.add(record.node, record);
+  if (is_incident) recorded_.add(record, record.node);
   if (is(cqrs::kProjected) || is(cqrs::kRelayed) || (is(cqrs::kRecovered) && record.c > 0)) {
     apply(follower, record, record.id);
   } else if (is(cqrs::kRebuildBegan) || is(cqrs::kProjectedAnew)) {

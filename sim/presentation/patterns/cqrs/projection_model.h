@@ -11,7 +11,7 @@
 
 #include "kit/system_graph.h"
 #include "presentation/patterns/diagrams/timeline.h"
-#include "presentation/patterns/event_index.h"
+#include "presentation/patterns/replicas/record_index.h"
 #include "services/data/commit_history.h"
 #include "services/metrics/read_ages.h"
 
@@ -86,7 +86,7 @@ class ProjectionModel {
   const Reads& reads() const { return reads_; }
   std::int64_t count(Tally NodeCounts::* what, std::span<const NodeId> nodes, RecordId now) const;
   // The group's events other than applied changes.
-  const EventIndex& recorded() const { return recorded_; }
+  const RecordIndex& recorded() const { return recorded_; }
 
  private:
   struct Change {
@@ -127,7 +127,7 @@ class ProjectionModel {
   Timeline<Completed> operations_;
   Reads reads_;
   std::map<NodeId, NodeCounts> by_node_;
-  EventIndex recorded_;
+  RecordIndex recorded_;
 };
 
 }  // namespace orrery::picture::diagrams

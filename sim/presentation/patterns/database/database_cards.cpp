@@ -120,7 +120,8 @@ Part DatabaseCards::standby_part(const GroupScene& scene, NodeId node) const {
   Record lag = records_.latest({database::kLagMeasured}, node, scene.now);
   // A record that was in flight at the latest measurement has arrived by now.
   if (lag.a < kInFlight.nanoseconds()) lag.b = 0;
-  Text label{exists(lag) ? "log: up to date" : "log"};
+  const bool is_current = exists(lag) && scene.is_running(node) && scene.reachable(node, {&lag.node, 1}) > 0;
+  Text label{is_current ? "log: up to date" : "log"};
   if (lag.b > 0) label = {counted(lag.b, "log record") + " behind", lag.b > kMarkedCells ? Ink::undecided : Ink::quiet};
   return commits_part(std::move(label), commits(group_.nodes, scene.now), lag.b);
 }
@@ -160,7 +161,7 @@ void DatabaseCards::describe(const GroupScene& scene) {
   }
   scene.set_summary(group_, std::move(summary));
   if (primaries.size() > 1)
-    scene.say(Rank::loss, fmt::format("Split brain: {} act as the primary", scene.names(primaries)));
+    scene.say(Rank::loss, fmt::format("Split brain: {} each claim to be the primary", scene.names(primaries)));
   else if (primaries.empty() && group_.nodes.size() > 1 && exists(succession_.departure(scene.now)))
     scene.say(Rank::transition, fmt::format("{} takes no writes until it has a primary again", group_.name));
   else if (!primaries.empty() && exists(promoted))

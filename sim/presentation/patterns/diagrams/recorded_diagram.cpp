@@ -25,15 +25,6 @@ std::string_view condition_after(std::string_view verb) {
   return {};
 }
 
-// Older run files end a fault's sentence with its id, which explains nothing here.
-std::string without_id(const std::string& told, std::string_view id) {
-  if (const std::string alone = fmt::format(" (\"{}\")", id); told.ends_with(alone))
-    return told.substr(0, told.size() - alone.size());
-  if (const std::string last = fmt::format("; \"{}\")", id); told.ends_with(last))
-    return told.substr(0, told.size() - last.size()) + ")";
-  return told;
-}
-
 std::vector<RecordKind> with_health_kinds(std::vector<RecordKind> kinds) {
   using enum RecordKind;
   for (const RecordKind kind : {crashed, restarted, paused, resumed, fault_began, fault_ended}) kinds.push_back(kind);
@@ -127,8 +118,7 @@ void RecordedDiagram::draw_fault(Canvas& canvas, RecordId now) {
   if (fault.began == RecordId{}) return;
   if (fault_text_.first != fault.began) {
     const std::optional<run_file::Event> event = file().event(fault.began);
-    const std::string told = event ? run_file::EventTeller(file()).tell(*event).text : std::string();
-    fault_text_ = {fault.began, without_id(told, file().name(fault.id))};
+    fault_text_ = {fault.began, event ? run_file::EventTeller(file()).tell(*event).text : std::string()};
   }
   const bool is_active = fault.is_lasting && fault.to == Instant::max();
   const std::string when = is_active          ? fmt::format("Since {}", time_text(fault.from))

@@ -90,7 +90,7 @@ void EventSourcingDiagram::draw_command(Canvas& canvas, RecordId now) const {
                .condition = condition_of(handlers_, now),
                .colour = {Ink::in_charge},
                .subject = {.node = handlers_.front()}};
-  const Record* replay = model_.recorded().latest(event_sourcing::kAggregateLoaded, handlers_, now);
+  const Record* replay = model_.recorded().find_latest(event_sourcing::kAggregateLoaded, handlers_, now);
   if (replay != nullptr && replay->id > crash_.at(now))
     handler.lines.push_back(
         {fmt::format("at {} it replayed {} to get the state", time_text(replay->time), counted(replay->a, "event"))});
@@ -102,7 +102,7 @@ void EventSourcingDiagram::draw_command(Canvas& canvas, RecordId now) const {
       conflicts > 0)
     handler.lines.push_back(
         {fmt::format("{} rejected: version conflict", counted(conflicts, "append")), Ink::refusing});
-  if (const Record* load = model_.recoveries().latest(event_sourcing::kAggregateLoaded, handlers_, now))
+  if (const Record* load = model_.recoveries().find_latest(event_sourcing::kAggregateLoaded, handlers_, now))
     handler.lines.push_back({"after its restart it rebuilt the state from " + counted(load->a, "event")});
   canvas.card(kLogHandler, handler);
   canvas.arrow({{kLogHandler.x + 40, kLogHandler.bottom()}, {kLogHandler.x + 40, kLog.y}}, {Ink::in_charge}, 3);

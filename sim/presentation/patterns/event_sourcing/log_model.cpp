@@ -58,18 +58,18 @@ std::vector<Name> LogModel::events() {
 
 bool LogModel::follow(const Record& record) {
   if (record.kind == RecordKind::invoked && !has_event_log(*store_.kind)) commands_[record.a] = {record.name, record.c};
-  if (record.kind == RecordKind::ordered) recorded_.add(record.node, record);
+  if (record.kind == RecordKind::ordered) recorded_.add(record, record.node);
   if (record.kind == RecordKind::restarted) restarted_.insert(record.node);
   if (record.kind == RecordKind::resumed) resumed_[record.node].set(record.id, record.time);
   if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) return false;
   const bool is_of_store = contains(store_, record.node);
   const bool is_indexed = std::ranges::count(indexed_log_events(), record.name, &Name::id) > 0;
   if (is_indexed) {
-    recorded_.add(record.node, record);
-    if (is_of_store && record.peer != kNoNode) recorded_.add(record.peer, record);
+    recorded_.add(record, record.node);
+    if (is_of_store && record.peer != kNoNode) recorded_.add(record, record.peer);
     if (record.name == event_sourcing::kAggregateLoaded.id() &&
         std::ranges::any_of(writers_, [&](const GroupSpec* group) { return contains(*group, record.node); })) {
-      if (restarted_.erase(record.node) > 0) recoveries_.add(record.node, record);
+      if (restarted_.erase(record.node) > 0) recoveries_.add(record, record.node);
       if (record.a > longest_replay_.latest()) longest_replay_.set(record.id, record.a);
     }
     for (Subscription& one : subscriptions_)
@@ -91,9 +91,9 @@ void LogModel::follow_subscription(const Record& record, Subscription& subscript
   }
   std::int64_t& latest = subscription.latest[record.c];
   if (!subscription.handled.insert(record.a).second)
-    subscription.repeated.add(record.node, record);
+    subscription.repeated.add(record, record.node);
   else if (record.a < latest)
-    subscription.late.add(record.node, record);
+    subscription.late.add(record, record.node);
   latest = std::max(latest, record.a);
 }
 

@@ -11,7 +11,7 @@
 #include "kit/system_graph.h"
 #include "patterns/event_sourcing/aggregate.h"
 #include "presentation/patterns/diagrams/timeline.h"
-#include "presentation/patterns/event_index.h"
+#include "presentation/patterns/replicas/record_index.h"
 #include "services/data/commit_history.h"
 
 namespace orrery::picture::diagrams {
@@ -39,7 +39,7 @@ class LogModel {
     const GroupSpec* group = nullptr;
     Timeline<std::int64_t> position = {};  // after the furthest event that it has finished
     Timeline<std::int64_t> missed = {};    // deleted before their delivery
-    EventIndex repeated = {}, late = {};
+    RecordIndex repeated = {}, late = {};
     Tally parked_again = {};
     std::set<std::int64_t> handled = {}, parked = {};  // positions
     std::map<std::int64_t, std::int64_t> latest = {};  // position, by stream
@@ -71,9 +71,9 @@ class LogModel {
   const Positions& invalid() const { return invalid_; }        // they left their aggregate in an invalid state
   const Positions& duplicates() const { return duplicates_; }  // their operation had appended the same before
   // Under the node that made each Record; those of the store also under their peer.
-  const EventIndex& recorded() const { return recorded_; }
+  const RecordIndex& recorded() const { return recorded_; }
   // The first load of each handler after each of its restarts.
-  const EventIndex& recoveries() const { return recoveries_; }
+  const RecordIndex& recoveries() const { return recoveries_; }
 
  private:
   // The log from the start, or from a crash that cut its end off.
@@ -108,7 +108,7 @@ class LogModel {
   std::unordered_map<std::int64_t, std::pair<NameId, std::int64_t>> commands_;       // name and value, by operation
   std::set<NodeId> restarted_;
   std::map<NodeId, Timeline<Instant>> resumed_;
-  EventIndex recorded_, recoveries_;
+  RecordIndex recorded_, recoveries_;
 };
 
 }  // namespace orrery::picture::diagrams

@@ -99,6 +99,7 @@ void CandidateCards::describe(const GroupScene& scene) {
       scene.card(node).parts.push_back({.label = {fmt::format("one of {} leaders", leaders.size()), Ink::refusing}});
   }
   if (leaders.size() != 1) return;
+  if (!scene.is_running(leaders[0])) return scene.say(Rank::transition, succession_.sentence(scene, leaders[0]));
   // A split brain that is over within a few messages is how Bully hands over.
   const auto later = std::ranges::upper_bound(contest->splitBrains, scene.frame.time, {}, &gui::Contest::Overlap::to);
   const gui::Contest::Overlap split =
@@ -191,7 +192,7 @@ void CandidateCards::add_leases(const GroupScene& scene, NodeSpan queue) const {
 
 void CandidateCards::add_holder(const GroupScene& scene, NodeSpan queue, NodeSpan leaders) const {
   constexpr std::size_t kQueueRows = 3;
-  if (queue.empty() && leaders.size() != 1) return;
+  if (queue.empty() && (leaders.size() != 1 || !scene.is_running(leaders[0]))) return;
   if (std::ranges::none_of(coordinator_->nodes, [&](NodeId node) { return scene.state(node).up; })) return;
   Part part{Part::Type::rows, {"lease held by " + scene.name(queue.empty() ? leaders[0] : queue[0]), Ink::text}};
   if (queue.size() > kQueueRows) part.label.text += fmt::format(", {} wait", queue.size() - 1);

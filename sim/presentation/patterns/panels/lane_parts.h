@@ -1,6 +1,7 @@
 // The parts that panels are built from. Each bounds its number of shapes and points by the viewport's width.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <span>
 #include <string>
@@ -75,5 +76,26 @@ Lane key_lane(std::span<const KeyEntry> entries, double pixels);
 
 // A lane labelled with the node's name.
 Lane node_lane(const run_file::RunFile& file, NodeId node, double height);
+
+// The last Record of each of a run's equal intervals, at which a panel samples its model.
+class SamplePoints {
+ public:
+  static constexpr std::size_t kCount = 2000;
+
+  explicit SamplePoints(Instant end)
+      : interval_(std::max(Duration::nanoseconds(1), end.since_start() / std::int64_t{kCount})) {}
+
+  void add(const Record& record) {
+    ends_.resize(std::min(kCount, static_cast<std::size_t>(record.time.since_start() / interval_)) + 1, at(kCount));
+    ends_.back() = record.id;
+  }
+  Duration interval() const { return interval_; }
+  RecordId at(std::size_t n) const { return ends_.empty() ? RecordId{} : ends_[std::min(n, ends_.size() - 1)]; }
+  RecordId before(std::size_t n) const { return n == 0 ? RecordId{} : at(n - 1); }
+
+ private:
+  Duration interval_;
+  std::vector<RecordId> ends_;
+};
 
 }  // namespace orrery::picture::panels

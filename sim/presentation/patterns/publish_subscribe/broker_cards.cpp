@@ -5,6 +5,7 @@
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
 #include "presentation/patterns/publish_subscribe/topic_cells.h"
+#include "presentation/patterns/replicas/replica_cards.h"
 
 namespace orrery::scene::events {
 
@@ -17,9 +18,10 @@ struct BrokerCards {
   const TopicModel& model;
   const GroupSpec& group = model.broker();
   const RecordId now = out.now;
+  const TopicSlot slot = slot_of(group, model.topic());
 
   TopicModel::Extent extent_of(std::int32_t partition) const { return model.partitions().at(partition).at(now); }
-  const Record* latest(Name event) const { return model.recorded().latest(event, group.nodes, now); }
+  const Record* latest(Name event) const { return model.recorded().find_latest(event, group.nodes, now); }
 
   std::int64_t unread(std::int32_t partition) const {
     std::int64_t most = 0;
@@ -57,19 +59,25 @@ struct BrokerCards {
     return part;
   }
 
-  Part replication_part(std::span<const std::int32_t> partitions) const {
+  // The controller lists a replica as in sync for some time after its broker has failed or been cut off.
+  Part replication_part(std::span<const std::int32_t> partitions, Nodes brokers) const {
+    const replicas::GroupScene scene{out.run.file, group, out.frame, out.content};
     const std::int64_t replicas = group.values.integer("replication_factor");
-    std::int64_t in_sync = replicas;
+    std::int64_t in_sync = replicas, reached = 0;
+    for (const NodeId node : brokers)
+      if (scene.is_running(node)) reached = std::max(reached, scene.reachable(node, group.nodes));
     for (const std::int32_t partition : partitions)
       if (extent_of(partition).in_sync > 0) in_sync = std::min(in_sync, extent_of(partition).in_sync);
-    if (replicas == 1 || partitions.empty()) return {};
-    return {.label = {fmt::format("{} of {} replicas in sync", in_sync, replicas),
-                      in_sync < replicas ? Ink::undecided : Ink::quiet}};
+    const std::int64_t spare = std::ssize(group.nodes) - replicas;  // which brokers have no replica is not recorded
+    if (replicas == 1 || partitions.empty() || reached == 0 || (spare > 0 && in_sync > reached - spare)) return {};
+    const std::int64_t shown = std::min(in_sync, reached);
+    return {.label = {fmt::format("{} of {} replicas {}", shown, replicas, shown < in_sync ? "reachable" : "in sync"),
+                      shown < replicas ? Ink::undecided : Ink::quiet}};
   }
 
   // Otherwise what a new leader lacks was never acknowledged, and its producers send it again.
   bool can_lose_in_election() const {
-    SystemGraph::Groups involved = out.run.system.publishers_to(group);
+    SystemGraph::Groups involved = out.run.system.publishers_to(group, model.topic());
     involved.push_back(&group);
     for (const GroupSpec* one : involved)
       for (const Risk& risk : one->kind->risks)
@@ -81,23 +89,24 @@ struct BrokerCards {
 
   Parts kafka_parts(Nodes nodes, Card& card) const {
     const bool is_whole = nodes.size() == group.nodes.size();
-    const bool is_only_topic = slot_of(group, model.topic()).count == 1;
     std::vector<std::int32_t> led = partitions_at(model, now);
     std::erase_if(led, [&](std::int32_t one) { return !is_whole && extent_of(one).leader != nodes[0]; });
     if (is_whole)
-      card.state = {is_only_topic ? counted(model.published(now), "message") : ""};
-    else if (is_only_topic && card.state.ink == Ink::in_charge)
+      card.state = {slot.count == 1 ? counted(model.published(now), "message") : counted(slot.count, "topic")};
+    else if (slot.count == 1 && card.state.ink == Ink::in_charge)
       card.state = led.empty() ? Text{"replaced leader", Ink::undecided} : Text{"leader"};
 
     std::int64_t lacked = 0, truncated = 0, deleted = 0;
     for (const NodeId node : nodes) {
       lacked += model.lacked(node, now);
       for (const Record& cut : model.recorded().until(pubsub::kLogCut, node, now))
-        if (slot_of(group, model.topic()).has(static_cast<std::int32_t>(cut.a))) truncated += cut.b;
+        if (slot.has(static_cast<std::int32_t>(cut.a))) truncated += cut.b;
     }
     for (const std::int32_t partition : led) deleted += extent_of(partition).begin;
     Parts parts;
-    if (!is_only_topic && !led.empty()) parts.push_back({.label = {"topic " + model.topic(), Ink::text}});
+    if (slot.count > 1 && (!led.empty() || lacked + truncated > 0))
+      parts.push_back(
+          {.label = {fmt::format("topic {} ({} of {})", model.topic(), slot.index + 1, slot.count), Ink::text}});
     if (lacked > 0 && can_lose_in_election())
       parts.push_back({.label = {"elected without " + counted(lacked, "message"), Ink::refusing}});
     if (const std::int64_t stranded = model.stranded(nodes[0], now) - truncated; !is_whole && stranded > 0)
@@ -115,7 +124,7 @@ struct BrokerCards {
     } else {
       for (const std::int32_t partition : led) parts.push_back(partition_cells(model, partition, model.readers(), now));
     }
-    if (out.is_up(nodes)) parts.push_back(replication_part(led));
+    parts.push_back(replication_part(led, nodes));
     parts.push_back(count_part(deleted, "", "deleted by retention"));
     return parts;
   }
@@ -161,7 +170,7 @@ struct BrokerCards {
         out.say(Rank::transition, group,
                 fmt::format("{} took over without the last {} of the old leader", out.name(node),
                             counted(lacked, "message")));
-    if (const Part part = replication_part(partitions_at(model, now)); part.label.ink != Ink::quiet)
+    if (const Part part = replication_part(partitions_at(model, now), group.nodes); part.label.ink != Ink::quiet)
       out.say(Rank::transition, group, fmt::format("Partitions of {} have only {}", group.name, part.label.text));
   }
 

@@ -34,12 +34,11 @@ struct ConsumerCards {
           : "failing message";
 
   std::string lost_text() const {
-    const std::int64_t lost = subscription.lost(now), next = subscription.lost_next(now);
-    return (next > lost ? "at least " : next < lost ? "about " : "") + counted(lost, "message");
+    return subscription.lost_qualifier(now) + counted(subscription.lost(now), "message");
   }
 
   std::int64_t count(Name event, Nodes nodes) const { return model.recorded().count(event, nodes, now); }
-  const Record* latest(Name event, Nodes nodes) const { return model.recorded().latest(event, nodes, now); }
+  const Record* latest(Name event, Nodes nodes) const { return model.recorded().find_latest(event, nodes, now); }
 
   bool promises_order() const {
     return model.protocol() == TopicModel::Protocol::acknowledgements ? group.values.boolean("ordering") : has_offsets;
@@ -129,13 +128,15 @@ struct ConsumerCards {
       return subscription.counts(group.nodes, call_cards::first_crash(out.run, crashed, now)).repeated == 0;
     };
     if (count(pubsub::kSought, group.nodes) > 0) return ", after a seek to an earlier time";
-    if (const SystemGraph::Groups senders = out.run.system.publishers_to(model.broker());
+    if (const SystemGraph::Groups senders = out.run.system.publishers_to(model.broker(), model.topic());
         2 * counts.reread < counts.repeated)
       return senders.size() != 1 ? fmt::format(", because {} received them twice", broker)
              : senders[0]->kind->consumer && follow_crash(*senders[0])
                  ? fmt::format(", which {} published again from its last committed offset", senders[0]->name)
                  : fmt::format(", which {} sent twice", senders[0]->name);
     const bool has_crashed = follow_crash(group);
+    if (const std::int64_t refused = count(pubsub::kCommitRefused, group.nodes); refused > 0)
+      return fmt::format(", and {} has rejected {} after a rebalance", broker, counted(refused, "offset commit"));
     if (has_offsets)
       return has_crashed ? ", because a crash came before the offset commit"
                          : ", because their offsets were not committed";
@@ -243,12 +244,13 @@ struct ConsumerCards {
       return out.say(Rank::transition, group,
                      fmt::format("{} has {} that it has not acknowledged yet", group.name, counted(held, "message")));
     const std::int64_t before = model.lag(subscription, out.earlier);
-    std::string_view trend = lag < before ? ", and catching up" : "";
-    for (const GroupSpec* sender : out.run.system.publishers_to(model.broker()))
+    const bool is_working = reader.processed.at(now) > reader.processed.at(out.earlier);
+    std::string_view trend = lag < before && is_working ? ", and catching up" : "";
+    for (const GroupSpec* sender : out.run.system.publishers_to(model.broker(), model.topic()))
       if (call_cards::arrivals_of(*sender, "burst") != nullptr && out.run.marks.faults().empty())
         trend = " after a burst";
-    if (lag > before && before > lag / 2 && model.readers().size() > 1 && reader.filtered.at(now) == 0 &&
-        reader.processed.at(now) > reader.processed.at(out.earlier))
+    if (lag > before && before > lag / 2 && model.readers().size() > 1 && reader.filtered.at(now) == 0 && is_working &&
+        out.run.marks.inForce(now).empty())
       trend = ", since it gets every message and cannot keep pace";
     out.say(Rank::transition, group, fmt::format("{} is {} behind{}", group.name, counted(lag, "message"), trend));
   }
@@ -274,12 +276,13 @@ struct ConsumerCards {
 
 void say_fan_out(const CardWriter& out, const TopicModel& model) {
   constexpr std::size_t kNamesMax = 3;
+  const std::string topic = model.topic().empty() ? model.broker().name : "The topic " + model.topic();
   if (model.published(out.now) == 0)
-    return out.say(Rank::steady, model.broker(), model.broker().name + " has not received a message yet");
+    return out.say(Rank::steady, model.broker(), topic + " has not received a message yet");
   std::vector<std::string_view> names;
   const TopicModel::Reader* last = nullptr;
   for (const TopicModel::Reader& reader : model.readers()) {
-    if (!out.is_up(reader.nodes) || reader.processed.at(out.now) == 0 ||
+    if (!call_cards::any_runs(out.frame, reader.nodes) || reader.processed.at(out.now) == 0 ||
         is_notable_lag(out, model, model.lag(reader, out.now)))
       continue;
     names.emplace_back(reader.name);
@@ -295,7 +298,8 @@ void say_fan_out(const CardWriter& out, const TopicModel& model) {
   else if (names.size() > 1)
     text = fmt::format("{} and {} each get their own copy of the messages",
                        fmt::join(names.begin(), names.end() - 1, ", "), last->name);
-  else if (last->nodes.size() > 1)
+  else if (std::ranges::count_if(last->nodes,
+                                 [&](NodeId one) { return group.counts({&one, 1}, out.now).processed > 0; }) > 1)
     text = fmt::format("The instances of {} have shared {}", last->name, processed);
   out.say(names.size() > 1 || model.protocol() == TopicModel::Protocol::sessions ? Rank::steady : Rank::routine,
           *last->group, text);

@@ -84,9 +84,9 @@ void SubscriptionModel::find_lost(RecordId event, Instant time) {
   std::ranges::stable_sort(problems_, {}, &Problem::time);
 }
 
-std::int64_t SubscriptionModel::lost_next(RecordId now) const {
+std::string SubscriptionModel::lost_qualifier(RecordId now) const {
   const auto later = lost_.until(RecordId{UINT64_MAX}).subspan(lost_.until(now).size());
-  return later.empty() ? lost(now) : later.front().value;
+  return later.empty() || later[0].value == lost(now) ? "" : later[0].value > lost(now) ? "at least " : "about ";
 }
 
 SubscriptionModel::Counts SubscriptionModel::counts(std::span<const NodeId> members, RecordId now) const {

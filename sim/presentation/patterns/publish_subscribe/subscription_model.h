@@ -43,8 +43,8 @@ class SubscriptionModel {
   bool is_counted() const { return is_counted_; }
   Counts counts(std::span<const NodeId> members, RecordId now) const;
   std::int64_t lost(RecordId now) const { return lost_.at(now); }
-  // Losses are counted at intervals, so `lost` is exact only if the next count is the same.
-  std::int64_t lost_next(RecordId now) const;
+  // Losses are counted at intervals. "at least " or "about " if the next count differs, or else empty.
+  std::string lost_qualifier(RecordId now) const;
   const std::vector<Problem>& problems() const { return problems_; }  // by time
   const std::vector<Span>& rebalances() const { return rebalances_; }
   bool is_rebalancing(RecordId now) const { return is_rebalancing_.at(now); }

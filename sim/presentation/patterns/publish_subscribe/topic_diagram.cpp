@@ -195,7 +195,7 @@ void TopicDiagram::draw_subscriptions(Canvas& canvas, const Box& topic, RecordId
         group.is_counted() ? group.counts(reader.nodes, now) : SubscriptionModel::Counts{reader.processed.at(now)};
     const bool is_whole_group = group.is_counted() && reader.nodes.size() == reader.group->nodes.size();
     if (const std::int64_t lost = is_whole_group ? group.lost(now) : reader.skipped.at(now); lost > 0)
-      card.lines.push_back({fmt::format("{} lost", lost), Ink::refusing});
+      card.lines.push_back({fmt::format("{}{} lost", group.lost_qualifier(now), lost), Ink::refusing});
     card.lines.push_back({fmt::format("{} processed", counts.processed)});
     if (counts.repeated > 0) card.lines.push_back({fmt::format("{} repeated", counts.repeated), Ink::refusing});
     if (group.is_rebalancing(now)) card.lines.push_back({"rebalancing"});

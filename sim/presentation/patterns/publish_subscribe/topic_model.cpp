@@ -27,6 +27,7 @@ std::span<const Name> topic_incidents() {
   static constexpr Name kNames[] = {kLogCut,
                                     kRebalanceBegan,
                                     kRebalanceEnded,
+                                    kCommitRefused,
                                     kTransactionAborted,
                                     kTakenBack,
                                     kWorkFailed,
@@ -91,7 +92,7 @@ std::vector<Name> TopicModel::events() {
   names.insert(names.end(), topic_incidents().begin(), topic_incidents().end());
   add({kMessageStored, kMessageReceived, kMessageConfirmed, kMessagesDeleted, kPartitionLed, kInSyncChanged,
        kCommittedTo});
-  add({kOffsetCommitted, kCommitRefused, kPartitionTaken, kPartitionGivenUp, kPositionDeleted});
+  add({kOffsetCommitted, kPartitionTaken, kPartitionGivenUp, kPositionDeleted});
   add({kProducerBegan, kTransactionReached, kTransactionMarked, kTransactionCommitted});
   add({kSubscribed, kSubscriptionCreated, kHandedOut, kAcknowledged, kMessageFiltered, kMessageDiscarded,
        kDeadLetterKept});
@@ -144,8 +145,8 @@ bool TopicModel::follow_event(const Record& record) {
   Reader* actor = reader_of(record.node);
   if (actor == nullptr && !contains(broker_, record.node)) return false;
   if (std::ranges::count(topic_incidents(), record.name, &Name::id) > 0) {
-    recorded_.add(record.node, record);
-    if (actor == nullptr && !contains(broker_, record.peer)) recorded_.add(record.peer, record);
+    recorded_.add(record, record.node);
+    if (actor == nullptr && !contains(broker_, record.peer)) recorded_.add(record, record.peer);
   }
   if (actor != nullptr) return follow_reader(record, *actor);
   if (leaders_.is_outdated(record)) {

@@ -12,8 +12,8 @@
 
 #include "kit/system_graph.h"
 #include "patterns/publish_subscribe/topic_logs.h"
-#include "presentation/patterns/event_index.h"
 #include "presentation/patterns/publish_subscribe/subscription_model.h"
+#include "presentation/patterns/replicas/record_index.h"
 
 namespace orrery::picture::diagrams {
 
@@ -67,7 +67,7 @@ class TopicModel {
   Protocol protocol() const { return protocol_; }
   const std::deque<SubscriptionModel>& subscriptions() const { return subscriptions_; }
   // Incidents of the brokers and readers. Those of a broker are also filed under their peer.
-  const EventIndex& recorded() const { return recorded_; }
+  const RecordIndex& recorded() const { return recorded_; }
   // Messages that the broker lacked when it became a leader.
   std::int64_t lacked(NodeId node, RecordId now) const { return value_at(lacked_, node, now); }
   // Messages that the broker stored as a leader and that its successors lack.
@@ -115,7 +115,7 @@ class TopicModel {
   Timeline<DeadLetter> dead_letters_;
   Timeline<std::int64_t> published_;
   std::deque<SubscriptionModel> subscriptions_;
-  EventIndex recorded_;
+  RecordIndex recorded_;
   std::map<NodeId, Timeline<std::int64_t>> lacked_, stranded_, leased_;
   const Duration search_interval_;
   Instant searched_;  // for lost messages

@@ -187,7 +187,9 @@ class TopicsPanel final : public PanelSource {
       return problem.what == what && problem.since <= seen_ &&
              (what != What::retried || retried.insert(problem.operation).second);
     });
-    return fmt::format("{} {}", count, word_of(what));
+    const std::string qualifier =
+        what == What::lost ? one.lost_qualifier(file_.last_until(std::min(seen_, file_.reached()))) : "";
+    return fmt::format("{}{} {}", qualifier, count, word_of(what));
   }
 
   static std::string backlog_text(const Row& row, RecordId now) {
@@ -204,7 +206,7 @@ class TopicsPanel final : public PanelSource {
 
   Lane backlog_lane(const Row& row, const Axis& axis) const {
     Lane lane{.label = row.subscription->group().name, .height = 38, .caption_y = 11};
-    std::vector<Column> columns = axis.columns(samples_.interval(), diagrams::SamplePoints::kCount, 2);
+    std::vector<Column> columns = axis.columns(samples_.interval(), SamplePoints::kCount, 2);
     double peak = 0;
     for (Column& column : columns) {
       for (std::size_t i = column.first; i < column.end; ++i)
@@ -343,7 +345,7 @@ class TopicsPanel final : public PanelSource {
   const run_file::RunFile& file_;
   const std::optional<Scenario> scenario_;
   RecordFeed feed_;
-  diagrams::SamplePoints samples_;
+  SamplePoints samples_;
   std::deque<diagrams::TopicModel> topics_;
   std::vector<Row> rows_;
   std::vector<Record> records_;

@@ -28,38 +28,55 @@ class RecordIndex {
 
   // In order. `node` is the one to file it under.
   void add(const Record& record, NodeId node) {
-    Entry& entry = entries_[{record.name, node}].change(record.id);
-    entry = {record, entry.count + 1, entry.sum + static_cast<std::uint64_t>(record.a)};
+    Entry& entry = entries_[{record.name, node}];
+    entry.records.push_back(record);
+    entry.sums.push_back(entry.sums.back() + static_cast<std::uint64_t>(record.a));
+  }
+
+  // The results of these two are valid until the next `add`.
+  std::span<const Record> until(Name name, NodeId node, RecordId now) const {
+    const std::vector<Record>& all = entry_of(name, node).records;
+    return {all.begin(), std::ranges::upper_bound(all, now, {}, &Record::id)};
+  }
+  const Record* find_latest(Name name, Nodes nodes, RecordId now) const {
+    const Record* found = nullptr;
+    for (const NodeId node : nodes)
+      if (const auto all = until(name, node, now); !all.empty() && (found == nullptr || found->id < all.back().id))
+        found = &all.back();
+    return found;
   }
 
   // Its id is 0 and its name kNoName if there is none.
   Record latest(std::initializer_list<Name> names, Nodes nodes, RecordId now) const {
     Record found{};
     for (const Name name : names)
-      for (const NodeId node : nodes) found = std::ranges::max(found, at(name, node, now).record, {}, &Record::id);
+      if (const Record* one = find_latest(name, nodes, now); one != nullptr && one->id > found.id) found = *one;
     return found;
   }
   std::int64_t count(Name name, Nodes nodes, RecordId now) const {
     std::int64_t total = 0;
-    for (const NodeId node : nodes) total += at(name, node, now).count;
+    for (const NodeId node : nodes) total += std::ssize(until(name, node, now));
     return total;
   }
   // Of Record::a.
   std::int64_t sum(Name name, Nodes nodes, RecordId now) const {
     std::uint64_t total = 0;
-    for (const NodeId node : nodes) total += at(name, node, now).sum;
+    for (const NodeId node : nodes) total += entry_of(name, node).sums[until(name, node, now).size()];
     return static_cast<std::int64_t>(total);
   }
 
  private:
   struct Entry {
-    Record record = {};
-    std::int64_t count = 0;
-    std::uint64_t sum = 0;  // unsigned, because it wraps for events whose number is an id
+    std::vector<Record> records;
+    std::vector<std::uint64_t> sums = {0};  // of each prefix; unsigned, because it wraps where the number is an id
   };
-  Entry at(Name name, NodeId node, RecordId now) const { return diagrams::value_at(entries_, {name.id(), node}, now); }
+  const Entry& entry_of(Name name, NodeId node) const {
+    const auto found = entries_.find({name.id(), node});
+    return found == entries_.end() ? none_ : found->second;
+  }
 
-  std::map<std::pair<NameId, NodeId>, diagrams::Timeline<Entry>> entries_;
+  std::map<std::pair<NameId, NodeId>, Entry> entries_;
+  Entry none_;
 };
 
 }  // namespace orrery::picture

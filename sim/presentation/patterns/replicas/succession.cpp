@@ -18,6 +18,7 @@ void Succession::follow(const Record& record, const Word& role) {
 }
 
 std::string Succession::sentence(const GroupScene& scene, NodeId leader) const {
+  if (!scene.is_running(leader)) return scene.name(leader) + " still believes that it leads";
   const Tenure held = tenure(leader, scene.now);
   std::string text = fmt::format("{} has led since {}", scene.name(leader), time_text(held.since));
   if (held.predecessor == kNoNode) return text;
@@ -29,6 +30,7 @@ std::string Succession::sentence(const GroupScene& scene, NodeId leader) const {
 Card Succession::summary(const GroupScene& scene, NodeSpan leaders) const {
   if (leaders.empty()) return {{"no leader", Ink::undecided}};
   if (leaders.size() > 1) return {{fmt::format("{} leaders", leaders.size()), Ink::refusing}};
+  if (!scene.is_running(leaders.front())) return {{"no running leader", Ink::undecided}};
   Card card{{scene.name(leaders.front()) + " leads"}};
   if (const Tenure held = tenure(leaders.front(), scene.now); held.predecessor != kNoNode && held.vacancy > Duration())
     card.parts.push_back(

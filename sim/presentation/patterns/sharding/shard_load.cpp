@@ -45,7 +45,7 @@ void add_queues(const ShardScene& scene) {
         {Part::Type::queue,
          {fmt::format("{} waiting", waiting), waiting < kLongQueue ? Ink::quiet : Ink::slow},
          static_cast<double>(waiting)});
-    if (waiting < kLongQueue) continue;
+    if (waiting < kLongQueue || !scene.is_running(node)) continue;
     saturated.push_back(node);
     total += waiting;
     is_copying = is_copying || scene.field(node, sharding::kMoving) != sharding::kSteady.value();

@@ -66,8 +66,7 @@ class FacadeCards {
       // Figures advance in the steps of all other rates.
       const RecordId counted = activity.last > piece.event ? activity.last : frame.event;
       routes.push_back({lane, *input_.system.find(lane.name), piece, history_.recent(lane, counted, frame.time),
-                        lane.inStage(counted), lane.totals.at(frame.event).counts,
-                        lane.data.empty() ? gui::RouteData() : lane.data[history_.bucketOf(frame.time)]});
+                        lane.inStage(counted), lane.totals.at(frame.event).counts, lane.dataAt(frame.time)});
     }
     const std::int64_t in_transit = changes_in_transit(frame, activity);
     for (RouteView& route : routes)
@@ -91,9 +90,9 @@ class FacadeCards {
       show_shares(route, activity, content);
       say_harm(route, frame.event, activity, content);
     }
-    if (any_runs(frame, facade_.nodes)) say_progress(routes, frame.time, content);
+    if (any_runs(frame, facade_.nodes)) say_progress(routes, frame, content);
     if (in_transit > 0 && std::ranges::none_of(routes, has_drift))
-      say(content, Condition::Rank::steady, "Replication keeps both stores in sync");
+      say(content, Condition::Rank::steady, "Replication copies changes between the stores");
     if (facade_.values.has("captures") && facade_.values.boolean("fencing") && input_.scenario.variants.empty() &&
         std::ranges::none_of(routes, has_drift))
       say(content, Condition::Rank::averted, "Epochs let only one store at a time accept a user's writes");
@@ -272,7 +271,7 @@ class FacadeCards {
     if (const std::int64_t large = route.lane.tooLargeToCopy.at(now); large > 0)
       say(content, fault, phrase::count(large, "request") + (large == 1 ? " was" : " were") + " too large to mirror");
     if (route.stage() == Stage::shadow && activity.count(strangler::kTooManyCopies, facade_.nodes) > 2)
-      say(content, fault, fmt::format("{} is too slow for all the copies, so {} skips some", name, facade_.name));
+      say(content, fault, fmt::format("{} does not keep up with the copies, so {} skips some", name, facade_.name));
     if (activity.operations.contains({facade_.nodes[0], route.lane.service, client_history::kCreate.id()}) &&
         activity.between(facade_.nodes, route.service.nodes).endings.of(Ending::conflict) > 0)
       say(content, fault, name + " assigns ids that are already taken");
@@ -302,7 +301,7 @@ class FacadeCards {
     if (route.is_backfilling()) return fmt::format("The data of {} is being copied to {}", legacy_.name, name);
     if (route.stage() == Stage::shadow)
       return route.in_stage.differed == 0
-                 ? fmt::format("{} gets shadow copies, while {} still answers", name, legacy_.name)
+                 ? fmt::format("{} gets shadow copies, while users stay on {}", name, legacy_.name)
                  : fmt::format("{} gets shadow copies, and {} of its responses differ", name,
                                percent_of(route.in_stage.differed, route.in_stage.compared));
     if (route.stage() == Stage::canary)
@@ -311,7 +310,7 @@ class FacadeCards {
     return {};
   }
 
-  void say_progress(const std::vector<RouteView>& routes, Instant time, Content& content) const {
+  void say_progress(const std::vector<RouteView>& routes, const run_file::Frame& frame, Content& content) const {
     // The latest change, but of routes that were rolled back together the one that caused it.
     const RouteView& latest = *std::ranges::max_element(routes, {}, [&](const RouteView& route) {
       return std::tuple(!progress_of(route, 1).empty(), route.piece.reason != strangler::Reason::together,
@@ -324,11 +323,11 @@ class FacadeCards {
     if (const auto gone = std::ranges::find(routes, Stage::retired, &RouteView::stage);
         routes.size() == 2 && latest.piece.isRollback && gone != routes.end())
       progress += fmt::format(", while /{} stays migrated", gone->lane.name);
-    const bool is_news = input_.scenario.patterns.size() <= 3 || time - latest.piece.from < Duration::seconds(2);
+    const bool is_news = input_.scenario.patterns.size() <= 3 || frame.time - latest.piece.from < Duration::seconds(2);
     if (!progress.empty()) say(content, is_news ? Condition::Rank::transition : Condition::Rank::steady, progress);
     const auto moved =
         std::ranges::count_if(routes, [](const RouteView& route) { return route.stage() >= Stage::primary; });
-    if (moved == 0 && progress.empty())
+    if (moved == 0 && progress.empty() && any_runs(frame, legacy_.nodes))
       say(content, Condition::Rank::routine, legacy_.name + " still serves every route");
     else if (moved > 0)
       say(content, Condition::Rank::steady,

@@ -136,14 +136,14 @@ class MigrationPanel final : public PanelSource {
   }
 
   void add_data(Lane& lane, const Axis& axis, const gui::RouteLane& route, Band band) const {
-    std::vector<Column> copied = axis.columns(bucket(), route.data.size()), differing = copied;
+    std::vector<Column> copied = axis.columns(bucket(), route.data.empty() ? 0 : kBuckets), differing = copied;
     const double first_step = axis.x(route.pieces.front().to);
     std::erase_if(copied, [&](const Column& column) { return column.from >= first_step; });
-    for (Column& column : copied) column.values[0] = route.data[column.first].copied;
+    for (Column& column : copied) column.values[0] = route.dataAt(start_of(column.first + 1)).copied;
     add_stack(lane, copied, {&kBackfilled, 1}, band, 1);
     for (Column& column : differing)
       for (std::size_t i = column.first; i < column.end; ++i)
-        column.values[0] = std::max<double>(column.values[0], route.data[i].differing);
+        column.values[0] = std::max<double>(column.values[0], route.dataAt(start_of(i + 1)).differing);
     add_stack(lane, differing, std::array{Colour{Ink::refusing}}, {band.bottom() + 1, 4});
   }
 
@@ -223,7 +223,7 @@ class MigrationPanel final : public PanelSource {
   std::string figure_at(const gui::RouteLane& route, Instant time) const {
     const Stage stage = route.pieceAt(time).step.stage;
     if (stage == Stage::legacy) {
-      const double copied = route.data.empty() ? 0 : route.data[bucket_of(time)].copied;
+      const double copied = route.dataAt(time).copied;
       return copied > 0 && copied < 1 ? percent(copied) + " backfilled" : "";
     }
     if (stage == Stage::shadow) {
@@ -252,7 +252,7 @@ class MigrationPanel final : public PanelSource {
     if (recent.wrong > 0) text += fmt::format("; {} wrong responses", recent.wrong);
     if (recent.failed > 0) text += fmt::format("; {} failed requests", recent.failed);
     if (route.data.empty()) return text;
-    const gui::RouteData& data = route.data[bucket_of(time)];
+    const gui::RouteData data = route.dataAt(time);
     if (data.copied < 1) text += fmt::format("; {} backfilled", percent(data.copied));
     if (data.differing > 0) text += fmt::format("; {} entities differ between the two systems", data.differing);
     return text;

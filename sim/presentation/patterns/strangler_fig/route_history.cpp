@@ -53,6 +53,14 @@ std::span<const RoutePiece> RouteLane::piecesUntil(RecordId now) const {
   return {pieces.begin(), std::ranges::upper_bound(pieces, now, {}, &RoutePiece::event)};
 }
 
+RouteData RouteLane::dataAt(Instant time) const {
+  auto entry = std::ranges::upper_bound(data, time, {}, &RouteData::since);
+  RouteData now = entry == data.begin() ? RouteData() : *--entry;
+  while (entry != data.begin() && entry->since > time - settling)
+    now.differing = std::min(now.differing, (--entry)->differing);
+  return now;
+}
+
 const RoutePiece& RouteLane::pieceAt(Instant time) const {
   return *std::find_if(pieces.rbegin(), pieces.rend(), [&](const RoutePiece& piece) { return piece.from <= time; });
 }
@@ -70,6 +78,7 @@ RouteHistory::RouteHistory(const run_file::RunFile& file, std::size_t facade)
   for (std::size_t route = 0; route + 1 < systems.size(); ++route) {
     RouteLane& lane = lanes_.emplace_back();
     lane.name = systems[route + 1];
+    lane.settling = scenario->run_for / kBuckets;
     lane.pieces = {{Instant::start(), Instant::max(), {}}};
   }
   epochs_.resize(lanes_.size());
@@ -87,10 +96,9 @@ RouteHistory::RouteHistory(const run_file::RunFile& file, std::size_t facade)
   sides_ = std::make_unique<BothSides>(
       RoutedStores(std::ranges::find(scenario->groups, facades[facade].group, &Group::name)->values));
   sides_->on_start(nodes);
-  data_.resize(lanes_.size());
-  for (RouteLane& lane : lanes_) lane.data.resize(kBuckets + 1);
-  // Otherwise both systems begin alike.
-  for (Data& data : data_) data.copied = backfills ? 0 : 1;
+  // Without a backfill, both systems begin alike.
+  data_.resize(lanes_.size(), {backfills ? 0.0 : 1.0, false, {}});
+  for (std::size_t route = 0; route < data_.size(); ++route) keepData(route, Instant::start());
 }
 
 RouteCounts RouteHistory::recent(const RouteLane& lane, RecordId now, Instant time) const {
@@ -181,12 +189,11 @@ void RouteHistory::followData(const Record& record) {
   sides_->follow(record);
   if (record.kind == RecordKind::restarted && record.a == 0)
     for (std::size_t route = 0; route < data_.size(); ++route) {
-      keepData(route, record.time);
       for (const std::int64_t entity : sides_->entities(route)) compare(entity);
+      keepData(route, record.time);
     }
   const auto route = routeOfData(record);
   if (!route || *route >= data_.size()) return;
-  keepData(*route, record.time);
   Data& data = data_[*route];
   if (const auto write = reported_write(record)) compare(write->entity);
   if (record.name == kChangeCopied.id() || record.name == kChangeSkipped.id()) compare(record.a);
@@ -209,14 +216,10 @@ void RouteHistory::compare(std::int64_t entity) {
 }
 
 // Of what is retired the old system is told no more: there is nothing to compare.
-void RouteHistory::keepData(std::size_t route, Instant until) {
-  Data& data = data_[route];
+void RouteHistory::keepData(std::size_t route, Instant now) {
+  const Data& data = data_[route];
   const bool isCompared = data.copied == 1 && !data.isRetired;
-  const RouteData now{data.copied, isCompared ? static_cast<std::uint32_t>(data.differing.size()) : 0};
-  std::vector<RouteData>& kept = lanes_[route].data;
-  for (const std::size_t end = bucketOf(until); data.known <= end; ++data.known) kept[data.known] = now;
-  RouteData& here = kept[bucketOf(until)];
-  here = {now.copied, std::min(here.differing, now.differing)};
+  lanes_[route].data.push_back({now, data.copied, isCompared ? static_cast<std::uint32_t>(data.differing.size()) : 0});
 }
 
 bool RouteHistory::readOn(std::size_t count) {
@@ -227,9 +230,7 @@ bool RouteHistory::readOn(std::size_t count) {
     names.insert(names.end(), std::begin(kRead), std::end(kRead));
     feed_.emplace(file_, names, std::vector{crashed, restarted, paused, resumed});
   }
-  if (feed_->read(count, [&](const run_file::Event& event) { add(event.record); })) return true;
-  for (std::size_t route = 0; route < data_.size(); ++route) keepData(route, file_.reached());
-  return false;
+  return feed_->read(count, [&](const run_file::Event& event) { add(event.record); });
 }
 
 }  // namespace orrery::gui

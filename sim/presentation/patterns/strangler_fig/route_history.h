@@ -51,11 +51,10 @@ struct RouteTotals {
   }
 };
 
-// Of a part of the run.
 struct RouteData {
+  Instant since = {};
   double copied = 0;  // of what the old system had at first
-  // Entities that were different in both systems all the time: what is on its way does not count.
-  std::uint32_t differing = 0;
+  std::uint32_t differing = 0;  // entities
 };
 
 struct RouteLane {
@@ -63,12 +62,14 @@ struct RouteLane {
   std::string name;          // that group
   std::vector<RoutePiece> pieces;
   picture::diagrams::Timeline<RouteTotals> totals;
-  std::vector<RouteData> data;  // by equal parts of the run; empty where nobody keeps both sides alike
+  std::vector<RouteData> data;  // at each change; empty where nobody keeps both sides alike
+  Duration settling;            // a shorter difference is a write on its way, and does not count
   std::map<NodeId, picture::diagrams::Timeline<strangler::Step>> adopted;  // by facade
   picture::diagrams::Timeline<Record> checks;                              // the controller's step_judged
 
   picture::diagrams::Tally halfWritten, tooLargeToCopy;
 
+  RouteData dataAt(Instant time) const;
   const RoutePiece& pieceAt(Instant time) const;
   std::span<const RoutePiece> piecesUntil(RecordId now) const;
   RouteCounts between(Instant from, Instant before) const;
@@ -104,7 +105,6 @@ class RouteHistory {
     double copied = 0;
     bool isRetired = false;
     std::set<std::int64_t> differing;  // entities
-    std::size_t known = 0;             // parts of the run
   };
   void add(const Record& record);
   void followFacade(const Record& record);
@@ -113,8 +113,7 @@ class RouteHistory {
   std::optional<std::size_t> routeOfData(const Record& record) const;
   void followData(const Record& record);
   void compare(std::int64_t entity);
-  // What is true now has been so since the last change.
-  void keepData(std::size_t route, Instant until);
+  void keepData(std::size_t route, Instant now);
 
   const run_file::RunFile& file_;
   Duration bucket_;

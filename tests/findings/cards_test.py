@@ -1,0 +1,89 @@
+"""What the patterns' cards and sentences say beside dead, paused and cut-off nodes, and with several of a kind."""
+import json
+import os
+import subprocess
+
+import suite
+from harness import ProgramTest
+
+KAFKA = """
+  source: { kind: publisher, arrivals: constant rate=10/s, publishes_to: kafka/raw, acks: all }
+  kraft: { kind: controller }
+  kafka: { kind: broker, count: 3, topics: [raw, idle], partitions: 3, replication_factor: 3,
+           calls: { kraft: { timeout: 1s } } }
+  reader: { kind: consumer, subscribes_to: kafka/raw, commit_every: 9s, start_from: earliest, session: 1s,
+            heartbeat: 200ms }
+  waiter: { kind: consumer, subscribes_to: kafka/idle }"""
+
+
+def client(name, target, policies=""):
+    return f"""
+  {name}: {{ kind: client, arrivals: constant rate=20/s, mix: {{ put: 100% }},
+             calls: {{ {target}: {{ timeout: 300ms, {policies} }} }} }}"""
+
+
+class CardsTest(ProgramTest):
+    def scene(self, system, faults, time):
+        """The text of each card by its name, and that of all conditions under "said"."""
+        file = self.write("system.yaml", f"orrery: 1\ntitle: Cards\nrun_for: 12s\nsystem:{system}\nfaults: [{faults}]")
+        trace = self.folder / "run.orrery"
+        trace.unlink(missing_ok=True)
+        self.orrery("run", file, "--trace", trace, "--until", f"{time + 100}ms", codes=(0, 1, 4))
+        scene = json.loads(subprocess.check_output([os.environ["ORRERY_HEADLINES"], trace, str(time)]))
+        return {name: "|".join(texts) for name, texts in dict(scene["cards"], said=scene["conditions"]).items()}
+
+    def test_an_absent_broker_is_not_in_sync(self):
+        self.assertIn("3 of 3 replicas in sync", self.scene(KAFKA, "", 3100)["kafka"])
+        for verb in ("crash", "pause", "isolate"):
+            scene = self.scene(KAFKA, f"{{ at: 3s, {verb}: kafka-2, for: 5s }}", 3100)
+            self.assertIn("2 of 3 replicas reachable", scene["kafka"])
+            self.assertNotIn("3 of 3", str(scene))
+
+    def test_one_topic_does_not_stand_for_the_broker(self):
+        scene = self.scene(KAFKA, "", 3000)
+        self.assertRegex(scene["kafka"], r"^2 topics\|topic raw \(1 of 2\).*topic idle \(2 of 2\)")
+        self.assertIn("The topic idle has not received", scene["said"])
+
+    def test_duplicates_are_blamed_on_a_crash_only_if_it_is_the_only_fault(self):
+        crash = "{ at: 7s, crash: reader, for: 500ms }"
+        self.assertIn("duplicates, because a crash", self.scene(KAFKA, crash, 11800)["said"])
+        self.assertIn("duplicates, because their offsets",
+                      self.scene(KAFKA, crash + ", { at: 4s, pause: kafka, for: 100ms }", 11800)["said"])
+
+    def test_a_standby_that_hears_no_primary_is_not_up_to_date(self):
+        system = client("user", "db") + "\n  db: { kind: database, count: 2 }"
+        self.assertIn("up to date", self.scene(system, "", 3100)["db-2"])
+        self.assertNotIn("up to date", self.scene(system, "{ at: 3s, isolate: db-2 }", 3100)["db-2"])
+
+    def test_a_paused_leader_does_not_lead(self):
+        scene = self.scene("\n  peer: { kind: bully, count: 3 }", "{ at: 3s, pause: leader of peer, for: 5s }", 3010)
+        self.assertIn("no running leader", scene["peer"])
+        self.assertIn("still believes that it leads", scene["said"])
+
+    def test_a_replaced_master_is_a_replica_only_once_it_knows(self):
+        system = client("user", "router") + """
+  router: { kind: shard-router, directory: slots, calls: { redis: { timeout: 250ms } } }
+  slots: { kind: shard-directory, shards: redis, placement: slots }
+  redis: { kind: shard, count: 6, like: redis, cluster-replicas: 1, cluster-node-timeout: 1000, directory: slots }"""
+        fault = "{ at: 1s, isolate: redis-1, for: 5s }"
+        self.assertIn("replaced master", self.scene(system, fault, 5900)["redis-1"])
+        self.assertIn("replica|its master is", self.scene(system, fault, 11000)["redis-1"])
+
+    def test_one_of_several_callers_is_named(self):
+        for policy, text in (("breaker: {}", "The breaker of web on api"),
+                             ("retry: { max_attempts: 3 }", "the load from web on api")):
+            system = client("web", "api", policy) + client("app", "api", policy) + "\n  api: { kind: service }"
+            self.assertIn(text, self.scene(system, "{ at: 1s, outage: api }", 5000)["said"])
+
+    def test_a_dead_view_gives_no_fresh_read(self):
+        system = """
+  user: { kind: client, arrivals: constant rate=0.2/s, keys: uniform items=1, mix: { put: 100% },
+          calls: { db: { timeout: 1s } } }
+  db: { kind: service, data: key-value }
+  page: { kind: read-model, follows: db }"""
+        self.assertIn("a read now is fresh", self.scene(system, "", 7000)["said"])
+        self.assertNotIn("a read now", self.scene(system, "{ at: 6900ms, crash: page }", 7000)["said"])
+
+
+if __name__ == "__main__":
+    suite.main()
