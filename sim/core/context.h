@@ -23,7 +23,9 @@ class Journal;  // services/data/journal.h
 
 // stream: ordered and reliable like TCP: retransmits what is lost, stalls over a partition, is reset after a timeout.
 // datagram: each message on its own like UDP: may be lost, duplicated, reordered.
-enum class Transport : std::uint8_t { stream, datagram };
+// transfer: a large message on a connection of its own. Like a datagram it can fail as a whole, but once it has begun
+// its lost segments are retransmitted, and it waits rather than overflow a buffer.
+enum class Transport : std::uint8_t { stream, datagram, transfer };
 
 // What a node can be asked to do besides passing messages; carried out on SimGrid's resources.
 enum class Work : std::uint8_t { compute, disk_read, disk_write };

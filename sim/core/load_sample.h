@@ -1,7 +1,8 @@
-// How loaded a node is. A sample is no Record, so it changes no fingerprint and is not in a run file.
+// How loaded a node or link is. A sample is no Record, so it changes no fingerprint and is not in a run file.
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "core/ids.h"
 #include "core/time.h"
@@ -17,6 +18,11 @@ struct LoadSample {
     redirected,  // the same
     backlog,     // a: events that a consumer has still to process
     crashed,
+    // Only for a sink that wants_links(). a: the link's number in LinkLoads; the node is a sender.
+    link_busy,   // it transmits from instant b to instant c, in nanoseconds; these can lie ahead
+    link_share,  // from now on, continuous transfers use b billionths of it, in addition to link_busy
+    link_wait,   // a message has crossed it, and other traffic on it has cost that message b nanoseconds
+    link_drop,   // its buffer had no room for a datagram
   };
 
   Kind kind = Kind::workers;
@@ -24,6 +30,23 @@ struct LoadSample {
   // The World sets these.
   NodeId node = kNoNode;
   Instant time = {};
+};
+
+// The links of a run, each in one direction. A bandwidth limit becomes one more link when it first acts.
+class LinkLoads {
+ public:
+  struct Totals {
+    Duration busy;    // transmitting, up to now
+    Duration waited;  // by all messages, because of other traffic
+    std::int64_t messages = 0, drops = 0;
+  };
+
+  virtual ~LinkLoads() = default;
+  virtual std::size_t count() const = 0;
+  // "HOST -> ZONE", "ZONE -> HOST" or "ZONE -> ZONE"; the id in a platform file; for a limit "NODE -> NODE", or
+  // LinkCondition::shared_link.
+  virtual std::string name(std::size_t link) const = 0;
+  virtual Totals totals(std::size_t link) const = 0;
 };
 
 }  // namespace orrery

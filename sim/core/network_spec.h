@@ -36,6 +36,7 @@ struct PlatformSpec {
   std::vector<HostSpec> hosts;
   std::vector<ZoneLinkSpec> links;
   std::string file;  // a SimGrid platform XML; when set, the lists above are empty
+  std::int64_t buffer = 256 * 1024;  // bytes of datagrams that can wait for each link
 };
 
 // How the stream transport behaves (retransmission: RFC 6298 with Linux's least timeout of 200 ms).
@@ -47,17 +48,21 @@ struct StreamSpec {
 
 // A message of more bytes is a bulk transfer: a SimGrid Comm that shares links with others.
 inline constexpr std::int64_t kBulkThreshold = 64 * 1024;
+// The unit in which senders take turns on a link, and in which data is lost: TCP's segment on Ethernet.
+inline constexpr std::int64_t kSegmentBytes = 1460;
 
 // What happens on a link or between two nodes on top of the platform's own delay. Several may apply at once: delays
 // add, chances combine as independent, the least bandwidth holds.
 struct LinkCondition {
   bool cut = false;                   // nothing passes
-  double loss = 0;                    // chance that a message is lost, 0..1
+  double loss = 0;                    // chance that a segment is lost, 0..1
   double duplication = 0;             // chance that a datagram arrives twice
   double reordering = 0;              // chance that a datagram is held back
   Distribution reordering_delay;      // by how much
   std::optional<Distribution> delay;  // extra latency, seconds
   std::optional<double> bandwidth;    // bytes per second
+  // If set, all pairs share `bandwidth`, as one more link of this name. Otherwise each pair has that much.
+  std::string shared_link = {};
 };
 
 }  // namespace orrery

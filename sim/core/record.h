@@ -80,9 +80,10 @@ namespace drop_reason {
 inline constexpr Name loss{"loss"};                // the link lost it
 inline constexpr Name partition{"partition"};      // it met a partition
 inline constexpr Name node_down{"node-down"};      // the addressee was down when it arrived
-inline constexpr Name sender_down{"sender-down"};  // a bulk transfer was cut off by the sender's crash
+inline constexpr Name sender_down{"sender-down"};  // its sender ended before it had sent all of it
 inline constexpr Name link_down{"link-down"};      // a link of the route was off
 inline constexpr Name reset{"connection-reset"};   // its stream was reset
+inline constexpr Name buffer_full{"buffer-full"};  // a datagram found no room in a link's buffer
 }  // namespace drop_reason
 
 }  // namespace orrery

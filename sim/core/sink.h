@@ -34,6 +34,7 @@ struct RunInfo {
   std::vector<FaultInfo> faults;
   std::vector<NodeInfo> nodes;  // by NodeId
   const NameTable* names = nullptr;
+  const LinkLoads* links = nullptr;       // of a running run
   const RecentRecords* recent = nullptr;  // of a running run: where causes are looked up
   Instant end;                            // when the run will end
   std::function<void()> stop;             // ends a running run after the event at hand
@@ -81,6 +82,8 @@ class Sink {
   // True where the sink reads RecordBatch::timers.
   virtual bool wants_timers() const { return false; }
   virtual bool wants_loads() const { return false; }
+  // True if it also reads the samples of links, which cost time for every message.
+  virtual bool wants_links() const { return false; }
   // False where the sink has no use for Records that are is_traffic(): it is then spared them.
   virtual bool reads_traffic() const { return true; }
   virtual void on_start(const RunInfo&) {}

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
-#include <simgrid/kernel/Timer.hpp>
+#include <simgrid/kernel/resource/Model.hpp>
 #include <simgrid/s4u.hpp>
 #include <utility>
 
@@ -27,8 +27,7 @@ ActivityId as_id(const void* data) { return ActivityId{reinterpret_cast<std::uin
 
 }  // namespace
 
-Bulk::Bulk(const std::vector<s4u::Host*>& hosts, Routes& routes, LinkTable& links)
-    : hosts_(hosts), routes_(routes), links_(links) {
+Bulk::Bulk(const std::vector<s4u::Host*>& hosts) : hosts_(hosts) {
   ORRERY_CHECK(current_bulk == nullptr, "one set of bulk activities per process");
   current_bulk = this;
   static bool listening = false;
@@ -46,13 +45,28 @@ Bulk::Bulk(const std::vector<s4u::Host*>& hosts, Routes& routes, LinkTable& link
 Bulk::~Bulk() { current_bulk = nullptr; }
 
 // A Comm to or from a host that is off would abort the process, one over a link that is off would never end.
-void Bulk::transfer(ActivityId id, HostIndex from, HostIndex to, double bytes) {
-  const LinkTable::Crossings& crossings = routes_.crossings(from, to);
-  if (!host(from).is_on() || !host(to).is_on() || !links_.is_on(crossings)) return end_at_once(id, false);
-  if (from == to && crossings.empty()) return loop_back(id, from, bytes);
+void Bulk::transfer(ActivityId id, HostIndex from, HostIndex to, double bytes, bool route_is_on) {
+  if (!host(from).is_on() || !host(to).is_on() || !route_is_on) return end_at_once(id, false);
   s4u::CommPtr comm = s4u::Comm::sendto_init(&host(from), &host(to));
   comm->set_payload_size(whole_bytes(bytes));
-  begin(id, {comm, nullptr, from, to, crossings, routes_.quiet(from, to).latency});
+  begin(id, {comm, from, to});
+  // A Comm neither tells its rate nor takes a new bound. Its action does, and is the latest of the network model.
+  for (simgrid::kernel::resource::Model* model : s4u::Engine::get_instance()->get_all_models()) {
+    auto& started = *model->get_started_action_set();
+    if (!started.empty() && started.back().get_activity() == comm->get_impl()) live_.at(id).flow = &started.back();
+  }
+  ORRERY_CHECK(live_.at(id).flow != nullptr, "a transfer to have an action once it has started");
+}
+
+void Bulk::limit(ActivityId id, double bytes_per_second) {
+  if (const auto found = live_.find(id); found != live_.end()) found->second.flow->set_bound(bytes_per_second);
+}
+
+void Bulk::report_rates(PlatformListener& listener) {
+  for (auto& [id, live] : live_) {
+    const double rate = live.flow == nullptr ? 0 : live.flow->get_rate();
+    if (std::exchange(live.rate, rate) != rate) listener.on_transfer_rate(id, rate);
+  }
 }
 
 void Bulk::compute(ActivityId id, HostIndex on, double flop) {
@@ -61,7 +75,7 @@ void Bulk::compute(ActivityId id, HostIndex on, double flop) {
   if (flop == 0) return end_at_once(id, true);
   s4u::ExecPtr exec = s4u::Exec::init();
   exec->set_flops_amount(flop)->set_host(&host(on));
-  begin(id, {exec, nullptr, on, on, {}});
+  begin(id, {exec, on, on});
 }
 
 void Bulk::access_disk(ActivityId id, HostIndex on, double bytes, bool write) {
@@ -69,26 +83,11 @@ void Bulk::access_disk(ActivityId id, HostIndex on, double bytes, bool write) {
   const std::uint64_t size = whole_bytes(bytes);
   const std::vector<s4u::Disk*> disks = host(on).get_disks();
   if (disks.empty() || size == 0) return end_at_once(id, true);
-  begin(id,
-        {disks.front()->io_init(size, write ? s4u::Io::OpType::WRITE : s4u::Io::OpType::READ), nullptr, on, on, {}});
-}
-
-// Some kinds of zone join a host to all but itself, and a Comm without a route would abort the process. A loopback is
-// not shared, so that the end is known from the start.
-void Bulk::loop_back(ActivityId id, HostIndex on, double bytes) {
-  const Platform::Route route = routes_.quiet(on, on);
-  const double end_time =
-      s4u::Engine::get_clock() + route.latency + static_cast<double>(whole_bytes(bytes)) / route.bandwidth;
-  Live& live = live_.emplace(id, Live{nullptr, nullptr, on, on, {}}).first->second;
-  live.timer = simgrid::kernel::timer::Timer::set(end_time, [this, id] {
-    live_.at(id).timer = nullptr;  // it deletes itself after this
-    end(id, true);
-  });
+  begin(id, {disks.front()->io_init(size, write ? s4u::Io::OpType::WRITE : s4u::Io::OpType::READ), on, on});
 }
 
 void Bulk::begin(ActivityId id, Live live) {
   live.activity->set_data(as_data(id));
-  links_.begin_flow(live.crossings, live.latency);
   s4u::Activity& activity = *live.activity;
   live_.emplace(id, std::move(live));
   activity.start();
@@ -97,8 +96,7 @@ void Bulk::begin(ActivityId id, Live live) {
 void Bulk::cancel(ActivityId id) {
   const auto found = live_.find(id);
   if (found == live_.end()) return;
-  // SimGrid calls back while it cancels an activity, but not of a timer.
-  if (found->second.activity != nullptr) found->second.activity->cancel();
+  found->second.activity->cancel();
   end(id, false);
 }
 
@@ -117,8 +115,6 @@ void Bulk::cancel_all() {
 void Bulk::end(ActivityId id, bool done) {
   const auto found = live_.find(id);
   if (found == live_.end()) return;
-  links_.end_flow(found->second.crossings, found->second.latency);
-  if (found->second.timer != nullptr) found->second.timer->remove();
   // The last pointer must not go while SimGrid is in the activity's callback.
   over_.push_back(std::move(found->second.activity));
   live_.erase(found);

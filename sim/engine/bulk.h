@@ -10,15 +10,13 @@
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 
 #include "engine/platform.h"
-#include "engine/simgrid_links.h"
-#include "engine/simgrid_routes.h"
 
 namespace simgrid::s4u {
 class Activity;
 class Host;
 }  // namespace simgrid::s4u
-namespace simgrid::kernel::timer {
-class Timer;
+namespace simgrid::kernel::resource {
+class Action;
 }
 
 namespace orrery {
@@ -30,14 +28,15 @@ class Bulk {
     bool done;
   };
 
-  // All three outlive it. One Bulk a process, as there is one engine.
-  Bulk(const std::vector<simgrid::s4u::Host*>& hosts, Routes& routes, LinkTable& links);
+  // The hosts outlive it. One Bulk a process, as there is one engine.
+  explicit Bulk(const std::vector<simgrid::s4u::Host*>& hosts);
   ~Bulk();
   Bulk(const Bulk&) = delete;
   Bulk& operator=(const Bulk&) = delete;
 
   // All from here to release() only while SimGrid brings its models up to date (SimgridModel::Turn::carry_out).
-  void transfer(ActivityId id, HostIndex from, HostIndex to, double bytes);
+  void transfer(ActivityId id, HostIndex from, HostIndex to, double bytes, bool route_is_on);
+  void limit(ActivityId id, double bytes_per_second);
   void compute(ActivityId id, HostIndex host, double flop);
   void access_disk(ActivityId id, HostIndex host, double bytes, bool write);
   // Nothing where it is over.
@@ -48,6 +47,8 @@ class Bulk {
   // Lets go of the activities that are over. SimGrid may still be using them until its models are brought up to date.
   void release() { over_.clear(); }
 
+  // Those of transfers, where SimGrid has changed them.
+  void report_rates(PlatformListener& listener);
   bool has_completions() const { return !completions_.empty(); }
   // What is over since the last call, by id.
   std::vector<Completion> take_completions();
@@ -56,22 +57,18 @@ class Bulk {
   using ActivityPtr = boost::intrusive_ptr<simgrid::s4u::Activity>;
 
   struct Live {
-    ActivityPtr activity;  // or, where SimGrid has no loopback, the timer of its end
-    simgrid::kernel::timer::Timer* timer = nullptr;
-    HostIndex host, peer;            // peer: where a transfer goes to, otherwise the host again
-    LinkTable::Crossings crossings;  // of a transfer
-    double latency = 0;              // of its route, seconds
+    ActivityPtr activity;
+    HostIndex host, peer;                               // peer: where a transfer goes to, otherwise the host again
+    simgrid::kernel::resource::Action* flow = nullptr;  // of a transfer
+    double rate = 0;                                    // as last reported
   };
 
-  void loop_back(ActivityId id, HostIndex host, double bytes);
   void begin(ActivityId id, Live live);
   void end(ActivityId id, bool done);
   void end_at_once(ActivityId id, bool done) { completions_.push_back({id, done}); }
   simgrid::s4u::Host& host(HostIndex index) const { return *hosts_[static_cast<std::uint32_t>(index)]; }
 
   const std::vector<simgrid::s4u::Host*>& hosts_;
-  Routes& routes_;
-  LinkTable& links_;
   std::map<ActivityId, Live> live_;  // in order, so that what a crash ends is ended in order
   std::vector<ActivityPtr> over_;
   std::vector<Completion> completions_;

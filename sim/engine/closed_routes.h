@@ -4,11 +4,22 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <string>
 #include <vector>
+
+#include "engine/platform_paths.h"
 
 namespace orrery {
 
 enum class HostIndex : std::uint32_t {};
+using LinkIndex = std::uint32_t;
+
+// One direction of a link.
+struct PlatformLink {
+  std::string name;
+  double bandwidth = 0;   // bytes per second
+  bool is_shared = true;  // otherwise each connection has all of it
+};
 
 // One way. A message of s bytes takes latency + s / bandwidth seconds.
 struct Route {
@@ -23,11 +34,7 @@ class ClosedRoutes {
     double bandwidth;
   };
 
-  // `loopback` joins a host to itself.
-  ClosedRoutes(Route loopback, std::size_t zone_count) : loopback_(loopback), zone_count_(zone_count) {}
-  void add_host(Leg uplink, std::uint32_t zone) { hosts_.push_back({uplink, zone}); }
-  // Row by row: from the first zone to each, from the second ...
-  void add_zone_pair(Leg way) { zone_pairs_.push_back(way); }
+  ClosedRoutes(const PlatformSpec& spec, const ZonePaths& paths);
 
   Route operator()(HostIndex from, HostIndex to) const {
     if (from == to) return loopback_;
@@ -38,7 +45,21 @@ class ClosedRoutes {
             std::min(way.bandwidth, std::min(a.uplink.bandwidth, b.uplink.bandwidth))};
   }
 
+  // In the order of their LinkIndex: each host's uplink, downlink and loopback, and then those between zones.
+  static std::vector<PlatformLink> links_of(const PlatformSpec& spec);
+  template <class Visit>
+  [[gnu::always_inline]] void for_each_link(HostIndex from, HostIndex to, Visit visit) const {
+    const auto a = static_cast<std::uint32_t>(from), b = static_cast<std::uint32_t>(to);
+    if (a == b) return visit(kLinksOfHost * a + 2);
+    visit(kLinksOfHost * a);
+    if (zone_count_ > 1)
+      for (const LinkIndex link : ways_[hosts_[a].zone * zone_count_ + hosts_[b].zone]) visit(link);
+    visit(kLinksOfHost * b + 1);
+  }
+
  private:
+  static constexpr std::uint32_t kLinksOfHost = 3;
+
   struct Host {
     Leg uplink;
     std::uint32_t zone;
@@ -46,7 +67,8 @@ class ClosedRoutes {
   Route loopback_;
   std::size_t zone_count_;
   std::vector<Host> hosts_;
-  std::vector<Leg> zone_pairs_;
+  std::vector<Leg> zone_pairs_;               // row by row
+  std::vector<std::vector<LinkIndex>> ways_;  // likewise
 };
 
 }  // namespace orrery

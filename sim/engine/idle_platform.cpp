@@ -1,16 +1,13 @@
 #include "engine/idle_platform.h"
 
 #include "core/check.h"
-#include "engine/simgrid_routes.h"
 
 namespace orrery {
 
 IdlePlatform::IdlePlatform(const PlatformSpec& spec, void (*needs_engine)())
-    : hosts_(spec.hosts),
-      on_(hosts_.size(), true),
-      routes_(closed_routes(spec, ZonePaths(spec))),
-      needs_engine_(needs_engine) {
+    : hosts_(spec.hosts), on_(hosts_.size(), true), routes_(spec, ZonePaths(spec)), needs_engine_(needs_engine) {
   closed_ = &routes_;
+  links_ = ClosedRoutes::links_of(spec);
   for (std::uint32_t i = 0; i < hosts_.size(); ++i) by_name_.emplace(hosts_[i].name, HostIndex{i});
 }
 

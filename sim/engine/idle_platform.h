@@ -1,4 +1,4 @@
-// A built platform on which nothing competes for a resource, so that its routes keep their closed form. It needs no
+// A built platform without large transfers, computation or disk I/O. It needs no
 // SimGrid engine, of which a process can have only one, and so lets a process carry out many short runs.
 #pragma once
 
@@ -21,11 +21,11 @@ class IdlePlatform final : public Platform {
   bool has_disk(HostIndex host) const override { return hosts_[position(host)].disk_bandwidth > 0; }
 
   std::string check_route(HostIndex, HostIndex) override { return {}; }
-  bool is_loaded() const override { return false; }
   Route current_route(HostIndex from, HostIndex to) override { return routes_(from, to); }
   bool route_is_on(HostIndex, HostIndex) override { return true; }
 
   ActivityId start_transfer(HostIndex, HostIndex, double) override { return give_up(); }
+  void limit_transfer(ActivityId, double) override { give_up(); }
   ActivityId start_compute(HostIndex, double) override { return give_up(); }
   ActivityId start_disk(HostIndex, double, bool) override { return give_up(); }
   void cancel(ActivityId) override { give_up(); }

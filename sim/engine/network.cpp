@@ -9,22 +9,20 @@
 
 namespace orrery {
 
-// What a draw is for. Each has its own stream, so that adding a condition changes no other draw.
-enum class Network::Lane : std::uint32_t { loss, duplication, duplicate_delay, reordering, reordering_delay, delay };
-
-Network::Network(NetworkClient& client, Platform& platform, Fabric& fabric, const StreamSpec& stream,
-                 bool flow_messages, std::uint64_t seed, std::size_t node_count)
+Network::Network(NetworkClient& client, Platform& platform, Fabric& fabric, RecordLog& log, const WorldConfig& config)
     : client_(client),
       platform_(platform),
       fabric_(fabric),
-      stream_(stream),
-      flow_messages_(flow_messages),
-      seed_(seed),
-      conditions_(node_count),
-      senders_(node_count),
-      crashes_(node_count),
-      presence_(node_count) {
-  for (std::uint32_t node = 0; node < node_count; ++node) {
+      stream_(config.stream),
+      largest_without_flow_(config.flow_messages ? 0 : kBulkThreshold),
+      seed_(config.seed),
+      conditions_(config.nodes.size()),
+      senders_(config.nodes.size()),
+      crashes_(config.nodes.size()),
+      presence_(config.nodes.size()),
+      links_(platform, fabric, log),
+      queues_(*this, links_, platform, fabric, config.platform.buffer, largest_without_flow_) {
+  for (std::uint32_t node = 0; node < senders_.size(); ++node) {
     senders_[node].name_hash = hash64(client.name_of(NodeId{node}));
     senders_[node].host = client.host_of(NodeId{node});
   }
@@ -36,17 +34,20 @@ void Network::send(NodeId from, NodeId to, Payload payload, Bytes size, Transpor
   letter.payload = std::move(payload);
   letter.from = from;
   letter.to = to;
-  letter.size = size;
+  letter.size = letter.missing = size;
   letter.sent = fabric_.now();
   letter.cause = cause;
   letter.number = ++number_;
   letter.draw = senders_[index(from)].sent++;
   letter.addressee_epoch = crashes_[index(to)];
   letter.transport = transport;
-  letter.in_bulk = flow_messages_ || size > kBulkThreshold;
+  letter.round = 0;
+  letter.lost_time = Duration();
   letter.kind = Letter::Kind::message;
   letter.doom = nullptr;
-  if (transport == Transport::datagram) return send_datagram(slot);
+  if (transport != Transport::stream)
+    return is_quiet() ? send_quietly(slot, letter, platform_.quiet_travel_time(host_of(from), host_of(to), size))
+                      : transmit(slot);
   letter.connection = connection_between(from, to);
   if (connections_[letter.connection].state == State::closed) open(letter.connection);
   Connection& connection = connections_[letter.connection];
@@ -54,111 +55,27 @@ void Network::send(NodeId from, NodeId to, Payload payload, Bytes size, Transpor
   append_open(connection, slot);
   if (connection.stalled) {
     letter.stage = Letter::Stage::held;
-  } else if (is_quiet() && !letter.in_bulk) {  // as transmit() does: the path of almost every message
+  } else if (is_quiet()) {
     letter.stage = Letter::Stage::under_way;
-    fabric_.schedule(fabric_.now() + quiet_travel_time(letter, connection), EventType::message, slot);
+    if (std::exchange(connection.known_size, size) != size) connection.known_travel = travel_time(letter, size);
+    send_quietly(slot, letter, connection.known_travel);
   } else {
     transmit(slot);
   }
 }
 
-// Network draws go by (source, destination, count) and what they are for; no state is kept per pair.
-RandomStream Network::draws(const Letter& letter, std::uint64_t condition, Lane lane, std::uint32_t attempt) const {
-  const std::uint64_t source = senders_[index(letter.from)].name_hash;
-  const std::uint64_t destination = senders_[index(letter.to)].name_hash;
-  const std::uint64_t pair = philox(source, destination, condition)[0];
-  return RandomStream(seed_, philox(pair, letter.draw, static_cast<std::uint64_t>(lane) << 32 | attempt)[0]);
-}
-
-Network::Treatment Network::treat(const Letter& letter, std::uint32_t attempt) const {
-  Treatment treatment;
-  if (platform_.is_loaded() && !platform_.route_is_on(host_of(letter.from), host_of(letter.to)))
-    treatment.cut = treatment.link_off = true;
-  if (!conditions_.any()) return treatment;
-  conditions_.visit(letter.from, letter.to, [&](std::uint64_t stream, const LinkCondition& condition) {
-    const auto chance = [&](double probability, Lane lane) {
-      return probability > 0 && draws(letter, stream, lane, attempt).chance(probability);
-    };
-    const auto duration = [&](const Distribution& distribution, Lane lane) {
-      RandomStream random = draws(letter, stream, lane, attempt);
-      return distribution.sample_duration(random);
-    };
-    treatment.cut = treatment.cut || condition.cut;
-    treatment.lost = chance(condition.loss, Lane::loss) || treatment.lost;
-    if (condition.delay) treatment.extra += duration(*condition.delay, Lane::delay);
-    if (condition.bandwidth)
-      treatment.bandwidth =
-          treatment.bandwidth == 0 ? *condition.bandwidth : std::min(treatment.bandwidth, *condition.bandwidth);
-    if (letter.transport != Transport::datagram) return;
-    if (chance(condition.reordering, Lane::reordering))
-      treatment.extra += duration(condition.reordering_delay, Lane::reordering_delay);
-    if (chance(condition.duplication, Lane::duplication)) {
-      treatment.duplicated = true;
-      if (condition.delay) treatment.duplicate_extra += duration(*condition.delay, Lane::duplicate_delay);
-    }
-  });
-  return treatment;
-}
-
-Duration Network::travel_time(const Letter& letter, double bandwidth_limit) {
-  const HostIndex from = host_of(letter.from);
-  const HostIndex to = host_of(letter.to);
-  const Platform::Route route = platform_.is_loaded() ? platform_.current_route(from, to) : platform_.route(from, to);
-  const double bandwidth = bandwidth_limit > 0 ? std::min(bandwidth_limit, route.bandwidth) : route.bandwidth;
-  double seconds = route.latency + static_cast<double>(letter.size) / bandwidth;
-  if (any_slow_) seconds *= senders_[index(letter.from)].slowness * senders_[index(letter.to)].slowness;
-  return Duration::from_seconds(seconds);
-}
-
-Duration Network::quiet_travel_time(const Letter& letter) {
-  if (any_slow_) return travel_time(letter, 0);
-  return platform_.quiet_travel_time(host_of(letter.from), host_of(letter.to), letter.size);
-}
-
-Duration Network::quiet_travel_time(const Letter& letter, Connection& connection) {
-  if (any_slow_) return travel_time(letter, 0);
-  if (connection.known_size != letter.size) {
-    connection.known_size = letter.size;
-    connection.known_travel = travel_time(letter, 0);
-  }
-  return connection.known_travel;
-}
-
 void Network::arrive_at(std::uint32_t slot, Instant when) { fabric_.schedule(when, EventType::message, slot); }
-
-void Network::begin_bulk(std::uint32_t slot) {
-  const Letter& letter = letters_[slot];
-  const ActivityId activity =
-      platform_.start_transfer(host_of(letter.from), host_of(letter.to), static_cast<double>(letter.size));
-  bulk_.emplace(activity, slot);
-  fabric_.interrupt();
-}
-
-void Network::send_datagram(std::uint32_t slot) {
-  Letter& letter = letters_[slot];
-  if (is_quiet() && !letter.in_bulk) return arrive_at(slot, fabric_.now() + quiet_travel_time(letter));
-  const Treatment treatment = treat(letter, 0);
-  if (treatment.cut)
-    letter.doom = treatment.link_off ? &drop_reason::link_down : &drop_reason::partition;
-  else if (treatment.lost && !letter.in_bulk)
-    letter.doom = &drop_reason::loss;
-  letter.extra = treatment.extra;
-  if (letter.in_bulk && letter.doom == nullptr) return begin_bulk(slot);
-  const Duration travel = travel_time(letter, treatment.bandwidth);
-  const bool again = treatment.duplicated && letter.doom == nullptr;
-  Letter copy;
-  if (again) copy = letter;
-  arrive_at(slot, fabric_.now() + travel + treatment.extra);
-  if (again) arrive_at(letters_.add(std::move(copy)), fabric_.now() + travel + treatment.duplicate_extra);
-}
 
 std::uint32_t Network::arrival(std::uint32_t slot) {
   Letter& letter = letters_[slot];
   const bool is_whole = letter.doom == nullptr;
   const bool is_cut = is_whole && conditions_.any() && conditions_.is_cut(letter.from, letter.to);
-  if (letter.transport == Transport::datagram) {
+  if (letter.transport != Transport::stream) {
     if (is_whole && !is_cut) return slot;
-    drop(slot, is_cut ? drop_reason::partition : *letter.doom);
+    if (letter.doom == &drop_reason::loss && letter.round > 0)
+      transmit(slot);
+    else
+      drop(slot, is_cut ? drop_reason::partition : *letter.doom);
     return Letter::kNone;
   }
   Connection& stream = connections_[letter.connection];
@@ -170,6 +87,10 @@ std::uint32_t Network::arrival(std::uint32_t slot) {
   } else if (letter.doom == &drop_reason::loss) {
     transmit(slot);
   } else if (is_cut || (is_whole && stream.stalled)) {
+    // Of a large message, only what the route holds at one time has not arrived yet.
+    const Platform::Route way = platform_.route(host_of(letter.from), host_of(letter.to));
+    const double in_flight = std::max<double>(kSegmentBytes, way.latency * way.bandwidth);
+    if (static_cast<double>(letter.missing) > in_flight) letter.missing = static_cast<Bytes>(in_flight);
     letter.stage = Letter::Stage::held;
     stall(letter.connection);
   } else if (is_whole && stream.first_open == slot) {  // as first_arrived() does: the path of almost every message
@@ -229,57 +150,6 @@ std::uint32_t Network::connection_between(NodeId from, NodeId to) {
   return opened;
 }
 
-// Sends the letter now. Each loss costs a retransmission timeout, doubled each time (RFC 6298, section 5.5). A
-// retransmission meets the conditions of its own time, so the loss ends with the fault.
-void Network::transmit(std::uint32_t slot) {
-  Letter& letter = letters_[slot];
-  letter.stage = Letter::Stage::under_way;
-  const Duration lost_time = letter.doom == &drop_reason::loss ? letter.extra : Duration();
-  if (letter.doom == &drop_reason::loss) letter.doom = nullptr;
-  const Duration least = letter.kind == Letter::Kind::refusal ? kLeastRefusalTime : Duration();
-  if (is_quiet() && !letter.in_bulk) return arrive_at(slot, fabric_.now() + std::max(least, quiet_travel_time(letter)));
-  std::uint32_t attempt = 0;
-  Duration waited, timeout = stream_.retransmit_after;
-  for (; waited < lost_time && timeout != stream_.retransmit_limit; ++attempt)
-    waited += std::exchange(timeout, std::min(timeout * 2, stream_.retransmit_limit));
-  attempt += static_cast<std::uint32_t>((lost_time - waited).nanoseconds() / timeout.nanoseconds());
-  const Treatment treatment = treat(letter, attempt);
-  if (treatment.cut) {
-    letter.stage = Letter::Stage::held;
-    return stall(letter.connection);
-  }
-  if (treatment.lost && !letter.in_bulk) {
-    letter.extra = std::min(lost_time + timeout, stream_.reset_after);
-    letter.doom = letter.extra == stream_.reset_after ? &drop_reason::reset : &drop_reason::loss;
-    return arrive_at(slot, fabric_.now() + (letter.extra - lost_time));
-  }
-  letter.extra = treatment.extra;
-  if (letter.in_bulk) return begin_bulk(slot);
-  arrive_at(slot, fabric_.now() + std::max(least, travel_time(letter, treatment.bandwidth)) + treatment.extra);
-}
-
-bool Network::on_activity_done(ActivityId activity, bool done) {
-  const auto found = bulk_.find(activity);
-  if (found == bulk_.end()) return false;
-  const std::uint32_t slot = found->second;
-  bulk_.erase(found);
-  Letter& letter = letters_[slot];
-  if (!done && letter.doom == nullptr) letter.doom = failure_of(letter);
-  if (letter.transport == Transport::stream && letter.doom == &drop_reason::link_down) {
-    letter.doom = nullptr;  // a stream keeps trying until it is reset
-    letter.stage = Letter::Stage::held;
-    stall(letter.connection);
-  } else {
-    arrive_at(slot, fabric_.now() + letter.extra);
-  }
-  return true;
-}
-
-const Name* Network::failure_of(const Letter& letter) const {
-  if (!platform_.is_on(host_of(letter.to))) return &drop_reason::node_down;
-  return platform_.is_on(host_of(letter.from)) ? &drop_reason::link_down : &drop_reason::sender_down;
-}
-
 void Network::stall(std::uint32_t connection) {
   Connection& stream = connections_[connection];
   if (stream.stalled) return;
@@ -335,6 +205,8 @@ void Network::break_off(std::uint32_t connection, Name reason) {
   ++stream.generation;
   stream.stalled = stream.is_notified = false;
   stream.state = State::closed;
+  if (SendQueue* const queue = queues_.find(stream.from, stream.to, Transport::stream))
+    for (const std::uint32_t slot : queues_.clear(*queue)) letters_[slot].stage = Letter::Stage::held;
   while (stream.first_open != Letter::kNone) {
     const std::uint32_t slot = take_first_open(stream);
     if (letters_[slot].stage != Letter::Stage::under_way) drop(slot, reason);
@@ -343,7 +215,16 @@ void Network::break_off(std::uint32_t connection, Name reason) {
 
 void Network::set_slowness(NodeId node, double factor) {
   senders_[index(node)].slowness = factor;
-  any_slow_ = true;
+  any_slow_ = std::ranges::any_of(senders_, [](const Sender& sender) { return sender.slowness != 1; });
+  queues_.reroute();
+}
+
+void Network::watch_links() {
+  is_watching_ =
+      saturation_.look(links_, queues_.all(), [&](LinkIndex link, const SendQueue& queue, double utilisation) {
+        client_.on_saturation(links_.name(link), queue.from, queue.to, utilisation);
+      });
+  if (is_watching_) fabric_.schedule(fabric_.now() + SaturationWatch::kInterval, EventType::links, 0);
 }
 
 }  // namespace orrery

@@ -1,13 +1,10 @@
 // How messages travel: their delay on the platform's routes, what link conditions do to them, and the two transports.
 //
 // A message that is lost or meets a partition leaves its Record when it would have arrived. A partition stops what is
-// sent into it and what is still on its way when it begins. Messages above kBulkThreshold (all of them with
-// flow_messages) are SimGrid Comms: they share links with one another and slow what else crosses them; loss does not
-// touch them.
+// sent into it and what is still on its way when it begins. send_queues.h says how messages share links.
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <vector>
 
 #include "core/context.h"
@@ -21,6 +18,9 @@
 #include "engine/fabric.h"
 #include "engine/peer_table.h"
 #include "engine/platform.h"
+#include "engine/saturation.h"
+#include "engine/send_queues.h"
+#include "engine/world.h"
 
 namespace orrery {
 
@@ -39,14 +39,17 @@ struct Letter {
   std::uint32_t connection = 0;       // of a stream
   std::uint32_t generation = 0;       // of that connection when the message was sent
   std::uint32_t next = kNone;         // the open letter that was sent over that connection after this one
+  std::uint32_t round = 0;            // transmissions in which a part of it got through
   Transport transport = Transport::stream;
-  bool in_bulk = false;
   // The others are notices without payload: the addressee's connection to the sender is broken (network_resets.cpp).
   enum class Kind : std::uint8_t { message, reset, refusal } kind = Kind::message;
   // Of a stream: held back by its sender, under way, or arrived and waiting for what was sent before it.
   enum class Stage : std::uint8_t { held, under_way, arrived } stage = Stage::under_way;
   const Name* doom = nullptr;  // why it will not arrive (drop_reason); null: it will
-  Duration extra;              // what conditions add to a bulk transfer's own time; while lost, the time lost
+  Bytes missing = 0;           // what its next or current transmission has to carry
+  Instant queued;              // for that transmission
+  Duration grace;              // Links::Admission
+  Duration lost_time;          // in retransmission timeouts since any of it got through
 };
 
 // Where letters end that do not arrive, and what the network must know of the nodes.
@@ -56,20 +59,20 @@ class NetworkClient {
   virtual void drop(const Letter& letter, Name reason) = 0;
   // The stream from `node` to `peer` was given up; `cause` is that of the first message it could not deliver.
   virtual void reset(NodeId node, NodeId peer, RecordId cause) = 0;
+  virtual void on_saturation(const std::string& link, NodeId from, NodeId to, double utilisation) = 0;
   virtual RecordId cause() const = 0;  // of what happens now
   virtual HostIndex host_of(NodeId node) const = 0;
   virtual const std::string& name_of(NodeId node) const = 0;
 };
 
-class Network {
+class Network final : SendQueues::Owner {
  public:
   // Of a connection. The last two are broken: the addressee has given it up, and the sender does not know yet.
   enum class State : std::uint8_t { closed, open, reset, refused };
   // However near the peer is, so that a node that reconnects at once cannot stop the clock.
   static constexpr Duration kLeastRefusalTime = Duration::milliseconds(1);
 
-  Network(NetworkClient& client, Platform& platform, Fabric& fabric, const StreamSpec& stream, bool flow_messages,
-          std::uint64_t seed, std::size_t node_count);
+  Network(NetworkClient& client, Platform& platform, Fabric& fabric, RecordLog& log, const WorldConfig& config);
 
   void send(NodeId from, NodeId to, Payload payload, Bytes size, Transport transport, RecordId cause);
 
@@ -89,10 +92,11 @@ class Network {
   Letter& letter(std::uint32_t slot) { return letters_[slot]; }
   const Slab<Letter>& letters() const { return letters_; }
   void on_stream_event(const Event& event);
-  // True where the activity was a message of ours.
-  bool on_activity_done(ActivityId activity, bool done);
+  void watch_links();
+  SendQueues& queues() { return queues_; }
+  const Links& links() const { return links_; }
 
-  // The process is gone. Bulk transfers to it are cut off, and so is what it was still trying to send unless it
+  // The process is gone. Queued messages to it are dropped, and so is what it was still trying to send unless it
   // drained.
   void on_end(NodeId node, life_cycle::End end);
   // The machine of a node that is down fails too, and refuses no more connections.
@@ -107,6 +111,7 @@ class Network {
   // Closes the connection that a notice is about, if it is still broken. Returns the state that it had.
   State accept_notice(const Letter& notice);
 
+  // After a change, the queues must be rerouted.
   Conditions& conditions() { return conditions_; }
   // Multiplies the delay of every message to and from the node.
   void set_slowness(NodeId node, double factor);
@@ -146,26 +151,40 @@ class Network {
     Duration extra, duplicate_extra;
     double bandwidth = 0;  // 0: no limit
   };
-  enum class Lane : std::uint32_t;
+  struct Backoff {
+    std::uint32_t timeouts;
+    Duration next;
+  };
+  enum class Lane : std::uint8_t;
   enum class Presence : std::uint8_t { running, silent, refusing };
 
   RandomStream draws(const Letter& letter, std::uint64_t condition, Lane lane, std::uint32_t attempt) const;
   Treatment treat(const Letter& letter, std::uint32_t attempt) const;
-  bool is_quiet() const { return !conditions_.any() && !platform_.is_loaded(); }
-  HostIndex host_of(NodeId node) const { return senders_[index(node)].host; }
-  Duration travel_time(const Letter& letter, double bandwidth_limit);
-  // On the quiet network.
-  Duration quiet_travel_time(const Letter& letter);
-  Duration quiet_travel_time(const Letter& letter, Connection& connection);
+  bool is_quiet() const { return !conditions_.any() && !any_slow_ && !platform_.is_loaded(); }
+  HostIndex host_of(NodeId node) const override { return senders_[index(node)].host; }
+  double slowness(NodeId from, NodeId to) const;
+  Platform::Route route(NodeId from, NodeId to) const;
+  Passage passage(NodeId from, NodeId to) const override;
+  // Without other traffic.
+  Duration travel_time(const Letter& letter, Bytes bytes, double bandwidth_limit = 0) const;
 
-  void send_datagram(std::uint32_t slot);
+  // transmit() on the quiet network: the path of almost every message.
+  [[gnu::always_inline]] void send_quietly(std::uint32_t slot, const Letter& letter, Duration travel) {
+    if (letter.size <= largest_without_flow_ && links_.try_spare(host_of(letter.from), host_of(letter.to),
+                                                                 static_cast<double>(std::max<Bytes>(1, letter.size))))
+      fabric_.schedule(fabric_.now() + travel, EventType::message, slot);
+    else if (admit(slot, false))
+      arrive_at(slot, fabric_.now() + travel);
+  }
+  void transmit(std::uint32_t slot);
+  // True if the letter is sent at once. Otherwise it is queued.
+  bool admit(std::uint32_t slot, bool is_limited);
+  void depart(const Departure& departure) override;
+  double lost_segments(const Letter& letter, std::uint32_t attempt, double segments, double loss) const;
+  Backoff backoff_after(Duration lost_time) const;
   void arrive_at(std::uint32_t slot, Instant when);
-  void begin_bulk(std::uint32_t slot);
-  // Why the transfer of this letter failed.
-  const Name* failure_of(const Letter& letter) const;
 
   std::uint32_t connection_between(NodeId from, NodeId to);
-  void transmit(std::uint32_t slot);
   void stall(std::uint32_t connection);
   void schedule_retry(std::uint32_t connection);
   void send_held(std::uint32_t connection);
@@ -178,6 +197,7 @@ class Network {
   void drop(std::uint32_t slot, Name reason);
   void open(std::uint32_t connection);
   void close_outbound(std::uint32_t connection, bool keeps_sending);
+  void abandon(SendQueue& queue, const Name& reason);
   void break_inbound(NodeId node);
   // Sends the notice about a connection, if it is broken and none is on its way.
   void notify(std::uint32_t connection);
@@ -191,7 +211,7 @@ class Network {
   Platform& platform_;
   Fabric& fabric_;
   const StreamSpec stream_;
-  const bool flow_messages_;
+  const Bytes largest_without_flow_;
   const std::uint64_t seed_;
   Conditions conditions_;
   std::vector<Sender> senders_;
@@ -199,7 +219,10 @@ class Network {
   std::vector<Presence> presence_;
   std::vector<Connection> connections_;
   Slab<Letter> letters_;
-  std::map<ActivityId, std::uint32_t> bulk_;  // letters under way as SimGrid Comms
+  Links links_;
+  SendQueues queues_;
+  SaturationWatch saturation_;
+  bool is_watching_ = false;
   std::uint64_t number_ = 0;
   bool any_slow_ = false;
 };

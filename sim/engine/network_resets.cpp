@@ -13,16 +13,24 @@ void Network::on_end(NodeId node, life_cycle::End end) {
   ++crashes_[index(node)];
   presence_[index(node)] = end == life_cycle::End::crash ? Presence::silent : Presence::refusing;
   const bool keeps_sending = end == life_cycle::End::stop;
+  for (SendQueue& queue : queues_.all()) {
+    if (queue.from == node && !keeps_sending) abandon(queue, drop_reason::sender_down);
+    if (queue.to == node) abandon(queue, drop_reason::node_down);
+  }
   for (const std::uint32_t connection : senders_[index(node)].connections.connections())
     close_outbound(connection, keeps_sending);
-  for (const auto& [activity, slot] : bulk_) {
-    Letter& letter = letters_[slot];
-    if (letter.to != node && (letter.from != node || keeps_sending)) continue;
-    letter.doom = letter.from == node ? &drop_reason::sender_down : &drop_reason::node_down;
-    platform_.cancel(activity);
-    fabric_.interrupt();
-  }
   if (end != life_cycle::End::crash) break_inbound(node);
+}
+
+// A stream has no gaps, so what follows a dropped message is dropped too.
+void Network::abandon(SendQueue& queue, const Name& reason) {
+  for (const std::uint32_t slot : queues_.clear(queue)) {
+    arrive_at(slot, fabric_.now());
+    for (std::uint32_t next = slot; next != Letter::kNone && letters_[next].doom != &reason;) {
+      letters_[next].doom = &reason;
+      next = letters_[next].transport == Transport::stream ? letters_[next].next : Letter::kNone;
+    }
+  }
 }
 
 // What a process had sent is still on its way when it dies, unless something before it is not: then the addressee would

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,6 +42,9 @@ class PlatformListener {
   virtual void on_activity_done(ActivityId activity, bool done) = 0;
   // A state profile of the platform file (never our own request) turned a host off or on.
   virtual void on_host_state(HostIndex host, bool on) = 0;
+  // A profile has changed a link.
+  virtual void on_links_changed() {}
+  virtual void on_transfer_rate(ActivityId /*activity*/, double /*bytes_per_second*/) {}
 };
 
 class Platform {
@@ -84,10 +88,17 @@ class Platform {
   // Empty where the pair has a route that a message can take (each node's pair is asked once, before the run).
   virtual std::string check_route(HostIndex from, HostIndex to) = 0;
 
-  // True while bulk flows or profiles make the routes other than quiet; then `current_route` is to be asked.
-  virtual bool is_loaded() const = 0;
-  // The route with what bulk flows leave: on each link the greater of what they do not use and the share of one more
-  // flow (C / (n + 1)), plus the queueing delay on links that they fill.
+  // As they are now.
+  const std::vector<PlatformLink>& links() const { return links_; }
+  // A link that the route crosses twice is visited twice.
+  template <class Visit>
+  [[gnu::always_inline]] void for_each_link(HostIndex from, HostIndex to, Visit visit) {
+    if (closed_ != nullptr) return closed_->for_each_link(from, to, visit);
+    for (const LinkIndex link : known_links(from, to)) visit(link);
+  }
+
+  // True while profiles make the routes other than quiet; then `current_route` is to be asked.
+  bool is_loaded() const { return is_loaded_; }
   virtual Route current_route(HostIndex from, HostIndex to) = 0;
   // False where a link of the route is off.
   virtual bool route_is_on(HostIndex from, HostIndex to) = 0;
@@ -95,8 +106,9 @@ class Platform {
   // Requests. Amounts are 0 or more; bytes at most 2^53, of which SimGrid counts whole ones. A run's end tells nobody
   // of what is then under way. Those that end (activities) call PlatformListener::on_activity_done exactly once, also
   // when cancelled, when a host of theirs is turned off or is off already, or when a link of the route is off (done ==
-  // false).
+  // false). A transfer needs a route with a link, and ends when its last byte is sent, without the latency.
   virtual ActivityId start_transfer(HostIndex from, HostIndex to, double bytes) = 0;
+  virtual void limit_transfer(ActivityId activity, double bytes_per_second) = 0;
   virtual ActivityId start_compute(HostIndex host, double flop) = 0;
   virtual ActivityId start_disk(HostIndex host, double bytes, bool write) = 0;  // a host without disk: done at once
   virtual void cancel(ActivityId activity) = 0;
@@ -115,7 +127,10 @@ class Platform {
 
  protected:
   virtual Route known_route(HostIndex from, HostIndex to) = 0;
+  virtual std::span<const LinkIndex> known_links(HostIndex, HostIndex) { return {}; }
   const ClosedRoutes* closed_ = nullptr;  // of a built platform
+  std::vector<PlatformLink> links_;
+  bool is_loaded_ = false;
 
  private:
   struct Travel {

@@ -6,7 +6,8 @@ void RecordLog::add_sink(Sink& sink) {
   sinks_.push_back(&sink);
   describing_ = describing_ || sink.wants_descriptions();
   following_timers_ = following_timers_ || sink.wants_timers();
-  following_loads_ = following_loads_ || sink.wants_loads();
+  following_loads_ = following_loads_ || sink.wants_loads() || sink.wants_links();
+  following_links_ = following_links_ || sink.wants_links();
 }
 
 void RecordLog::start(const RunInfo& info) {

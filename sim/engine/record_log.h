@@ -49,6 +49,7 @@ class RecordLog {
   void change_timer(const TimerChange& change) { timers_.push_back(change); }
   void print(Print line) { prints_.push_back(std::move(line)); }
   bool is_following_loads() const { return following_loads_; }
+  bool is_following_links() const { return following_links_; }
   void add_load(const LoadSample& sample, NodeId node, Instant time) {
     if (!following_loads_) return;
     loads_.emplace_back() = {sample.kind, sample.a, sample.b, sample.c, node, time};
@@ -74,6 +75,7 @@ class RecordLog {
   bool describing_ = false;
   bool following_timers_ = false;
   bool following_loads_ = false;
+  bool following_links_ = false;
 };
 
 }  // namespace orrery

@@ -10,7 +10,6 @@
 #include "engine/bulk.h"
 #include "engine/platform.h"
 #include "engine/simgrid_engine.h"
-#include "engine/simgrid_links.h"
 #include "engine/simgrid_model.h"
 #include "engine/simgrid_routes.h"
 
@@ -31,11 +30,11 @@ class SimgridPlatform final : public Platform, SimgridModel::Turn {
   bool has_disk(HostIndex host) const override;
 
   std::string check_route(HostIndex from, HostIndex to) override;
-  bool is_loaded() const override { return links_.is_loaded(); }
   Route current_route(HostIndex from, HostIndex to) override;
   bool route_is_on(HostIndex from, HostIndex to) override;
 
   ActivityId start_transfer(HostIndex from, HostIndex to, double bytes) override;
+  void limit_transfer(ActivityId activity, double bytes_per_second) override;
   ActivityId start_compute(HostIndex host, double flop) override;
   ActivityId start_disk(HostIndex host, double bytes, bool write) override;
   void cancel(ActivityId activity) override;
@@ -50,6 +49,7 @@ class SimgridPlatform final : public Platform, SimgridModel::Turn {
 
  protected:
   Route known_route(HostIndex from, HostIndex to) override { return routes_->quiet(from, to); }
+  std::span<const LinkIndex> known_links(HostIndex from, HostIndex to) override { return routes_->links(from, to); }
 
  private:
   struct HostNotice {
@@ -64,6 +64,7 @@ class SimgridPlatform final : public Platform, SimgridModel::Turn {
   void carry_out() override;
   void finish() override;
 
+  void read_links();
   void on_state_change(const simgrid::s4u::Host& host);
   ActivityId take_id() { return ActivityId{++last_id_}; }
   simgrid::s4u::Host& host(HostIndex index) const { return *hosts_[static_cast<std::uint32_t>(index)]; }
@@ -74,8 +75,8 @@ class SimgridPlatform final : public Platform, SimgridModel::Turn {
   std::vector<std::string> names_;
   std::map<std::string, HostIndex, std::less<>> by_name_;
   std::vector<bool> on_;
-  LinkTable links_;
-  std::unique_ptr<Routes> routes_;
+  std::unique_ptr<ClosedRoutes> built_routes_;
+  std::unique_ptr<FileRoutes> routes_;  // if there are no built ones
   std::unique_ptr<Bulk> bulk_;
   std::shared_ptr<SimgridModel> model_;
   PlatformListener* listener_ = nullptr;  // while it runs

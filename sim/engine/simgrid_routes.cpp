@@ -1,142 +1,78 @@
 #include "engine/simgrid_routes.h"
 
 #include <algorithm>
-#include <array>
-#include <simgrid/s4u/Host.hpp>
+#include <limits>
+#include <simgrid/s4u.hpp>
+#include <utility>
 
 #include "core/check.h"
-#include "engine/simgrid_probe.h"
 
 namespace orrery {
-namespace {
 
-using Crossings = LinkTable::Crossings;
+FileRoutes::FileRoutes(std::vector<simgrid::s4u::Host*> hosts, std::vector<simgrid::s4u::Link*> links)
+    : hosts_(std::move(hosts)), links_(std::move(links)), now_(links_.size()), rows_(hosts_.size()), probe_(hosts_) {
+  for (LinkIndex link = 0; link < links_.size(); ++link) index_.emplace(links_[link], link);
+  refresh();
+  quiet_ = now_;
+  for (State& state : quiet_) state.is_on = true;
+}
 
-// A star around a switch in every zone, and the paths between zones: a message crosses its sender's uplink, the path,
-// and its addressee's downlink, each once.
-class BuiltRoutes final : public Routes {
- public:
-  BuiltRoutes(const PlatformSpec& spec, const ZonePaths& paths, const BuiltPlatform& built, const LinkTable& links)
-      : zone_count_(paths.zone_count()),
-        closed_(closed_routes(spec, paths)),
-        zone_links_(links.crossings(built.zone_links)) {
-    for (std::size_t i = 0; i < spec.hosts.size(); ++i) {
-      const HostSpec& host = spec.hosts[i];
-      const std::uint32_t zone = paths.zone_of(host);
-      const std::array<simgrid::s4u::Link*, 3> own{built.uplinks[i], built.downlinks[i], built.loopbacks[zone]};
-      const Crossings crossings = links.crossings(own);
-      hosts_.push_back({zone, crossings[0].link, crossings[1].link, crossings[2].link});
-    }
-    for (std::uint32_t from = 0; from < zone_count_; ++from)
-      for (std::uint32_t to = 0; to < zone_count_; ++to) ways_.push_back(paths.path(from, to).links);
+bool FileRoutes::refresh() {
+  bool has_changed = false;
+  for (std::size_t i = 0; i < links_.size(); ++i) {
+    const simgrid::s4u::Link& link = *links_[i];
+    const State state{link.get_bandwidth(), link.get_latency(), link.is_on() && link.get_bandwidth() > 0,
+                      link.get_sharing_policy() != simgrid::s4u::Link::SharingPolicy::FATPIPE};
+    has_changed = std::exchange(now_[i], state) != state || has_changed;
   }
+  return has_changed;
+}
 
-  Platform::Route quiet(HostIndex from, HostIndex to) override { return closed_(from, to); }
-  const ClosedRoutes* closed() const override { return &closed_; }
+std::vector<PlatformLink> FileRoutes::all_links() const {
+  std::vector<PlatformLink> all(links_.size());
+  for (std::size_t i = 0; i < all.size(); ++i) all[i] = {links_[i]->get_name(), now_[i].bandwidth, now_[i].is_shared};
+  return all;
+}
 
-  const Crossings& crossings(HostIndex from, HostIndex to) override {
-    const Host& a = host(from);
-    const Host& b = host(to);
-    crossings_.clear();
-    if (from == to) {
-      crossings_.push_back({a.loopback, 1});
-      return crossings_;
-    }
-    crossings_.push_back({a.up, 1});
-    for (const ZonePaths::DirectedLink link : ways_[a.zone * zone_count_ + b.zone])
-      crossings_.push_back(zone_links_[link]);
-    crossings_.push_back({b.down, 1});
-    return crossings_;
+// A message that crosses a shared link k times gets a k-th of it.
+Route FileRoutes::route_over(std::span<const LinkIndex> links, double latency, std::span<const State> before,
+                             std::span<const State> then) {
+  double bandwidth = std::numeric_limits<double>::infinity();
+  for (const LinkIndex link : links) {
+    latency += then[link].latency - before[link].latency;
+    const double times = then[link].is_shared ? static_cast<double>(std::ranges::count(links, link)) : 1;
+    bandwidth = std::min(bandwidth, then[link].bandwidth / times);
   }
+  return {std::max(latency, 0.0), bandwidth};
+}
 
-  bool joined(HostIndex, HostIndex) override { return true; }
+Route FileRoutes::current(HostIndex from, HostIndex to) {
+  const Pair& known = pair(from, to);
+  return known.links.empty() ? known.quiet : route_over(known.links, known.quiet.latency, quiet_, now_);
+}
 
- private:
-  struct Host {
-    std::uint32_t zone, up, down, loopback;
-  };
+bool FileRoutes::is_on(HostIndex from, HostIndex to) {
+  return std::ranges::all_of(links(from, to), [&](LinkIndex link) { return now_[link].is_on; });
+}
 
-  const Host& host(HostIndex index) const { return hosts_[static_cast<std::uint32_t>(index)]; }
-
-  std::size_t zone_count_;
-  ClosedRoutes closed_;
-  Crossings zone_links_;  // by DirectedLink: distinct links, so one crossing each
-  std::vector<Host> hosts_;
-  std::vector<std::vector<ZonePaths::DirectedLink>> ways_;  // zone_count_ squared, row by row
-  Crossings crossings_;
-};
-
-// Asking SimGrid for a route takes up to 1.5 us, so each pair is asked once.
-class FileRoutes final : public Routes {
- public:
-  FileRoutes(std::vector<simgrid::s4u::Host*> hosts, const LinkTable& links)
-      : hosts_(std::move(hosts)), links_(links), rows_(hosts_.size()), probe_(hosts_) {}
-
-  Platform::Route quiet(HostIndex from, HostIndex to) override { return pair(from, to).quiet; }
-  const Crossings& crossings(HostIndex from, HostIndex to) override { return pair(from, to).crossings; }
-
-  // A host is always joined to itself: where SimGrid has no way, by our own loopback.
-  bool joined(HostIndex from, HostIndex to) override { return from == to || is_routed(from, to); }
-
-  void on_run() override { probe_.rest(); }
-
- private:
-  struct Pair {
-    Platform::Route quiet;
-    Crossings crossings;
-    bool known = false;
-  };
-
-  const Pair& pair(HostIndex from, HostIndex to) {
-    std::vector<Pair>& row = rows_[static_cast<std::uint32_t>(from)];
-    if (row.empty()) row.resize(hosts_.size());
-    Pair& pair = row[static_cast<std::uint32_t>(to)];
-    if (!pair.known) find(pair, from, to);
+// Asking SimGrid for a route takes up to 1.5 us, so each pair is asked once. It is asked in a child first, as asking
+// for a route that it lacks may crash.
+const FileRoutes::Pair& FileRoutes::pair(HostIndex from, HostIndex to) {
+  std::vector<Pair>& row = rows_[static_cast<std::uint32_t>(from)];
+  if (row.empty()) row.resize(hosts_.size());
+  Pair& pair = row[static_cast<std::uint32_t>(to)];
+  if (std::exchange(pair.known, true)) return pair;
+  if (!probe_.has_route(from, to)) {
+    ORRERY_CHECK(from == to, "a pair of hosts that check_route accepted");
+    pair.quiet = {kLoopbackLatency, kLoopbackBandwidth};
     return pair;
   }
-
-  // Asked in a child first, as asking SimGrid for a route that it lacks may crash.
-  bool is_routed(HostIndex from, HostIndex to) { return probe_.has_route(from, to); }
-
-  void find(Pair& pair, HostIndex from, HostIndex to) {
-    pair.known = true;
-    if (!is_routed(from, to)) {
-      ORRERY_CHECK(from == to, "a pair of hosts that check_route accepted");
-      pair.quiet = {kLoopbackLatency, kLoopbackBandwidth};
-      return;
-    }
-    std::vector<simgrid::s4u::Link*> way;
-    double latency = 0;
-    hosts_[static_cast<std::uint32_t>(from)]->route_to(hosts_[static_cast<std::uint32_t>(to)], way, &latency);
-    pair.crossings = links_.crossings(way);
-    pair.quiet = links_.quiet(latency, pair.crossings);
-  }
-
-  std::vector<simgrid::s4u::Host*> hosts_;
-  const LinkTable& links_;
-  std::vector<std::vector<Pair>> rows_;  // by sender, filled when it first sends
-  RouteProbe probe_;
-};
-
-}  // namespace
-
-ClosedRoutes closed_routes(const PlatformSpec& spec, const ZonePaths& paths) {
-  ClosedRoutes routes({kLoopbackLatency, kLoopbackBandwidth}, paths.zone_count());
-  for (const HostSpec& host : spec.hosts)
-    routes.add_host({host.latency.nanoseconds(), host.bandwidth}, paths.zone_of(host));
-  for (std::uint32_t from = 0; from < paths.zone_count(); ++from)
-    for (std::uint32_t to = 0; to < paths.zone_count(); ++to)
-      routes.add_zone_pair({paths.path(from, to).latency.nanoseconds(), paths.path(from, to).bandwidth});
-  return routes;
-}
-
-std::unique_ptr<Routes> built_routes(const PlatformSpec& spec, const ZonePaths& paths, const BuiltPlatform& built,
-                                     const LinkTable& links) {
-  return std::make_unique<BuiltRoutes>(spec, paths, built, links);
-}
-
-std::unique_ptr<Routes> file_routes(std::vector<simgrid::s4u::Host*> hosts, const LinkTable& links) {
-  return std::make_unique<FileRoutes>(std::move(hosts), links);
+  std::vector<simgrid::s4u::Link*> way;
+  double latency = 0;
+  hosts_[static_cast<std::uint32_t>(from)]->route_to(hosts_[static_cast<std::uint32_t>(to)], way, &latency);
+  for (const simgrid::s4u::Link* link : way) pair.links.push_back(index_.at(link));
+  pair.quiet = route_over(pair.links, latency, now_, quiet_);
+  return pair;
 }
 
 }  // namespace orrery

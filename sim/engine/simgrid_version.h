@@ -50,7 +50,6 @@ inline bool is_outermost(const NetZone& zone) {
 }
 
 inline void on_host_state(const std::function<void(const Host&)>& call) { Host::on_onoff_cb(call); }
-inline double load_of(const Link& link) { return link.get_load(); }
 inline void add_actor(Engine& engine, const std::string& name, Host& host, const std::function<void()>& code) {
   engine.add_actor(name, &host, code);
 }
@@ -75,7 +74,6 @@ inline Disk* add_disk(Host& host, const std::string& name, double bandwidth) {
 inline bool is_outermost(const NetZone& zone) { return zone.get_impl()->get_parent() == nullptr; }
 
 inline void on_host_state(const std::function<void(const Host&)>& call) { Host::on_state_change_cb(call); }
-inline double load_of(const Link& link) { return link.get_usage(); }
 inline void add_actor(Engine&, const std::string& name, Host& host, const std::function<void()>& code) {
   simgrid::s4u::Actor::create(name, &host, code);
 }

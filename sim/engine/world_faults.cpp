@@ -96,10 +96,15 @@ void WorldImpl::stall_disk(NodeId node, bool stalled) { disk(node).stall(stalled
 
 ConditionId WorldImpl::add_condition(std::string_view owner, std::vector<NodeId> from, std::vector<NodeId> to,
                                      LinkCondition condition) {
-  return network_.conditions().add(owner, from, to, std::move(condition));
+  const ConditionId added = network_.conditions().add(owner, from, to, std::move(condition));
+  network_.queues().reroute();
+  return added;
 }
 
-void WorldImpl::remove_condition(ConditionId condition) { network_.conditions().remove(condition); }
+void WorldImpl::remove_condition(ConditionId condition) {
+  network_.conditions().remove(condition);
+  network_.queues().reroute();
+}
 
 void WorldImpl::record_fault(RecordKind kind, Name fault, Name verb, std::span<const NodeId> hit, Description whom) {
   const auto verb_id = static_cast<std::int64_t>(names_.intern(verb));

@@ -176,10 +176,13 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
   void on_endless_instant() override { platform_->stop(); }
   void drop(const Letter& letter, Name reason) override;
   void reset(NodeId node, NodeId peer, RecordId cause) override;
+  void on_saturation(const std::string& link, NodeId from, NodeId to, double utilisation) override;
   RecordId cause() const override { return cause_; }
   HostIndex host_of(NodeId node) const override { return nodes_[index(node)].host; }
   const std::string& name_of(NodeId node) const override { return node_name(node); }
   void on_activity_done(ActivityId activity, bool done) override;
+  void on_transfer_rate(ActivityId activity, double rate) override { network_.queues().on_rate(activity, rate); }
+  void on_links_changed() override { network_.queues().reroute(); }
   void on_host_state(HostIndex host, bool on) override;
 
   RecordId emit(RecordKind kind, NodeId node, Name name = {}, NodeId peer = kNoNode, std::int64_t a = 0,

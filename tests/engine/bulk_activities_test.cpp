@@ -17,7 +17,7 @@ TEST_CASE("two equal flows share their link equally") {
       script->start_transfer(a, script.host("c"), 1e6);
     });
     script.run(at(10_s));
-    REQUIRE(script.log == Log{"2002000000 ns: 1 done", "2002000000 ns: 2 done"});
+    REQUIRE(script.log == Log{"2000000000 ns: 1 done", "2000000000 ns: 2 done"});
   });
 }
 
@@ -28,8 +28,8 @@ TEST_CASE("two equal flows half a second apart end where theory says") {
     script.at(at(0_s), [&] { script->start_transfer(a, script.host("b"), 1e6); });
     script.at(at(500_ms), [&] { script->start_transfer(a, script.host("c"), 1e6); });
     script.run(at(10_s));
-    // Alone until 0.502 s, then half: 0.5 MB are left to each half; the second is alone from 1.502 s.
-    REQUIRE(script.log == Log{"1502000000 ns: 1 done", "2002000000 ns: 2 done"});
+    // Alone until 0.5 s, then half: 0.5 MB are left to each half; the second is alone from 1.5 s.
+    REQUIRE(script.log == Log{"1500000000 ns: 1 done", "2000000000 ns: 2 done"});
   });
 }
 
@@ -39,7 +39,7 @@ TEST_CASE("what ends at one instant is told in the order of the asking, whatever
     const HostIndex a = script.host("a"), b = script.host("b");
     script.at(at(0_s), [&] {
       script->start_disk(a, 2e8, true);       // 1 s at 200 MB/s
-      script->start_transfer(a, b, 998'000);  // 1 s
+      script->start_transfer(a, b, 1e6);      // 1 s
       script->start_compute(b, 1e9);          // 1 s
       script->start_disk(b, 2e8, false);
       script->start_compute(a, 1e9);
@@ -134,14 +134,14 @@ TEST_CASE("a transfer over a link that is off fails at once, one that a link lea
     const HostIndex steady = script.host("steady"), flaky = script.host("flaky");
     script.at(at(3'900_ms), [&] { script->start_transfer(steady, flaky, 1e8); });
     script.at(at(4'500_ms), [&] { script->start_transfer(flaky, steady, 1e3); });
-    script.at(at(5'500_ms), [&] { script->start_transfer(flaky, steady, 99'990'000); });
+    script.at(at(5'500_ms), [&] { script->start_transfer(flaky, steady, 1e8); });
     script.run(at(60_s));
     script.log.erase(script.log.begin(), script.log.begin() + 3);
     REQUIRE(script.log == Log{"4000000000 ns: 1 failed", "4500000000 ns: 2 failed", "15500000000 ns: 3 done"});
   });
 }
 
-TEST_CASE("nothing to do is done at once, but a transfer of nothing still takes its latency") {
+TEST_CASE("nothing to do is done at once") {
   in_child([] {
     PlatformSpec spec = small_zone();
     spec.hosts[1].disk_bandwidth = 0;
@@ -155,7 +155,7 @@ TEST_CASE("nothing to do is done at once, but a transfer of nothing still takes 
     });
     script.run(at(2_s));
     REQUIRE(script.log ==
-            Log{"1000000000 ns: 1 done", "1000000000 ns: 2 done", "1000000000 ns: 3 done", "1002000000 ns: 4 done"});
+            Log{"1000000000 ns: 1 done", "1000000000 ns: 2 done", "1000000000 ns: 3 done", "1000000000 ns: 4 done"});
   });
 }
 

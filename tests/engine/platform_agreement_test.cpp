@@ -1,4 +1,4 @@
-// A small message in closed form and the same message as a SimGrid Comm take the same time on a quiet network.
+// A small message in closed form and the same message as a SimGrid Comm take as long to send on a quiet network.
 #include <algorithm>
 #include <cmath>
 
@@ -26,8 +26,13 @@ void require_agreement(const PlatformSpec& spec, std::size_t least_pairs) {
     Instant sent;
   };
   std::vector<Case> cases;
-  for (const auto& [from, to] : pairs)
+  for (const auto& [from, to] : pairs) {
+    bool has_link = false;
+    script->for_each_link(from, to, [&](LinkIndex) { has_link = true; });
+    REQUIRE((has_link || from == to));
+    if (!has_link) continue;
     for (const double size : kSizes) cases.push_back({from, to, size, {}});
+  }
 
   std::size_t next = 0;
   const auto send = [&] {
@@ -39,7 +44,7 @@ void require_agreement(const PlatformSpec& spec, std::size_t least_pairs) {
   script.on_end = [&](ActivityId, bool done) {
     const Case& sent = cases[next - 1];
     const Platform::Route route = script->route(sent.from, sent.to);
-    const double expected = route.latency + sent.size / route.bandwidth;
+    const double expected = sent.size / route.bandwidth;
     const double taken = (script.now() - sent.sent).seconds();
     INFO(script->host_name(sent.from) << " to " << script->host_name(sent.to) << ", " << sent.size
                                       << " bytes: expected " << expected << " s, taken " << taken << " s");

@@ -1,4 +1,4 @@
-// A Platform without SimGrid: as many hosts as wished, the same route between any two, bulk at the route's bandwidth.
+// A Platform without SimGrid: as many hosts as wished, the same route between any two, and no shared link.
 // For tests of the World, and for what the bare loop of the benchmarks needs.
 #pragma once
 
@@ -29,13 +29,11 @@ class FakePlatform final : public Platform {
   }
   bool has_disk(HostIndex) const override { return true; }
   std::string check_route(HostIndex, HostIndex) override { return {}; }
-  bool is_loaded() const override { return false; }
   Route current_route(HostIndex, HostIndex) override { return quiet_; }
   bool route_is_on(HostIndex, HostIndex) override { return true; }
 
-  ActivityId start_transfer(HostIndex, HostIndex, double bytes) override {
-    return start(quiet_.latency + bytes / quiet_.bandwidth);
-  }
+  ActivityId start_transfer(HostIndex, HostIndex, double bytes) override { return start(bytes / quiet_.bandwidth); }
+  void limit_transfer(ActivityId, double) override {}
   ActivityId start_compute(HostIndex, double flop) override { return start(flop / kSpeed); }
   ActivityId start_disk(HostIndex, double bytes, bool) override { return start(bytes / kDisk); }
   void cancel(ActivityId activity) override {

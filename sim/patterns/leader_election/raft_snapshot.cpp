@@ -102,7 +102,7 @@ void Raft::fulfil(Context& ctx, const FinishSnapshot& promise) {
 // heartbeat would have to wait until all of it has passed.
 void Raft::send_snapshot(Context& ctx, NodeId follower, Progress& progress) {
   ORRERY_CHECK(snapshot_ != nullptr, "a snapshot that covers the compacted entries");
-  ctx.send(follower, InstallSnapshot{term(), snapshot_}, Transport::datagram);
+  ctx.send(follower, InstallSnapshot{term(), snapshot_}, Transport::transfer);
   ctx.record(kSnapshotSent, follower, term(), snapshot_->last.index, snapshot_->size);
   progress.on_snapshot_sent(snapshot_->last.index, ctx.clock());
 }

@@ -16,7 +16,6 @@
 namespace orrery {
 namespace {
 
-constexpr std::string_view kDefaultRegions[] = {"us-east", "us-west", "eu-west"};
 constexpr double kFlopPerGflop = 1e9;
 
 // Hosts, unlike groups, may well be called rack-1.
@@ -54,6 +53,7 @@ class NetworkReader {
       references_.set_zones(std::nullopt);
     }
     out_.flow_messages = fields_.value<std::string>("messages") == "flow";
+    out_.platform.buffer = fields_.value<std::int64_t>("buffer").value_or(out_.platform.buffer);
     read_stream();
     for (const YamlNode* item : fields_.items("conditions")) read_condition(*item);
     return std::move(out_);
@@ -108,7 +108,7 @@ class NetworkReader {
   void read_regions() {
     std::vector<std::pair<std::string, Place>> names = fields_.words("regions");
     if (!fields_.has("regions"))
-      for (const std::string_view name : kDefaultRegions) names.emplace_back(name, fields_.place());
+      for (const std::string_view name : kWanDefaultRegions) names.emplace_back(name, fields_.place());
     std::vector<std::string_view> known;
     for (const Region& region : regions()) known.push_back(region.name);
     std::vector<std::size_t> chosen;

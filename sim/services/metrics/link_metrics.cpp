@@ -41,7 +41,11 @@ void LinkMeasure::on_load(const LoadSample& sample) {
   Link* link = links_[static_cast<std::size_t>(sample.a)].get();
   if (link == nullptr) return;
   const auto in_run = [&](std::int64_t at) { return std::min(Instant::at(Duration::nanoseconds(at)), planned_end_); };
-  if (sample.kind == Kind::link_busy) link->busy += window().overlap(in_run(sample.b), in_run(sample.c));
+  if (sample.kind == Kind::link_busy) {  // in reverse, it takes back a reservation
+    const Duration length =
+        window().overlap(in_run(std::min(sample.b, sample.c)), in_run(std::max(sample.b, sample.c)));
+    link->busy = sample.b <= sample.c ? link->busy + length : link->busy - length;
+  }
   if (sample.kind == Kind::link_share) link->share.set(sample.time, sample.b);
   if (sample.kind == Kind::link_wait && window().contains(sample.time)) link->waits.add(sample.b);
   if (sample.kind == Kind::link_drop && window().contains(sample.time)) ++drops_;
