@@ -16,6 +16,16 @@ if(ns3_core AND ns3_headers)
   target_sources(orrery_bench PRIVATE peers.cpp)
   target_link_libraries(orrery_bench PRIVATE ${ns3_core})
   target_compile_definitions(orrery_bench PRIVATE ORRERY_HAS_NS3)
+
+  add_executable(orrery_ns3_links ns3_links.cpp)
+  target_link_libraries(orrery_ns3_links PRIVATE ${ns3_core} ns3-network ns3-internet ns3-point-to-point
+                                                 ns3-traffic-control)
+  # In ns-3 3.37, singleton.h is not valid C++20.
+  set_target_properties(orrery_ns3_links PROPERTIES CXX_STANDARD 17)
+  add_dependencies(orrery_ns3_links orrery)
+else()
+  add_custom_target(orrery_ns3_links COMMAND ${CMAKE_COMMAND} -E echo "error: this comparison needs ns-3"
+                                     COMMAND ${CMAKE_COMMAND} -E false)
 endif()
 
 add_custom_target(orrery_benchmarks DEPENDS orrery-tools orrery_bench)

@@ -3,6 +3,7 @@
 The settings come from the schema. setting_witnesses.txt has a run for each: the kind, the setting, a scenario, its
 variant or `-`, a group, the changed value, and overrides for both runs. The group is given that kind. A setting that
 must fit the rest of the system has a value that is `refused:` instead. `--search` adds the rows that it can find.
+Faults and the settings of the network are in tests/network/faults_matter.py.
 """
 import functools
 import json
