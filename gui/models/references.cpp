@@ -43,6 +43,9 @@ class MentionFinder {
   static constexpr const char *kAnywhere = R"((?<![\w-]))", *kInFigure = R"(\b(?:of|and|any|each) )",
                               *kInGroupPath = R"((?:^system|\bcalls)\.)", *kInFaultPath = R"(^faults\.)",
                               *kInWindow = R"((?:\bduring |\.\.))";
+  // Neither word of `zone east` is a group, nor is the last of `server in east`.
+  static constexpr const char* kInSelector =
+      R"((?<![\w-]|\bzone |\bregion |\boutside |\bin )(?!(?:zone|region|outside) (?!and |in )[a-z]))";
 
   void visit(const YamlNode& node) {
     if (node.is_text())
@@ -91,7 +94,7 @@ class MentionFinder {
     const bool isSelector =
         isTarget || (top == "expect" && key == "of") || (top == "network" && path_.back() == "link") ||
         (path_.size() > 1 && isOneOf(top, {"nemesis", "show"}) && isOneOf(path_[1], {"of", "hide"}));
-    return isSelector && !isOneOf(path_.back(), {"role", "zone", "region", "pick"}) ? kAnywhere : nullptr;
+    return isSelector && !isOneOf(path_.back(), {"role", "zone", "region", "pick"}) ? kInSelector : nullptr;
   }
 
   bool namesGroupInSystem() const {

@@ -1,4 +1,4 @@
-// What the engine records about the end of a process, and about admin commands that do not take effect at once.
+// What the engine records about the end of a process, admin commands that do not take effect at once, and links.
 #pragma once
 
 #include <cstdint>
@@ -37,6 +37,13 @@ inline constexpr DomainEvent kCommandPostponed{"command_postponed", Tone::undeci
                                                "cannot receive an admin command until it runs again"};
 inline constexpr DomainEvent kCommandRejected{"command_rejected", Tone::failing, Weight::story,
                                               "rejects an admin command"};
-inline constexpr DomainEvent kEvents[] = {kStartDelayed, kStopping, kCommandPostponed, kCommandRejected};
+// The node and the peer are the pair with most bytes waiting when the link became saturated. a: the NameId of the
+// link's name, b: its utilisation in percent.
+inline constexpr DomainEvent kLinkSaturated{"link_saturated", Tone::slow, Weight::story,
+                                            "sends to {peer} over the saturated link {link}"};
+inline constexpr DomainEvent kLinkRecovered{"link_recovered", Tone::serving, Weight::story,
+                                            "has spare bandwidth on the link {link} again"};
+inline constexpr DomainEvent kEvents[] = {kStartDelayed,    kStopping,      kCommandPostponed,
+                                          kCommandRejected, kLinkSaturated, kLinkRecovered};
 
 }  // namespace orrery::life_cycle

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <span>
 
 #include "core/form.h"
 #include "editing/knob_values.h"
 #include "patterns/registry.h"
 #include "scenario/language/language.h"
+#include "scenario/system/regions.h"
 #include "services/calls/policies.h"
 
 namespace orrery::gui {
@@ -34,6 +36,7 @@ class TextOutline {
       isProse |= isLast && line != whole;
       text.remove_prefix(whole.size() + (isLast ? 0 : 1));
     }
+    if (isWan_ && zones.empty()) zones.insert(std::begin(kWanDefaultRegions), std::end(kWanDefaultRegions));
   }
 
   YamlPath path() const {
@@ -45,7 +48,8 @@ class TextOutline {
   bool isValue = false;                      // of the last key of the path; otherwise a key under it comes next
   bool isProse = false;                      // a comment, or a text of several lines
   std::map<std::string, std::string> kinds;  // by group
-  const FaultVerb* verb = nullptr;           // of the latest fault
+  std::set<std::string_view> zones;
+  const FaultVerb* verb = nullptr;  // of the latest fault
 
  private:
   struct Open {
@@ -65,6 +69,9 @@ class TextOutline {
     if (brackets_ == 0) std::erase_if(open_, [&](const Open& one) { return one.column >= column; });
     for (std::size_t at = 0; at < line.size(); ++at) {
       const char sign = line[at];
+      if (open_.size() == 2 && open_[1].key == "regions")
+        for (const Region& region : regions())
+          if (lastWordOf(line.substr(0, at + 1)) == region.name) zones.insert(region.name);
       if (sign == ':' && (at + 1 == line.size() || line[at + 1] == ' ')) {
         const std::string_view key = lastWordOf(line.substr(0, at), "."), value = line.substr(afterSpaces(at + 1));
         if (key.empty() || std::exchange(isValue, true)) continue;
@@ -72,6 +79,8 @@ class TextOutline {
         isProse = value.starts_with('>') || value.starts_with('|');
         if (open_.size() == 3 && open_[0].key == "system" && key == "kind")
           kinds[open_[1].key] = value.substr(0, value.find_first_not_of(kWordCharacters));
+        if (open_.size() == 3 && open_[0].key == "network" && open_[1].key == "zones") zones.insert(key);
+        isWan_ |= key == "preset" && value.starts_with("wan");
         if (verb == nullptr) verb = find_fault_verb(key);
       } else if (sign == '{' || sign == '[') {
         ++brackets_;
@@ -86,11 +95,13 @@ class TextOutline {
 
   std::vector<Open> open_;
   int brackets_ = 0;
+  bool isWan_ = false;
 };
 
 class Offers {
  public:
-  Offers(const TextOutline& here, const TextOutline& whole) : here_(here), kinds_(whole.kinds) {
+  Offers(const TextOutline& here, const TextOutline& whole, std::string_view previous)
+      : here_(here), kinds_(whole.kinds), zones_(whole.zones), previous_(previous) {
     if (!here.isProse) inSection(language::scenario, here.path(), nullptr);
   }
   std::vector<Completion> all;
@@ -102,6 +113,14 @@ class Offers {
   }
   void offerGroups() {
     for (const auto& [group, kind] : kinds_) offer(group, "a group of kind " + kind);
+  }
+  void offerSelectors() {
+    const bool wantsZone =
+        previous_ == "zone" || previous_ == "region" || previous_ == kOutsideZone || previous_ == "in";
+    if (!wantsZone) offerGroups();
+    if (wantsZone || previous_.empty() || previous_ == "and")
+      for (const std::string_view zone : zones_)
+        offer((wantsZone ? "" : "zone ") + std::string(zone), "a zone or region");
   }
   void offerValues(const Parameter& parameter) {
     const std::string_view help = parameter.help;
@@ -136,7 +155,7 @@ class Offers {
     } else if (const language::Key* key = section.find(path.front())) {
       return behindKey(*key, path.subspan(1));
     } else if (isFault && here_.isValue && find_fault_verb(path.back()) != nullptr) {
-      return offerGroups();
+      return offerSelectors();
     }
     if (own != nullptr) inParameters(*own, path);
   }
@@ -157,12 +176,14 @@ class Offers {
       for (const NodeKind& kind : node_kinds()) offer(kind.name, kind.help);
     if (key.name() == "metric")
       for (const Metric* metric : metrics()) offer(metric->name, metric->help);
-    if (key.shape == language::Shape::selector || key.shape == language::Shape::link) offerGroups();
+    if (key.shape == language::Shape::selector || key.shape == language::Shape::link) offerSelectors();
     if (key.shape == language::Shape::value) offerValues(key.parameter);
   }
 
   const TextOutline& here_;
   std::map<std::string, std::string> kinds_;
+  std::set<std::string_view> zones_;
+  std::string_view previous_;  // the word before the one being typed
 };
 
 }  // namespace
@@ -170,7 +191,8 @@ class Offers {
 Completions completionsAt(std::string_view text, std::string_view before) {
   const std::string_view typed = lastWordOf(before);
   before.remove_suffix(typed.size());
-  Completions found{typed.size(), Offers(TextOutline(before), TextOutline(text)).all};
+  const std::string_view previous = lastWordOf(before.substr(0, before.find_last_not_of(' ') + 1));
+  Completions found{typed.size(), Offers(TextOutline(before), TextOutline(text), previous).all};
   std::erase_if(found.all, [&](const Completion& one) { return !one.text.starts_with(typed); });
   return found;
 }

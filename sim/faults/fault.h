@@ -38,7 +38,11 @@ struct CommandOffers;  // faults/command_offers.h
 // What a fault can do. One row a verb; parameters are the verb's own options.
 struct FaultVerb {
   Name name;
-  std::string_view told = {};  // in the story, before whom it hits: "crash of"; empty: as an order
+  struct Told {
+    std::string_view noun, preposition;
+    bool empty() const { return noun.empty(); }
+    std::string text() const { return empty() ? "" : std::string(noun) + " " + std::string(preposition); }
+  } told = {};  // in the story, before whom it hits: "crash of"; empty: as an order
   FaultTarget target;
   bool lasting;  // false: it strikes and is over (`for` and `during` make no sense)
   const Parameters* options;

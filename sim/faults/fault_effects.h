@@ -28,9 +28,9 @@ struct FaultHit {
   std::string owner;             // names the draws of the conditions that it sets
   std::vector<NodeId> nodes;     // of a fault on nodes
   std::vector<NodeId> from, to;  // of a fault on a link
-  bool both_ways = false;
   NodeId peer = kNoNode;                          // of Fault::to
   std::span<const ConfigurationChange> set = {};  // of Fault::set
+  const LinkSelector* link = nullptr;             // of a fault on a link
 };
 
 // How a fault ends a process.

@@ -164,7 +164,7 @@ bool FaultInjector::aim(Watched& watched, FaultHit& hit) {
   const auto& link = std::get<LinkSelector>(fault.target);
   LinkEnds ends = resolve(link, world_, watched.target, may_draw);
   if (!is_there(fault, ends.from, link.from) || !is_there(fault, ends.to, link.to)) return false;
-  hit.both_ways = link.both_ways;
+  hit.link = &link;
   hit.from = std::move(ends.from);
   hit.to = std::move(ends.to);
   hit.nodes = both_sides(hit);

@@ -34,16 +34,17 @@ class ConditionSet {
   ConditionSet(FaultEffects& effects, const FaultHit& hit, LinkCondition condition)
       : effects_(effects), hit_(hit), condition_(std::move(condition)) {}
 
-  void one_way(const Nodes& from, const Nodes& to) {
+  void one_way(const Nodes& from, const Nodes& to, bool is_reverse = false) {
     if (from.empty() || to.empty()) return;
-    ids_.push_back(effects_.world().add_condition(hit_.owner, from, to, condition_));
+    ids_.push_back(effects_.world().add_condition(
+        hit_.owner, from, to, hit_.link != nullptr ? hit_.link->directed(condition_, is_reverse) : condition_));
   }
   // Of nodes on both sides, the way among themselves is already part of the way there.
   void both_ways(const Nodes& from, const Nodes& to) {
     one_way(from, to);
     const Nodes only_to = without(to, from);
-    one_way(only_to, from);
-    one_way(without(to, only_to), without(from, to));
+    one_way(only_to, from, true);
+    one_way(without(to, only_to), without(from, to), true);
   }
   FaultUndo undo() && {
     return [&world = effects_.world(), ids = std::move(ids_)] {
@@ -60,7 +61,7 @@ class ConditionSet {
 
 FaultUndo on_link(FaultEffects& effects, const FaultHit& hit, LinkCondition condition) {
   ConditionSet set(effects, hit, std::move(condition));
-  hit.both_ways ? set.both_ways(hit.from, hit.to) : set.one_way(hit.from, hit.to);
+  hit.link->both_ways ? set.both_ways(hit.from, hit.to) : set.one_way(hit.from, hit.to);
   return std::move(set).undo();
 }
 

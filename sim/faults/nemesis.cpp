@@ -41,12 +41,6 @@ Selector instance(const std::string& name) {
   return selector;
 }
 
-Selector joined(std::vector<Selector> terms) {
-  Selector whole = terms.front();
-  whole.more.assign(terms.begin() + 1, terms.end());
-  return whole;
-}
-
 using NodeNames = std::set<std::string_view>;
 
 Duration whole_grains(Duration duration) {
@@ -196,7 +190,7 @@ class NemesisDraw {
       if (side.contains(node)) cut_off.push_back(instance(node));
     held_.back().count = static_cast<int>(size);
     held_.back().nodes = side;
-    LinkSelector link{joined(cut_off), others(side), random_->chance(0.5)};
+    LinkSelector link{join_selectors(cut_off), others(side), random_->chance(0.5)};
     if (!link.both_ways && random_->chance(0.5)) std::swap(link.from, link.to);
     return link;
   }
@@ -214,19 +208,19 @@ class NemesisDraw {
   Selector everyone() const {
     std::vector<Selector> terms;
     for (const NemesisGroup& group : nemesis_.groups) add_rest(group, {}, terms);
-    return joined(std::move(terms));
+    return join_selectors(terms);
   }
   Selector others(const NodeNames& taken) const {
     std::vector<Selector> terms;
     for (const NemesisGroup& group : nemesis_.groups) add_rest(group, taken, terms);
-    return joined(std::move(terms));
+    return join_selectors(terms);
   }
   Selector others_of_leader() const {
     std::vector<Selector> terms{*group_->whole};
     terms.front().pick = Selector::Pick::others;
     for (const NemesisGroup& group : nemesis_.groups)
       if (&group != group_) add_rest(group, {}, terms);
-    return joined(std::move(terms));
+    return join_selectors(terms);
   }
   // The nodes of the group but for those taken, in as few words as may be.
   void add_rest(const NemesisGroup& group, const NodeNames& taken, std::vector<Selector>& terms) const {

@@ -66,12 +66,6 @@ std::vector<NodeId> resolve_term(const Selector& term, const WorldControl& world
   return {};
 }
 
-bool is_others(const Selector& selector) {
-  const std::vector<const Selector*> terms = selector.terms();
-  return std::any_of(terms.begin(), terms.end(),
-                     [](const Selector* term) { return term->pick == Selector::Pick::others; });
-}
-
 // What stands by name stays, whoever the other side is.
 std::vector<NodeId> resolve_others(const Selector& selector, const std::vector<NodeId>& taken,
                                    const WorldControl& world, RandomStream& random, const NodeFilter& may_draw) {
@@ -105,6 +99,27 @@ std::vector<Selector*> Selector::terms() {
   return all;
 }
 
+bool Selector::has_whole_zone() const {
+  return std::ranges::any_of(terms(), [](const Selector* term) { return !term->zone_word.empty(); });
+}
+
+bool Selector::has_others() const { return std::ranges::count(terms(), Pick::others, &Selector::pick) > 0; }
+
+Selector join_selectors(const std::vector<Selector>& parts) {
+  std::vector<Selector> terms;
+  for (const Selector& part : parts)
+    for (const Selector* term : part.terms()) terms.emplace_back(*term).more.clear();
+  Selector whole = terms.front();
+  whole.more.assign(terms.begin() + 1, terms.end());
+  return whole;
+}
+
+LinkCondition LinkSelector::directed(LinkCondition condition, bool is_reverse) const {
+  if (condition.bandwidth && has_whole_zone())
+    condition.shared_link = (is_reverse ? to : from).text() + " -> " + (is_reverse ? from : to).text();
+  return condition;
+}
+
 std::vector<NodeId> resolve(const Selector& selector, const WorldControl& world, RandomStream& random,
                             const NodeFilter& may_draw) {
   return resolve_others(selector, {}, world, random, may_draw);
@@ -113,7 +128,7 @@ std::vector<NodeId> resolve(const Selector& selector, const WorldControl& world,
 LinkEnds resolve(const LinkSelector& link, const WorldControl& world, RandomStream& random,
                  const NodeFilter& may_draw) {
   LinkEnds ends;
-  if (is_others(link.from)) {
+  if (link.from.has_others()) {
     ends.to = resolve(link.to, world, random, may_draw);
     ends.from = resolve_others(link.from, ends.to, world, random, may_draw);
   } else {

@@ -15,7 +15,7 @@
 
 namespace orrery {
 
-// INSTANCE, or [PICK] [ROLE of] GROUP [in ZONE]; several of them joined by `and`.
+// INSTANCE, [PICK] [ROLE of] GROUP [in ZONE], or (zone | region | outside) ZONE; several of them joined by `and`.
 struct Selector {
   // `others`: on one side of a link, those of the group that the other side does not mean.
   enum class Pick : std::uint8_t { all, any, each, number, most, least, others };
@@ -28,6 +28,8 @@ struct Selector {
   std::string zone;         // "eu-west", a zone, region or host; empty: wherever it lives
   // The group's instances in that zone. The text of a selector does not tell: References finds them out.
   std::vector<std::string> members;
+  // The first word of a term that names a whole zone. References replaces such a term by one for each group there.
+  std::string zone_word = {};
   std::vector<Selector> more;  // what is joined to it by `and`; these have no `more` of their own
 
   // Itself and those joined to it, in the order of the text. The pointers are good as long as the selector.
@@ -35,15 +37,25 @@ struct Selector {
   std::vector<Selector*> terms();
   // Whether this term alone can mean the node, whatever the node's state.
   bool can_mean(std::string_view node, std::string_view group_of_node) const;
+  bool has_whole_zone() const;  // in any term
+  bool has_others() const;
   std::string text() const;  // as it would be written in a scenario
   friend bool operator==(const Selector&, const Selector&) = default;
 };
+
+inline constexpr std::string_view kOutsideZone = "outside";
+
+// The terms of all parts as one selector. There is at least one part.
+Selector join_selectors(const std::vector<Selector>& parts);
 
 // One way or both ways between two selections.
 struct LinkSelector {
   Selector from, to;
   bool both_ways = true;
 
+  bool has_whole_zone() const { return from.has_whole_zone() || to.has_whole_zone(); }
+  // The condition for one direction. If a side names a whole zone, all pairs of nodes share its bandwidth.
+  LinkCondition directed(LinkCondition condition, bool is_reverse) const;
   std::string text() const;
   friend bool operator==(const LinkSelector&, const LinkSelector&) = default;
 };
@@ -51,11 +63,9 @@ struct LinkSelector {
 // "server" of "server-3".
 inline std::string_view group_of_instance(std::string_view instance) { return instance.substr(0, instance.rfind('-')); }
 
-// The field whose value is a node's role, as `leader of server` asks for it.
-
 // "leader of server", "server-1 and server-4"; only the form is looked at, not whether there is such a group.
 Read<Selector> read_selector(std::string_view text);
-// "client -> server", "server-1 <-> server-2".
+// "client -> server", "server-1 <-> server-2"; "zone a" is short for its uplink, "zone a <-> outside a".
 Read<LinkSelector> read_link_selector(std::string_view text);
 // The `pick` of the long form, as in { group: shard, pick: most load }: any, each, a number, most FIELD or least FIELD.
 tl::expected<void, ValueError> read_pick(std::string_view text, Selector& selector);

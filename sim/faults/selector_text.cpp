@@ -1,5 +1,4 @@
-// Selectors as text: INSTANCE, or [PICK] [ROLE of] GROUP [in ZONE], joined by `and`; links: SELECTOR -> SELECTOR or
-// SELECTOR <-> SELECTOR.
+// Reads and writes the text of selectors and links.
 #include <algorithm>
 #include <span>
 
@@ -110,6 +109,11 @@ Read<Selector> read_term(Words words, std::string_view text) {
   };
   if (words.empty() || !std::all_of(words.begin(), words.end(), is_word)) return wrong();
   Selector selector;
+  if (words.size() == 2 && (words[0] == "zone" || words[0] == "region" || words[0] == kOutsideZone)) {
+    selector.zone_word = words[0];
+    selector.zone = words[1];
+    return selector;
+  }
   const bool has_zone = words.size() > 2 && words[words.size() - 2] == "in";
   if (has_zone) {
     selector.zone = words.back();
@@ -147,6 +151,7 @@ Read<Selector> read_term(Words words, std::string_view text) {
 
 std::string term_text(const Selector& term) {
   if (!term.instance.empty()) return term.instance;
+  if (!term.zone_word.empty()) return term.zone_word + " " + term.zone;
   std::string text;
   switch (term.pick) {
     case Selector::Pick::all: break;
@@ -160,12 +165,6 @@ std::string term_text(const Selector& term) {
   if (!term.role.empty()) text += term.role + " of ";
   text += term.group;
   return term.zone.empty() ? text : text + " in " + term.zone;
-}
-
-bool says_others(const Selector& selector) {
-  const std::vector<const Selector*> terms = selector.terms();
-  return std::any_of(terms.begin(), terms.end(),
-                     [](const Selector* term) { return term->pick == Selector::Pick::others; });
 }
 
 }  // namespace
@@ -195,17 +194,13 @@ tl::expected<void, ValueError> read_pick(std::string_view text, Selector& select
 
 Read<Selector> read_selector(std::string_view text) {
   const std::vector<std::string_view> words = words_of(text);
-  Selector whole;
+  std::vector<Selector> terms;
   for (auto begin = words.begin();;) {
     const auto end = std::find(begin, words.end(), "and");
     Read<Selector> term = read_term(Words(begin, end), text);
     if (!term) return term;
-    if (begin == words.begin()) {
-      whole = std::move(*term);
-    } else {
-      whole.more.push_back(std::move(*term));
-    }
-    if (end == words.end()) return whole;
+    terms.push_back(std::move(*term));
+    if (end == words.end()) return join_selectors(terms);
     begin = end + 1;
   }
 }
@@ -222,18 +217,22 @@ Read<LinkSelector> read_link_selector(std::string_view text) {
     if (!to) return tl::unexpected(to.error());
     link.from = std::move(*from);
     link.to = std::move(*to);
-    if (says_others(link.from) && says_others(link.to))
+    if (link.from.has_others() && link.to.has_others())
       return tl::unexpected(unexpected("a link with 'others' on at most one side", text));
     return link;
   }
-  return tl::unexpected(
-      unexpected("a link such as 'client -> server' (one way) or 'server-1 and server-2 <-> server-3'", text));
+  if (const auto zone = read_selector(text);
+      zone && zone->more.empty() && zone->has_whole_zone() && zone->zone_word != kOutsideZone)
+    return read_link_selector(fmt::format("{} <-> {} {}", text, kOutsideZone, zone->zone));
+  return tl::unexpected(unexpected(
+      "a link such as 'client -> server' (one way), 'server-1 and server-2 <-> server-3' or 'zone east'", text));
 }
 
 std::string Selector::text() const {
-  std::string text = term_text(*this);
-  for (const Selector& other : more) text += " and " + term_text(other);
-  return text;
+  std::vector<std::string> parts{term_text(*this)};
+  for (const Selector& other : more)
+    if (other.zone_word.empty() || term_text(other) != parts.back()) parts.push_back(term_text(other));
+  return fmt::format("{}", fmt::join(parts, " and "));
 }
 
 std::string LinkSelector::text() const { return from.text() + (both_ways ? " <-> " : " -> ") + to.text(); }

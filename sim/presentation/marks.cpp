@@ -5,11 +5,13 @@
 #include <fmt/format.h>
 
 #include "core/sink.h"
+#include "core/value_text.h"
 #include "faults/fault.h"
 #include "patterns/registry.h"
 #include "run/state_text.h"
+#include "run_file/closing.h"
 #include "run_file/looks.h"
-#include "run_file/run_file.h"
+#include "scenario/faults/fault_plan.h"
 
 namespace orrery::gui {
 
@@ -28,6 +30,30 @@ Tone toneOf(Standing standing) {
     case Standing::down: return Tone::down;
   }
   return Tone::plain;
+}
+
+std::map<NameId, FaultOptions> faultOptionsOf(const run_file::RunFile& file) {
+  std::map<NameId, FaultOptions> options;
+  if (const std::optional<Scenario> scenario = run_file::scenario_of(file))
+    if (const auto plan = plan_faults(*scenario, file.info().seed, file.info().end))
+      for (const Fault& fault : plan->faults)
+        for (const Parameter& option : fault.options.declared())
+          if (fault.options.has(option.path))
+            options[name_id(fault.id)].emplace(option.path, in_prose(fault.options.text(option.path)));
+  return options;
+}
+
+void nameZones(FaultSpan& span, const RunInfo::FaultInfo& fault) {
+  const auto nameOf = [](const Selector& nodes, const Selector& opposite) -> std::string {
+    if (nodes.zone_word.empty() || !nodes.more.empty()) return {};
+    if (nodes.zone_word != kOutsideZone) return nodes.text();
+    return nodes.zone == opposite.zone ? "the other zones" : "everything " + nodes.text();
+  };
+  if (const auto target = read_selector(fault.target)) span.hitZone = nameOf(*target, {});
+  if (const auto link = read_link_selector(fault.link)) {
+    span.fromZone = nameOf(link->from, link->to);
+    span.toZone = nameOf(link->to, link->from);
+  }
 }
 
 }  // namespace
@@ -73,6 +99,8 @@ void Marks::readFaults(RecordId first) {
     span.id = event.record.name;
     span.verb = NameId{static_cast<std::uint32_t>(event.record.a)};
     span.text = told(event.record);
+    if (faults_.empty()) options_ = faultOptionsOf(file_);
+    span.options = options_[span.id];
     const auto add = [&](std::vector<NodeId>& side, const std::string& name) {
       if (const auto node = file_.find_node(name)) return side.push_back(*node);
       const auto& nodes = file_.info().nodes;
@@ -87,6 +115,8 @@ void Marks::readFaults(RecordId first) {
       if (what == "way") span.bothWays = value == "<->";
     }
     findSides(span);
+    const auto declared = std::ranges::find(file_.info().faults, file_.name(span.id), &RunInfo::FaultInfo::id);
+    if (declared != file_.info().faults.end()) nameZones(span, *declared);
     if (!staysInForce(file_, event.record)) {
       span.ended = span.began;
       span.to = span.from;
@@ -116,16 +146,12 @@ void Marks::findSides(FaultSpan& span) const {
   const auto& nodes = file_.info().nodes;
   const auto isHit = [&](NodeId node) { return std::find(span.hit.begin(), span.hit.end(), node) != span.hit.end(); };
   span.cuts = span.verb == kPartition.id();
-  if (span.verb == kIsolateVerb.id()) {
-    span.cuts = span.bothWays = true;
+  if (span.verb == kIsolateVerb.id() && !span.options.empty()) {
+    span.cuts = true;
+    span.bothWays = span.option("direction") == "both";
     span.fromSide = span.hit;
     for (std::uint32_t i = 0; i < nodes.size(); ++i) span.toSide.push_back(NodeId{i});
-    for (const RunInfo::FaultInfo& fault : file_.info().faults) {
-      if (fault.id != file_.name(span.id)) continue;
-      const bool isInward = fault.options.find("direction in") != std::string::npos;
-      span.bothWays = !isInward && fault.options.find("direction out") == std::string::npos;
-      if (isInward) std::swap(span.fromSide, span.toSide);
-    }
+    if (span.option("direction") == "in") std::swap(span.fromSide, span.toSide);
   }
   if (span.verb == kBridge.id() && !span.hit.empty()) {
     span.cuts = span.bothWays = true;

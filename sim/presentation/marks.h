@@ -2,6 +2,7 @@
 // these, and playback goes from one to the next.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -31,6 +32,8 @@ struct Mark {
   std::string text;  // "server-4 becomes leader of term 2 with 3 votes"
 };
 
+using FaultOptions = std::map<std::string, std::string>;  // with their defaults, as prose: "by" is "20 ms"
+
 // One strike of a fault, from when it struck until it was undone.
 struct FaultSpan {
   RecordId began{};
@@ -44,6 +47,11 @@ struct FaultSpan {
   std::vector<NodeId> toSide;
   bool bothWays = false;
   bool cuts = false;  // nothing passes from one side to the other
+  // "zone east", where the fault names one whole zone for those nodes.
+  std::string hitZone = {}, fromZone = {}, toZone = {};
+  FaultOptions options = {};  // none if the run's scenario can no longer be loaded
+
+  std::string option(const std::string& name) const { return options.contains(name) ? options.at(name) : ""; }
 };
 
 // False of a fault that strikes and is over, such as an order.
@@ -91,6 +99,7 @@ class Marks {
   const run_file::RunFile& file_;
   std::vector<Mark> all_;  // by event
   std::vector<FaultSpan> faults_;
+  std::map<NameId, FaultOptions> options_;  // by fault
   std::vector<Mark> reached_;
   std::vector<RunFinding> findings_;
   RecordId read_{};  // everything up to this event is in

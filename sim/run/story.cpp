@@ -142,7 +142,8 @@ void Story::tell_prints(std::span<const Print>& prints, RecordId next) {
     if (leadership_changed_ && print.time != now_) tell_leadership(now_);
     joiner_.flush();
     listener_({print.time, node_name(print.node), print.is_error ? Tone::failing : Tone::plain, Weight::story,
-               fmt::format("{}{}", print.is_error ? kProgramError : kPrinted, print.text), print.event});
+               fmt::format("{}{}", print.is_error ? kProgramError : kPrinted, print.text), print.event, false, false,
+               true});
   }
 }
 
@@ -217,14 +218,18 @@ void Story::tell_fault(const Record& record, const Description* whom) {
   const auto known = faults_.find(record.name);
   const RunInfo::FaultInfo fault = known == faults_.end() ? RunInfo::FaultInfo() : *known->second;
   const FaultVerb* declared = find_fault_verb(verb);
-  const std::string what = declared == nullptr || declared->told.empty() ? fmt::format("admin command {} for", verb)
-                                                                         : std::string(declared->told);
+  const std::string what =
+      declared == nullptr || declared->told.empty() ? fmt::format("admin command {} for", verb) : declared->told.text();
   std::string text = record.kind == RecordKind::fault_ended ? "end of the " : "";
   const std::string_view reason = whom == nullptr ? "" : item_of(*whom, "reason");
   if (!reason.empty())
     text = fmt::format("admin command {} has no effect: {}", verb, reason);
   else if (record.kind == RecordKind::fault_began && record.b == 0)
     text = fmt::format("{} has no effect: nothing matches {}", verb, fault.link.empty() ? fault.target : fault.link);
+  else if (const auto link = read_link_selector(fault.link); link && link->has_whole_zone())
+    text += fmt::format("{} {}", what, fault.link);
+  else if (const auto target = read_selector(fault.target); target && target->has_whole_zone() && whom != nullptr)
+    text += fmt::format("{} {}: {}", what, fault.target, whom_text(*whom));
   else
     text += fmt::format("{} {}", what, whom != nullptr ? whom_text(*whom) : first_hit_text(record));
   if (record.kind == RecordKind::fault_began && !fault.options.empty()) text += fmt::format(" ({})", fault.options);
@@ -292,14 +297,15 @@ void Story::tell_event(const Record& record) {
   if (event->weight > least_) return;
   const Record* origin = info_->recent->origin(record);
   const auto gap_text = [&](std::string_view gap) -> std::optional<std::string> {
-    if (gap == "a") return fmt::format("{}", record.a);
+    if (gap == "a" || gap == "op") return fmt::format("{}", record.a);
     if (gap == "b") return fmt::format("{}", record.b);
-    if (gap == "c") return fmt::format("{}", record.c);
+    if (gap == "c" || gap == "version") return fmt::format("{}", record.c);
+    if (gap == "link") return std::string(name(as_name(record.a)));
     if (gap == "on") return breaker_text(record);
     if (gap == "reached") return reached_rates_.text(record);
     if (gap == "slow") return fmt::format("{}", record.c % calls::kEndpointsOwn);
-    if (gap == "peer" && record.peer == record.node) return "itself";
-    if (gap == "peer" && record.peer != kNoNode) return node_name(record.peer);
+    if ((gap == "peer" || gap == "next") && record.peer != kNoNode)
+      return record.peer == record.node ? "itself" : node_name(record.peer);
     if (gap == "from" && origin != nullptr && origin->kind == RecordKind::delivered) return node_name(origin->peer);
     if (gap == "waited" && origin != nullptr && origin->kind == RecordKind::timer_fired) return ago(*origin);
     if (gap == "unanswered" && origin != nullptr && origin->kind == RecordKind::timer_fired &&

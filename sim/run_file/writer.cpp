@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/life_cycle.h"
 #include "input/installation.h"
 #include "run/story.h"
 #include "run_file/background.h"
@@ -168,6 +169,7 @@ class Writer::Impl {
   void learn_names(const Record& record, Portion& portion) {
     const auto learn_number = [&](std::int64_t number) { learn(NameId{static_cast<std::uint32_t>(number)}, portion); };
     learn(record.name, portion);
+    if (record.kind == RecordKind::event && record.name == life_cycle::kLinkSaturated.id()) learn_number(record.a);
     switch (record.kind) {
       case RecordKind::dropped: return learn_number(record.c);
       case RecordKind::fault_began:

@@ -40,6 +40,17 @@ TEST_CASE("completion offers kinds, words, forms, groups and metrics as values")
   CHECK(offeredIn("expect:\n  - { metric: lost_m@") == "lost_messages");
 }
 
+TEST_CASE("completion offers the zones and regions of the network") {
+  const QString own =
+      QStringLiteral("network: { zones: { east: {}, west: {} } }\nsystem:\n  a: { kind: raft }\nfaults:\n  - { %1 }");
+  CHECK(offeredIn(own.arg(u"crash: @")) == "a zone east zone west");
+  CHECK(offeredIn(own.arg(u"crash: a in @")) == "east west");
+  CHECK(offeredIn(own.arg(u"loss: zone east -> outside e@")) == "east");
+  CHECK(offeredIn("network: { preset: wan }\nfaults:\n  - { crash: region us@") == "us-east us-west");
+  CHECK(offeredIn("network: { preset: wan, regions: [us-east, eu-central], conditions: [{ link: zone @") ==
+        "eu-central us-east");
+}
+
 TEST_CASE("completion leaves prose alone, and takes a text that breaks off anywhere (long)") {
   CHECK(offeredIn("story: >\n  It goes: { so\n  run@").empty());
   CHECK(offeredIn("story: >\n  It goes: { so\nrun@") == "run_for:");

@@ -65,6 +65,14 @@ TEST_CASE("a group of any shipped scenario is renamed with all that refers to it
   }
 }
 
+TEST_CASE("renaming a group leaves zones alone") {
+  const auto renamed = [](const std::string& group) {
+    return withGroupRenamed("faults:\n  - crash: zone east and zone in east and east\n", group, "x").value_or("");
+  };
+  CHECK(renamed("east") == "faults:\n  - crash: zone east and zone in east and x\n");
+  CHECK(renamed("zone") == "faults:\n  - crash: zone east and x in east and east\n");
+}
+
 TEST_CASE("a renamed group is followed by a setting that named it by default") {
   const SystemBuilder system = shippedSystem("strangler-fig/big-bang");
   REQUIRE_THAT(system.text(), !Catch::Contains("facades:"));

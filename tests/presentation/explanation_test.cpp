@@ -193,6 +193,7 @@ TEST_CASE(
       ++arrows;
       for (const NodeId node : {note.origin, note.endpoint})
         REQUIRE((frame.state.nodes[index(node)].up && !frame.state.nodes[index(node)].paused));
+      if (note.label.fact == Fact::saturated) continue;
       CHECK((note.label.text == "vote" ? role(note.endpoint) == "candidate" : role(note.origin) == "leader"));
     }
   }

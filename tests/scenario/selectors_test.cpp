@@ -40,6 +40,62 @@ TEST_CASE("a region means the instances of the group that live there") {
   CHECK(leader.text() == "leader of server in eu-west");
 }
 
+Names members_of(const Selector& selector) {
+  Names names;
+  for (const Selector* term : selector.terms()) names.insert(names.end(), term->members.begin(), term->members.end());
+  return names;
+}
+
+TEST_CASE("a whole zone means the nodes of every group there, and keeps its text") {
+  CHECK(members_of(target_of("zone eu-west")) == Names{"server-2", "server-5", "spare-1"});
+  CHECK(members_of(target_of("region eu-central")) == Names{"server-3", "server-6"});
+  CHECK(members_of(target_of("outside us-east")) == Names{"server-2", "server-3", "server-5", "server-6", "spare-1"});
+  CHECK(target_of("[zone eu-west, server-1]") == target_of("zone eu-west and server-1"));
+  CHECK(target_of("[zone eu-west, server-1]").text() == "zone eu-west and server-1");
+}
+
+TEST_CASE("groups may be called zone, or like a zone") {
+  const auto target = [](const std::string& text) {
+    return std::get<Selector>(load(kHead + "network: { preset: wan }\n" +
+                                   "system: { zone: { kind: raft, count: 3 }, eu-west: { kind: raft } }\n" +
+                                   "faults: [{ at: 2s, crash: " + text + " }]\n")
+                                  .faults[0]
+                                  .target);
+  };
+  for (const char* text : {"zone", "eu-west", "zone and eu-west", "zone in eu-west", "any zone", "zone-1"}) {
+    CHECK_FALSE(target(text).has_whole_zone());
+    CHECK(target(text).text() == text);
+  }
+  CHECK(members_of(target("zone eu-west")) == Names{"zone-3"});
+}
+
+TEST_CASE("an isolated zone is a partition of its uplink") {
+  const auto link = [](const std::string& options) {
+    const Fault fault = load(fault_on("zone eu-west" + options, "isolate")).faults[0];
+    CHECK(fault.verb->name.text() == "partition");
+    return std::get<LinkSelector>(fault.target).text();
+  };
+  CHECK(link("") == "zone eu-west <-> outside eu-west");
+  CHECK(link(", direction: out") == "zone eu-west -> outside eu-west");
+  CHECK(link(", direction: in") == "outside eu-west -> zone eu-west");
+}
+
+TEST_CASE("a nemesis in a zone strikes its groups one by one") {
+  const Nemesis nemesis =
+      load(kWan + "nemesis: { during: 1s..9s, of: zone eu-west, down: 1 }\n").nemesis.value_or(Nemesis());
+  REQUIRE(nemesis.groups.size() == 2);
+  CHECK(nemesis.groups[0].leaders.value_or(Selector()).text() == "leader of server in eu-west");
+}
+
+TEST_CASE("a zone that a fault cannot hit is an error") {
+  CHECK(error_of(fault_on("zone mars")).starts_with("there is no zone, region or host 'mars'"));
+  CHECK(try_load(fault_on("zone mars", "partition")).error().size() == 1);
+  CHECK(try_load(fault_on("eu-west")).error().front().note == "write 'zone eu-west' to select all nodes there");
+  CHECK(error_of(fault_on("zone eu-west", "overload")).starts_with("nodes of kind 'raft' generate no load"));
+  CHECK(error_of(fault_on("zone eu-west and server-1", "isolate")).starts_with("isolate: expected one zone alone"));
+  CHECK(error_of(kHead + test::kServers + "faults: [{ at: 2s, isolate: zone lan }]\n") == "no node is outside 'lan'");
+}
+
 TEST_CASE("a partition of regions is one line") {
   const Scenario scenario = load(fault_on("server in eu-west <-> server in us-east", "partition"));
   const auto link = std::get<LinkSelector>(scenario.faults[0].target);

@@ -18,7 +18,7 @@ using picture::Ink;
 using picture::Subject;
 
 // What a text says, where another contributor or the drawing depends on it.
-enum class Fact : std::uint8_t { other, fault, down, breaker, breaker_count, failing_fast, retry_load };
+enum class Fact : std::uint8_t { other, fault, down, breaker, breaker_count, failing_fast, retry_load, saturated };
 
 struct Text {
   std::string text = {};
@@ -84,7 +84,7 @@ struct LinkNote {
   Text label = {};  // empty: the rate stays
   Switch breaker = Switch::none;
   NodeId endpoint = kNoNode;  // concerns only the line to this node of `to`
-  NodeId origin = kNoNode;    // within one group: the note is an arrow from this node to the endpoint
+  NodeId origin = kNoNode;    // and only the line from this node, which within one group is an arrow
   int step = 0;               // the line's number on the path of a request
 };
 

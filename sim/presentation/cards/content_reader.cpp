@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "core/life_cycle.h"
 #include "patterns/registry.h"
 #include "presentation/cards/generic_content.h"
 #include "presentation/claim/claim.h"
-#include "presentation/claim/headline.h"
 #include "presentation/record_feed.h"
 #include "run_file/closing.h"
 #include "services/protocol/service_events.h"
@@ -32,8 +32,8 @@ std::vector<CardGroup> card_groups(const RunInfo& info, const SystemGraph* syste
   return groups;
 }
 
-std::vector<Name> tallied_events(const std::vector<CardGroup>& groups) {
-  std::vector<Name> events;
+std::vector<Name> followed_events(const std::vector<CardGroup>& groups) {
+  std::vector<Name> events{life_cycle::kLinkSaturated, life_cycle::kLinkRecovered};
   for (const CardGroup& group : groups) {
     if (group.kind == nullptr) continue;
     for (const CardPart& part : group.kind->card)
@@ -49,9 +49,9 @@ struct ContentReader::Generic {
   ActivityReader activity;
   picture::RecordFeed feed;
   CardTallies tallies = {};
+  LinkChanges links = {};
   std::vector<Flight> flights = {};
   std::string claimed = {};
-  std::optional<std::string> recalled = {};
 };
 
 ContentReader::ContentReader(const run_file::RunFile& file) : file_(file), marks_(file) { refresh(); }
@@ -64,7 +64,7 @@ void ContentReader::read_system() {
   const Scenario* known = scenario();
   const SystemGraph* system = known == nullptr ? nullptr : &system_of(known->groups[0].values);
   const std::vector<CardGroup> groups = card_groups(file_.info(), system);
-  generic_ = std::make_unique<Generic>(Generic{groups, {file_, marks_, system}, {file_, tallied_events(groups)}});
+  generic_ = std::make_unique<Generic>(Generic{groups, {file_, marks_, system}, {file_, followed_events(groups)}});
   if (known == nullptr) return;
   generic_->claimed = claimed_figure(*known).subject;
   contributors_ = pattern_contributors({file_, marks_, *known, *system, &generic_->activity});
@@ -75,7 +75,10 @@ void ContentReader::refresh() {
   // A file whose recording has only just begun has no nodes yet.
   if (!generic_ || generic_->groups.empty()) read_system();
   generic_->feed.read_all([&](const run_file::Event& event) {
-    generic_->tallies[{event.record.node, event.record.name}].push_back(event.record.id);
+    const Record& record = event.record;
+    if (record.name == life_cycle::kLinkSaturated.id() || record.name == life_cycle::kLinkRecovered.id())
+      generic_->links[std::string(file_.name(NameId{static_cast<std::uint32_t>(record.a)}))].push_back(record);
+    generic_->tallies[{record.node, record.name}].push_back(record.id);
   });
   for (const auto& contributor : contributors_) contributor->refresh();
 }
@@ -102,12 +105,9 @@ Content ContentReader::at(const run_file::Frame& frame) {
   add_flights(input, scenario_ ? scenario_->show.hide : std::vector<std::string>(), generic_->flights, content);
   for (const auto& contributor : contributors_) contributor->add(frame, content);
   fill_empty_cards(input, content);
+  mark_saturated_links(input, generic_->links, content);
   mark_faulty_nodes(input, content);
   add_steady_state(input, content);
-  if (content.closing.empty()) return content;
-  std::optional<std::string>& recalled = generic_->recalled;
-  if (!recalled) recalled = recalled_mechanism(*this);
-  content.closing += *recalled;
   return content;
 }
 

@@ -1,4 +1,4 @@
-// Active faults in words: on cards, on links and in the headline.
+// Active faults and saturated links in words: on cards, on links and in the headline.
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/life_cycle.h"
 #include "faults/fault.h"
 #include "presentation/cards/generic_content.h"
 #include "presentation/cards/phrases.h"
@@ -19,71 +20,53 @@ struct FaultPhrases {
   Text label = {};  // for its nodes or its link
 };
 
-// The options that differ from their defaults, as RunInfo::FaultInfo words them: "disk only, factor 50".
-class FaultOptionText {
- public:
-  FaultOptionText(const run_file::RunFile& file, const gui::FaultSpan& fault) : verb_(find_general_verb(fault.verb)) {
-    const auto found = std::ranges::find(file.info().faults, file.name(fault.id), &RunInfo::FaultInfo::id);
-    if (found != file.info().faults.end()) text_ = found->options;
-  }
-
-  bool has(std::string_view words) const { return text_.find(words) != std::string_view::npos; }
-  double leading_number() const { return std::strtod(std::string(text_).c_str(), nullptr); }
-
-  std::string_view value(std::string_view option) const {
-    if (!has(option)) {
-      const Parameter* declared = verb_ == nullptr ? nullptr : verb_->options->find(option);
-      return declared == nullptr ? std::string_view() : declared->default_text;
-    }
-    const std::string_view rest = text_.substr(std::min(text_.size(), text_.find(option) + option.size() + 1));
-    return rest.substr(0, rest.find(", "));
-  }
-
- private:
-  const FaultVerb* verb_;
-  std::string_view text_;
-};
+// The narration stands in for a sentence that needs the options.
+bool lacks_options(const gui::FaultSpan& fault) {
+  const FaultVerb* verb = find_general_verb(fault.verb);
+  return fault.options.empty() && verb != nullptr && verb->options != &kNoOptions;
+}
 
 FaultPhrases node_fault_phrases(const run_file::RunFile& file, const gui::FaultSpan& fault) {
   const std::string_view verb = file.name(fault.verb);
-  const FaultOptionText options(file, fault);
-  const std::string who = phrase::nodes(file, fault.hit);
+  if (lacks_options(fault)) return {"Active fault: " + fault.text};
+  const std::string who = fault.hitZone.empty()
+                              ? phrase::nodes(file, fault.hit)
+                              : fmt::format("{} in {}", phrase::count(std::ssize(fault.hit), "node"), fault.hitZone);
   const std::string_view is = fault.hit.size() == 1 ? "is" : "are", s = fault.hit.size() == 1 ? "s" : "";
   if (verb == "slow") {
-    const std::string factor(options.value("factor"));
+    const std::string factor(fault.option("factor"));
     const bool is_faster = std::strtod(factor.c_str(), nullptr) < 1;
     const std::string how = is_faster ? "faster" : fmt::format("{} times slower", factor);
     const std::string label = is_faster ? "faster" : fmt::format("{}× slower", factor);
-    for (const std::string_view what : {"cpu", "disk", "network"})
-      if (options.has(what))
-        return {fmt::format("The {}{} of {} {} {}", what == "cpu" ? "CPU" : what, s.empty() ? "s" : "", who, is, how),
-                {fmt::format("{} {}", what == "cpu" ? "CPU" : what, label), Ink::slow}};
+    if (const std::string what = fault.option("what"); what != "service")
+      return {fmt::format("The {}{} of {} {} {}", what == "cpu" ? "CPU" : what, s.empty() ? "s" : "", who, is, how),
+              {fmt::format("{} {}", what == "cpu" ? "CPU" : what, label), Ink::slow}};
     return {fmt::format("{} {} {}", who, is, how), {label, Ink::slow}};
   }
   if (verb == "overload")
     return {fmt::format("The load from {} is {} times the usual", file.info().nodes[index(fault.hit[0])].group,
-                        options.value("factor")),
-            {fmt::format("{}× load", options.value("factor")), Ink::slow}};
+                        fault.option("factor")),
+            {fmt::format("{}× load", fault.option("factor")), Ink::slow}};
   if (verb == "outage")
     return {fmt::format("{} return{} errors{}", who, s,
-                        options.has("rate") ? fmt::format(" for {} of calls", options.value("rate")) : ""),
+                        fault.option("rate") != "100%" ? fmt::format(" for {} of calls", fault.option("rate")) : ""),
             {"returns errors", Ink::refusing}};
   if (verb == "stall") return {fmt::format("The disk of {} is stalled", who), {"disk stalled", Ink::slow}};
   const std::string_view clock = fault.hit.size() == 1 ? "clock" : "clocks";
   if (verb == "skew") {
-    const std::string_view by = options.value("by");
+    const std::string by = fault.option("by");
     const std::string how = by.starts_with('-') ? fmt::format("{} behind", by.substr(1)) : fmt::format("{} ahead", by);
     return {fmt::format("The {} of {} {} {}", clock, who, is, how), {"clock " + how, Ink::slow}};
   }
   if (verb == "drift") {
-    const double drift = options.leading_number() / 1e6;  // "-50000 ppm"
+    const double drift = std::strtod(fault.option("ppm").c_str(), nullptr) / 1e6;
     const std::string how =
         drift == -1 ? "stopped" : fmt::format("{:g}% {}", 100 * std::abs(drift), drift < 0 ? "slow" : "fast");
     return {fmt::format("The {} of {} {} {}", clock, who, is, how), {"clock " + how, Ink::slow}};
   }
   if (verb == "isolate") {
     if (fault.bothWays) return {fmt::format("{} {} cut off from the network", who, is), {"isolated", Ink::refusing}};
-    const std::string how = options.value("direction") == "in" ? "cannot receive" : "cannot send";
+    const std::string how = fault.option("direction") == "in" ? "cannot receive" : "cannot send";
     return {fmt::format("{} {} messages", who, how), {how, Ink::refusing}};
   }
   if (verb == "bridge") return {fmt::format("Only {} can reach both sides of a partition", who)};
@@ -92,13 +75,15 @@ FaultPhrases node_fault_phrases(const run_file::RunFile& file, const gui::FaultS
 
 FaultPhrases link_fault_phrases(const run_file::RunFile& file, const gui::FaultSpan& fault) {
   const std::string_view verb = file.name(fault.verb);
-  const FaultOptionText options(file, fault);
-  const std::string from = phrase::nodes(file, fault.fromSide), to = phrase::nodes(file, fault.toSide);
+  if (lacks_options(fault)) return {"Active fault: " + fault.text};
+  const std::string from = fault.fromZone.empty() ? phrase::nodes(file, fault.fromSide) : fault.fromZone;
+  const std::string to = fault.toZone.empty() ? phrase::nodes(file, fault.toSide) : fault.toZone;
   const std::string where = fault.fromSide == fault.toSide ? "among " + from
                             : fault.bothWays               ? fmt::format("between {} and {}", from, to)
                                                            : fmt::format("from {} to {}", from, to);
   if (fault.cuts) {
     if (!fault.bothWays || fault.fromSide == fault.toSide) return {fmt::format("No message gets through {}", where)};
+    if (!fault.fromZone.empty()) return {fmt::format("A partition cuts {} off from {}", from, to)};
     const bool is_smaller = fault.fromSide.size() <= fault.toSide.size();
     const std::size_t others = std::max(fault.fromSide.size(), fault.toSide.size());
     const auto& nodes = file.info().nodes;
@@ -109,14 +94,14 @@ FaultPhrases link_fault_phrases(const run_file::RunFile& file, const gui::FaultS
                                      : from)};
   }
   if (verb == "delay")
-    return {fmt::format("Messages {} are delayed by {}", where, options.value("by")),
-            {fmt::format("delayed, +{}", options.value("by")), Ink::slow}};
+    return {fmt::format("Messages {} are delayed by {}", where, fault.option("by")),
+            {fmt::format("delayed, +{}", fault.option("by")), Ink::slow}};
   if (verb == "bandwidth")
-    return {fmt::format("The bandwidth {} is only {}", where, options.value("limit")),
-            {fmt::format("only {}", options.value("limit")), Ink::slow}};
+    return {fmt::format("The bandwidth {} is only {}", where, fault.option("limit")),
+            {fmt::format("only {}", fault.option("limit")), Ink::slow}};
   const std::string_view what = verb == "loss" ? "lost" : verb == "duplicate" ? "duplicated" : "reordered";
-  return {fmt::format("{} of packets {} are {}", options.value("probability"), where, what),
-          {fmt::format("{} {}", options.value("probability"), what), verb == "loss" ? Ink::refusing : Ink::slow}};
+  return {fmt::format("{} of packets {} are {}", fault.option("probability"), where, what),
+          {fmt::format("{} {}", fault.option("probability"), what), verb == "loss" ? Ink::refusing : Ink::slow}};
 }
 
 void add_walls(const gui::FaultSpan& fault, Content& content) {
@@ -155,7 +140,7 @@ std::string_view why_stopped(const CardInput& input, NodeId node) {
 
 bool has_lost_disk(const CardInput& input, NodeId node) {
   return !input.state(node).up && std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
-    return std::ranges::count(fault->hit, node) > 0 && FaultOptionText(input.file, *fault).has("disk lost");
+    return std::ranges::count(fault->hit, node) > 0 && fault->option("disk") == "lose";
   });
 }
 
@@ -184,10 +169,20 @@ void add_faults(const CardInput& input, Content& content) {
       content.conditions.push_back(
           {Condition::Rank::fault, sentence, node == kNoNode ? "" : input.file.info().nodes[index(node)].group});
   };
+  std::set<NodeId> in_down_zones;
+  for (const gui::FaultSpan* fault : input.faults) {
+    // Each verb that ends all processes of a zone has the option `disk`.
+    if (fault->hitZone.empty() || fault->hit.empty() || fault->option("disk").empty()) continue;
+    if (std::ranges::any_of(fault->hit, [&](NodeId node) { return input.state(node).up; })) continue;
+    say(fault->hitZone + (fault->option("disk") == "lose" ? " is down, with all data on disk lost" : " is down"),
+        fault->hit[0]);
+    in_down_zones.insert(fault->hit.begin(), fault->hit.end());
+  }
   for (const CardGroup& group : input.groups)
     for (const std::string_view why : {"down", "paused"}) {
       std::vector<NodeId> nodes = group.nodes;
-      std::erase_if(nodes, [&](NodeId node) { return why_stopped(input, node) != why; });
+      std::erase_if(nodes,
+                    [&](NodeId node) { return why_stopped(input, node) != why || in_down_zones.contains(node); });
       if (nodes.empty()) continue;
       const bool is_rolling =
           why == "down" && std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
@@ -210,9 +205,8 @@ void add_faults(const CardInput& input, Content& content) {
       const auto is_up = [&](NodeId node) { return input.state(node).up; };
       if (is_rolling && std::ranges::all_of(fault->hit, is_up))
         say(fmt::format(
-                "A rolling restart has replaced {} of {}, one at a time",
-                std::ranges::count_if(fault->hit, [&](NodeId node) { return input.state(node).since > fault->from; }),
-                phrase::count(std::ssize(fault->hit), "node")),
+                "A rolling restart of {} has replaced {}, one at a time", phrase::nodes(input.file, fault->hit),
+                std::ranges::count_if(fault->hit, [&](NodeId node) { return input.state(node).since > fault->from; })),
             fault->hit[0]);
       else
         say(node_fault_phrases(input.file, *fault).sentence, is_surge ? kNoNode : fault->hit[0]);
@@ -222,6 +216,29 @@ void add_faults(const CardInput& input, Content& content) {
       if (!fault->cuts) add_link_notes(input, *fault, phrases.label, content);
     }
   });
+}
+
+void mark_saturated_links(const CardInput& input, const LinkChanges& links, Content& content) {
+  const auto& nodes = input.file.info().nodes;
+  std::set<Card*> senders;
+  for (const auto& [name, changes] : links) {
+    const auto later = std::ranges::upper_bound(changes, input.frame.event, {}, &Record::id);
+    if (later == changes.begin()) continue;
+    const Record& last = *std::prev(later);
+    if (last.name != life_cycle::kLinkSaturated.id() || index(std::max(last.node, last.peer)) >= nodes.size()) continue;
+    const std::string &from = nodes[index(last.node)].group, &to = nodes[index(last.peer)].group;
+    // It follows from an active fault, or else is itself the cause of what happens.
+    content.conditions.push_back({input.faults.empty() ? Condition::Rank::fault : Condition::Rank::transition,
+                                  fmt::format("The link {} is saturated", name), from, false, Fact::saturated});
+    if (!input.runs(last.node) || !input.runs(last.peer)) continue;
+    // Within a group the last note of a line is shown, between groups the first.
+    content.links.insert(
+        from == to ? content.links.end() : content.links.begin(),
+        {from, to, {"saturated", Ink::slow, Fact::saturated}, LinkNote::Switch::none, last.peer, last.node});
+    senders.insert(&content.nodes[index(last.node)]);
+    if (content.groups.contains(from)) senders.insert(&content.groups[from]);
+  }
+  for (Card* card : senders) card->parts.insert(card->parts.begin(), {.label = {"link saturated", Ink::slow}});
 }
 
 void mark_faulty_nodes(const CardInput& input, Content& content) {

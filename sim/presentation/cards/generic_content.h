@@ -22,6 +22,9 @@ struct CardGroup {
 // The events that CardPart::Type::tally counts.
 using CardTallies = std::map<std::pair<NodeId, NameId>, std::vector<RecordId>>;
 
+// The events link_saturated and link_recovered, by the name of their link.
+using LinkChanges = std::map<std::string, std::vector<Record>>;
+
 struct CardInput {
   const run_file::RunFile& file;
   const run_file::Frame& frame;
@@ -48,6 +51,7 @@ void add_flights(const CardInput& input, const std::vector<std::string>& hidden,
 
 // These follow the patterns' contributors.
 void fill_empty_cards(const CardInput& input, Content& content);
+void mark_saturated_links(const CardInput& input, const LinkChanges& links, Content& content);
 void mark_faulty_nodes(const CardInput& input, Content& content);
 void add_steady_state(const CardInput& input, Content& content);
 

@@ -81,9 +81,12 @@ void add_traffic(const CardInput& input, Content& content) {
     if (!input.state(to).up && (link.latest <= input.state(to).since || (!are_calls && link.messages.failed() < 3)))
       continue;
     const bool is_broken = !input.state(to).up || is_cut(from, to) || (are_calls && is_cut(to, from));
-    // A service that declines some requests works as it should.
+    // A service that declines some requests works as it should, but its clients count them as failed.
+    const NodeKind* caller =
+        std::ranges::find(input.groups, input.file.info().nodes[index(from)].group, &CardGroup::name)->kind;
+    const bool is_client = caller != nullptr && caller->has_operations;
     Endings endings = are_calls ? link.endings : link.messages;
-    if (const std::int64_t declined = endings.of(Ending::conflict); endings.share(declined) < 0.9) {
+    if (const std::int64_t declined = endings.of(Ending::conflict); !is_client && endings.share(declined) < 0.9) {
       endings.add(Ending::conflict, -declined);
       endings.add(Ending::ok, declined);
     }

@@ -20,15 +20,13 @@ double dots_across(const Place& place) {
   return std::max(1.0, std::floor((place.area.width - 2 * kCardPadding) / place.dot_pitch));
 }
 
-std::vector<Place> places_of(const SceneGroup& group, Unfolding unfolding, bool names_zones) {
+std::vector<Place> places_of(const SceneGroup& group, Unfolding unfolding) {
   if (group.nodes.size() > 1 && unfolding == Unfolding::folded)
     return {{fmt::format("{} ×{}", group.name, group.nodes.size()), group.nodes}};
   std::vector<Place> places;
   for (std::size_t i = 0; i < group.nodes.size(); ++i) {
     if (unfolding != Unfolding::by_set || group.set_size == 0)
-      places.push_back({names_zones && !group.zones[i].empty() ? fmt::format("{} · {}", group.names[i], group.zones[i])
-                                                               : group.names[i],
-                        {}});
+      places.push_back({group.names[i], {}});
     else if (i % group.set_size == 0)
       places.push_back({fmt::format("Set {}", places.size() + 1), {}});
     places.back().nodes.push_back(group.nodes[i]);
@@ -100,8 +98,9 @@ double BlockMaker::shortfall(const SceneGroup& group, const Block& block) {
 
 Block BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Density& density, Vec2 room) {
   const std::string& wish = survey_.wish;
-  Block block{.places = places_of(group, unfolding, wish == "map")};
+  Block block{.places = places_of(group, unfolding)};
   std::vector<Place>& places = block.places;
+  for (Place& place : places) place.title = group.with_zone(place.title, place.nodes);
   const bool stacks = room.y == 0, has_parts = density.card_height > kCardHeightMin;
 
   double title = 0;
@@ -131,9 +130,8 @@ Block BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Densi
   block.has_heading = has_parts;
   const double top = has_parts ? kHeadingHeight : kGridGap;
   if (wish == "map")
-    std::ranges::sort(places, {}, [&](const Place& place) {
-      return std::pair(group.zones[index(place.nodes[0]) - index(group.nodes[0])], place.nodes[0]);
-    });
+    std::ranges::sort(places, {},
+                      [&](const Place& place) { return std::pair(group.zone_of(place.nodes[0]), place.nodes[0]); });
   const auto stays_connected = [&](const Place& place) {
     return std::ranges::count(group.cut_off, place.nodes[0]) == 0;
   };

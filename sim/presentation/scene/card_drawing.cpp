@@ -91,7 +91,7 @@ void draw_dots(Sheet& sheet, const Place& place, const SceneGroup& group, const 
         place.nodes.size() > 200 ? sheet.box(area, 0, colour) : sheet.dot(area.centre(), area.width / 2, colour);
     if (state.ink == Ink::down) dot.symbol = picture::Symbol::cross;
     dot.subject.node = node;
-    dot.tip = card_text(group.name_of(node), {state});
+    dot.tip = card_text(group.with_zone(group.name_of(node), {node}), {state});
   }
   const Rect last = place.dot(place.nodes.size() - 1);
   const std::string key = place.nodes.size() == group.set_size ? "replicas" : "nodes";

@@ -92,8 +92,8 @@ bool draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, con
   return true;
 }
 
-// A wall that is not straight surrounds the cards of its smaller side. Between whole groups it stands on their link.
-void draw_fences(const Drawing& drawing, const Wall& wall) {
+// Where a wall is not straight, it surrounds the cards of its smaller side. Between whole groups it is on their link.
+void draw_fences(const Drawing& drawing, const Wall& wall, bool is_drawn) {
   const std::vector<NodeId>& side = wall.from.size() <= wall.to.size() ? wall.from : wall.to;
   const auto is_one_group = [&](const std::vector<NodeId>& nodes) {
     return std::ranges::any_of(drawing.survey.groups, [&](const SceneGroup& group) {
@@ -102,6 +102,7 @@ void draw_fences(const Drawing& drawing, const Wall& wall) {
   };
   if (is_one_group(wall.from) && is_one_group(wall.to)) return;
   for (const Block& block : drawing.plan.blocks) {
+    if (is_drawn && division_of(block, wall)) continue;
     for (const Place& place : block.places) {
       if (!includes_all(side, place.nodes)) continue;
       Shape& fence = drawing.sheet.box(place.area.grown(4.5), kGroundRadius, tinted(Ink::refusing), {Ink::refusing});
@@ -148,8 +149,7 @@ void draw_grounds(const Drawing& drawing) {
     if (const auto settings = drawing.content.settings.find(group.name); settings != drawing.content.settings.end())
       draw_group_settings(drawing.sheet, block, settings->second);
   }
-  for (std::size_t wall = 0; wall < walls.size(); ++wall)
-    if (!is_drawn[wall]) draw_fences(drawing, walls[wall]);
+  for (std::size_t wall = 0; wall < walls.size(); ++wall) draw_fences(drawing, walls[wall], is_drawn[wall]);
 }
 
 }  // namespace orrery::scene

@@ -28,6 +28,7 @@ struct Line {
   std::string receiver = {};
   LinkNote note = {};
 
+  bool touches(NodeId node) const { return node == kNoNode || from.has(node) || to.has(node); }
   bool is_failing() const { return failing > 0.02 * rate; }
 };
 
@@ -111,7 +112,7 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
       line.receiver = sole_receiver(drawing.content, line, target);
     for (const LinkNote* note : notes) {
       line.note.step = std::max(line.note.step, note->step);
-      if (note->endpoint != kNoNode && !line.to.has(note->endpoint) && !line.from.has(note->endpoint)) continue;
+      if (!line.touches(note->endpoint) || !line.touches(note->origin)) continue;
       const bool is_partial = note->endpoint != kNoNode && line.to.has(note->endpoint) && line.to.nodes.size() > 1;
       if (line.note.breaker == LinkNote::Switch::none && !is_partial) line.note.breaker = note->breaker;
       if (!line.note.label.text.empty() || note->label.text.empty()) continue;
@@ -126,7 +127,8 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
 // nearly all talk to all, only that between its rows.
 std::vector<Line> lines_within(const Content& content, const Block& block) {
   const bool has_notes = std::ranges::any_of(content.links, [&](const LinkNote& note) {
-    return std::ranges::any_of(block.places, [&](const Place& place) { return place.nodes[0] == note.origin; });
+    return note.label.fact != Fact::saturated &&
+           std::ranges::any_of(block.places, [&](const Place& place) { return place.nodes[0] == note.origin; });
   });
   std::vector<Line> lines;
   for (const Place& from : block.places)
@@ -182,9 +184,8 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
   const bool is_busy = is_noted || (line.rate > 0 && (!line.is_minor || is_within));
   const bool is_cut = is_walled(drawing.content, line.from.nodes, line.to.nodes);
   Ink ink = !is_busy ? Ink::quiet : line.failing > 0.1 * line.rate || is_cut ? Ink::refusing : Ink::serving;
-  if (is_noted && !is_cut) ink = line.note.label.ink;
+  if ((is_noted || line.note.label.fact == Fact::saturated) && !is_cut) ink = line.note.label.ink;
   // The path of a request stands out from the other lines.
-
   const double opacity = !has_path(drawing.content) || ink == Ink::refusing ? 0.5 : line.note.step > 0 ? 0.9 : 0.3;
   if (line.note.step > 0 && ink == Ink::serving) ink = Ink::owner;
   const double width = is_busy && !line.is_minor ? std::clamp(std::round(2 + 1.4 * std::log10(1 + line.rate)), 2.0, 7.0)

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "presentation/claim/claim.h"
 #include "presentation/run_scenario.h"
 
@@ -51,13 +53,15 @@ void mark_if_background(Survey& survey, std::size_t group) {
 
 Survey structure_of(const gui::LayoutInput& input, const Scenario* scenario) {
   Survey survey;
+  const bool has_zones =
+      std::ranges::any_of(input.nodes, [&](const auto& node) { return node.zone != input.nodes[0].zone; });
   for (std::uint32_t i = 0; i < input.nodes.size(); ++i) {
     const gui::LayoutNode& node = input.nodes[i];
     if (survey.groups.empty() || survey.groups.back().name != node.group)
       survey.groups.push_back({.name = node.group, .interest = 1});
     survey.groups.back().nodes.push_back(NodeId{i});
     survey.groups.back().names.push_back(node.name);
-    survey.groups.back().zones.push_back(node.zone);
+    survey.groups.back().zones.push_back(has_zones ? node.zone : "");
   }
   for (SceneGroup& group : survey.groups)
     if (group.nodes.size() == 1) group.names = {group.name};
@@ -155,6 +159,13 @@ void orient_by_traffic(Survey& survey) {
 }
 
 }  // namespace
+
+std::string SceneGroup::with_zone(const std::string& title, const std::vector<NodeId>& members) const {
+  std::set<std::string_view> distinct;
+  for (const NodeId node : members) distinct.insert(zone_of(node));
+  if (distinct.size() > 1) return fmt::format("{} · {} zones", title, distinct.size());
+  return distinct.begin()->empty() ? title : fmt::format("{} · {}", title, *distinct.begin());
+}
 
 Survey survey_of(ContentReader& reader) {
   Survey survey = structure_of(gui::layoutInputOf(reader.file()), reader.scenario());

@@ -13,7 +13,7 @@ namespace orrery::scene {
 struct SceneGroup {
   std::string name;
   std::vector<NodeId> nodes = {};                   // consecutive
-  std::vector<std::string> names = {}, zones = {};  // of the nodes
+  std::vector<std::string> names = {}, zones = {};  // of the nodes; the zones are empty if the system has only one
   std::vector<NodeId> cut_off = {};                 // the smaller side of the first partition that divides it
   std::string kind = {};                            // shown on a card without a state; empty where the name says it
   bool is_hidden = false;
@@ -27,6 +27,9 @@ struct SceneGroup {
 
   bool has(NodeId node) const { return nodes.front() <= node && node <= nodes.back(); }
   const std::string& name_of(NodeId node) const { return names[index(node) - index(nodes.front())]; }
+  const std::string& zone_of(NodeId node) const { return zones[index(node) - index(nodes.front())]; }
+  // "server-1 · east", "server ×5 · 3 zones".
+  std::string with_zone(const std::string& title, const std::vector<NodeId>& members) const;
 };
 
 struct GroupLink {

@@ -21,6 +21,13 @@ bool reads_wall_clock(const Group& group) {
          !is_set_to(group, "projection.gap_clock", "reader");
 }
 
+// A primary and its standbys exchange their status in datagrams, and a snapshot travels outside the stream.
+bool sends_datagrams(const Group& group) {
+  const bool has_standbys = group.count > 1 && replication_of(*group.kind) == StoreRole::Replication::primary;
+  const bool has_snapshots = has_setting(group, "snapshot_after") && !is_set_to(group, "snapshot_after", "0");
+  return has_standbys || has_snapshots || is_set_to(group, "transport", "datagram");
+}
+
 std::string why_disk_unaffected(const Group& group) {
   if (!group.kind->uses.disk) return "does not use its disk";
   if (is_set_to(group, "persistence", "false")) return "uses its disk only with persistence: true";
@@ -52,9 +59,7 @@ std::string why_unaffected(const Fault& fault, const Group& group) {
   // Without settings and calls there is no duration to wait for.
   if (verb == kDriftVerb) return group.kind->parameters->empty() && !group.kind->caller ? "sets no timers" : "";
   if (verb == Name("duplicate") || verb == Name("reorder"))
-    return is_set_to(group, "transport", "datagram")
-               ? ""
-               : "sends over TCP-like streams, which deliver each message once and in order";
+    return sends_datagrams(group) ? "" : "sends over TCP-like streams, which deliver each message once and in order";
   return {};
 }
 

@@ -7,6 +7,7 @@
 
 #include "core/value_text.h"
 #include "patterns/registry.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/fault_reach.h"
 #include "scenario/faults/read_configuration.h"
 #include "services/coordination/config_settings.h"
@@ -46,6 +47,21 @@ std::string_view why_not(const FaultVerb& verb) {
   if (verb.needs_load) return "generate no load";
   if (verb.needs_configuration && verb.order == Name()) return "cannot be reconfigured at run time";
   return verb.needs_calls ? "serve no calls" : "do not support this admin command";
+}
+
+// In a whole zone, a fault hits the groups that support it. If none does, all stay, to be reported.
+Selector without_unfit_groups(const Selector& selector, const FaultVerb& verb, const References& references) {
+  const auto fits = [&](const Selector* term) {
+    const KnownGroup* group = references.group_of(*term);
+    return group == nullptr || group->kind == nullptr || can_be_hit(*group->kind, verb);
+  };
+  std::vector<Selector> kept;
+  for (const Selector* term : selector.terms()) {
+    const auto fits_there = [&](const Selector* other) { return other->zone == term->zone && fits(other); };
+    if (term->zone_word.empty() || fits(term) || std::ranges::none_of(selector.terms(), fits_there))
+      kept.emplace_back(*term).more.clear();
+  }
+  return join_selectors(kept);
 }
 
 bool picks_one(const Selector& selector) {
@@ -88,6 +104,7 @@ std::optional<Fault> FaultReader::read() {
     read_route();
     read_set();
     check_life_cycle();
+    read_zone_isolation();
   }
   fault_.is_enabled = fields_->value<bool>("enabled").value_or(true);
   fault_.optional = fields_->value<bool>("optional").value_or(false);
@@ -145,10 +162,28 @@ void FaultReader::read_target() {
       fault_.target = std::move(*link);
     }
   } else if (auto selector = references_.selector(node, SelectorUse::fault)) {
+    *selector = without_unfit_groups(*selector, *fault_.verb, references_);
     if (fault_.verb->name == Name("bridge")) check_bridge(*selector, node.place);
     for (const Selector* term : selector->terms()) check_ability(*term, node.place);
     fault_.target = std::move(*selector);
   }
+}
+
+void FaultReader::read_zone_isolation() {
+  const auto* zone = std::get_if<Selector>(&fault_.target);
+  if (fault_.verb->name != kIsolateVerb || zone == nullptr || !zone->has_whole_zone()) return;
+  const Place place = verbs_.front()->value.place;
+  if (!read_link_selector(zone->text()))
+    return load_.reporter.error(place,
+                                fmt::format("isolate: expected one zone alone, found {}", in_quotes(zone->text())),
+                                "write a fault for each zone, or a partition");
+  auto link = references_.link(text_node(zone->text(), place), SelectorUse::fault);
+  if (!link) return;
+  link->both_ways = fault_.options.word("direction") == "both";
+  if (fault_.options.word("direction") == "in") std::swap(link->from, link->to);
+  fault_.verb = find_fault_verb("partition");
+  fault_.options = ParameterValues(*fault_.verb->options);
+  fault_.target = std::move(*link);
 }
 
 void FaultReader::check_ability(const Selector& term, Place place) {
@@ -343,9 +378,8 @@ void FaultReader::check_link(const LinkSelector& link, Place place) {
   } else if (fault_.verb->name == Name("partition")) {
     load_.reporter.error(
         place,
-        fmt::format(
-            "both sides of {} are the same nodes: to disconnect each of them from all other nodes, write 'isolate: {}'",
-            in_quotes(link.text()), link.from.text()));
+        fmt::format("both sides of {} are the same nodes: to disconnect {} from all other nodes, write 'isolate: {}'",
+                    in_quotes(link.text()), link.from.has_whole_zone() ? "them" : "each of them", link.from.text()));
   }
 }
 

@@ -28,6 +28,8 @@ class FaultReader {
   // Whether it is given or made up, a fault's name may end in -digits: it has no instances to be told from.
   void check_id();
   void read_target();
+  // An isolated zone stays connected inside, so the fault becomes a partition of its uplink.
+  void read_zone_isolation();
   // Nodes that cannot do what the verb asks of them are no target.
   void check_ability(const Selector& term, Place place);
   // The selector of `entry`, where it is one node; `examples` are such as an error gives.

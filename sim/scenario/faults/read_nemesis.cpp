@@ -108,9 +108,10 @@ class NemesisReader {
       if (added_.insert(node).second) group->nodes.push_back(node);
     const bool is_alone = group->nodes.size() == nodes.size();
     if (group->nodes.size() != before && !is_alone) group->whole = group->leaders = std::nullopt;
-    if (!term.instance.empty() || !is_alone) return;
+    if (!term.instance.empty() || !is_alone || term.zone_word == kOutsideZone) return;
     group->whole = term;
     group->whole->more.clear();
+    group->whole->zone_word.clear();
     const auto roles = known->kind == nullptr ? std::vector<std::string_view>() : roles_of(*known->kind);
     const bool can_lead = std::find(roles.begin(), roles.end(), kLeader) != roles.end();
     if (!can_lead) return;

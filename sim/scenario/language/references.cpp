@@ -104,13 +104,9 @@ std::optional<Selector> References::list_form(const YamlNode& node, SelectorUse 
     }
     const std::optional<Selector> read = selector(item, use);
     if (!read) return std::nullopt;
-    for (const Selector* term : read->terms()) {
-      terms.push_back(*term);
-      terms.back().more.clear();
-    }
+    terms.push_back(*read);
   }
-  Selector whole = terms.front();
-  whole.more.assign(terms.begin() + 1, terms.end());
+  Selector whole = join_selectors(terms);
   if (!check(whole, use, node.place)) return std::nullopt;
   return whole;
 }
@@ -169,13 +165,14 @@ std::optional<LinkSelector> References::link(const YamlNode& node, SelectorUse u
   }
   if (use == SelectorUse::fault) use = SelectorUse::link;
   const bool from_holds = check(parsed->from, use, node.place);
-  const bool to_holds = check(parsed->to, use, to);
+  const bool to_holds = (from_holds || arrow != std::string::npos) && check(parsed->to, use, to);
   if (!from_holds || !to_holds) return std::nullopt;
   return std::move(*parsed);
 }
 
 bool References::check(Selector& selector, SelectorUse use, Place place) const {
   if (!groups_are_known_) return true;
+  if (zones_are_set_ && !expand_zones(selector, place)) return false;
   bool holds = true;
   for (Selector* term : selector.terms()) {
     holds = check_term(*term, use, place) && holds;
@@ -200,9 +197,12 @@ std::string References::role_meant(std::string_view word) const {
 
 bool References::check_term(Selector& term, SelectorUse use, Place place) const {
   if (!term.instance.empty()) return check_instance(term, place);
+  if (!term.zone_word.empty()) return true;
   const KnownGroup* group = find_group(term.group);
   if (group == nullptr) {
     std::string note = role_meant(term.group);
+    if (zones_ && std::ranges::count(*zones_, term.group, &KnownZone::name) > 0)
+      note = fmt::format("write 'zone {}' to select all nodes there", term.group);
     if (note.empty()) note = did_you_mean(term.group, group_names());
     load_.reporter.error(
         place, fmt::format("there is no group {}; groups are: {}", in_quotes(term.group), one_of(group_names())),
@@ -222,27 +222,55 @@ bool References::check_term(Selector& term, SelectorUse use, Place place) const 
   return role_holds && zone_holds && pick_holds;
 }
 
+const KnownZone* References::find_zone(const Selector& term, Place place) const {
+  if (!zones_) {
+    load_.reporter.error(place, fmt::format("zones of a platform file cannot be used in selectors, found {0}: list "
+                                            "instances, such as '{1}-1 and {1}-2'",
+                                            in_quotes(term.text()), term.group.empty() ? "server" : term.group));
+    return nullptr;
+  }
+  if (const auto zone = std::ranges::find(*zones_, term.zone, &KnownZone::name); zone != zones_->end()) return &*zone;
+  std::vector<std::string_view> names;
+  for (const KnownZone& known : *zones_) names.push_back(known.name);
+  load_.reporter.error(
+      place, fmt::format("there is no zone, region or host {}; there are: {}", in_quotes(term.zone), one_of(names)),
+      did_you_mean(term.zone, names));
+  return nullptr;
+}
+
+bool References::expand_zones(Selector& selector, Place place) const {
+  std::vector<Selector> terms;
+  for (const Selector* term : selector.terms()) {
+    Selector part = *term;
+    part.more.clear();
+    if (part.zone_word.empty() || !part.group.empty()) {
+      terms.push_back(part);
+      continue;
+    }
+    const KnownZone* zone = find_zone(part, place);
+    if (zone == nullptr) return false;
+    const std::set<std::string> inside(zone->instances.begin(), zone->instances.end());
+    const bool is_outside = part.zone_word == kOutsideZone;
+    const std::size_t before = terms.size();
+    for (const KnownGroup& group : groups_) {
+      Selector own = part;
+      own.group = group.name;
+      own.members = instances_of(own);
+      std::erase_if(own.members, [&](const std::string& node) { return inside.contains(node) == is_outside; });
+      if (!own.members.empty()) terms.push_back(std::move(own));
+    }
+    if (terms.size() > before) continue;
+    load_.reporter.error(place, fmt::format("no node is {} '{}'", is_outside ? "outside" : "in", part.zone));
+    return false;
+  }
+  selector = join_selectors(terms);
+  return true;
+}
+
 bool References::find_members(Selector& selector, Place place) const {
   if (selector.zone.empty() || !zones_are_set_) return true;
-  if (!zones_) {
-    load_.reporter.error(
-        place,
-        fmt::format(
-            "zones of a platform file cannot be used in selectors, found {}: list instances, such as '{}-1 and {}-2'",
-            in_quotes(selector.text()), selector.group, selector.group));
-    return false;
-  }
-  const auto zone =
-      std::find_if(zones_->begin(), zones_->end(), [&](const KnownZone& known) { return known.name == selector.zone; });
-  if (zone == zones_->end()) {
-    std::vector<std::string_view> names;
-    for (const KnownZone& known : *zones_) names.push_back(known.name);
-    load_.reporter.error(
-        place,
-        fmt::format("there is no zone, region or host {}; there are: {}", in_quotes(selector.zone), one_of(names)),
-        did_you_mean(selector.zone, names));
-    return false;
-  }
+  const KnownZone* zone = find_zone(selector, place);
+  if (zone == nullptr) return false;
   selector.members.clear();
   for (const std::string& instance : zone->instances)
     if (split_instance(instance).group == selector.group) selector.members.push_back(instance);

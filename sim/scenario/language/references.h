@@ -78,6 +78,8 @@ class References {
   bool check_pick(const Selector& selector, const KnownGroup& group, SelectorUse use, Place place) const;
   bool check_count(const Selector& selector, const KnownGroup& group, Place place) const;
   bool check_field(const Selector& selector, const KnownGroup& group, Place place) const;
+  const KnownZone* find_zone(const Selector& term, Place place) const;
+  bool expand_zones(Selector& selector, Place place) const;
   bool find_members(Selector& selector, Place place) const;
   bool check_fault(const InstantExpression& instant, Place place) const;
   const KnownGroup* find_group(std::string_view name) const;

@@ -18,6 +18,9 @@ constexpr ShortForm kSelectors[] = {
      "not allowed"},
     {"server in eu-west", "all nodes in that region or zone, or on that host", "the aggregate of those nodes"},
     {"any server in eu-west", "one random node in that region", "at least one node in that region"},
+    {"zone eu-west", "all nodes there that support the fault; `region` means the same",
+     "the aggregate of all nodes there"},
+    {"outside eu-west", "the same for all other zones", "the aggregate of all other nodes"},
     {"server-1 and server-4", "both", "the aggregate of both; repeat a quantifier such as `each` before every part"},
     {"leader of server and client in eu-west", "the union of the parts", "the same"},
 };
@@ -27,6 +30,8 @@ constexpr ShortForm kLinks[] = {
     {"server-1 <-> server-2", "messages between the two nodes, in both directions", ""},
     {"leader of server <-> follower of server", "each side is a selector, resolved when the fault starts", ""},
     {"server in eu-west <-> server in us-east", "between two regions", ""},
+    {"zone eu-west -> zone us-east", "from one whole zone to another; all this traffic shares a bandwidth limit", ""},
+    {"zone eu-west", "the zone's uplink: short for `zone eu-west <-> outside eu-west`", ""},
     {"server-1 and server-2 <-> others of server",
      "`others` selects the nodes of the group that are not on the opposite side", ""},
     {"leader of server -> others of server", "messages from the leader to the other servers, one way", ""},
@@ -128,7 +133,8 @@ constexpr ShortForm kDistributions[] = {
 
 constexpr Grammar kGrammars[] = {
     {"selector", "Expression that selects nodes",
-     "INSTANCE, or [PICK] [ROLE of] GROUP [in ZONE]; combine several with `and` or, except in a link, as a list [a, b]",
+     "INSTANCE, [PICK] [ROLE of] GROUP [in ZONE], zone ZONE or outside ZONE; combine several with `and` or, except in "
+     "a link, as a list [a, b]",
      kSelectors},
     {"link", "Network path between two sets of nodes", "SELECTOR -> SELECTOR one way, SELECTOR <-> SELECTOR both ways",
      kLinks},

@@ -15,6 +15,8 @@ struct Region {
   std::string_view where;
 };
 
+inline constexpr std::string_view kWanDefaultRegions[] = {"us-east", "us-west", "eu-west"};
+
 std::span<const Region> regions();
 // Half a typical round trip between two regions, by their positions; zero for a region and itself.
 Duration region_latency(std::size_t a, std::size_t b);
