@@ -50,6 +50,12 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
     list.findings = listed_findings(*result, faults);
     for (const ExpectationFinding& one : result->expectations)
       list.lines.push_back({one.finding.verdict, one.claim, one.finding.figure});
+    // As in the terminal, so that both count the same.
+    for (const InvariantFinding& one : result->invariants)
+      if (one.breach_count > 0 && !one.breach_is_expected)
+        list.lines.push_back({Verdict::failed, one.name, one.breaches.front().text});
+      else if (one.doubt_count > 0)
+        list.lines.push_back({Verdict::undecided, one.name, one.doubts.front().text});
     list.whole = {verdict_of(*result), "Overall result",
                   fmt::format("{} events, fingerprint {}", result->records, result->fingerprint.substr(0, 12))};
     if (list.whole->verdict == Verdict::held) {

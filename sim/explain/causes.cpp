@@ -17,7 +17,7 @@ constexpr std::size_t kFaultsNamed = 3;
 std::string fault_label(const Fault& fault) {
   if (fault.verb == nullptr) return "the random faults of the nemesis";
   const std::string label =
-      fmt::format("the {} {}", fault.verb->told.empty() ? noun_of(*fault.verb) + " to" : std::string(fault.verb->told),
+      fmt::format("the {} {}", fault.verb->told.empty() ? noun_of(*fault.verb) + " to" : fault.verb->told.text(),
                   std::visit([](const auto& target) { return target.text(); }, fault.target));
   const FaultSchedule& schedule = fault.schedule;
   if (schedule.kind == FaultSchedule::Kind::every) return label + " every " + exact_text(schedule.every);
@@ -52,8 +52,8 @@ class CauseSearch {
     if (rest > kReduced * finding_.amount) return blame_load_or_design();
     blame_faults(rest + kNearlyGone * (finding_.amount - rest));
     if (rest > kNearlyGone * finding_.amount)
-      inquiry_.lines.push_back(rerun_line(Line::Type::cause, "in part the design or the load. Without any fault",
-                                          finding_, without(all_), reruns_));
+      inquiry_.lines.push_back(
+          rerun_line(Line::Type::cause, "the rest needs no fault. Without any", finding_, without(all_), reruns_));
   }
 
  private:
@@ -67,7 +67,7 @@ class CauseSearch {
       if (amount <= std::min(nearly_gone, kReduced * finding_.amount)) needed.push_back(fault);
       if (amount < finding_.amount) contributing.push_back(fault);
     }
-    for (const Fault* fault : needed) blame({fault}, needed.size() > 1 ? ", combined with another fault" : "");
+    for (const Fault* fault : needed) blame({fault}, needed.size() > 1 ? ", only together with the other cause" : "");
     if (!needed.empty()) return;
 
     // Several faults do the harm independently. Put back each one that does none.
@@ -117,9 +117,9 @@ class CauseSearch {
     if (faults.size() > kFaultsNamed) labels.push_back(fmt::format("{} more", faults.size() - kFaultsNamed));
     const double share = amount_without(faults) / finding_.amount;
     const std::string text = fmt::format("{}{}{}. Without {}",
-                                         share == 0             ? ""
-                                         : share <= kNearlyGone ? "mainly "
-                                                                : "in part ",
+                                         share == 0     ? ""
+                                         : share < 0.25 ? "mainly "
+                                                        : "partly ",
                                          fmt::join(labels, " and "), remark,
                                          faults.size() > 1 || faults.front()->verb == nullptr ? "them" : "it");
     if (inquiry_.control.empty()) inquiry_.control = without(faults);
@@ -147,7 +147,9 @@ class CauseSearch {
       inquiry_.control = halved;
       add(Line::Type::cause, "the load. At half the request rate", halved);
     } else {
-      inquiry_.lines.push_back({Line::Type::cause, "the design or the load: it happens without any fault"});
+      const bool is_less = amount_without(all_) < finding_.amount;
+      inquiry_.lines.push_back({Line::Type::cause, fmt::format("the design or the load: {} happens without any fault",
+                                                               is_less ? "most of it" : "it")});
       add(Line::Type::note, "at half the request rate", halved);
     }
     add(Line::Type::note, "without any fault", without(all_));

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include "explain/inquiry.h"
@@ -85,22 +85,37 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
   if (!variants) return tl::unexpected(RunError{RunError::Kind::input, variants.error().str()});
   Report report{text.name, request.load.variant, request.seed.value_or(variants->front().seed)};
   bool is_undecided = false;
+  std::vector<std::string> absorbed;
   for (const Scenario& scenario : *variants) {
     Reruns reruns(parsed, scenario, request, report);
     reruns.run({Trial()});
     const RunResult* result = reruns.result();
     std::vector<Inquiry> inquiries = result != nullptr ? inquiries_of(reruns) : std::vector<Inquiry>();
     for (Inquiry& inquiry : inquiries) find_causes(inquiry, reruns);
+    for (Inquiry& inquiry : inquiries) {
+      const Inquiry& first = *std::ranges::find(inquiries, inquiry.control, &Inquiry::control);
+      inquiry.follows = &first != &inquiry && !inquiry.control.empty() &&
+                                std::ranges::count(inquiry.lines, Line::Type::cause, &Line::type) == 1 &&
+                                (inquiry.finding.kind > Harm::failed_requests || inquiry.finding.is_minor ||
+                                 inquiry.finding.kind == first.finding.kind)
+                            ? std::optional<std::size_t>(&first - inquiries.data())
+                            : std::nullopt;
+      inquiry.is_secondary |= inquiry.follows.has_value();
+    }
     for (Inquiry& inquiry : inquiries)
       if (request.seeks_remedies && !inquiry.is_secondary) find_symptoms(inquiry, reruns);
     if (request.seeks_remedies) find_remedies(inquiries, reruns);
     if (const auto& error = reruns.error()) return tl::unexpected(*error);
     is_undecided = is_undecided || result == nullptr || verdict_of(*result) == Verdict::undecided;
     report.findings.assign(inquiries.begin(), inquiries.end());
+    if (result != nullptr && (!inquiries.empty() || variants->size() == 1))
+      for (const RunFinding& one : result->findings)
+        if (is_absorbed(one) || (inquiries.empty() && one.kind == Harm::mechanism)) absorbed.push_back(harm_text(one));
     if (!inquiries.empty()) report.variant = scenario.variant;
     if (!inquiries.empty() || report.is_cut_short) break;
   }
   report.summary = closing_text(report, request, is_undecided);
+  if (!absorbed.empty()) report.summary += fmt::format(" Also: {}.", fmt::join(absorbed, "; "));
   return report;
 }
 
@@ -108,7 +123,7 @@ std::string report_json(const Report& report) {
   using Json = nlohmann::ordered_json;
   constexpr std::string_view kTypes[] = {"cause", "how", "helps", "no_help", "note"};
   Json findings = Json::array();
-  for (const auto& [finding, text, lines] : report.findings) {
+  for (const auto& [finding, text, lines, follows] : report.findings) {
     Json rows = Json::array();
     for (const Line& line : lines) {
       Json overrides = Json::array();

@@ -37,6 +37,7 @@ struct Explained {
   RunFinding finding;
   std::string text;  // "233 of 4,260 requests from web failed, from 11.4 s to 19.6 s"
   std::vector<Line> lines = {};
+  std::optional<std::size_t> follows = {};  // the position of a more severe finding with the same cause
 };
 
 struct Report {

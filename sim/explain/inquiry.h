@@ -12,7 +12,7 @@ struct Inquiry : Explained {
   std::set<const GroupSpec*> path = {};   // the groups whose settings can bear on it
   std::set<const GroupSpec*> focus = {};  // those that are hit by its cause, saturated or blamed
   Overrides control = {};                 // what removes its cause; empty if nothing does
-  bool is_secondary = false;              // a missed expectation after another finding, which gets a shorter search
+  bool is_secondary = false;  // an expectation or a milder effect of an earlier cause; it gets a shorter search
 };
 
 void find_causes(Inquiry& inquiry, Reruns& reruns);

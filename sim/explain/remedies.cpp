@@ -13,7 +13,7 @@ namespace orrery::explain {
 
 namespace {
 
-constexpr std::size_t kRemediesShown = 3, kFailuresShown = 1, kPairsMax = 5;
+constexpr std::size_t kRemediesShown = 3, kPairsMax = 5;
 constexpr std::uint64_t kSeeds = 3;
 
 // The harms that a change adds or worsens.
@@ -90,18 +90,21 @@ class RemedySearch {
   void conclude() {
     std::vector<Line>& lines = inquiry_.lines;
     for (const Candidate& candidate : best(kRemediesShown))
-      if (Line line = remedy_line(candidate); line.type == Line::Type::helps || !inquiry_.is_secondary) {
-        lines.push_back(std::move(line));
+      if (Line line = remedy_line(candidate); line.type == Line::Type::helps) {
+        // After a complete remedy without a price, one with a price is of no interest.
+        const auto is_free = [](const Line& one) {
+          return one.type == Line::Type::helps && one.amount == 0 && one.adds.empty();
+        };
+        if (line.adds.empty() || std::ranges::none_of(lines, is_free)) lines.push_back(std::move(line));
         if (inquiry_.is_secondary) break;
       }
-    std::size_t tried = 0, failures = 0;
+    std::size_t tried = 0;
     for (const Candidate& candidate : candidates_) {
       const RunResult* result = reruns_.result({candidate.overrides});
       tried += result != nullptr ? 1 : 0;
-      if (result != nullptr && result->fingerprint != reruns_.result()->fingerprint &&
-          amount_in(inquiry_.finding, result) >= inquiry_.finding.amount &&
-          inquiry_.finding.kind != Harm::missed_expectation && same_harm(inquiry_.finding, *result) != nullptr &&
-          failures++ < kFailuresShown)
+      // Only the failure of the setting that the run suspects is news.
+      if (result != nullptr && candidate.promise == Candidate::Promise::blamed &&
+          amount_in(inquiry_.finding, result) >= inquiry_.finding.amount)
         lines.push_back(
             rerun_line(Line::Type::no_help, candidate.text, inquiry_.finding, candidate.overrides, reruns_));
     }
@@ -155,9 +158,8 @@ class RemedySearch {
     }
     Line line = rerun_line(2 * helped > harmed ? Line::Type::helps : Line::Type::no_help, candidate.text, finding,
                            candidate.overrides, reruns_);
-    line.text += harmed == 1
-                     ? " (not confirmed at another seed)"
-                     : fmt::format(" (better at {}{} of {} seeds)", 2 * helped > harmed ? "" : "only ", helped, harmed);
+    line.text +=
+        harmed == 1 ? " (not confirmed at another seed)" : fmt::format(" (better at {} of {} seeds)", helped, harmed);
     line.adds = price_of(*reruns_.result({candidate.overrides}), *reruns_.result()).texts;
     return line;
   }

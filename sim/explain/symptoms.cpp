@@ -1,4 +1,5 @@
-// The lines "how": figures from the time of the harm that stand out against the run without its cause.
+// The lines "how": the mechanism, and figures from the time of the harm that stand out against the run without its
+// cause.
 #include <algorithm>
 
 #include <fmt/ranges.h>
@@ -18,7 +19,7 @@ struct Symptom {
   std::string_view text = {};    // {0} is the group and {1} the figure; empty: the metric's caption
 };
 constexpr Symptom kSymptoms[] = {
-    {"server_latency", "mean", 0, 3, "{0} responded in {1} on average"},
+    {"server_latency", "mean", 0, 3, "successful requests took {1} on average at {0}"},
     {"leaderless_time", {}, 0, 2, "{0} had no leader for {1}"},
     {"utilisation", {}, 0.8, 1.2, "the utilisation of {0} was {1}"},
     {"connect_failures"},
@@ -55,33 +56,13 @@ std::string symptom_text(const Symptom& symptom, const std::string& group, doubl
   return usual > 0 ? fmt::format("{} (otherwise {})", text, short_figure(metric.unit, usual)) : text;
 }
 
-// What the servers did in the window and not in the control run: the first step of each group in each direction.
-void add_reactions(Inquiry& inquiry, const SystemGraph& system, const RunResult& with, const RunResult& without,
-                   Instant begin, Instant end) {
-  constexpr std::size_t kReactionsMax = 3;
-  std::set<std::pair<const GroupSpec*, Tone>> told;
-  for (const StoryLine& line : with.story) {
-    // The lines of whole groups only report rates.
-    const GroupSpec* group =
-        system.find(line.who) != nullptr || line.who == "fault" ? nullptr : system.find(group_of_instance(line.who));
-    const auto is_same = [&](const StoryLine& other) { return other.who == line.who && other.time == line.time; };
-    if (line.time < begin || line.time > end || !inquiry.path.contains(group) || line.tone == Tone::down ||
-        line.tone == Tone::paused || (&with != &without && std::ranges::any_of(without.story, is_same)) ||
-        !told.emplace(group, line.tone).second)
-      continue;
-    inquiry.focus.insert(group);
-    if (told.size() <= kReactionsMax)
-      inquiry.lines.push_back(
-          {Line::Type::how, fmt::format("at {}, {} {}", when_text(line.time), line.who, line.text)});
-  }
-}
-
 }  // namespace
 
 void find_symptoms(Inquiry& inquiry, Reruns& reruns) {
-  constexpr std::size_t kFactsMax = 3;
+  constexpr std::size_t kFactsMax = 2;
   constexpr Duration kGrain = Duration::milliseconds(100);
   const RunFinding& finding = inquiry.finding;
+  if (!finding.mechanism.empty()) inquiry.lines.push_back({Line::Type::how, mechanism_text(finding)});
   if (finding.kind != Harm::missed_expectation && !finding.example.empty())
     return inquiry.lines.push_back({Line::Type::how, "the first case: " + finding.example});
 
@@ -89,7 +70,7 @@ void find_symptoms(Inquiry& inquiry, Reruns& reruns) {
   Duration &begin = window.begin.offset, &end = window.end.offset;
   end = reruns.result()->end.since_start();
   if (const Episode* main = finding.largest_episode();
-      main != nullptr && (main->amount > 0 || finding.resolution > Duration())) {
+      main != nullptr && !is_scattered(finding) && (main->amount > 0 || finding.resolution > Duration())) {
     const auto rounded = [&](Duration time) { return kGrain * (time.nanoseconds() / kGrain.nanoseconds()); };
     const Duration lead = finding.resolution + (finding.kind == Harm::failed_requests ? finding.longest : kGrain);
     begin = rounded(std::max(Duration(), main->begin.since_start() - lead));
@@ -114,12 +95,15 @@ void find_symptoms(Inquiry& inquiry, Reruns& reruns) {
     // A latency says nothing without the usual one.
     if ((!symptom.statistic.empty() && usual == 0) || !told.insert(symptom.metric).second) continue;
     inquiry.focus.insert(group);
-    if (facts.size() < kFactsMax) facts.push_back(symptom_text(symptom, group->name, figure, usual));
+    // The mechanism already names what these count.
+    const bool is_known = !finding.mechanism.empty() && find_metric(symptom.metric)->unit == MetricUnit::count;
+    const bool is_beside = finding.total == 0 && !finding.mechanism.empty() && group->name != finding.subject;
+    if (facts.size() < kFactsMax && !is_known && !is_beside)
+      facts.push_back(symptom_text(symptom, group->name, figure, usual));
   }
   if (!facts.empty())
-    inquiry.lines.push_back({Line::Type::how, fmt::format("from {} to {}, {}", when_text(Instant::at(begin)),
+    inquiry.lines.push_back({Line::Type::how, fmt::format("measured from {} to {}: {}", when_text(Instant::at(begin)),
                                                           when_text(Instant::at(end)), fmt::join(facts, "; "))});
-  add_reactions(inquiry, reruns.system(), *with, *without, Instant::at(begin), Instant::at(end + kEpisodeGap));
 }
 
 }  // namespace orrery::explain

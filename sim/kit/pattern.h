@@ -24,6 +24,21 @@ struct Explanation {
   std::string_view first;    // the scenario to begin with: "circuit-breaker/first-trip"
 };
 
+// An event that can tell how a harm came about (run/mechanism_watch.h).
+struct Clue {
+  enum Stage : std::uint8_t { origin, overload, failure, reaction, recovery };
+
+  Name event;
+  Stage stage = origin;
+  unsigned explains = 0;  // a set of harms
+  // A clause in the past tense that one such event makes true; see run/phrase_text.h. {node}, {peer}, {a}, {b} and
+  // {time} are those of one event, and {duration} is its a. {group} and {target} are the groups of its node and peer.
+  // {nodes} and {peers} are those of all such events. {when} is "at 3 s", or "only at 3 s" late in the harm.
+  std::string_view told;
+  bool (*counts)(const Record&) = nullptr;  // nullptr: every such event
+};
+inline bool has_amount(const Record& event) { return event.a > 0; }
+
 struct Pattern {
   std::string_view name;         // "leader-election", as the folder of its scenarios
   Explanation explanation = {};  // without a title: what all patterns stand on
@@ -33,6 +48,7 @@ struct Pattern {
   // Asked of every group, whatever its kind: what the pattern holds against it beside the checkers of the kind.
   std::vector<std::unique_ptr<Checker>> (*make_checkers)(const CheckedGroup& group) = nullptr;
   std::unique_ptr<PatternNarrator> (*make_narrator)(const RunInfo& info) = nullptr;
+  std::vector<Clue> clues = {};  // within a stage, the most telling first
 };
 
 }  // namespace orrery

@@ -8,11 +8,14 @@
 
 #include "patterns/registry.h"
 #include "run/fault_names.h"
+#include "run/findings_text.h"
 #include "scenario/expectations/read_sentence.h"
 
 namespace orrery {
 
 namespace {
+
+constexpr Duration kAftermath = Duration::seconds(3);  // in which a fault that is over can still begin a harm
 
 RunFinding incident_finding(Harm kind, const DataAccount& account, std::string metric, const DataIncident& first) {
   RunFinding finding{kind, account.group, std::move(metric)};
@@ -125,7 +128,10 @@ std::vector<RunFinding> verdict_findings(const RunResult& result) {
   for (const InvariantFinding& invariant : result.invariants) {
     if (invariant.breaches.empty() || invariant.is_of_ledger) continue;
     const InvariantFinding::Breach& first = invariant.breaches.front();
-    const bool is_repetition = std::ranges::count(findings, first.record, &RunFinding::record) > 0;
+    const bool is_repetition = std::ranges::any_of(findings, [&](const RunFinding& one) {
+      return one.record == first.record ||
+             (one.kind == Harm::lost_data && one.subject == group_of_instance(first.node));
+    });
     findings.push_back({.kind = Harm::violation,
                         .evidence = invariant.name,
                         .amount = static_cast<double>(invariant.breach_count),
@@ -145,7 +151,8 @@ std::vector<RunFinding> verdict_findings(const RunResult& result) {
 FindingWatch::FindingWatch(const Scenario& scenario, bool keeps_history)
     : system_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values)),
       queries_(harm_queries(system_, keeps_history)),
-      metric_episodes_(scenario.placements.size(), undated_queries(queries_), scenario.run_for) {
+      metric_episodes_(scenario.placements.size(), undated_queries(queries_), scenario.run_for),
+      mechanisms_(scenario, system_, info_) {
   for (const GroupSpec& group : system_.groups())
     client_of_.insert(client_of_.end(), group.nodes.size(),
                       group.kind->has_operations ? &clients_.emplace_back() : nullptr);
@@ -153,6 +160,11 @@ FindingWatch::FindingWatch(const Scenario& scenario, bool keeps_history)
 
 void FindingWatch::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
+    if (is_traffic(record.kind)) {
+      mechanisms_.follow_traffic(record);
+      continue;
+    }
+    mechanisms_.follow(record);
     if (record.kind == RecordKind::event || record.kind == RecordKind::state) continue;
     if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended)
       follow_fault(record);
@@ -175,28 +187,32 @@ void FindingWatch::follow_fault(const Record& record) {
 
 std::string FindingWatch::label_of(const Record& began) const {
   const FaultVerb& verb = *find_fault_verb(info_.names->text(static_cast<NameId>(began.a)));
-  if (verb.told.empty() || verb.target == FaultTarget::link) return "the " + noun_of(verb);
+  constexpr std::size_t kTargetMax = 46;  // characters
+  const auto fault = std::ranges::find(info_.faults, info_.names->text(began.name), &RunInfo::FaultInfo::id);
+  std::string written = fault != info_.faults.end() ? fault->link + fault->target : "";
+  if (written.size() > kTargetMax) written.clear();
+  if (written.starts_with(fmt::format("{} ", began.b)) && verb.target != FaultTarget::link) written += " nodes";
+  if (verb.told.empty() || (verb.target == FaultTarget::link && written.empty())) return "the " + noun_of(verb);
   const GroupSpec& group = *system_.group_of(began.peer);
   std::string whom = group.nodes.size() == 1 ? group.name : info_.nodes[index(began.peer)].name;
-  if (began.b > 1) {
-    const auto fault = std::ranges::find(info_.faults, info_.names->text(began.name), &RunInfo::FaultInfo::id);
-    whom = fault != info_.faults.end() && fault->target == group.name ? group.name : fmt::format("{} nodes", began.b);
-  }
-  return fmt::format("the {} {}", verb.told, whom);
+  if (began.b > 1 || verb.target == FaultTarget::link)
+    whom = written.empty() ? fmt::format("{} nodes", began.b) : written;
+  return fmt::format("the {} {}", verb.told.text(), whom);
 }
 
 // Requests depend on the groups that their client reaches, and on the load of others. Data can depend on any group.
 void FindingWatch::add_occasions(RunFinding& finding, const RunResult& result) const {
-  constexpr Duration kAftermath = Duration::seconds(3);
   constexpr double kSaturated = 0.9;
   std::set<const GroupSpec*> groups;
   if (finding.total > 0) add_dependencies(*system_.find(finding.subject), groups);
-  const auto describe = [&](Episode& episode, Duration delay) {
+  const auto describe = [&](Episode& episode, Duration delay, Duration age_max = Duration::max()) {
     std::vector<std::string> labels;
     for (const auto& [began, end] : strikes_) {
       const GroupSpec* hit = system_.group_of(began.peer);
       const bool is_near = groups.empty() || began.b > 1 || groups.contains(hit) || hit->kind->has_operations;
-      if (!is_near || began.time + finding.resolution / 2 > episode.begin || episode.begin - end > delay) continue;
+      if (!is_near || episode.begin - began.time > age_max || began.time + finding.resolution / 2 > episode.begin ||
+          episode.begin - end > delay)
+        continue;
       const std::string id(info_.names->text(began.name)), label = label_of(began);
       if (std::ranges::count(episode.faults, id) == 0) episode.faults.push_back(id);
       if (std::ranges::count(labels, label) == 0) labels.push_back(label);
@@ -204,6 +220,7 @@ void FindingWatch::add_occasions(RunFinding& finding, const RunResult& result) c
     episode.occasion = labels.size() > 2 ? "several faults" : fmt::to_string(fmt::join(labels, " and "));
   };
   for (Episode& episode : finding.episodes) {
+    describe(episode, Duration(), kEpisodeGap + (finding.kind == Harm::failed_requests ? finding.longest : Duration()));
     for (const Duration delay : {Duration(), kAftermath + finding.longest})
       if (episode.faults.empty()) describe(episode, delay);
     if (episode.faults.empty() && groups.empty()) describe(episode, Duration::max());
@@ -217,11 +234,79 @@ void FindingWatch::add_occasions(RunFinding& finding, const RunResult& result) c
     finding.saturated = result.load.busiest;
 }
 
+void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding> all, Instant end) const {
+  const GroupSpec* subject = system_.find(finding.subject);
+  if (subject == nullptr) return;
+  std::set<const GroupSpec*> path;
+  add_dependencies(*subject, path);
+  for (const GroupSpec* group : finding.total == 0 ? std::set(path) : std::set<const GroupSpec*>())
+    for (const GroupSpec* publisher : system_.publishers_to(*group))
+      if (!publisher->kind->has_operations) add_dependencies(*publisher, path);
+  for (const GroupSpec& caller : system_.groups())
+    if (finding.kind == Harm::repeated_data && caller.kind->consumer && find_reach(caller, *subject) != nullptr)
+      add_dependencies(caller, path);
+  const auto is_on_path = [&](const GroupSpec* group, const GroupSpec* target) {
+    // Callers and their brokers repeat effects. Otherwise, what a shared server does for others is beside the point.
+    if (finding.kind == Harm::repeated_data && target != nullptr && find_reach(*target, *subject) != nullptr)
+      return true;
+    return target == subject ||
+           (path.contains(group) && (target == nullptr || group == subject || path.contains(target)));
+  };
+  MechanismWatch::Question question{finding.kind, Instant::start(), end, Instant::max(), 0, is_on_path};
+  if (!strikes_.empty()) question.calm = std::min(end, std::ranges::max(strikes_, {}, &Strike::end).end) + kAftermath;
+  const Episode* main = is_scattered(finding) ? nullptr : finding.largest_episode();
+  if (finding.total > 0) question.amount = main != nullptr ? main->amount : std::llround(finding.amount);
+  if (main != nullptr) {
+    // A request is harmed while it waits. Other harms can show much later.
+    const Duration lead = finding.total == 0                      ? kAftermath * 2
+                          : finding.kind == Harm::failed_requests ? finding.longest
+                                                                  : Duration();
+    question.begin = std::max(question.begin, main->begin - finding.resolution - lead - kEpisodeGap / 5);
+    question.onset = main->begin;
+    question.follows_fault = !main->faults.empty();
+    if (question.follows_fault) question.begin = std::max(question.begin, strikes_.front().began.time);
+    if (main->amount > 0 || finding.resolution > Duration()) question.end = main->last;
+  } else if (finding.episodes.empty() && !strikes_.empty()) {
+    question.begin = strikes_.front().began.time;
+  }
+  finding.mechanism = mechanisms_.mechanism(question, end);
+  const auto explain_lag = [&](const RunFinding& lag) {
+    if (finding.mechanism.empty())
+      finding.mechanism.push_back(fmt::format("writes came faster than {} processed them", lag.subject));
+  };
+  if (finding.evidence == "projection_lag" || finding.evidence == "lag_time") explain_lag(finding);
+  for (const RunFinding& lag : all)
+    if (finding.kind == Harm::stale_reads && lag.evidence == "projection_lag" && !lag.is_minor &&
+        path.contains(system_.find(lag.subject))) {
+      explain_lag(lag);
+      finding.mechanism.push_back(harm_text(lag));
+    }
+}
+
+// Those during and just after which no finding has an episode.
+void FindingWatch::add_survived_faults(std::vector<RunFinding>& findings) const {
+  std::set<std::string> survived, harmful;
+  for (const Strike& strike : strikes_) {
+    const auto overlaps = [&](const Episode& one) {
+      return one.last >= strike.began.time && one.begin - strike.end <= kAftermath;
+    };
+    const bool has_harm = std::ranges::any_of(findings, [&](const RunFinding& one) {
+      return (is_notable(one) || one.kind == Harm::failed_requests) &&
+             (one.episodes.empty() || is_of_data(one.kind) || std::ranges::any_of(one.episodes, overlaps));
+    });
+    (has_harm || strike.end == strike.began.time ? harmful : survived).insert(label_of(strike.began));
+  }
+  for (const std::string& label : harmful) survived.erase(label);
+  if (!survived.empty() && survived.size() <= 3 && !clients_.empty())
+    findings.push_back(
+        {.kind = Harm::mechanism, .occasion = fmt::to_string(fmt::join(survived, " or ")), .is_minor = true});
+}
+
 std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std::vector<MetricFinding>& figures) {
   std::vector<RunFinding> findings = verdict_findings(result);
   for (const GroupSpec& group : system_.groups())
     if (group.kind->has_operations)
-      std::ranges::move(client_of_[index(group.nodes.front())]->finish(group.name, result.end),
+      std::ranges::move(client_of_[index(group.nodes.front())]->finish(group.name, result.end, *info_.names),
                         std::back_inserter(findings));
   for (std::size_t i = 0; i < figures.size(); ++i) add_metric_finding(figures[i], queries_[i], findings);
   // A long queue usually shows as late requests or a lag. It leads only where nothing else tells of it.
@@ -231,14 +316,21 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
           system_.find(queue.subject)->kind->server || std::ranges::any_of(findings, [&](const RunFinding& other) {
             return &other != &queue && other.kind == Harm::backlog && other.subject == queue.subject;
           });
-  for (RunFinding& finding : findings) metric_episodes_.date(finding);
+  const Instant started =
+      std::min(Instant::at(Duration::seconds(8)), strikes_.empty() ? result.end : strikes_[0].began.time);
+  for (RunFinding& finding : findings) metric_episodes_.date(finding, started);
+  std::erase_if(findings, [](const RunFinding& one) { return one.resolution > Duration() && one.amount == 0; });
   for (const auto& [group, rate] : result.load.growing)
     findings.push_back(
         {.kind = Harm::backlog, .subject = group, .evidence = "queue_growth", .amount = rate, .is_ongoing = true});
   for (RunFinding& finding : findings)
     if (finding.kind < Harm::missed_expectation) add_occasions(finding, result);
+  for (RunFinding& finding : findings)
+    if (is_notable(finding)) add_mechanism(finding, findings, result.end);
+  add_survived_faults(findings);
   std::ranges::stable_sort(findings, {}, [](const RunFinding& one) {
-    return std::tuple(one.is_minor, one.kind, is_of_requests(one.kind) ? -one.amount : 0);
+    return std::tuple(one.is_minor, one.kind,
+                      is_of_requests(one.kind) || one.kind == Harm::stale_reads ? -one.amount : 0);
   });
   return findings;
 }

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "run/mechanism_watch.h"
 #include "run/metric_episodes.h"
 #include "run/request_watch.h"
 #include "run/summary_queries.h"
@@ -24,7 +25,6 @@ class FindingWatch final : public Sink {
   // A second sink that the run must feed.
   Sink& metric_episodes() { return metric_episodes_; }
 
-  bool reads_traffic() const override { return false; }
   void on_start(const RunInfo& info) override { info_ = info; }
   void on_batch(const RecordBatch& batch) override;
   // `result` is otherwise complete, and `figures` are the answers to queries().
@@ -39,11 +39,14 @@ class FindingWatch final : public Sink {
   void follow_fault(const Record& record);
   std::string label_of(const Record& began) const;
   void add_occasions(RunFinding& finding, const RunResult& result) const;
+  void add_mechanism(RunFinding& finding, std::span<const RunFinding> all, Instant end) const;
+  void add_survived_faults(std::vector<RunFinding>& findings) const;
 
   const SystemGraph& system_;
   RunInfo info_;
   std::vector<SummaryQuery> queries_;
   MetricEpisodes metric_episodes_;
+  MechanismWatch mechanisms_;
   std::deque<RequestWatch> clients_;
   std::vector<RequestWatch*> client_of_;  // by node; nullptr if it is no client
   std::vector<Strike> strikes_;

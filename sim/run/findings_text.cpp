@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "patterns/registry.h"
 #include "run/captions.h"
@@ -22,20 +22,17 @@ std::string short_duration(Duration length) {
   return short_figure(MetricUnit::duration, static_cast<double>(length.nanoseconds()));
 }
 
-bool is_scattered(const RunFinding& finding) {
-  return finding.resolution == Duration() && finding.episodes.size() > 2 &&
-         2 * static_cast<double>(finding.largest_episode()->amount) < finding.amount;
-}
+bool is_survival(const RunFinding& finding) { return finding.kind == Harm::mechanism && finding.subject.empty(); }
 
 std::string extent_text(const RunFinding& finding) {
   const Episode* main = finding.largest_episode();
   if (main == nullptr) return finding.is_ongoing ? " when the run ends" : "";
   const bool reaches_end = finding.is_ongoing && main == &finding.episodes.back();
   if (finding.resolution > Duration())
-    return fmt::format(", {} between {} and {}",
-                       finding.episodes.size() > 1 ? "with the longest episode" : "in one episode",
-                       when_text(std::max(Instant::start(), main->begin - finding.resolution)),
-                       reaches_end ? "the end" : when_text(main->last));
+    return fmt::format(
+        fmt::runtime(finding.episodes.size() > 1 ? "; the longest episode was from {} to {}" : ", between {} and {}"),
+        when_text(std::max(Instant::start(), main->begin - finding.resolution)),
+        reaches_end ? "the end" : when_text(main->last));
   if (is_scattered(finding))
     return fmt::format(", on and off from {} to {}", when_text(finding.episodes.front().begin),
                        when_text(finding.episodes.back().last));
@@ -50,7 +47,8 @@ std::string extent_text(const RunFinding& finding) {
 std::string occasion_text(const RunFinding& finding) {
   constexpr Instant kStartUp = Instant::at(Duration::seconds(1));
   const Episode* main = finding.largest_episode();
-  if (main == nullptr) return finding.occasion.empty() ? "" : ", in a run with " + finding.occasion;
+  if (main == nullptr)
+    return finding.occasion.empty() || is_survival(finding) ? "" : ", in a run with " + finding.occasion;
   if (is_scattered(finding)) main = &finding.episodes.front();
   if (!main->occasion.empty()) return ", following " + main->occasion;
   const bool is_brief = finding.total > 0 && !finding.is_ongoing && finding.episodes.size() < 3;
@@ -63,6 +61,11 @@ std::string as_sentence(std::string text) {
 }
 
 }  // namespace
+
+bool is_scattered(const RunFinding& finding) {
+  return finding.resolution == Duration() && finding.episodes.size() > 2 &&
+         2 * static_cast<double>(finding.largest_episode()->amount) < finding.amount;
+}
 
 std::string when_text(Instant time) {
   const std::int64_t hundredths = time.nanoseconds() / 10'000'000;
@@ -77,7 +80,8 @@ std::string amount_text(const RunFinding& finding) {
 std::string label_text(const RunFinding& finding) {
   const bool is_one = finding.amount == 1;
   if (const Metric* metric = metric_of_amount(finding))
-    return caption_text(*metric, metric->form == MetricForm::histogram ? "max" : "", finding.subject, is_one);
+    return caption_text(*metric, metric->form == MetricForm::histogram ? "max" : "", finding.subject, is_one) +
+           (finding.usual > Duration() ? " after start-up" : "");
   if (finding.kind == Harm::violation) return fmt::format("violation{} of {}", is_one ? "" : "s", finding.evidence);
   if (finding.kind == Harm::missed_expectation) return "expectation missed: " + finding.evidence;
   if (finding.kind == Harm::failed_requests)
@@ -87,17 +91,22 @@ std::string label_text(const RunFinding& finding) {
 }
 
 std::string harm_text(const RunFinding& finding) {
+  if (finding.evidence == "max_queue_length")
+    return fmt::format("the queue of {} peaked at {}", finding.subject, amount_text(finding));
+  if (is_survival(finding)) return "no request failed during " + finding.occasion;
   if (finding.kind == Harm::missed_expectation)
     return fmt::format("the expectation on {} was missed: {}", finding.evidence, finding.example);
   if (const Metric* metric = metric_of_amount(finding);
       metric != nullptr && metric->unit != MetricUnit::count && metric->unit != MetricUnit::percent)
-    return fmt::format("the {} is {}", label_text(finding), amount_text(finding));
-  const std::string share = finding.total > 0 && finding.amount > 1 ? " of " + grouped_count(finding.total) : "";
+    return fmt::format("the {} {} {}", label_text(finding), finding.is_ongoing ? "is" : "was", amount_text(finding));
+  // The totals of other harms include unfinished requests, and would give the same client a second total.
+  const bool has_total = finding.kind == Harm::failed_requests && finding.total > 0 && finding.amount > 1;
+  const std::string share = has_total ? " of " + grouped_count(finding.total) : "";
   const std::string text = fmt::format("{}{} {}", amount_text(finding), share, label_text(finding));
-  return finding.usual == Duration()
-             ? text
-             : fmt::format("{} ({}{} instead of {})", text, finding.amount > 1 ? "the slowest: " : "",
-                           short_duration(finding.longest), short_duration(finding.usual));
+  if (!finding.operation.empty()) return fmt::format("{} (all of them \"{}\")", text, finding.operation);
+  return finding.usual == Duration() ? text
+                                     : fmt::format("{} ({}{} instead of {})", text, finding.amount > 1 ? "up to " : "",
+                                                   short_duration(finding.longest), short_duration(finding.usual));
 }
 
 std::string dated_text(const RunFinding& finding) { return harm_text(finding) + extent_text(finding); }
@@ -113,29 +122,59 @@ bool is_notable(const RunFinding& finding) {
   return finding.kind < Harm::missed_expectation && (!finding.is_minor || finding.kind == Harm::repeated_data);
 }
 
+bool is_absorbed(const RunFinding& finding) { return is_survival(finding) || finding.evidence == "fallback_rate"; }
+
+std::string mechanism_text(const RunFinding& finding, std::size_t length_max) {
+  std::vector<std::string> clauses = finding.mechanism;
+  const auto text = [&] { return fmt::to_string(fmt::join(clauses, "; ")); };
+  while (clauses.size() > 2 && text().size() > length_max) clauses.erase(clauses.end() - 2);
+  return text();
+}
+
 std::string summary_text(std::span<const RunFinding> findings) {
-  constexpr std::size_t kLengthMax = 190;
-  std::string summary, occasion;
-  const auto add = [&](const std::string& text, bool is_needed = false) {
-    if (text.empty() || (!is_needed && summary.size() + text.size() > kLengthMax)) return false;
-    summary += (summary.empty() ? "" : " ") + as_sentence(text);
-    return true;
+  constexpr std::size_t kLengthMax = 280;
+  const auto is_first_of_kind = [&](const RunFinding& one) {
+    return &one == &*std::ranges::find(findings, one.kind, &RunFinding::kind);
   };
-  const auto is_first_of_kind = [&](const RunFinding* one) {
-    return one == &*std::ranges::find(findings, one->kind, &RunFinding::kind);
+  auto main = std::ranges::find_if(findings, is_notable);
+  if (main == findings.end()) main = std::ranges::find(findings, Harm::missed_expectation, &RunFinding::kind);
+  if (main == findings.end()) return {};
+  const bool has_mechanism = !main->mechanism.empty();
+  // Without a date, the occasion lists every fault.
+  const bool is_vague = has_mechanism && main->episodes.empty() && main->occasion.size() > kLengthMax / 4;
+  std::string summary = is_vague ? dated_text(*main) : finding_text(*main);
+  const auto room = [&](std::size_t limit) { return limit - std::min(limit, summary.size()); };
+  const auto add = [&](const std::string& text) { summary += " " + as_sentence(text); };
+  if (has_mechanism)
+    summary += ". How: " + (main->risk.empty() ? mechanism_text(*main, room(kLengthMax)) : main->mechanism[0]);
+  summary = as_sentence(summary);
+  if (!main->risk.empty() || (!has_mechanism && !main->saturated.empty()))
+    add(suspicion_text(*main));
+  else if (!has_mechanism && main->kind <= Harm::wrong_data && !main->example.empty())
+    add("the first: " + main->example);
+  // Damage and failures are always told.
+  const auto is_needed = [&](const RunFinding& one) {
+    return is_notable(one) && one.kind <= Harm::failed_requests && is_first_of_kind(one);
   };
-  std::vector<const RunFinding*> told;
-  for (const RunFinding& finding : findings)
-    if (is_notable(finding) || (told.empty() && finding.kind == Harm::missed_expectation)) told.push_back(&finding);
-  // Each kind of harm comes before a second group with the same.
-  std::ranges::stable_partition(told, is_first_of_kind);
-  for (const RunFinding* finding : told) {
-    const bool is_known = std::exchange(occasion, finding->occasion) == finding->occasion && !occasion.empty();
-    if (!add(is_known ? dated_text(*finding) : finding_text(*finding), summary.empty()))
-      add(harm_text(*finding), finding->kind <= Harm::failed_requests && is_first_of_kind(finding));
-    if (finding != told.front()) continue;
-    if (!add(suspicion_text(*finding), true) && finding->kind <= Harm::wrong_data && !finding->example.empty())
-      add("the first: " + finding->example);
+  for (const RunFinding& one : findings) {
+    if (&one == &*main || !is_needed(one)) continue;
+    const std::string explained = harm_text(one) + ": " + mechanism_text(one, 0);
+    const bool is_apart = one.occasion != main->occasion;
+    add(is_apart && !one.mechanism.empty() && explained.size() < room(kLengthMax * 5 / 4) ? explained
+        : is_apart                                                                        ? finding_text(one)
+                                                                                          : harm_text(one));
+  }
+  for (const Episode& other : main->episodes)
+    if (!other.occasion.empty() && other.occasion != main->occasion && !is_scattered(*main) &&
+        10 * other.amount > std::llround(main->amount) && room(kLengthMax) > 0)
+      add(fmt::format("another {} followed {}", grouped_count(other.amount), other.occasion));
+  for (const RunFinding& one : findings) {
+    const bool is_news = one.is_minor ? is_absorbed(one)
+                                      : is_notable(one) && &one != &*main &&
+                                            std::ranges::count(main->mechanism, harm_text(one)) == 0 &&
+                                            (one.subject != main->subject || one.mechanism != main->mechanism);
+    const std::string text = one.is_minor || one.occasion == main->occasion ? harm_text(one) : finding_text(one);
+    if (is_news && !is_needed(one) && text.size() < room(kLengthMax)) add(text);
   }
   return summary;
 }

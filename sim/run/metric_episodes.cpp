@@ -1,6 +1,8 @@
 #include "run/metric_episodes.h"
 
 #include <algorithm>
+#include <cmath>
+#include <utility>
 
 #include "kit/system_graph.h"
 
@@ -32,10 +34,13 @@ void MetricEpisodes::poll(Instant now) {
   metrics_.on_finish(now);
   polled_ = now;
   for (std::size_t i = 0; i < queries_.size(); ++i)
-    if (metrics_.figure(i) > queries_[i].metric->harmless) extents_[i].add({now, now});
+    if (const std::optional<double> figure = metrics_.figure(i); figure > queries_[i].metric->harmless) {
+      extents_[i].add({now, now});
+      figures_[i].emplace_back(now, figure.value_or(0));
+    }
 }
 
-void MetricEpisodes::date(RunFinding& finding) const {
+void MetricEpisodes::date(RunFinding& finding, Instant started) const {
   for (std::size_t i = 0; i < queries_.size(); ++i) {
     const MetricQuery& query = queries_[i];
     if (query.metric->name != finding.evidence || query.system->group_of(query.nodes.front())->name != finding.subject)
@@ -43,6 +48,15 @@ void MetricEpisodes::date(RunFinding& finding) const {
     finding.episodes = extents_[i].episodes;
     finding.resolution = step_;
     finding.is_ongoing = !finding.episodes.empty() && finding.episodes.back().last == polled_;
+    if (finding.kind != Harm::backlog || query.metric->unit != MetricUnit::duration ||
+        std::erase_if(finding.episodes, [&](const Episode& one) { return one.last < started; }) == 0)
+      continue;
+    double early = 0, later = 0;
+    for (const auto& [time, figure] : figures_.at(i)) {
+      double& peak = finding.episode_at(time) != nullptr ? later : early;
+      peak = std::max(peak, figure);
+    }
+    if (early > later) finding.usual = Duration::nanoseconds(std::llround(std::exchange(finding.amount, later)));
   }
 }
 

@@ -1,6 +1,7 @@
 // Finds when metrics exceed their harmless value, by measuring each hundredth of the run separately.
 #pragma once
 
+#include <map>
 #include <vector>
 
 #include "run/metrics.h"
@@ -19,7 +20,8 @@ class MetricEpisodes final : public Sink {
   void on_finish(Instant end) override;
 
   // Gives the finding its episodes, if its metric and group are those of a query.
-  void date(RunFinding& finding) const;
+  // Consumers lag until their group has formed, so a lag that is over before `started` does not count.
+  void date(RunFinding& finding, Instant started) const;
 
  private:
   void poll(Instant now);
@@ -27,6 +29,7 @@ class MetricEpisodes final : public Sink {
   std::vector<MetricQuery> queries_;
   Metrics metrics_;
   Duration step_;
+  std::map<std::size_t, std::vector<std::pair<Instant, double>>> figures_;  // by query: the harmful polls
   Instant polled_;
   std::vector<RunFinding> extents_;  // by query
 };

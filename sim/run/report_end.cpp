@@ -168,8 +168,9 @@ std::string fingerprint_line(std::span<const RunResult> results, const Page& pag
                      hanging(fmt::format("{}  ({})", prints, run), 13, {page.width, true}));
 }
 
-std::string finding_with_evidence(const RunFinding& finding) {
+std::string finding_with_evidence(const RunFinding& finding, bool tells_mechanism) {
   std::string text = finding_text(finding);
+  if (tells_mechanism && !finding.mechanism.empty()) text += ": " + mechanism_text(finding, 0);
   if (const std::string suspicion = suspicion_text(finding); !suspicion.empty())
     text += fmt::format("; {}{}", suspicion, finding.setting.empty() ? "" : " (" + finding.setting + ")");
   if (!is_of_data(finding.kind) && finding.kind != Harm::violation) return text;
@@ -201,7 +202,7 @@ std::string findings_block(std::span<const RunResult> results, bool lists_all, c
     for (std::size_t place = 0; place < result.findings.size(); ++place) {
       const RunFinding& finding = result.findings[place];
       if (finding.kind == Harm::missed_expectation || !(lists_all || is_notable(finding))) continue;
-      const std::string text = finding_with_evidence(finding);
+      const std::string text = finding_with_evidence(finding, results.size() == 1);
       auto row = std::ranges::find(rows, text, &Row::text);
       if (row == rows.end()) row = rows.insert(row, Row{place, text});
       row->variants.push_back(result.variant);

@@ -28,7 +28,7 @@ void RequestWatch::follow(const Record& record) {
   } else if (ends_operation(record.kind)) {
     end(record);
   } else if (record.kind == RecordKind::fault_began) {
-    start_up_end_ = std::min(start_up_end_, record.time);
+    first_fault_ = std::min(first_fault_, record.time);
     has_met_fault_ = has_met_fault_ || successes_ >= kBaselineMin;
   } else if (record.kind == RecordKind::crashed) {
     for (std::size_t i = open_.size(); i-- > 0;)
@@ -63,6 +63,8 @@ void RequestWatch::end(const Record& ended) {
   ++failed_.total;
   count_overdue(request, ended.time, has_failed);
   if (has_failed) {
+    const NameId operation = request.invoked.name;
+    failed_operation_ = failed_.amount == 0 || failed_operation_ == operation ? operation : kNoName;
     // However rare the requests are, only a success ends an episode.
     failed_.add({has_last_failed_ ? failed_.episodes.back().last : ended.time, ended.time, 1}, ended.id);
     failed_.longest = std::max(failed_.longest, ended.time - request.invoked.time);
@@ -73,6 +75,9 @@ void RequestWatch::end(const Record& ended) {
 }
 
 void RequestWatch::count_overdue(const Request& request, Instant now, bool has_failed) {
+  if (request.due == Instant::max() && !has_failed &&
+      now - request.invoked.time > kEpisodeGap * (now > first_fault_ ? 1 : 5))
+    early_.emplace_back(request, now);
   if (now <= request.due) return;
   overdue_.add({request.due, now, 1}, request.invoked.id);
   if (!has_failed) ++late_;
@@ -105,7 +110,7 @@ std::int64_t RequestWatch::overdue_at(Instant time) const {
   return std::ranges::count_if(open_, [&](const Request& request) { return request.due < time; });
 }
 
-std::vector<RunFinding> RequestWatch::finish(const std::string& group, Instant end) {
+std::vector<RunFinding> RequestWatch::finish(const std::string& group, Instant end, const NameTable& names) {
   constexpr double kNoticeable = 0.01, kWidespread = 0.05;
   constexpr Duration kStallMin = Duration::milliseconds(250);
   // An operation that hardly ever succeeds has no usual latency.
@@ -114,13 +119,27 @@ std::vector<RunFinding> RequestWatch::finish(const std::string& group, Instant e
       request.due = request.invoked.time + kEpisodeGap;
   for (const Request& request : open_) count_overdue(request, end, false);
 
+  // Only now is it known whether the first requests took long.
+  std::vector<Episode> episodes = std::exchange(overdue_.episodes, {});
+  for (auto& [request, ended] : early_) {
+    request.due = request.invoked.time + kEpisodeGap;
+    if (request.baseline->count > 0 &&
+        (ended - request.invoked.time) / kOverdueFactor > request.baseline->percentile(50))
+      count_overdue(request, ended, false);
+  }
+  std::ranges::move(std::exchange(overdue_.episodes, {}), std::back_inserter(episodes));
+  std::ranges::stable_sort(episodes, {}, &Episode::last);
+  overdue_.amount = 0;
+  for (const Episode& episode : episodes) overdue_.add(episode, overdue_.record);
+
   const auto total = static_cast<double>(overdue_.total);
   const bool has_stall = overdue_.longest >= kStallMin && overdue_.longest / (5 * kOverdueFactor) >= overdue_.usual;
   overdue_.is_minor = late_ <= failed_.amount || (late_ < kNoticeable * total && !has_stall);
   slow_.is_minor = slow_.amount < kWidespread * total || 4 * overdue_.amount > slow_.amount;
   // A few requests usually suffer before the first leader is elected.
   for (RunFinding* finding : {&failed_, &overdue_})
-    if (finding->amount > 0 && finding->amount < kWidespread * total && finding->episodes.back().last < start_up_end_)
+    if (finding->amount > 0 && finding->amount < kWidespread * total &&
+        finding->episodes.back().last < std::min(first_fault_, Instant::at(kEpisodeGap)))
       finding->is_minor = true;
   // A latency shows a long stall only when it is over.
   if (has_stall && overdue_.longest > kEpisodeGap) overdue_.series = failed_.series;
@@ -129,6 +148,8 @@ std::vector<RunFinding> RequestWatch::finish(const std::string& group, Instant e
     if (const Episode* last = finding->episode_at(end))
       finding->is_ongoing = end - last->last < (last->last - last->begin) / 20;
   failed_.is_ongoing = failed_.is_ongoing || has_last_failed_;
+  if (failed_operation_ != kNoName && baselines_.size() > 1 && failed_.amount > 1)
+    failed_.operation = names.text(failed_operation_);
 
   std::vector<RunFinding> findings{failed_, overdue_, slow_};
   std::erase_if(findings, [](const RunFinding& finding) { return finding.amount == 0; });

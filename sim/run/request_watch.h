@@ -22,7 +22,7 @@ class RequestWatch {
   // Of the open requests. The time is not before that of the last Record.
   std::int64_t overdue_at(Instant time) const;
   // Once, at the end of the run.
-  std::vector<RunFinding> finish(const std::string& group, Instant end);
+  std::vector<RunFinding> finish(const std::string& group, Instant end, const NameTable& names);
 
  private:
   // An even sample of bounded size.
@@ -47,13 +47,15 @@ class RequestWatch {
 
   std::map<NameId, Baseline> baselines_;  // by operation
   std::vector<Request> open_;
-  FlatTable<std::size_t> positions_;  // in open_, by operation_key
-  Instant start_up_end_ = Instant::start() + kEpisodeGap;
+  std::vector<std::pair<Request, Instant>> early_;  // successes without a baseline that outlasted the start-up; ends
+  FlatTable<std::size_t> positions_;                // in open_, by operation_key
+  Instant first_fault_ = Instant::max();
   bool has_met_fault_ = false, has_last_failed_ = false;
   RunFinding failed_{.kind = Harm::failed_requests, .evidence = "success_rate", .series = "success_rate"};
   RunFinding overdue_{.kind = Harm::overdue_requests, .evidence = "latency", .series = "latency"};
   RunFinding slow_{.kind = Harm::high_latency, .evidence = "latency", .series = "latency"};
-  double late_ = 0;  // overdue requests that have not failed
+  NameId failed_operation_ = kNoName;  // of all failures so far, if they have the same
+  double late_ = 0;                    // overdue requests that have not failed
   std::int64_t successes_ = 0;
   Episode block_;  // the slow ones of the latest successes
   Duration block_longest_;

@@ -54,6 +54,8 @@ nlohmann::ordered_json run_finding_json(const RunFinding& finding) {
                               {"usual_ns", finding.usual.nanoseconds()}};
   for (const auto& [key, text] : kFindingTexts) json[key] = finding.*text;
   for (const auto& [key, flag] : kFindingFlags) json[key] = finding.*flag;
+  json["operation"] = finding.operation;
+  json["mechanism"] = finding.mechanism;
   json["episodes"] = nlohmann::ordered_json::array();
   for (const Episode& episode : finding.episodes)
     json["episodes"].push_back({{"begin_ns", episode.begin.nanoseconds()},
@@ -72,14 +74,17 @@ RunFinding run_finding_from(const nlohmann::ordered_json& json) {
       .resolution = Duration::nanoseconds(json.at("resolution_ns")),
       .record = RecordId{json.at("record").get<std::uint64_t>()},
       .longest = Duration::nanoseconds(json.at("longest_ns")),
-      .usual = Duration::nanoseconds(json.at("usual_ns"))};
+      .usual = Duration::nanoseconds(json.at("usual_ns")),
+      .operation = json.value("operation", ""),
+      .mechanism = json.value("mechanism", std::vector<std::string>())};
   for (const auto& [key, text] : kFindingTexts) finding.*text = json.at(key);
   for (const auto& [key, flag] : kFindingFlags) finding.*flag = json.at(key);
   for (const nlohmann::ordered_json& one : json.at("episodes"))
     finding.episodes.push_back({Instant::nanoseconds(one.at("begin_ns")), Instant::nanoseconds(one.at("last_ns")),
                                 one.at("amount"), one.at("faults").get<std::vector<std::string>>(),
                                 one.at("occasion")});
-  const bool has_metric = finding.kind != Harm::violation && finding.kind != Harm::missed_expectation;
+  const bool has_metric =
+      finding.kind != Harm::violation && finding.kind != Harm::missed_expectation && !is_absorbed(finding);
   if (finding.kind >= Harm::none || (has_metric && find_metric(finding.evidence) == nullptr) ||
       (!finding.series.empty() && find_metric(finding.series) == nullptr))
     throw std::invalid_argument("a finding has an unknown kind or metric");

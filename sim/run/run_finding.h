@@ -38,11 +38,13 @@ struct RunFinding {
   std::string series = {};             // the metric that shows it over time; may be empty
   Duration longest = {}, usual = {};   // of slow requests
   std::string example = {};            // the first case, or the expectation's figure
+  std::string operation = {};          // of failed requests, if all have the same and the client has others
 
   // Possible causes, which only `orrery explain` tests.
   std::string occasion = {};                         // of the largest episode, or else the faults that can bear on it
   std::string saturated = {};                        // a group
   std::string blamed = {}, setting = {}, risk = {};  // "db", "commit: asynchronous", "acknowledges before replicating"
+  std::vector<std::string> mechanism = {};  // clauses: what was unusual on its path meanwhile, from origin to recovery
 
   bool is_minor = false;     // too small or too usual to lead the result
   bool is_expected = false;  // the scenario's expectations or settings allow it

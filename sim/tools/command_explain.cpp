@@ -19,6 +19,7 @@ std::string explanation_text(const explain::Report& report, const RunOptions& ru
   const Paint paint(wants_color(run.color));
   std::string text = report.variant.empty() ? "" : fmt::format("Variant {}\n\n", report.variant);
   for (const explain::Explained& found : report.findings) {
+    if (found.follows) continue;
     text += paint.bold(hanging(found.text, 0, wrapping)) + "\n";
     for (const explain::Line& line : found.lines) {
       text += fmt::format("  {:9}{}\n", explain::kLineLabels[static_cast<std::size_t>(line.type)],
@@ -27,6 +28,9 @@ std::string explanation_text(const explain::Report& report, const RunOptions& ru
         text += fmt::format("    {:7}{}\n", "but", hanging(harm, kIndent, wrapping));
       if (!line.option.empty()) text += fmt::format("{:{}}{}\n", "", kIndent, paint.faint(line.option));
     }
+    for (const explain::Explained& other : report.findings)
+      if (other.follows && &report.findings[*other.follows] == &found)
+        text += fmt::format("  {:9}{}\n", "also", hanging(other.text, kIndent, wrapping));
     text += "\n";
   }
   text += hanging(report.summary + (report.is_cut_short ? " Raise the limit with --runs." : ""), 0, wrapping) + "\n";

@@ -1,2 +1,3 @@
 orrery_tests(explain SOURCES declarations_test.cpp LINKS orrery_explain)
 orrery_python_test("explain: command" command_test.py)
+orrery_python_test("explain: mechanisms" mechanism_test.py)

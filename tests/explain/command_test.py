@@ -84,7 +84,7 @@ class Explain(ProgramTest):
         scenario = with_faults("{ at: 1s, crash: idle }")
         overloaded = self.explain(scenario, "--set", "system.api.service_time=70ms")["findings"][0]
         self.assertEqual(lines(overloaded, "cause")[0]["option"], "--set system.user.arrivals.rate=20/s")
-        self.assertIn("the utilisation of api", lines(overloaded, "how")[0]["text"])
+        self.assertIn("the utilisation of api", lines(overloaded, "how")[-1]["text"])
         self.assertEqual(lines(overloaded, "helps")[0]["option"], "--set system.api.workers=4")
         broken = self.explain(scenario, "--set", "system.api.error_rate=100%")["findings"][0]
         self.assertIn("without any fault", lines(broken, "cause")[0]["text"])
@@ -146,7 +146,17 @@ class Explain(ProgramTest):
         scenario = Path(__file__).with_name("killed-master.yaml").read_text()
         finding = self.explain(scenario, "--set", "run_for=16s")["findings"][0]
         self.assertIn("--set system.redis.cluster-node-timeout=1s", [one["option"] for one in lines(finding, "helps")])
-        self.assertIn("redis-2 is promoted", " ".join(one["text"] for one in lines(finding, "how")))
+        self.assertIn("redis-2 replaced redis-1", " ".join(one["text"] for one in lines(finding, "how")))
+
+    def test_findings_with_the_same_cause_share_a_block(self):
+        scenario = with_faults(FIRST) + "expect: [{ metric: success_rate, at_least: 99% }]"
+        text = self.orrery("explain", self.write("scenario.yaml", scenario), "--causes-only").stdout
+        self.assertEqual(re.findall(r"(?m)^  (\w+)", text), ["cause", "also"])
+
+    def test_a_mean_latency_says_that_it_omits_failures(self):
+        scenario = with_faults("{ during: 1s..3s, slow: api, factor: 8 }")
+        finding = self.explain(scenario, "--set", "system.api.service_time=10ms", "--runs", "6")["findings"][0]
+        self.assertIn("successful requests took", lines(finding, "how")[-1]["text"])
 
     def test_bad_input(self):
         file = self.write("scenario.yaml", SYSTEM)

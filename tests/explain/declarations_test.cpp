@@ -1,8 +1,12 @@
 // A mistake in what a setting declares would only make a remedy or a phrase disappear silently.
+#include <algorithm>
+#include <set>
+
 #include <catch2/catch.hpp>
 
 #include "explain/explain.h"
 #include "patterns/registry.h"
+#include "run/phrase_text.h"
 #include "services/calls/policies.h"
 #include "text/words.h"
 
@@ -54,6 +58,22 @@ TEST_CASE("the safer sections of call policies are valid") {
       LoadOptions options;
       options.overrides.emplace_back("system.user.calls.api." + std::string(policy.path), value);
       CHECK(load_scenario_text(kFailingSystem, options).has_value());
+    }
+}
+
+TEST_CASE("clues name distinct events and known gaps") {
+  const auto gaps = parts_between("node nodes peer peers group target a b time when duration", " ");
+  std::set<NameId> events;
+  for (const Pattern* pattern : patterns())
+    for (const Clue& clue : pattern->clues) {
+      INFO(clue.told);
+      CHECK(events.insert(clue.event.id()).second);
+      fill_phrase(clue.told, [&](std::string_view gap) {
+        const auto declares = [&](const NodeKind& kind) { return kind.parameters->find(gap.substr(1)) != nullptr; };
+        CHECK(
+            (gap.starts_with('=') ? std::ranges::any_of(node_kinds(), declares) : std::ranges::count(gaps, gap) == 1));
+        return "0";
+      });
     }
 }
 

@@ -62,7 +62,7 @@ class HeadlinesTest(ProgramTest):
     def test_a_failed_run_ends_red_with_its_harm_duration_and_occasion(self):
         middle, end = self.watch("checkout", 15000, END)
         self.assertIn("ide effects repeated by psp", middle["headline"])
-        self.assertRegex(end["headline"], r"^50 side effects repeated by psp from .* following the slowdown of psp: .*"
+        self.assertRegex(end["headline"], r"^50 side effects repeated by psp from .* following the slowdown of psp\. .*"
                                           r"\d+ of [\d,]+ requests from web failed")
         self.assertTrue(all(figure["red"] for figure in end["figures"]))
 
@@ -85,7 +85,7 @@ class HeadlinesTest(ProgramTest):
         early, cut_off, healed, end = self.watch("regions", 2600, 14000, 29000, END)
         self.assertNotIn("still succeed", early["headline"])
         self.assertEqual(cut_off["value"], "0%")
-        self.assertIn("eu-users", cut_off["caption"])
+        self.assertRegex(cut_off["caption"], "eu-users[^%]*$")
         self.assertEqual((healed["figures"][1]["name"], healed["figures"][1]["value"]), ("at worst", "0%"))
         self.assertRegex(end["headline"], "eu-users failed.*following the partition")
         self.assertRegex(str(self.result["findings"]), "us-users failed[^']*start-up")
@@ -97,7 +97,7 @@ class HeadlinesTest(ProgramTest):
     def test_missed_jobs_lead_although_every_request_succeeds(self):
         frozen, end = self.watch("frozen-scheduler", 15000, END)
         self.assertNotIn("succeed", frozen["headline"])
-        self.assertRegex(end["headline"], r"^18 job runs missed by biller.* 10 s to 17.6 s\), following the pause")
+        self.assertRegex(end["headline"], r"^18 job runs missed by biller; the longest episode .* 17.6 s, following the")
 
     def test_a_long_run_says_which_findings_it_omits(self):
         file = self.write("long.yaml", """{ orrery: 1, title: Long, run_for: 901s, system: { db: { kind: database },
@@ -129,6 +129,7 @@ class HeadlinesTest(ProgramTest):
                     self.checked["counts of damage"] += 1
 
     def check_figure(self, figure, time, requests):
+        self.assertNotIn("% are overdue", figure["caption"])  # only open requests are counted
         if figure["green"]:
             self.checked["green figures"] += 1
             self.assertFalse([one for one in requests if not one.is_ok and time - SECOND < one.ended <= time])

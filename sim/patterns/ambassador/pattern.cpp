@@ -5,8 +5,10 @@
 #include "kit/pattern.h"
 #include "patterns/ambassador/access_log_totals.h"
 #include "patterns/ambassador/ambassador.h"
+#include "patterns/ambassador/ambassador_events.h"
 #include "patterns/ambassador/authorized_callers.h"
 #include "patterns/ambassador/concurrent_retries.h"
+#include "patterns/ambassador/connection_events.h"
 #include "patterns/ambassador/eligible_endpoints.h"
 #include "patterns/ambassador/endpoint_metrics.h"
 #include "patterns/ambassador/endpoint_orders.h"
@@ -139,6 +141,16 @@ constexpr FaultVerb kOrders[] = {
               .example = "ambassador",
               .offers = &kRotateCertificateOffers}};
 
+std::vector<Clue> ambassador_clues() {
+  using namespace harms;
+  return {{ambassador::kConnectFailed, Clue::origin, kStalls,
+           "[{group} could not connect to {target}, because {b|||its own|the server's} certificate had expired]"},
+          {ambassador::kRequestDenied, Clue::origin, kFailures,
+           "{group} denied {target} for lack of {b|mutual TLS|authorization}"},
+          {ambassador::kCheckFailed, Clue::recovery, kRequests,
+           "{node} marked {peer} unhealthy {when}[ ({=health_check.interval})]"}};
+}
+
 }  // namespace
 
 const Pattern& ambassador_pattern() {
@@ -159,7 +171,8 @@ const Pattern& ambassador_pattern() {
                       .first = "ambassador/first-retry"},
       .kinds = kinds(),
       .metrics = {&proxy_metrics, &moved_keys_metrics, &endpoint_metrics},
-      .orders = kOrders};
+      .orders = kOrders,
+      .clues = ambassador_clues()};
   return pattern;
 }
 

@@ -186,6 +186,13 @@ std::span<const FaultVerb> admin_commands() {
   return all;
 }
 
+std::vector<Clue> cqrs_clues() {
+  using namespace harms;
+  return {{cqrs::kNotShown, Clue::origin, kLoss | kStale | kBacklog, "{nodes} failed to apply changes"},
+          {cqrs::kResumed, Clue::origin, kRepeats | kLoss, "{node} resumed from its last checkpoint"},
+          {cqrs::kTooOld, Clue::failure, kRequests, "{nodes} did not yet have the versions that readers required"}};
+}
+
 }  // namespace
 
 const Pattern& cqrs_pattern() {
@@ -207,7 +214,8 @@ const Pattern& cqrs_pattern() {
       .kinds = kinds(),
       .metrics = {&projection_metrics, &view_metrics, &relay_metrics, &backlog_metrics, &database::replication_metrics,
                   &database::database_metrics},
-      .orders = admin_commands()};
+      .orders = admin_commands(),
+      .clues = cqrs_clues()};
   return pattern;
 }
 

@@ -7,6 +7,7 @@
 #include "patterns/event_sourcing/conserved_money.h"
 #include "patterns/event_sourcing/effects_once.h"
 #include "patterns/event_sourcing/event_handler.h"
+#include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/event_store.h"
 #include "patterns/event_sourcing/invalid_states.h"
 #include "patterns/event_sourcing/store_checkers.h"
@@ -219,6 +220,16 @@ constexpr FaultVerb kOrders[] = {
               .example = "ledger",
               .offers = &kBuryStreamOffers}};
 
+std::vector<Clue> event_sourcing_clues() {
+  using namespace harms;
+  return {{event_sourcing::kHandlerBlocked, Clue::origin, kBacklog, "{node} stopped at an event that kept failing"},
+          {event_sourcing::kSubscriptionBegan, Clue::origin, kRepeats,
+           "{group} resumed delivery to {target} from its last checkpoint", has_amount},
+          {event_sourcing::kAppendConflicted, Clue::failure, kFailures, "appends to {group} met version conflicts"},
+          {event_sourcing::kEventRetried, Clue::reaction, kRepeats | kBacklog,
+           "unacknowledged events were redelivered to {target}"}};
+}
+
 }  // namespace
 
 const Pattern& event_sourcing_pattern() {
@@ -242,7 +253,8 @@ const Pattern& event_sourcing_pattern() {
       .orders = kOrders,
       .make_narrator = [](const RunInfo& info) -> std::unique_ptr<PatternNarrator> {
         return std::make_unique<InvalidStates>(info);
-      }};
+      },
+      .clues = event_sourcing_clues()};
   return pattern;
 }
 

@@ -27,6 +27,7 @@
 #include "patterns/leader_election/raft_events.h"
 #include "patterns/leader_election/state_machine_safety.h"
 #include "services/data/machines.h"
+#include "services/election/candidate_events.h"
 #include "services/events/feed_source.h"
 #include "services/protocol/health_probe.h"
 
@@ -179,6 +180,19 @@ constexpr FaultVerb kOrders[] = {
               .offers = &kLeaveOffers},
     config::kPublishConfigVerb};
 
+std::vector<Clue> leader_election_clues() {
+  using namespace harms;
+  return {{raft::kQuorumLost, Clue::origin, kStalls, "the leader {node} lost its quorum at {time}"},
+          {raft::kCampaignTimedOut, Clue::origin, kStalls, "an election in {group} found no majority"},
+          {election::kLeaseEnded, Clue::failure, kStalls | kWrong,
+           "[{peer} held its lease until it {b||expired} at {time}]"},
+          {election::kLeadershipLost, Clue::failure, kStalls,
+           "[{node} {b|could not renew its lease|outlived its lease|was fenced off}]"},
+          {election::kLeadershipAcquired, Clue::recovery, kStalls,
+           "{node} acquired the lease {when}[ ({=election.lease_duration})]"},
+          {election::kBecameLeader, Clue::recovery, kStalls, "{node} was elected leader {when}"}};
+}
+
 }  // namespace
 
 const Pattern& leader_election_pattern() {
@@ -205,7 +219,8 @@ const Pattern& leader_election_pattern() {
       .make_checkers = coordination_client_checkers,
       .make_narrator = [](const RunInfo& info) -> std::unique_ptr<PatternNarrator> {
         return std::make_unique<LostCandidacy>(info);
-      }};
+      },
+      .clues = leader_election_clues()};
   return pattern;
 }
 

@@ -16,9 +16,11 @@
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/cluster_machine.h"
+#include "patterns/publish_subscribe/kafka/consumer_names.h"
 #include "patterns/publish_subscribe/kafka/kafka_reader.h"
 #include "patterns/publish_subscribe/kafka/producer_writer.h"
 #include "patterns/publish_subscribe/kinds.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
 #include "patterns/publish_subscribe/publisher.h"
 #include "patterns/publish_subscribe/subscription_metrics.h"
 #include "services/protocol/health_probe.h"
@@ -239,6 +241,31 @@ constexpr FaultVerb kOrders[] = {
               .example = "broker",
               .offers = &kElectLeadersOffers}};
 
+std::vector<Clue> publish_subscribe_clues() {
+  using namespace harms;
+  return {{kPositionDeleted, Clue::origin, kLoss, "retention deleted messages before {group} read them"},
+          {pubsub::kExpired, Clue::origin, kLoss, "messages expired at {group} before they were acknowledged"},
+          {kNotQueued, Clue::origin, kLoss, "{group} dropped messages because its queue for {peer} was full"},
+          {kLogCut, Clue::origin, kLoss, "{node} truncated its log to match a new leader"},
+          {kAlarmBegan, Clue::origin, kRequests, "a memory alarm at {node} blocked publishers"},
+          {kConsumerBlocked, Clue::origin, harms::kBacklog, "{node} stopped at a message that kept failing"},
+          {kStayedTooLong, Clue::origin, harms::kBacklog | kRepeats,
+           "{node} exceeded max_poll_interval and left its group"},
+          {kCommitRefused, Clue::origin, kRepeats, "{group} rejected an offset commit of {target} after a rebalance"},
+          {kMemberEvicted, Clue::origin, harms::kBacklog | kRepeats,
+           "[{peer} stayed in its group until its session timed out at {time}]"},
+          {kTakenBack, Clue::origin, harms::kBacklog | kRepeats,
+           "messages held by {peers} were requeued when their leases ended",
+           [](const Record& requeued) { return requeued.b == 1; }},
+          {kCoordinates, Clue::origin, harms::kBacklog, "{node} took over as group coordinator at {time}",
+           [](const Record& moved) { return moved.a > 1; }},
+          {kConnectionLost, Clue::origin, kStalls | kLoss | kRepeats, "{group} lost its connection to {peers}"},
+          {kPartitionGivenUp, Clue::reaction, harms::kBacklog, "{nodes} gave up partitions during a rebalance"},
+          {kDeadLettered, Clue::reaction, harms::kBacklog | kLoss, "{group} gave up on messages after {b} attempt{s}"},
+          {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}"},
+          {kPartitionLed, Clue::recovery, kStalls, "{node} took over as a partition's leader {when}"}};
+}
+
 }  // namespace
 
 const Pattern& publish_subscribe_pattern() {
@@ -260,7 +287,8 @@ const Pattern& publish_subscribe_pattern() {
                       .first = "publish-subscribe/first-fan-out"},
       .kinds = kinds(),
       .metrics = {&subscription_metrics},
-      .orders = kOrders};
+      .orders = kOrders,
+      .clues = publish_subscribe_clues()};
   return pattern;
 }
 

@@ -5,6 +5,7 @@
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "patterns/sharding/directory.h"
+#include "patterns/sharding/leaderless/quorum_events.h"
 #include "patterns/sharding/redis/redis_messages.h"
 #include "patterns/sharding/replica_shard.h"
 #include "patterns/sharding/router.h"
@@ -272,6 +273,21 @@ constexpr FaultVerb kOrders[] = {
         .example = "shard-4",
         .offers = &kSplitRangeOffers}};
 
+std::vector<Clue> sharding_clues() {
+  using namespace harms;
+  return {
+      {quorum::kWriteShadowed, Clue::origin, kLoss, "older writes with timestamps in the future won over newer ones"},
+      {kWritesLost, Clue::origin, kLoss, "{node} discarded writes that the new master never received", has_amount},
+      {quorum::kUnavailable, Clue::origin, kFailures, "{group} reached too few replicas for the consistency level"},
+      {quorum::kHintStored, Clue::origin, kRequests | harms::kStale,
+       "coordinators of {group} could not reach some replicas in time"},
+      {kKeyHot, Clue::origin, kRequests, "{node} had a hot key"},
+      {kLargeKeyMoves, Clue::origin, kRequests, "{node} blocked while it migrated a key of {a} MB"},
+      {sharding::kPaused, Clue::reaction, kDelays, "{group} paused key ranges to migrate them"},
+      {sharding::kPromoted, Clue::recovery, kStalls | kLoss,
+       "{node} replaced {peer} as master {when}[ ({=node_timeout})]"}};
+}
+
 }  // namespace
 
 const Pattern& sharding_pattern() {
@@ -290,7 +306,8 @@ const Pattern& sharding_pattern() {
                       .first = "sharding/first-rebalance"},
       .kinds = kinds(),
       .metrics = {&sharding_metrics, &router_metrics, &move_metrics},
-      .orders = kOrders};
+      .orders = kOrders,
+      .clues = sharding_clues()};
   return pattern;
 }
 

@@ -184,6 +184,12 @@ constexpr FaultVerb kOrders[] = {
               .example = "migration",
               .offers = &kReleaseRouteOffers}};
 
+std::vector<Clue> strangler_fig_clues() {
+  using namespace harms;
+  return {{kHalfWritten, Clue::origin, kLoss, "dual writes of {group} reached only one of the two systems"},
+          {kRolledBack, Clue::recovery, kRequests | harms::kWrong, "{group} rolled {target} back {when}"}};
+}
+
 }  // namespace
 
 const Pattern& strangler_fig_pattern() {
@@ -204,7 +210,8 @@ const Pattern& strangler_fig_pattern() {
                       .first = "strangler-fig/first-migration"},
       .kinds = kinds(),
       .metrics = {&facade_metrics, &reconciler_metrics, &migration_metrics},
-      .orders = kOrders};
+      .orders = kOrders,
+      .clues = strangler_fig_clues()};
   return pattern;
 }
 

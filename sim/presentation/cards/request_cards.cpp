@@ -280,7 +280,7 @@ void fill_empty_cards(const CardInput& input, Content& content) {
       };
       if (is_empty && load.incoming.arrived > 0)
         add(input.activity.is_sparse ? phrase::count(load.incoming.calls(), "recent request")
-                                     : "receives " + phrase::rate(input.activity.rate(load.incoming.calls())));
+                                     : "receives " + phrase::rate(input.activity.rate(load.incoming.arrived)));
       else if (is_empty && (load.workers > 0 || are_clients(group)) && load.busy == 0 && input.activity.weight == 1 &&
                client_activity(input, nodes).requests == 0 &&
                std::ranges::any_of(nodes, [&](NodeId node) { return input.runs(node); }))

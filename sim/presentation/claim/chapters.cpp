@@ -24,13 +24,6 @@ std::string victims_name(const run_file::RunFile& file, const std::set<NodeId>& 
   return hit.size() == 1 ? nodes[index(*hit.begin())].name : fmt::format("{} nodes", hit.size());
 }
 
-bool loses_disk(const run_file::RunFile& file, const gui::FaultSpan& span) {
-  constexpr std::size_t kRestartsRead = 8;
-  for (const run_file::Event& restart : file.events_of(RecordKind::restarted, kNoName, span.began, kRestartsRead))
-    if (std::ranges::count(span.hit, restart.record.node) > 0) return restart.record.a == 0;
-  return false;
-}
-
 std::vector<Chapter> fault_chapters(const run_file::RunFile& file, const gui::Marks& marks) {
   const std::vector<FaultBar> bars = fault_bars(file, marks, Instant::max());
   if (bars.empty()) return {};
@@ -92,17 +85,18 @@ std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks
     FaultBar& bar = bars.back();
     const FaultVerb* verb = find_fault_verb(file.name(span.verb));
     bar.is_command = verb == nullptr || is_admin_command(*verb);
-    std::string told(verb != nullptr ? verb->told : "");
+    std::string told(verb != nullptr ? verb->told.text() : "");
     bar.noun = told.empty() ? std::string(file.name(span.verb)) : noun_of(*verb);
     if (told.empty()) {
       std::ranges::replace(bar.noun, '-', ' ');
       told = bar.noun + ":";
     }
-    if (verb != nullptr && verb->options->find("disk") != nullptr && loses_disk(file, span))
-      told = (bar.noun = "disk loss") + " of";
+    if (span.option("disk") == "lose") told = (bar.noun = "disk loss") + " of";
+    const bool is_zone = !span.hitZone.empty() && hit.size() == span.hit.size();
     // The endpoint is not the node that gets the command.
-    bar.label =
-        hit.empty() || bar.noun.ends_with("endpoint") ? bar.noun : fmt::format("{} {}", told, victims_name(file, hit));
+    bar.label = hit.empty() || bar.noun.ends_with("endpoint")
+                    ? bar.noun
+                    : fmt::format("{} {}", told, is_zone ? span.hitZone : victims_name(file, hit));
   }
   return bars;
 }

@@ -388,8 +388,8 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
   const double failed = claim.left_out[position], overdue = claim.overdue[position];
   if (failed >= kNotable)
     reading.caption += fmt::format(", but {} fail", short_figure(MetricUnit::percent, failed));
-  else if (overdue >= kNotable || value != claim.values[position])
-    reading.caption += fmt::format(", {} are overdue", short_figure(MetricUnit::percent, overdue));
+  else if ((overdue >= kNotable && *value > 0) || value != claim.values[position])
+    reading.caption += value != claim.values[position] ? ", counting those still overdue" : ", some are overdue";
   reading.caption += period;
   if (reading.ink == picture::Ink::good && claim.is_troubled(time)) reading.ink = picture::Ink::serving;
   if (failed >= kNotable || (overdue >= kNotable && claim.is_found) || (claim.has_failed && time >= claim.end))

@@ -149,7 +149,8 @@ std::vector<Figure> figures_of(std::span<const Claim> claims, Instant time, doub
   if (are_peers)
     for (const Reading& harm : harm_readings(own, time)) {
       const std::string name = picture::clauses_within(harm.caption, kCaptionWidthMax, font);
-      if (!add({name.empty() ? harm.caption : name, harm})) break;
+      // The closing headline needs the room of a third figure.
+      if (figures.size() == 2 || !add({name.empty() ? harm.caption : name, harm})) break;
     }
   if (figures.size() > 1) figures.front().reading.caption = figures.front().name;
   if (!figures.empty()) return figures;

@@ -1,11 +1,12 @@
 // Shows a run's findings on the cards and in the headline. Their amounts are those of the whole run, so they appear
 // only at its end.
 #include <algorithm>
-#include <functional>
+#include <ranges>
 
 #include <fmt/format.h>
 
 #include "presentation/cards/phrases.h"
+#include "presentation/claim/chapters.h"
 #include "presentation/claim/claim.h"
 #include "presentation/claim/headline.h"
 #include "presentation/text_metrics.h"
@@ -28,6 +29,15 @@ class FindingCards final : public Contributor {
     if (std::ranges::any_of(result->metrics, is_rate) && std::ranges::none_of(result->metrics, is_flawed))
       all_clear_ =
           result->data.acknowledged > 0 ? "No request has failed and no write is lost" : "No request has failed";
+    constexpr std::size_t kShort = 270;
+    const auto is_severe = [](const RunFinding& one) { return one.kind <= Harm::failed_requests; };
+    if (!closing_.empty() && closing_.size() < kShort && !all_clear_.empty() &&
+        std::ranges::none_of(result->findings, is_severe))
+      closing_ += " " + all_clear_ + ".";
+    if (!closing_.empty() || has_own_claim(input_.scenario)) return;
+    for (const RunFinding& finding : result->findings | std::views::reverse)
+      if (finding.kind == Harm::mechanism && result->findings.back().subject.empty())
+        closing_ += (closing_.empty() ? "" : " ") + sentence_case(input_.file, harm_text(finding)) + ".";
   }
 
   void add(const run_file::Frame& frame, Content& content) override {
@@ -121,33 +131,6 @@ class FindingCards final : public Contributor {
 };
 
 }  // namespace
-
-std::string recalled_mechanism(ContentReader& reader) {
-  using Rank = Condition::Rank;
-  const std::span<const RunFinding> findings = reader.marks().findings();
-  const auto main = std::ranges::find_if(findings, is_notable);
-  const Episode* episode = main == findings.end() || !main->risk.empty() ? nullptr : main->largest_episode();
-  if (episode == nullptr) return {};
-  constexpr Duration kGrain = Duration::milliseconds(100);
-  const SystemGraph& system = system_of(reader.scenario()->groups.front().values);
-  const auto is_mechanism = [&](const Condition& one) {
-    const GroupSpec* group = system.find(one.group);
-    return one.rank >= Rank::failing && one.rank <= Rank::transition && one.fact != Fact::fault && !one.is_dated &&
-           group != nullptr && !group->kind->has_operations;
-  };
-  run_file::FrameReader frames(reader.file());
-  for (const std::int64_t part : {3, 8}) {
-    const Instant time =
-        Instant::at(kGrain * ((episode->begin.since_start() + (episode->last - episode->begin) / part) / kGrain));
-    if (time < episode->begin || time >= reader.file().reached()) continue;
-    std::vector<Condition> conditions = reader.at(frames.at(time)).conditions;
-    std::erase_if(conditions, std::not_fn(is_mechanism));
-    if (!conditions.empty())
-      return fmt::format(" At {}, {}.", when_text(time),
-                         phrase::uncapitalised(std::ranges::min(conditions, {}, &Condition::rank).text));
-  }
-  return {};
-}
 
 std::unique_ptr<Contributor> finding_cards(const RunInput& input) { return std::make_unique<FindingCards>(input); }
 

@@ -154,12 +154,24 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
     header.diagram.summary += " " + rival;
   }
   const double middle = has_rival ? 29 : 38;
-  if (text_width(headline, {has_rival ? 16.5 : 19.5}) <= beside_figures)
+  // A summary of findings has the harm on its first line, and the explanation below.
+  if (const std::size_t stop = headline.find(". "); stop != std::string::npos && !claims.empty() &&
+                                                    claims[0].is_found && time >= claims[0].end && !has_rival &&
+                                                    text_width(headline.substr(0, stop), {15.5}) < beside_figures) {
+    const std::string rest = headline.substr(stop + 2);
+    const bool is_short = text_width(rest, {14.5}) < beside_figures;
+    header.add_wrapped(headline.substr(0, stop + 1), {kInset, is_short ? 22.0 : 16.0}, beside_figures, 25, 20,
+                       Ink::text);
+    header.add_wrapped(rest, {kInset, 48}, is_short ? beside_figures : std::min(beside_figures, beside_caption),
+                       is_short ? 22 : 38, 16, Ink::text);
+  } else if (text_width(headline, {has_rival ? 16.5 : 19.5}) <= beside_figures)
     header.add_wrapped(headline, {kInset, middle}, beside_figures, 28, 21, Ink::text);
   else if (has_rival)
     header.add_wrapped(headline, {kInset, middle - 2}, beside_figures, 46, 17, Ink::text, 16);
+  else if (picture::wrapped_lines(headline, 0.98 * beside_figures, {15}).size() <= 2)
+    header.add_wrapped(headline, {kInset, middle - 5}, beside_figures, 50, 20, Ink::text);
   else
-    header.add_wrapped(headline, {kInset, middle}, std::min(beside_figures, beside_caption), 70, 20, Ink::text);
+    header.add_wrapped(headline, {kInset, middle}, std::min(beside_figures, beside_caption), 64, 16, Ink::text);
   return header.diagram;
 }
 

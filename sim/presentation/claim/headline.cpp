@@ -203,8 +203,14 @@ std::string compose(const ContentReader& reader, const Content& content, bool is
     return one.rank == Condition::Rank::steady && is_of_faults(one);
   });
   if (past != content.conditions.end() && !is_rival && !first.is_dated && first.rank != Condition::Rank::choice &&
-      said.length + past->text.size() <= Selection::kLong + 10)
-    first.text = fmt::format("{}, {}", past->text, phrase::uncapitalised(first.text));
+      said.length + past->text.size() <= Selection::kLong + 10) {
+    std::string after = past->text;
+    for (const RunInfo::NodeInfo& node : reader.file().info().nodes)
+      if (const std::string whose = " of " + node.name;
+          after.ends_with(whose) && first.text.starts_with(node.name + " "))
+        after.resize(after.size() - whose.size());
+    first.text = fmt::format("{}, {}", after, phrase::uncapitalised(first.text));
+  }
   std::string headline;
   for (const Condition& condition : said.chosen)
     headline.append(headline.empty() ? "" : " ").append(sentence_case(reader.file(), condition.text)).append(".");

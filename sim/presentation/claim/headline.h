@@ -11,7 +11,4 @@ namespace orrery::scene {
 std::unique_ptr<Contributor> finding_cards(const RunInput& input);
 std::unique_ptr<Contributor> narration_contributor(const RunInput& input);
 
-// What the system was doing during its main harm, as a sentence after a space; empty if nothing stands out.
-std::string recalled_mechanism(ContentReader& reader);
-
 }  // namespace orrery::scene

@@ -147,7 +147,7 @@ class TrailingSampler final : public Sink {
       if (overdue > 0) claim_.overdue[i] = overdue / (overdue + metrics.figure(1).value_or(0));
       if (!is_of_operations() || claim_.values[i]) continue;
       for (; first < last && records_[first].time < begin; ++first) count_open(records_[first]);
-      claim_.is_stalled[i] = is_stalled(std::span(records_).subspan(first, last - first));
+      claim_.is_stalled[i] = claim_.overdue[i] == 1 || is_stalled(std::span(records_).subspan(first, last - first));
     }
   }
 
@@ -193,7 +193,7 @@ class TrailingSampler final : public Sink {
 
 std::unique_ptr<Sink> make_sampler(Claim& claim, const MetricQuery& query, std::size_t node_count, const Claim* like,
                                    const std::function<bool()>& goes_on) {
-  if (caption_of(*query.metric).aggregation == Aggregation::trailing && query.statistic != "max" &&
+  if (caption_of(*query.metric).aggregation == Aggregation::trailing && (query.statistic != "max" || claim.is_found) &&
       claim.begin == Instant::start())
     return std::make_unique<TrailingSampler>(claim, query, node_count, like, goes_on);
   return std::make_unique<RunningSampler>(claim, query, node_count);

@@ -42,11 +42,11 @@ constexpr Parameter kTimesRows[] = {
      "levels count only the caller's region; EACH_QUORUM needs a quorum in every region. As with Cassandra's drivers, "
      "a call with a level goes to the nodes in the caller's region, if there are any. With `none`, the store's `reads` "
      "and `writes` apply",
-     against(harms::kFailures | harms::kStale | harms::kLoss, "QUORUM|ONE", "asks for {0}")},
+     against(harms::kFailures | harms::kStale | harms::kLoss, "QUORUM|LOCAL_QUORUM|ONE", "asks for {0}")},
     {"write_consistency", ParameterType::choice, "none",
      "none|ANY|ONE|TWO|THREE|QUORUM|ALL|LOCAL_ONE|LOCAL_QUORUM|EACH_QUORUM",
      "Consistency level of writes, if it differs from `consistency`. With ANY, storing a hint counts as success",
-     against(harms::kStale | harms::kLoss, "QUORUM")},
+     against(harms::kFailures | harms::kStale | harms::kLoss, "QUORUM|LOCAL_QUORUM")},
 };
 constexpr Parameter kDeadlineRows[] = {
     {"deadline", ParameterType::duration, "none", "1us..24h",

@@ -1,0 +1,68 @@
+"""The mechanisms of findings, on small systems whose failures are known."""
+import unittest
+
+from harness import ProgramTest
+
+SYSTEM = """orrery: 1
+title: Two tiers
+run_for: 20s
+system:
+  user: { kind: client, arrivals: constant rate=40/s, calls: { api: { timeout: 2s } } }
+  api: { kind: service, workers: 200, calls: { db: { timeout: 200ms } } }
+  db: { kind: service, count: 2, service_time: 30ms }
+  other: { kind: client, arrivals: constant rate=40/s, calls: { aside: { timeout: 100ms } } }
+  aside: { kind: service }
+  idle: { kind: service }
+"""
+CRASH = "{ at: 2s, crash: db-1, for: 2s }"
+
+
+class Mechanisms(ProgramTest):
+    def findings(self, faults, *changes, system=SYSTEM):
+        options = [word for change in changes for word in ("--set", f"system.{change}")]
+        file = self.write("scenario.yaml", f"{system}faults: [{faults}]\n")
+        return self.json("run", file, *options)["runs"][0]["findings"]
+
+    def mechanism(self, *arguments):
+        return "; ".join(next(one for one in self.findings(*arguments) if one["subject"] == "user")["mechanism"])
+
+    def test_calls_to_a_dead_node_and_not_those_of_another_client(self):
+        self.assertEqual(self.mechanism(CRASH + ", { at: 2s, crash: aside, for: 1s }"),
+                         "api kept calling db-1, which was down; calls from api to db timed out after 200 ms; "
+                         "db-1 was unavailable until 4 s")
+
+    def test_retries_are_a_storm_only_if_the_overload_outlasts_the_fault(self):
+        retry = "api.calls.db.retry={ max_attempts: 4 }"
+        self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db, factor: 5 }", retry), "at db-. grew.*retry storm")
+        self.assertRegex(self.mechanism("{ during: 2s..19s, slow: db, factor: 5 }", retry), "added load on db$")
+
+    def test_a_queue_behind_failing_calls_comes_after_them(self):
+        self.assertRegex(self.mechanism(CRASH, "api.workers=2"), "timed out.*queue for workers at api")
+
+    def test_errors_name_the_one_node_that_returns_them(self):
+        self.assertEqual(self.mechanism("{ at: 2s, outage: db-2, for: 2s }"), "db-2 returned errors")
+
+    def test_delayed_messages_but_not_those_that_wait_for_a_paused_node(self):
+        self.assertIn("to db were held up, one for 1 s", self.mechanism("{ during: 2s..8s, delay: api -> db, by: 1s }"))
+        self.assertNotIn("held up", self.mechanism("{ at: 2s, pause: db-1, for: 2s }"))
+
+    def test_a_saturated_link(self):
+        self.assertRegex(self.mechanism("{ during: 2s..8s, bandwidth: api -> db, limit: 4kbit/s }"),
+                         "^the link api-1 -> db-. was saturated")
+
+    def test_only_a_fault_without_failures_was_survived(self):
+        survived = self.findings(CRASH + ", { at: 3s, pause: idle, for: 1s }, { at: 9s, crash: idle, for: 1s }")[-1]
+        self.assertEqual(survived["text"], "no request failed during the crash of idle")
+
+    def test_the_lag_before_a_consumer_group_has_formed_does_not_count(self):
+        system = SYSTEM + """  bus: { kind: broker }
+  shop: { kind: publisher, publishes_to: bus, arrivals: constant rate=10/s }
+  sink: { kind: consumer, subscribes_to: bus, start_from: earliest }
+"""
+        self.assertNotIn("lag_time", [one["evidence"] for one in self.findings("", system=system)])
+        self.assertRegex(self.findings("{ at: 9s, pause: sink, for: 1500ms }", system=system)[0]["text"],
+                         r"lag of sink after start-up was 1\.\d+ s.*following the pause")
+
+
+if __name__ == "__main__":
+    unittest.main()
