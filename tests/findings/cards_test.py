@@ -75,6 +75,11 @@ class CardsTest(ProgramTest):
             system = client("web", "api", policy) + client("app", "api", policy) + "\n  api: { kind: service }"
             self.assertIn(text, self.scene(system, "{ at: 1s, outage: api }", 5000)["said"])
 
+    def test_the_redirects_of_a_retry_are_not_retries(self):
+        system = client("user", "db", "balance: leader, retry: { max_attempts: 2 }")
+        scene = self.scene(system + "\n  db: { kind: database, count: 3 }", "{ at: 1s, crash: db-1 }", 5000)
+        self.assertRegex(scene["user-1"], "retries (19|20|21)/s")
+
     def test_a_dead_view_gives_no_fresh_read(self):
         system = """
   user: { kind: client, arrivals: constant rate=0.2/s, keys: uniform items=1, mix: { put: 100% },

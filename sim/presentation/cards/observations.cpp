@@ -142,7 +142,10 @@ void ObservationReader::decode(Step step, std::int64_t cancelled_timeouts, std::
             ending_of_request(step.first(i + 1)));
         break;
       case RecordKind::event:
-        if (sends_call(record)) add(Observed::call_sent, record.peer, record.b);
+        // A redirect or hedge of a retry is no further retry.
+        if (sends_call(record))
+          add(Observed::call_sent, record.peer,
+              is_event_among(record, {calls::kRedirected.id(), calls::kHedged.id()}) ? 1 : record.b);
         if (record.name == kConnectFailure.id() && step[0].record.kind != RecordKind::reset)
           add(Observed::call_ended, record.peer, 0, Ending::disconnected);
         add(Observed::event, record.peer, record.b);

@@ -137,7 +137,8 @@ class BreakerCards final : public Contributor {
   }
 
   std::string switch_text(const Guarded& link, const BreakerView& view, const run_file::Frame& frame) const {
-    std::string text = "breaker " + phrase::spaced(breaker_state_text(view.phase.state));
+    std::string text = (link.from->values.calls().size() > 1 ? link.to->name + " breaker " : "breaker ") +
+                       phrase::spaced(breaker_state_text(view.phase.state));
     if (view.phase.state != BreakerState::open || reconfiguration_of(input_, *link.from, frame.event) != nullptr)
       return text;
     const BreakerSettings& settings = link.settings;

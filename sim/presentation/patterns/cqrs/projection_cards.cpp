@@ -295,7 +295,9 @@ struct ProjectionCards {
     if (!then || then->record.time >= out.frame.time || each <= 0) return;
     const double rate = static_cast<double>(model.changes(now) - model.changes(out.earlier)) /
                         (out.frame.time - then->record.time).seconds();
-    if (rate * each < 0.5 || model.slowest(now).nodes.size() > 1 || is_hindered()) return;
+    if (rate * each < (model.reads().all.at(now) == 0 ? 0.5 : 1) || model.slowest(now).nodes.size() > 1 ||
+        is_hindered())
+      return;
     const std::string rates =
         fmt::format("it can apply {}, and about {} arrive", phrase::rate(1 / each), phrase::rate(rate));
     const bool is_exponential = group.values.text("projection.time").starts_with("exponential") && rate * each < 1;
@@ -326,7 +328,7 @@ struct ProjectionCards {
     const std::string lag = out.is_up(one.nodes) ? fmt::format("{} is {} behind {}", name, changes, source_name())
                                                  : fmt::format("Writes to {} do not wait for {}, which is {} behind",
                                                                source_name(), name, changes);
-    if (model.reads().all.at(now) == 0 && out.is_up(one.nodes) && one.progress.at(now).missed == 0)
+    if ((model.reads().all.at(now) == 0 || lags(one)) && out.is_up(one.nodes) && one.progress.at(now).missed == 0)
       say_capacity(name, behind);
     if (lags(one))
       out.say(is_often_stale() ? Rank::failing : Rank::transition, group,

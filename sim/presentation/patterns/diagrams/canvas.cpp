@@ -20,8 +20,8 @@ std::string counted(std::int64_t count, std::string_view noun) {
 }
 
 std::string time_text(Instant time) {
-  const double seconds = time.since_start().seconds(), steps = seconds < 1 ? 1000 : 10;
-  return fmt::format("{} s", std::round(seconds * steps) / steps);
+  const std::int64_t milliseconds = time.nanoseconds() / 1'000'000, step = milliseconds < 1000 ? 1 : 100;
+  return fmt::format("{} s", static_cast<double>(milliseconds - milliseconds % step) / 1000);  // as findings round
 }
 
 Shape& Canvas::cell(const Box& box, Colour fill, Colour stroke, std::string text) {

@@ -40,6 +40,11 @@ struct ConsumerCards {
   std::int64_t count(Name event, Nodes nodes) const { return model.recorded().count(event, nodes, now); }
   const Record* latest(Name event, Nodes nodes) const { return model.recorded().find_latest(event, nodes, now); }
 
+  bool is_working() const {
+    const picture::diagrams::Tally& processed = model.reader_at(group.nodes[0]).processed;
+    return call_cards::any_runs(out.frame, group.nodes) && processed.at(now) > processed.at(out.earlier);
+  }
+
   bool promises_order() const {
     return model.protocol() == TopicModel::Protocol::acknowledgements ? group.values.boolean("ordering") : has_offsets;
   }
@@ -244,13 +249,12 @@ struct ConsumerCards {
       return out.say(Rank::transition, group,
                      fmt::format("{} has {} that it has not acknowledged yet", group.name, counted(held, "message")));
     const std::int64_t before = model.lag(subscription, out.earlier);
-    const bool is_working = reader.processed.at(now) > reader.processed.at(out.earlier);
-    std::string_view trend = lag < before && is_working ? ", and catching up" : "";
+    std::string_view trend = lag < before && is_working() ? ", and catching up" : "";
     for (const GroupSpec* sender : out.run.system.publishers_to(model.broker(), model.topic()))
       if (call_cards::arrivals_of(*sender, "burst") != nullptr && out.run.marks.faults().empty())
         trend = " after a burst";
-    if (lag > before && before > lag / 2 && model.readers().size() > 1 && reader.filtered.at(now) == 0 && is_working &&
-        out.run.marks.inForce(now).empty())
+    if (lag > before && before > lag / 2 && model.readers().size() > 1 && reader.filtered.at(now) == 0 &&
+        is_working() && out.run.marks.inForce(now).empty())
       trend = ", since it gets every message and cannot keep pace";
     out.say(Rank::transition, group, fmt::format("{} is {} behind{}", group.name, counted(lag, "message"), trend));
   }
@@ -258,8 +262,8 @@ struct ConsumerCards {
   void say_history() const {
     if (const std::int64_t letters = count(pubsub::kDeadLettered, group.nodes); letters > 0)
       out.say(Rank::steady, group,
-              fmt::format("{} has {} {}", group.name, keeps_letters ? "set aside" : "discarded",
-                          counted(letters, failing)));
+              fmt::format("{} has {} {}{}", group.name, keeps_letters ? "set aside" : "discarded",
+                          counted(letters, failing), is_working() ? " and goes on" : ""));
     if (const std::int64_t filtered = model.reader_at(group.nodes[0]).filtered.at(now); filtered > 0)
       out.say(Rank::steady, group,
               fmt::format("A filter has spared {} {} of {}", group.name, filtered,
