@@ -58,10 +58,10 @@ std::vector<Inquiry> inquiries_of(const Reruns& reruns) {
   return inquiries;
 }
 
-std::string closing_text(const Report& report, const Request& request, bool is_undecided) {
+std::string closing_text(const Report& report, const Request& request, bool is_undecided, bool has_minor) {
   std::string text = fmt::format("{} run{}.", report.runs, report.runs == 1 ? "" : "s");
   if (report.findings.empty())
-    text = fmt::format("Nothing went wrong at seed {}{}, in {}", report.seed,
+    text = fmt::format("Nothing {}went wrong at seed {}{}, in {}", has_minor ? "major " : "", report.seed,
                        is_undecided ? " as far as the checks could decide" : "", text);
   if (report.is_cut_short)
     text += fmt::format(" The search was cut short (the limit is {}), so it may have missed causes and remedies.",
@@ -110,11 +110,12 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
     report.findings.assign(inquiries.begin(), inquiries.end());
     if (result != nullptr && (!inquiries.empty() || variants->size() == 1))
       for (const RunFinding& one : result->findings)
-        if (is_absorbed(one) || (inquiries.empty() && one.kind == Harm::mechanism)) absorbed.push_back(harm_text(one));
+        if (is_absorbed(one) || (inquiries.empty() && one.kind != Harm::high_latency))
+          absorbed.push_back(finding_text(one));
     if (!inquiries.empty()) report.variant = scenario.variant;
     if (!inquiries.empty() || report.is_cut_short) break;
   }
-  report.summary = closing_text(report, request, is_undecided);
+  report.summary = closing_text(report, request, is_undecided, !absorbed.empty());
   if (!absorbed.empty()) report.summary += fmt::format(" Also: {}.", fmt::join(absorbed, "; "));
   return report;
 }

@@ -220,7 +220,9 @@ void FindingWatch::add_occasions(RunFinding& finding, const RunResult& result) c
     episode.occasion = labels.size() > 2 ? "several faults" : fmt::to_string(fmt::join(labels, " and "));
   };
   for (Episode& episode : finding.episodes) {
-    describe(episode, Duration(), kEpisodeGap + (finding.kind == Harm::failed_requests ? finding.longest : Duration()));
+    if (episode.amount >= 10)  // a sudden wave points to the latest fault
+      describe(episode, Duration(),
+               kEpisodeGap + (finding.kind == Harm::failed_requests ? finding.longest : Duration()));
     for (const Duration delay : {Duration(), kAftermath + finding.longest})
       if (episode.faults.empty()) describe(episode, delay);
     if (episode.faults.empty() && groups.empty()) describe(episode, Duration::max());
@@ -270,6 +272,16 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
     question.begin = strikes_.front().began.time;
   }
   finding.mechanism = mechanisms_.mechanism(question, end);
+  // A second large episode can have another mechanism, such as a cold cache after its outage.
+  for (const Episode& other : finding.episodes) {
+    if (main == nullptr || &other <= main || other.amount < 10 || 4 * other.amount < main->amount) continue;
+    RunFinding part = finding;
+    part.episodes = {other};
+    add_mechanism(part, all, end);
+    if (!part.mechanism.empty() && std::ranges::count(finding.mechanism, part.mechanism[0]) == 0)
+      finding.mechanism.push_back("in a later episode, " + part.mechanism[0]);
+    break;
+  }
   const auto explain_lag = [&](const RunFinding& lag) {
     if (finding.mechanism.empty())
       finding.mechanism.push_back(fmt::format("writes came faster than {} processed them", lag.subject));
@@ -320,6 +332,9 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
       std::min(Instant::at(Duration::seconds(8)), strikes_.empty() ? result.end : strikes_[0].began.time);
   for (RunFinding& finding : findings) metric_episodes_.date(finding, started);
   std::erase_if(findings, [](const RunFinding& one) { return one.resolution > Duration() && one.amount == 0; });
+  for (RunFinding& jobs : findings)
+    if (jobs.kind == Harm::failed_requests && jobs.total == 0 && !jobs.episodes.empty())
+      jobs.is_minor |= jobs.episodes.back().last < std::min(started, Instant::at(kAftermath));
   for (const auto& [group, rate] : result.load.growing)
     findings.push_back(
         {.kind = Harm::backlog, .subject = group, .evidence = "queue_growth", .amount = rate, .is_ongoing = true});

@@ -122,7 +122,9 @@ bool is_notable(const RunFinding& finding) {
   return finding.kind < Harm::missed_expectation && (!finding.is_minor || finding.kind == Harm::repeated_data);
 }
 
-bool is_absorbed(const RunFinding& finding) { return is_survival(finding) || finding.evidence == "fallback_rate"; }
+bool is_absorbed(const RunFinding& finding) {
+  return is_survival(finding) || finding.evidence == "fallback_rate" || finding.evidence == "rollbacks";
+}
 
 std::string mechanism_text(const RunFinding& finding, std::size_t length_max) {
   std::vector<std::string> clauses = finding.mechanism;

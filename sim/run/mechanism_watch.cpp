@@ -217,6 +217,10 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
   if (steps.empty()) return std::nullopt;
   const bool is_per_request = clue.stage == Clue::failure || clue.stage == Clue::reaction ||
                               clue.event == kCalledDown || clue.event == kCalledPaused;
+  // What began well after the harm is not its origin.
+  if (is_per_request && clue.stage == Clue::origin && question.follows_fault &&
+      steps[0].begin - question.onset > kEpisodeGap)
+    return std::nullopt;
   Tally sum{steps[is_per_request ? steps.size() / 2 : 0].sample, 0};
   for (const Tally& step : steps) sum.add(step, clue);
   if (clue.stage == Clue::overload || clue.stage == Clue::recovery || clue.event == life_cycle::kLinkSaturated)
@@ -266,7 +270,7 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
   for (const auto& [stage, found] : stages)
     for (const auto& [clue, tally] : found) {
       const std::string text = clause(*clue, tally, question, overloaded);
-      if (text.empty()) continue;
+      if (text.empty() || (clue->event == kNodeBack && !clauses.empty() && !stages.contains(Clue::origin))) continue;
       clauses.push_back(text);
       if (clue->event == kCallDeclined && failures.empty()) return clauses;
       break;

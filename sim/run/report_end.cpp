@@ -202,7 +202,9 @@ std::string findings_block(std::span<const RunResult> results, bool lists_all, c
     for (std::size_t place = 0; place < result.findings.size(); ++place) {
       const RunFinding& finding = result.findings[place];
       if (finding.kind == Harm::missed_expectation || !(lists_all || is_notable(finding))) continue;
-      const std::string text = finding_with_evidence(finding, results.size() == 1);
+      // A table of variants, or the scenario's own sentence, needs the room.
+      const std::string text =
+          finding_with_evidence(finding, lists_all || (results.size() == 1 && result.told.empty()));
       auto row = std::ranges::find(rows, text, &Row::text);
       if (row == rows.end()) row = rows.insert(row, Row{place, text});
       row->variants.push_back(result.variant);

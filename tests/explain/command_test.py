@@ -158,6 +158,12 @@ class Explain(ProgramTest):
         finding = self.explain(scenario, "--set", "system.api.service_time=10ms", "--runs", "6")["findings"][0]
         self.assertIn("successful requests took", lines(finding, "how")[-1]["text"])
 
+    def test_failures_during_the_start_up_are_not_called_nothing(self):
+        report = self.explain("""{ orrery: 1, title: Start, run_for: 9s, system: { db: { kind: raft, count: 3 },
+            user: { kind: client, arrivals: constant rate=40/s, mix: { put: 100% },
+                    calls: { db: { timeout: 50ms, balance: leader } } } } }""")
+        self.assertRegex(report["summary"], "^Nothing major .* from user failed")
+
     def test_bad_input(self):
         file = self.write("scenario.yaml", SYSTEM)
         for options in (["--runs", "0"], ["--jobs", "0"], ["--seed", "x"], ["--variant", "x"], ["--set", "x=1"],

@@ -46,6 +46,13 @@ class Mechanisms(ProgramTest):
         self.assertIn("to db were held up, one for 1 s", self.mechanism("{ during: 2s..8s, delay: api -> db, by: 1s }"))
         self.assertNotIn("held up", self.mechanism("{ at: 2s, pause: db-1, for: 2s }"))
 
+    def test_a_crash_in_the_middle_of_the_harm_is_not_its_origin(self):
+        faults = "{ at: 2s, outage: db-2, for: 6s }, { at: 5s, crash: db-1, for: 2s }"
+        self.assertEqual(self.mechanism(faults), "db-2 returned errors")
+
+    def test_a_later_episode_has_its_own_origin(self):
+        self.assertRegex(self.mechanism(CRASH + ", { at: 9s, outage: db-2, for: 1s }"), "later episode, db-2 returned")
+
     def test_a_saturated_link(self):
         self.assertRegex(self.mechanism("{ during: 2s..8s, bandwidth: api -> db, limit: 4kbit/s }"),
                          "^the link api-1 -> db-. was saturated")

@@ -161,7 +161,8 @@ void show_waiting(std::int64_t waiting, Card& card) {
 
 bool has_any_failed(const CardInput& input) {
   return std::ranges::any_of(input.findings, [&](const RunFinding& one) {
-    return one.kind == Harm::failed_requests && one.total > 0 && !one.is_minor && one.record <= input.frame.event;
+    return one.kind == Harm::failed_requests && one.total > 0 && !(one.is_minor && input.has_own_claim) &&
+           one.record <= input.frame.event;
   });
 }
 

@@ -60,7 +60,7 @@ class RandomSystems(unittest.TestCase):
                 rest = amount(finding, ask("run", scenario_text(without(scenario, line["faults"])), seed))
                 self.assertEqual(rest, line["amount"])
                 self.assertLess(rest, finding["amount"])
-                self.assertEqual(rest > 0, line["text"].startswith(("mainly", "in part")))
+                self.assertEqual(rest > 0, line["text"].startswith(("mainly", "partly")))
         print(f"{checked} causes checked")
         self.assertGreater(checked, 0)
 
