@@ -2,8 +2,8 @@
 import json
 import os
 import subprocess
+import unittest
 
-import suite
 from harness import ProgramTest
 
 KAFKA = """
@@ -25,7 +25,7 @@ def client(name, target, policies=""):
 class CardsTest(ProgramTest):
     def scene(self, system, faults, time):
         """The text of each card by its name, and that of all conditions under "said"."""
-        file = self.write("system.yaml", f"orrery: 1\ntitle: Cards\nrun_for: 12s\nsystem:{system}\nfaults: [{faults}]")
+        file = self.write("system.yaml", f"orrery: 1\ntitle: Cards\nrun_for: 20s\nsystem:{system}\nfaults: [{faults}]")
         trace = self.folder / "run.orrery"
         trace.unlink(missing_ok=True)
         self.orrery("run", file, "--trace", trace, "--until", f"{time + 100}ms", codes=(0, 1, 4))
@@ -89,6 +89,31 @@ class CardsTest(ProgramTest):
         self.assertIn("a read now is fresh", self.scene(system, "", 7000)["said"])
         self.assertNotIn("a read now", self.scene(system, "{ at: 6900ms, crash: page }", 7000)["said"])
 
+    def test_an_overload_from_the_start_is_no_success(self):
+        system = """
+  user: { kind: client, arrivals: constant rate=500/s, request_size: 1000B, calls: { api: { timeout: 1min } } }
+  api: { kind: service, service_time: 100us }
+network: { bandwidth: 1Mbit/s }"""
+        self.assertIn("Requests are sent faster than they are answered", self.scene(system, "", 3000)["said"])
+
+    def test_an_event_that_has_been_handled_no_longer_fails(self):
+        system = """
+  customer: { kind: client, arrivals: poisson rate=15/s, mix: { place: 100% }, value: 40, keys: uniform items=1000000,
+              calls: { orders: { timeout: 2s, retry: {} } } }
+  orders: { kind: command-handler, count: 3, data: orders, store: eventstore }
+  eventstore: { kind: event-store, delivery: { deadline: 5s, ordering: true } }
+  fulfilment: { kind: event-handler, count: 2, follows: eventstore, calls: { orders: { timeout: 1s } } }"""
+        scene = self.scene(system, "{ at: 12s, rolling-restart: orders, how: stop, down: 2s, gap: 2s }", 17000)
+        self.assertNotRegex(str(scene), "keeps failing|fails, attempt")
+
+    def test_a_stray_late_answer_does_not_mark_a_node(self):
+        system = """
+  user: { kind: client, arrivals: constant rate=400/s, calls: { api: { timeout: 80ms } } }
+  api: { kind: service, count: 2, workers: 200, service_time: exponential mean=20ms }"""
+        scene = self.scene(system, "{ at: 1s, slow: api-1, factor: 8 }", 5000)
+        self.assertIn("answers after the timeout", scene["api-1"])
+        self.assertNotIn("answers after the timeout", scene["api-2"])
+
 
 if __name__ == "__main__":
-    suite.main()
+    unittest.main()

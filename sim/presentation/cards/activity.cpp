@@ -77,7 +77,8 @@ Ending Endings::main_failure() const {
 
 std::int64_t LinkActivity::calls() const {
   if (sent > retries && 10 * sent >= 9 * arrived) return sent;
-  return std::max({sent, arrived, endings.of(Ending::timeout) + endings.of(Ending::disconnected)});
+  // Timeouts belong to earlier calls, so they are only an estimate for when nothing arrives.
+  return std::max(sent, arrived > 0 ? arrived : endings.of(Ending::timeout) + endings.of(Ending::disconnected));
 }
 
 LinkActivity& LinkActivity::operator+=(const LinkActivity& other) {

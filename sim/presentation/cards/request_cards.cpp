@@ -399,6 +399,7 @@ void add_steady_state(const CardInput& input, Content& content) {
   if (all.endings.total() > 0 && !is_troubled) {
     text = all.endings.failing() > kNotableFailures                 ? "Some recent requests failed"
            : is_late                                                ? "Some requests take much longer than usual"
+           : all.requests > 3 * all.endings.total() / 2 + 20        ? "Requests are sent faster than they are answered"
            : all.endings.failed() > 0                               ? "Nearly all requests succeed"
            : input.activity.follows_change || has_any_failed(input) ? "Requests succeed now"
                                                                     : "Requests succeed";

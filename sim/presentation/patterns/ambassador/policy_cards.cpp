@@ -237,7 +237,9 @@ class PolicyCards final : public Contributor {
   void show_late_answers(const Moment& now) const {
     const auto count = [&](std::span<const NodeId> nodes) {
       std::int64_t late = 0;
-      for (const NodeId node : nodes) late += now.activity.nodes[index(node)].incoming.late_answers;
+      for (const NodeId node : nodes)  // a stray late answer does not describe a node
+        if (const auto& calls = now.activity.nodes[index(node)].incoming; 10 * calls.late_answers >= calls.arrived)
+          late += calls.late_answers;
       return late;
     };
     if (count(now.group.nodes) > 2 && !input_.marks.inForce(now.frame.event).empty() &&
