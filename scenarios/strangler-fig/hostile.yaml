@@ -53,7 +53,8 @@ system:
       cart: { timeout: 500ms }
       account: { timeout: 500ms }
       checkout: { timeout: 500ms }
-  shop: { kind: service, data: key-value, workers: 32, service_time: exponential mean=12ms }
+  # Without a limit on its queue, retries can keep the shop overloaded after the faults have ended.
+  shop: { kind: service, data: key-value, workers: 32, service_time: exponential mean=12ms, queue: { limit: 500 } }
   catalogue: { kind: service, data: key-value, workers: 8, service_time: exponential mean=6ms }
   search: { kind: service, data: key-value, workers: 8, service_time: exponential mean=8ms }
   cart: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms }

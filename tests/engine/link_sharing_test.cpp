@@ -219,7 +219,7 @@ TEST_CASE("a transfer continues where a partition stopped it") {
 }
 
 TEST_CASE("a datagram is lost with any of its segments, and a transfer is repaired") {
-  for (const Bytes size : {1'000, 2'000, 65'000, 66'000})
+  for (const Bytes size : {1'000, 1'461, 65'000, 66'000})
     in_child([&] {
       constexpr std::int64_t kCount = 2000;
       std::vector<Sending> plan{{1_s, 0, 2, 5'000'000, Transport::transfer}};

@@ -72,7 +72,7 @@ class RandomSystems(unittest.TestCase):
                 types.add(line["type"])
                 run = ask("run", scenario_text(scenario), seed, *shlex.split(line["option"]))
                 self.assertEqual(amount(finding, run), line["amount"], f"seed {seed}: {line}")
-        self.assertLessEqual({"cause", "helps", "no_help"}, types)
+        self.assertLessEqual({"cause", "helps", "note"}, types)
 
 
 if __name__ == "__main__":
