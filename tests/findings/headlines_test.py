@@ -97,7 +97,8 @@ class HeadlinesTest(ProgramTest):
     def test_missed_jobs_lead_although_every_request_succeeds(self):
         frozen, end = self.watch("frozen-scheduler", 15000, END)
         self.assertNotIn("succeed", frozen["headline"])
-        self.assertRegex(end["headline"], r"^18 job runs missed by biller; the longest episode .* 17.6 s, following the")
+        self.assertRegex(end["headline"],
+                         r"^18 job runs missed by biller; the longest episode .* 17.6 s, following the")
 
     def test_a_long_run_says_which_findings_it_omits(self):
         file = self.write("long.yaml", """{ orrery: 1, title: Long, run_for: 901s, system: { db: { kind: database },
