@@ -12,5 +12,6 @@ endforeach()
 # The tables are separate libraries, so that a test program can link its own.
 orrery_library(pattern_table COLD SOURCES patterns.cpp LINKS orrery_patterns orrery_program)
 orrery_library(alias_table COLD SOURCES alias_table.cpp)
-orrery_library(registry COLD SOURCES registry.cpp aliases.cpp presets.cpp preset_table.cpp risks.cpp size_limits.cpp
+file(GLOB presets RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS preset*.cpp)
+orrery_library(registry COLD SOURCES registry.cpp aliases.cpp ${presets} risks.cpp size_limits.cpp
   LINKS orrery_pattern_table orrery_alias_table)

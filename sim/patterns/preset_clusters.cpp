@@ -1,0 +1,103 @@
+// The presets of products that elect a leader among their own servers.
+#include <fmt/format.h>
+
+#include "patterns/preset_table.h"
+
+namespace orrery::products {
+
+// embed/config.go, etcdserver/raft.go and server.go, lease/lessor.go.
+Preset etcd_version(std::string_view name, std::string_view help, std::string_view pre_vote) {
+  return {name,
+          "etcd",
+          "",
+          help,
+          {{"election-timeout", "1s", "ms", "", duration, "5ms..50s"},
+           {"heartbeat-interval", "100ms", "ms", "heartbeat"},
+           {"pre-vote", pre_vote, "", "pre_vote"},
+           {"snapshot-count", "100000", "", "snapshot_after"},
+           {"unsafe-no-fsync", "false", "", "", boolean}},
+          {{"election_timeout", "election-timeout",
+            [](Product product) {
+              return range_text(product.duration("election-timeout"), product.duration("election-timeout") * 2);
+            }},
+           {"min_ttl", "election-timeout",
+            [](Product product) {
+              const Duration tick = product.duration("heartbeat-interval");
+              const Duration least = tick * (product.duration("election-timeout") / tick * 3 / 2);
+              return fmt::format("{}s", (least - Duration::nanoseconds(1)) / Duration::seconds(1) + 1);
+            }},
+           {"disk.sync", "unsafe-no-fsync",
+            [](Product product) -> std::string { return product.boolean("unsafe-no-fsync") ? "0ms" : ""; }},
+           {"ticks", "true"},
+           {"forwarding", "true"},
+           {"random_phase", "true"},
+           {"history", "0"},
+           {"pipeline", "512"}},
+          [](Product product) -> std::string {
+            if (product.duration("election-timeout") >= product.duration("heartbeat-interval") * 5) return {};
+            return "election-timeout must be at least 5 times heartbeat-interval, as in etcd";
+          }};
+}
+
+// conf/zoo_sample.cfg, Leader.lead, Learner.syncWithLeader, FastLeaderElection.
+Preset zookeeper_server() {
+  return {
+      "zookeeper",
+      "zookeeper",
+      "",
+      "Apache ZooKeeper 3.8 with its sample configuration. `activation_time` depends on the machine: the preset has "
+      "that of two overloaded cores, and idle ones need about 170ms",
+      {{"tickTime", "2s", "ms", "tick_time"},
+       {"syncLimit", "5", "", "", integer, "1..1000"},
+       {"snapCount", "100000", "", "snapshot_after"},
+       {"forceSync", "true", "", "", boolean}},
+      {{"election_timeout", "syncLimit",
+        [](Product product) {
+          const Duration silence = product.duration("tickTime") * product.integer("syncLimit");
+          return range_text(silence, silence);
+        }},
+       {"heartbeat", "", [](Product product) { return duration_text(product.duration("tickTime") / 2); }},
+       {"disk.sync", "forceSync",
+        [](Product product) -> std::string { return product.boolean("forceSync") ? "" : "0ms"; }},
+       {"ranked_election", "200ms"},
+       {"activation_time", "lognormal median=550ms sigma=0.4"},
+       {"random_phase", "true"}}};
+}
+
+// repl_set_config.idl, and replElectionTimeoutOffsetLimitFraction in repl_settings.idl.
+Preset mongodb() {
+  return {
+      "mongodb",
+      "raft replica-shard",
+      "",
+      "The elections of a MongoDB replica set, with majority writes. Priorities, arbiters, chained replication and "
+      "weaker write concerns are not modelled, and the first election waits for a timeout. If the primary hangs, real "
+      "writes resume about 10s later than here. `activation_time` depends on the machine",
+      {{"electionTimeoutMillis", "10s", "ms", "", duration, "1ms..50min"},
+       {"heartbeatIntervalMillis", "2s", "ms", "heartbeat"}},
+      {{"election_timeout", "electionTimeoutMillis",
+        [](Product product) {
+          const Duration timeout = product.duration("electionTimeoutMillis");
+          return range_text(timeout, timeout + timeout * 15 / 100);
+        }},
+       {"pre_vote", "true"},
+       {"check_quorum", "true"},
+       {"activation_time", "uniform 400ms..1200ms"}}};
+}
+
+// redis.conf and cluster.c.
+Preset redis() {
+  return {"redis",
+          "shard",
+          "",
+          "Redis Cluster 7.0 with appendfsync everysec",
+          {{"cluster-node-timeout", "15s", "ms", "node_timeout"},
+           {"cluster-replica-validity-factor", "10", "", "replica_validity_factor"},
+           {"cluster-replicas", "0", "", "", integer, "0..99"}},
+          {{"replication_factor", "cluster-replicas",
+            [](Product product) { return std::to_string(product.integer("cluster-replicas") + 1); }},
+           {"hand_over", "redis"},
+           {"cron", "100ms"}}};
+}
+
+}  // namespace orrery::products

@@ -1,0 +1,30 @@
+// The products' presets, and what their formulas share. Comments name the source of each default and rule.
+#pragma once
+
+#include "core/value_text.h"
+#include "patterns/presets.h"
+
+namespace orrery::products {
+
+using enum ParameterType;
+using Product = const ParameterValues&;
+
+std::string range_text(Duration low, Duration high);
+std::vector<std::string> listed(std::string text);
+std::string translated(const std::string& text, std::string_view table);
+std::string unknown_word(Product product, std::string_view name, std::string_view table);
+
+Preset etcd_version(std::string_view name, std::string_view help, std::string_view pre_vote);
+Preset zookeeper_server();
+Preset mongodb();
+Preset redis();
+Preset patroni();
+Preset kafka_broker();
+Preset kafka_producer();
+Preset kafka_consumer();
+Preset debezium();
+Preset nginx();
+Preset haproxy();
+Preset envoy();
+
+}  // namespace orrery::products
