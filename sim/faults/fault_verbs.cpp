@@ -80,7 +80,9 @@ constexpr std::array kVerbs = {
               .options = &kStop,
               .help =
                   "Shuts the selected nodes down gracefully, like SIGTERM. They finish their requests, hand over "
-                  "leadership and leave their groups, then refuse connections until they restart when the fault ends",
+                  "leadership and leave their groups, then refuse connections until they restart when the fault ends. "
+                  "Readers of events also save their position (offset or checkpoint), unless checkpoint_on_stop is "
+                  "false",
               .strike = strike_stop,
               .may_draw = stays_up},
     FaultVerb{.name = kStartVerb,
