@@ -145,7 +145,7 @@ list(REMOVE_ITEM scenario_folders exercises lessons)
 
 foreach(folder text core engine faults kit services patterns composition extension scenario ledger run run_file
                presentation experiment search export cli published measured hostile planted compatibility input reference lesson
-               program project exercises course_project grade findings fuzz explain network)
+               program project exercises course_project grade findings fuzz explain network differential)
   add_subdirectory(${folder})
 endforeach()
 if(ORRERY_GUI)

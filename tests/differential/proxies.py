@@ -1,0 +1,185 @@
+"""The family of nginx and HAProxy: draws a case, and writes it as the product's file and as a scenario.
+
+A case has the product's settings in its own spelling. Its other times are in milliseconds.
+"""
+import json
+import math
+import random
+from concurrent.futures import ProcessPoolExecutor
+
+import proxy_trial
+
+SEEDS = 30
+ALLOWANCE_MS = 3
+LATENESS_MS = 10
+LANES = 6
+TRIALS = 4
+LENGTH_MS = 30000
+
+
+def log_uniform(rng, low, high):
+    return round(math.exp(rng.uniform(math.log(low), math.log(high))))
+
+
+def one_of(*values):
+    return lambda rng: rng.choice(values)
+
+
+def conditions(off, likely, others):
+    """A list of retry conditions. The `others` are shorthands, or name what no server here does."""
+    def draw_conditions(rng):
+        words = [word for word in likely.split() if rng.random() < 0.6]
+        words += [word for word in others.split() if rng.random() < 0.15]
+        return " ".join(words) if words and rng.random() < 0.9 else off
+    return draw_conditions
+
+
+def nginx_time(rng):
+    time = log_uniform(rng, 100, 3000)
+    if rng.random() < 0.2:
+        return rng.choice([1, 2, "1s", "5s", "1m"])
+    return f"{time // 1000}s{time % 1000}ms" if time > 1000 else f"{time}ms"
+
+
+def haproxy_time(*round_values):
+    def draw_time(rng):
+        time = log_uniform(rng, 100, 3000)
+        return rng.choice([time, time, f"{time}ms", f"{time * 1000}us", rng.choice(round_values)])
+    return draw_time
+
+
+SETTINGS = {
+    "nginx": {
+        "proxy_read_timeout": nginx_time,
+        "proxy_connect_timeout": nginx_time,
+        "proxy_next_upstream": conditions("off", "error timeout http_500 http_502 http_503 http_504 non_idempotent",
+                                          "invalid_header http_403 http_404 http_429"),
+        "proxy_next_upstream_tries": one_of(0, 1, 2, 3, 4, 6),
+        "max_fails": one_of(0, 1, 2, 3, 5, 10),
+        "fail_timeout": one_of(0, 1, "1s", 2, "3s", "5s", "15s", "1m"),
+        "proxy_ignore_client_abort": one_of("on", "off"),
+    },
+    "haproxy": {
+        "timeout server": haproxy_time(0, "1s", "5s", "1m"),
+        "timeout connect": haproxy_time(0, "1s", "5s", "1m"),
+        "retries": one_of(0, 1, 2, 3, 4, 5),
+        "retry-on": conditions("none", "conn-failure empty-response response-timeout 500 502 503 504",
+                               "all-retryable-errors junk-response 0rtt-rejected 401 403 404 408 425 501"),
+        "option redispatch": one_of(False, False, True, True, 0, 1, -1, 2, 3),
+        "balance": one_of("roundrobin", "random"),
+        "check": one_of(True, True, True, False),
+        "inter": haproxy_time("1s", "5s"),
+        "fall": one_of(1, 2, 3, 5),
+        "rise": one_of(1, 2, 3, 5),
+        "option httpchk": one_of(True, True, False),
+        "option abortonclose": one_of(True, False),
+    },
+}
+SERVER_OPTIONS = {"max_fails", "fail_timeout", "check", "inter", "fall", "rise"}
+
+
+def draw_fault(rng, server):
+    begin = 0 if rng.random() < 0.25 else rng.randint(2000, 12000)
+    end = None if rng.random() < 0.4 else begin + rng.randint(2000, 14000)
+    fault = {"server": server, "begin": begin, "end": end,
+             "verb": rng.choice(["slow", "pause", "kill", "crash", "outage", "outage"])}
+    if fault["verb"] == "slow":
+        fault["factor"] = log_uniform(rng, 2, 30)
+    if fault["verb"] == "outage":
+        fault.update(status=rng.choice([500, 500, 503, 503, 502, 504]), percent=rng.choice([100, 100, 50, 20]))
+    return fault
+
+
+def draw(seed):
+    rng = random.Random(seed)
+    product = "nginx" if seed % 2 else "haproxy"
+    settings = {name: value(rng) for name, value in SETTINGS[product].items() if rng.random() < 0.8}
+    servers, rate, service_time = rng.randint(1, 5), rng.randint(15, 40), log_uniform(rng, 40, 250)
+    faulty = rng.sample(range(1, servers + 1), min(servers, rng.choice([0, 1, 1, 1, 1, 2, 2, 2, 3, 5])))
+    busy_workers = rate * service_time / 1000 / servers
+    return {"product": product, "settings": settings, "length": LENGTH_MS, "servers": servers, "rate": rate,
+            "write_percent": rng.choice([0, 20, 50, 100]), "client_timeout": log_uniform(rng, 200, 8000),
+            "distribution": rng.choice(list(proxy_trial.DISTRIBUTIONS)), "service_time": service_time,
+            "workers": rng.choice([1000, math.ceil(busy_workers / rng.uniform(0.1, 0.7))]),
+            "faults": [draw_fault(rng, server) for server in sorted(faulty)]}
+
+
+def nginx_file(settings, front, servers):
+    options = "".join(f" {name}={value}" for name, value in settings.items() if name in SERVER_OPTIONS)
+    # The access log would omit the attempts of unfinished requests. The debug log has each as it begins.
+    return ["daemon off; master_process off; pid nginx.pid; error_log nginx.log debug_event;",
+            "events { worker_connections 4096; }",
+            "http {",
+            "  access_log off;",
+            *(f"  {name}_temp_path temp;" for name in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")),
+            *(f"  {name} {value};" for name, value in settings.items() if name not in SERVER_OPTIONS),
+            "  upstream backend {",
+            *(f"    server {address}{options};" for address in servers),
+            "  }",
+            f"  server {{ listen {front}; location / {{ proxy_pass http://backend; }} }}",
+            "}"]
+
+
+def haproxy_file(settings, front, servers):
+    words = {name: name if value is True else f"{name} {value}"
+             for name, value in settings.items() if value is not False}
+    options = "".join(f" {text}" for name, text in words.items() if name in SERVER_OPTIONS)
+    return ["global", "  nbthread 1", "  maxconn 2500", "  stats socket unix@stats",
+            "listen backend", "  mode http", f"  bind {front}", "  timeout client 1m",
+            *(f"  {text}" for name, text in words.items() if name not in SERVER_OPTIONS),
+            *(f"  server backend-{number} {address}{options}" for number, address in enumerate(servers, 1))]
+
+
+def product_file(case, port=20000):
+    front, *servers = (f"{proxy_trial.HOST}:{port + number}" for number in range(case["servers"] + 1))
+    write = nginx_file if case["product"] == "nginx" else haproxy_file
+    return "\n".join(write(case["settings"], front, servers)) + "\n"
+
+
+def fault_yaml(fault):
+    time = f"during: {fault['begin']}ms..{fault['end']}ms" if fault["end"] else f"at: {fault['begin']}ms"
+    options = {"slow": ", factor: {factor}", "outage": ", status: {status}, rate: {percent}%"}.get(fault["verb"], "")
+    return f"  - {{ {time}, {fault['verb']}: backend-{fault['server']}{options.format(**fault)} }}"
+
+
+def scenario(case):
+    shares = {"get": 100 - case["write_percent"], "put": case["write_percent"]}
+    mix = ", ".join(f"{operation}: {share}%" for operation, share in shares.items() if share)
+    service_time = proxy_trial.DISTRIBUTIONS[case["distribution"]].yaml(case["service_time"])
+    return "\n".join([
+        "orrery: 1",
+        f"title: A random configuration of {case['product']}",
+        f"run_for: {case['length']}ms",
+        "system:",
+        "  app:",
+        "    kind: client",
+        f"    arrivals: poisson rate={case['rate']}/s",
+        f"    mix: {{ {mix} }}",
+        f"    calls: {{ proxy: {{ timeout: {case['client_timeout']}ms }} }}",
+        "  proxy:",
+        "    kind: ambassador",
+        f"    like: {case['product']}",
+        *(f"    {name}: {value if isinstance(value, str) else json.dumps(value)}"
+          for name, value in case["settings"].items()),
+        "    upstream_log: true",
+        "    calls: { backend: { idempotent: false, idempotent_reads: true } }",
+        "  backend:",
+        "    kind: service",
+        f"    count: {case['servers']}",
+        f"    workers: {case['workers']}",
+        f"    service_time: {service_time}",
+        *(["faults:", *map(fault_yaml, case["faults"])] if case["faults"] else [])]) + "\n"
+
+
+def measures(case):
+    return {"success": "success_rate of app", "p50_ms": "p50 latency of app", "p99_ms": "p99 latency of app",
+            **{f"attempts_{n}": f"endpoint_requests of backend-{n}" for n in range(1, case["servers"] + 1)}}
+
+
+def record(case, folder, port):
+    """Runs the trials side by side. Each has its own proxy, servers and client."""
+    with ProcessPoolExecutor(TRIALS) as pool:
+        trials = [pool.submit(proxy_trial.run, case, product_file(case, port + 10 * number), folder / str(number),
+                              port + 10 * number) for number in range(TRIALS)]
+    figures, lateness = zip(*(trial.result() for trial in trials))
+    return list(figures), max(lateness)
