@@ -28,6 +28,12 @@ TEST_CASE("the shipped scenarios tell the story that was reviewed") {
   }
 }
 
+TEST_CASE("the story tells of a consumer's commit at a stop") {
+  const std::string file = ORRERY_SOURCE_DIR "/tests/patterns/publish_subscribe/cases/stop-without-commit.yaml";
+  CHECK(has(orrery_command({"run", file, "--variant", "stop"}).out, "commits its offsets"));
+  CHECK_FALSE(has(orrery_command({"run", file, "--variant", "unsaved"}).out, "commits its offsets"));
+}
+
 TEST_CASE("the README shows what its first command ends with") {
   const std::string path = ORRERY_SOURCE_DIR "/README.md";
   const std::string readme = orrery::test::file_text(path);

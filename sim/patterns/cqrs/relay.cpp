@@ -62,6 +62,7 @@ constexpr Parameter kRelayRows[] = {
      "Interval at which the relay saves its position in the store's log, to resume there after a restart. Applies only "
      "when `reads` is capture (Kafka Connect: offset.flush.interval.ms)",
      against(harms::kRepeats, "<save_every/10>")},
+    kCheckpointOnStop,
     {"confirm_every", ParameterType::duration, "none", "1ms..24h",
      "Interval at which the relay tells the store which log entries it no longer needs, so that the store can delete "
      "them. Applies only when `reads` is capture. If unset, the relay tells a database whenever it has saved its "
@@ -134,6 +135,8 @@ std::string Relay::misfit(const GroupSpec& group) {
       return fmt::format("{}: '{}' keeps no position for a relay; follow a database or a service", path, source.name);
     if (polls_outbox(values, source)) return fmt::format("{} requires reads: capture", path);
   }
+  if (is_set(kCheckpointOnStop.path) && polls_outbox(values, source))
+    return "checkpoint_on_stop requires reads: capture";
   if (has_outbox_table(source)) return {};
   if (values.word("reads") == "outbox") return fmt::format("reads: '{}' has no outbox table; use capture", source.name);
   if (values.word("shares") == "messages")
@@ -144,8 +147,9 @@ std::string Relay::misfit(const GroupSpec& group) {
     if (is_set(path))
       return fmt::format("{}: '{}' does not delete its log at a relay's request; remove the setting", path,
                          source.name);
-  if (is_set("save_every") && !can_replay(source))
-    return fmt::format("save_every: '{}' tracks acknowledgements itself; remove the setting", source.name);
+  for (const std::string_view path : {"save_every", "checkpoint_on_stop"})
+    if (is_set(path) && !can_replay(source))
+      return fmt::format("{}: '{}' tracks acknowledgements itself; remove the setting", path, source.name);
   return {};
 }
 
@@ -251,7 +255,7 @@ void Relay::on_stop(Context& ctx) {
   if (reader_) {
     open_.resize(published_);
     ctx.cancel_timer(std::exchange(working_, {}));
-    save_positions(ctx);
+    if (values_.boolean(kCheckpointOnStop.path)) save_positions(ctx);
   }
   end_handler(ctx);
 }
@@ -374,7 +378,7 @@ void Relay::end_handler(Context& ctx) {
     const Duration time = time_.sample_duration(ctx.random(kRelayDraws));
     working_ = ctx.set_timer(kRelaying, stretched(time, ctx.service_slowness()));
   }
-  if (open_.empty() && reader_ && ctx.is_stopping()) save_positions(ctx);
+  if (open_.empty() && reader_ && ctx.is_stopping() && values_.boolean(kCheckpointOnStop.path)) save_positions(ctx);
 }
 
 void Relay::save_positions(Context& ctx) {

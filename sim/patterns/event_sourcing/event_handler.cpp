@@ -96,13 +96,11 @@ const Parameters EventHandler::parameters{
      "command replay-parked; skip: discard it; block: stop processing until the handler restarts; crash: exit, and "
      "restart after `restart_after`"},
     FailurePolicy::kRestartAfter,
+    FailurePolicy::kSequenced,
 };
-const std::vector<Field> EventHandler::fields = [] {
-  std::vector<Field> fields{
-      kReading,     kPosition, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed,
-      cqrs::kBehind};
-  return fields;
-}();
+const std::vector<Field> EventHandler::fields{
+    kReading,     kPosition, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed,
+    cqrs::kBehind};
 const std::vector<DomainEvent> EventHandler::events = calls::events_with(
     {kEventHandled, kActedOn, kCallsBegun, kCompensated, kHandlerSubscribed, kEventRetried, kEventParked, kEventsMissed,
      kHandlerBlocked, kEventFinished, calls::kPartAnswered, service::kEffectApplied, service::kErrorAnswered});
@@ -124,7 +122,7 @@ std::string EventHandler::misfit(const GroupSpec& group) {
   const GroupSpec& source = source_of_handler(values);
   if (!source.kind->source) return fmt::format("'{}' has no events to read; name a store or a broker", source.name);
   if (has_event_log(*source.kind)) {
-    for (const std::string_view setting : {"max_attempts", "retry_backoff"})
+    for (const std::string_view setting : {"max_attempts", "retry_backoff", "sequenced_dead_letters"})
       if (differs_from_default(values, setting))
         return fmt::format("{0} does not apply, because the event store retries events; set delivery.{0} on '{1}'",
                            setting, source.name);
@@ -134,6 +132,8 @@ std::string EventHandler::misfit(const GroupSpec& group) {
     if (differs_from_default(values, setting))
       return fmt::format("{} applies only to the subscriptions of an event-store, and '{}' is of kind {}; remove it",
                          setting, source.name, source.kind->name);
+  if (values.has("election") && values.boolean("sequenced_dead_letters"))
+    return "sequenced_dead_letters cannot be combined with election: the next leader does not have the parked events";
   if (values.has("election") && !can_replay(source))
     return fmt::format("election: '{}' keeps no messages for a handler that takes over later", source.name);
   if (values.duration("begins_at") > Duration() && values.word("start_from") == "earliest" && !can_replay(source))

@@ -41,9 +41,10 @@ inline constexpr DomainEvent kSubscriptionBegan{"subscription_began", Tone::plai
 // peer: the event handler that failed, a: the event's position, b: the attempt that is to come.
 inline constexpr DomainEvent kEventRetried{"event_retried", Tone::undecided, Weight::detail,
                                            "schedules redelivery of event {a}: {peer} did not acknowledge it"};
-// a: the event's position, b: after how many attempts.
-inline constexpr DomainEvent kEventParked{"event_parked", Tone::failing, Weight::story,
-                                          "parks event {a} after {b} attempt{s}, the last by {peer}"};
+// a: the event's position, b: after how many attempts; 0 behind a sequenced dead letter.
+inline constexpr DomainEvent kEventParked{
+    "event_parked", Tone::failing, Weight::story,
+    "parks event {a} for {peer} after {b} attempt{s}[: {b|its key has a parked event}]"};
 // Events were removed before the subscription had them. peer: the first of its event handlers, a: how many.
 inline constexpr DomainEvent kEventsMissed{"events_missed", Tone::failing, Weight::detail,
                                            "cannot deliver {a} deleted event{s} to {peer}"};

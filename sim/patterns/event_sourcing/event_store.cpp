@@ -8,6 +8,7 @@
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/store_orders.h"
 #include "services/data/journal.h"
+#include "services/events/event_reader.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/store_events.h"
 
@@ -48,6 +49,7 @@ const Parameters EventStore::parameters = with_subscriptions({
     {"number_step", ParameterType::integer, "1", "1..1000",
      "Increment between the global sequence numbers of events; values above 1 leave permanent gaps (MySQL: "
      "auto_increment_increment)"},
+    kCheckpointOnStop,
 });
 const std::vector<Field> EventStore::fields{kLogEnd};
 const std::vector<DomainEvent> EventStore::events = with_stored_events(
@@ -154,7 +156,8 @@ void EventStore::replay_parked(Context& ctx) {
 
 // The first checkpoint is for the case that the grace period ends before every handler has answered.
 void EventStore::on_stop(Context& ctx) {
-  for (auto& [id, subscription] : subscriptions_) subscription.checkpoint(ctx);
+  if (values_.boolean(kCheckpointOnStop.path))
+    for (auto& [id, subscription] : subscriptions_) subscription.checkpoint(ctx);
   close_if_settled(ctx);
 }
 
@@ -162,7 +165,8 @@ void EventStore::close_if_settled(Context& ctx) {
   if (is_closed_ || std::ranges::any_of(subscriptions_, [](const auto& one) { return one.second.awaits_answers(); }))
     return;
   is_closed_ = true;
-  for (auto& [id, subscription] : subscriptions_) subscription.checkpoint(ctx);
+  if (values_.boolean(kCheckpointOnStop.path))
+    for (auto& [id, subscription] : subscriptions_) subscription.checkpoint(ctx);
   closing_sync_ = ctx.storage().sync();
 }
 

@@ -62,6 +62,9 @@ std::vector<std::unique_ptr<Checker>> checkers_of_event_handlers(const CheckedGr
 }
 
 std::string event_store_misfit(const GroupSpec& group) {
+  if (group.values.boolean("delivery.sequenced_dead_letters") &&
+      (!group.values.boolean("delivery.ordering") || group.values.word("delivery.late_answers") != "ignored"))
+    return "delivery.sequenced_dead_letters requires delivery.ordering: true and delivery.late_answers: ignored";
   if (group.nodes.size() == 1) return {};
   return "an event-store is a single node, so 'count' must be 1; for replicated event storage, use kind: raft or kind: "
          "replica-shard with data: accounts or data: orders";
@@ -72,7 +75,7 @@ constexpr FollowedProduct kEventStoreFollows[] = {
      .checked = "documentation and source (the checkpoint and retry rules in PersistentSubscription.cs); not run",
      .not_modelled = "clusters; projections; the one-second tick on which it checks timeouts and checkpoints. Unlike "
                      "KurrentDB, the store also saves a checkpoint when it parks an event, starts a subscription at "
-                     "the latest event, or is stopped"}};
+                     "the latest event, or is stopped (unless checkpoint_on_stop is false)"}};
 constexpr FollowedProduct kEventHandlerFollows[] = {
     {.product = "KurrentDB 25 persistent subscription clients",
      .checked = "documentation and the server's source; not run",
@@ -148,7 +151,10 @@ const std::vector<NodeKind>& kinds() {
            .main_settings = {"follows", "start_from", "service_time", "max_in_flight", "idempotent", "compensates"},
            .follows = kEventHandlerFollows,
            .count = against(harms::kBacklog, "<count*2>"),
-           .conditions = {{"poison_time on_poison", "poison_key"}, {"compensates entities", "calls"}},
+           .conditions = {{"poison_time on_poison", "poison_key"},
+                          {"compensates entities", "calls"},
+                          {"sequenced_dead_letters", "max_attempts or on_poison: park"},
+                          {"sequenced_dead_letters", "on_failure: dead-letter or on_poison: park"}},
            .risks = {
                {LossCause::discarded, 20, "", "on_poison", "skip", "skipped", "skips an event that it cannot process"},
                {LossCause::passed, 20, "", "answers", "before", "skipped", "acknowledges before processing", true},

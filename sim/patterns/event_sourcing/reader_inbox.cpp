@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <deque>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -23,6 +24,7 @@ class ReaderInbox final : public EventInbox, private EventSink {
       : source_(source.nodes.front()),
         starts_at_latest_(values.word("start_from") == "latest"),
         is_elected_(values.has("election")),
+        is_sequenced_(values.boolean(FailurePolicy::kSequenced.path)),
         policy_(FailurePolicy::of(values)),
         poison_(values.has("poison_key") ? std::optional(values.integer("poison_key")) : std::nullopt),
         reader_(as_source(source).make_reader(
@@ -37,6 +39,9 @@ class ReaderInbox final : public EventInbox, private EventSink {
       ctx.record(kHandlerSubscribed, source_);
     }
     read_to_ = done_to_;
+    // A replay that was interrupted continues, because it may have parked a key's first event again behind the others.
+    if (const auto* end = ctx.storage().read<std::size_t>(kReplayCell)) replayed_to_ = *end;
+    if (is_sequenced_) begin_sequenced_replay(ctx.storage(), replayed_to_);
     reader_->start(ctx, done_to_, FeedHoles({}));
   }
 
@@ -67,12 +72,24 @@ class ReaderInbox final : public EventInbox, private EventSink {
     Storage& disk = ctx.storage();
     replayed_to_ = std::max(replayed_to_, disk.first(kParkedLog));
     if (replayed_to_ == disk.length(kParkedLog)) return ctx.reject_order("it has no parked events");
+    is_replay_due_ = is_sequenced_;
+    if (is_sequenced_) return;
     for (; replayed_to_ < disk.length(kParkedLog); ++replayed_to_)
       queue_.push_back({.entry = disk.entry<Entry>(kParkedLog, replayed_to_), .is_replayed = true});
   }
 
   const Entry* take(Context& ctx) override {
-    while (!queue_.empty() && !queue_.front().entry) pop(ctx);
+    while (true) {
+      if (is_replay_due_ && failed_.count() == 0 && (queue_.empty() || !queue_.front().is_replayed))
+        begin_sequenced_replay(ctx.storage(), ctx.storage().length(kParkedLog));
+      if (queue_.empty()) break;
+      if (const Entry* entry = front_entry(); entry == nullptr)
+        pop(ctx);
+      else if (parked_keys_.contains(entry->event.key) && !ctx.is_stopping())
+        finish(ctx, Verdict::park);
+      else
+        break;
+    }
     ctx.expose(cqrs::kBehind, std::ssize(queue_));
     return queue_.empty() || is_paused_ || ctx.is_stopping() ? nullptr : front_entry();
   }
@@ -86,7 +103,7 @@ class ReaderInbox final : public EventInbox, private EventSink {
     using Action = FailurePolicy::Action;
     const Entry& entry = *front_entry();
     FailedAttempts::Decision decision{verdict == Verdict::park ? Action::dead_letter : Action::skip};
-    const std::int64_t attempts = failed_.count() + 1;
+    const std::int64_t attempts = parked_keys_.contains(entry.event.key) ? 0 : failed_.count() + 1;
     if (verdict == Verdict::retry) decision = failed_.add(ctx, policy_);
     switch (decision.action) {
       case Action::retry:
@@ -98,6 +115,7 @@ class ReaderInbox final : public EventInbox, private EventSink {
         return ctx.record(kHandlerBlocked, source_, entry.number, attempts, entry.event.key);
       case Action::crash: is_paused_ = true; return;
       case Action::dead_letter:
+        if (is_sequenced_) parked_keys_.insert(entry.event.key);
         ctx.storage().append(kParkedLog, entry, kEventSize);
         ctx.record(kEventParked, ctx.self(), entry.number, attempts, entry.event.key);
         journal(ctx).handled(ctx.self(), entry.event, Handling::set_aside);
@@ -127,6 +145,7 @@ class ReaderInbox final : public EventInbox, private EventSink {
 
  private:
   static constexpr Name kPositionsCell{"handler-positions"}, kParkedLog{"handler-parked"}, kRetryDue{"retry-due"};
+  static constexpr Name kReplayCell{"handler-replay"};
 
   struct Item {
     std::optional<Entry> entry = {};  // empty: it only advances the position
@@ -158,6 +177,19 @@ class ReaderInbox final : public EventInbox, private EventSink {
       queue_.push_back({.partition = batch.partition, .next = batch.next});
   }
 
+  // The parked events before `to` go to the front of the queue. The keys of the others stay blocked.
+  void begin_sequenced_replay(Storage& disk, std::size_t to) {
+    replayed_to_ = to;
+    is_replay_due_ = false;
+    parked_keys_.clear();
+    disk.write(kReplayCell, replayed_to_, Bytes{8});
+    for (std::size_t end = disk.length(kParkedLog); end > disk.first(kParkedLog); --end)
+      if (const Entry& entry = disk.entry<Entry>(kParkedLog, end - 1); end > replayed_to_)
+        parked_keys_.insert(entry.event.key);
+      else
+        queue_.push_front({.entry = entry, .is_replayed = true});
+  }
+
   void pop(Context& ctx) {
     const Item& item = queue_.front();
     if (item.is_replayed)
@@ -183,7 +215,7 @@ class ReaderInbox final : public EventInbox, private EventSink {
   bool is_saving() const { return !disk_.is_durable(saving_); }
 
   const NodeId source_;
-  const bool starts_at_latest_, is_elected_;
+  const bool starts_at_latest_, is_elected_, is_sequenced_;
   const FailurePolicy policy_;
   const std::optional<std::int64_t> poison_;
   const std::unique_ptr<EventReader> reader_;
@@ -191,10 +223,12 @@ class ReaderInbox final : public EventInbox, private EventSink {
   std::deque<Item> queue_;  // the first is being processed
   Positions read_to_, done_to_, syncing_;
   SyncedDisk disk_;
-  SyncedDisk::Write saving_ = 0;  // what the latest sync covers
-  std::size_t replayed_to_ = 0;   // parked events before it are in the queue or finished
-  FailedAttempts failed_;         // of the first in the queue
-  bool is_paused_ = false;        // by a backoff, or until a restart
+  SyncedDisk::Write saving_ = 0;        // what the latest sync covers
+  std::size_t replayed_to_ = 0;         // parked events before it are in the queue or finished
+  FailedAttempts failed_;               // of the first in the queue
+  bool is_paused_ = false;              // by a backoff, or until a restart
+  bool is_replay_due_ = false;          // a sequenced one, which waits for the current event
+  std::set<std::int64_t> parked_keys_;  // only with sequenced dead letters
   TimerId backoff_;
 };
 

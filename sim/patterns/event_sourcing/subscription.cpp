@@ -5,10 +5,13 @@
 
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "services/data/journal.h"
+#include "services/events/failure_policy.h"
 
 namespace orrery::event_sourcing {
 
 std::vector<Parameter> subscription_parameters() {
+  Parameter sequenced = FailurePolicy::kSequenced;
+  sequenced.path = "delivery.sequenced_dead_letters";
   return {
       {"delivery.deadline", ParameterType::duration, "30s", "1ms..24h",
        "Time that a handler has to acknowledge an event before it is redelivered (KurrentDB: messageTimeout)",
@@ -23,6 +26,7 @@ std::vector<Parameter> subscription_parameters() {
        "Deliver each entity's events in order: an event waits until handlers have finished with the earlier events of "
        "the same entity",
        against(harms::kWrong, "true", "true: delivers one event of a stream at a time")},
+      sequenced,
       {"delivery.buffer", ParameterType::integer, "500", "1..1000000",
        "Maximum number of events that the store buffers in memory for delivery to one group of event handlers"},
       {"delivery.late_answers", ParameterType::choice, "ignored", "ignored|obeyed",
@@ -50,6 +54,7 @@ SubscriptionRules::SubscriptionRules(const ParameterValues& values) {
   delivery.pause = values.duration_range("delivery.retry_backoff");
   delivery.failures_max = values.integer("delivery.max_attempts");
   delivery.keeps_order = values.boolean("delivery.ordering");
+  delivery.parks_key = delivery.has_one_per_key = values.boolean("delivery.sequenced_dead_letters");
   buffered_max = values.integer("delivery.buffer");
   checkpoint_events = values.integer("delivery.checkpoint_events");
   checkpoint_min_events = values.integer("delivery.checkpoint_min_events");
@@ -70,6 +75,8 @@ void Subscription::on_subscribe(Context& ctx, NodeId from, const Subscribe& subs
     const Kept* kept = ctx.storage().read<Kept>(cell());
     next_ = kept != nullptr ? kept->position : subscribe.begins_now ? end : 0;
     if (kept != nullptr) parked_ = kept->parked;
+    if (rules_.delivery.parks_key)
+      for (const Parked& event : parked_) last_parked_[event.key] = event.position;
     written_to_ = next_;
     written_at_ = ctx.clock();
     // Otherwise a restart before the first checkpoint would start at the new end of the log, and skip events.
@@ -105,10 +112,12 @@ void Subscription::go_on(Context& ctx, const EventLog& log, std::int64_t end) {
   if (next_ < 0) return;
   std::int64_t missed = 0;
   for (; next_ < end && delivery_.backlog() < rules_.buffered_max; ++next_)
-    if (const StoredEvent* event = log.at(next_))
-      delivery_.offer(next_, event->key);
-    else
+    if (const StoredEvent* event = log.at(next_); event == nullptr)
       ++missed;
+    else if (last_parked_.contains(event->key))
+      park_behind(ctx, {next_, event->key});
+    else
+      delivery_.offer(next_, event->key);
   while (const auto handout = ctx.is_stopping() ? std::nullopt : delivery_.hand_out(ctx.clock())) {
     const StoredEvent* event = log.at(handout->position);
     if (event == nullptr) {
@@ -150,6 +159,7 @@ void Subscription::replay_parked() {
   for (const Parked& event : parked_) delivery_.offer_parked(event.position, event.key);
   replayed_.insert(replayed_.end(), parked_.begin(), parked_.end());
   parked_.clear();
+  last_parked_.clear();
 }
 
 void Subscription::tell(Context& ctx, const Delivery::Unanswered& unanswered) {
@@ -163,8 +173,20 @@ void Subscription::tell(Context& ctx, const Delivery::Unanswered& unanswered) {
 
 void Subscription::park(Context& ctx, NodeId handler, Parked event, std::int64_t attempts) {
   parked_.push_back(event);
-  write(ctx);
   ctx.record(kEventParked, handler, event.position, attempts, event.key);
+  if (rules_.delivery.parks_key) {
+    last_parked_[event.key] = event.position;
+    for (const std::int64_t later : delivery_.park_waiting(event.key)) park_behind(ctx, {later, event.key});
+  }
+  write(ctx);
+}
+
+// The next checkpoint saves it. After a restart, the key's events up to its last parked one are already done or parked.
+void Subscription::park_behind(Context& ctx, Parked event) {
+  if (event.position <= last_parked_.at(event.key)) return;
+  last_parked_[event.key] = event.position;
+  parked_.push_back(event);
+  ctx.record(kEventParked, group_, event.position, 0, event.key);
 }
 
 void Subscription::write(Context& ctx) {
@@ -185,6 +207,8 @@ void Subscription::write(Context& ctx) {
 }
 
 void Subscription::checkpoint_if_due(Context& ctx) {
+  // Otherwise a restart after a replay would block the replayed keys again.
+  if (rules_.delivery.parks_key && !replayed_.empty() && delivery_.backlog() == 0) return write(ctx);
   const std::int64_t processed = handled_to() - written_to_;
   if (processed >= rules_.checkpoint_events) return write(ctx);
   if (processed < rules_.checkpoint_min_events) return;

@@ -2,7 +2,9 @@
 // became of each. After KurrentDB's persistent subscriptions, whose defaults it has.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -56,7 +58,9 @@ class Subscription {
   bool has_parked() const { return !parked_.empty(); }
   bool awaits_answers() const { return delivery_.outstanding() > 0; }
   // Every event before it is done or parked.
-  std::int64_t handled_to() const { return delivery_.backlog() == 0 ? next_ : delivery_.settled_to(); }
+  std::int64_t handled_to() const {
+    return delivery_.backlog() == 0 ? next_ : std::max(written_to_, delivery_.settled_to());
+  }
 
  private:
   struct Parked {
@@ -71,6 +75,7 @@ class Subscription {
   Name cell() const { return Name(std::string_view(cell_)); }
   void tell(Context& ctx, const Delivery::Unanswered& unanswered);
   void park(Context& ctx, NodeId handler, Parked event, std::int64_t attempts);
+  void park_behind(Context& ctx, Parked event);
   void write(Context& ctx);
   void checkpoint_if_due(Context& ctx);
 
@@ -79,6 +84,7 @@ class Subscription {
   const SubscriptionRules rules_;
   Delivery delivery_;
   std::vector<Parked> parked_;
+  std::map<std::int64_t, std::int64_t> last_parked_;  // position by key; only with sequenced dead letters
   std::vector<Parked> replayed_;  // no checkpoint waits for these, so they stay parked on disk until they are done
   std::int64_t next_ = -1;  // the position after the last event offered; -1: it has not begun
   std::int64_t written_to_ = 0;

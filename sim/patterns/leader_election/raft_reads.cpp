@@ -24,6 +24,7 @@ void Raft::serve_read(Context& ctx, const Asker& asker, const Operation& operati
 // Section 6.4.1: for as long as a majority cannot have voted for another, by this server's clock. A server that was
 // asked to stand for election may be voted for at any time, so that leases end with the first such request.
 bool Raft::may_read_at_once(Context& ctx) const {
+  if (settings_.reads == Reads::leader_local || settings_.reads == Reads::local) return has_committed_in_its_term();
   if (settings_.reads != Reads::lease || has_asked_for_election_ || !has_committed_in_its_term()) return false;
   return rounds_.confirmed() > 0 && ctx.clock() - rounds_.confirmed_began() < settings_.lease;
 }

@@ -8,6 +8,8 @@ using namespace raft;
 // Section 8: only a leader serves; whoever else is asked names the leader that it knows.
 void Raft::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   const Asker asker{from, call.from, call.attempt, call.origin};
+  if (settings_.reads == Reads::local && machine().is_read(call.operation.what))
+    return serve_read(ctx, asker, call.operation);
   if (role_ != Role::leader && forwarder_) return forwarder_->hold(ctx, from, call);
   if (role_ != Role::leader) return decline(ctx, asker, AnswerStatus::redirected, leader_);
   if (settings_.reads != Reads::log && machine().is_read(call.operation.what))

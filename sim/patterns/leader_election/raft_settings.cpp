@@ -62,12 +62,14 @@ const Parameters Raft::parameters{
     {"snapshot_retry", ParameterType::duration, "10s", "1ms..1h",
      "Time the leader waits for a follower to acknowledge a snapshot before resending it"},
     {"bytes_per_key", ParameterType::size, "128B", "1B..1GiB", "Size of one key and its value in a snapshot"},
-    {"reads", ParameterType::choice, "read-index", "log|read-index|lease",
-     "How the leader avoids stale reads. log: it replicates each read like a write; read-index: it first asks a "
+    {"reads", ParameterType::choice, "read-index", "log|read-index|lease|leader-local|local",
+     "How reads are served. log: the leader replicates each read like a write; read-index: it first asks a "
      "majority to confirm that it is still the leader (etcd's default); lease: it reuses that confirmation for a short "
-     "time, which relies on accurate clocks",
+     "time, which relies on accurate clocks; leader-local: it responds without a confirmation, so a deposed leader "
+     "returns stale data; local: any server responds from its own state (etcd: serializable reads)",
      against(harms::kStale, "read-index",
              "lease: refuses reads without a lease[, which expires by its own clock]|"
+             "leader-local: serves reads without confirming its leadership|local: serves reads from any server's state|"
              "read-index: confirms its leadership for each read")},
     {"clock_drift_bound", ParameterType::percent, "1%", "0%..100%",
      "Assumed maximum difference in speed between server clocks; used only with `reads: lease`. A lease is a period in "
@@ -116,6 +118,8 @@ namespace {
 
 Reads reads_of(const std::string& word) {
   if (word == "log") return Reads::log;
+  if (word == "local") return Reads::local;
+  if (word == "leader-local") return Reads::leader_local;
   return word == "lease" ? Reads::lease : Reads::read_index;
 }
 

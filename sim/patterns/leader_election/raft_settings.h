@@ -12,7 +12,8 @@ namespace orrery::raft {
 // log:        a read is an entry of the log, like a write
 // read_index: the leader proves by a round of heartbeats that it still leads (dissertation, section 6.4)
 // lease:      it takes a recent round for proof enough, by its clock (section 6.4.1)
-enum class Reads : std::uint8_t { log, read_index, lease };
+// The other two are not linearizable. `local` is etcd's serializable read (Range in v3_server.go, etcd 3.4.13).
+enum class Reads : std::uint8_t { log, read_index, lease, leader_local, local };
 
 struct Settings {
   explicit Settings(const ParameterValues& values);

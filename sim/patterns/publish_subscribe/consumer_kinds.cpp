@@ -81,7 +81,7 @@ NodeKind consumer_kind() {
                             "dead_letters_to"},
           .follows = kConsumerFollows,
           .count = against(harms::kBacklog, "<count*2>"),
-          .conditions = {{"commit_every", "commit: after"}},
+          .conditions = {{"commit_every checkpoint_on_stop", "commit: after"}},
           .risks = {
               {LossCause::passed, 10, "", "commit", "before", "skipped", "commits its offset before processing", true},
               {LossCause::passed, 80, "", "start_from", "latest", "skipped",

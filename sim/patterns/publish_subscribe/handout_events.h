@@ -30,9 +30,10 @@ inline constexpr DomainEvent kAcknowledgementKept{"acknowledgement_kept", Tone::
 inline constexpr DomainEvent kTakenBack{
     "taken_back", Tone::undecided, Weight::detail,
     "requeues message {op} from {peer}[: {b|negative acknowledgement|lease ended}]"};
-// It has failed too often. b: attempts.
-inline constexpr DomainEvent kDeadLettered{"dead_lettered", Tone::failing, Weight::story,
-                                           "dead-letters message {op} after {b} failed attempt{s}"};
+// It has failed too often. b: attempts; 0 behind a sequenced dead letter.
+inline constexpr DomainEvent kDeadLettered{
+    "dead_lettered", Tone::failing, Weight::story,
+    "dead-letters message {op} after {b} failed attempt{s}[: {b|its key has a dead letter}]"};
 
 // Follows dead_lettered if the subscription has no dead-letter topic. peer: the subscriber, c: the offset.
 inline constexpr DomainEvent kMessageDiscarded{"message_discarded", Tone::failing, Weight::detail,

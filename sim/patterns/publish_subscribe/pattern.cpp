@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/life_cycle.h"
 #include "faults/command_offers.h"
 #include "faults/fault_effects.h"
 #include "faults/selector.h"
@@ -241,6 +242,26 @@ constexpr FaultVerb kOrders[] = {
               .example = "broker",
               .offers = &kElectLeadersOffers}};
 
+// Narrates the offsets that a consumer commits while it shuts down, because they explain why a stop repeats nothing.
+class FinalCommits final : public PatternNarrator {
+ public:
+  FinalCommits() : PatternNarrator(RecordKind::event) {}
+
+  std::optional<Told> settle(const Record&) override { return settle(); }
+  std::optional<Told> settle() override { return std::exchange(told_, std::nullopt); }
+  bool follow(const Record& record, const RecentRecords&) override {
+    if (record.name == life_cycle::kStopping.id()) stopping_.insert(record.node);
+    if (record.name == pubsub::kPartitionTaken.id()) stopping_.erase(record.node);  // it has restarted
+    if (record.name != pubsub::kOffsetCommitted.id() || stopping_.erase(record.peer) == 0) return false;
+    told_ = Told{record.time, record.peer, "commits its offsets before it exits"};
+    return true;
+  }
+
+ private:
+  std::set<NodeId> stopping_;
+  std::optional<Told> told_;
+};
+
 std::vector<Clue> publish_subscribe_clues() {
   using namespace harms;
   return {{kPositionDeleted, Clue::origin, kLoss, "retention deleted messages before {group} read them"},
@@ -261,7 +282,8 @@ std::vector<Clue> publish_subscribe_clues() {
            [](const Record& moved) { return moved.a > 1; }},
           {kConnectionLost, Clue::origin, kStalls | kLoss | kRepeats, "{group} lost its connection to {peers}"},
           {kPartitionGivenUp, Clue::reaction, harms::kBacklog, "{nodes} gave up partitions during a rebalance"},
-          {kDeadLettered, Clue::reaction, harms::kBacklog | kLoss, "{group} gave up on messages after {b} attempt{s}"},
+          {kDeadLettered, Clue::reaction, harms::kBacklog | kLoss, "{group} gave up on messages after {b} attempt{s}",
+           [](const Record& letter) { return letter.b > 0; }},
           {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}"},
           {kPartitionLed, Clue::recovery, kStalls, "{node} took over as a partition's leader {when}"}};
 }
@@ -288,6 +310,9 @@ const Pattern& publish_subscribe_pattern() {
       .kinds = kinds(),
       .metrics = {&subscription_metrics},
       .orders = kOrders,
+      .make_narrator = [](const RunInfo&) -> std::unique_ptr<PatternNarrator> {
+        return std::make_unique<FinalCommits>();
+      },
       .clues = publish_subscribe_clues()};
   return pattern;
 }

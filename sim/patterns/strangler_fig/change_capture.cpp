@@ -70,6 +70,7 @@ const Parameters ChangeCapture::parameters{
      "What the capture does if a database has lost its replication slot, for example in a failover. fail: it copies "
      "nothing more from there; slot: it continues at a new slot, which can lose changes; snapshot: it reads the "
      "missing changes from the tables"},
+    kCheckpointOnStop,
 };
 const std::vector<Field> ChangeCapture::fields{kChangesOpen, calls::kBreaker, calls::kProbesPermitted,
                                                calls::kProbesDone, calls::kProbesFailed};
@@ -199,6 +200,7 @@ bool ChangeCapture::audit(Context&, Audit& audit) {
 
 // Changes that are still open are copied after the restart.
 void ChangeCapture::on_stop(Context& ctx) {
+  if (!values_.boolean(kCheckpointOnStop.path)) return;
   keep_positions(ctx);
   stop_sync_ = ctx.storage().sync();
 }
@@ -269,6 +271,13 @@ bool ChangeCapture::has_copied_history() const {
   });
 }
 
+Backfilled ChangeCapture::progress() const {
+  std::int64_t backlog = -std::ssize(held_);
+  for (const Partition& partition : sources_[0].partitions)
+    backlog += std::ssize(partition.open) + std::max<std::int64_t>(0, partition.first_end.value_or(0) - partition.next);
+  return {ready_, backlog};
+}
+
 void ChangeCapture::on_copied(Context& ctx, const KeysCopied& copied) {
   if (copied.remainder == static_cast<std::int64_t>(backfilled_)) end_backfill(ctx, copied.position);
 }
@@ -291,12 +300,12 @@ void ChangeCapture::on_synced(Context& ctx, SyncId sync) {
   if (sync == stop_sync_) stop_sync_.reset();
   if (sync != ready_kept_) return;
   ready_ = backfilled_;
-  if (controller_ != kNoNode) ctx.send(controller_, Backfilled{ready_});
+  if (controller_ != kNoNode) ctx.send(controller_, progress());
 }
 
 void ChangeCapture::on_news(Context& ctx, NodeId controller, const RouteNews& news) {
   controller_ = controller;
-  ctx.send(controller, Backfilled{ready_});
+  ctx.send(controller, progress());
   // What was put off is not waited for any longer.
   std::erase_if(draining_, [&](const Draining& draining) {
     return draining.asked.route < news.routes->size() &&

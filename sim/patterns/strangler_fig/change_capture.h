@@ -133,6 +133,7 @@ class ChangeCapture : public Node, private CallOwner, private EventSink {
   void on_copied(Context& ctx, const KeysCopied& copied);
   void on_batch_end(Context& ctx, const CallEnd& end);
   bool has_copied_history() const;
+  Backfilled progress() const;
   void end_backfill(Context& ctx, std::int64_t position);
   void on_news(Context& ctx, NodeId controller, const RouteNews& news);
   void on_drain(Context& ctx, NodeId controller, const Drain& drain);

@@ -43,6 +43,10 @@ const Parameters Migration::parameters{
     {"cutover_timeout", ParameterType::duration, "1s", "1ms..24h",
      "Maximum time that requests are paused while users switch between the legacy and new systems (a cutover). If the "
      "two systems' data is not in sync by then, the switch is postponed"},
+    {"cutover_max_backlog", ParameterType::integer, "none", "0..1000000000",
+     "Users move to a new service only after its backfill, and while the change capture has at most this many changes "
+     "left to copy. Until then no request is paused. If unset, a cutover begins regardless. Rollbacks never wait",
+     against(harms::kRequests, "10", "cuts over only when the copy is within {0} changes")},
     {"retry_after", ParameterType::duration, "none", "1ms..8760h",
      "Time that the controller waits after a rollback before it tries the new service again. If unset, it waits for a "
      "release-route admin command"},
@@ -99,8 +103,8 @@ const Parameters Migration::parameters{
      "statistical confidence. Noise is how often two legacy responses to the same request differ"},
 };
 const std::vector<Field> Migration::fields{kProgress};
-const std::vector<DomainEvent> Migration::events{kShadowed,   kSplit,  kSwitched,     kRetired,
-                                                 kRolledBack, kJudged, kHandoverLate, kGuardChanged};
+const std::vector<DomainEvent> Migration::events{kShadowed, kSplit,        kSwitched,     kRetired,     kRolledBack,
+                                                 kJudged,   kHandoverLate, kGuardChanged, kCutoverWaits};
 const std::vector<std::string_view> Migration::orders{kSetRoute.text(), kReleaseRoute.text()};
 
 std::unique_ptr<Node> Migration::make(const ParameterValues& values) { return std::make_unique<Migration>(values); }
@@ -122,6 +126,8 @@ Migration::Migration(const ParameterValues& values)
       is_forced_(values.boolean("force_rollback")),
       retry_after_(values.has("retry_after") ? std::optional(values.duration("retry_after")) : std::nullopt),
       patience_(values.duration("cutover_timeout")),
+      backlog_max_(values.has("cutover_max_backlog") ? std::optional(values.integer("cutover_max_backlog"))
+                                                     : std::nullopt),
       guards_(guards_of(values)),
       watch_(values.integer("guards.good"), values.integer("guards.bad")),
       metrics_window_(values.has("guards.window") ? values.duration("guards.window") : interval_) {}
@@ -135,7 +141,10 @@ void Migration::on_start(Context& ctx) {
 void Migration::on_message(Context& ctx, const Envelope& envelope) {
   match(
       envelope, [&](const RouteReport& report) { on_report(ctx, envelope.from(), report); },
-      [&](const Backfilled& backfilled) { backfilled_ = std::max(backfilled_, backfilled.routes); },
+      [&](const Backfilled& backfilled) {
+        backfilled_ = std::max(backfilled_, backfilled.routes);
+        is_copy_current_ = backfilled.backlog <= backlog_max_.value_or(0);
+      },
       [&](const Drained& drained) {
         // A response to the process before a crash. The drain is repeated once the facades have reported.
         if (!is_informed(ctx)) return;
@@ -166,6 +175,7 @@ void Migration::on_timer(Context& ctx, TimerId timer) {
     if (under_way == 0) check_metrics(ctx);
     if (under_way++ < at_once_) look_at(ctx, moving);
   }
+  is_copy_current_ = false;
   tell_facades(ctx);
   interval_over_ = ctx.set_timer(kInterval, interval_);
   show(ctx);
@@ -269,10 +279,17 @@ void Migration::set(Context& ctx, Moving& moving, const Step& step, Reason reaso
   moving.put_off.reset();
   moving.route.is_held = is_held;
   if (capture_ == kNoNode || step.share == moving.route.step.share) return end_handover(ctx, moving, step);
+  const auto route = static_cast<std::size_t>(&moving - routes_.data());
+  const bool begins_cutover = step > moving.route.step && moving.route.next == moving.route.step;
+  if (backlog_max_ && begins_cutover && (route >= backfilled_ || !is_copy_current_)) {
+    if (!std::exchange(moving.awaits_copy, true)) ctx.record(kCutoverWaits, moving.service);
+    if (reason != Reason::none) moving.put_off = step;  // a step of the plan needs another passed check instead
+    return;
+  }
   moving.route.next = step;
   ++moving.route.epoch;
   tell_facades(ctx);
-  drain(ctx, static_cast<std::size_t>(&moving - routes_.data()));
+  drain(ctx, route);
 }
 
 void Migration::drain(Context& ctx, std::size_t route) {
@@ -284,6 +301,7 @@ void Migration::drain(Context& ctx, std::size_t route) {
 void Migration::end_handover(Context& ctx, Moving& moving, const Step& step) {
   ctx.cancel_timer(moving.handover);
   moving.handover = TimerId{};
+  moving.awaits_copy = false;
   if (step != moving.route.step) tell_step(ctx, moving, step);
   moving.route.step = moving.route.next = step;
   ++moving.route.epoch;

@@ -56,6 +56,7 @@ class Migration : public Node, public MetricGuardUser {
     std::optional<Step> put_off;   // a way back, or an operator's order, that is to be tried again
     Instant since;                 // it stands where it does
     TimerId handover;              // when it takes too long
+    bool awaits_copy = false;
   };
 
   void on_report(Context& ctx, NodeId facade, const RouteReport& report);
@@ -81,6 +82,7 @@ class Migration : public Node, public MetricGuardUser {
   const bool is_together_, is_forced_;
   const std::optional<Duration> retry_after_;
   const Duration patience_;
+  const std::optional<std::int64_t> backlog_max_;
   const Guards guards_;
   const StepWatch watch_;
   const Duration metrics_window_;
@@ -90,6 +92,7 @@ class Migration : public Node, public MetricGuardUser {
   std::set<NodeId> heard_;      // facades
   NodeId capture_ = kNoNode;
   std::size_t backfilled_ = 0;  // routes, in their order
+  bool is_copy_current_ = false;  // the capture has reported at most backlog_max_ in this interval
   TimerId interval_over_;
 };
 

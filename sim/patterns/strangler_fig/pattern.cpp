@@ -98,6 +98,7 @@ const std::vector<NodeKind>& kinds() {
        .messages = message_types<RouteNews, Drain>(),
        .make = Migration::make,
        .contradiction = Migration::contradiction,
+       .misfit = migration_misfit,
        .orders = Migration::orders,
        .is_single = true,
        .main_settings = {"plan", "interval", "max_concurrent", "guards.requests", "guards.errors", "guards.latency",

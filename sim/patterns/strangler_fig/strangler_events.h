@@ -91,6 +91,8 @@ inline constexpr DomainEvent kWaitsForMove{"waits_for_move", Tone::slow, Weight:
 inline constexpr DomainEvent kHandoverLate{
     "handover_late", Tone::failing, Weight::story,
     "times out waiting for {peer} to be in sync: {a|postpones the step|forces the rollback}"};
+inline constexpr DomainEvent kCutoverWaits{"cutover_waits", Tone::undecided, Weight::story,
+                                           "delays the cutover to {peer} until its copy has caught up"};
 
 // The controller moves a route. a: the share of the users in percent, at least 1; b: that share in hundredths of a
 // percent.

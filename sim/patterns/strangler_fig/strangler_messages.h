@@ -45,6 +45,7 @@ struct Backfilled {
   static constexpr Name name{"Backfilled"};
   static constexpr MessageLook look = MessageLook::reply;
   std::size_t routes = 0;
+  std::int64_t backlog = 0;  // the legacy system's changes to those routes that are not copied yet
   void describe(Description& out) const { out.add("routes", static_cast<std::int64_t>(routes)); }
 };
 

@@ -166,6 +166,13 @@ std::string capture_misfit(const GroupSpec& capture) {
   return {};
 }
 
+std::string migration_misfit(const GroupSpec& migration) {
+  const ParameterValues& values = migration.values;
+  if (!values.has("cutover_max_backlog") || system_of(values).linked(values, "facades")->values.has("captures"))
+    return {};
+  return "cutover_max_backlog requires a facade with `captures`: nothing else copies data";
+}
+
 std::string reconciler_misfit(const GroupSpec& reconciler) {
   return stores_misfit(reconciler, systems_behind(reconciler.values));
 }

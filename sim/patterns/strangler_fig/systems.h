@@ -39,6 +39,7 @@ bool migrates_through_calls(const GroupSpec* capture);
 // As NodeKind::misfit.
 std::string facade_misfit(const GroupSpec& facade);
 std::string capture_misfit(const GroupSpec& capture);
+std::string migration_misfit(const GroupSpec& migration);
 std::string reconciler_misfit(const GroupSpec& reconciler);
 
 }  // namespace orrery::strangler

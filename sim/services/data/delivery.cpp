@@ -83,6 +83,18 @@ void Delivery::add(Message message) {
   move_on(number);
 }
 
+std::vector<std::int64_t> Delivery::park_waiting(std::int64_t key) {
+  std::vector<std::int64_t> positions;
+  while (lanes_.contains(key)) {
+    const std::int64_t number = lanes_.at(key).messages.front();
+    positions.push_back(messages_.at(number).position);
+    ++lanes_.at(key).next;
+    set_state(number, State::parked);
+    move_on(number);
+  }
+  return positions;
+}
+
 std::vector<std::int64_t> Delivery::drop(std::int64_t before) {
   std::vector<std::int64_t> numbers, positions;
   for (const auto& [number, message] : messages_) {

@@ -44,6 +44,8 @@ struct DeliveryRules {
   // An acknowledgement also counts after its deadline, while the message waits for redelivery. With `keeps_order`, only
   // for the oldest message of a key.
   bool accepts_late_acks = false;
+  // With `keeps_order` and `has_one_per_key`: the owner parks the later messages of a parked message's key too.
+  bool parks_key = false;
 };
 
 class Delivery {
@@ -91,6 +93,8 @@ class Delivery {
   void offer(std::int64_t position, std::int64_t key);
   // Hands a parked message out anew, as if it had never failed. It comes after all others, and settled_to() ignores it.
   void offer_parked(std::int64_t position, std::int64_t key);
+  // With `parks_key`, after a message of the key was parked: parks those that wait behind it. Gives their positions.
+  std::vector<std::int64_t> park_waiting(std::int64_t key);
 
   // Ends messages before this position that no consumer has: they are too old to be handed out. Gives their positions.
   std::vector<std::int64_t> drop(std::int64_t before);

@@ -17,6 +17,16 @@ namespace orrery {
 
 class Audit;
 
+// The setting of every kind that saves a reader's position when it shuts down.
+inline constexpr Parameter kCheckpointOnStop{
+    "checkpoint_on_stop",
+    ParameterType::boolean,
+    "true",
+    "",
+    "Whether the read position (offset or checkpoint) is saved when the node shuts down gracefully. With false, "
+    "reading resumes at the last regular save, so a `stop` can repeat events as a `kill` does",
+    against(harms::kRepeats, "true", "false: saves no position when it stops")};
+
 // By partition: the position of the next event to read. A partition beyond the end starts at 0.
 using Positions = std::vector<std::int64_t>;
 

@@ -51,6 +51,15 @@ struct FailurePolicy {
       "restart_after", ParameterType::duration, "10s", "1ms..24h",
       "Delay before a consumer is restarted after it exits because of `on_failure: crash` (Kubernetes: the first "
       "CrashLoopBackOff delay; systemd: RestartSec)"};
+  // The rule is that of the chapter "Dead-Letter Queue" in the reference of Axon Framework 5.1.
+  static constexpr Parameter kSequenced{
+      "sequenced_dead_letters",
+      ParameterType::boolean,
+      "false",
+      "",
+      "Once an event is dead-lettered or parked, set the later events of its key aside too, without an attempt, so "
+      "that they cannot overtake it. Other keys continue (Axon: sequenced dead-letter queue)",
+      against(harms::kWrong, "true", "true: parks a key's later events behind its dead letter")};
 
   static Action action_of(std::string_view word) {
     return word == "skip"                      ? Action::skip
@@ -70,9 +79,11 @@ struct FailurePolicy {
       return "on_failure requires max_attempts of at least 1";
     if (policy.exhausted != Action::crash && policy.restart_after != FailurePolicy().restart_after)
       return "restart_after requires on_failure: crash";
-    if (policy.exhausted != Action::dead_letter && values.declared().find("dead_letters_to") != nullptr &&
-        values.has("dead_letters_to"))
-      return "dead_letters_to requires on_failure: dead-letter";
+    if (values.declared().find("dead_letters_to") == nullptr) return {};
+    if (!values.has("dead_letters_to"))
+      return values.boolean(kSequenced.path) ? "sequenced_dead_letters requires dead_letters_to" : "";
+    if (policy.attempts_max == 0) return "dead_letters_to requires max_attempts of at least 1";
+    if (policy.exhausted != Action::dead_letter) return "dead_letters_to requires on_failure: dead-letter";
     return {};
   }
 

@@ -11,6 +11,7 @@
 #include "patterns/publish_subscribe/publishing.h"
 #include "services/clients/client_events.h"
 #include "services/data/journal.h"
+#include "services/events/event_reader.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
@@ -36,6 +37,7 @@ const Parameters HandoutTopic::parameters{
     {"memory", ParameterType::integer, "0", "0..1000000000",
      "Number of waiting messages above which the topic blocks its publishers' connections (a memory alarm). With 0, "
      "there is no limit (RabbitMQ: vm_memory_high_watermark)"},
+    kCheckpointOnStop,
 };
 const std::vector<Field> HandoutTopic::fields{kBacklog};
 const std::vector<DomainEvent> HandoutTopic::events{kMessageStored,
@@ -66,7 +68,9 @@ std::unique_ptr<Node> HandoutTopic::make(const ParameterValues& values) {
 }
 
 HandoutTopic::HandoutTopic(const ParameterValues& values)
-    : memory_(values.integer("memory")), readers_(system_of(values).linked_to(spec_of(values), LinkType::reads)) {}
+    : memory_(values.integer("memory")),
+      saves_on_stop_(values.boolean(kCheckpointOnStop.path)),
+      readers_(system_of(values).linked_to(spec_of(values), LinkType::reads)) {}
 
 void HandoutTopic::on_start(Context& ctx) { end_handler(ctx); }
 
@@ -91,6 +95,7 @@ void HandoutTopic::on_restart(Context& ctx) {
     offer(ctx, group, subscriptions_.emplace(group, Subscription(one.settings, one.from, ctx.clock())).first->second,
           one.from, acknowledged[group]);
     subscriptions_.at(group).seek_entry = one.seek_entry;
+    subscriptions_.at(group).first_parked = one.first_parked;
     backlogs_.insert(0);
     touch(group);
   }
@@ -360,6 +365,7 @@ void HandoutTopic::on_seek(Context& ctx, NodeId subscriber, const Seek& seek) {
   ctx.record(kSought, subscriber, end - first - std::ssize(deleted), seek.back.nanoseconds(), std::ssize(deleted));
   offer(ctx, seek.group, subscription, subscription.begin, deleted);
   if (subscription.settings.retains_acked) {
+    std::erase_if(subscription.first_parked, [&](const auto& parked) { return parked.second >= first; });
     for (Unsynced& one : unsynced_) one.is_void = one.is_void || subscription.capacities.contains(one.to);
     subscription.seek_entry = ctx.storage().length(kAcknowledgements);
     ctx.storage().append(kAcknowledgements, KeptAcknowledgement{seek.group, std::nullopt}, kAckSize);
@@ -375,6 +381,7 @@ void HandoutTopic::settle(Context& ctx, Subscription& subscription, const Delive
     const StoredEvent& message = message_at(handout.position).event;
     const NodeId subscriber{static_cast<std::uint32_t>(handout.consumer)};
     const NodeId letters = subscription.settings.dead_letters_to;
+    if (subscription.settings.rules.parks_key) subscription.first_parked.emplace(message.key, handout.position);
     if (letters != kNoNode) {
       dead_letters_to(ctx, letters).send(ctx, message);
       journal(ctx).published(subscriber, message, letters, {});
@@ -383,7 +390,7 @@ void HandoutTopic::settle(Context& ctx, Subscription& subscription, const Delive
     }
     journal(ctx).handled(subscriber, message, letters != kNoNode ? Handling::set_aside : Handling::discarded);
   }
-  if (subscription.settings.is_pushed && fate != Delivery::Fate::late)
+  if (subscription.settings.is_pushed && fate != Delivery::Fate::late && handout.attempt > 0)
     pace_pushes(ctx, subscription, NodeId{static_cast<std::uint32_t>(handout.consumer)}, fate != Delivery::Fate::done);
 }
 
@@ -411,14 +418,21 @@ void HandoutTopic::tell(Context& ctx, const Delivery::Handout& handout, Delivery
     ctx.record(event, subscriber, origin.operation, b, handout.position);
   };
   if (fate == Delivery::Fate::done) return record(kAcknowledged, handout.attempt);
-  record(kTakenBack, was_silent ? 1 : 0);
+  if (handout.attempt > 0) record(kTakenBack, was_silent ? 1 : 0);
   if (fate == Delivery::Fate::parked) record(kDeadLettered, handout.attempt);
 }
 
 void HandoutTopic::hand_out(Context& ctx, Subscription& subscription) {
   if (ctx.is_stopping() || subscription.backoff.is_paused(ctx.clock())) return;
-  while (const auto handout = subscription.delivery.hand_out(ctx.clock())) {
+  while (auto handout = subscription.delivery.hand_out(ctx.clock())) {
     const StoredEvent& message = message_at(handout->position).event;
+    if (const auto first = subscription.first_parked.find(message.key);
+        first != subscription.first_parked.end() && first->second <= handout->position) {
+      const Delivery::Fate fate = subscription.delivery.refuse(handout->receipt, Delivery::Refusal::park, ctx.clock());
+      handout->attempt = 0;
+      settle(ctx, subscription, *handout, fate, false);
+      continue;
+    }
     const NodeId subscriber{static_cast<std::uint32_t>(handout->consumer)};
     ctx.record(kHandedOut, subscriber, message.origin.operation, handout->attempt, handout->position);
     ctx.send(subscriber, Deliver{handout->receipt, handout->attempt, handout->position, message});
@@ -462,7 +476,8 @@ void HandoutTopic::keep(Context& ctx) {
   for (const auto& [topic, one] : dead_letters_) letters[topic] = one.unsent();
   if (!letters.empty()) ctx.storage().write(kDeadLetters, std::move(letters), kTableCellSize);
   KeptSubscriptions kept;
-  for (const auto& [group, one] : subscriptions_) kept[group] = {one.settings, one.settled_to(), one.seek_entry};
+  for (const auto& [group, one] : subscriptions_)
+    kept[group] = {one.settings, one.settled_to(), one.seek_entry, one.first_parked};
   ctx.storage().write(kSubscriptions, std::move(kept), kTableCellSize);
   ctx.storage().discard(kNewSubscriptions, ctx.storage().length(kNewSubscriptions));
 }
@@ -488,7 +503,7 @@ void HandoutTopic::end_handler(Context& ctx) {
   }
   ctx.expose(kBacklog, longest_backlog());
   // A stopping topic saves its offsets after each acknowledgement, to avoid redeliveries after the restart.
-  if (ctx.is_stopping() && !touched_.empty()) keep(ctx);
+  if (ctx.is_stopping() && saves_on_stop_ && !touched_.empty()) keep(ctx);
   touched_.clear();
   if (syncing_ == 0 && !unsynced_.empty()) {
     keep(ctx);

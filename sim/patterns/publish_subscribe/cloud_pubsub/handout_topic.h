@@ -49,7 +49,9 @@ class HandoutTopic : public Node {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_synced(Context& ctx, SyncId sync) override;
   void on_reset(Context& ctx, NodeId peer) override;
-  void on_stop(Context& ctx) override { keep(ctx); }
+  void on_stop(Context& ctx) override {
+    if (saves_on_stop_) keep(ctx);
+  }
   bool has_drained() const override { return unsynced_.empty() && server_.is_idle(); }
   bool audit(Context& ctx, Audit& audit) override;
 
@@ -86,6 +88,7 @@ class HandoutTopic : public Node {
     std::map<NodeId, pubsub::PushWindow> windows;
     pubsub::PushBackoff backoff;
     std::optional<std::size_t> seek_entry;  // as in Kept
+    std::map<std::int64_t, pubsub::Offset> first_parked;
     // Its entries in dues_ and backlogs_.
     Instant due = Instant::max();
     std::int64_t backlog = 0;
@@ -110,6 +113,7 @@ class HandoutTopic : public Node {
     std::int64_t from = 0;
     // The latest seek in the log of acknowledgements. It counts only once this refers to it, which makes it atomic.
     std::optional<std::size_t> seek_entry = {};
+    std::map<std::int64_t, pubsub::Offset> first_parked = {};  // by key; only with sequenced dead letters
   };
   using KeptSubscriptions = std::map<NodeId, Kept>;
   using NewSubscription = std::pair<NodeId, Kept>;                     // created since the last keep()
@@ -159,6 +163,7 @@ class HandoutTopic : public Node {
   std::int64_t longest_backlog();
 
   const std::int64_t memory_;  // messages; 0: no limit
+  const bool saves_on_stop_;
   const SystemGraph::Groups readers_;
   Server server_;
   pubsub::PartitionLog log_;

@@ -102,6 +102,7 @@ const Parameters Subscriber::parameters{
      against(harms::kLoss | harms::kBacklog, "0|5")},
     FailurePolicy::kOnFailure,
     FailurePolicy::kRestartAfter,
+    FailurePolicy::kSequenced,
     as_link(LinkType::dead_letters,
             {"dead_letters_to", ParameterType::group_name, "none", "topic",
              "Topic that receives messages whose delivery has failed `max_attempts` times (the dead-letter topic). If "
@@ -149,14 +150,14 @@ std::string Subscriber::contradiction(const ParameterValues& values) {
   if (is_pushed && values.boolean("exactly_once")) return "exactly_once requires delivery: pull";
   if (values.word("late_acks") == "accepted" && (is_pushed || values.boolean("exactly_once")))
     return "late_acks: accepted requires delivery: pull and exactly_once: false";
+  if (values.boolean("sequenced_dead_letters") && !values.boolean("ordering"))
+    return "sequenced_dead_letters requires ordering: true";
   if (values.has("extension_min")) {
     if (is_pushed || values.word("extension") != "learned" || values.duration("max_lease") == Duration())
       return "extension_min requires extension: learned, delivery: pull and a max_lease above 0ms";
     if (values.duration("extension_min") > values.duration("extension_max"))
       return "extension_min must not exceed extension_max";
   }
-  if (values.has("dead_letters_to") && values.integer("max_attempts") == 0)
-    return "dead_letters_to requires max_attempts of at least 1";
   if (std::string text = FailurePolicy::contradiction(values); !text.empty()) return text;
   return contradiction_of_calls(values.calls());
 }
@@ -175,14 +176,16 @@ SubscriptionClient::Settings Subscriber::settings(Context& ctx) const {
     return values_.has(link) ? ctx.group(values_.word(link)).front() : kNoNode;
   };
   const bool is_pushed = values_.word("delivery") == "push";
+  const bool is_sequenced = values_.boolean("sequenced_dead_letters");
   const DeliveryRules rules{.deadline = values_.duration("ack_deadline"),
                             .pause = failure_policy_.backoff,
                             .failures_max = failure_policy_.keeps_event() ? 0 : failure_policy_.attempts_max,
                             .keeps_order = keeps_order_,
                             .is_exactly_once = values_.boolean("exactly_once"),
-                            .has_one_per_key = is_pushed,
+                            .has_one_per_key = is_pushed || is_sequenced,
                             .retries_last = is_pushed,
-                            .accepts_late_acks = values_.word("late_acks") == "accepted"};
+                            .accepts_late_acks = values_.word("late_acks") == "accepted",
+                            .parks_key = is_sequenced};
   const bool learns = values_.word("extension") == "learned";
   std::shared_ptr<const SubscriptionFilter> filter;
   if (const std::string& text = values_.word("filter"); text != "none")

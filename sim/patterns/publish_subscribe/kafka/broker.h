@@ -106,6 +106,7 @@ class Broker : public Node, private CallOwner {
   struct Coordination {
     void replay(const std::vector<pubsub::BatchPtr>& batches);
     GroupPositions positions;
+    std::map<NodeId, std::set<std::int64_t>> parked_keys;
     std::map<NodeId, std::int32_t> generations;
     std::map<std::int64_t, pubsub::Transaction> transactions;  // by producer
   };
@@ -214,6 +215,7 @@ class Broker : public Node, private CallOwner {
   std::map<NodeId, Group> groups_;                              // by the first node of the group
   GroupPositions positions_;                                    // committed by the group, by partition
   std::map<NodeId, std::int32_t> generations_;
+  std::map<NodeId, std::set<std::int64_t>> parked_keys_;
   Coordination compacted_coordination_;
 
   struct Marker {  // that is on its way

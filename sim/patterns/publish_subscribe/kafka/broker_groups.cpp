@@ -14,6 +14,7 @@ namespace {
 
 // A group subscribes to one topic. Its coordinator sees only that topic, with partitions numbered from 0.
 constexpr TopicId kTopic = 0;
+constexpr std::int64_t kParkedKeyEntry = kGenerationKey - 1;  // its value is one of CommitOffsets::parked_keys
 
 GroupMember within_topic(const GroupMember& member, std::int32_t topics) {
   GroupMember local{{kTopic}, member.instance, member.generation};
@@ -45,6 +46,8 @@ void Broker::Coordination::replay(const std::vector<BatchPtr>& batches) {
         if (transaction.state == Transaction::State::committing) take_positions(transaction, positions);
       } else if (entry.key == kGenerationKey)
         generations[entry.origin.client] = static_cast<std::int32_t>(entry.value);
+      else if (entry.key == kParkedKeyEntry)
+        parked_keys[entry.origin.client].insert(entry.value);
       else
         positions[entry.origin.client][static_cast<std::int32_t>(entry.key)] = entry.value;
     }
@@ -55,6 +58,7 @@ void Broker::recall_coordination(Context& ctx) {
   Coordination known = compacted_coordination_;
   known.replay(partition(kCoordination).replica.log().batches_from(0));
   positions_ = std::move(known.positions);
+  parked_keys_ = std::move(known.parked_keys);
   generations_ = std::move(known.generations);
   transactions_.clear();
   for (const auto& [producer, transaction] : known.transactions) transactions_.recall(transaction, ctx.clock());
@@ -152,11 +156,13 @@ void Broker::on_commit(Context& ctx, NodeId node, const CommitOffsets& commit) {
   std::vector<std::pair<std::int64_t, std::int64_t>> entries;
   for (const CommitOffsets::Position& position : commit.positions)
     entries.emplace_back(position.partition, position.next);
+  for (const std::int64_t key : commit.parked_keys) entries.emplace_back(kParkedKeyEntry, key);
   const auto appended = append(ctx, kCoordination, about_group(commit.group, std::move(entries)));
   await(ctx, kCoordination, appended.last + 1, [this, node, commit](Context& later, bool is_committed) {
     if (is_committed)
       for (const CommitOffsets::Position& position : commit.positions)
         positions_[commit.group][position.partition] = position.next;
+    if (is_committed) parked_keys_[commit.group].insert(commit.parked_keys.begin(), commit.parked_keys.end());
     later.send(node, CommittedOffsets{commit.member, commit.number,
                                       is_committed ? GroupStatus::ok : GroupStatus::not_coordinator});
   });
@@ -200,7 +206,7 @@ void Broker::tell(Context& ctx, NodeId id, const GroupCoordinator::Generation& g
     for (const auto& [member, partitions] : shared_out(generation.assignment)) {
       const auto node = group->second.nodes.find(member);
       if ((only && *only != member) || node == group->second.nodes.end()) continue;
-      JoinedGroup joined{member, generation.number, {}};
+      JoinedGroup joined{member, generation.number, {}, parked_keys_[id]};
       for (const TopicPartition one : partitions) {
         const std::int32_t n = one.partition * cluster_.topics + group->second.topic;
         const auto position = committed.find(n);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -173,6 +174,7 @@ struct JoinedGroup {
   MemberId member = 0;
   std::int32_t generation = 0;
   std::vector<Owned> partitions;
+  std::set<std::int64_t> parked_keys = {};  // all that the group has committed
   void describe(Description& out) const {
     out.add("generation", std::int64_t{generation});
     out.add("partitions", static_cast<std::int64_t>(partitions.size()));
@@ -218,6 +220,7 @@ struct CommitOffsets {
   std::int32_t generation = 0;
   std::int64_t number = 0;
   std::vector<Position> positions;
+  std::vector<std::int64_t> parked_keys = {};  // that have got a sequenced dead letter since the last commit
   void describe(Description& out) const {
     out.add("generation", std::int64_t{generation});
     out.add("partitions", static_cast<std::int64_t>(positions.size()));

@@ -13,6 +13,7 @@
 #include "services/calls/policies.h"
 #include "services/clients/client_events.h"
 #include "services/data/journal.h"
+#include "services/events/event_reader.h"
 #include "services/events/topic_links.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/stretched.h"
@@ -52,6 +53,7 @@ const Parameters Consumer::parameters{
      "Interval at which the consumer saves its position (commits its offset); used only with `commit: after`. With "
      "0ms, the consumer commits after every batch (Kafka's auto.commit.interval.ms: 5s)",
      against(harms::kRepeats, "0ms")},
+    kCheckpointOnStop,
     as_link(
         LinkType::publishes,
         {"publishes_to", ParameterType::group_name, "none", "",
@@ -95,6 +97,7 @@ const Parameters Consumer::parameters{
     FailurePolicy::kRetryBackoff,
     FailurePolicy::kOnFailure,
     FailurePolicy::kRestartAfter,
+    FailurePolicy::kSequenced,
     as_link(
         LinkType::dead_letters,
         {"dead_letters_to", ParameterType::group_name, "none", "",
@@ -121,10 +124,10 @@ std::string Consumer::contradiction(const ParameterValues& values) {
     return "heartbeat must be shorter than session, or healthy consumers time out";
   if (values.word("commit") != "after" && values.duration("commit_every") > Duration())
     return "commit_every requires commit: after";
+  if (values.word("commit") != "after" && values.boolean("sequenced_dead_letters"))
+    return "sequenced_dead_letters requires commit: after";
   if (values.word("commit") == "with-results" && !values.has("publishes_to"))
     return "commit: with-results requires publishes_to, the topic that receives the results";
-  if (values.has("dead_letters_to") && values.integer("max_attempts") == 0)
-    return "dead_letters_to requires max_attempts of at least 1";
   if (std::string text = FailurePolicy::contradiction(values); !text.empty()) return text;
   return contradiction_of_calls(values.calls());
 }
@@ -307,6 +310,8 @@ void Consumer::begin_next(Context& ctx) {
   const std::size_t next = next_in_batch(batch_.size());
   if (next != 0) std::swap(batch_[0], batch_[next]);
   note(ctx, kMessageBegun, batch_.front());
+  if (const StoredEvent& event = batch_.front().message.event; parked_keys_.contains(event.key))
+    return dead_letters_->publish(ctx, event, kDeadLetterTicket);
   const Duration time =
       calls_.service_time(batch_.front().message.event).sample_duration(ctx.random(service::kServiceTimeDraws));
   work_timer_ = ctx.set_timer(kWorked, stretched(time, ctx.service_slowness()));
@@ -362,6 +367,8 @@ void Consumer::discard(Context& ctx) {
   note_published(ctx, values_, LinkType::dead_letters, batch_.front().message.event);
   journal(ctx).handled(ctx.self(), batch_.front().message.event,
                        dead_letters_ ? Handling::set_aside : Handling::discarded);
+  const std::int64_t key = batch_.front().message.event.key;
+  if (values_.boolean("sequenced_dead_letters") && parked_keys_.insert(key).second) keys_to_commit_.push_back(key);
   attempts_ = {};
   batch_.pop_front();
   activity_ = Activity::idle;

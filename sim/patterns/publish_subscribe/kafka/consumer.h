@@ -21,6 +21,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -100,6 +101,7 @@ class Consumer : public Node, private EventCallsOwner, private WriterOwner, priv
   void lose_membership(Context& ctx);
   void commit(Context& ctx);
   void on_committed(Context& ctx, const pubsub::CommittedOffsets& committed);
+  bool commits_on_stop() const;
   void return_batch();
   void shut_down(Context& ctx);
 
@@ -164,6 +166,9 @@ class Consumer : public Node, private EventCallsOwner, private WriterOwner, priv
   Instant polled_;
   std::optional<std::int64_t> committing_;  // the number of the commit that is under way
   std::map<std::int32_t, Offset> to_commit_;
+  // Keys with a sequenced dead letter. They are committed with the offsets, so that a partition's next owner has them.
+  std::set<std::int64_t> parked_keys_;
+  std::vector<std::int64_t> keys_to_commit_;
   Instant committed_;  // the last time
   std::int64_t last_number_ = 0;
   TimerId group_timer_, work_timer_;

@@ -97,6 +97,7 @@ void Consumer::on_joined(Context& ctx, NodeId coordinator, const JoinedGroup& jo
   if (joined.member != member_ || membership_ != Membership::joining || joined.generation <= generation_) return;
   membership_ = Membership::member;
   generation_ = joined.generation;
+  parked_keys_.insert(joined.parked_keys.begin(), joined.parked_keys.end());
   std::map<std::int32_t, Owned> before = std::exchange(owned_, {});
   for (const JoinedGroup::Owned& one : joined.partitions) {
     Owned& owned = owned_[one.partition];
@@ -125,7 +126,7 @@ void Consumer::commit(Context& ctx) {
   if (!published_.empty() && !commits_with_results() && !commits_first()) return;  // until it is known that they are
   if (commits_with_results() && committing_) return;
   committing_ = ++last_number_;
-  CommitOffsets commit{group_, member_, generation_, *committing_, {}};
+  CommitOffsets commit{group_, member_, generation_, *committing_, {}, keys_to_commit_};
   for (const auto& [partition, next] : to_commit_) commit.positions.push_back({partition, next});
   if (commits_with_results()) return transactional_->commit(ctx, std::move(commit));
   if (view_.coordinator() == kNoNode) return view_.refresh(ctx);
@@ -144,12 +145,18 @@ void Consumer::on_committed(Context& ctx, const CommittedOffsets& committed) {
     if (membership_ == Membership::member) lose_membership(ctx);
     return poll(ctx);
   }
+  keys_to_commit_.clear();
   if (commits_first()) return begin_next(ctx);
   poll(ctx);
 }
 
+bool Consumer::commits_on_stop() const {
+  return values_.boolean("checkpoint_on_stop") || commits_first() || commits_with_results();
+}
+
 // The messages of the batch stay uncommitted, for the next owner of their partition.
 void Consumer::return_batch() {
+  if (!batch_.empty() && !commits_on_stop()) to_commit_.clear();
   for (const Work& work : std::exchange(batch_, {})) {
     const Offset offset = work.message.offset;
     if (const auto next = to_commit_.find(work.partition); next != to_commit_.end())
@@ -166,7 +173,7 @@ void Consumer::shut_down(Context& ctx) {
   if (std::exchange(shutdown_, Shutdown::committing) == Shutdown::finishing)
     for (const auto& [partition, owned] : owned_)
       if (owned.position != FetchMessages::kLatest) to_commit_[partition] = owned.position;
-  if (!to_commit_.empty()) return commit(ctx);
+  if (!to_commit_.empty() && commits_on_stop()) return commit(ctx);
   if (membership_ != Membership::outside && view_.coordinator() != kNoNode && !values_.boolean("static_members"))
     ctx.send(view_.coordinator(), LeaveGroup{group_, member_});
   lose_membership(ctx);
