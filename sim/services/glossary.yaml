@@ -503,12 +503,11 @@
   synonyms: [distributed rate limiting]
   see: [call.rate_limit]
 - term: HTTP status code
-  type: not-modelled
   definition: >-
-    The result code of an HTTP response. Orrery has no HTTP layer; a call ends with an outcome such as success, error,
-    rejection or timeout.
+    The result code of an HTTP response. Orrery tells 500, 502, 503 and 504 apart, for outages, retries and breakers.
+    Other responses are successes or refusals, and have no headers such as Retry-After.
   related: [HTTP, "429", "503", Retry-After]
-  see: [call.retry.on, load shedding, rate limiting]
+  see: [outage.status, call.retry.on, call.breaker.on, load shedding, rate limiting]
 - term: write-through cache
   type: not-modelled
   definition: >-
@@ -543,7 +542,7 @@
     period is killed.
   synonyms: [graceful stop]
   related: [SIGTERM, grace period]
-  see: [stop, composed/rolling-restarts]
+  see: [stop, consumer.checkpoint_on_stop, composed/rolling-restarts]
 - term: connection reset
   definition: >-
     The abrupt end of a connection, for example because the peer's process died. Requests in flight may or may not have
@@ -558,3 +557,15 @@
   synonyms: [ECONNREFUSED]
   related: [connect failure]
   see: [kill, call.retry.on]
+- term: terminationGracePeriodSeconds
+  type: product-setting
+  definition: >-
+    Kubernetes: the time that a pod has to shut down before it is killed.
+  see: [stop.grace, graceful shutdown]
+- term: preStop
+  type: not-modelled
+  definition: >-
+    Kubernetes: a hook that runs before a container gets SIGTERM, often a pause in which load balancers stop sending
+    requests. For that effect, remove the endpoint shortly before the `stop`.
+  synonyms: [preStop hook]
+  see: [remove-endpoint, stop]

@@ -4,6 +4,7 @@
 
 #include <catch2/catch.hpp>
 
+#include "patterns/registry.h"
 #include "reference/catalog.h"
 #include "reference/check_terms.h"
 #include "reference/lookup.h"
@@ -69,6 +70,22 @@ TEST_CASE("each core course term has a definition and a scenario") {
       return entry->category == Category::term && !scenarios_of(*entry).empty();
     }));
   }
+}
+
+TEST_CASE("common product terms are known") {
+  for (const char* term :
+       {"cluster-require-full-coverage", "terminationGracePeriodSeconds", "failsafe_mode", "BulkheadFullException",
+        "least_conn", "maxconn", "preStop", "sequenced dead-letter queue"}) {
+    INFO(term);
+    CHECK_FALSE(lookup(term).empty());
+  }
+  CHECK(contains(lookup("term:saga").at(0)->see, "all-or-undone"));
+}
+
+TEST_CASE("there are eight patterns, and optimistic-locking remains a name") {
+  CHECK(entries_of(Category::pattern).size() == 8);
+  CHECK(find_pattern("optimistic-locking") != nullptr);
+  CHECK(contains(lookup("optimistic-locking").at(0)->see, "versioned-row"));
 }
 
 TEST_CASE("a related word finds its entry without being one of its synonyms") {

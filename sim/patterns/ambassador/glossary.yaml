@@ -62,7 +62,7 @@
 - term: least request
   definition: Load balancing that prefers the endpoint with the fewest requests in flight.
   synonyms: [least outstanding requests]
-  related: [least connections, least loaded]
+  related: [least connections, least loaded, least_conn]
   see: [call.balance]
 - term: power of two choices
   definition: >-
@@ -92,10 +92,10 @@
 - term: health check
   definition: >-
     A periodic probe of an endpoint. After several consecutive failures, the load balancer stops using the endpoint
-    until it passes again.
+    until it passes again. An HTTP check asks the application; a TCP check only connects, so a hung process passes it.
   synonyms: [active health check, healthcheck, health probe]
-  related: [health checking, readiness probe, health endpoint monitoring, liveness probe]
-  see: [ambassador.health_check]
+  related: [health checking, readiness probe, health endpoint monitoring, liveness probe, TCP check, HTTP check]
+  see: [ambassador.health_check, ambassador.health_check.type]
 - term: outlier detection
   definition: Temporarily ejecting an endpoint from the load balancer because too many of its real requests fail.
   synonyms: [passive health check, outlier ejection]
@@ -208,9 +208,10 @@
   see: [ambassador.limits.connections]
 - term: connect_timeout
   type: product-setting
-  definition: "Envoy: the time allowed for establishing a connection."
-  related: [proxy_connect_timeout]
-  see: [ambassador.connection_pool.connect_timeout]
+  definition: >-
+    Envoy, nginx and HAProxy: the time allowed for establishing a connection.
+  related: [proxy_connect_timeout, timeout connect]
+  see: [call.connect_timeout, ambassador.connection_pool.connect_timeout]
 - term: PeerAuthentication
   type: product-setting
   definition: "Istio: whether a workload accepts only mutual TLS (STRICT) or also plain text (PERMISSIVE)."
@@ -356,12 +357,11 @@
     Gradually increasing the traffic to a new endpoint. Admin commands can raise its weight in steps instead.
   see: [weigh-endpoint]
 - term: peak EWMA
-  type: not-modelled
   definition: >-
-    Load balancing by a moving average of latency, as in Linkerd. Least request uses the number of requests in flight
-    instead.
+    Load balancing by each endpoint's requests in flight and a moving average of its latency that follows a peak at
+    once, as in Linkerd. Set `balance: peak-ewma`.
   related: [EWMA]
-  see: [least request]
+  see: [call.balance, least request]
 - term: tied request
   type: not-modelled
   definition: >-
@@ -385,3 +385,9 @@
   definition: >-
     An RPC library with client-side load balancing and retry budgets. Orrery's call policies provide similar mechanisms.
   see: [call.balance, call.retry_budget]
+- term: maxconn
+  type: not-modelled
+  definition: >-
+    HAProxy: the limit on concurrent connections to one server, beyond which requests queue. The preset does not have
+    it; the nearest settings limit the calls to a whole group.
+  see: [ambassador.limits.requests, call.bulkhead]

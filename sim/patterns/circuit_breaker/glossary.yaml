@@ -263,11 +263,11 @@
     A breaker whose state is shared by several processes. In Orrery each node has its own breakers, in memory.
   see: [call.breaker.per]
 - term: exception classification
-  type: not-modelled
   definition: >-
-    Rules for which exceptions a breaker counts as failures. Orrery's breaker has no such filter.
+    Rules for which failures a circuit breaker counts. `breaker.on` lists them, like Resilience4j's recordExceptions.
+    Only the caller's own rejections can be ignored altogether; other unlisted failures count as successes.
   related: [recordExceptions, ignoreExceptions]
-  see: [call.breaker]
+  see: [call.breaker.on]
 - term: thread pool isolation
   type: not-modelled
   definition: >-
@@ -275,3 +275,9 @@
     calls without separate threads.
   related: [ThreadPoolBulkhead]
   see: [call.bulkhead]
+- term: BulkheadFullException
+  type: product-setting
+  definition: >-
+    Resilience4j: the rejection of a call by a full bulkhead. A breaker around the bulkhead records it by default; to
+    model that, add `local-rejection` to `breaker.on`.
+  see: [call.breaker.on, call.bulkhead, shed_by_bulkhead]

@@ -357,3 +357,15 @@
   definition: >-
     MongoDB: the consistency level of a read. Orrery offers session guarantees and linearizable reads.
   see: [session guarantee, linearizable read]
+- term: failsafe_mode
+  type: not-modelled
+  definition: >-
+    Patroni: a primary that cannot reach the configuration store stays the primary while it reaches all other members.
+    In Orrery it steps down, as without this mode.
+  see: [database.failover.store]
+- term: distributed configuration store
+  definition: >-
+    The store, such as etcd, in which Patroni keeps its leader key and the names of the synchronous standbys. Only this
+    store needs a majority; the database servers do not.
+  synonyms: [DCS]
+  see: [database.failover.store, database.failover.arbiter, database.synchronous_strict]

@@ -89,7 +89,7 @@
     Writers take no locks. A write succeeds only if the data is still at the version that was read; otherwise the writer
     reloads and retries.
   synonyms: [optimistic concurrency control, optimistic locking, OCC]
-  see: [command-handler.expects, experiments/backoff]
+  see: [command-handler.expects, versioned-row, row-writer, experiments/backoff]
 - term: expected version
   definition: >-
     The stream version on which a command was validated. The store rejects the append if the stream has advanced.
@@ -160,22 +160,23 @@
 - term: saga
   definition: >-
     A business process made of local transactions. If a step is rejected, compensating transactions undo the earlier
-    steps. Intermediate states are visible.
+    steps. Intermediate states are visible. Write one as steps with an `undo` under `handles`.
   synonyms: [saga pattern]
   related: [long-running transaction]
-  see: [event-handler.compensates, conserved-money, composed/order-saga]
+  see: [group.handles, step.undo, all-or-undone, sagas_broken, service.remembers_undo, event-handler.compensates,
+        conserved-money, composed/order-saga]
 - term: compensating transaction
   definition: >-
     A new transaction that reverses the business effect of an earlier one, such as a refund.
   synonyms: [compensation, compensating action]
   related: [compensating event, compensate]
-  see: [compensations]
+  see: [step.undo, handler.undo_on, compensations]
 - term: process manager
   definition: >-
     An event handler that coordinates a saga by sending the command for each next step.
   synonyms: [orchestrator, saga coordinator]
   related: [orchestration, saga orchestration]
-  see: [event-handler]
+  see: [event-handler, group.handles]
 - term: persistent subscription
   definition: >-
     A subscription whose position the event store maintains. The store distributes events over a group of handlers and
@@ -324,12 +325,11 @@
   related: [distributed transaction, atomic commit, XA, three-phase commit, 3PC]
   see: [saga]
 - term: choreography
-  type: not-modelled
   definition: >-
-    A saga in which services react to each other's events without a coordinator. Orrery's sagas are run by a process
-    manager.
+    A saga in which services react to each other's events without a coordinator. Consumers can publish and react under
+    `handles`, but `all-or-undone` judges the steps of one handler, not the whole chain.
   synonyms: [saga choreography]
-  see: [event-handler]
+  see: [group.handles, saga]
 - term: pessimistic locking
   definition: >-
     Locking data before using it, so that other writers wait. Orrery's locks are local to one instance.
@@ -358,3 +358,9 @@
   synonyms: [DDD]
   related: [bounded context]
   see: [aggregate, domain event, anti-corruption layer]
+- term: sequenced dead-letter queue
+  definition: >-
+    A dead-letter queue that also takes the later events of a failed event's entity, so that a replay processes them in
+    order.
+  synonyms: [sequenced DLQ]
+  see: [event-handler.sequenced_dead_letters, event-store.delivery.sequenced_dead_letters, replay-parked]

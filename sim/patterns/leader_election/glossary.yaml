@@ -530,9 +530,11 @@
   synonyms: [non-voting member]
   see: [join]
 - term: follower read
-  type: not-modelled
-  definition: A read served by a Raft follower. In Orrery followers redirect clients to the leader.
-  see: [raft.reads]
+  definition: >-
+    A read that a Raft follower serves from its own state, which can be stale. Set `reads: local`. Followers that first
+    ask the leader for a read index are not modelled.
+  related: [local read, serializable read]
+  see: [raft.reads, linearizability]
 - term: distributed lock
   definition: >-
     A lock that clients acquire from a service such as etcd or Chubby. It uses the same recipes as an election, which

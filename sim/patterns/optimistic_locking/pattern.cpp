@@ -48,21 +48,9 @@ const std::vector<NodeKind>& kinds() {
 
 }  // namespace
 
+// These kinds serve the experiments on backoff. Without an explanation, they are not listed as a pattern.
 const Pattern& optimistic_locking_pattern() {
-  static const Pattern pattern{
-      .name = "optimistic-locking",
-      .explanation =
-          {.title = "Optimistic locking",
-           .everyday = "Two people edit the same wiki page. The second to save is told that the page has changed and "
-                       "must reload it.",
-           .does = "Each row has a version. A writer reads the row and writes it back only if the version is "
-                   "unchanged; after a conflict the writer retries.",
-           .good_for = "data that is read often and rarely written concurrently: no client waits for a lock or can "
-                       "fail to release one.",
-           .costs = "Under contention most attempts are wasted, especially with long transactions or short backoff.",
-           .systems = "DynamoDB's conditional writes, HTTP's If-Match, resourceVersion in Kubernetes, @Version in JPA.",
-           .first = "experiments/backoff"},
-      .kinds = kinds()};
+  static const Pattern pattern{.name = "optimistic-locking", .kinds = kinds()};
   return pattern;
 }
 

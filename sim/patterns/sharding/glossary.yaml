@@ -484,3 +484,9 @@
   definition: >-
     Redis: rejects writes when too few replicas are connected. Orrery has such a limit for Kafka-style brokers.
   see: [broker.min_in_sync]
+- term: cluster-require-full-coverage
+  type: not-modelled
+  definition: >-
+    Redis Cluster: with `yes`, the default, the whole cluster refuses queries while any hash slot is not served. Orrery
+    models only `yes`.
+  see: [Redis Cluster]

@@ -106,7 +106,7 @@
     Switching users to another system. Their requests are held briefly until both systems have the same data.
   synonyms: [cut over, switchover]
   related: [write freeze]
-  see: [migration.cutover_timeout, both-sides-agree]
+  see: [migration.cutover_timeout, migration.cutover_max_backlog, both-sides-agree]
 - term: rollback
   definition: >-
     Returning a route's users to the legacy system after a failed check or an admin command.
