@@ -58,6 +58,7 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
         list.lines.push_back({Verdict::undecided, one.name, one.doubts.front().text});
     list.whole = {verdict_of(*result), "Overall result",
                   fmt::format("{} events, fingerprint {}", result->records, result->fingerprint.substr(0, 12))};
+    for (const std::string& limit : result->unmodelled) list.whole->figure += ". Caveat for " + limit;
     if (list.whole->verdict == Verdict::held) {
       list.whole->claim += ": " + held_text({&*result, 1});
       list.warning = data_warning(*result);

@@ -104,6 +104,7 @@ struct Diagnosis {
   static constexpr std::string_view kLinkUtilisation = "link_utilisation";  // of a link that is the bottleneck
   static constexpr std::string_view kQueueGrowth = "queue_growth";  // of a group, per second
   static constexpr std::string_view kLeftOut = "left_out";          // the share of failed requests that a measure omits
+  static constexpr std::string_view kUnmodelled = "unmodelled";     // the subject is a limit of a preset
   std::string kind, subject;
   double value = 0;
 };

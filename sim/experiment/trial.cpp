@@ -165,6 +165,7 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
   const auto diagnose = [&](std::string_view kind, const std::string& subject, double value) {
     if (value > 0) trial.diagnoses.push_back({std::string(kind), subject, value});
   };
+  for (const std::string& text : result->unmodelled) diagnose(Diagnosis::kUnmodelled, text, 1);
   diagnose(Diagnosis::kUtilisation, result->load.busiest, result->load.utilisation);
   diagnose(Diagnosis::kLinkUtilisation, result->load.link, result->load.link_utilisation);
   for (const auto& [group, rate] : result->load.growing) diagnose(Diagnosis::kQueueGrowth, group, rate);

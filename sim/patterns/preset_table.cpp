@@ -30,13 +30,13 @@ std::string translated(const std::string& text, std::string_view table) {
   return joined;
 }
 
-std::string unknown_word(Product product, std::string_view name, std::string_view table) {
+Objection unknown_word(Product product, std::string_view name, std::string_view table) {
   std::vector<std::string_view> known = words(table);
   for (std::string_view& pair : known) pair = pair.substr(0, pair.find('='));
   for (const std::string& word : listed(product.word(name)))
     if (std::ranges::count(known, word) == 0)
-      return fmt::format("{}: {} is not modelled; expected one or more of {}", name, in_quotes(word),
-                         fmt::join(known, ", "));
+      return {name, fmt::format("{}: {} is not modelled; expected one or more of {}", name, in_quotes(word),
+                                fmt::join(known, ", "))};
   return {};
 }
 
@@ -48,41 +48,72 @@ Preset mosquitto() {
           "mqtt-broker",
           "",
           "Eclipse Mosquitto 2.0 up to 2.0.20. For 2.0.21 and later, set `keep_alive_check` to 1s",
-          {{"max_queued_messages", "1000", "", "max_queued"},
+          {{"max_queued_messages", "1000", "", "max_queued", integer, "0..2147483647"},
            {"persistence", "false", "", "persistence"},
            {"autosave_interval", "30min", "s", "autosave_interval"}},
-          {{"keep_alive_check", "6s"}}};
+          {{"keep_alive_check", "6s"}},
+          nullptr,
+          {{"autosave_interval", "'persistence'", [](Product product) { return product.boolean("persistence"); }}}};
 }
 
-// Config.java and TableParams.java.
+// Cassandra 4.1.7: Config.java, TableParams.java and DurationSpec.java. DatabaseDescriptor.java raises timeouts to
+// 10ms.
 Preset cassandra_node() {
+  static constexpr auto raised = [](Duration timeout) {
+    return duration_text(std::max(timeout, Duration::milliseconds(10)));
+  };
   return {"cassandra-4.1",
           "quorum-store",
           "",
           "Apache Cassandra 4.1: `like: cassandra` with its timeouts and speculative reads",
-          {{"write_request_timeout", "2s", "ms", "timeout"},
-           {"read_request_timeout", "5s", "ms", "read_timeout"},
+          {{"write_request_timeout", "2s", "ms", "timeout", duration, "0ms.."},
+           {"read_request_timeout", "5s", "ms", "read_timeout", duration, "0ms.."},
            {"speculative_retry", "99p", "", "speculative_retry"},
-           {"gc_grace_seconds", "240h", "s", "grace"}}};
+           {"max_hint_window", "3h", "ms", "max_hint_window"},
+           {"commitlog_sync_period", "10s", "ms", "commitlog_sync_period"},
+           {"gc_grace_seconds", "240h", "s", "grace", duration, "0s.."}},
+          {{"timeout", "write_request_timeout",
+            [](Product product) { return raised(product.duration("write_request_timeout")); }},
+           {"read_timeout", "read_request_timeout",
+            [](Product product) { return raised(product.duration("read_request_timeout")); }}},
+          nullptr,
+          {},
+          {{"the dynamic snitch, which moves reads away from a slow replica", "slow stall pause crash isolate"},
+           {"the throttle on the delivery of hints", "hints_delivered"}},
+          {"m=1min d=24h"}};
 }
 
-// The defaults of Kubernetes' components. client-go starts its deadline with the first renewal that fails.
+// client-go 0.34, leaderelection.go, with the defaults of Kubernetes' components. The record holds whole seconds, and
+// the deadline starts one retry period after the last renewal, so a leader can outlast its lease.
 Preset client_go() {
-  return {"client-go",
-          "",
-          "election",
-          "The leader election of Kubernetes' client-go, on etcd without an API server",
-          {{"LeaseDuration", "15s", "", "lease_duration"},
-           {"RenewDeadline", "10s", "", "", duration, "1ms..24h"},
-           {"RetryPeriod", "2s", "", "retry_period"},
-           {"ReleaseOnCancel", "false", "", "release_on_stop"}},
-          {{"recipe", "kubernetes"},
-           {"renew_deadline", "RenewDeadline", [](Product product) {
-              const Duration deadline = product.duration("RenewDeadline"), lease = product.duration("LeaseDuration");
-              return duration_text(deadline >= lease ? deadline
-                                                     : std::min(deadline + product.duration("RetryPeriod"),
-                                                                lease - Duration::microseconds(1)));
-            }}}};
+  return {
+      "client-go",
+      "",
+      "election",
+      "The leader election of Kubernetes' client-go 0.34, on etcd",
+      {{"LeaseDuration", "15s", "", "lease_duration"},
+       {"RenewDeadline", "10s", "", "", duration, "1ms.."},
+       {"RetryPeriod", "2s", "", "retry_period"},
+       {"ReleaseOnCancel", "false", "", "release_on_stop"},
+       {"", "none", "", "renew_deadline"}},
+      {{"recipe", "kubernetes"},
+       {"lease_duration", "LeaseDuration",
+        [](Product product) { return fmt::format("{}s", product.duration("LeaseDuration") / Duration::seconds(1)); }},
+       {"renew_deadline", "RenewDeadline",
+        [](Product product) {
+          return duration_text(product.duration("RenewDeadline") + product.duration("RetryPeriod"));
+        }}},
+      [](Product product) -> Objection {
+        const Duration deadline = product.duration(product.has("renew_deadline") ? "renew_deadline" : "RenewDeadline");
+        if (deadline >= product.duration("LeaseDuration"))
+          return {"RenewDeadline,renew_deadline,LeaseDuration", "RenewDeadline must be shorter than LeaseDuration"};
+        if (deadline * 5 > product.duration("RetryPeriod") * 6) return {};
+        return {"RetryPeriod,RenewDeadline", "RenewDeadline must be longer than 1.2 times RetryPeriod"};
+      },
+      {},
+      {{"the API server between the candidates and etcd", "call.crash call.kill call.pause call.isolate"},
+       {"the exit of a leader that fails to renew (here it competes again at once)", "pause isolate partition"}},
+      {"m=1min", true}};
 }
 
 }  // namespace

@@ -7,12 +7,12 @@
 namespace orrery::products {
 
 using enum ParameterType;
-using Product = const ParameterValues&;
+using Product = const ProductValues&;
 
 std::string range_text(Duration low, Duration high);
 std::vector<std::string> listed(std::string text);
 std::string translated(const std::string& text, std::string_view table);
-std::string unknown_word(Product product, std::string_view name, std::string_view table);
+Objection unknown_word(Product product, std::string_view name, std::string_view table);
 
 Preset etcd_version(std::string_view name, std::string_view help, std::string_view pre_vote);
 Preset zookeeper_server();

@@ -13,6 +13,11 @@
 
 namespace orrery {
 
+std::string_view ProductSetting::bounds() const {
+  const std::string_view first = range.substr(0, range.find(' '));
+  return first.find('=') == std::string_view::npos ? first : "";
+}
+
 bool Preset::fits(const NodeKind& kind) const {
   return kinds.empty() ? kind.parameters->find(section) != nullptr : std::ranges::count(words(kinds), kind.name) > 0;
 }
@@ -45,8 +50,10 @@ const Parameters& Preset::parameters() const {
     for (const Preset& preset : presets()) {
       std::vector<Parameter> list;
       for (const ProductSetting& setting : preset.settings) {
-        Parameter& row = list.emplace_back(setting.path.empty() ? Parameter{{}, setting.type, {}, setting.range, {}}
+        Parameter& row = list.emplace_back(setting.path.empty() ? Parameter{{}, setting.type, {}, {}, {}}
                                                                 : preset.target(setting.path));
+        if (row.type == ParameterType::duration) row.range = row.range.substr(0, row.range.find("..") + 2);
+        if (!setting.bounds().empty()) row.range = setting.bounds();
         row.path = setting.key();
         row.default_text = setting.default_text;
       }

@@ -3,6 +3,7 @@
 // The table is in preset_table.cpp, and scenario/language/apply_presets.h applies it.
 #pragma once
 
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -15,36 +16,82 @@ namespace orrery {
 // In a preset, a path that begins with this is a policy of the group's only call.
 inline constexpr std::string_view kCallPath = "call.";
 
+// The value of a time, size or count that has no limit. The kind's setting gets the upper end of its range.
+inline constexpr std::string_view kUnlimited = "unlimited";
+
 struct ProductSetting {
   std::string_view name;          // the product's; empty where a formula only needs to read the setting at `path`
   std::string_view default_text;  // the product's default, in the scenario language
   std::string_view unit = {};     // of a plain number, as in the product's configuration
   std::string_view path = {};     // the kind's setting with the same meaning; empty: only formulas use it
-  // Without a path: its type and range. With one: other spellings of its values, as in Alias::words.
-  ParameterType type = ParameterType::text;
+  ParameterType type = ParameterType::text;  // ignored with a path
+  // The product's range, its special values, or both: "0ms.. -1=unlimited". "0=" stands for zero in any unit. With a
+  // path, the default is the range of that setting, for a time without the upper end.
   std::string_view range = {};
 
   std::string_view key() const { return name.empty() ? path : name; }
+  // The two parts of `range`; the second as in Alias::words.
+  std::string_view bounds() const;
+  std::string_view spellings() const { return range.substr(bounds().size()); }
+};
+
+// The values of a product's settings, by ProductSetting::key.
+struct ProductValues : ParameterValues {
+  using ParameterValues::ParameterValues;
+  // Whether the scenario sets it, under the product's name or the kind's.
+  bool is_given(std::string_view key) const { return given.contains(key); }
+  std::set<std::string_view> given;
 };
 
 // The value of one of the kind's settings, unless the scenario gives another. A value in an optional section applies
-// only if the section is there; the value `{}` adds it.
+// only if the section is there; the value `{}` adds it. A time, size or count outside the range of the kind's setting
+// becomes the nearest end of that range, and a run for which that can matter says so.
 struct PresetValue {
   std::string_view path;
   std::string_view text;  // with a formula: the product settings that it depends on, separated by commas
-  // Returns an empty text to leave the setting alone.
-  std::string (*formula)(const ParameterValues& product) = nullptr;
+  // Returns an empty text to leave the setting alone. It replaces the value of a source that has the same path.
+  std::string (*formula)(const ProductValues& product) = nullptr;
+};
+
+// Why the product refuses a combination of values.
+struct Objection {
+  std::string_view settings = {};  // separated by commas; the error is located at the first one that is given
+  std::string text = {};           // empty: there is no objection
+};
+
+// Settings that the product ignores unless a condition holds. Giving one causes a warning, and sets nothing.
+struct ProductCondition {
+  std::string_view settings;  // separated by commas
+  std::string_view needs;     // follows "'inter' has no effect without"
+  bool (*is_met)(const ProductValues& product);
+};
+
+// Behaviour of the product that the preset lacks. `describe` lists it, and a run that depends on it says so.
+struct Unmodelled {
+  std::string_view text;  // a noun phrase that follows "`like: nginx` does not model"
+  // The run depends on it if one of these happens: types of faults that hit the group, or events that it records. After
+  // kCallPath they concern the groups that it calls or uses: "pause call.crash became_leader". Empty: in any case.
+  std::string_view when = {};
+  bool (*applies)(const ProductValues& product) = nullptr;  // a further condition
+};
+
+// How a product writes times and sizes. Orrery's own units remain valid unless the product redefines them.
+struct ProductSyntax {
+  std::string_view units = {};  // as in Alias::words: "m=1min d=24h MB=1MiB"
+  bool has_sums = false;        // 1m30s
 };
 
 struct Preset {
   std::string_view name;
   std::string_view kinds;    // separated by spaces; empty: every kind that has the section
   std::string_view section;  // that holds `like` and to which the paths are relative; empty: the group
-  std::string_view help;     // the product and its version, and where the model differs
+  std::string_view help;     // the product and its version
   std::vector<ProductSetting> settings;
   std::vector<PresetValue> values = {};
-  // Why the product refuses these values, or Orrery cannot model them; empty otherwise.
-  std::string (*objection)(const ParameterValues& product) = nullptr;
+  Objection (*objection)(const ProductValues& product) = nullptr;
+  std::vector<ProductCondition> conditions = {};
+  std::vector<Unmodelled> unmodelled = {};
+  ProductSyntax syntax = {};
 
   bool fits(const NodeKind& kind) const;
   // A path of the preset as a path of the kind, or of its call.

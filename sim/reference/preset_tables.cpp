@@ -15,19 +15,28 @@ std::string preset_place(const Preset& preset) {
   return fmt::format("on kind {}", fmt::join(words(preset.kinds), " or "));
 }
 
+std::string preset_help(const Preset& preset) {
+  std::string text(preset.help);
+  if (!preset.syntax.units.empty()) text += fmt::format(". Units: {}", fmt::join(words(preset.syntax.units), ", "));
+  for (const Unmodelled& limit : preset.unmodelled)
+    text += fmt::format("{} {}", &limit == preset.unmodelled.data() ? ". Not modelled:" : ";", limit.text);
+  return text;
+}
+
 NamedTexts product_setting_rows(const Preset& preset) {
   NamedTexts rows;
   for (const ProductSetting& setting : preset.settings) {
     if (setting.name.empty()) continue;
     std::string text = fmt::format("Default {}", setting.default_text);
     if (!setting.unit.empty()) text += fmt::format("; a plain number is in {}", setting.unit);
-    if (setting.type == ParameterType::choice) text += fmt::format("; one of {}", setting.range);
+    if (setting.type == ParameterType::choice) text += fmt::format("; one of {}", setting.bounds());
+    for (const std::string_view pair : words(setting.spellings()))
+      text += fmt::format("; {}", fmt::join(parts_between(pair, "="), " means "));
     std::vector<std::string> paths;
     if (!setting.path.empty() && preset.full_path(setting.path) != setting.name)
       paths.push_back(preset.full_path(setting.path));
     for (const PresetValue& value : preset.values)
-      if (value.formula != nullptr &&
-          fmt::format(",{},", value.text).find(fmt::format(",{},", setting.name)) != std::string::npos)
+      if (value.path != setting.path && std::ranges::count(parts_between(value.text, ","), setting.name) > 0)
         paths.push_back(preset.full_path(value.path));
     if (!paths.empty()) text += fmt::format(". Sets `{}`", fmt::join(paths, "` and `"));
     rows.emplace_back(setting.name, text);
@@ -37,9 +46,11 @@ NamedTexts product_setting_rows(const Preset& preset) {
 
 NamedTexts preset_value_rows(const Preset& preset) {
   NamedTexts rows;
-  for (const auto& [path, text] : preset_defaults(preset))
-    if (text != "{}" && std::ranges::count(preset.settings, path, &ProductSetting::path) == 0)
+  for (const auto& [path, text] : preset_defaults(preset)) {
+    const auto same = std::ranges::find(preset.settings, path, &ProductSetting::path);
+    if (text != "{}" && (same == preset.settings.end() || same->name.empty()))
       rows.emplace_back(preset.full_path(path), text);
+  }
   return rows;
 }
 

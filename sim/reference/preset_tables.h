@@ -13,6 +13,8 @@ using NamedTexts = std::vector<std::pair<std::string, std::string>>;
 
 // "on kind etcd"
 std::string preset_place(const Preset& preset);
+// Its help, its units and what it does not model.
+std::string preset_help(const Preset& preset);
 // The product's settings, with their defaults and what they set.
 NamedTexts product_setting_rows(const Preset& preset);
 // The values of the kind's settings that no single product setting stands for.

@@ -111,8 +111,8 @@ std::string report_text(const RunResult& result, const Paint& paint, const Page&
   text += titled(paint, "Breakers", breakers_text(alone, page));
   text += titled(paint, "Expectations", expectations_text(result.expectations, paint, page));
   text += titled(paint, "Invariants", invariants_text(result.invariants, paint, page));
-  text += fmt::format("\n{}{}{}  {}\n", load_text(alone, page), data_text(alone, DataDetail::full, page),
-                      padded("Verdict", 11),
+  text += fmt::format("\n{}{}{}  {}\n", load_text(alone, page),
+                      data_text(alone, DataDetail::full, page) + unmodelled_text(alone, page), padded("Verdict", 11),
                       paint.verdict(verdict_of(result), hanging(verdict_sentence(result), 13, page)));
   std::string run = fmt::format("{}  (seed {}, {} records", result.fingerprint, result.seed, result.records);
   for (const auto& [path, value] : result.overrides) run += fmt::format(", {}={}", path, value);

@@ -150,7 +150,8 @@ Finding overall_finding(const std::vector<Judged>& rows, std::span<const RunResu
 std::string verdict_line(const std::vector<Judged>& rows, std::span<const RunResult> results, const Paint& paint,
                          const Page& page) {
   const auto [verdict, text] = overall_finding(rows, results);
-  return fmt::format("{}  {}\n", padded("Verdict", 11), paint.verdict(verdict, hanging(text, 13, page)));
+  return unmodelled_text(results, page) +
+         fmt::format("{}  {}\n", padded("Verdict", 11), paint.verdict(verdict, hanging(text, 13, page)));
 }
 
 std::string fingerprint_line(std::span<const RunResult> results, const Page& page) {
@@ -202,9 +203,9 @@ std::string findings_block(std::span<const RunResult> results, bool lists_all, c
     for (std::size_t place = 0; place < result.findings.size(); ++place) {
       const RunFinding& finding = result.findings[place];
       if (finding.kind == Harm::missed_expectation || !(lists_all || is_notable(finding))) continue;
-      // A table of variants, or the scenario's own sentence, needs the room.
+      // A table of variants needs the room.
       const std::string text =
-          finding_with_evidence(finding, lists_all || (results.size() == 1 && result.told.empty()));
+          finding_with_evidence(finding, lists_all || (results.size() == 1 && (place == 0 || result.told.empty())));
       auto row = std::ranges::find(rows, text, &Row::text);
       if (row == rows.end()) row = rows.insert(row, Row{place, text});
       row->variants.push_back(result.variant);
@@ -218,6 +219,14 @@ std::string findings_block(std::span<const RunResult> results, bool lists_all, c
     text += fmt::format("{}  {}\n", paint.bold(padded("Finding", 11)), hanging(where + rows[i].text, 13, page));
   }
   return text.empty() ? text : "\n" + text;
+}
+
+std::string unmodelled_text(std::span<const RunResult> results, const Page& page) {
+  std::set<std::string> all;
+  for (const RunResult& result : results) all.insert(result.unmodelled.begin(), result.unmodelled.end());
+  std::string text;
+  for (const std::string& one : all) text += fmt::format("Caveat       {}\n", hanging(one, 13, page));
+  return text;
 }
 
 bool has_idle_nemesis(const RunResult& result) {

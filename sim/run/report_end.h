@@ -57,4 +57,7 @@ std::vector<Finding> findings_of(std::span<const RunResult> results, std::span<c
 std::string topics_text(std::span<const RunResult> results, std::size_t lines_max, const Page& page,
                         const TableRows& more = {});
 
+// A line for each limit of a preset that one of the runs depends on.
+std::string unmodelled_text(std::span<const RunResult> results, const Page& page);
+
 }  // namespace orrery

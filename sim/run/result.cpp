@@ -272,6 +272,7 @@ Json to_json(const RunResult& result) {
       {"load", load_json(result.load)},
       {"story", list_json(result.story, line_json)}};
   if (!result.run_file_error.empty()) json["run_file_error"] = result.run_file_error;
+  if (!result.unmodelled.empty()) json["unmodelled"] = result.unmodelled;
   if (!result.programs.empty()) json["programs"] = list_json(result.programs, program_json);
   if (result.program_failure) json["program_failure"] = failure_json(*result.program_failure);
   return json;
@@ -301,6 +302,7 @@ tl::expected<RunResult, std::string> result_from_json(const Json& json) {
     if (json.contains("data")) result.data = data_from(json.at("data"));
     if (json.contains("load")) result.load = load_from(json.at("load"));
     result.story = list_from<StoryLine>(json.at("story"), line_from);
+    result.unmodelled = json.value("unmodelled", std::vector<std::string>());
     result.programs = list_from<ProgramUse>(json.value("programs", Json::array()), program_from);
     if (json.contains("program_failure")) result.program_failure = failure_from(json.at("program_failure"));
     result.findings = json.contains("findings") ? list_from<RunFinding>(json.at("findings"), run_finding_from)

@@ -81,6 +81,7 @@ struct RunResult {
 
   std::vector<RunFinding> findings = {};  // with RunDetail::all; the most severe first, and minor ones last
 
+  std::vector<std::string> unmodelled = {};  // the limits of its presets that the run depends on
   std::vector<ProgramUse> programs = {};
   std::optional<ProgramFailure> program_failure = {};  // also in `invariants`, as kProgramInvariant
 };

@@ -29,6 +29,7 @@
 #include "run/report_end.h"
 #include "run/story.h"
 #include "run/summary_queries.h"
+#include "run/unmodelled_watch.h"
 #include "scenario/expectations/read_expectations.h"
 #include "scenario/faults/fault_plan.h"
 #include "services/metrics/operation_metrics.h"
@@ -365,6 +366,8 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   world.add_sink(records);
   NemesisWatch nemesis(std::span(plan->faults).subspan(scenario.faults.size()));
   if (scenario.nemesis) world.add_sink(nemesis);
+  UnmodelledWatch unmodelled(scenario, system);
+  if (!scenario.caveats.empty()) world.add_sink(unmodelled);
   LinkNameCheck link_names(scenario);
   if (!scenario.platform.file.empty()) world.add_sink(link_names);
   if (!monitor.is_empty()) world.add_sink(monitor);
@@ -403,6 +406,7 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   result.planned_end = Instant::at(scenario.run_for);
   result.records = records.count();
   result.fingerprint = fingerprint.text();
+  result.unmodelled = unmodelled.texts(result.end);
   if (ledger) result.data = ledger->report();
   if (judgement) judgement->report(result);
   if (scenario.nemesis && !nemesis.has_struck() && result.end >= result.planned_end)

@@ -187,8 +187,9 @@ class Loader {
     if (variant != nullptr) apply_variant(root, *variant, found);
     for (const Override& one : overrides_) change_setting(root, one, found);
     resolve_aliases(load, root);
-    apply_presets(load, root);
+    std::vector<Caveat> caveats = apply_presets(load, root);
     Scenario scenario = read_scenario(load, root, variant != nullptr ? variant->variant.id : "");
+    scenario.caveats = std::move(caveats);
     conditional_.insert(conditional_.end(), load.conditional.begin(), load.conditional.end());
     return scenario;
   }

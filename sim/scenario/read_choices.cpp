@@ -9,6 +9,7 @@
 #include "input/data_files.h"
 #include "patterns/aliases.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/language/apply_presets.h"
 #include "scenario/picture_name.h"
 #include "services/calls/breaker/counting_breaker.h"
 
@@ -85,8 +86,9 @@ class KnobReader {
                            fmt::format("values: expected a list such as [3, 5, 7], found {}", found_text(*values)));
       return;
     }
-    for (const YamlNode& value : values->items) {
+    for (YamlNode value : values->items) {
       out_.values.push_back(override_text(value));
+      value.text = without_product_syntax(parameter_, value.text);
       if (parameter_ != nullptr) read_value(load_, *parameter_, value);
     }
   }
@@ -102,8 +104,8 @@ class KnobReader {
                            fmt::format("range: expected a range such as 1s..30s, found {}", in_quotes(*text)));
       return;
     }
-    out_.low = text->substr(0, dots);
-    out_.high = text->substr(dots + 2);
+    out_.low = without_product_syntax(parameter_, text->substr(0, dots));
+    out_.high = without_product_syntax(parameter_, text->substr(dots + 2));
     if (parameter_ == nullptr) return;
     const auto low = read_parameter(*parameter_, out_.low, DataFiles(load_.directory));
     const auto high = read_parameter(*parameter_, out_.high, DataFiles(load_.directory));

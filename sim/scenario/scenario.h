@@ -88,6 +88,13 @@ struct StandingCondition {
   LinkCondition condition;
 };
 
+// A limit of a group's preset, and when a run depends on it.
+struct Caveat {
+  std::string group, text;
+  std::string_view section, when;  // as in patterns/presets.h
+  Duration after;                  // a shorter run does not depend on it
+};
+
 struct Scenario {
   std::string path;    // the file, as it was found
   std::string name;    // "leader-election/leader-crash"; the path where it is outside the library
@@ -125,6 +132,7 @@ struct Scenario {
   std::vector<Expectation> expectations;
   Show show;
 
+  std::vector<Caveat> caveats = {};
   std::vector<RecognisedInput> inputs;  // its files of arrivals and samples
   Diagnostics warnings;  // what is allowed but hardly meant, such as a fault after the end of the run
 };

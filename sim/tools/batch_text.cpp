@@ -105,7 +105,7 @@ std::string batch_text(const Experiment& experiment, const Summary& summary, con
   // The levels of a search were not chosen to be compared.
   for (std::size_t i = 0; i < experiment.scalar_measures() && experiment.find.empty(); ++i)
     say(experiment::answer_text(experiment, summary, i));
-  say(experiment::growing_queues_text(experiment, summary));
+  say(experiment::caveats_text(experiment, summary));
   if (!is_short) {
     text += "\n" + terminal_table(experiment::target_table(experiment, summary));
     for (std::size_t i = 0; i < experiment.scalar_measures(); ++i) text += measure_table(experiment, summary, i, paint);

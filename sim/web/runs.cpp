@@ -104,7 +104,7 @@ Json on_verdict(const Json& request) {
           {"checks", std::move(checks)},
           {"warning", gui::data_warning(own.front())},
           {"expectsNothing", expects_nothing(own.front())},
-          {"data", load_text(own, {}) + data_text(own, DataDetail::brief, {})}};
+          {"data", load_text(own, {}) + data_text(own, DataDetail::brief, {}) + unmodelled_text(own, {})}};
 }
 
 // `results` are those of one variant at several seeds.
@@ -134,6 +134,7 @@ Json on_summarise(const Json& request) {
   }
   for (const RunResult& result : results)
     if (has_idle_nemesis(result)) notes.push_back(fmt::format("Seed {}: {}", result.seed, kIdleNemesis));
+  if (const std::string text = unmodelled_text(results, {}); !text.empty()) notes.push_back(text);
   return {{"figures", std::move(figures)}, {"notes", std::move(notes)}};
 }
 

@@ -7,6 +7,7 @@
 #include "scenario/language/apply_presets.h"
 #include "scenario/language/settings.h"
 #include "scenario/load.h"
+#include "text/words.h"
 
 namespace orrery::test {
 
@@ -14,8 +15,13 @@ using namespace literals;
 
 namespace {
 
+const std::string kProducer = "kind: publisher, like: kafka, publishes_to: bus, ";
+const std::string kConsumer = "kind: consumer, like: kafka, subscribes_to: bus, ";
+const std::string kElected = "kind: scheduled-job, election: { coordinator: store, like: client-go, ";
+
 std::string with_group(const std::string& group) {
-  return kHead + "system:\n  one: { " + group + " }\n  other: { kind: service, count: 3 }\n  store: { kind: etcd }\n";
+  return kHead + "system:\n  one: { " + group + " }\n  other: { kind: service, count: 3 }\n  store: { kind: etcd }\n" +
+         "  bus: { kind: broker }\n";
 }
 
 ParameterValues preset_values(const std::string& group, const LoadOptions& options = {}) {
@@ -75,13 +81,90 @@ TEST_CASE("a proxy's preset fills in its call") {
   CHECK(proxy_policies("like: nginx").duration("timeout") == 60_s);
   CHECK(proxy_policies("like: nginx", "{ proxy_read_timeout: 2, max_fails: 3 }").duration("timeout") == 2_s);
   CHECK_FALSE(proxy_policies("like: nginx", "{ retry: none }").has("retry"));
-  CHECK(proxy_policies("like: haproxy, retry-on: [conn-failure, 503]").word("retry.on") == "connect-failure refused");
+  CHECK(proxy_policies("like: haproxy, retry-on: [conn-failure, 503]").word("retry.on") == "connect-failure 503");
   CHECK(proxy_policies("like: haproxy").integer("retry.max_attempts") == 4);
   CHECK_FALSE(proxy_policies("like: envoy").has("retry"));
   CHECK_FALSE(proxy_policies("like: envoy").has("outlier_detection"));
   CHECK(proxy_policies("like: envoy, consecutive_5xx: 2").has("outlier_detection"));
   CHECK(proxy_policies("like: envoy, retry_on: 5xx").integer("retry.max_attempts") == 2);
   CHECK(proxy_policies("like: envoy", "{ retry: {} }").duration_range("retry.backoff") == DurationRange{25_ms, 250_ms});
+}
+
+TEST_CASE("a preset names only settings, faults and events that exist") {
+  for (const Preset& preset : presets()) {
+    for (const ProductCondition& condition : preset.conditions)
+      for (const std::string_view name : parts_between(condition.settings, ","))
+        CHECK(preset.parameters().find(name) != nullptr);
+    for (const Unmodelled& limit : preset.unmodelled)
+      for (std::string_view word : words(limit.when)) {
+        if (word.starts_with(kCallPath)) word.remove_prefix(kCallPath.size());
+        INFO(preset.name << ": " << word);
+        CHECK((find_fault_verb(word) != nullptr || find_event(name_id(word)) != nullptr));
+      }
+  }
+}
+
+TEST_CASE("a preset reads times and sizes in the product's syntax") {
+  for (const std::string time : {"90", "1m30s", "1m 30s", "1.5min", "90000ms"})
+    CHECK(proxy_policies("like: nginx, proxy_read_timeout: " + time).duration("timeout") == 90_s);
+  CHECK(proxy_policies("like: haproxy, timeout server: 1d").duration("timeout") == 86400_s);
+  CHECK(preset_values(kElected + "LeaseDuration: 1m0s }").duration("election.lease_duration") == 60_s);
+  CHECK(preset_values("kind: database, count: 2, like: patroni, wal_keep_size: 1GB").size("log.keep") == 1 << 30);
+}
+
+TEST_CASE("a preset takes the product's values for off and for no limit") {
+  for (const std::string zero : {"0", "0s", "0m"})
+    CHECK(proxy_policies("like: haproxy, timeout server: " + zero).text("timeout") == "24h");
+  for (const std::string forever : {"-1", "9223372036854775807"})
+    CHECK(preset_values("kind: broker, like: kafka, retention.ms: " + forever).text("retention") == "8760h");
+  CHECK(preset_values(kProducer + "batch.size: 0").size("batch_size") == 1);
+  CHECK(preset_values(kConsumer + "max.poll.interval.ms: 2147483647").text("max_poll_interval") == "24h");
+  CHECK(preset_values("kind: quorum-store, count: 3, like: cassandra-4.1, gc_grace_seconds: 0").duration("grace") ==
+        1_ms);
+  CHECK(proxy_policies("like: envoy, timeout: 0s, per_try_timeout: 0s, max_requests: 4294967295").duration("timeout") ==
+        86400_s);
+  CHECK(proxy_policies("like: nginx, fail_timeout: 0").duration("fail_timeout") <= 1_ms);
+  CHECK(preset_values("kind: database, count: 2, like: patroni, maximum_lag_on_failover: 0").size("failover.max_lag") <=
+        1);
+}
+
+TEST_CASE("a preset adjusts the values that the product adjusts") {
+  CHECK(preset_values("kind: broker, like: kafka, min.insync.replicas: 2").integer("min_in_sync") == 1);
+  CHECK(preset_values(kProducer + "request.timeout.ms: 200000").duration("delivery_timeout") == 200005_ms);
+  CHECK(preset_values(kProducer + "retry.backoff.ms: 5000").duration_range("retry_backoff") == DurationRange{1_s, 1_s});
+  CHECK(preset_values(kConsumer + "session: 4s, group.min.session.timeout.ms: 1000").duration("session") == 4_s);
+  CHECK(preset_values(kElected + "LeaseDuration: 15.9s }").duration("election.lease_duration") == 15_s);
+  CHECK(preset_values("kind: quorum-store, count: 3, like: cassandra-4.1, write_request_timeout: 1")
+            .duration("timeout") == 10_ms);
+}
+
+TEST_CASE("a setting that the product ignores causes a warning and sets nothing") {
+  const Scenario scenario = load(with_group("kind: ambassador, like: haproxy, inter: 1s, calls: { other: {} }"));
+  CHECK(scenario.warnings.str().find("'inter' has no effect without 'check'") != std::string::npos);
+  CHECK_FALSE(scenario.groups.front().values.has("health_check"));
+}
+
+TEST_CASE("an objection is located at the setting that it is about, under either name") {
+  for (const char* setting : {"delivery.timeout.ms: 1000", "delivery_timeout: 1s"}) {
+    const auto scenario = try_load(with_group(kProducer + "linger.ms: 9,\n    " + setting));
+    REQUIRE_FALSE(scenario);
+    CHECK(scenario.error().begin()->line == 6);
+  }
+}
+
+TEST_CASE("the presets of clusters round and replace values as their products do") {
+  CHECK(preset_values("kind: etcd, like: etcd-3.4, election-timeout: 570").duration_range("election_timeout") ==
+        DurationRange{500_ms, 1_s});
+  CHECK(preset_values("kind: etcd, like: etcd-3.4, snapshot-count: 0").integer("snapshot_after") == 100000);
+  CHECK(preset_values("kind: zookeeper, like: zookeeper, snapCount: 0").integer("snapshot_after") == 2);
+}
+
+TEST_CASE("a knob takes the product's values") {
+  const Scenario scenario = load(with_group("kind: broker, like: kafka") +
+                                 "knobs:\n  - { path: system.one.retention.ms, values: [-1, 1000] }\n"
+                                 "  - { path: system.one.flush.ms, range: 10..500 }\n");
+  CHECK(scenario.knobs.front().values.front() == "-1");
+  CHECK(scenario.knobs.back().high == "500ms");
 }
 
 TEST_CASE("a knob's default is the preset's") {
@@ -99,9 +182,20 @@ TEST_CASE("a product's setting that is wrong or would be ignored is an error at 
            {"kind: etcd, like: etcd-3.4, election-timeout: 400", "at least 5 times"},
            {"kind: etcd, like: etcd-3.4, election-timeout: 900, election_timeout: 1s..2s", "also sets"},
            {"kind: etcd, like: redis", "etcd-3.4"},
-           {"kind: database, count: 3, like: patroni, ttl: 20", "twice retry_timeout"},
-           {"kind: ambassador, like: nginx, proxy_next_upstream: http_404" + call, "'http_404' is not modelled"},
-           {"kind: ambassador, like: nginx, max_fails: 0, fail_timeout: 5" + call, "requires max_fails"},
+           {kProducer + "enable.idempotence: true, acks: 1", "requires acks: all"},
+           {kProducer + "max.in.flight.requests.per.connection: 6", "enable.idempotence: false"},
+           {kProducer + "delivery.timeout.ms: 30000", "(30.005s)"},
+           {kProducer + "linger.ms: 1m", "ambiguous"},
+           {kProducer + "linger.ms: unlimited", "expected a duration"},
+           {kConsumer + "session.timeout.ms: 5999", "outside 6s..1800s"},
+           {"kind: broker, like: kafka, retention.ms: -2", "at least 0ms"},
+           {kElected + "RenewDeadline: 15s }", "shorter than LeaseDuration"},
+           {kElected + "renew_deadline: 15s }", "shorter than LeaseDuration"},
+           {kElected + "RetryPeriod: 9s }", "1.2 times"},
+           {"kind: ambassador, like: haproxy, timeout server: 1m30s" + call, "one number with one unit"},
+           {"kind: ambassador, like: haproxy, timeout server: 25d" + call, "at most"},
+           {"kind: ambassador, like: nginx, proxy_next_upstream: http_418" + call, "'http_418' is not modelled"},
+           {"kind: ambassador, like: nginx, fail_timeout: 1500ms" + call, "whole number"},
            {"kind: ambassador, like: envoy, num_retries: 3" + call, "retry_on"},
            {"kind: ambassador, like: haproxy, retries: 1, calls: { other: { retry: none } }", "also sets"}}) {
     INFO(group);

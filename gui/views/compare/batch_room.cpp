@@ -64,7 +64,7 @@ QString conclusionOf(const experiment::Experiment& experiment, const experiment:
                      std::size_t measure) {
   QStringList parts{qt(experiment.target.empty() ? experiment::answer_text(experiment, summary, measure)
                                                  : experiment::target_text(experiment, summary)),
-                    qt(experiment::growing_queues_text(experiment, summary)),
+                    qt(experiment::caveats_text(experiment, summary)),
                     qt(experiment::left_out_text(experiment, summary, measure))};
   return parts.join(u' ').trimmed();
 }

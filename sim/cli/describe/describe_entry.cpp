@@ -66,7 +66,7 @@ void describe_preset(const reference::Entry& entry) {
     if (preset.help != entry.summary) print("\n");
     print_heading(entry,
                   fmt::format("a preset, selected by `like: {}` {}", preset.name, reference::preset_place(preset)));
-    print_paragraph(preset.help);
+    print_paragraph(reference::preset_help(preset));
     print_rows("The product's settings", reference::product_setting_rows(preset));
     print_rows("Resulting values", reference::preset_value_rows(preset));
   }

@@ -71,7 +71,8 @@ void describe_presets(const Group& group) {
       entries.push_back({full, std::string(group.values.text(full))});
     };
     for (const ProductSetting& setting : preset->settings)
-      if (!setting.path.empty()) add(setting.path);
+      if (!setting.path.empty() && std::ranges::count(preset->values, setting.path, &PresetValue::path) == 0)
+        add(setting.path);
     for (const PresetValue& value : preset->values) add(value.path);
     print_entries(fmt::format("Settings of {} with like: {}", group.name, preset->name), entries);
   }

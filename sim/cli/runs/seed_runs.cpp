@@ -51,6 +51,7 @@ class Tally {
     else if (verdict != Verdict::held && !is_explained)
       add(result.expectations.size(), "every invariant", seed, verdict, "");
     if (verdict != Verdict::held) looked_at_.push_back(seed);
+    for (const std::string& text : result.unmodelled) unmodelled_[text].push_back(seed);
     const bool is_idle = has_idle_nemesis(result);
     if (is_idle) without_faults_.push_back(seed);
     if (std::ranges::count_if(result.story, &StoryLine::is_warning) > (is_idle ? 1 : 0)) warned_.push_back(seed);
@@ -121,6 +122,7 @@ class Tally {
   std::vector<std::uint64_t> looked_at_;  // seeds that did not hold
   std::string fingerprints_;
   std::vector<std::uint64_t> warned_, without_faults_;
+  std::map<std::string, std::vector<std::uint64_t>> unmodelled_;
   std::uint64_t runs_ = 0;
   ExitCode code_ = ExitCode::held;
 };
@@ -151,6 +153,7 @@ std::vector<Tally::RowText> Tally::row_texts(const Paint& paint, const std::stri
   };
   warn("an admin command was postponed or had no effect", warned_);
   warn(kIdleNemesis, without_faults_);
+  for (const auto& [text, seeds] : unmodelled_) warn(text, seeds);
   return texts;
 }
 

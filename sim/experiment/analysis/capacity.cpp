@@ -173,8 +173,8 @@ TextTable target_table(const Experiment& experiment, const Summary& summary) {
   return table;
 }
 
-// A few runs can look so by chance.
-std::string growing_queues_text(const Experiment& experiment, const Summary& summary) {
+// In a few runs, a queue can seem to grow by chance.
+std::string caveats_text(const Experiment& experiment, const Summary& summary) {
   std::map<std::string, std::vector<std::size_t>> levels;
   for (std::size_t level = 0; level < summary.growing_queues.size(); ++level)
     if (const NamedGroup& queue = summary.growing_queues[level]; 4 * queue.runs >= experiment.seeds.count())
@@ -183,7 +183,10 @@ std::string growing_queues_text(const Experiment& experiment, const Summary& sum
   for (const auto& [group, where] : levels)
     text +=
         fmt::format("The queue of {} is still growing when the runs end{}. ", group, levels_text(experiment, where));
-  return text.empty() ? text : text + "The figures there depend on the length of the run.";
+  if (!text.empty()) text += "The figures there depend on the length of the run.";
+  for (const auto& [limit, runs] : summary.unmodelled)
+    text += fmt::format("{}Caveat in {} of {} runs, for {}.", text.empty() ? "" : " ", runs, summary.runs, limit);
+  return text;
 }
 
 std::string left_out_text(const Experiment& experiment, const Summary& summary, std::size_t measure) {

@@ -19,7 +19,7 @@ std::string target_text(const Experiment& experiment, const Summary& summary);
 TextTable target_table(const Experiment& experiment, const Summary& summary);
 
 // These are empty if there is nothing to say.
-std::string growing_queues_text(const Experiment& experiment, const Summary& summary);
+std::string caveats_text(const Experiment& experiment, const Summary& summary);
 std::string left_out_text(const Experiment& experiment, const Summary& summary, std::size_t measure);
 
 }  // namespace orrery::experiment

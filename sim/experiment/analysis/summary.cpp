@@ -177,6 +177,8 @@ void add_diagnoses(Summary& summary, const Experiment& experiment, const Store& 
   link.group.insert(0, "link ");
   const auto runs_with_link = std::ranges::count(diagnoses, Diagnosis::kLinkUtilisation, &Diagnosis::kind);
   summary.bottlenecks.push_back(2 * static_cast<std::size_t>(runs_with_link) > group.runs ? link : group);
+  for (const Diagnosis& one : diagnoses)
+    if (one.kind == Diagnosis::kUnmodelled) ++summary.unmodelled[one.subject];
   summary.growing_queues.push_back(most_named(diagnoses, Diagnosis::kQueueGrowth));
   for (std::size_t measure = 0; measure < summary.figures.size(); ++measure) {
     LevelFigures& figures = summary.figures[measure][level];

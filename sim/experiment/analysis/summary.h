@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -76,6 +77,7 @@ struct Summary {
   std::vector<std::vector<FactorEffect>> effects = {};
   std::vector<std::vector<std::vector<WindowFigures>>> series = {};  // by time series, level and window
   std::vector<NamedGroup> bottlenecks = {}, growing_queues = {};     // by level
+  std::map<std::string, std::size_t> unmodelled = {};  // limits of presets, with the runs that depend on each
   std::size_t runs = 0;
   std::vector<std::size_t> held;  // by level: runs in which every expectation and invariant held
   std::vector<BrokenRun> failed;  // the others that came to their end, undecided ones among them; the first few

@@ -148,7 +148,7 @@ std::string page(const fs::path& folder, const Experiment& experiment, const Sum
   const bool has_target = !experiment.target.empty();
   html +=
       paragraph(has_target ? target_text(experiment, summary) : answer_text(experiment, summary, 0), " class=\"lead\"");
-  html += paragraph(growing_queues_text(experiment, summary));
+  html += paragraph(caveats_text(experiment, summary));
   html += html_table(target_table(experiment, summary));
   html += paragraph(experiment.story);
   for (const std::string& note : experiment.notes) html += paragraph("Note: " + note + ".", " class=\"quiet\"");

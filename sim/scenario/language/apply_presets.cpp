@@ -1,6 +1,7 @@
 #include "scenario/language/apply_presets.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 
 #include <fmt/format.h>
@@ -10,6 +11,8 @@
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "services/calls/policies.h"
+#include "text/ascii.h"
+#include "text/words.h"
 
 namespace orrery {
 
@@ -21,10 +24,17 @@ struct ImpliedValue {
   std::string_view sources;  // product settings, separated by commas
 };
 
-std::vector<ImpliedValue> implied_values(const Preset& preset, const ParameterValues& product) {
+bool has_name(std::string_view name, std::string_view names) {
+  return std::ranges::count(parts_between(names, ","), name) > 0;
+}
+
+std::vector<ImpliedValue> implied_values(const Preset& preset, const ProductValues& product) {
   std::vector<ImpliedValue> values;
   for (const ProductSetting& setting : preset.settings)
-    if (!setting.name.empty() && !setting.path.empty() && product.has(setting.name))
+    if (!setting.name.empty() && !setting.path.empty() && product.has(setting.name) &&
+        std::ranges::none_of(preset.values, [&](const PresetValue& value) {
+          return value.path == setting.path && has_name(setting.name, value.text);
+        }))
       values.push_back({setting.path, std::string(product.text(setting.name)), setting.name});
   for (const PresetValue& value : preset.values)
     values.push_back(value.formula != nullptr ? ImpliedValue{value.path, value.formula(product), value.text}
@@ -33,31 +43,81 @@ std::vector<ImpliedValue> implied_values(const Preset& preset, const ParameterVa
   return values;
 }
 
-// The value as the scenario language writes it.
-std::string in_scenario_language(const ProductSetting& setting, const Parameter& parameter, const std::string& text) {
-  if (!setting.unit.empty() && read_number(text)) return text + std::string(setting.unit);
-  const std::string_view spellings = parameter.type == ParameterType::boolean ? "yes=true on=true no=false off=false"
-                                     : setting.path.empty()                   ? ""
-                                                                              : setting.range;
+// Longer than any run, and short enough for the formulas' arithmetic.
+constexpr std::string_view kLongestTime = "8760h";
+
+// In nanoseconds, bytes or as a count; nothing for other types and for wrong texts.
+std::optional<std::int64_t> amount_of(ParameterType type, std::string_view text) {
+  if (const auto time = read_duration(text);
+      time && (type == ParameterType::duration || type == ParameterType::duration_range))
+    return time->nanoseconds();
+  if (const auto size = read_size(text); size && type == ParameterType::size) return *size;
+  if (const auto count = read_integer(text); count && type == ParameterType::integer) return *count;
+  return std::nullopt;
+}
+
+std::string highest_text(const Parameter& parameter) {
+  if (const std::string_view high = parts_between(parameter.range, "..").back(); !high.empty())
+    return std::string(high);
+  if (parameter.type == ParameterType::integer) return "2147483647";
+  return std::string(parameter.type == ParameterType::size ? "1024GiB" : kLongestTime);
+}
+
+std::string respelt(std::string_view spellings, std::string_view text) {
   return Alias{{}, {}, {}, {}, spellings}.to_declared(text);
+}
+
+// Converts a time or size in the product's syntax. Any other text is left to the scenario language.
+std::string in_own_units(const ProductSyntax& syntax, ParameterType type, const std::string& text) {
+  constexpr std::string_view kDigits = "0123456789.";
+  double sum = 0;
+  for (std::string_view rest = text; !rest.empty();) {
+    const std::string_view digits = rest.substr(0, rest.find_first_not_of(kDigits));
+    const std::string_view term = rest.substr(0, rest.find_first_of(kDigits, digits.size()));
+    const std::string_view unit = ascii::trimmed(term.substr(digits.size()));
+    const std::string meaning = respelt(syntax.units, unit);
+    const auto number = read_number(digits);
+    const auto factor = amount_of(type, meaning == unit ? "1" + meaning : meaning);
+    if (!number || !factor || (term != rest && !syntax.has_sums)) return text;
+    sum += *number * static_cast<double>(*factor);
+    rest.remove_prefix(term.size());
+  }
+  const std::int64_t amount = std::llround(std::min(sum, 1e18));
+  if (text.empty() || amount == amount_of(type, text)) return text;
+  return type == ParameterType::size ? fmt::format("{}B", amount) : duration_text(Duration::nanoseconds(amount));
+}
+
+// The value as the scenario language writes it.
+std::string in_scenario_language(const ProductSyntax& syntax, const ProductSetting& setting, ParameterType type,
+                                 std::string text) {
+  if (type == ParameterType::boolean) return respelt("yes=true on=true no=false off=false", text);
+  if (std::string special = respelt(setting.spellings(), text); special != text) return special;
+  if (read_number(text)) text += setting.unit;
+  if (type == ParameterType::duration || type == ParameterType::size) text = in_own_units(syntax, type, text);
+  if (type == ParameterType::duration && amount_of(type, text) > amount_of(type, kLongestTime)) text = kLongestTime;
+  const std::string zero = respelt(setting.spellings(), "0");
+  return zero != "0" && amount_of(type, text) == 0 ? zero : text;
 }
 
 class PresetWriter {
  public:
   // `map` holds `like`.
-  PresetWriter(LoadContext& load, const Preset& preset, YamlNode& map)
-      : load_(load), preset_(preset), map_(map), place_(map.find("like")->value.place), product_(preset.parameters()) {}
+  PresetWriter(LoadContext& load, const Preset& preset, YamlNode& map, const std::string& group,
+               std::vector<Caveat>& caveats)
+      : load_(load),
+        preset_(preset),
+        map_(map),
+        place_(map.find("like")->value.place),
+        group_(group),
+        caveats_(caveats),
+        product_(preset.parameters()) {}
 
   void apply() {
     for (const ProductSetting& setting : preset_.settings) read(setting);
-    if (const std::string text = preset_.objection != nullptr ? preset_.objection(product_) : ""; !text.empty()) {
-      const auto named =
-          std::ranges::find_if(given_, [&](const auto& one) { return text.find(one.first) != std::string::npos; });
-      load_.reporter.error(named != given_.end() ? named->second.value.place : place_, text);
-      // The defaults take the place of the wrong values, which would cause further errors.
-      product_ = ParameterValues(preset_.parameters());
-      given_.clear();
-    }
+    if (preset_.objection != nullptr) report(preset_.objection(product_));
+    for (const ProductSetting& setting : preset_.settings) drop_if_idle(setting);
+    for (const Unmodelled& limit : preset_.unmodelled)
+      if (limit.applies == nullptr || limit.applies(product_)) add_caveat(limit.text, limit.when, {});
     std::vector<ImpliedValue> values = implied_values(preset_, product_);
     // What adds a section comes before the defaults in it.
     std::ranges::stable_partition(
@@ -66,6 +126,62 @@ class PresetWriter {
   }
 
  private:
+  void report(const Objection& objection) {
+    if (objection.text.empty()) return;
+    const std::vector<std::string_view> names = parts_between(objection.settings, ",");
+    const auto named = std::ranges::find_if(names, [&](std::string_view name) { return places_.contains(name); });
+    load_.reporter.error(named != names.end() ? places_.at(*named) : place_, objection.text);
+    // The defaults take the place of the wrong values, which would cause further errors.
+    product_ = ProductValues(preset_.parameters());
+    given_.clear();
+  }
+
+  void drop_if_idle(const ProductSetting& setting) {
+    std::optional<std::string> warning;
+    for (const ProductCondition& condition : preset_.conditions)
+      if (given_.contains(setting.name) && has_name(setting.name, condition.settings) && warning.value_or("").empty())
+        warning = condition.is_met(product_)
+                      ? ""
+                      : fmt::format("'{}' has no effect without {}", setting.name, condition.needs);
+    if (warning) load_.conditional.emplace_back(given_.at(setting.name).key_place, *warning);
+    if (warning.value_or("").empty()) return;
+    given_.erase(setting.name);
+    product_.given.erase(setting.name);
+    std::ignore = product_.set(setting.name, setting.default_text);
+  }
+
+  void add_caveat(std::string_view what, std::string_view when, Duration after) {
+    std::string text = fmt::format("`like: {}` does not model {}", preset_.name, what);
+    if (caveats_.empty() || caveats_.back().group != group_ || caveats_.back().text != text || !when.empty())
+      caveats_.push_back({group_, std::move(text), preset_.section, when, after});
+  }
+
+  // The nearest value that the kind's setting can have.
+  std::string in_range(std::string_view path, const std::string& text) {
+    const Parameter& target = preset_.target(path);
+    if (const std::size_t dots = text.find("..");
+        dots != std::string::npos && target.type == ParameterType::duration_range) {
+      const std::string low = in_range(path, text.substr(0, dots));
+      return low + ".." + in_range(path, text.substr(dots + 2));
+    }
+    const std::vector<std::string_view> ends = parts_between(target.range, "..");
+    const auto amount = amount_of(target.type, text), low = amount_of(target.type, ends.front()),
+               high = amount_of(target.type, ends.back());
+    const bool is_time = read_duration(ends.front()).has_value();
+    const auto note = [&](std::string_view side, std::string_view end, Duration after) {
+      add_caveat(fmt::format("`{}` {} {}, which the run uses instead", preset_.full_path(path), side, end), {}, after);
+    };
+    // Up to a millisecond or one byte is as good as zero, and a million of anything else is as good as no limit.
+    if (low && amount && *amount < *low) {
+      if (target.type == ParameterType::integer || *low > (is_time ? 1'000'000 : 1)) note("below", ends.front(), {});
+      return std::string(ends.front());
+    }
+    if (text == kUnlimited ? !low : !high || amount <= high) return text;
+    if (high && (is_time || (amount && *high < 1'000'000)))
+      note("above", ends.back(), Duration::nanoseconds(is_time ? *high : 0));
+    return highest_text(target);
+  }
+
   YamlNode* only_call() {
     YamlEntry* calls = map_.find("calls");
     if (calls == nullptr || calls->value.entries.empty()) return nullptr;
@@ -107,14 +223,20 @@ class PresetWriter {
     }
   }
 
+  void mark_given(const ProductSetting& setting, const YamlEntry& entry) {
+    product_.given.insert(setting.key());
+    places_.emplace(setting.key(), entry.value.place);
+  }
+
   void read(const ProductSetting& setting) {
     if (!setting.name.empty()) take(setting.name);
     const auto given = given_.find(setting.name);
     if (given == given_.end()) {
       // A wrong value is reported when the group is read.
       const YamlEntry* written = setting.path.empty() ? nullptr : written_at(setting.path);
-      if (written != nullptr && written->value.is_text() && setting.path.ends_with(written->key))
-        std::ignore = product_.set(setting.key(), written->value.text);
+      if (written != nullptr && written->value.is_text() && setting.path.ends_with(written->key) &&
+          product_.set(setting.key(), written->value.text))
+        mark_given(setting, *written);
       return;
     }
     const Parameter& parameter = *product_.declared().find(setting.name);
@@ -125,15 +247,17 @@ class PresetWriter {
       node.kind = YamlNode::Kind::text;
     }
     if (node.kind == YamlNode::Kind::nothing) node.place = given->second.key_place;
-    node.text = in_scenario_language(setting, parameter, node.text);
-    if ((node.is_none() && is_optional(parameter)) || read_value(load_, parameter, node))
+    mark_given(setting, given->second);
+    node.text = in_scenario_language(preset_.syntax, setting, parameter.type, node.text);
+    if (node.text == kUnlimited && given->second.value.text != kUnlimited)
+      std::ignore = product_.set_value(setting.name, *read_parameter(parameter, highest_text(parameter)), kUnlimited);
+    else if ((node.is_none() && is_optional(parameter)) || read_value(load_, parameter, node))
       std::ignore = product_.set(setting.name, node.text);
   }
 
   const YamlEntry* source_of(const ImpliedValue& value) const {
-    const std::string sources = fmt::format(",{},", value.sources);
     for (const auto& [name, entry] : given_)
-      if (sources.find(fmt::format(",{},", name)) != std::string::npos) return &entry;
+      if (has_name(name, value.sources)) return &entry;
     return nullptr;
   }
 
@@ -160,7 +284,7 @@ class PresetWriter {
       node = &node->find(key)->value;
       rest = rest.substr(dot + 1);
     }
-    YamlNode made = value.text == "{}" ? empty_map() : text_node(value.text);
+    YamlNode made = value.text == "{}" ? empty_map() : text_node(in_range(value.path, value.text));
     made.place = source != nullptr ? source->value.place : place_;
     node->entries.push_back({std::string(rest), key_place, std::move(made)});
   }
@@ -169,8 +293,11 @@ class PresetWriter {
   const Preset& preset_;
   YamlNode& map_;
   const Place place_;  // of the preset's name
-  ParameterValues product_;
+  const std::string& group_;
+  std::vector<Caveat>& caveats_;
+  ProductValues product_;
   std::map<std::string_view, YamlEntry> given_;  // under the product's names
+  std::map<std::string_view, Place> places_;     // of the values that are given under either name
 };
 
 // A product's name for a setting means nothing without the preset.
@@ -196,9 +323,10 @@ const Preset* preset_named(const YamlNode& group, std::string_view section) {
   return nullptr;
 }
 
-void apply_presets(LoadContext& load, YamlNode& root) {
+std::vector<Caveat> apply_presets(LoadContext& load, YamlNode& root) {
+  std::vector<Caveat> caveats;
   YamlEntry* system = root.find("system");
-  if (system == nullptr) return;
+  if (system == nullptr) return caveats;
   for (YamlEntry& entry : system->value.entries) {
     YamlNode& group = entry.value;
     const NodeKind* kind = find_node_kind(text_at(group, "kind"));
@@ -207,16 +335,30 @@ void apply_presets(LoadContext& load, YamlNode& root) {
       if (!preset->section.empty() && group.find(preset->section) == nullptr) continue;
       YamlNode& map = preset->section.empty() ? group : group.find(preset->section)->value;
       const Preset* named = preset_named(group, preset->section);
-      if (named == preset) PresetWriter(load, *preset, map).apply();
+      if (named == preset) PresetWriter(load, *preset, map, entry.key, caveats).apply();
       if (named == nullptr) refuse_product_names(load, *preset, *kind, map);
     }
   }
+  return caveats;
+}
+
+std::string without_product_syntax(const Parameter* parameter, const std::string& text) {
+  for (const Preset& preset : presets())
+    for (const ProductSetting& setting : preset.settings) {
+      if (parameter == nullptr || setting.name != parameter->path ||
+          preset.parameters().find(setting.name) != parameter)
+        continue;
+      const std::string own = in_scenario_language(preset.syntax, setting, parameter->type, text);
+      return own != text && (own == kUnlimited || (own == "none" && is_optional(*parameter))) ? highest_text(*parameter)
+                                                                                              : own;
+    }
+  return text;
 }
 
 std::vector<std::pair<std::string_view, std::string>> preset_defaults(const Preset& preset) {
   std::vector<std::pair<std::string_view, std::string>> defaults;
-  for (ImpliedValue& value : implied_values(preset, ParameterValues(preset.parameters())))
-    defaults.emplace_back(value.path, std::move(value.text));
+  for (ImpliedValue& value : implied_values(preset, ProductValues(preset.parameters())))
+    defaults.emplace_back(value.path, value.text == kUnlimited ? highest_text(preset.target(value.path)) : value.text);
   return defaults;
 }
 

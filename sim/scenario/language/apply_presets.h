@@ -5,6 +5,7 @@
 
 #include "patterns/presets.h"
 #include "scenario/language/fields.h"
+#include "scenario/scenario.h"
 
 namespace orrery {
 
@@ -13,7 +14,10 @@ const Preset* preset_named(const YamlNode& group, std::string_view section = {})
 
 // Replaces the products' names for settings, and adds the values that the scenario leaves to its presets. An added
 // value has the place of the product setting that it comes from, or else that of the preset's name.
-void apply_presets(LoadContext& load, YamlNode& root);
+std::vector<Caveat> apply_presets(LoadContext& load, YamlNode& root);
+
+// Translates a value if `parameter` is one of Preset::parameters; any other stays as it is.
+std::string without_product_syntax(const Parameter* parameter, const std::string& text);
 
 // What a group with nothing but this preset gets: paths of the preset, and their values.
 std::vector<std::pair<std::string_view, std::string>> preset_defaults(const Preset& preset);

@@ -47,9 +47,9 @@ Recipe recipe_of(const std::string& word, const GroupSpec* coordinator) {
   return word == "zookeeper" || (word == "auto" && is_zookeeper(coordinator)) ? Recipe::zookeeper : Recipe::etcd;
 }
 
-// The checks of client-go's NewLeaderElector.
-std::string kubernetes_misfit(const Settings& settings) {
-  if (settings.renew_deadline >= settings.lease_duration)
+// The checks of client-go's NewLeaderElector. A preset checks the product's deadline, which starts later than this one.
+std::string kubernetes_misfit(const Settings& settings, bool has_preset) {
+  if (!has_preset && settings.renew_deadline >= settings.lease_duration)
     return fmt::format("renew_deadline: {} must be shorter than lease_duration ({})", to_text(settings.renew_deadline),
                        to_text(settings.lease_duration));
   if (settings.renew_deadline.seconds() <= kRetryJitter * settings.retry_period.seconds())
@@ -102,7 +102,8 @@ std::string misfit(const GroupSpec& group) {
                        group.values.word("election.recipe"), needs_zookeeper ? "zookeeper" : "etcd",
                        settings.coordinator->name);
   if (settings.watches_all && !needs_zookeeper) return "watch: applies only to the zookeeper recipe; remove it";
-  if (settings.recipe == Recipe::kubernetes) return kubernetes_misfit(settings);
+  if (settings.recipe == Recipe::kubernetes)
+    return kubernetes_misfit(settings, group.values.word("election.like") != "none");
   if (settings.uses_wall_clock) return "clock: applies only to the kubernetes recipe; remove it";
   if (group.values.has("election.retry_period"))
     return "retry_period: applies only to the kubernetes recipe; remove it";

@@ -50,6 +50,13 @@ const std::vector<Parameter>& Producer::parameters() {
       {"retry_backoff", ParameterType::duration_range, "100ms..1s", "0ms..1h",
        "Minimum and maximum backoff between publish attempts (Kafka's retry.backoff.ms and retry.backoff.max.ms: "
        "100ms..1s)"},
+      {"retry_timing", ParameterType::choice, "equal", "equal|kafka",
+       "equal: a retry waits for 50% to 100% of its backoff. kafka: for 80% to 120%, up to the maximum, and no longer "
+       "once the partition has a new leader"},
+      {"batch_until", ParameterType::choice, "linger", "linger|sent",
+       "How long a batch with room accepts messages: until its linger time ends, or until it is sent, as in Kafka"},
+      {"metadata_timeout", ParameterType::duration, "none", "0ms..24h",
+       "Replaces `delivery_timeout` until the producer has learnt the topic's partitions (Kafka's max.block.ms: 60s)"},
   };
   return all;
 }
@@ -61,10 +68,14 @@ Producer::Producer(const ParameterValues& values, Duration age_max, ProducerOwne
       linger_(values.duration("linger")),
       request_timeout_(values.duration("request_timeout")),
       delivery_timeout_(values.duration("delivery_timeout")),
+      metadata_timeout_(values.has("metadata_timeout") ? values.duration("metadata_timeout") : delivery_timeout_),
+      fills_until_sent_(values.word("batch_until") == "sent"),
+      retries_like_kafka_(values.word("retry_timing") == "kafka"),
       batch_size_(values.size("batch_size")),
       message_size_(values.size("message_size")),
       in_flight_max_(values.integer("in_flight")),
-      retry_{std::numeric_limits<std::int64_t>::max(), values.duration_range("retry_backoff"), Jitter::equal},
+      retry_{std::numeric_limits<std::int64_t>::max(), values.duration_range("retry_backoff"),
+             retries_like_kafka_ ? Jitter::grpc : Jitter::equal},
       owner_(owner),
       view_(request_timeout_, age_max) {}
 
@@ -93,7 +104,7 @@ void Producer::abort(Context& ctx, TransactionClient::Outcome outcome) {
 }
 
 void Producer::publish(Context& ctx, const StoredEvent& message, std::int64_t ticket) {
-  const Pending pending{message, ticket, ctx.clock() + delivery_timeout_};
+  const Pending pending{message, ticket, ctx.clock() + metadata_timeout_};
   if (is_closed_)
     later_.push_back(pending);
   else if (partitions_.empty())
@@ -107,7 +118,9 @@ void Producer::place(Context& ctx, const Pending& pending) {
   const std::int32_t n = partition_of(pending.message.key, static_cast<std::int32_t>(partitions_.size()));
   std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
   const Instant now = ctx.clock();
-  const bool is_open = !batches.empty() && batches.back().attempts == 0 && batches.back().ready > now;
+  const auto has_room = [&](const Batch& one) { return (std::ssize(one.messages) + 1) * message_size_ <= batch_size_; };
+  const bool is_open = !batches.empty() && batches.back().attempts == 0 &&
+                       (fills_until_sent_ ? has_room(batches.back()) : batches.back().ready > now);
   if (!is_open) {
     batches.emplace_back();
     batches.back().ordinal = partitions_[static_cast<std::size_t>(n)].made++;
@@ -117,7 +130,7 @@ void Producer::place(Context& ctx, const Pending& pending) {
   Batch& batch = batches.back();
   batch.messages.push_back(pending.message);
   batch.tickets.push_back(pending.ticket);
-  if (static_cast<Bytes>(batch.messages.size() + 1) * message_size_ > batch_size_) batch.ready = now;
+  if (!has_room(batch)) batch.ready = now;
 }
 
 bool Producer::on_message(Context& ctx, const Envelope& envelope) {
@@ -237,7 +250,9 @@ void Producer::send_ready(Context& ctx, std::int32_t n) {
   for (std::size_t at = 0; at < batches.size() && under_way < in_flight_max_; ++at) {
     Batch& batch = batches[at];
     if (batch.number == 0) {
-      if (batch.ready > ctx.clock()) return;
+      // Kafka 4.0, RecordAccumulator.shouldBackoff.
+      const bool skips_backoff = retries_like_kafka_ && batch.attempts > 0 && batch.asked != view_.leader_of(global(n));
+      if (batch.ready > ctx.clock() && !skips_backoff) return;
       // The leader must still recognise the oldest batch, should that be sent again.
       if (is_idempotent_ &&
           std::cmp_greater_equal(batch.ordinal - batches.front().ordinal, ProducerStates::kBatchesKept))
@@ -301,7 +316,10 @@ void Producer::on_produced(Context& ctx, const Produced& produced) {
 
 void Producer::fail(Context& ctx, Batch& batch) {
   batch.number = 0;
-  batch.ready = ctx.clock() + batch.backoff.next(retry_, ctx.random(client::kBackoffDraws));
+  const auto [first, longest] = retry_.backoff;
+  const Duration drawn = std::min(batch.backoff.next(retry_, ctx.random(client::kBackoffDraws)), longest);
+  // Kafka 4.0, ExponentialBackoff.java: a backoff that cannot grow has no jitter.
+  batch.ready = ctx.clock() + (retries_like_kafka_ && first == longest ? longest : drawn);
   view_.refresh(ctx);
 }
 

@@ -118,7 +118,8 @@ class Producer {
 
   const Acks acks_;
   const bool is_idempotent_;
-  const Duration linger_, request_timeout_, delivery_timeout_;
+  const Duration linger_, request_timeout_, delivery_timeout_, metadata_timeout_;
+  const bool fills_until_sent_, retries_like_kafka_;
   const Bytes batch_size_, message_size_;
   const std::int64_t in_flight_max_;
   const RetryPolicy retry_;

@@ -78,6 +78,8 @@ void Coordinator::read(Context& ctx, std::int64_t number, Request& request, std:
   }
   for (const NodeId node : replicas)
     sender_.send(ctx, node, read_time_, QuorumRead{0, number, request.call.operation.key});
+  // Cassandra 4.1.7, AbstractReadExecutor.getReadExecutor.
+  if (request.call.consistency == Consistency::each_quorum) return;
   if (request.spare == kNoNode || speculation_.delay() >= read_timeout_) return;
   request.spare_timer = ctx.set_timer(kSpeculation, speculation_.delay());
   timeouts_[table_key(request.spare_timer)] = number;

@@ -65,7 +65,7 @@ const Parameters QuorumStore::parameters{
     {"speculative_retry", ParameterType::text, "all", "",
      "Which replicas a read asks. With `all`, every live one. Otherwise it asks as many as its level needs, and one "
      "more: NEVER, ALWAYS, after a time such as 50ms, or after a percentile of the node's read latencies, such as 99p. "
-     "Requires `like: cassandra`"},
+     "MIN(99p,50ms) and MAX(99p,50ms) combine the two. Requires `like: cassandra`"},
     {"hinted_handoff_enabled", ParameterType::boolean, "true", "",
      "Whether a coordinator stores the writes that a replica misses (hints), and tries to deliver them every 10s. "
      "Requires `like: cassandra`"},

@@ -10,7 +10,11 @@ variants:
   - { id: never, set: { system.store.speculative_retry: NEVER } }
   - { id: fixed, set: { system.store.speculative_retry: 50ms } }
   - { id: percentile }
+  - { id: later-of-both, set: { system.store.speculative_retry: "max(50ms, 99percentile)" } }
+  - { id: each-quorum, set: { system.app.calls.store.consistency: EACH_QUORUM } }
 expect:
+  - { metric: latency, stat: p90, of: app, during: 10s..25s, at_least: 50ms, at_most: 52ms, variant: later-of-both }
+  - { metric: success_rate, of: app, during: 16s..25s, at_least: 25%, at_most: 75%, variant: each-quorum }
   - { metric: success_rate, of: app, during: 16s..25s, at_least: 25%, at_most: 75%, variant: never }
   - { metric: success_rate, of: app, is: 100%, variant: fixed }
   - { metric: latency, stat: p90, of: app, during: 10s..25s, at_least: 50ms, at_most: 52ms, variant: fixed }

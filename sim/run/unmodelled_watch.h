@@ -1,0 +1,61 @@
+// Finds the limits of a scenario's presets that a run depends on.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/sink.h"
+#include "patterns/presets.h"
+#include "scenario/scenario.h"
+#include "text/words.h"
+
+namespace orrery {
+
+class UnmodelledWatch final : public Sink {
+ public:
+  UnmodelledWatch(const Scenario& scenario, const SystemGraph& system) : caveats_(scenario.caveats) {
+    for (Caveat& caveat : caveats_)
+      for (const std::string_view word : words(caveat.when)) {
+        if (!word.starts_with(kCallPath)) triggers_.insert({name_id(word), {caveat.group, &caveat}});
+        for (const Link& link : system.find(caveat.group)->links)
+          if (word.starts_with(kCallPath) && link.key.starts_with(caveat.section))
+            triggers_.insert({name_id(word.substr(kCallPath.size())), {link.to->name, &caveat}});
+      }
+  }
+
+  bool reads_traffic() const override { return false; }
+  void on_start(const RunInfo& info) override { info_ = &info; }
+  void on_batch(const RecordBatch& batch) override {
+    for (const Record& record : batch.records)
+      if (record.kind == RecordKind::event && record.node != kNoNode)
+        trigger(record.name, info_->nodes[index(record.node)].group);
+    // The description of a fault names the nodes, or whole groups, that it hits.
+    for (const auto& [id, whom] : batch.descriptions)
+      if (const Record& record = *info_->recent->find(id); record.kind == RecordKind::fault_began)
+        for (const auto& [side, name] : whom.items()) {
+          const auto node = std::ranges::find(info_->nodes, name, &RunInfo::NodeInfo::name);
+          trigger(NameId{static_cast<std::uint32_t>(record.a)}, node != info_->nodes.end() ? node->group : name);
+        }
+  }
+
+  std::vector<std::string> texts(Instant end) const {
+    std::vector<std::string> found;
+    for (const Caveat& caveat : caveats_)
+      if (caveat.when.empty() && end.since_start() >= caveat.after) found.push_back(caveat.group + ": " + caveat.text);
+    return found;
+  }
+
+ private:
+  void trigger(NameId what, std::string_view group) {
+    for (auto [one, end] = triggers_.equal_range(what); one != end; ++one)
+      if (one->second.first == group) one->second.second->when = {};
+  }
+
+  std::vector<Caveat> caveats_;                                           // `when` is cleared once it has happened
+  std::multimap<NameId, std::pair<std::string_view, Caveat*>> triggers_;  // by fault type or event, with the group
+  const RunInfo* info_ = nullptr;
+};
+
+}  // namespace orrery
