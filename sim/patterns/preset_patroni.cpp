@@ -3,35 +3,66 @@
 
 namespace orrery::products {
 
-// config.py, ha.py and postgresql/config.py. A shutdown is noticed at a poll after 1s, and the standbys then wait up to
-// 2s for the exiting Patroni.
+namespace {
+
+bool is_synchronous_mode(Product product) { return product.boolean("synchronous_mode"); }
+
+// Later versions: config.py, _validate_and_adjust_timeouts. 3.0.2 takes any values.
+bool has_adjusted_timers(Product product) {
+  const double ttl = product.duration("ttl").seconds(), retry = product.duration("retry_timeout").seconds();
+  return ttl < 20 || retry < 3 || product.duration("loop_wait").seconds() + 2 * retry > ttl;
+}
+
+}  // namespace
+
+// Patroni 3.0.2: config.py, ha.py, postgresql/config.py, and utils.py for the units. A shutdown is noticed at a poll
+// after 1s, and the standbys then wait up to 2s for the exiting Patroni.
 Preset patroni() {
-  return {
-      "patroni",
-      "database",
-      "",
-      "PostgreSQL under Patroni 3.0. The servers' votes stand in for the configuration store, so a group of three "
-      "or more needs a majority of them. `failover.shutdown_time` and `failover.promotion_time` depend on the machine",
-      {{"ttl", "30s", "s", "failover.after"},
-       {"loop_wait", "10s", "s", "failover.loop_wait"},
-       {"retry_timeout", "10s", "s", "failover.retry_timeout"},
-       {"maximum_lag_on_failover", "1MiB", "B", "failover.max_lag"},
-       {"wal_keep_size", "128MiB", "MiB", "log.keep"},
-       {"use_slots", "true", "", "slots.standbys"},
-       {"synchronous_mode", "false", "", "", boolean},
-       {"synchronous_mode_strict", "false", "", "", boolean},
-       {"synchronous_node_count", "1", "", "synchronous_standbys"},
-       {"fsync", "true", "", "", boolean}},
-      {{"commit", "synchronous_mode",
-        [](Product product) -> std::string { return product.boolean("synchronous_mode") ? "synchronous" : ""; }},
-       {"disk.sync", "fsync", [](Product product) -> std::string { return product.boolean("fsync") ? "" : "0ms"; }},
-       {"failover.poll_timeout", "2s"},
-       {"failover.shutdown_time", "lognormal median=2s sigma=0.2"},
-       {"failover.promotion_time", "100ms"}},
-      [](Product product) -> std::string {
-        if (product.boolean("synchronous_mode") == product.boolean("synchronous_mode_strict")) return {};
-        return "synchronous_mode is modelled only together with synchronous_mode_strict: set both";
-      }};
+  return {"patroni",
+          "database",
+          "",
+          "PostgreSQL under Patroni 3.0. Its configuration store never fails, unless `failover.store` names an `etcd` "
+          "group. `failover.shutdown_time` and `failover.promotion_time` depend on the machine",
+          {{"ttl", "30s", "s", "failover.after"},
+           {"loop_wait", "10s", "s", "failover.loop_wait"},
+           {"retry_timeout", "10s", "s", "failover.retry_timeout"},
+           {"maximum_lag_on_failover", "1MiB", "B", "failover.max_lag", size, "0B.."},
+           {"wal_keep_size", "128MiB", "MiB", "log.keep", size, "0B.."},
+           {"use_slots", "true", "", "slots.standbys"},
+           {"synchronous_mode", "false", "", "", boolean},
+           {"synchronous_mode_strict", "false", "", "", boolean},
+           {"synchronous_node_count", "1", "", "synchronous_standbys"},
+           {"fsync", "true", "", "", boolean},
+           {"", "asynchronous", "", "commit"}},
+          {{"commit", "synchronous_mode",
+            [](Product product) -> std::string { return is_synchronous_mode(product) ? "synchronous" : ""; }},
+           {"synchronous_strict", "synchronous_mode_strict",
+            [](Product product) -> std::string {
+              return is_synchronous_mode(product) && !product.boolean("synchronous_mode_strict") ? "false" : "";
+            }},
+           {"disk.sync", "fsync", [](Product product) -> std::string { return product.boolean("fsync") ? "" : "0ms"; }},
+           {"failover.arbiter", "store"},
+           {"failover.poll_timeout", "2s"},
+           {"failover.shutdown_time", "lognormal median=2s sigma=0.2"},
+           // Standbys connect before their slots exist, and retry after wal_retrieve_retry_interval (logs of PostgreSQL
+           // 15).
+           {"failover.promotion_time", "",
+            [](Product product) -> std::string {
+              return product.boolean("synchronous_mode_strict") && product.boolean("use_slots") ? "5s" : "100ms";
+            }}},
+          nullptr,
+          {{"synchronous_mode_strict", "'synchronous_mode'", is_synchronous_mode},
+           {"synchronous_node_count", "'synchronous_mode'",
+            [](Product product) { return is_synchronous_mode(product) || product.word("commit") != "asynchronous"; }},
+           {"wal_keep_size", "a value of at least 16MB",
+            [](Product product) { return product.size("wal_keep_size") >= (16 << 20); }}},
+          {{"how Patroni 3.2 and later adjust the timers to ttl >= 20, retry_timeout >= 3 and loop_wait + 2 * "
+            "retry_timeout "
+            "<= ttl",
+            "", has_adjusted_timers},
+           {"wal_sender_timeout, which ends the wait for a standby that reaches the store but not the primary",
+            "partition bridge", is_synchronous_mode}},
+          {"kB=1KiB MB=1MiB GB=1GiB TB=1024GiB"}};
 }
 
 }  // namespace orrery::products

@@ -22,6 +22,7 @@ Database::Database(const ParameterValues& values)
 void Database::initialize(Context& ctx) {
   started_ = ctx.clock();
   replica_ = std::make_unique<Replica>(values_, ctx.peers().size());
+  if (replica_->settings.has_store) replica_->store = std::make_unique<ConfigStore>(ctx, replica_->settings);
   failover_ = std::make_unique<Failover>(*replica_);
 }
 
@@ -47,10 +48,15 @@ void Database::on_restart(Context& ctx) {
   while (delay > Duration() && recovered > 0 && ctx.clock() - log.at(recovered - 1)->written < delay) --recovered;
   replica_->replay_to(recovered);
   if (ctx.peers().size() == 1 && !replica_->control().is_primary) replica_->set_control(ctx, {1, true, false});
-  if (replica_->control().is_primary)
+  if (replica_->store) {  // every server starts as a standby (Patroni 3.0.2, ha.py: recover)
+    has_own_slots_ = replica_->control().is_primary;
+    if (has_own_slots_) replica_->set_control(ctx, {replica_->control().timeline, false, false});
+    failover_->on_demoted(ctx);
+  } else if (replica_->control().is_primary) {
     become_primary(ctx, Primary::Beginning::restart);
-  else
+  } else {
     failover_->on_primary_heard(ctx, 0);
+  }
   // The first primary may have crashed before its role was on the disk.
   if (ctx.position() == 0 && replica_->control().is_blank && log.length() == 0) failover_->on_demoted(ctx);
   end_handler(ctx);
@@ -69,7 +75,8 @@ void Database::become_primary(Context& ctx, Primary::Beginning beginning) {
 
 void Database::promote(Context& ctx, std::optional<Promotion> how) {
   if (!how) return;
-  const std::int64_t timeline = replica_->control().timeline + (how == Promotion::forced ? 1 : 0);
+  const std::int64_t stored = replica_->store ? replica_->store->state().timeline : 0;
+  const std::int64_t timeline = std::max(replica_->control().timeline, stored) + (how == Promotion::forced ? 1 : 0);
   const std::int64_t length = replica_->log.length();
   // A former primary that nobody has replaced still has its own slots.
   replica_->slots.take_over(replica_->settings.slots_fail_over || has_own_slots_, length);
@@ -88,7 +95,7 @@ void Database::demote(Context& ctx, Demotion reason) {
   has_own_slots_ = true;
   ctx.cancel_timer(std::exchange(tick_, {}));
   replica_->set_control(ctx, {timeline, false, false});
-  failover_->on_demoted(ctx);
+  failover_->on_demoted(ctx, reason == Demotion::switchover);
 }
 
 void Database::on_order(Context& ctx, const Order& order) {
@@ -108,6 +115,7 @@ void Database::switch_over(Context& ctx, NodeId target) {
   if (target == kNoNode) return ctx.reject_order("no standby responds");
   if (target == ctx.self() || std::ranges::count(ctx.peers(), target) == 0)
     return ctx.reject_order("the target is not one of its standbys");
+  if (!primary_->may_succeed(target)) return ctx.reject_order("the target is not a synchronous standby");
   primary_->begin_switchover(ctx, target);
 }
 
@@ -120,13 +128,14 @@ void Database::on_stop(Context& ctx) {
 
 bool Database::has_drained() const {
   return server_.is_idle() && !replica_->has_unsent() && !awaits_successor_ &&
-         (!primary_ || primary_->switchover_target() == kNoNode);
+         (primary_ ? primary_->switchover_target() == kNoNode : !is_named_);
 }
 
 void Database::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
   const bool is_handled =
       server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, from, call); }) ||
+      (replica_->store && replica_->store->on_message(ctx, envelope)) ||
       match(
           envelope, [&](const StreamLog& message) { on_log(ctx, from, message); },
           [&](const StandbyStatus& status) { on_status(ctx, from, status); },
@@ -139,6 +148,7 @@ void Database::on_message(Context& ctx, const Envelope& envelope) {
 }
 
 void Database::on_timer(Context& ctx, TimerId timer) {
+  if (replica_->store && replica_->store->on_timer(ctx, timer)) return end_handler(ctx);
   if (const auto slot = pool_.on_timer(timer)) {
     pool_.release();
     execute(ctx, requests_[*slot]);
@@ -148,9 +158,10 @@ void Database::on_timer(Context& ctx, TimerId timer) {
     replica_->replay_to(replaying_);
     if (upstream_ != kNoNode) ctx.send(upstream_, status());
   } else if (failover_->owns(timer)) {
+    is_named_ = false;
     promote(ctx, failover_->on_timer(ctx));
   } else if (timer == tick_ && primary_->is_isolated(ctx.clock())) {
-    demote(ctx, Demotion::isolated);
+    demote(ctx, replica_->store ? Demotion::store_unreachable : Demotion::isolated);
   } else if (timer == tick_) {
     tick_ = ctx.set_timer(kTick, replica_->settings.heartbeat);
     primary_->on_tick(ctx);
@@ -171,7 +182,8 @@ void Database::on_synced(Context& ctx, SyncId sync) {
 }
 
 void Database::on_reset(Context& ctx, NodeId peer) {
-  if (primary_) return primary_->on_reset(peer);
+  if (replica_->store) replica_->store->on_reset(ctx, peer);
+  if (primary_) return primary_->on_reset(ctx, peer);
   if (!replica_->settings.poll_timeout || std::ranges::count(ctx.peers(), peer) == 0) return;
   promote(ctx, failover_->on_unreachable(ctx, peer));
   end_handler(ctx);
@@ -198,7 +210,9 @@ bool Database::may_read_here(const Operation& operation) const {
 void Database::execute(Context& ctx, const Request& request) {
   const ServiceCall& call = request.call;
   if (primary_) return primary_->execute(ctx, request.from, call);
-  Result result{AnswerStatus::redirected, 0, 0, {upstream_}};
+  // A leader key can long outlive its holder, and each redirect to a hung primary would cost the caller a timeout.
+  const bool is_silent = replica_->store && ctx.clock() - upstream_heard_ > replica_->settings.heartbeat * 3;
+  Result result{AnswerStatus::redirected, 0, 0, {is_silent ? kNoNode : upstream_}};
   if (may_read_here(call.operation)) {
     Operation read = call.operation;
     read.expected = kAnyVersion;
@@ -225,6 +239,7 @@ bool Database::follow(Context& ctx, NodeId sender, const PrimaryState& state) {
   if (primary_) demote(ctx, Demotion::superseded);
   if (state.timeline > timeline) replica_->set_control(ctx, {state.timeline, false, replica_->control().is_blank});
   upstream_ = sender;
+  upstream_heard_ = ctx.clock();
   upstream_timeline_ = state.timeline;
   has_own_slots_ = false;
   seeded_ = seeded_.value_or(state.flushed);
@@ -245,6 +260,8 @@ void Database::on_heartbeat(Context& ctx, NodeId sender, const PrimaryHeartbeat&
   replica_->save_slots(ctx);
   StandbyStatus response = status();
   response.heartbeat = heartbeat.sent;
+  response.is_stopping = ctx.is_stopping();
+  is_named_ = std::ranges::count(heartbeat.named, ctx.self()) > 0;
   ctx.send(sender, response, Transport::datagram);
 }
 
@@ -279,6 +296,16 @@ void Database::on_take_over(Context& ctx, const TakeOver& request) {
   promote(ctx, failover_->take_over(ctx));
 }
 
+void Database::on_store_reply(Context& ctx, ConfigStore::Reply reply) {
+  if (reply == ConfigStore::Reply::none) return;
+  const bool is_written = reply == ConfigStore::Reply::written;
+  if (!primary_) return promote(ctx, failover_->on_store_reply(ctx, is_written));
+  const ClusterState& state = replica_->store->state();
+  if (state.primary != ctx.self() && state.timeline >= replica_->control().timeline)
+    return demote(ctx, Demotion::superseded);
+  primary_->on_store_reply(ctx, is_written);
+}
+
 StandbyStatus Database::status() const {
   const WriteAheadLog& log = replica_->log;
   return {replica_->control().timeline, upstream_, started_, log.length(), log.flushed(), replica_->replayed(),
@@ -302,6 +329,7 @@ void Database::plan_replay(Context& ctx) {
 }
 
 void Database::end_handler(Context& ctx) {
+  if (replica_->store) on_store_reply(ctx, replica_->store->take_reply());
   const Replica::Control& control = replica_->control();
   if (primary_ && primary_->is_switchover_ready(ctx.clock())) {
     const NodeId target = primary_->switchover_target();

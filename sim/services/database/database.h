@@ -55,6 +55,7 @@ class Database : public Node {
   void on_log(Context& ctx, NodeId sender, const StreamLog& message);
   void on_status(Context& ctx, NodeId sender, const StandbyStatus& status);
   void on_take_over(Context& ctx, const TakeOver& request);
+  void on_store_reply(Context& ctx, ConfigStore::Reply reply);
   StandbyStatus status() const;
   void plan_replay(Context& ctx);
   void end_handler(Context& ctx);
@@ -73,10 +74,12 @@ class Database : public Node {
   // Of a standby.
   NodeId upstream_ = kNoNode;  // its primary, if it knows one
   std::int64_t upstream_timeline_ = 1;
+  Instant upstream_heard_;
   bool awaits_successor_ = false;       // after a switchover, in which its vote may be needed
   std::optional<std::int64_t> seeded_;  // of a blank one: the position at which it has caught up
   std::int64_t replaying_ = 0;          // the end of the records that are being replayed
   TimerId replay_due_;
+  bool is_named_ = false;       // it then delays its shutdown (Patroni 3.0.2, ha.py: while_not_sync_standby)
   bool has_own_slots_ = false;  // it was the primary, and has followed no other since
 };
 

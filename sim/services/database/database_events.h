@@ -15,11 +15,12 @@ enum class Promotion : std::uint8_t { failover, switchover, forced };
 inline constexpr DomainEvent kPromoted{
     "standby_promoted", Tone::in_charge, Weight::story,
     "becomes primary of timeline {a} {b|in a failover|in a switchover|by admin command}, with {c} change{s}"};
-enum class Demotion : std::uint8_t { superseded, isolated, switchover };
+enum class Demotion : std::uint8_t { superseded, isolated, switchover, store_unreachable };
 // a: its timeline, b: Demotion.
 inline constexpr DomainEvent kDemoted{
     "primary_demoted", Tone::serving, Weight::story,
-    "steps down as primary of timeline {a}: {b|there is a newer timeline|too few standbys respond|switchover}"};
+    "steps down as primary of timeline {a}: {b|there is a newer timeline|too few standbys respond|switchover|"
+    "it cannot renew its leader key}"};
 // peer: the standby that was to take over.
 inline constexpr DomainEvent kSwitchoverAborted{"switchover_aborted", Tone::failing, Weight::story,
                                                 "aborts the switchover: {peer} has not caught up"};
@@ -44,6 +45,9 @@ inline constexpr DomainEvent kLogDiskChanged{
 // a: 1 if commits no longer wait for standbys, 0 if they do again.
 inline constexpr DomainEvent kCommitModeChanged{"commit_mode_changed", Tone::undecided, Weight::story,
                                                 "{a|returns to synchronous commit|falls back to asynchronous commit}"};
+// peer: the standby.
+inline constexpr DomainEvent kStandbyNamed{"standby_named", Tone::plain, Weight::story,
+                                           "names {peer} as a synchronous standby"};
 // peer: the owner of the slot, a: its position.
 inline constexpr DomainEvent kSlotInvalidated{"slot_invalidated", Tone::failing, Weight::story,
                                               "invalidates the replication slot of {peer} at position {a}"};

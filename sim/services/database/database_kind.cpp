@@ -18,9 +18,8 @@ constexpr FollowedProduct kDatabaseFollows[] = {
     {.product = "PostgreSQL 17 streaming replication, with a cluster manager similar to Patroni",
      .checked = "public descriptions of its settings and reports of incidents; no recorded traces",
      .not_modelled = "transactions over several rows; cascading standbys; WAL segments, checkpoints and archiving; "
-                     "recovery conflicts; connection limits. The servers vote among themselves instead of using an "
-                     "external lock. A full disk fails writes instead of stopping the server. Consumers never see a "
-                     "change before its synchronous commit"}};
+                     "recovery conflicts; connection limits. A full disk fails writes instead of stopping the server. "
+                     "Consumers never see a change before its synchronous commit"}};
 
 constexpr CommandOffers kSwitchoverOffers{
     {.label = "Switch over to {name}", .option = "to", .receiver_role = "primary"}};
@@ -68,9 +67,9 @@ NodeKind database_kind() {
       .fields = {kRole, kTimeline, service::kQueueLength, service::kBusyWorkers},
       .events = {kPromoted, kDemoted, kSwitchoverAborted, kLogCommitted, kRewound, kBaseBackupSent, kLagMeasured,
                  kLogMeasured, kLogDiskChanged, kCommitModeChanged, kSlotInvalidated, store::kCommitted,
-                 service::kQueueFull, service::kErrorAnswered},
+                 service::kQueueFull, service::kErrorAnswered, kStandbyNamed},
       .messages = message_types<PrimaryHeartbeat, StreamLog, StandbyStatus, TakeOver, AskPromotion, PromotionVote,
-                                ServiceAnswer, HealthReport, Fetched, Unsent>(),
+                                ServiceAnswer, HealthReport, Fetched, Unsent, coordination::Request>(),
       .make = [](const ParameterValues& values) { return std::make_unique<Database>(values); },
       .make_checkers = database_checkers,
       .contradiction = contradiction,
@@ -85,15 +84,19 @@ NodeKind database_kind() {
                         "slots.failover"},
       .follows = kDatabaseFollows,
       .count = against(harms::kStalls | harms::kLoss, "<count+2>"),
-      .conditions = {{"synchronous_standbys synchronous_timeout", "commit: synchronous|remote-apply"},
+      .conditions = {{"synchronous_standbys synchronous_timeout synchronous_strict",
+                      "commit: synchronous|remote-apply"},
                      {"failover.max_lag failover.fencing", "failover.mode: automatic"},
-                     {"failover.retry_timeout", "failover.loop_wait"},
+                     {"failover.retry_timeout", "failover.loop_wait or failover.arbiter: store"},
+                     {"failover.store synchronous_strict", "failover.arbiter: store"},
                      {"failover replay reads slots.standbys slots.failover feed.wait_for_standbys", "instances"}},
       .risks = {
           {LossCause::erased, 10, "standby_promoted", "commit", "asynchronous", "rolled back",
            "acknowledges before its standbys have the write"},
           {LossCause::erased, 10, "commit_mode_changed", "synchronous_timeout", "", "left unreplicated",
            "falls back to asynchronous commit"},
+          {LossCause::erased, 20, "commit_mode_changed", "synchronous_strict", "false", "left unreplicated",
+           "falls back to asynchronous commit", false, Risk::When::around},
           {LossCause::erased, 30, "standby_promoted", "", "", "rolled back", "promotes a standby that lacks the write"},
           {LossCause::erased, 90, "standby_promoted", "", "", "rolled back after a promotion",
            "lets a replaced primary accept writes", false, Risk::When::around},

@@ -21,6 +21,7 @@ struct PrimaryHeartbeat {
   PrimaryState primary;
   Instant sent;
   std::optional<ReplicationSlots> slots = {};  // with slots.failover
+  std::vector<NodeId> named = {};              // the synchronous standbys
   void describe(Description& out) const {
     out.add("timeline", primary.timeline);
     out.add("position", primary.flushed);
@@ -52,6 +53,7 @@ struct StandbyStatus {
   bool is_blank = false;
   bool has_gap = false;                   // it got records that do not follow its log
   std::optional<Instant> heartbeat = {};  // PrimaryHeartbeat::sent, in the response to one
+  bool is_stopping = false;               // in such a response
   void describe(Description& out) const {
     out.add("timeline", timeline);
     out.add("flushed", flushed);

@@ -38,7 +38,10 @@ constexpr Parameter kDatabaseRows[] = {
              "synchronous: is set to wait for a standby[ before acknowledging]")},
     {"synchronous_standbys", ParameterType::integer, "1", "1..1000",
      "Number of standbys that must confirm each write, unless `commit` is asynchronous (PostgreSQL: ANY n in "
-     "synchronous_standby_names)"},
+     "synchronous_standby_names). With a configuration store, the primary names up to this many and waits for those"},
+    {"synchronous_strict", ParameterType::boolean, "true", "",
+     "If false, a primary that has no standby to name commits asynchronously (Patroni: synchronous_mode_strict)",
+     against(harms::kLoss | harms::kRequests, "true|false")},
     {"synchronous_timeout", ParameterType::duration, "none", "1ms..24h",
      "Time after which a primary that waits for standbys commits asynchronously until they catch up (MySQL: "
      "rpl_semi_sync_source_timeout). If unset, writes wait indefinitely, as in PostgreSQL",
@@ -54,17 +57,23 @@ constexpr Parameter kDatabaseRows[] = {
     {"heartbeat", ParameterType::duration, "100ms", "1ms..1h",
      "Interval at which the primary contacts its standbys, and measures their lag and the size of its log"},
     {"failover.mode", ParameterType::choice, "automatic", "automatic|manual",
-     "Who replaces a failed primary. automatic: the most advanced standby promotes itself with the votes of a "
-     "majority, "
-     "or alone in a group of two; manual: nobody, until the admin command `promote`",
+     "Who replaces a failed primary. automatic: the most advanced standby promotes itself if the arbiter "
+     "agrees; manual: nobody, until the admin command `promote`",
      against(harms::kStalls, "automatic")},
+    {"failover.arbiter", ParameterType::choice, "votes", "votes|store",
+     "What makes a server the primary. votes: a majority of the servers, or its own vote in a group of two; store: a "
+     "leader key in a configuration store, as in Patroni",
+     described_as("store: keeps a leader key in a configuration store")},
+    {"failover.store", ParameterType::group_name, "none", "etcd",
+     "Group that is the configuration store. If unset, the store never fails, and only a server that is cut off from "
+     "every other node cannot reach it"},
     {"failover.after", ParameterType::duration, "5s", "10ms..24h",
      "Time without a heartbeat after which standbys consider the primary failed. It also limits a switchover (Patroni: "
      "ttl)",
      against(harms::kStalls, "<failover.after/3>")},
     {"failover.loop_wait", ParameterType::duration, "none", "1ms..24h",
      "Interval at which the primary renews its leader key. `failover.after` then counts from the last renewal, not "
-     "from the last heartbeat (Patroni: loop_wait)"},
+     "from the last heartbeat. With a configuration store, the default is a third of that (Patroni: loop_wait)"},
     {"failover.retry_timeout", ParameterType::duration, "none", "1ms..24h",
      "Time for which a primary that is cut off tries to renew its leader key before it steps down. If unset, "
      "`failover.loop_wait` (Patroni: retry_timeout)"},
@@ -79,10 +88,9 @@ constexpr Parameter kDatabaseRows[] = {
      "the machine"},
     {"failover.fencing", ParameterType::boolean, "true", "",
      "If true, a primary that is cut off steps down before an automatic failover can replace it. If false, or with "
-     "only "
-     "two servers, two primaries can accept writes at once (split brain)",
+     "the votes of only two servers, two primaries can accept writes at once (split brain)",
      against(harms::kLoss, "true")},
-    {"failover.max_lag", ParameterType::size, "none", "1B..1024GiB",
+    {"failover.max_lag", ParameterType::size, "none", "0B..1024GiB",
      "A standby that knows that it lacks more log than this does not promote itself (Patroni: "
      "maximum_lag_on_failover)"},
     {"log.record_size", ParameterType::size, "256B", "1B..1GiB", "Size of one write in the log and on the network"},
@@ -135,13 +143,15 @@ std::string contradiction(const ParameterValues& values) {
   for (const std::string_view path : {"failover.fencing", "failover.max_lag"})
     if (values.word("failover.mode") == "manual" && is_changed(values, path))
       return fmt::format("{} requires failover.mode: automatic", path);
+  if (!values.boolean("synchronous_strict") && values.word("failover.arbiter") == "votes")
+    return "synchronous mode that is not strict requires failover.arbiter: store";
   if (values.duration("failover.after") < values.duration("heartbeat") * 3)
     return "failover.after must be at least three times heartbeat, or a healthy primary is replaced";
   if (const Settings settings(values, 1); settings.loop_wait) {
-    if (*settings.loop_wait + settings.retry_timeout * 2 > settings.failover_after)
-      return fmt::format(
-          "loop_wait ({}) plus twice retry_timeout ({}) must not exceed ttl or failover.after ({}), as in Patroni",
-          to_text(*settings.loop_wait), to_text(settings.retry_timeout), to_text(settings.failover_after));
+    if (!settings.has_store && *settings.loop_wait + settings.retry_timeout * 2 > settings.failover_after)
+      return fmt::format("loop_wait ({}) plus twice retry_timeout ({}) must not exceed failover.after ({})",
+                         to_text(*settings.loop_wait), to_text(settings.retry_timeout),
+                         to_text(settings.failover_after));
     if (settings.retry_timeout < settings.heartbeat * 3)
       return "failover.retry_timeout must be at least three times heartbeat, or a healthy primary steps down";
   }
@@ -154,7 +164,7 @@ std::string misfit(const GroupSpec& group) {
   const ParameterValues& values = group.values;
   if (group.nodes.size() == 1)
     for (const std::string_view path : {"commit", "reads", "replay.time", "replay.delay", "failover.max_lag",
-                                        "slots.failover", "feed.wait_for_standbys"})
+                                        "failover.arbiter", "slots.failover", "feed.wait_for_standbys"})
       if (is_changed(values, path)) return fmt::format("{} needs a standby: set count to 2 or more", path);
   if (Settings(values, group.nodes.size()).synchronous_standbys >= group.nodes.size())
     return fmt::format("synchronous_standbys must be less than count ({})", group.nodes.size());
@@ -174,6 +184,8 @@ Settings::Settings(const ParameterValues& values, std::size_t server_count)
       heartbeat(values.duration("heartbeat")),
       is_automatic(values.word("failover.mode") == "automatic"),
       has_fencing(values.boolean("failover.fencing")),
+      has_store(values.word("failover.arbiter") == "store"),
+      is_strict(values.boolean("synchronous_strict")),
       failover_after(values.duration("failover.after")),
       shutdown_time(values.distribution("failover.shutdown_time")),
       promotion_time(values.distribution("failover.promotion_time")),
@@ -186,6 +198,9 @@ Settings::Settings(const ParameterValues& values, std::size_t server_count)
       slots_fail_over(values.boolean("slots.failover")),
       feed_waits_for_standbys(values.boolean("feed.wait_for_standbys")) {
   if (values.has("synchronous_timeout")) synchronous_timeout = values.duration("synchronous_timeout");
+  if (values.has("failover.store")) store_group = values.word("failover.store");
+  if (has_store) synchronous_standbys = std::min(synchronous_standbys, servers - 1);
+  if (has_store) loop_wait = retry_timeout = failover_after / 3;
   if (values.has("failover.loop_wait")) loop_wait = retry_timeout = values.duration("failover.loop_wait");
   if (values.has("failover.retry_timeout")) retry_timeout = values.duration("failover.retry_timeout");
   if (values.has("failover.poll_timeout")) poll_timeout = values.duration("failover.poll_timeout");
@@ -194,6 +209,11 @@ Settings::Settings(const ParameterValues& values, std::size_t server_count)
 std::size_t Settings::votes_needed() const {
   if (servers <= 2) return 1;
   return std::max(servers / 2 + 1, synchronous_standbys == 0 ? 0 : servers - synchronous_standbys);
+}
+
+// Two servers have no quorum that could fence a primary.
+bool Settings::is_fenced() const {
+  return is_automatic && has_fencing && (has_store && loop_wait ? *loop_wait + retry_timeout <= lease() : servers > 2);
 }
 
 bool Settings::is_linearizable() const {

@@ -23,8 +23,11 @@ struct Settings {
   std::size_t votes_needed() const;
   // The standbys that keep every promotion from happening, or that make a record survive it.
   std::size_t standbys_to_block() const { return servers - votes_needed(); }
-  // Two servers have no quorum that could fence a primary.
-  bool is_fenced() const { return is_automatic && has_fencing && servers > 2; }
+  // How long a primary relies on a heartbeat or on its leader key. The margin is for clock drift.
+  Duration lease() const { return failover_after - failover_after / 10; }
+  // A primary that is cut off stops serving before it can be replaced.
+  bool is_fenced() const;
+  bool names_standbys() const { return has_store && synchronous_standbys > 0; }
   bool is_linearizable() const;
 
   std::size_t servers;
@@ -35,7 +38,8 @@ struct Settings {
   std::optional<Duration> synchronous_timeout;
   bool standbys_serve_reads;
   Duration replay_time, replay_delay, heartbeat;
-  bool is_automatic, has_fencing;
+  bool is_automatic, has_fencing, has_store, is_strict;
+  std::string store_group;  // empty: the built-in store
   Duration failover_after, retry_timeout;
   std::optional<Duration> loop_wait, poll_timeout;
   Distribution shutdown_time, promotion_time;

@@ -3,6 +3,8 @@
 //   waiting --no heartbeat for failover.after--> polling --enough yes, no veto--> voting --enough yes--> promoted
 //
 // The poll waits for every server that responds within its timeout, so the most advanced of them wins.
+// With a configuration store, a standby polls once the leader key has expired, and takes the key in place of a vote.
+// Where Patroni watches the key, it reads it at each heartbeat interval from when the key can expire.
 #pragma once
 
 #include <map>
@@ -23,7 +25,7 @@ class Failover {
   // PrimaryState.
   void on_primary_heard(Context& ctx, std::int64_t primary_end, Duration key_age = {});
   // A demoted primary sees to it that there is a successor, even with manual failover.
-  void on_demoted(Context& ctx);
+  void on_demoted(Context& ctx, bool has_handed_over = false);
   void on_promoted(Context& ctx);
   bool hears_primary(Instant now) const;
 
@@ -33,6 +35,7 @@ class Failover {
   std::optional<Promotion> on_unreachable(Context& ctx, NodeId server);
   bool owns(TimerId timer) const { return timer == timer_; }
   std::optional<Promotion> on_timer(Context& ctx);
+  std::optional<Promotion> on_store_reply(Context& ctx, bool is_written);
 
  private:
   using Answer = PromotionVote::Answer;
@@ -42,11 +45,14 @@ class Failover {
   std::optional<Promotion> count(Context& ctx, bool is_time_over);
   void add_answer(NodeId server, Answer answer);
   void wait(Context& ctx, Duration at_least);
+  bool may_lead(NodeId server) const;
+  void take_key(Context& ctx, std::int64_t timeline);
 
   Replica& replica_;
   std::optional<Instant> heard_;
   std::int64_t primary_end_ = 0;
   std::int64_t highest_timeline_ = 0;  // that a voter has reported
+  std::int64_t handed_timeline_ = 0;   // whose primary has stepped down in favour of this server
   bool needs_successor_ = false;
   std::optional<AskPromotion> request_;  // of the round in progress
   std::map<NodeId, Answer> answers_;

@@ -33,12 +33,13 @@ LogSenders::LogSenders(Context& ctx, const Replica& replica, std::int64_t first)
 }
 
 PrimaryState LogSenders::state(Instant now) const {
+  const Instant scheduled = replica_.renewals ? replica_.renewals->at_or_before(now) : now;
   return {replica_.control().timeline, replica_.log.history(), replica_.log.flushed(),
-          replica_.renewals ? now - replica_.renewals->at_or_before(now) : Duration()};
+          now - (replica_.store ? replica_.store->renewed() : scheduled)};
 }
 
 void LogSenders::send_heartbeats(Context& ctx) const {
-  PrimaryHeartbeat heartbeat{state(ctx.clock()), ctx.clock()};
+  PrimaryHeartbeat heartbeat{state(ctx.clock()), ctx.clock(), {}, named_};
   if (replica_.settings.slots_fail_over) heartbeat.slots = replica_.slots;
   const Context::Parcel parcel = ctx.pack(std::move(heartbeat));
   for (const Standby& standby : standbys_) ctx.send(standby.node, parcel, Transport::datagram);
@@ -96,6 +97,7 @@ void LogSenders::on_status(Context& ctx, NodeId from, const StandbyStatus& statu
   replace_sorted(flushed_, before.flushed, standby.flushed);
   replace_sorted(replayed_, before.replayed, standby.replayed);
   standby.retained = std::max(standby.retained, standby.flushed);
+  if (status.heartbeat) standby.is_streaming = !status.is_blank && !status.is_stopping;
   standby.heartbeat = std::max(standby.heartbeat, status.heartbeat);
   if (!standby.next || status.has_gap) {
     standby.next = std::clamp(status.received, standby.flushed, end);
@@ -104,9 +106,40 @@ void LogSenders::on_status(Context& ctx, NodeId from, const StandbyStatus& statu
   send_log(ctx, standby, first);
 }
 
-void LogSenders::on_reset(NodeId peer) {
-  for (Standby& standby : standbys_)
-    if (standby.node == peer) standby.next.reset();
+// After a long silence, the reset is the network's own timeout and does not show that the standby has gone.
+void LogSenders::on_reset(Context& ctx, NodeId peer) {
+  const auto standby = std::ranges::find(standbys_, peer, &Standby::node);
+  if (standby == standbys_.end()) return;
+  standby->next.reset();
+  if (ctx.was_refused() || standby->heartbeat > ctx.clock() - replica_.settings.heartbeat * 10)
+    standby->is_streaming = false;
+}
+
+// Patroni 3.0.2, postgresql/sync.py: the named ones stay, and the most advanced fill up. A silent standby counts until
+// its member key expires, which it renews just after the primary's renewals. It skips about a third of them, because
+// they come slightly less than loop_wait after the previous one (dcs/etcd3.py: _do_refresh_lease).
+std::vector<LogSenders::Standby> LogSenders::pick_synchronous(Instant now) const {
+  const Ticks renewals = replica_.renewals.value_or(Ticks(replica_.settings.heartbeat));
+  const Settings& settings = replica_.settings;
+  const Instant oldest_renewal = renewals.at_or_after(now - settings.failover_after);
+  const Instant expired = std::min(oldest_renewal + renewals.period() / 3, now - settings.heartbeat * 3);
+  std::vector<Standby> picked = standbys_;
+  std::erase_if(picked, [&](const Standby& one) { return !one.is_streaming || one.heartbeat < expired; });
+  std::ranges::sort(picked, {},
+                    [&](const Standby& one) { return std::tuple(!is_named(one.node), -one.flushed, one.node); });
+  picked.resize(std::min(picked.size(), settings.synchronous_standbys));
+  return picked;
+}
+
+// With nobody to name, strict mode waits for any one standby (Patroni 3.0.2, ha.py: process_sync_replication).
+std::int64_t LogSenders::confirmed() const {
+  const Settings& settings = replica_.settings;
+  const auto position = settings.commit == Commit::remote_apply ? &Standby::replayed : &Standby::flushed;
+  if (!settings.names_standbys()) return reached_by(settings.synchronous_standbys, position);
+  std::int64_t lowest = reached_by(settings.is_strict ? 1 : 0, position);
+  for (const Standby& standby : standbys_)
+    if (is_named(standby.node)) lowest = std::min(lowest, standby.*position);
+  return lowest;
 }
 
 Duration LogSenders::age_of(Context& ctx, std::int64_t position) const {

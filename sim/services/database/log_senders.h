@@ -2,6 +2,7 @@
 // Only flushed records are sent, so a standby is never ahead of its own primary.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <vector>
 
@@ -20,6 +21,7 @@ class LogSenders {
     std::int64_t retained = 0;              // its slot
     std::optional<Instant> heartbeat = {};  // when the latest one that it has answered was sent
     Duration lag = {};                      // the highest since the last measurement
+    bool is_streaming = false;              // it is connected, has a copy of the data, and is not stopping
   };
 
   // `first`: the oldest position of the retained log, here and below.
@@ -28,7 +30,7 @@ class LogSenders {
   void send_heartbeats(Context& ctx) const;
   void send_log(Context& ctx, std::int64_t first);
   void on_status(Context& ctx, NodeId from, const StandbyStatus& status, std::int64_t first);
-  void on_reset(NodeId peer);
+  void on_reset(Context& ctx, NodeId peer);
   void measure_lag(Context& ctx);
 
   // The highest flushed or replayed position that `count` standbys have reached; the primary's own for 0.
@@ -41,6 +43,14 @@ class LogSenders {
   std::int64_t oldest_needed() const;
   const std::vector<Standby>& standbys() const { return standbys_; }
 
+  // With a configuration store, commits wait for all named standbys.
+  const std::vector<NodeId>& named() const { return named_; }
+  bool is_named(NodeId node) const { return std::ranges::count(named_, node) > 0; }
+  void name(std::vector<NodeId> standbys) { named_ = std::move(standbys); }
+  std::vector<Standby> pick_synchronous(Instant now) const;
+  // The position up to which the standbys allow a commit.
+  std::int64_t confirmed() const;
+
  private:
   void send_log(Context& ctx, Standby& standby, std::int64_t first) const;
   PrimaryState state(Instant now) const;
@@ -52,6 +62,7 @@ class LogSenders {
   const std::int64_t began_;                      // the length of the log when this server became primary
   std::vector<Standby> standbys_;                 // ordered by node
   std::vector<std::int64_t> flushed_, replayed_;  // the positions of the standbys, in ascending order
+  std::vector<NodeId> named_;
 };
 
 }  // namespace orrery::database

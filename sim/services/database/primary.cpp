@@ -13,6 +13,9 @@ namespace {
 
 using Standby = LogSenders::Standby;
 
+constexpr Name kRenewalDue{"key-renewal"};
+constexpr Duration kCatchUpWait = Duration::milliseconds(2000);  // for the first standbys that a primary names
+
 Data replay_all(Replica& replica) {
   replica.replay_to(replica.log.length());
   return replica.copy_of_tables();
@@ -42,14 +45,44 @@ Primary::Primary(Context& ctx, Replica& replica, Server& server, const SystemGra
   opens_at_ = replica.log.length();
   if (beginning >= Beginning::promotion)
     replayed_at_ = replayed_at_ + settings_.promotion_time.sample_duration(ctx.random(kPromote));
+  if (replica.store && replica.renewals) {
+    if (beginning == Beginning::first_start) senders_.name(replica.store->state().synchronous);
+    const bool lacks_key = beginning == Beginning::forced_promotion;
+    renewal_due_ = ctx.set_timer(kRenewalDue, lacks_key ? Duration() : replica.renewals->after(began_) - began_);
+  }
   senders_.send_heartbeats(ctx);
   advance_commit(ctx);
 }
 
-// Standbys wait failover.after from when they receive a heartbeat. The margin is for clock drift. With a leader key,
-// a heartbeat counts until the next renewal has been tried for failover.retry_timeout.
+// Patroni 3.0.2, ha.py: process_sync_replication. A standby leaves the store's list before commits stop waiting for
+// it, and enters the list only once they wait for it and it has caught up.
+void Primary::renew_key(Context& ctx) {
+  ClusterState state{ctx.self(), replica_.control().timeline, replica_.log.flushed()};
+  picked_.clear();
+  for (const Standby& standby : senders_.pick_synchronous(ctx.clock())) {
+    picked_.push_back(standby.node);
+    if (senders_.is_named(standby.node) && standby.flushed >= std::max(committed_, opens_at_))
+      state.synchronous.push_back(standby.node);
+  }
+  replica_.store->request(ctx, std::move(state));
+}
+
+void Primary::on_store_reply(Context& ctx, bool is_written) {
+  if (!is_written || !replica_.renewals) return renew_key(ctx);
+  for (const NodeId standby : picked_)
+    if (!senders_.is_named(standby)) ctx.record(kStandbyNamed, standby);
+  if (!settings_.is_strict && picked_.empty() && !senders_.named().empty()) ctx.record(kCommitModeChanged, kNoNode, 1);
+  senders_.name(picked_);
+  Duration wait = std::max(Duration(), replica_.renewals->after(replica_.store->renewed()) - ctx.clock());
+  if (!picked_.empty() && replica_.store->state().synchronous.empty()) wait = std::min(wait, kCatchUpWait);
+  ctx.reset_timer(renewal_due_, kRenewalDue, wait);
+  advance_commit(ctx);
+}
+
+// Standbys wait failover.after from when they receive a heartbeat. With failover.loop_wait, a heartbeat counts
+// until the next renewal has been tried for failover.retry_timeout.
 Duration Primary::lease(Instant now) const {
-  if (!replica_.renewals) return settings_.failover_after - settings_.failover_after / 10;
+  if (!replica_.renewals) return settings_.lease();
   return now - replica_.renewals->at_or_before(now - settings_.retry_timeout);
 }
 
@@ -60,6 +93,9 @@ bool Primary::is_fenced(Instant now) const {
 }
 
 bool Primary::is_isolated(Instant now) const {
+  if (replica_.store)
+    return settings_.is_automatic && settings_.has_fencing &&
+           now - replica_.store->waits_since().value_or(now) >= settings_.retry_timeout;
   return is_fenced(now) && now - began_ >= lease(now) &&
          senders_.heard_within(now, lease(now)) < settings_.standbys_to_block();
 }
@@ -69,6 +105,7 @@ bool Primary::is_open(Instant now, bool is_read) const {
   const bool needs_commit = !is_read || (settings_.is_linearizable() && beginning_ != Beginning::forced_promotion);
   if ((needs_commit ? committed_ : replica_.log.flushed()) < opens_at_) return false;
   if (now < replayed_at_ || now < switchover_.shut_down) return false;
+  if (replica_.store) return !settings_.is_fenced() || now - replica_.store->renewed() < settings_.lease();
   const std::size_t heard = senders_.heard_within(now, lease(now));
   const bool is_new = now - began_ < lease(now);
   if (is_fenced(now)) return heard >= settings_.standbys_to_block() || (is_new && beginning_ == Beginning::first_start);
@@ -124,9 +161,7 @@ void Primary::on_flushed(Context& ctx) {
 // Records of earlier timelines are safe only once the promotion record is, as in Raft (section 5.4.2).
 void Primary::advance_commit(Context& ctx) {
   const std::int64_t flushed = replica_.log.flushed();
-  const std::int64_t confirmed =
-      senders_.reached_by(settings_.synchronous_standbys,
-                          settings_.commit == Commit::remote_apply ? &Standby::replayed : &Standby::flushed);
+  const std::int64_t confirmed = senders_.confirmed();
   const Duration slack = settings_.synchronous_timeout.value_or(Duration()) / 2;
   if (is_degraded_ && confirmed >= replica_.log.first() &&
       (confirmed >= flushed || ctx.clock() - replica_.log.at(confirmed)->written < slack)) {
@@ -193,8 +228,13 @@ void Primary::on_tick(Context& ctx) {
   advance_commit(ctx);
 }
 
-void Primary::on_reset(NodeId peer) {
-  senders_.on_reset(peer);
+void Primary::on_timer(Context& ctx, TimerId timer) {
+  if (timer == renewal_due_) return renew_key(ctx);
+  changes_.on_timer(ctx, timer);
+}
+
+void Primary::on_reset(Context& ctx, NodeId peer) {
+  senders_.on_reset(ctx, peer);
   changes_.on_reset(peer);
 }
 
@@ -207,7 +247,7 @@ NodeId Primary::best_standby(Instant now) const {
   const Standby* best = nullptr;
   for (const Standby& standby : senders_.standbys()) {
     const bool responds = standby.heartbeat && now - *standby.heartbeat < settings_.heartbeat * 3;
-    if (responds && (best == nullptr || standby.flushed > best->flushed)) best = &standby;
+    if (responds && may_succeed(standby.node) && (best == nullptr || standby.flushed > best->flushed)) best = &standby;
   }
   return best == nullptr ? kNoNode : best->node;
 }

@@ -24,8 +24,9 @@ class Primary {
   void on_consumer_message(Context& ctx, const Envelope& envelope);
   void on_flushed(Context& ctx);
   void on_tick(Context& ctx);
-  bool on_timer(Context& ctx, TimerId timer) { return changes_.on_timer(ctx, timer); }
-  void on_reset(NodeId peer);
+  void on_timer(Context& ctx, TimerId timer);
+  void on_reset(Context& ctx, NodeId peer);
+  void on_store_reply(Context& ctx, bool is_written);
   void audit(Audit& audit) const { changes_.audit(audit); }
   // Before it is destroyed: the writes that wait for their commit fail, although they may survive.
   void fail_waiting(Context& ctx);
@@ -33,7 +34,8 @@ class Primary {
   // With fencing: standbys may soon promote one of them.
   bool is_isolated(Instant now) const;
 
-  // The responsive standby with the most log; kNoNode if there is none.
+  bool may_succeed(NodeId standby) const { return !settings_.names_standbys() || senders_.is_named(standby); }
+  // The responsive successor with the most log; kNoNode if there is none.
   NodeId best_standby(Instant now) const;
   // Writes are refused from now on, until the target has the whole log or failover.after has passed.
   void begin_switchover(Context& ctx, NodeId target);
@@ -57,6 +59,7 @@ class Primary {
   void advance_commit(Context& ctx);
   void commit_to(Context& ctx, std::int64_t position);
   void delete_log(Context& ctx);
+  void renew_key(Context& ctx);
   Duration lease(Instant now) const;
   bool is_fenced(Instant now) const;
   bool is_open(Instant now, bool is_read = false) const;
@@ -76,7 +79,9 @@ class Primary {
   std::deque<Waiting> waiting_;
   std::vector<StoredEvent> events_;  // of the write that is being executed
   Switchover switchover_;
-  bool is_degraded_ = false;  // by synchronous_timeout
+  TimerId renewal_due_;
+  std::vector<NodeId> picked_;  // the standbys to name once the renewal has succeeded
+  bool is_degraded_ = false;    // by synchronous_timeout
   bool is_disk_full_ = false;
 };
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "services/data/data.h"
-#include "services/database/database_settings.h"
+#include "services/database/config_store.h"
 #include "services/database/replication_slots.h"
 #include "services/database/write_ahead_log.h"
 #include "services/protocol/ticks.h"
@@ -51,7 +51,8 @@ class Replica {
   const Settings settings;
   WriteAheadLog log;
   ReplicationSlots slots;
-  std::optional<Ticks> renewals;  // of a primary's leader key, with failover.loop_wait
+  std::optional<Ticks> renewals;       // of a primary's leader key, with failover.loop_wait
+  std::unique_ptr<ConfigStore> store;  // with failover.arbiter: store
 
  private:
   struct Deferred {
