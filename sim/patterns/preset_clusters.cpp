@@ -5,20 +5,22 @@
 
 namespace orrery::products {
 
-// embed/config.go, etcdserver/raft.go and server.go, lease/lessor.go.
+// etcd 3.4.23: embed/config.go (Validate, ElectionTicks), etcdserver/raft.go and server.go, lease/lessor.go.
 Preset etcd_version(std::string_view name, std::string_view help, std::string_view pre_vote) {
   return {name,
           "etcd",
           "",
           help,
           {{"election-timeout", "1s", "ms", "", duration, "5ms..50s"},
-           {"heartbeat-interval", "100ms", "ms", "heartbeat"},
+           {"heartbeat-interval", "100ms", "ms", "heartbeat", duration, "1ms.."},
            {"pre-vote", pre_vote, "", "pre_vote"},
-           {"snapshot-count", "100000", "", "snapshot_after"},
+           {"snapshot-count", "100000", "", "snapshot_after", integer, "0.. 0=100000"},
            {"unsafe-no-fsync", "false", "", "", boolean}},
           {{"election_timeout", "election-timeout",
             [](Product product) {
-              return range_text(product.duration("election-timeout"), product.duration("election-timeout") * 2);
+              const Duration tick = product.duration("heartbeat-interval");
+              const Duration least = tick * (product.duration("election-timeout") / tick);
+              return range_text(least, least * 2);
             }},
            {"min_ttl", "election-timeout",
             [](Product product) {
@@ -33,13 +35,17 @@ Preset etcd_version(std::string_view name, std::string_view help, std::string_vi
            {"random_phase", "true"},
            {"history", "0"},
            {"pipeline", "512"}},
-          [](Product product) -> std::string {
+          [](Product product) -> Objection {
             if (product.duration("election-timeout") >= product.duration("heartbeat-interval") * 5) return {};
-            return "election-timeout must be at least 5 times heartbeat-interval, as in etcd";
-          }};
+            return {"election-timeout,heartbeat-interval",
+                    "election-timeout must be at least 5 times heartbeat-interval, as in etcd"};
+          },
+          {},
+          {{"the shorter first election timeout of a member that starts", "restart rolling-restart"}}};
 }
 
-// conf/zoo_sample.cfg, Leader.lead, Learner.syncWithLeader, FastLeaderElection.
+// ZooKeeper 3.8.0: conf/zoo_sample.cfg, QuorumPeerConfig, ZooKeeperServer.getSnapCount, SyncRequestProcessor,
+// Leader.lead, Learner.syncWithLeader, FastLeaderElection.
 Preset zookeeper_server() {
   return {
       "zookeeper",
@@ -47,9 +53,9 @@ Preset zookeeper_server() {
       "",
       "Apache ZooKeeper 3.8 with its sample configuration. `activation_time` depends on the machine: the preset has "
       "that of two overloaded cores, and idle ones need about 170ms",
-      {{"tickTime", "2s", "ms", "tick_time"},
-       {"syncLimit", "5", "", "", integer, "1..1000"},
-       {"snapCount", "100000", "", "snapshot_after"},
+      {{"tickTime", "2s", "ms", "tick_time", duration, "1ms..1h"},
+       {"syncLimit", "5", "", "", integer, "1..1000000"},
+       {"snapCount", "100000", "", "snapshot_after", integer, "0..2147483647 0=2 1=2"},
        {"forceSync", "true", "", "", boolean}},
       {{"election_timeout", "syncLimit",
         [](Product product) {
@@ -61,43 +67,54 @@ Preset zookeeper_server() {
         [](Product product) -> std::string { return product.boolean("forceSync") ? "" : "0ms"; }},
        {"ranked_election", "200ms"},
        {"activation_time", "lognormal median=550ms sigma=0.4"},
-       {"random_phase", "true"}}};
+       {"random_phase", "true"}},
+      nullptr,
+      {},
+      {{"the random interval of snapshots, from half of snapCount", "snapshot_taken"},
+       {"initLimit, which limits the time to load a snapshot", "snapshot_sent"}}};
 }
 
-// repl_set_config.idl, and replElectionTimeoutOffsetLimitFraction in repl_settings.idl.
+// repl_set_config.idl at commit 09ecabb7, and the server parameter replElectionTimeoutOffsetLimitFraction.
 Preset mongodb() {
-  return {
-      "mongodb",
-      "raft replica-shard",
-      "",
-      "The elections of a MongoDB replica set, with majority writes. Priorities, arbiters, chained replication and "
-      "weaker write concerns are not modelled, and the first election waits for a timeout. If the primary hangs, real "
-      "writes resume about 10s later than here. `activation_time` depends on the machine",
-      {{"electionTimeoutMillis", "10s", "ms", "", duration, "1ms..50min"},
-       {"heartbeatIntervalMillis", "2s", "ms", "heartbeat"}},
-      {{"election_timeout", "electionTimeoutMillis",
-        [](Product product) {
-          const Duration timeout = product.duration("electionTimeoutMillis");
-          return range_text(timeout, timeout + timeout * 15 / 100);
-        }},
-       {"pre_vote", "true"},
-       {"check_quorum", "true"},
-       {"activation_time", "uniform 400ms..1200ms"}}};
+  return {"mongodb",
+          "raft replica-shard",
+          "",
+          "The elections of a MongoDB replica set, with majority writes. Priorities, arbiters, chained replication and "
+          "weaker write concerns are not modelled, and the first election waits for a timeout. `activation_time` "
+          "depends on the machine",
+          {{"electionTimeoutMillis", "10s", "ms", "", duration, "1ms.."},
+           {"heartbeatIntervalMillis", "2s", "ms", "heartbeat", duration, "1ms.."}},
+          {{"election_timeout", "electionTimeoutMillis",
+            [](Product product) {
+              const Duration timeout = product.duration("electionTimeoutMillis");
+              return range_text(timeout, timeout + timeout * 15 / 100);
+            }},
+           {"pre_vote", "true"},
+           {"check_quorum", "true"},
+           {"activation_time", "uniform 400ms..1200ms"}},
+          nullptr,
+          {},
+          {{"the further 10s until writes resume if the primary falls silent", "pause crash isolate partition"}}};
 }
 
-// redis.conf and cluster.c.
+// Redis 7.0.15: config.c and cluster.c.
 Preset redis() {
   return {"redis",
           "shard",
           "",
           "Redis Cluster 7.0 with appendfsync everysec",
-          {{"cluster-node-timeout", "15s", "ms", "node_timeout"},
-           {"cluster-replica-validity-factor", "10", "", "replica_validity_factor"},
+          {{"cluster-node-timeout", "15s", "ms", "node_timeout", duration, "0ms.."},
+           {"cluster-replica-validity-factor", "10", "", "replica_validity_factor", integer, "0..2147483647"},
+           {"shutdown-timeout", "10s", "s", "shutdown_timeout"},
            {"cluster-replicas", "0", "", "", integer, "0..99"}},
           {{"replication_factor", "cluster-replicas",
             [](Product product) { return std::to_string(product.integer("cluster-replicas") + 1); }},
            {"hand_over", "redis"},
-           {"cron", "100ms"}}};
+           {"cron", "100ms"}},
+          nullptr,
+          {},
+          {{"the default `appendonly no`, or partial resynchronisation after a restart", "came_back_from_disk"},
+           {"the reads that a master serves while it shuts down", "stop rolling-restart"}}};
 }
 
 }  // namespace orrery::products

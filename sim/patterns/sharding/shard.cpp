@@ -51,6 +51,10 @@ const Parameters Shard::parameters{
      "A Redis replica does not replace its failed master if it has been out of touch with it for this many node "
      "timeouts, plus one more and 10s, or if it has not synchronised since it started. 0 turns the check off "
      "(cluster-replica-validity-factor)"},
+    {"shutdown_timeout", ParameterType::duration, "0s", "0s..1h",
+     "Longest time that a stopping Redis master waits for its replicas to acknowledge its writes, which they do at "
+     "every tenth `cron`. It accepts no requests meanwhile (shutdown-timeout: 10s)",
+     described_as("waits up to {0} for its replicas[ before it exits]")},
     {"workers", ParameterType::integer, "1", "1..1000000",
      "Number of worker threads per shard. Each handles one request, or one batch of data moving between shards, at a "
      "time",

@@ -21,7 +21,14 @@ void RedisShard::tick(Context& ctx) {
   if (health_.has_failed(master_)) on_failed(ctx, master_);
   if (syncing_since_ && now - *syncing_since_ >= kSyncTimeout) ask_for_sync(ctx);
   constexpr std::int64_t kTicksPerExtraPing = 10;
-  if (cron_ && ++tick_count_ % kTicksPerExtraPing == 0) ping_one_at_random(ctx);
+  if (cron_ && ++tick_count_ % kTicksPerExtraPing == 0) {
+    ping_one_at_random(ctx);
+    // replicationCron in replication.c of Redis 7.0.15. Only a shutdown reads the offset.
+    if (!is_master() && shutdown_timeout_ > Duration()) ctx.send(node_of(master_), ReplicaOffset{offset(ctx)});
+  }
+  const auto lags = [&](const auto& replica) { return replica.second != offset(ctx); };
+  if (shutdown_deadline_ && (now >= *shutdown_deadline_ || std::ranges::none_of(acknowledged_, lags)))
+    shutdown_deadline_.reset();
   const std::vector<std::int32_t> owners = masters();
   bool hears_replicas = true;
   for (std::int32_t node = 0; node < static_cast<std::int32_t>(peers_.size()); ++node) {

@@ -185,6 +185,7 @@ void RedisShard::become_replica(Context& ctx, std::int32_t master, std::int64_t 
   }
   campaign_ = 0;
   master_ = master;
+  acknowledged_.clear();
   end_move(ctx);
   for (std::int64_t slot = 0; slot < keyspace_.pieces; ++slot) {
     close_slot(slot);

@@ -140,6 +140,13 @@ struct ReplicaStream {
   void describe(Description& out) const { out.add("offset", offset); }
   Bytes wire_size() const { return size; }
 };
+// REPLCONF ACK
+struct ReplicaOffset {
+  static constexpr Name name{"ReplConfAck"};
+  static constexpr MessageLook look = MessageLook::keep_alive;
+  std::int64_t offset = 0;
+  void describe(Description& out) const { out.add("offset", offset); }
+};
 struct AskSync {
   static constexpr Name name{"PSync"};
   static constexpr MessageLook look = MessageLook::keep_alive;

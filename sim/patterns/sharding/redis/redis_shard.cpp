@@ -28,6 +28,7 @@ RedisShard::RedisShard(const ParameterValues& values)
     : ShardServer(values),
       data_kind_(data_of(values)),
       node_timeout_(values.duration("node_timeout")),
+      shutdown_timeout_(values.duration("shutdown_timeout")),
       validity_factor_(values.integer("replica_validity_factor")),
       batch_(values.size("copy.batch")),
       pause_(values.duration("copy.pause")),
@@ -63,6 +64,12 @@ void RedisShard::on_restart(Context& ctx) {
   writable_from_ = ctx.clock() + kWritableDelay;
 }
 
+// prepareForShutdown in server.c of Redis 7.0.15. The wait ends at a tick.
+void RedisShard::on_stop(Context& ctx) {
+  ShardServer::on_stop(ctx);
+  if (slots_ && is_master() && !acknowledged_.empty()) shutdown_deadline_ = ctx.clock() + shutdown_timeout_;
+}
+
 // Everything is done by the one thread that answers clients.
 void RedisShard::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
@@ -85,6 +92,7 @@ void RedisShard::on_message(Context& ctx, const Envelope& envelope) {
       [&](const SlotWasSet& set) { on_slot_set(ctx, set); },
       [&](const ClusterFail& fail) { on_failed(ctx, fail.node); },
       [&](const ReplicaStream& stream) { on_stream(ctx, stream); },
+      [&](const ReplicaOffset& replica) { acknowledged_[from] = replica.offset; },
       [&](const FullSync& sync) { on_full_sync(ctx, sync); },
       [&](const AskSync&) {
         if (!slots_ || !is_master()) return;
@@ -125,6 +133,7 @@ void RedisShard::on_timer(Context& ctx, TimerId timer) {
 
 void RedisShard::on_reset(Context& ctx, NodeId peer) {
   ShardServer::on_reset(ctx, peer);
+  acknowledged_.erase(peer);
   // A closed link alone raises no suspicion in Redis 7.0: only a ping without a pong does.
   if (cron_ && health_.awaits_pong(number_of(peer))) pinged_.erase(number_of(peer));
   if (is_migrating_ && peer == node_of(moving_->to)) ctx.reset_timer(step_timer_, kStep, kStepAgain);

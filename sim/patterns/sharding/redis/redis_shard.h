@@ -35,6 +35,8 @@ class RedisShard final : public ShardServer {
 
   void on_start(Context& ctx) override;
   void on_restart(Context& ctx) override;
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override { return !shutdown_deadline_ && ShardServer::has_drained(); }
   bool audit(Context& ctx, Audit& audit) override;
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
@@ -152,7 +154,7 @@ class RedisShard final : public ShardServer {
   static constexpr Duration kSyncTimeout = Duration::seconds(60);  // repl-timeout
 
   const std::string data_kind_;
-  const Duration node_timeout_;
+  const Duration node_timeout_, shutdown_timeout_;
   std::optional<Duration> cron_;
   const std::int64_t validity_factor_;  // 0: a replica is always eligible
   const Bytes batch_;
@@ -187,6 +189,8 @@ class RedisShard final : public ShardServer {
   std::optional<Instant> in_sync_at_;  // last contact with the master; none: no synchronisation since this role began
   bool is_barred_ = false;             // from promotion; to report it once
   std::optional<ManualFailover> manual_;
+  std::map<NodeId, std::int64_t> acknowledged_;  // offsets, by connected replica
+  std::optional<Instant> shutdown_deadline_;     // while a stopping master waits for them
 };
 
 }  // namespace orrery
