@@ -3,6 +3,7 @@
 Programs are taken from PATH. RECORD_TMP names the folder for the servers' data and logs.
 """
 import atexit
+import contextlib
 import csv
 import os
 import random
@@ -19,6 +20,8 @@ from pathlib import Path
 HOST = "127.0.0.1"
 DATA = Path(__file__).resolve().parent.parent / "cases"
 SIGNALS = {"kill": signal.SIGKILL, "pause": signal.SIGSTOP, "stop": signal.SIGTERM}
+OUTAGE_LIMIT_S = 90
+NORMAL_PRIORITY = ["chrt", "--other", 0]  # before a command whose start-up would delay the trials of other clusters
 now = time.monotonic
 _children = []
 _deadline = now() + float(os.environ.get("RECORD_LIMIT_S", 2400))
@@ -43,6 +46,14 @@ def start(command, log, **options):
     return child
 
 
+def share_priority(pids):
+    """Gives all threads of these servers the recorder's scheduling policy."""
+    for pid in pids:
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            for thread in os.listdir(f"/proc/{pid}/task"):
+                os.sched_setscheduler(int(thread), os.sched_getscheduler(0), os.sched_getparam(0))
+
+
 def end(child):
     if child.poll() is None:
         os.killpg(child.pid, signal.SIGKILL)
@@ -55,8 +66,6 @@ def end(child):
 def _end_all():
     for child in _children:
         end(child)
-    t = os.times()
-    print(f"CPU seconds: {t.user + t.system + t.children_user + t.children_system:.1f}", flush=True)
 
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
@@ -114,7 +123,11 @@ class Table:
             self.file.flush()
 
 
-def longest_write(attempt, fault, case, tail=0.7, limit=90):
+class NoWriteError(TimeoutError):
+    """Writes did not resume after the fault."""
+
+
+def longest_write(attempt, fault, case, tail=0.7, limit=OUTAGE_LIMIT_S):
     """Runs one sequential writer across a fault, like the scenario's client.
 
     The writer pauses, writes, and repeats a failed attempt after a constant backoff. Returns the longest write after
@@ -140,7 +153,7 @@ def longest_write(attempt, fault, case, tail=0.7, limit=90):
         begun = now()
         while not attempt():
             if now() > stop:
-                raise TimeoutError("no write succeeded")
+                raise NoWriteError()
             sleep(case["backoff"] / 1000)
         took = now() - begun
         if not fired:
@@ -149,3 +162,28 @@ def longest_write(attempt, fault, case, tail=0.7, limit=90):
             after, last_slow = took, now()
     return {"outage_ms": round(after * 1000, 1), "baseline_ms": round(before * 1000, 1),
             "timer_lateness_ms": round(late[0] * 1000, 1)}
+
+
+def outages(cluster, deadline=_deadline):
+    """Starts a cluster and yields a row for each fault, without ending its servers.
+
+    No fault begins after the deadline, but one that has begun counts: cutting it off would favour short outages.
+    """
+    cluster.start()
+    while True:
+        victim = cluster.settle()
+        if now() > deadline:
+            return
+        yield cluster.trial(victim)
+        if now() > deadline:
+            return
+        cluster.repair(victim)
+
+
+def record_outages(cluster_type, case):
+    cluster, table = cluster_type(case, work_dir(case["name"]), case["port"]), Table(case)
+    try:
+        for trial, row in zip(trials(case), outages(cluster)):
+            table.add(trial=trial, **row)
+    finally:
+        cluster.close()

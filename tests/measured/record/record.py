@@ -1,18 +1,20 @@
 """Records a case again, on loopback, and overwrites its measured.csv. Usage: record.py CASE.
 
-Times are in milliseconds, except for ttl, loop_wait, keep_alive, leader_dies and the windows of the proxy cases.
+Times are in milliseconds, except for ttl, keep_alive, leader_dies and the windows of the proxy cases.
+`settings` have the product's own names and units.
 """
 import importlib
 import sys
 
-ETCD = dict(recorder="etcd.failover", servers=3, election=1000, heartbeat=100, think=20, backoff=20, timeout=200,
-            trials=50)
-LEASE = dict(ETCD, recorder="etcd.lease", ttl=5)
+ETCD = dict(recorder="etcd_cluster.failover", servers=3, settings={}, think=20, backoff=20, timeout=200, trials=50)
+LEASE = dict(ETCD, recorder="etcd_cluster.lease", ttl=5)
 WRITER = dict(think=50, backoff=50, timeout=200)
 MONGODB = dict(WRITER, recorder="mongodb.failover", election=10000, heartbeat=2000, trials=30)
-REDIS = dict(WRITER, recorder="redis_cluster.failover", node_timeout=2000, trials=50)
+REDIS = dict(WRITER, recorder="redis_cluster.failover", masters=3, replicas=1,
+             settings={"cluster-node-timeout": 2000}, trials=50)
 ZOOKEEPER = dict(WRITER, recorder="zookeeper.failover", tick=500)
-PATRONI = dict(recorder="patroni_cluster.failover", ttl=30, loop_wait=10, think=100, backoff=100, trials=25)
+PATRONI = dict(recorder="patroni_cluster.failover", servers=3, victim="primary",
+               settings=dict(ttl=30, loop_wait=10, retry_timeout=10), think=100, backoff=100, timeout=2000, trials=25)
 SLOW_BACKEND = dict(recorder="proxy.load", timeout=500, attempts=3, backends=3, workers=4, service=200, rate=9,
                     factor=5, slow=(10, 60), window=(10, 60), length=60, all_slow=False, trials=24)
 STORM = dict(SLOW_BACKEND, proxy="haproxy", timeout=2000, backends=2, workers=2, factor=8, slow=(10, 20),
@@ -24,7 +26,8 @@ CASES = {
     "etcd-lease-5s": dict(LEASE, leader_dies=0),
     "etcd-lease-5s-leader-dies": dict(LEASE, leader_dies=2),
     "etcd-pause-3-nodes-1000ms": dict(ETCD, fault="pause"),
-    "etcd-pause-3-nodes-2500ms": dict(ETCD, fault="pause", election=2500, heartbeat=250),
+    "etcd-pause-3-nodes-2500ms": dict(ETCD, fault="pause",
+                                      settings={"election-timeout": 2500, "heartbeat-interval": 250}),
     "etcd-stop-3-nodes-1000ms": dict(ETCD, fault="stop"),
     "haproxy-retries-500ms": dict(SLOW_BACKEND, proxy="haproxy"),
     "haproxy-storm-4-per-s": dict(STORM, rate=4),
@@ -38,7 +41,7 @@ CASES = {
     "nginx-retries-500ms": dict(SLOW_BACKEND, proxy="nginx"),
     "patroni-kill-ttl-30s": dict(PATRONI, fault="kill"),
     "patroni-stop-ttl-30s": dict(PATRONI, fault="stop"),
-    "redis-kill-15000ms": dict(REDIS, fault="kill", node_timeout=15000, trials=30),
+    "redis-kill-15000ms": dict(REDIS, fault="kill", settings={"cluster-node-timeout": 15000}, trials=30),
     "redis-kill-2000ms": dict(REDIS, fault="kill"),
     "redis-pause-2000ms": dict(REDIS, fault="pause"),
     "zookeeper-kill-tick-500ms": dict(ZOOKEEPER, fault="kill", trials=20),
