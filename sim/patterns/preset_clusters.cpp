@@ -44,8 +44,7 @@ Preset etcd_version(std::string_view name, std::string_view help, std::string_vi
           {{"the shorter first election timeout of a member that starts", "restart rolling-restart"}}};
 }
 
-// ZooKeeper 3.8.0: conf/zoo_sample.cfg, QuorumPeerConfig, ZooKeeperServer.getSnapCount, SyncRequestProcessor,
-// Leader.lead, Learner.syncWithLeader, FastLeaderElection.
+// ZooKeeper 3.8.0: zoo_sample.cfg, ZooKeeperServer, SyncRequestProcessor, Leader, Learner, FastLeaderElection.
 Preset zookeeper_server() {
   return {
       "zookeeper",
