@@ -12,6 +12,7 @@ import contextlib
 import csv
 import importlib
 import json
+import math
 import multiprocessing
 import os
 import re
@@ -30,6 +31,8 @@ SETS = Path(__file__).with_name("sets")
 FIRST_PORTS = {"proxies": 20000, "clusters": 26000}
 PORTS_PER_LANE = 200
 MAX_RECORDINGS = 3
+MAX_ROUNDS = 4
+ONE_ROUND_DEVIATION = 0.025  # of success between seeds; four trials then have a standard error of 1.25 points
 lane_port = None  # the first port of a process that records
 sys.path.append(str(ROOT / "tests/measured/record"))
 
@@ -58,8 +61,11 @@ class CaseSet:
         (SETS / f"{self.name}.{step}.jsonl").write_text("".join(lines))
 
     def case(self, seed):
-        row = self.recorded.get(seed) or self.predicted.get(seed)
-        return row["case"] if row else self.family.draw(seed)
+        row = self.recorded.get(seed) or self.predicted.get(seed, {})
+        return row.get("case") or self.family.draw(seed)
+
+    def rounds(self, seed):
+        return self.predicted.get(seed, {}).get("rounds", 1)
 
     def is_complete(self):
         return len(self.predicted) == len(self.recorded) == len(self.seeds)
@@ -104,11 +110,19 @@ def simulate(family, case, seeds):
             for column, name in enumerate(measures, -len(measures))}
 
 
+def rounds_needed(figures):
+    """A case whose simulated success varies much gets a multiple of the seeds and of the trials."""
+    deviation = rule.summarise(figures.get("success", [])).deviation
+    return max(1, min(math.ceil((deviation / ONE_ROUND_DEVIATION)**2), MAX_ROUNDS))
+
+
 def predict(cases):
     seen = {seed for other in stored_sets() if other.family is cases.family for seed in other.recorded}
     for seed in cases.seeds:
         figures = simulate(cases.family, cases.case(seed), cases.family.SEEDS)
-        row = {"seed": seed, "blind": seed not in seen,
+        if (rounds := rounds_needed(figures)) > 1:
+            figures = simulate(cases.family, cases.case(seed), cases.family.SEEDS * rounds)
+        row = {"seed": seed, "blind": seed not in seen, "rounds": rounds,
                "figures": {name: rounded(rule.summarise(values)) for name, values in figures.items()}}
         cases.predicted[seed] = row if seed in cases.recorded else {**row, "case": cases.case(seed)}
     cases.write("predicted", cases.predicted)
@@ -122,9 +136,9 @@ def start_lane(ports):
         os.nice(-15)
 
 
-def record_case(family_name, case):
+def record_round(family, case):
     """Repeats a recording only if its timers were late, and keeps the least late one."""
-    family, recordings = importlib.import_module(family_name), []
+    recordings = []
     for _ in range(MAX_RECORDINGS):
         with tempfile.TemporaryDirectory(prefix="differential-") as folder:
             os.chmod(folder, 0o755)  # PostgreSQL runs as another user
@@ -132,7 +146,14 @@ def record_case(family_name, case):
         trials, lateness = min(recordings, key=lambda recording: recording[1])
         if lateness <= family.LATENESS_MS:
             break
-    return {"case": case, "lateness_ms": rounded(late for _, late in recordings),
+    return trials, rounded(late for _, late in recordings)
+
+
+def record_case(family_name, case, rounds):
+    family = importlib.import_module(family_name)
+    results = [record_round(family, case) for _ in range(rounds)]
+    trials = [trial for some, _ in results for trial in some]
+    return {"case": case, "lateness_ms": [lateness for _, lateness in results],
             "figures": {name: rounded(trial[name] for trial in trials) for name in family.measures(case)}}
 
 
@@ -142,8 +163,8 @@ def record(cases):
         ports.put(FIRST_PORTS[family_name] + lane * PORTS_PER_LANE)
     pool = ProcessPoolExecutor(cases.family.LANES, initializer=start_lane, initargs=(ports,))
     try:
-        seeds = {pool.submit(record_case, family_name, cases.case(seed)): seed
-                 for seed in cases.seeds if seed not in cases.recorded}
+        seeds = {pool.submit(record_case, family_name, cases.case(seed), cases.rounds(seed)): seed
+                 for seed in sorted(cases.seeds, key=cases.rounds, reverse=True) if seed not in cases.recorded}
         for job in as_completed(seeds):
             seed = seeds[job]
             if job.exception():
@@ -187,7 +208,7 @@ def report(cases):
                       f"{len(cases.seeds)}; run `predict` and `record` first")
     agreed = sum(not cases.misses(seed) for seed in cases.seeds)
     is_blind = all(row["blind"] for row in cases.predicted.values())
-    lateness = [row["lateness_ms"] for row in cases.recorded.values()]
+    lateness = [late for row in cases.recorded.values() for late in row["lateness_ms"]]
     return [f"## {cases.name}", "",
             f"{agreed} of {len(cases.seeds)} cases agree, {sum(map(cases.needs_sampling_error, cases.seeds))} of them "
             "only within the sampling error.",

@@ -77,11 +77,15 @@ class Rule(unittest.TestCase):
 class Steps(unittest.TestCase):
     def test_only_lateness_repeats_a_recording_and_the_least_late_counts(self):
         case = proxies.draw(1)
-        for lateness, made, kept in [([9, 1], [9], 9), ([11, 2, 1], [11, 2], 2), ([30, 20, 40, 1], [30, 20, 40], 20)]:
+        for lateness, kept in [([9], 9), ([11, 2], 2), ([30, 20, 40], 20)]:
             recordings = [([dict.fromkeys(proxies.measures(case), late)], late) for late in lateness]
-            with mock.patch("proxies.record", side_effect=recordings):
-                row = differential.record_case("proxies", case)
-            self.assertEqual((row["lateness_ms"], row["figures"]["p50_ms"]), (made, [kept]))
+            with mock.patch("proxies.record", side_effect=recordings * 2):
+                row = differential.record_case("proxies", case, 2)
+            self.assertEqual((row["lateness_ms"], row["figures"]["p50_ms"]), ([lateness] * 2, [kept] * 2))
+
+    def test_a_noisy_case_gets_more_rounds(self):
+        self.assertEqual([differential.rounds_needed({"success": [0.5 - spread, 0.5, 0.5 + spread]})
+                          for spread in (0, 0.02, 0.03, 0.2)], [1, 1, 2, 4])
 
     def test_a_prediction_after_the_recording_is_not_blind(self):
         with tempfile.TemporaryDirectory() as folder, mock.patch("differential.SETS", Path(folder)), \

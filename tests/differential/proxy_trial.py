@@ -12,6 +12,8 @@ import math
 import os
 import random
 import resource
+import select
+import selectors
 import socket
 import struct
 import time
@@ -20,6 +22,9 @@ HOST = "127.0.0.1"
 GET = b"GET / HTTP/1.1\r\nHost: app\r\n\r\n"
 POST = b"POST / HTTP/1.1\r\nHost: app\r\nContent-Length: 1\r\n\r\n1"
 COMMANDS = {"nginx": "nginx -p . -e stderr -c proxy.conf", "haproxy": "haproxy -db -f proxy.conf"}
+# HAProxy 2.6.12 draws the same random servers after every start (statistical_prng_state in tools.c). One connection to
+# this listener skips a part of that sequence, which makes the trials independent.
+SKIP_DRAWS = "listen skip\n  bind unix@skip\n  balance random({})\n  retries 0\n  server absent unix@absent\n"
 
 # `yaml` takes a scale in milliseconds, and `sample` gives a multiple of that scale.
 Distribution = collections.namedtuple("Distribution", "yaml sample")
@@ -47,6 +52,13 @@ def receive(link):
 
 def percentile(values, share):
     return sorted(values)[math.ceil(share * len(values)) - 1] if values else None
+
+
+class PreciseSelector(selectors.EpollSelector):
+    """Waits with select, because epoll rounds a timeout up to milliseconds, which lengthens every service time."""
+
+    def select(self, timeout=None):
+        return super().select(0) if select.select([self], [], [], timeout)[0] else []
 
 
 class Server:
@@ -174,12 +186,17 @@ def nginx_attempts(folder, servers):
     return [log.count(f"connect to {HOST}:{server.port},".encode()) for server in servers]
 
 
-def haproxy_attempts(folder):
+def ask(path, request):
     with socket.socket(socket.AF_UNIX) as link:
-        link.connect(str(folder / "stats"))
-        link.send(b"show stat\n")
-        return [int(row["connect"]) + int(row["reuse"])
-                for row in csv.DictReader(link.makefile()) if row["svname"].startswith("backend-")]
+        link.connect(str(path))
+        if request:
+            link.send(request)
+        return link.makefile().readlines()
+
+
+def haproxy_attempts(folder):
+    rows = csv.DictReader(ask(folder / "stats", b"show stat\n"))
+    return [int(row["connect"]) + int(row["reuse"]) for row in rows if row["svname"].startswith("backend-")]
 
 
 def set_priority(level, *processes):
@@ -197,8 +214,10 @@ def run(case, configuration, folder, port):
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
     time.sleep(random.random())  # spreads the cost of starting
     folder.mkdir()
-    (folder / "proxy.conf").write_text(configuration)
-    loop, errors = asyncio.new_event_loop(), []
+    is_random = case["settings"].get("balance") == "random"
+    skipping = SKIP_DRAWS.format(random.randint(1, 200000)) if is_random else ""
+    (folder / "proxy.conf").write_text(configuration + skipping)
+    loop, errors = asyncio.SelectorEventLoop(PreciseSelector()), []
     loop.set_exception_handler(lambda _, error: errors.append(error))
     servers = [Server(loop, case, own) for own in common.ports(port, case["servers"] + 1)[1:]]
     for fault in case["faults"]:
@@ -208,6 +227,8 @@ def run(case, configuration, folder, port):
     proxy = common.start(COMMANDS[case["product"]].split(), folder / "proxy.log", cwd=folder)
     try:
         common.until(lambda: proxy.poll() is not None or common.connect(port, 1).close() is None, 10, 0.005)
+        if is_random:
+            ask(folder / "skip", b"")
         set_priority(2, 0, proxy.pid)
         # Time 0 is a whole second for nginx, which counts those, and the start for HAProxy, whose checks begin then.
         if case["product"] == "nginx":
