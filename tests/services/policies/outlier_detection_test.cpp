@@ -151,7 +151,7 @@ TEST_CASE("no ejection lasts longer than the cap, and the times count to one mor
   CHECK(detector.times_in_a_row(kFirst) == 5);
 }
 
-TEST_CASE("a passed health check takes a host back and forgets its failures in a row") {
+TEST_CASE("a passed health check ends an ejection, but does not interrupt consecutive failures") {
   OutlierDetector detector{OutlierSettings()};
   HostSet set = hosts(10);
   CHECK(detector.on_health_check_passed(set, kFirst) == std::nullopt);
@@ -160,7 +160,6 @@ TEST_CASE("a passed health check takes a host back and forgets its failures in a
   CHECK(set.health(kFirst) == HostHealth::healthy);
   fail(detector, set, kFirst, 4, at(2_s));
   detector.on_health_check_passed(set, kFirst);
-  CHECK(fail(detector, set, kFirst, 4, at(3_s)) == std::nullopt);
   CHECK(fail(detector, set, kFirst, 1, at(3_s)));
 }
 
@@ -172,6 +171,38 @@ TEST_CASE("a success rate below 1.9 deviations under the mean ejects, at the int
   CHECK(set.ejected_count() == 0);
   CHECK(detector.on_interval(set, at(10_s)) ==
         std::vector<OutlierChange>{{HostId{4}, true, OutlierReason::success_rate}});
+}
+
+TEST_CASE("a host that the next verdict ejects again stays out twice as long") {
+  OutlierDetector detector(rates_only());
+  HostSet set = hosts(5);
+  for (const Duration start : {0_s, 40_s}) {
+    serve(detector, set, {1, 1, 1, 1, 50}, 1, at(start));
+    CHECK(detector.on_interval(set, at(start + 10_s)).size() == 1);
+    detector.on_interval(set, at(start + 40_s));
+  }
+  CHECK(set.is_ejected(HostId{4}));
+  CHECK(detector.on_interval(set, at(110_s)).size() == 1);
+}
+
+TEST_CASE("an ejection by success rate leaves enough hosts for the failure percentage") {
+  OutlierSettings settings = rates_only();
+  settings.by_failure_percentage = true;
+  OutlierDetector detector(settings);
+  HostSet set = hosts(5);
+  serve(detector, set, {86, 86, 86, 86, 100}, 1, at(1_s));
+  CHECK(detector.on_interval(set, at(10_s)).size() == 5);
+}
+
+TEST_CASE("rounding ejects no host that never fails") {
+  OutlierSettings settings = rates_only();
+  settings.deviation_factor = 0.5;
+  for (std::size_t count = 5; count <= 15; ++count) {
+    OutlierDetector detector(settings);
+    HostSet set(0.5, "host", count, {});
+    serve(detector, set, std::vector<int>(count), 1, at(1_s));
+    CHECK(detector.on_interval(set, at(10_s)).empty());
+  }
 }
 
 TEST_CASE("success rates that lie close together eject nobody") {

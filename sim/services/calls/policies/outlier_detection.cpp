@@ -113,23 +113,31 @@ std::optional<OutlierChange> OutlierDetector::on_result(HostSet& hosts, HostId h
 
 std::vector<OutlierChange> OutlierDetector::on_interval(HostSet& hosts, Instant now) {
   std::vector<OutlierChange> changes;
-  for (auto& [host, known] : watched_) {
-    if (!hosts.is_member(host)) continue;
-    if (!hosts.is_ejected(host)) {
-      if (known.times > 0) --known.times;
-    } else if (now - known.ejected_at >= ejection_time(known)) {
+  for (const auto& [host, known] : watched_)
+    if (hosts.is_ejected(host) && now - known.ejected_at >= ejection_time(known))
       changes.push_back(take_back(hosts, host, OutlierReason::time_served));
-    }
-  }
+  // Both rules count their hosts before either ejects one (processSuccessRateEjections).
+  std::vector<HostId> candidates = judged(hosts, settings_.failure_percentage_requests);
+  if (!settings_.by_failure_percentage || std::ssize(candidates) < settings_.failure_percentage_hosts)
+    candidates.clear();
   if (settings_.by_success_rate) judge_success_rates(hosts, now, changes);
-  if (settings_.by_failure_percentage) judge_failure_percentages(hosts, now, changes);
-  for (auto& [host, known] : watched_) known.requests = known.failures = 0;
+  for (const HostId host : candidates) {
+    const Watched& known = watched_.at(host);
+    if (known.failures * kWhole < known.requests * billionths(settings_.failure_percentage)) continue;
+    if (const auto change = eject(hosts, host, OutlierReason::failure_percentage, now)) changes.push_back(*change);
+  }
+  // The multiplier falls last, so it grows for a host that each verdict ejects again (onIntervalTimer).
+  for (auto& [host, known] : watched_) {
+    if (!hosts.is_ejected(host) && !known.has_returned && known.times > 0) --known.times;
+    known.has_returned = false;
+    known.requests = known.failures = 0;
+  }
   return changes;
 }
 
+// A host that is not ejected keeps its consecutive failures (initialize).
 std::optional<OutlierChange> OutlierDetector::on_health_check_passed(HostSet& hosts, HostId host) {
-  watched_[host].failures_in_a_row = 0;
-  if (!hosts.is_member(host) || !hosts.is_ejected(host)) return {};
+  if (!hosts.is_ejected(host)) return {};
   return take_back(hosts, host, OutlierReason::health_check);
 }
 
@@ -160,6 +168,7 @@ std::optional<OutlierChange> OutlierDetector::eject(HostSet& hosts, HostId host,
 OutlierChange OutlierDetector::take_back(HostSet& hosts, HostId host, OutlierReason reason) {
   // What it did before must not eject it again after a few more failures.
   watched_[host].failures_in_a_row = 0;
+  watched_[host].has_returned = true;
   hosts.restore(host);
   return {host, false, reason};
 }
@@ -177,22 +186,13 @@ void OutlierDetector::judge_success_rates(HostSet& hosts, Instant now, std::vect
   const auto rate = [&](HostId host) { return success_rate(watched_.at(host).requests, watched_.at(host).failures); };
   const auto count = static_cast<double>(enough.size());
   double mean = 0, variance = 0;
-  for (const HostId host : enough) mean += rate(host) / count;
+  for (const HostId host : enough) mean += rate(host);
+  mean /= count;
   for (const HostId host : enough) variance += (rate(host) - mean) * (rate(host) - mean) / count;
   const double threshold = mean - settings_.deviation_factor * std::sqrt(variance);
   for (const HostId host : enough) {
     if (rate(host) >= threshold) continue;
     if (const auto change = eject(hosts, host, OutlierReason::success_rate, now)) changes.push_back(*change);
-  }
-}
-
-void OutlierDetector::judge_failure_percentages(HostSet& hosts, Instant now, std::vector<OutlierChange>& changes) {
-  const std::vector<HostId> enough = judged(hosts, settings_.failure_percentage_requests);
-  if (static_cast<std::int64_t>(enough.size()) < settings_.failure_percentage_hosts) return;
-  for (const HostId host : enough) {
-    const Watched& known = watched_.at(host);
-    if (known.failures * kWhole < known.requests * billionths(settings_.failure_percentage)) continue;
-    if (const auto change = eject(hosts, host, OutlierReason::failure_percentage, now)) changes.push_back(*change);
   }
 }
 

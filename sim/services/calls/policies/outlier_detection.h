@@ -1,9 +1,10 @@
-// Hosts that do worse than they should are ejected for a while. After Envoy's outlier detection.
+// Hosts that do worse than they should are ejected for a while. After Envoy's
+// source/common/upstream/outlier_detection_impl.cc at commit 00c7146d, whose functions the comments name.
 //
 //   HEALTHY --n failures in a row (at once), or too low a success rate (at an interval)--> EJECTED
 //   EJECTED --base time x times in a row is over (at an interval), or an active health check passed--> HEALTHY
 //
-// No host is ejected where more than a share of all would then be. An interval that begins and ends healthy takes one
+// No host is ejected where more than a share of all would then be. A whole interval without an ejection takes one
 // from the times in a row.
 #pragma once
 
@@ -68,7 +69,7 @@ class OutlierDetector {
   std::optional<OutlierChange> on_result(HostSet& hosts, HostId host, bool is_failure, Instant now);
   // Every settings().interval: takes back those whose time is over, then judges the interval's requests.
   std::vector<OutlierChange> on_interval(HostSet& hosts, Instant now);
-  // A check asked the host and it answered well: it is taken back, and its failures in a row are forgotten.
+  // A check asked the host and it answered well: if it is ejected, it is taken back.
   std::optional<OutlierChange> on_health_check_passed(HostSet& hosts, HostId host);
 
   const OutlierSettings& settings() const { return settings_; }
@@ -82,6 +83,7 @@ class OutlierDetector {
     std::int64_t failures_in_a_row = 0;
     std::int64_t times = 0;  // ejections in a row
     Instant ejected_at;
+    bool has_returned = false;                // in this interval
     std::int64_t requests = 0, failures = 0;  // of the interval
   };
   Duration ejection_time(const Watched& host) const;
@@ -89,7 +91,6 @@ class OutlierDetector {
   OutlierChange take_back(HostSet& hosts, HostId host, OutlierReason reason);
   std::vector<HostId> judged(const HostSet& hosts, std::int64_t requests_min) const;
   void judge_success_rates(HostSet& hosts, Instant now, std::vector<OutlierChange>& changes);
-  void judge_failure_percentages(HostSet& hosts, Instant now, std::vector<OutlierChange>& changes);
 
   OutlierSettings settings_;
   boost::container::flat_map<HostId, Watched> watched_;  // hosts that have answered or were ejected
