@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/time.h"
+#include "core/value_text.h"
 #include "export/call_settings.h"
 #include "export/settings_notes.h"
 #include "export/yaml_text.h"
@@ -139,17 +140,23 @@ Json outlier_detection(const ParameterValues& policies, SettingsNotes& notes) {
   return outlier;
 }
 
-// An answer that is an error counts towards the threshold, as silence does: by itself Envoy would believe the first.
-// It also asks from the start as often as later, and not once a minute until there is traffic.
+// Without no_traffic_interval, Envoy would check once a minute until there is traffic.
 Json health_check(const ParameterValues& own, SettingsNotes& notes) {
   const std::string interval = envoy_duration("health_checks.interval", own.duration("health_check.interval"), notes);
   const Json errors{{"start", 500}, {"end", 600}};
-  return {{"interval", interval},
-          {"no_traffic_interval", interval},
-          {"timeout", envoy_duration("health_checks.timeout", own.duration("health_check.timeout"), notes)},
-          {"unhealthy_threshold", own.integer("health_check.unhealthy")},
-          {"healthy_threshold", own.integer("health_check.healthy")},
-          {"http_health_check", {{"path", "/"}, {"retriable_statuses", Json::array({errors})}}}};
+  Json check{{"interval", interval},
+             {"no_traffic_interval", interval},
+             {"timeout", envoy_duration("health_checks.timeout", own.duration("health_check.timeout"), notes)},
+             {"unhealthy_threshold", own.integer("health_check.unhealthy")},
+             {"healthy_threshold", own.integer("health_check.healthy")}};
+  if (own.boolean("health_check.stagger")) check["initial_jitter"] = interval;
+  if (own.word("health_check.type") == "tcp") {
+    check["tcp_health_check"] = Json::object();
+    return check;
+  }
+  check["http_health_check"]["path"] = "/";
+  if (!own.boolean("health_check.fail_fast")) check["http_health_check"]["retriable_statuses"] = Json::array({errors});
+  return check;
 }
 
 // The connection pool and TLS of a proxy. Other callers do not declare these settings, and so have none of them.
@@ -204,39 +211,52 @@ Json cluster(const ExportedCall& call, SettingsNotes& notes) {
   constexpr MissingSetting kOfNginx[] = {{"max_fails", kInstead}, {"fail_timeout", kInstead}};
   notes.add_missing(policies, kOfNginx);
   if (has_health_check(call)) cluster["health_checks"] = Json::array({health_check(*call.own, notes)});
+  if (has_health_check(call) && policies.has("outlier_detection"))
+    cluster["outlier_detection"]["successful_active_health_check_uneject_host"] =
+        call.own->boolean("health_check.ends_ejection");
   if (call.own != nullptr) connections(*call.own, cluster, notes);
+  if (policies.has("connect_timeout"))
+    cluster["connect_timeout"] = envoy_duration("connect_timeout", policies.duration("connect_timeout"), notes);
   cluster["common_lb_config"]["healthy_panic_threshold"]["value"] = policies.number("panic_threshold") * kPercent;
   cluster["load_assignment"] = {{"cluster_name", call.target},
                                 {"endpoints", Json::array({{{"lb_endpoints", endpoints(call)}}})}};
   return cluster;
 }
 
-std::string retry_on(const std::string& classes, SettingsNotes& notes) {
+// The words of retry.on for which Envoy has no exact condition.
+constexpr struct {
+  std::string_view word, condition, difference;
+} kNearConditions[] = {{"timeout", "reset", "also retries broken and refused connections"},
+                       {"connection-error", "reset", "also retries timeouts"},
+                       {"broken-connection", "reset", "also retries timeouts and refused connections"},
+                       {"connect-timeout", "connect-failure", "also retries refused connections"},
+                       {"error-response", "5xx", "also retries timeouts and broken connections"},
+                       {"refused", "refused-stream", "needs HTTP/2; use gateway-error for a 503 response"}};
+
+Json retry_on(const std::string& classes, SettingsNotes& notes) {
+  Json retry;
   std::vector<std::string_view> conditions;
   for (std::string_view word : words(classes)) {
     if (word == "local-rejection") {
       notes.add("retry.on: local-rejection is omitted: Envoy does not retry what its own limits reject");
       continue;
     }
-    if (word == "timeout") {
-      word = "reset";
-      notes.add("retry.on: timeout becomes reset, which also retries broken and refused connections");
-    } else if (word == "connection-error") {
-      word = "reset";
-      notes.add("retry.on: connection-error becomes reset, which also retries timeouts");
-    } else if (word == "error-response") {
-      word = "5xx";
-      notes.add("retry.on: error-response becomes 5xx, which also retries timeouts and broken connections");
-    } else if (word == "refused") {
-      word = "refused-stream";
-      notes.add("retry.on: refused becomes refused-stream, which needs HTTP/2; use gateway-error for a 503 response");
-    } else if (word == "reset") {
+    if (word == "reset")
       notes.add(
           "retry.on: reset also retries rejections in the scenario; in Envoy, a 503 response needs gateway-error");
+    for (const auto& near : kNearConditions) {
+      if (near.word != word) continue;
+      notes.add(fmt::format("retry.on: {} becomes {}, which {}", word, near.condition, near.difference));
+      word = near.condition;
+    }
+    if (const auto status = read_integer(word)) {
+      retry["retriable_status_codes"].push_back(*status);
+      word = "retriable-status-codes";
     }
     if (std::ranges::count(conditions, word) == 0) conditions.push_back(word);
   }
-  return fmt::format("{}", fmt::join(conditions, ","));
+  retry["retry_on"] = fmt::format("{}", fmt::join(conditions, ","));
+  return retry;
 }
 
 bool is_hashed(const ParameterValues& policies) {
@@ -246,11 +266,11 @@ bool is_hashed(const ParameterValues& policies) {
 
 Json retry_policy(const ParameterValues& policies, SettingsNotes& notes) {
   const DurationRange backoff = policies.duration_range("retry.backoff");
-  if (policies.word("retry.jitter") != "envoy")
-    notes.add(fmt::format("Envoy uses its own backoff jitter instead of '{}'", policies.word("retry.jitter")));
-  Json retry{{"retry_on", retry_on(policies.word("retry.on"), notes)},
-             {"num_retries", policies.integer("retry.max_attempts") - 1},
-             {"per_try_timeout", envoy_duration("per_try_timeout", policies.duration("timeout"), notes)}};
+  if (policies.word("retry.jitter") != "full")
+    notes.add(fmt::format("Envoy uses full jitter instead of '{}'", policies.word("retry.jitter")));
+  Json retry = retry_on(policies.word("retry.on"), notes);
+  retry["num_retries"] = policies.integer("retry.max_attempts") - 1;
+  retry["per_try_timeout"] = envoy_duration("per_try_timeout", policies.duration("timeout"), notes);
   retry["retry_back_off"] = {{"base_interval", envoy_duration("base_interval", backoff.low, notes)},
                              {"max_interval", envoy_duration("max_interval", backoff.high, notes)}};
   const std::string& previous = policies.word("retry.previous_hosts");
@@ -338,6 +358,8 @@ constexpr MissingSetting kMissing[] = {
     {"propagate_deadline", "the target application must apply a time limit to its own calls"},
     {"idempotent", kByFailure},
     {"retry.non_idempotent", kByFailure},
+    {"idempotent_reads", kByFailure},
+    {"retry.reconnect_delay", "Envoy has one backoff for all failures"},
     {"breaker", "Envoy's circuit breakers are concurrency limits; use outlier detection to eject failing hosts"},
     {"adaptive_throttle", "use Envoy's admission_control filter"},
     {"rate_limit", "use Envoy's local_ratelimit filter"},
@@ -346,6 +368,8 @@ constexpr MissingSetting kMissing[] = {
 };
 constexpr MissingSetting kMissingAtListener[] = {
     {"tls.handshake_time", "it is a cost, not a setting"},
+    {"on_client_timeout", "Envoy always cancels the request"},
+    {"status", "use Envoy's local_reply_config"},
     {"certificate", "the issuer of a certificate sets its lifetime"},
     {"peer_authentication", "add a DownstreamTlsContext with require_client_certificate to the listener"},
     {"authorization", "use Envoy's RBAC filter with the principals of your certificates"},

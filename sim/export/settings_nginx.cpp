@@ -78,9 +78,9 @@ std::string split(const std::string& old, const std::string& target, const std::
 
 std::vector<MissingSetting> unexported(const ParameterValues& values) {
   std::vector<MissingSetting> missing;
-  constexpr std::string_view kExported[] = {"timeout", "retry", "max_fails", "fail_timeout", "like"};
+  constexpr std::string_view kExported[] = {"timeout", "connect_timeout", "retry", "max_fails", "fail_timeout", "like"};
   for (const Parameter& row : values.declared())
-    if (row.path == "idempotent")
+    if (row.path.starts_with("idempotent"))
       missing.push_back({row.path, "nginx treats requests with the methods POST, LOCK and PATCH as not idempotent"});
     else if (std::ranges::count(kExported, row.path.substr(0, row.path.find('.'))) == 0)
       missing.push_back({row.path, "this file covers only timeouts, retries, traffic splitting and mirroring"});
@@ -91,18 +91,20 @@ std::string retrying(const ParameterValues& policies, SettingsNotes& notes) {
   if (!policies.has("retry") || policies.integer("retry.max_attempts") == 1) return {};
   const RetryClasses classes(policies);
   std::string conditions;
-  for (const auto& [failure, names] : {std::pair{Failure::connect_failure, " error"},
-                                       {Failure::timeout, " timeout"},
-                                       {Failure::error, " http_500"},
-                                       {Failure::gateway, " http_502 http_504"},
-                                       {Failure::refused, " http_503"}})
-    if (classes.on.has(failure)) conditions += names;
+  if (classes.on.has(Failure::connect_failure) || classes.on.has(Failure::reset)) conditions += " error";
+  if (classes.on.has(Failure::timeout) || (classes.on.has(Failure::connect_timeout) && policies.has("connect_timeout")))
+    conditions += " timeout";
+  for (const int status : {500, 502, 504, 503})
+    if (classes.on.has(failure_of_status(status)) || (status == 503 && classes.on.has(Failure::refused)))
+      conditions += fmt::format(" http_{}", status);
   if (conditions.empty()) {
     notes.add("retry is omitted: nginx cannot retry the failures in retry.on");
     return {};
   }
-  if (classes.on.has(Failure::connect_failure) && !classes.on.has(Failure::reset))
-    notes.add("retry.on: nginx's `error` also retries broken connections");
+  if (classes.on.has(Failure::connect_failure) != classes.on.has(Failure::reset))
+    notes.add("retry.on: nginx's `error` retries both refused and broken connections");
+  if (policies.has("connect_timeout") && classes.on.has(Failure::connect_timeout) != classes.on.has(Failure::timeout))
+    notes.add("retry.on: nginx's `timeout` retries both connect and read timeouts");
   if (classes.unsafe == RetryUnsafe::always) conditions += " non_idempotent";
   if (classes.unsafe == RetryUnsafe::never && !policies.boolean("idempotent"))
     notes.add("retry.non_idempotent is omitted: nginx retries any request that it has not begun to send");
@@ -110,6 +112,7 @@ std::string retrying(const ParameterValues& policies, SettingsNotes& notes) {
     notes.add("retry.backoff is omitted: nginx retries at once");
     notes.add_missing(policies, std::array{MissingSetting{"retry.jitter", "nginx retries at once"}});
   }
+  notes.add_missing(policies, std::array{MissingSetting{"retry.reconnect_delay", "nginx retries at once"}});
   if (policies.word("retry.previous_hosts") != "exclude")
     notes.add("retry.previous_hosts is omitted: nginx tries each server at most once for a request");
   return fmt::format("      proxy_next_upstream{};\n      proxy_next_upstream_tries {};\n", conditions,
@@ -118,10 +121,13 @@ std::string retrying(const ParameterValues& policies, SettingsNotes& notes) {
 
 std::string proxying(const std::string& upstream, const ParameterValues& policies, SettingsNotes& notes) {
   const Duration timeout = notes.milliseconds("proxy_read_timeout", policies.duration("timeout"), 1);
+  const Duration connect = policies.has("connect_timeout")
+                               ? notes.milliseconds("proxy_connect_timeout", policies.duration("connect_timeout"), 1)
+                               : timeout;
   return fmt::format(
-      "      proxy_connect_timeout {0}ms;\n      proxy_read_timeout {0}ms;\n{2}      proxy_pass "
+      "      proxy_connect_timeout {3}ms;\n      proxy_read_timeout {0}ms;\n{2}      proxy_pass "
       "http://{1}$request_uri;\n",
-      timeout / Duration::milliseconds(1), upstream, retrying(policies, notes));
+      timeout / Duration::milliseconds(1), upstream, retrying(policies, notes), connect / Duration::milliseconds(1));
 }
 
 }  // namespace

@@ -15,7 +15,11 @@ namespace {
 
 bool is_set(const ParameterValues& values, std::string_view path) {
   const Parameter* row = values.declared().find(path);
-  if (row == nullptr || !values.has(path)) return false;
+  if (row == nullptr)
+    return std::ranges::any_of(values.declared(), [&](const Parameter& inner) {
+      return inner.path.starts_with(fmt::format("{}.", path)) && is_set(values, inner.path);
+    });
+  if (!values.has(path)) return false;
   return row->type == ParameterType::section || values.text(path) != row->default_text;
 }
 

@@ -74,9 +74,13 @@ Json circuit_breaker(const ParameterValues& policies, SettingsNotes& notes) {
   breaker["maxWaitDurationInHalfOpenState"] =
       milliseconds("maxWaitDurationInHalfOpenState", settings.half_open_wait.value_or(Duration()), 0, notes);
   breaker["automaticTransitionFromOpenToHalfOpenEnabled"] = settings.automatic;
+  if (settings.on)
+    notes.add(fmt::format("the scenario's breaker counts '{}': list the matching exceptions in recordExceptions",
+                          policies.word("breaker.on")));
+  if (settings.on && settings.on->has(Failure::overflow)) return breaker;
   // These rejections occur inside the breaker, and the simulated breaker does not count them.
   if (policies.has("rate_limit")) breaker["ignoreExceptions"].push_back(kRateLimiterException);
-  if (policies.has("bulkhead") && settings.like != BreakerLike::hystrix)
+  if (policies.has("bulkhead") && (settings.on || settings.like != BreakerLike::hystrix))
     breaker["ignoreExceptions"].push_back(kBulkheadException);
   return breaker;
 }
@@ -163,6 +167,7 @@ Json bulkhead(const ParameterValues& policies, SettingsNotes& notes) {
 constexpr std::string_view kNoHosts = "resilience4j does not track individual hosts";
 constexpr std::string_view kByException = "list retryable failures in retryExceptions";
 constexpr std::string_view kNoConnections = "resilience4j has no connection pool or limits shared across calls";
+constexpr std::string_view kOfHttpStack = "configure it in your HTTP client or server";
 constexpr MissingSetting kMissingOfCall[] = {
     {"times", "the application decides how many calls a request makes"},
     {"cache", "the application must provide the cache"},
@@ -171,6 +176,9 @@ constexpr MissingSetting kMissingOfCall[] = {
     {"propagate_deadline", "the application must pass a time limit on to the target"},
     {"idempotent", kByException},
     {"retry.non_idempotent", kByException},
+    {"idempotent_reads", kByException},
+    {"retry.reconnect_delay", kNoHosts},
+    {"connect_timeout", kOfHttpStack},
     {"retry_budget", "resilience4j has no retry budget"},
     {"breaker.snapshot", "resilience4j evaluates the breaker after every call"},
     {"breaker.half_open_timeout", "resilience4j has one time limit for all calls"},
@@ -186,9 +194,10 @@ constexpr MissingSetting kMissingOfCall[] = {
     {"fail_timeout", kNoHosts},
     {"order", "the order is application-wide: see retryAspectOrder and related properties"},
 };
-constexpr std::string_view kOfHttpStack = "configure it in your HTTP client or server";
 constexpr MissingSetting kMissingOfProxy[] = {
     {"connection_pool", kOfHttpStack},
+    {"on_client_timeout", kOfHttpStack},
+    {"status", kOfHttpStack},
     {"tls", kOfHttpStack},
     {"certificate", kOfHttpStack},
     {"peer_authentication", kOfHttpStack},

@@ -31,7 +31,7 @@ const Texts kProxy{{"timeout", "250ms"},
                    {"deadline", "1500ms"},
                    {"retry.max_attempts", "3"},
                    {"retry.backoff", "25ms..250ms"},
-                   {"retry.jitter", "envoy"},
+                   {"retry.jitter", "full"},
                    {"retry_budget", "share of=20% at_least=3"},
                    {"balance", "least-request choices=2"},
                    {"bulkhead.max_concurrent", "100"},
@@ -247,6 +247,21 @@ TEST_CASE("resilience4j retries and counts its own rejections only where the sce
   CHECK(!ignored("5xx local-rejection", "retry"));
   CHECK_THAT(ignored("5xx", "circuitbreaker")[0].as<std::string>(),
              Catch::Matchers::EndsWith(".BulkheadFullException"));
+}
+
+TEST_CASE("a breaker that counts local rejections is exported without ignored exceptions") {
+  CHECK_THAT(settings(resilience4j_settings,
+                      {{"timeout", "1s"}, {"breaker.on", "5xx local-rejection"}, {"bulkhead.max_wait", "1s"}}),
+             !Catch::Contains("ignoreExceptions") && Catch::Contains("recordExceptions"));
+}
+
+TEST_CASE("the proxies' files have the statuses to retry and the connect timeout") {
+  const Texts texts{{"timeout", "1s"}, {"connect_timeout", "2s"}, {"retry.on", "502 503"}};
+  CHECK_THAT(settings(envoy_settings, texts), Catch::Contains("retry_on: retriable-status-codes\n") &&
+                                                  Catch::Contains("- 502\n") &&
+                                                  Catch::Contains("connect_timeout: 2s") && !Catch::Contains("jitter"));
+  CHECK_THAT(settings(nginx_settings, texts), Catch::Contains("proxy_next_upstream http_502 http_503;") &&
+                                                  Catch::Contains("proxy_connect_timeout 2000ms;"));
 }
 
 TEST_CASE("a threshold below resilience4j's minimum is raised, with a comment") {

@@ -34,6 +34,7 @@ const std::map<std::string, std::string, std::less<>> kTexts{
     {"operation", "put"},
     {"topic", "orders"},
     {"retry.on", "reset"},
+    {"breaker.on", "4xx"},
     {"weights", "3 1"},
     {"authorization.principals", "shop-proxy"},
     {"order", "breaker retry adaptive_throttle rate_limit bulkhead"}};
@@ -43,7 +44,7 @@ std::vector<std::string> other_values(const Parameter& row) {
   switch (row.type) {
     case ParameterType::section: return {"{}"};
     case ParameterType::boolean: return {row.default_text == "true" ? "false" : "true"};
-    case ParameterType::integer: return {"7"};
+    case ParameterType::integer: return {row.path.starts_with("status.") ? "502" : "7"};
     case ParameterType::number: return {"1.7"};
     case ParameterType::percent: return {"37%"};
     case ParameterType::rate: return {"37/s"};
@@ -85,7 +86,7 @@ struct Table {
     return values;
   }
   std::string exported(const SettingsFormat& format, const ParameterValues& values) const {
-    const ParameterValues plain(call_policies, {{"timeout", "1s"}});
+    const ParameterValues plain(call_policies, {{"timeout", "1s"}, {"outlier_detection.consecutive", "5"}});
     const ParameterValues* policies = is_of_call ? &values : &plain;
     ExportedCall call{"a/scenario", "caller", "target", {"target-1", "target-2"}, policies};
     if (!is_of_call) {

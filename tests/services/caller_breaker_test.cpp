@@ -95,6 +95,19 @@ TEST_CASE("of breakers per endpoint one that is open sends attempts to the other
   CHECK(opened->c == kEndpointsOwn);
 }
 
+TEST_CASE("a hedge skips an endpoint whose breaker is open") {
+  CallerFixture caller({{"timeout", "100ms"},
+                        {"breaker.per", "endpoint"},
+                        {"breaker.window.calls", "1"},
+                        {"hedge.delay", "10ms"},
+                        {"hedge.extra", "100%"}});
+  caller.call_and_answer(kFailed);
+  caller.call_and_answer(kOk);
+  caller.call();
+  caller.node.fire(kHedge);
+  CHECK(caller.count(kHedged) == 1);
+}
+
 TEST_CASE("an attempt that has waited goes to another endpoint where the one chosen before is out of order by then") {
   for (const bool is_removed : {true, false}) {
     CallerFixture caller({{"timeout", "100ms"},

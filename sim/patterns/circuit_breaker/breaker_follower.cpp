@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include "faults/fault.h"
 #include "services/calls/call_events.h"
@@ -113,8 +114,9 @@ void BreakerFollower::apply(const Record& record, const Step& step) {
 
 void BreakerFollower::follow(const Record& record) {
   const Attempt attempt(record.node, record.c, record.a, record.b);
-  if (record.name == kBulkheadRefused.id() || record.name == kGaveUp.id())
-    is_bulkhead_refusing_ = record.name == kBulkheadRefused.id();
+  const bool ends_wait = std::ranges::any_of(kWaitRefusals, [&](Name refusal) { return record.name == refusal.id(); });
+  if (ends_wait || record.name == kThrottleRefused.id()) is_rejecting_ = true;
+  if (record.name == kGaveUp.id() || record.name == kBreakerReleased.id()) is_rejecting_ = false;
   if (record.name == kQueued.id()) {
     waiting_.insert(attempt);
   } else if (record.name == ambassador::kEndpointAdded.id() || record.name == ambassador::kEndpointRemoved.id()) {
@@ -123,8 +125,7 @@ void BreakerFollower::follow(const Record& record) {
     if (Breaker* breaker = of_event(record)) hear(record, *breaker);
   } else if (record.name == kBreakerReleased.id()) {
     if (Breaker* breaker = of_event(record)) ++breaker->permits_returned;
-  } else if (std::any_of(std::begin(kWaitRefusals), std::end(kWaitRefusals),
-                         [&](Name refusal) { return record.name == refusal.id(); })) {
+  } else if (ends_wait) {
     end_wait(attempt);
   }
 }
@@ -140,8 +141,8 @@ void BreakerFollower::forget_own(NodeId node, NodeId endpoint) {
 
 void BreakerFollower::hear(const Record& record, Breaker& breaker) {
   ++breaker.heard;
-  // Hystrix counts an attempt that its bulkhead rejects, although it was not sent.
-  if (is_bulkhead_refusing_ && !breaker.settings->judges_calls) ++breaker.sent;
+  // A breaker may count an attempt that a gate further in rejects, although it was not sent.
+  if (std::exchange(is_rejecting_, false)) ++breaker.sent;
   breaker.was_paused = false;
   if (breaker.state == State::forced_open || breaker.state == State::disabled) return;
   const CheckedBreaker& settings = *breaker.settings;

@@ -109,7 +109,7 @@ class BreakerFollower {
   RequestAges ages_;
   std::set<NodeId> unknown_;  // whose breakers have other settings than those that are known
   bool clocks_are_right_ = true;
-  bool is_bulkhead_refusing_ = false;  // from bulkhead_refused to gave_up, which one handler records
+  bool is_rejecting_ = false;  // from a gate's rejection until the breaker learns of it
   std::vector<CheckedBreaker> settings_;
   std::size_t shared_ = 0;                     // settings that are per caller
   std::vector<std::size_t> settings_by_node_;  // of a callee; the number of settings where it is none

@@ -11,8 +11,17 @@ using namespace calls;
 
 namespace {
 
-// Endpoints that an attempt asks the breakers of, before it is refused.
-constexpr int kBreakersAsked = 3;
+// Whether a breaker counts an attempt as failed; nothing if it ignores the attempt. A failure that is not listed is a
+// success, as in resilience4j 2 (CircuitBreakerStateMachine.handleThrowable).
+std::optional<bool> counts_as_failed(const std::optional<FailureSet>& on, std::optional<AttemptOutcome> outcome,
+                                     Failure failure) {
+  if (outcome == AttemptOutcome::ok) return on && failure == Failure::conflict && on->has(failure);
+  if (on && failure == Failure::overflow) return on->has(failure) ? std::optional(true) : std::nullopt;
+  if (!outcome) return std::nullopt;
+  if (failure == Failure::deadline) failure = Failure::timeout;
+  if (failure == Failure::overloaded || failure == Failure::no_host) failure = Failure::refused;
+  return !on || on->has(failure);
+}
 
 Name refusal_of(Gate gate) {
   switch (gate) {
@@ -57,17 +66,28 @@ Caller::Passage Caller::pass(Context& ctx, std::uint32_t slot, Gate gate) {
 bool Caller::pass_breaker(Context& ctx, Open& call) {
   call.let_through = ctx.clock();
   if (!has_own_breakers()) return owner_.breakers().try_acquire(ctx, breakers_.front().id);
-  const std::size_t tried_before = call.tried_count;
-  bool is_through = false;
-  for (int asked = 0; asked < kBreakersAsked && !is_through; ++asked) {
-    call.host = pick_host(ctx, call);
-    if (!call.host) break;
-    is_through = try_host(ctx, *call.host);
-    if (!is_through) call.tried[call.tried_count++ % kTriedMax] = *call.host;
-  }
-  call.tried_count = tried_before;
-  if (!is_through) call.host.reset();
-  return is_through;
+  call.host = pick_ready_host(ctx, call);
+  if (call.host && !try_host(ctx, *call.host)) call.host.reset();
+  return call.host.has_value();
+}
+
+// As in tower 0.5.3 (balance/p2c/service.rs), the balancer chooses among the endpoints that are ready. The first pick
+// avoids asking every breaker while all are closed.
+std::optional<HostId> Caller::pick_ready_host(Context& ctx, const Open& call) {
+  const auto is_ready = [&](HostId host) { return owner_.breakers().admits(ctx, breakers_[index(host)].id); };
+  const std::optional<HostId> first = pick_host(ctx, call);
+  if (!first || !has_own_breakers() || is_ready(*first)) return first;
+  if (balancer_->is_pinned() || owner_.route(call.request) != kNoNode) return first;
+  std::vector<HostId> ready;
+  for (const HostId host : hosts_->eligible())
+    if (is_ready(host)) ready.push_back(host);
+  const std::span tried(call.tried.data(), std::min(call.tried_count, kTriedMax));
+  const auto was_tried = [&](HostId host) { return std::ranges::count(tried, host) > 0; };
+  if (stack_->previous_hosts == PreviousHosts::exclude || !std::ranges::all_of(ready, was_tried))
+    std::erase_if(ready, was_tried);
+  if (ready.empty()) return first;
+  const std::uint64_t key = key_hash(static_cast<std::uint64_t>(call.request.operation.key));
+  return balancer_->pick_among(key, *hosts_, ctx.random(kBalanceDraws), ready);
 }
 
 // A wait that would last to the deadline ends there.
@@ -122,13 +142,17 @@ void Caller::on_wait_over(Context& ctx, std::uint32_t slot) {
 void Caller::refuse(Context& ctx, std::uint32_t slot, Name refusal, Failure failure) {
   Open& call = open_[slot];
   call.answered_by = kNoNode;
+  call.failure = failure;
   const auto peer = [&] { return has_own_breakers() ? group_.front() : owner_.breakers().on(breakers_.front().id); };
   note_if_retired(ctx, call);
   ctx.record(refusal, refusal == kBreakerRefused ? peer() : kNoNode, call.request.origin.operation, call.attempt,
              index(call.request.origin.client));
   const std::size_t outside = stack_->gates.outside_retry;
   // Hystrix counts a rejection by its semaphore or thread pool as an error.
-  const bool is_error = refusal == kBulkheadRefused && stack_->breaker && stack_->breaker->like == BreakerLike::hystrix;
+  const auto& breaker = stack_->breaker;
+  const bool is_hystrix = breaker && breaker->like == BreakerLike::hystrix && !has_own_breakers();
+  const bool is_error =
+      breaker && breaker->on ? failure == Failure::overflow : is_hystrix && refusal == kBulkheadRefused;
   if (call.gates_passed > outside)
     leave_gates(ctx, call, outside, is_error ? std::optional(AttemptOutcome::rejected) : std::nullopt);
   end_retry(call);
@@ -146,12 +170,12 @@ void Caller::leave_gates(Context& ctx, Open& call, std::size_t left, std::option
 // An endpoint's own breaker hears of each try (drop_try), and here only of an attempt that was never sent.
 void Caller::tell_breaker(Context& ctx, Open& call, std::optional<AttemptOutcome> outcome) {
   if (has_own_breakers()) {
-    if (const auto host = std::exchange(call.host, std::nullopt)) end_at_host(ctx, *host, std::nullopt, {});
+    if (const auto host = std::exchange(call.host, std::nullopt)) end_at_host(ctx, call, *host, outcome, {});
     return;
   }
   BreakerBoard& board = owner_.breakers();
-  if (outcome) {
-    board.on_end(ctx, breakers_.front().id, *outcome != AttemptOutcome::ok, ctx.clock() - call.let_through);
+  if (const auto failed = counts_as_failed(stack_->breaker->on, outcome, call.failure)) {
+    board.on_end(ctx, breakers_.front().id, *failed, ctx.clock() - call.let_through);
   } else {
     board.release(ctx, breakers_.front().id);
   }
@@ -164,10 +188,11 @@ bool Caller::try_host(Context& ctx, HostId host) {
   return true;
 }
 
-void Caller::end_at_host(Context& ctx, HostId host, std::optional<AttemptOutcome> outcome, Duration took) {
+void Caller::end_at_host(Context& ctx, const Open& call, HostId host, std::optional<AttemptOutcome> outcome,
+                         Duration took) {
   BreakerOfCalls& breaker = breakers_[index(host)];
-  if (outcome) {
-    owner_.breakers().on_end(ctx, breaker.id, *outcome != AttemptOutcome::ok, took);
+  if (const auto failed = counts_as_failed(stack_->breaker->on, outcome, call.failure); outcome && failed) {
+    owner_.breakers().on_end(ctx, breaker.id, *failed, took);
   } else {
     owner_.breakers().release(ctx, breaker.id);
   }

@@ -12,13 +12,15 @@ inline constexpr FollowedProduct kEnvoy{
 
 inline constexpr FollowedProduct kCallPolicyProducts[] = {
     {"resilience4j 2.2.0", "recorded traces for the circuit breaker; documentation for the other modules",
-     "exception filters; races between threads; the thread pool bulkhead", "breaker, retry, bulkhead, rate_limit"},
+     "ignoreExceptions for failures of the target; races between threads; the thread pool bulkhead",
+     "breaker, retry, bulkhead, rate_limit"},
     {"Hystrix 1.5.12", "source; Hystrix was not run",
      "thread pool isolation; request collapsing; the probe rules of 1.5.18, which has no half-open state",
      "breaker.like: hystrix"},
     {kEnvoy.product, kEnvoy.checked, kEnvoy.not_modelled, "balance, outlier_detection, retry.on, retry_budget"},
     {"nginx 1.22.1 and HAProxy 2.6.12", "source, and measurements under load",
      "nginx's lower weight for a host that has just failed; backup servers", "max_fails, retry.previous_hosts"},
+    {"tower 0.5.3", "source; tower was not run", "waiting until an endpoint is ready", "balance: peak-ewma"},
     {"gRPC, proposals A6 (retries) and A62 (pick_first)", "documentation; gRPC was not run",
      "transparent retries; server pushback; name resolution; connection backoff; keepalive pings",
      "retry_budget: tokens, hedge, balance: pick-first"},

@@ -8,6 +8,7 @@
 
 #include <catch2/catch.hpp>
 
+#include "services/calls/policies/balance_least_request.h"
 #include "services/chi_square.h"
 #include "services/form.h"
 
@@ -62,6 +63,22 @@ std::vector<std::int64_t> counts(const std::vector<std::size_t>& picked, std::si
 }
 
 }  // namespace
+
+TEST_CASE("peak EWMA jumps to a slow response, decays with time, and counts requests in flight") {
+  const Duration second = Duration::seconds(1);
+  const Instant start = Instant::start();
+  const HostId host{0};
+  HostSet set = weighted_hosts({1, 1});
+  PeakEwma ewma(second, Duration::milliseconds(30));
+  CHECK(std::llround(ewma.cost(set, host)) == 30'000'000);
+  ewma.on_try_end(host, Balancer::Connection::silent, start, start + second);
+  ewma.set_time(start + second);
+  CHECK(std::llround(ewma.cost(set, host)) == 1'000'000'000);
+  CHECK(counts(picks(ewma, set, 50), 2)[0] == 0);
+  ewma.set_time(start + second * 2);
+  set.on_call_begin(host);
+  CHECK(std::llround(ewma.cost(set, host)) == 735'758'882);  // 2 / e
+}
 
 TEST_CASE("every balancer picks only eligible hosts, whatever comes, goes, is ejected or in panic") {
   for (const char* text : kAllBalancers) {

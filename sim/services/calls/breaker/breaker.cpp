@@ -20,6 +20,10 @@ bool CircuitBreaker::try_acquire(Instant now) {
   return std::visit([&](auto& rules) { return rules.try_acquire(now); }, rules_);
 }
 
+bool CircuitBreaker::admits(Instant now) const {
+  return std::visit([&](const auto& rules) { return rules.admits(now); }, rules_);
+}
+
 void CircuitBreaker::on_success(Instant now, Duration took) {
   std::visit([&](auto& rules) { rules.on_success(now, took); }, rules_);
 }

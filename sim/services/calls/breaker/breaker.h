@@ -31,6 +31,9 @@ class CircuitBreaker {
   // The call was not made after all, or ended in an error that is not the callee's.
   void release(Instant now);
 
+  // What try_acquire would answer, provided that no transition is due. Takes no permit.
+  bool admits(Instant now) const;
+
   // When the state may change without a call: the owner sets a timer for it, anew after each of the above, and calls
   // on_timer. Without a timer the change is made up for at the next call, late.
   std::optional<Instant> next_transition() const;

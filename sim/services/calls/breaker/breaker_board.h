@@ -25,6 +25,7 @@ class BreakerBoard {
   Id add(Context& ctx, const BreakerSettings& settings, NodeId on);
 
   // As CircuitBreaker has them.
+  bool admits(Context& ctx, Id breaker) { return up_to_now(ctx, breaker).breaker.admits(ctx.clock()); }
   bool try_acquire(Context& ctx, Id breaker);
   void on_end(Context& ctx, Id breaker, bool is_error, Duration took);
   virtual void release(Context& ctx, Id breaker);

@@ -27,16 +27,19 @@ CallCounts HystrixBreaker::health_at(Instant snapshot) const {
   return health;
 }
 
+bool HystrixBreaker::admits(Instant now) const {
+  if (state_ == BreakerState::open) return now > opened_ + settings_.wait_open;
+  return state_ != BreakerState::half_open && state_ != BreakerState::forced_open;
+}
+
 bool HystrixBreaker::try_acquire(Instant now) {
   on_timer(now);
-  if (state_ == BreakerState::open && now > opened_ + settings_.wait_open) {
-    become(BreakerState::half_open, BreakerReason::wait_over, now);
-    return true;
+  if (!admits(now)) {
+    ++refused_;
+    return false;
   }
-  const bool admits =
-      state_ == BreakerState::closed || state_ == BreakerState::disabled || state_ == BreakerState::metrics_only;
-  if (!admits) ++refused_;
-  return admits;
+  if (state_ == BreakerState::open) become(BreakerState::half_open, BreakerReason::wait_over, now);
+  return true;
 }
 
 void HystrixBreaker::on_success(Instant now, Duration /*took*/) {

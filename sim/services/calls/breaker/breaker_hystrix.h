@@ -23,6 +23,7 @@ class HystrixBreaker {
   explicit HystrixBreaker(const BreakerSettings& settings, Instant made = Instant::start());
 
   // As CircuitBreaker declares them.
+  bool admits(Instant now) const;
   bool try_acquire(Instant now);
   void on_success(Instant now, Duration took);
   void on_error(Instant now, Duration took);

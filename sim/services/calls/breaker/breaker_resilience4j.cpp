@@ -28,24 +28,20 @@ Resilience4jBreaker::Resilience4jBreaker(const BreakerSettings& settings)
   ORRERY_CHECK(settings.wait_open_factor >= 1, "a wait that does not shrink");
 }
 
+bool Resilience4jBreaker::admits(Instant now) const {
+  if (state_ == BreakerState::open) return now > open_until_;
+  return state_ == BreakerState::half_open ? permits_ > 0 : state_ != BreakerState::forced_open;
+}
+
 bool Resilience4jBreaker::try_acquire(Instant now) {
   on_timer(now);
-  if (state_ == BreakerState::open && now > open_until_) become(BreakerState::half_open, BreakerReason::wait_over, now);
-  switch (state_) {
-    case BreakerState::closed:
-    case BreakerState::disabled:
-    case BreakerState::metrics_only: return true;
-    case BreakerState::half_open:
-      if (permits_ > 0) {
-        --permits_;
-        return true;
-      }
-      break;
-    case BreakerState::open:
-    case BreakerState::forced_open: break;
+  if (!admits(now)) {
+    ++refused_;
+    return false;
   }
-  ++refused_;
-  return false;
+  if (state_ == BreakerState::open) become(BreakerState::half_open, BreakerReason::wait_over, now);
+  if (state_ == BreakerState::half_open) --permits_;
+  return true;
 }
 
 void Resilience4jBreaker::release(Instant now) {

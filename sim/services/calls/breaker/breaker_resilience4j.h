@@ -23,6 +23,7 @@ class Resilience4jBreaker {
   explicit Resilience4jBreaker(const BreakerSettings& settings);
 
   // As CircuitBreaker declares them.
+  bool admits(Instant now) const;
   bool try_acquire(Instant now);
   void on_success(Instant now, Duration took) { record(now, false, took); }
   void on_error(Instant now, Duration took) { record(now, true, took); }

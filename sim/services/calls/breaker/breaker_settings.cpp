@@ -20,10 +20,17 @@ constexpr Parameter kBreakerRows[] = {
      "Library whose circuit breaker rules and defaults apply: resilience4j, or hystrix (version 1.5.12)"},
     {"breaker.per", ParameterType::choice, "target", "caller|target|endpoint",
      "Which calls share a circuit breaker. With caller, a node has one breaker for all its calls. With target, it has "
-     "one per called group. With endpoint, it has one per called instance",
+     "one per called group. With endpoint, it has one per called instance, which the load balancer skips while it is "
+     "open",
      against(harms::kFailures, "endpoint",
              "target: has one breaker for all {1} nodes[, so healthy ones can hide a failing one]|"
              "endpoint: has a breaker for each {1} node")},
+    {"breaker.on", ParameterType::text, "none", "",
+     "Types of failure that the breaker counts, in the words of retry.on. `4xx` adds requests that a healthy target "
+     "refuses, such as conflicts. Other responses and timeouts count as successes. Rejections by the caller's own "
+     "bulkhead or limiters are ignored without `local-rejection`. If unset, `5xx` applies, and Hystrix also counts its "
+     "bulkhead's rejections (resilience4j: recordExceptions)",
+     against(harms::kFailures, "5xx", "none: counts only server failures in its breaker|counts {0} in its breaker")},
     {"breaker.window.calls", ParameterType::integer, "none", "1..1000000",
      "Number of recent calls over which the breaker computes its failure rate (a count-based sliding window). If "
      "unset, the number is 100 (resilience4j: slidingWindowSize)",
@@ -133,7 +140,9 @@ constinit const std::span<const Parameter> breaker_rows = kBreakerRows;
 std::string contradiction_of_breaker(const ParameterValues& policies) {
   if (std::string text = foreign_setting(policies); !text.empty()) return text;
   if (std::string text = contradiction_of_window(policies); !text.empty()) return text;
-  return contradiction_of_wait(policies);
+  if (std::string text = contradiction_of_wait(policies); !text.empty()) return text;
+  const std::string error = policies.word("breaker.on") != "none" ? unknown_failure(policies.word("breaker.on")) : "";
+  return error.empty() ? error : "breaker.on: " + error;
 }
 
 BreakerSettings BreakerSettings::hystrix() {
@@ -149,6 +158,7 @@ BreakerSettings BreakerSettings::hystrix() {
 BreakerSettings::BreakerSettings(const ParameterValues& policies) {
   if (policies.word("breaker.like") == "hystrix") *this = hystrix();
   per = per_of(policies.word("breaker.per"));
+  if (policies.word("breaker.on") != "none") on = failures_named(policies.word("breaker.on"));
   assign(window_calls, policies, "breaker.window.calls", &ParameterValues::integer);
   if (policies.has("breaker.window.time")) window_time = policies.duration("breaker.window.time");
   assign(calls_min, policies, "breaker.min_calls", &ParameterValues::integer);

@@ -11,6 +11,7 @@
 #include <string>
 
 #include "core/parameters.h"
+#include "services/calls/policies/failure.h"
 
 namespace orrery {
 
@@ -30,6 +31,7 @@ enum class BreakerPer : std::uint8_t { caller, target, endpoint };
 struct BreakerSettings {
   BreakerLike like = BreakerLike::resilience4j;
   BreakerPer per = BreakerPer::target;
+  std::optional<FailureSet> on;     // what counts as a failure; none: every attempt that was sent and failed
   std::int64_t window_calls = 100;  // where there is no window_time
   std::optional<Duration> window_time;
   std::int64_t calls_min = 100;  // the rates are undefined below; of a window of calls, at most its size counts

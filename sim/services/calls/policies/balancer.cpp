@@ -8,6 +8,7 @@
 #include "core/check.h"
 #include "services/calls/policies/balance_hashed.h"
 #include "services/calls/policies/balance_least_request.h"
+#include "services/calls/policies/balance_ring_random.h"
 #include "services/calls/policies/balance_rotation.h"
 #include "services/calls/policies/hash_ring.h"
 #include "services/calls/policies/maglev_table.h"
@@ -24,6 +25,7 @@ constexpr Parameter kBalanceRows[] = {
              "round-robin: calls the nodes in turn[, however busy they are]|"
              "least-request choices=2: samples two nodes and picks the less busy|"
              "least-request: picks the least busy of a random sample|"
+             "peak-ewma: prefers the nodes that have responded quickly|"
              "ring-hash min=1: keeps its ring points[ when a node leaves]|"
              "ring-hash: gives each remaining node more ring points, which can take keys from the others too|"
              "maglev: picks a node from a Maglev table[, which it refills when a node leaves]"),
@@ -43,6 +45,7 @@ class RandomBalancer final : public Balancer {
 class OwnBalancer final : public Balancer {
  public:
   explicit OwnBalancer(std::size_t position) : own_(static_cast<HostId>(position)) {}
+  bool is_pinned() const override { return true; }
   std::optional<HostId> pick(std::uint64_t, const HostSet& hosts, RandomStream&) override {
     return hosts.is_eligible(own_) ? std::optional(own_) : std::nullopt;
   }
@@ -56,6 +59,7 @@ class OwnBalancer final : public Balancer {
 class LeaderBalancer final : public Balancer {
  public:
   explicit LeaderBalancer(std::size_t position) : turn_(position) {}
+  bool is_pinned() const override { return true; }
   std::optional<HostId> pick(std::uint64_t, const HostSet& hosts, RandomStream&) override {
     const auto eligible = hosts.eligible();
     if (eligible.empty()) return {};
@@ -85,6 +89,7 @@ class LeaderBalancer final : public Balancer {
 class PickFirst final : public Balancer {
  public:
   explicit PickFirst(Duration keepalive) : keepalive_(keepalive) {}
+  bool is_pinned() const override { return true; }
   std::optional<HostId> pick(std::uint64_t, const HostSet& hosts, RandomStream&) override {
     if (connected_ && hosts.is_eligible(*connected_)) return connected_;
     const auto eligible = hosts.eligible();
@@ -96,7 +101,7 @@ class PickFirst final : public Balancer {
     return connected_ = eligible[place % eligible.size()];
   }
   void on_try_end(HostId host, Connection connection, Instant since, Instant now) override {
-    if (connected_ != host) return;
+    if (connected_ != host || connection == Connection::unknown) return;
     if (connection == Connection::answered) {
       heard_ = now;
       unanswered_since_.reset();
@@ -150,6 +155,17 @@ const Forms balance_forms{
           {"bias", ParameterType::number, "1", "0..100",
            "How strongly the load balancer avoids busy hosts when host weights are unequal. Each weight is divided by "
            "(requests in flight + 1)^bias, so 0 ignores load (Envoy: active_request_bias)"}}},
+        {"ring-random",
+         "Draw two points of a ring on which each host has 16 points for each unit of weight, and pick the less busy "
+         "host. Equal hosts get unequal shares (HAProxy: balance random)",
+         {}},
+        {"peak-ewma",
+         "Sample two hosts and pick the one with the lower latency estimate times (requests in flight + 1), as Linkerd "
+         "does. A slow response raises the estimate at once. A host that fails quickly attracts requests",
+         {{"decay", ParameterType::duration, "10s", "1ms..24h",
+           "Time in which the latency estimate of a host without responses falls to 37%"},
+          {"initial", ParameterType::duration, "30ms", "1us..24h",
+           "Latency estimate of a host before its first response (tower: default_rtt)"}}},
         {"ring-hash",
          "Consistent hashing: hosts and request keys are hashed to points on a ring, and a request goes to the first "
          "host after its key",
@@ -179,6 +195,9 @@ std::unique_ptr<Balancer> make_balancer(const FormValue& balance, std::size_t po
   if (balance.name == "random") return std::make_unique<RandomBalancer>();
   if (balance.name == "least-request")
     return std::make_unique<LeastRequest>(given.integer("choices"), given.number("bias"));
+  if (balance.name == "ring-random") return std::make_unique<RingRandom>();
+  if (balance.name == "peak-ewma")
+    return std::make_unique<PeakEwma>(given.duration("decay"), given.duration("initial"));
   if (balance.name == "ring-hash")
     return std::make_unique<HashedBalancer<HashRing>>(HashRing(given.integer("min"), given.integer("max")));
   ORRERY_CHECK(balance.name == "maglev", "a balance of the table");
@@ -204,6 +223,22 @@ std::optional<HostId> Balancer::pick_untried(std::uint64_t key, const HostSet& h
   for (const HostId host : hosts.eligible())
     if (std::ranges::count(tried, host) == 0) return host;
   return {};
+}
+
+std::optional<HostId> Balancer::pick_avoiding(std::uint64_t key, const HostSet& hosts, RandomStream& random,
+                                              HostId avoided) {
+  const std::optional<HostId> other = Balancer::pick_untried(key, hosts, random, {&avoided, 1});
+  return other || !hosts.is_eligible(avoided) ? other : avoided;
+}
+
+// Repeated picks preserve the balancer's shares, and send a key to the same substitute each time.
+HostId Balancer::pick_among(std::uint64_t key, const HostSet& hosts, RandomStream& random,
+                            std::span<const HostId> ready) {
+  for (std::size_t left = hosts.eligible().size() * kHostPicks; left > 0; --left) {
+    key = key_hash(key);
+    if (const auto host = pick(key, hosts, random); host && std::ranges::binary_search(ready, *host)) return *host;
+  }
+  return ready[key % ready.size()];
 }
 
 std::uint64_t key_hash(std::string_view text, std::uint64_t seed) { return XXH64(text.data(), text.size(), seed); }

@@ -1,6 +1,6 @@
 // Which of several hosts a call goes to. After Envoy's load balancers; their settings are forms:
 //   own | leader | pick-first | round-robin | weighted-round-robin | random | least-request choices=2 bias=1 |
-//   ring-hash min=1024 max=8388608 | maglev table=65537
+//   ring-hash min=1024 max=8388608 | maglev table=65537 | peak-ewma decay=10s initial=30ms
 #pragma once
 
 #include <cstdint>
@@ -28,12 +28,21 @@ class Balancer {
   // The same among the hosts that are not `tried`.
   virtual std::optional<HostId> pick_untried(std::uint64_t key, const HostSet& hosts, RandomStream& random,
                                              std::span<const HostId> tried);
+  // The same, but `avoided` only if there is no other.
+  virtual std::optional<HostId> pick_avoiding(std::uint64_t key, const HostSet& hosts, RandomStream& random,
+                                              HostId avoided);
+  // One of `ready`, a sorted and non-empty subset of the eligible hosts.
+  virtual HostId pick_among(std::uint64_t key, const HostSet& hosts, RandomStream& random,
+                            std::span<const HostId> ready);
+  // Whether calls must go to the host that `pick` names, even if others are ready.
+  virtual bool is_pinned() const { return false; }
+  virtual void set_time(Instant /*now*/) {}  // of the picks that follow
   // Whether the host serves, as far as a try has shown: it did, or was named by one that did not; or it failed.
   virtual void learn(HostId /*host*/, bool /*serves*/) {}
   // The host that was asked has forwarded the call to this one.
   virtual void on_forwarded(HostId /*leader*/) {}
   // What a try that was sent at `since` has shown of the connection to its host.
-  enum class Connection : std::uint8_t { answered, silent, broken };
+  enum class Connection : std::uint8_t { answered, silent, broken, unknown };
   virtual void on_try_end(HostId /*host*/, Connection /*connection*/, Instant /*since*/, Instant /*now*/) {}
 };
 

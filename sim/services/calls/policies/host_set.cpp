@@ -87,8 +87,7 @@ std::int64_t HostSet::weight(HostId host) const {
 
 void HostSet::set_weight(HostId host, std::int64_t weight) {
   use_weight(weight);
-  weights_set_[host] = weight;
-  refresh();
+  if (std::exchange(weights_set_[host], weight) != weight) refresh();
 }
 
 void HostSet::use_weight(std::int64_t weight) {
