@@ -100,6 +100,8 @@ std::vector<Entry> invariant_entries() {
   }
   entries.push_back(run_invariant(kCopiesAgree, kCopiesAgreeClaim, "settled keys that were compared",
                                   [](const NodeKind& kind) { return kind.store.has_value(); }));
+  entries.push_back(run_invariant(kAllOrUndone, kAllOrUndoneClaim, "sagas that have ended",
+                                  [](const NodeKind& kind) { return kind.caller && kind.caller->has_steps; }));
   entries.push_back(
       run_invariant(kProgramInvariant,
                     "A user's program raises no exception, follows the node protocol, stays within its limits and "
