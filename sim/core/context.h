@@ -33,6 +33,12 @@ enum class Work : std::uint8_t { compute, disk_read, disk_write };
 // The outcome of a client operation, as in Jepsen's histories.
 enum class Outcome : std::uint8_t { ok, failed, info };
 
+// How a peer's machine answers the first segment of a TCP connection. Its kernel does so, even for a paused process.
+struct ConnectReply {
+  Duration round_trip = {};  // max(): no reply comes
+  bool is_refused = false;
+};
+
 class Context {
  public:
   virtual ~Context() = default;
@@ -74,6 +80,9 @@ class Context {
     send_payload(to, parcel.payload, parcel.size, transport);
   }
 
+  // The reply to a connection request that is sent now. The node must not act on silence before it has waited for it.
+  virtual ConnectReply try_connect(NodeId /*peer*/) { return {}; }
+
   // Fires once, `after` (>= 0) by the node's own clock. Cancelled by a crash. Of one node, timers due at one instant
   // fire in the order in which they were set.
   virtual TimerId set_timer(Name what, Duration after) = 0;
@@ -93,6 +102,7 @@ class Context {
   virtual double service_slowness() const { return 1; }
   // The share of requests that faults let the node answer with an error, 0 to 1; 0 when nothing does.
   virtual double outage() const { return 0; }
+  virtual int outage_status() const { return 500; }  // the HTTP status of those errors
   // By how much faults raise the load that the node offers; 1 when nothing does.
   virtual double load() const { return 1; }
 

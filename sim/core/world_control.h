@@ -69,7 +69,7 @@ class WorldControl {
   // Sets by how much (> 0) the node offers more load than it was set to, where it is a client; 1 is what it was set to.
   virtual void set_load(NodeId node, double factor) = 0;
   // Sets the share (0 to 1) of requests that the node answers with an error, where it is a service.
-  virtual void set_outage(NodeId node, double share) = 0;
+  virtual void set_outage(NodeId node, double share, int status) = 0;
   // Gives the node an admin command. False if the node is down or paused: it gets the command when it runs again.
   virtual bool order(NodeId node, const Order& order) = 0;
   // The same, but after false it is the caller who gives the command again.

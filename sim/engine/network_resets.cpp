@@ -64,6 +64,20 @@ void Network::break_inbound(NodeId node) {
   }
 }
 
+// A new connection has its own queue, so other traffic does not delay it.
+ConnectReply Network::try_connect(NodeId from, NodeId to, RandomStream& random) const {
+  ConnectReply reply{.is_refused = presence_[index(to)] == Presence::refusing};
+  for (const auto& [sender, receiver] : {std::pair(from, to), std::pair(to, from)}) {
+    const Passage way = passage(sender, receiver);
+    if (presence_[index(to)] == Presence::silent || way.is_blocked || random.chance(way.loss)) return {Duration::max()};
+    reply.round_trip += Duration::from_seconds(route(sender, receiver).latency * slowness(from, to));
+    conditions_.visit(sender, receiver, [&](std::uint64_t, const LinkCondition& condition) {
+      if (condition.delay) reply.round_trip += condition.delay->sample_duration(random);
+    });
+  }
+  return reply;
+}
+
 void Network::bounce(const Letter& letter) {
   const Presence presence = presence_[index(letter.to)];
   if (letter.transport != Transport::stream || letter.kind != Letter::Kind::message || presence == Presence::silent)

@@ -85,6 +85,7 @@ WorkId WorldContext::start(Work work, double amount) {
 double WorldContext::service_slowness() const { return slot().extras == nullptr ? 1 : slot().extras->service_slowness; }
 
 double WorldContext::outage() const { return slot().extras == nullptr ? 0 : slot().extras->outage; }
+int WorldContext::outage_status() const { return slot().extras == nullptr ? 500 : slot().extras->outage_status; }
 
 void WorldContext::expose(const Field& field, std::int64_t value) {
   if (slot().extras != nullptr)
@@ -124,6 +125,20 @@ void WorldContext::complete(std::int64_t number, Outcome outcome, std::int64_t v
                           : outcome == Outcome::failed ? RecordKind::failed
                                                        : RecordKind::info;
   world_.emit_caused(world_.cause_, kind, self_, kNoName, kNoNode, number, version, value);
+}
+
+std::any* WorldContext::external_state() {
+  const Conditions& conditions = world_.network_.conditions();
+  for (std::uint32_t number = 0; number < world_.nodes_.size(); ++number)
+    if (const NodeId other{number};
+        other != self_ && !conditions.is_cut(self_, other) && !conditions.is_cut(other, self_))
+      return &external_states_[peers().front()];
+  return nullptr;
+}
+
+ConnectReply WorldContext::try_connect(NodeId peer) {
+  constexpr Name kDraws{"connect"};
+  return world_.network_.try_connect(self_, peer, random(kDraws));
 }
 
 void WorldContext::send_payload(NodeId to, Payload payload, Bytes size, Transport transport) {

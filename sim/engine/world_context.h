@@ -1,11 +1,12 @@
 // The Context that the World hands to its nodes: one object, lent to whichever node's handler is running.
 #pragma once
 
+#include "core/external_service.h"
 #include "engine/world_impl.h"
 
 namespace orrery {
 
-class WorldContext final : public ContextWithHolds {
+class WorldContext final : public ContextWithHolds, public ExternalService {
  public:
   explicit WorldContext(WorldImpl& world) : world_(world) {}
 
@@ -31,6 +32,8 @@ class WorldContext final : public ContextWithHolds {
   WorkId start(Work work, double amount) override;
   double service_slowness() const override;
   double outage() const override;
+  int outage_status() const override;
+  ConnectReply try_connect(NodeId peer) override;
   double load() const override { return slot().extras == nullptr ? 1 : slot().extras->load; }
   bool is_stopping() const override { return slot().extras != nullptr && slot().extras->is_stopping; }
   bool was_refused() const override { return world_.is_refusal_; }
@@ -49,6 +52,8 @@ class WorldContext final : public ContextWithHolds {
   std::int64_t invoke(Name operation, std::int64_t key, std::int64_t value) override;
   std::int64_t invoke_on(NodeId target, Name operation, std::int64_t key, std::int64_t value) override;
   void complete(std::int64_t number, Outcome outcome, std::int64_t value, std::int64_t version) override;
+  Instant external_clock() const override { return world_.now(); }
+  std::any* external_state() override;
 
  protected:
   PayloadPool& payloads() override { return world_.payloads_; }
@@ -68,6 +73,7 @@ class WorldContext final : public ContextWithHolds {
   WorldImpl::NodeSlot* slot_ = nullptr;  // of self_; the World's nodes stay where they are
   const NodeClock true_clock_;
   mutable std::vector<std::string_view> zones_;  // by HostIndex; filled on first use
+  std::map<NodeId, std::any> external_states_;   // by the first node of the group
 };
 
 }  // namespace orrery

@@ -92,7 +92,10 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
   Duration skew(NodeId node) const override;
   void stall_disk(NodeId node, bool stalled) override;
   void set_load(NodeId node, double factor) override;
-  void set_outage(NodeId node, double share) override { extras(node).outage = share; }
+  void set_outage(NodeId node, double share, int status) override {
+    extras(node).outage = share;
+    extras(node).outage_status = status;
+  }
   bool order(NodeId node, const Order& order) override;
   bool offer(NodeId node, const Order& order) override;
   bool configure(NodeId node, std::span<const ConfigurationChange> changes) override;
@@ -129,6 +132,7 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
     bool is_disk_condemned = false;
     double service_slowness = 1;
     double outage = 0;
+    int outage_status = 500;
     double compute_slowness = 1;
     double disk_slowness = 1;
     double load = 1;

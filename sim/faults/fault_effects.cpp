@@ -150,14 +150,17 @@ void FaultEffects::end_overload(StrikeId strike, NodeId node) {
   world_.set_load(node, within_reason(without(overloaded_[node], strike)));
 }
 
-void FaultEffects::fail(StrikeId strike, NodeId node, double share) {
+void FaultEffects::fail(StrikeId strike, NodeId node, double share, int status) {
+  outage_statuses_[strike] = status;
   Factors& factors = failing_[node];
   factors.emplace_back(strike, 1 - share);
-  world_.set_outage(node, 1 - product(factors));
+  world_.set_outage(node, 1 - product(factors), status);
 }
 
 void FaultEffects::end_fail(StrikeId strike, NodeId node) {
-  world_.set_outage(node, 1 - without(failing_[node], strike));
+  Factors& factors = failing_[node];
+  const double share = 1 - without(factors, strike);
+  world_.set_outage(node, share, outage_statuses_[factors.empty() ? strike : factors.back().first]);
 }
 
 // What is left of the product when a strike ends.

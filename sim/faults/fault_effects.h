@@ -76,8 +76,8 @@ class FaultEffects {
   void overload(StrikeId strike, NodeId node, double factor);
   void end_overload(StrikeId strike, NodeId node);
 
-  // Overlapping outages are independent: what gets past one may meet the next.
-  void fail(StrikeId strike, NodeId node, double share);
+  // Overlapping outages are independent: what gets past one may meet the next. The latest gives the status.
+  void fail(StrikeId strike, NodeId node, double share, int status);
   void end_fail(StrikeId strike, NodeId node);
 
   // What a control plane tells its proxies (Envoy's xDS): a node that is down or paused learns it when it is back, and
@@ -124,6 +124,7 @@ class FaultEffects {
   std::map<std::pair<NodeId, Resource>, Factors> slowed_;
   std::map<NodeId, Factors> overloaded_;
   std::map<NodeId, Factors> failing_;  // the shares that get past
+  std::map<StrikeId, int> outage_statuses_;
   std::map<NodeId, std::int64_t> drifts_;
   __extension__ using Skew = __int128;  // nanoseconds: a sum of years
   std::map<NodeId, Skew> skews_;

@@ -149,7 +149,7 @@ FaultUndo strike_overload(FaultEffects& effects, const FaultHit& hit, const Para
 FaultUndo strike_outage(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
   const double share = options.number("rate");
   return on_each(
-      hit, [&](NodeId node) { effects.fail(hit.strike, node, share); },
+      hit, [&](NodeId node) { effects.fail(hit.strike, node, share, std::stoi(options.word("status"))); },
       [&effects, strike = hit.strike](NodeId node) { effects.end_fail(strike, node); });
 }
 

@@ -23,8 +23,9 @@ const Parameters kSlow{{"what", ParameterType::choice, "service", "service|cpu|d
                         "Slowdown factor: 2 makes each operation take twice as long"}};
 const Parameters kOverload{{"factor", ParameterType::number, "3", "0.001..1000000",
                             "Factor by which the clients' request rate is multiplied"}};
-const Parameters kOutage{
-    {"rate", ParameterType::percent, "100%", "", "Percentage of requests that fail with an error"}};
+const Parameters kOutage{{"rate", ParameterType::percent, "100%", "", "Percentage of requests that fail with an error"},
+                         {"status", ParameterType::choice, "500", "500|502|503|504",
+                          "HTTP status of the errors, which a caller's retry.on can tell apart"}};
 const Parameters kIsolate{{"direction", ParameterType::choice, "both", "both|in|out",
                            "Messages to block: in (to the node), out (from the node) or both"}};
 const Parameters kProbability{

@@ -147,7 +147,7 @@ class FakeWorld final : public WorldControl {
   void set_skew(NodeId node, Duration skew) override { nodes_[index(node)].skew = skew; }
   Duration skew(NodeId node) const override { return nodes_[index(node)].skew; }
   void set_load(NodeId node, double factor) override { nodes_[index(node)].load = factor; }
-  void set_outage(NodeId node, double share) override { nodes_[index(node)].outage = share; }
+  void set_outage(NodeId node, double share, int) override { nodes_[index(node)].outage = share; }
   bool order(NodeId node, const Order& order) override { return offer(node, order); }
   bool offer(NodeId node, const Order& order) override {
     if (!hears(node)) return false;

@@ -36,6 +36,13 @@ constexpr Parameter kRows[] = {
     {"limits.retries", ParameterType::integer, "3", "1..1000000",
      "Maximum number of retries in progress at the proxy, including those waiting to be sent. A retry_budget under "
      "`calls` replaces this limit (Envoy: max_retries)"},
+    {"on_client_timeout", ParameterType::choice, "fail", "fail|cancel|continue",
+     "What the proxy does when its client stops waiting. `fail` ends the attempt as a timeout of the backend. `cancel` "
+     "ends it without counting a failure, as nginx does. `continue` goes on waiting and retrying, as HAProxy does"},
+    {"status.unreachable", ParameterType::integer, "503", "502..504",
+     "HTTP status of the response if a connection is refused, or no backend is available"},
+    {"status.broken_connection", ParameterType::integer, "503", "502..504", "HTTP status after a broken connection"},
+    {"status.connect_timeout", ParameterType::integer, "503", "502..504", "HTTP status after a connect timeout"},
     {"upstream_log", ParameterType::boolean, "false", "",
      "Whether the proxy logs every attempt with its backend, outcome and duration, as the events upstream_succeeded "
      "and "
@@ -53,6 +60,21 @@ RequestEnd end_of(const CallEnd& call) {
     case Failure::timeout:
     case Failure::deadline: return RequestEnd::timed_out;
     default: return RequestEnd::failed;
+  }
+}
+
+std::int64_t status_of(RequestEnd how, Failure failure, const ParameterValues& values) {
+  if (how == RequestEnd::timed_out) return 504;
+  switch (failure) {
+    case Failure::error: return 500;
+    case Failure::gateway: return 502;
+    case Failure::unavailable:
+    case Failure::refused:
+    case Failure::overloaded: return 503;
+    case Failure::gateway_timeout: return 504;
+    case Failure::reset: return values.integer("status.broken_connection");
+    case Failure::connect_timeout: return values.integer("status.connect_timeout");
+    default: return values.integer("status.unreachable");
   }
 }
 
@@ -90,9 +112,6 @@ std::string Ambassador::contradiction(const ParameterValues& values) {
         calls.empty() ? "none" : fmt::format("{}", calls.size()));
   if (calls.front().policies.integer("times") != 1)
     return "an ambassador makes one call for each request: remove 'times'";
-  if (values.has("health_check") && values.duration("health_check.timeout") > values.duration("health_check.interval"))
-    return fmt::format("health_check.timeout ({}) must not exceed health_check.interval ({})",
-                       values.text("health_check.timeout"), values.text("health_check.interval"));
   return {};
 }
 
@@ -101,6 +120,8 @@ Ambassador::Ambassador(const ParameterValues& values)
       overhead_(values.distribution("overhead")),
       work_(values.number("work") * kFlopInMflop),
       logs_upstream_(values.boolean("upstream_log")),
+      cancels_(values.word("on_client_timeout") == "cancel"),
+      ignores_client_(values.word("on_client_timeout") == "continue"),
       server_(values.size("answer_size")),
       security_(values),
       pool_(values.has("connection_pool") || values.has("tls")
@@ -178,7 +199,8 @@ void Ambassador::on_configure(Context& ctx, std::span<const ConfigurationChange>
 }
 
 Instant Ambassador::deadline_of(Context& ctx, const ServiceCall& call) const {
-  const Duration left = std::min(call.left, route_.timeout().value_or(Duration::max()));
+  const Duration left =
+      std::min(ignores_client_ ? Duration::max() : call.left, route_.timeout().value_or(Duration::max()));
   return left == Duration::max() ? Instant::max() : ctx.clock() + left;
 }
 
@@ -194,7 +216,8 @@ void Ambassador::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   request.size = call.size;
   request.arrived = ctx.clock();
   request.deadline = deadline_of(ctx, call);
-  request.travelling = limit_after(ctx.clock(), call.deadline);
+  request.is_cancelled_when_late = cancels_ && call.left < route_.timeout().value_or(Duration::max());
+  if (!ignores_client_) request.travelling = limit_after(ctx.clock(), call.deadline);
   log_arrival(ctx, from, call);
   if (const auto denial = deny(ctx, from, call)) return end(ctx, slot, RequestEnd::failed, {.result = *denial});
   spend_overhead(ctx, slot);
@@ -249,7 +272,8 @@ void Ambassador::forward(Context& ctx, std::uint32_t slot) {
              index(request.origin.client));
   route_.call(ctx,
               {request.origin, request.idempotency_key, request.operation, request.size,
-               time_until(request.deadline, ctx.clock()), time_until(request.travelling, ctx.clock())},
+               time_until(request.deadline, ctx.clock()), time_until(request.travelling, ctx.clock()), false,
+               request.is_cancelled_when_late},
               slot);
 }
 
@@ -275,14 +299,16 @@ void Ambassador::end(Context& ctx, std::uint32_t slot, RequestEnd how, const Cal
   const bool is_overloaded = how == RequestEnd::overflowed;
   // A denial, its own or that of the next proxy, reaches the caller unchanged.
   const bool is_denied = call.result.status == AnswerStatus::rejected;
-  answer(ctx, request,
-         {.to = request.to,
-          .result = is_overloaded ? AnswerStatus::rejected
-                    : is_denied   ? call.result
-                                  : forwarded_result(call),
-          .is_full = call.is_full || !call.is_ok,
-          .has_effect = call.may_have_effect,
-          .is_overloaded = is_overloaded});
+  ServiceAnswer response{.to = request.to,
+                         .result = is_overloaded ? AnswerStatus::rejected
+                                   : is_denied   ? call.result
+                                                 : forwarded_result(call),
+                         .is_full = call.is_full || !call.is_ok,
+                         .has_effect = call.may_have_effect,
+                         .is_overloaded = is_overloaded};
+  if (response.result.status == AnswerStatus::failed)
+    response.http_status = static_cast<int>(status_of(how, call.failure, values_));
+  answer(ctx, request, response);
   requests_.release(slot);
 }
 

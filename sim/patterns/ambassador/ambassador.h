@@ -67,6 +67,7 @@ class Ambassador : public Node, private CallOwner {
     Instant travelling = Instant::max();  // ServiceCall::deadline
     TimerId timer;  // the end of the overhead, or the route's timeout while it waits
     WorkId work{};  // 0: none
+    bool is_cancelled_when_late = false;
   };
 
   // The rules that a proxy could get wrong.
@@ -101,6 +102,7 @@ class Ambassador : public Node, private CallOwner {
   const Distribution overhead_;
   const double work_;  // flop
   const bool logs_upstream_;
+  const bool cancels_, ignores_client_;  // on_client_timeout
 
   Server server_;
   ambassador::PeerSecurity security_;

@@ -7,8 +7,8 @@ namespace orrery {
 using namespace ambassador;
 using namespace calls;
 
-EligibleEndpoints::EligibleEndpoints(std::vector<NodeId> proxies)
-    : proxies_(std::move(proxies)), state_(proxies_.size()) {}
+EligibleEndpoints::EligibleEndpoints(std::vector<NodeId> proxies, bool retries_stay)
+    : proxies_(std::move(proxies)), state_(proxies_.size()), retries_stay_(retries_stay) {}
 
 std::string EligibleEndpoints::claim() const {
   return "An ambassador never calls a backend that was removed from its load balancer. It calls a backend marked as "
@@ -26,6 +26,7 @@ void EligibleEndpoints::read(const Record& record, std::size_t position) {
   ages_.read(record);
   if (record.kind != RecordKind::event) return;
   if (RequestAges::is_change(record)) {
+    proxy.is_reconfigured = true;
     proxy.ejected.clear();
     proxy.is_in_panic = false;
   }
@@ -46,9 +47,10 @@ void EligibleEndpoints::send(const Record& record, std::size_t position) {
   exercise();
   const std::string what =
       fmt::format("{} sends operation {} to {}", proxies_.name(position), record.a, proxies_.name(record.peer));
+  const bool may_stay = record.b > 1 && (retries_stay_ || proxy.is_reconfigured);
   if (proxy.removed.contains(record.peer)) {
     violate(record, what + ", which was removed");
-  } else if (proxy.down.contains(record.peer) && !proxy.is_in_panic) {
+  } else if (proxy.down.contains(record.peer) && !may_stay && !proxy.is_in_panic) {
     violate(record, what + ", which is marked unhealthy, outside panic mode");
   } else if (proxy.ejected.contains(record.peer) && !proxy.is_in_panic) {
     violate(record, what + ", which is ejected, outside panic mode");

@@ -18,7 +18,8 @@ namespace orrery {
 // while some endpoint is down, ejected or no member.
 class EligibleEndpoints final : public Checker {
  public:
-  explicit EligibleEndpoints(std::vector<NodeId> proxies);
+  // `retries_stay`: retry.previous_hosts is `same`, so a retry ignores health checks.
+  explicit EligibleEndpoints(std::vector<NodeId> proxies, bool retries_stay = false);
 
   std::string name() const override { return "eligible-endpoints"; }
   std::string claim() const override;
@@ -30,6 +31,7 @@ class EligibleEndpoints final : public Checker {
   struct Proxy {
     std::set<NodeId> down, ejected, removed;
     bool is_in_panic = false;
+    bool is_reconfigured = false;
   };
   void read(const Record& record, std::size_t position);
   void send(const Record& record, std::size_t position);
@@ -37,6 +39,7 @@ class EligibleEndpoints final : public Checker {
   CheckedNodes proxies_;
   RequestAges ages_;
   std::vector<Proxy> state_;
+  bool retries_stay_;
 };
 
 }  // namespace orrery

@@ -5,6 +5,7 @@
 #include "kit/measure_events.h"
 #include "kit/node_kind.h"
 #include "patterns/ambassador/connection_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery {
 
@@ -22,7 +23,14 @@ constexpr Metric kOfEndpoints[] = {
      .help = "Duration of the requests to a backend, including failed ones, as logged by the ambassadors that call it. "
              "Undefined unless an ambassador has `upstream_log: true`",
      .caption = {"latency of proxied requests[ to ]", Aggregation::trailing, Better::lower}},
+    {.name = "endpoint_requests",
+     .unit = MetricUnit::count,
+     .help = "Number of attempts that callers directed to a backend, including those that got no connection. "
+             "Undefined unless an ambassador has `upstream_log: true`",
+     .caption = {"attempts[ to ]", Aggregation::total, Better::lower}},
 };
+
+bool begins_attempt(NameId event) { return event == calls::kAttempted.id() || event == calls::kHedged.id(); }
 
 class EndpointMeasure final : public Measure {
  public:
@@ -30,7 +38,8 @@ class EndpointMeasure final : public Measure {
 
   bool reads(RecordKind kind, NameId name) const override {
     return kind == RecordKind::event &&
-           (name == ambassador::kUpstreamFailed.id() || name == ambassador::kUpstreamSucceeded.id());
+           (name == ambassador::kUpstreamFailed.id() || name == ambassador::kUpstreamSucceeded.id() ||
+            (is_logged_ && begins_attempt(name)));
   }
   bool reads_all_nodes() const override { return is_logged_; }
   void on_system(const SystemGraph& system) override {
@@ -40,17 +49,20 @@ class EndpointMeasure final : public Measure {
   }
   void on_record(const Record& record) override {
     if (!is_logged_ || !nodes().contains(record.peer)) return;
+    if (begins_attempt(record.name)) return attempts_.add(record.time);
     if (record.name == ambassador::kUpstreamFailed.id()) failures_.add(record.time);
     latency_.add(record.time, Duration::microseconds(record.c).nanoseconds());
   }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (metric == "endpoint_latency") return latency_.statistic(statistic);
+    if (metric == "endpoint_requests")
+      return is_logged_ ? std::optional(static_cast<double>(attempts_.total())) : std::nullopt;
     return quotient_of(failures_.total(), latency_.count());
   }
 
  private:
   bool is_logged_ = true;
-  Count failures_{window()};
+  Count failures_{window()}, attempts_{window()};
   Samples latency_{window()};
 };
 

@@ -34,6 +34,8 @@ class Endpoints {
   void set_weight(Context& ctx, NodeId node, std::int64_t weight);
   // What a health check found.
   void set_health(Context& ctx, NodeId node, bool is_healthy);
+  // Reports the unchanged health of an instance again, which ends its ejection as an outlier.
+  void confirm_health(Context& ctx, NodeId node) { tell_(ctx, *find(node)); }
 
   bool is_member(NodeId node) const;
   bool has_members() const;

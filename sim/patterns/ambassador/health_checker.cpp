@@ -16,7 +16,13 @@ void HealthChecker::start(Context& ctx, const Endpoints& endpoints) {
   if (!settings_) return;
   last_number_ = ctx.clock().nanoseconds();
   for (const Endpoint& endpoint : endpoints.all()) checked_.push_back({endpoint.node, HealthCheck(*settings_), 0, {}});
-  for (std::size_t position = 0; position < checked_.size(); ++position) ask(ctx, position, endpoints);
+  for (std::size_t position = 0; position < checked_.size(); ++position) {
+    if (settings_->is_staggered)
+      set_timer(ctx, position, kCheckDue,
+                settings_->interval * static_cast<std::int64_t>(position) / std::ssize(checked_));
+    else
+      ask(ctx, position, endpoints);
+  }
 }
 
 // One that is no member is not asked, but may become one.
@@ -27,23 +33,26 @@ void HealthChecker::ask(Context& ctx, std::size_t position, const Endpoints& end
     return set_timer(ctx, position, kCheckDue, settings_->interval);
   }
   checked.asked = ++last_number_;
+  if (settings_->is_tcp) {
+    const ConnectReply reply = ctx.try_connect(checked.node);
+    checked.is_accepted = !reply.is_refused && reply.round_trip < settings_->timeout;
+    return set_timer(ctx, position, kCheckTimeout, std::min(reply.round_trip, settings_->timeout));
+  }
   ctx.send(checked.node, HealthProbe{checked.asked});
   set_timer(ctx, position, kCheckTimeout, settings_->timeout);
 }
 
 void HealthChecker::on_report(Context& ctx, NodeId from, const HealthReport& report, Endpoints& endpoints) {
-  for (std::size_t position = 0; position < checked_.size(); ++position) {
-    if (checked_[position].node != from || checked_[position].asked != report.number) continue;
-    timers_.take(table_key(checked_[position].timer));
-    ctx.cancel_timer(checked_[position].timer);
-    return on_result(ctx, position, report.is_well, endpoints);
-  }
+  const auto checked = std::ranges::find(checked_, from, &Checked::node);
+  if (checked != checked_.end() && checked->asked == report.number)
+    on_result(ctx, static_cast<std::size_t>(checked - checked_.begin()), report.is_well, true, endpoints);
 }
 
 // A probe whose connection is reset or refused fails at once, as in Envoy.
 void HealthChecker::on_reset(Context& ctx, NodeId peer, Endpoints& endpoints) {
   const auto checked = std::ranges::find(checked_, peer, &Checked::node);
-  if (checked != checked_.end() && checked->asked != 0) on_report(ctx, peer, {checked->asked, false}, endpoints);
+  if (checked != checked_.end() && checked->asked != 0 && !settings_->is_tcp)
+    on_result(ctx, static_cast<std::size_t>(checked - checked_.begin()), false, false, endpoints);
 }
 
 bool HealthChecker::on_timer(Context& ctx, TimerId timer, Endpoints& endpoints) {
@@ -52,20 +61,24 @@ bool HealthChecker::on_timer(Context& ctx, TimerId timer, Endpoints& endpoints) 
   if (checked_[*position].asked == 0) {
     ask(ctx, *position, endpoints);
   } else {
-    on_result(ctx, *position, false, endpoints);
+    on_result(ctx, *position, checked_[*position].is_accepted, false, endpoints);
   }
   return true;
 }
 
-void HealthChecker::on_result(Context& ctx, std::size_t position, bool is_well, Endpoints& endpoints) {
+void HealthChecker::on_result(Context& ctx, std::size_t position, bool is_well, bool is_response,
+                              Endpoints& endpoints) {
   Checked& checked = checked_[position];
+  if (timers_.take(table_key(checked.timer))) ctx.cancel_timer(checked.timer);
   checked.asked = 0;
   if (is_well) {
     checked.check.on_passed();
   } else {
-    checked.check.on_failed();
+    checked.check.on_failed(is_response);
   }
   endpoints.set_health(ctx, checked.node, checked.check.state() == HealthCheck::State::healthy);
+  // Envoy, outlier_detection_impl.cc at commit 00c7146d (initialize).
+  if (is_well && settings_->ends_ejection) endpoints.confirm_health(ctx, checked.node);
   set_timer(ctx, position, kCheckDue, settings_->interval);
 }
 

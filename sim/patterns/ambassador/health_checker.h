@@ -21,7 +21,7 @@ class HealthChecker {
   // `values` has health_check_rows. Without the section `health_check` nobody is asked.
   explicit HealthChecker(const ParameterValues& values);
 
-  // The endpoints are told apart by their positions. The first checks are made at once.
+  // The endpoints are told apart by their positions.
   void start(Context& ctx, const Endpoints& endpoints);
   void on_report(Context& ctx, NodeId from, const HealthReport& report, Endpoints& endpoints);
   void on_reset(Context& ctx, NodeId peer, Endpoints& endpoints);
@@ -34,9 +34,10 @@ class HealthChecker {
     HealthCheck check;
     std::int64_t asked = 0;  // the probe that is not answered yet; 0: none
     TimerId timer;           // when it is asked next, or given up
+    bool is_accepted = false;  // the result of a TCP check, which arrives with the timer
   };
   void ask(Context& ctx, std::size_t position, const Endpoints& endpoints);
-  void on_result(Context& ctx, std::size_t position, bool is_well, Endpoints& endpoints);
+  void on_result(Context& ctx, std::size_t position, bool is_well, bool is_response, Endpoints& endpoints);
   void set_timer(Context& ctx, std::size_t position, Name what, Duration after);
 
   std::optional<HealthCheckSettings> settings_;

@@ -46,7 +46,8 @@ std::vector<std::unique_ptr<Checker>> ambassador_checkers(const CheckedGroup& gr
   const auto budget = calls.empty() ? CheckedBudget() : checked_budget(*group.values, calls.front().policies);
   if (budget) checkers.push_back(std::make_unique<ConcurrentRetries>(group.nodes, *budget));
   checkers.push_back(std::make_unique<OneResponse>(group.nodes, group.clients));
-  checkers.push_back(std::make_unique<EligibleEndpoints>(group.nodes));
+  checkers.push_back(std::make_unique<EligibleEndpoints>(
+      group.nodes, !calls.empty() && calls.front().policies.word("retry.previous_hosts") == "same"));
   checkers.push_back(std::make_unique<AccessLogTotals>(group.nodes));
   if (group.values->word("peer_authentication") == "strict" || group.values->has("authorization"))
     checkers.push_back(std::make_unique<AuthorizedCallers>(group.nodes, ambassador::authorized_nodes(*group.values)));
@@ -79,7 +80,8 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"overhead", "health_check", "limits.connections", "limits.pending", "limits.retries",
                          "connection_pool", "tls"},
        .follows = {&kEnvoy, 1},
-       .count = against(harms::kStalls, "<count*2>")}};
+       .count = against(harms::kStalls, "<count*2>"),
+       .conditions = {{"health_check.fail_fast", "health_check.type: http"}}}};
   return kinds;
 }
 

@@ -426,7 +426,7 @@ void Facade::compare(Context& ctx, const Request& request) {
     return ctx.random(kNoiseDraws).chance(noise_);
   };
   // An error is an answer, silence is none.
-  const auto is_silent = [](const CallEnd& end) { return !end.is_ok && end.failure != Failure::error; };
+  const auto is_silent = [](const CallEnd& end) { return !end.is_ok && !kErrorResponses.has(end.failure); };
   if (is_silent(answered) || is_silent(*request.ends[kCopy])) return;
   const bool is_different = differ(*request.ends[kCopy]);
   seen.raw.add(is_different);

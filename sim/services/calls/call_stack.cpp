@@ -47,6 +47,8 @@ CallStack::CallStack(const ParameterValues& policies)
       fallback(settings_of<FallbackSettings>(policies, "fallback")),
       retry_classes(policies),
       is_idempotent(policies.boolean("idempotent")),
+      has_idempotent_reads(policies.boolean("idempotent_reads")),
+      reconnect_delay(policies.duration("retry.reconnect_delay")),
       previous_hosts(previous_hosts_of(policies)),
       retry_budget(form_of(policies, "retry_budget")),
       gates(policies),
@@ -69,6 +71,7 @@ CallStack::CallStack(const ParameterValues& policies)
   const CallPolicies common(policies);
   deadline = common.deadline;
   if (policies.has("propagate_deadline")) propagates_deadline = policies.boolean("propagate_deadline");
+  if (policies.has("connect_timeout")) connect_timeout = policies.duration("connect_timeout");
   retry = common.retry;
   timeout = common.timeout;
 }
@@ -79,7 +82,8 @@ std::vector<StackEntry> effective_stack(const ParameterValues& policies) {
   for (std::size_t i = 0; i < gates.outside_retry; ++i) order.push_back(name_of(gates.gates[i]));
   order.insert(order.end(), {"retry", "retry_budget"});
   for (std::size_t i = gates.outside_retry; i < gates.count; ++i) order.push_back(name_of(gates.gates[i]));
-  order.insert(order.end(), {"timeout", "hedge", "balance", "weights", "panic_threshold", "outlier_detection"});
+  order.insert(order.end(),
+               {"connect_timeout", "timeout", "hedge", "balance", "weights", "panic_threshold", "outlier_detection"});
   if (policies.integer("max_fails") > 0) order.insert(order.end(), {"max_fails", "fail_timeout"});
   std::vector<StackEntry> entries;
   for (const std::string_view policy : order) {

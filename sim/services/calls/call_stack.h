@@ -39,7 +39,8 @@ struct CallStack {
   std::optional<bool> propagates_deadline;
   RetryPolicy retry;                 // one attempt where there is no retry
   RetryClasses retry_classes;
-  bool is_idempotent = true;
+  bool is_idempotent = true, has_idempotent_reads = false;
+  Duration reconnect_delay;
   PreviousHosts previous_hosts = PreviousHosts::avoid;
   std::optional<FormValue> retry_budget;
   GateOrder gates;
@@ -47,6 +48,7 @@ struct CallStack {
   std::optional<AdaptiveThrottleSettings> adaptive_throttle;
   std::optional<FormValue> rate_limit;
   std::optional<BulkheadSettings> bulkhead;
+  std::optional<Duration> connect_timeout;
   Duration timeout;  // of one attempt
   std::optional<HedgeSettings> hedge;
   FormValue balance;

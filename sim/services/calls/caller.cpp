@@ -160,9 +160,12 @@ void Caller::await_place(Context& ctx, std::uint32_t slot) {
 
 void Caller::let_in(Context& ctx, std::uint32_t slot) {
   cancel_timer(ctx, open_[slot].timer);
+  const HostId host = *open_[slot].host;
+  const bool stays = stack_->previous_hosts == PreviousHosts::same && open_[slot].tried_count > 0 &&
+                     hosts_->is_member(host) && !hosts_->is_ejected(host);
   if (is_too_late(ctx, open_[slot])) {
     refuse(ctx, slot, kLimitRefused, Failure::deadline);
-  } else if (!hosts_->is_eligible(*open_[slot].host)) {
+  } else if (!hosts_->is_eligible(host) && !stays) {
     begin_attempt(ctx, slot);
   } else {
     send_attempt(ctx, slot);
@@ -175,6 +178,7 @@ void Caller::send_attempt(Context& ctx, std::uint32_t slot) {
   const HostId host = *std::exchange(call.host, std::nullopt);
   call.stage = Stage::attempting;
   call.was_sent = true;
+  call.is_connecting = false;
   call.tries_made = 0;
   call.redirects = 0;
   call.answered_by = kNoNode;
@@ -213,8 +217,11 @@ void Caller::on_answer(Context& ctx, const ServiceAnswer& answer) {
     follow_redirect(ctx, slot, n, result.redirect);
   } else if (const AttemptOutcome outcome = outcome_of(result); outcome != AttemptOutcome::ok) {
     const bool is_overloaded = limits_ != nullptr && answer.is_overloaded;
-    fail_try(ctx, slot, n, outcome, is_overloaded ? Failure::overloaded : failure_of(outcome), answer.has_effect);
+    const Failure failure =
+        outcome == AttemptOutcome::failed ? failure_of_status(answer.http_status) : failure_of(outcome);
+    fail_try(ctx, slot, n, outcome, is_overloaded ? Failure::overloaded : failure, answer.has_effect);
   } else {
+    if (result.status != AnswerStatus::ok) call.failure = Failure::conflict;
     balancer_->learn(call.tries[n].host, true);
     if (result.redirect.node != kNoNode && std::ranges::count(group_, result.redirect.node) > 0)
       balancer_->on_forwarded(host_of(result.redirect.node));
@@ -251,6 +258,8 @@ bool Caller::on_timer(Context& ctx, TimerId timer) {
   const std::uint32_t slot = meaning->slot;
   if (meaning->wakes == Wakes::hedge) {
     hedge(ctx, slot);
+  } else if (meaning->wakes == Wakes::connect) {
+    on_connect_timer(ctx, slot, timer);
   } else {
     on_attempt_timer(ctx, slot);
   }
@@ -264,6 +273,7 @@ void Caller::on_attempt_timer(Context& ctx, std::uint32_t slot) {
   if (call.stage != Stage::attempting) return on_wait_over(ctx, slot);
   call.may_have_effect = true;
   call.answered_by = kNoNode;
+  if (call.request.is_cancelled_when_late && is_too_late(ctx, call)) return cancel_attempt(ctx, slot);
   const bool joins = stack_->hedge && !stack_->hedge->delay && call.deadline > ctx.clock();
   if (joins) {
     await_answer(ctx, slot, stack_->timeout);
@@ -272,8 +282,23 @@ void Caller::on_attempt_timer(Context& ctx, std::uint32_t slot) {
   fail_attempt(ctx, slot, AttemptOutcome::timed_out, is_too_late(ctx, call) ? Failure::deadline : Failure::timeout);
 }
 
+// nginx 1.22.1, ngx_http_upstream_finalize_request: the server is released as after a success.
+void Caller::cancel_attempt(Context& ctx, std::uint32_t slot) {
+  Open& call = open_[slot];
+  while (!call.tries.empty()) {
+    if (max_fails_) on_host_result(ctx, call, call.tries.back().host, AttemptOutcome::ok);
+    drop_try(ctx, call, call.tries.size() - 1, std::nullopt);
+  }
+  call.was_sent = false;
+  call.failure = Failure::deadline;
+  leave_gates(ctx, call, 0, std::nullopt);
+  fail_attempt(ctx, slot, AttemptOutcome::timed_out, Failure::deadline);
+}
+
 void Caller::on_pause_over(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
+  if (stack_->previous_hosts == PreviousHosts::same && call.tried_count > 0 && !has_session_)
+    hosts_->on_call_end(call.tried[(call.tried_count - 1) % kTriedMax]);
   if (is_too_late(ctx, call)) {
     call.answered_by = kNoNode;
     return after_failure(ctx, slot, Failure::deadline);
@@ -298,7 +323,7 @@ void Caller::reset_tries(Context& ctx, std::uint32_t slot, NodeId peer, std::int
   const bool is_refused = ctx.was_refused();
   for (std::size_t n = open_[slot].tries.size(); n-- > 0;) {
     const Try sent = open_[slot].tries[n];
-    if (sent.number > sent_before || node_of(sent.host) != peer) continue;
+    if (sent.number > sent_before || sent.connects > 0 || node_of(sent.host) != peer) continue;
     open_[slot].answered_by = kNoNode;
     // An earlier try of a hedged attempt may have arrived elsewhere.
     const bool never_left = is_refused && (open_[slot].tries_made == 1 || !open_[slot].may_have_effect);
@@ -334,6 +359,7 @@ void Caller::end_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcom
 }
 
 void Caller::fail_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcome, Failure failure) {
+  open_[slot].failure = failure;
   end_attempt(ctx, slot, outcome);
   if (budget_ && stack_->retry_classes.covers(failure, stack_->is_idempotent)) budget_->on_failure();
   after_failure(ctx, slot, failure);
@@ -343,18 +369,29 @@ void Caller::end_retry(Open& call) {
   if (std::exchange(call.has_retry_counted, false)) budget_->on_retry_end();
 }
 
-// A pause that would last to the deadline is not begun: no attempt could follow.
+bool Caller::may_retry(const Open& call) const {
+  const bool is_safe = stack_->is_idempotent || (stack_->has_idempotent_reads && is_query(call.request.operation.what));
+  const bool has_tried_all =
+      stack_->previous_hosts == PreviousHosts::exclude && call.tried_count >= hosts_->members().size();
+  return call.attempt < stack_->retry.attempts_max && stack_->retry_classes.covers(call.failure, is_safe) &&
+         !has_tried_all;
+}
+
+// A pause that would last to the deadline is not begun: no attempt could follow. A cancellation is not known in
+// advance.
 void Caller::after_failure(Context& ctx, std::uint32_t slot, Failure failure) {
   Open& call = open_[slot];
   call.failure = failure;
   const bool is_inside_retry = call.gates_passed >= stack_->gates.outside_retry;
-  const bool may_retry = is_inside_retry && call.attempt < stack_->retry.attempts_max &&
-                         stack_->retry_classes.covers(failure, stack_->is_idempotent);
-  const bool has_tried_all =
-      stack_->previous_hosts == PreviousHosts::exclude && call.tried_count >= hosts_->members().size();
-  if (!may_retry || has_tried_all) return give_up(ctx, slot);
-  const Duration pause = call.backoff.next(stack_->retry, ctx.random(kBackoffDraws));
-  if (call.deadline - ctx.clock() <= pause) return give_up(ctx, slot);
+  if (!is_inside_retry || !may_retry(call)) return give_up(ctx, slot);
+  Duration pause = call.backoff.next(stack_->retry, ctx.random(kBackoffDraws));
+  // HAProxy 2.6.12, back_handle_st_cer in backend.c.
+  const bool has_no_choice = stack_->previous_hosts == PreviousHosts::same || hosts_->eligible().size() <= 1;
+  if (failure == Failure::connect_failure && has_no_choice) pause = std::max(pause, stack_->reconnect_delay);
+  if (const Duration left = call.deadline - ctx.clock(); left <= pause) {
+    if (!call.request.is_cancelled_when_late || left <= Duration()) return give_up(ctx, slot);
+    pause = left;
+  }
   if (budget_) {
     if (!budget_->try_begin_retry(load())) {
       ctx.record(kBudgetRefused, call.asked_last, call.request.origin.operation, call.attempt,
@@ -365,6 +402,9 @@ void Caller::after_failure(Context& ctx, std::uint32_t slot, Failure failure) {
                index(call.request.origin.client));
     call.has_retry_counted = true;
   }
+  // HAProxy 2.6.12, stream_choose_redispatch: a request that waits to retry its host still counts as that host's load.
+  if (stack_->previous_hosts == PreviousHosts::same && call.tried_count > 0 && !has_session_)
+    hosts_->on_call_begin(call.tried[(call.tried_count - 1) % kTriedMax]);
   call.stage = Stage::pausing;
   call.timer = set_timer(ctx, kPause, pause, {slot, Wakes::call});
 }

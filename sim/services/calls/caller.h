@@ -48,6 +48,7 @@ struct CallRequest {
   Duration left = Duration::max();  // the answer is of no use later; max(): whenever it comes
   Duration deadline = Duration::max();  // the same for a limit that travels on (ServiceCall::deadline)
   bool is_named = false;  // a step has chosen the operation, so the policy `operation` does not replace it
+  bool is_cancelled_when_late = false;  // `left` is a client's patience, whose end is no failure of the target
 };
 
 struct CallEnd {
@@ -169,6 +170,10 @@ class Caller {
     std::int64_t number = 0;
     HostId host{};
     Instant since;  // sent, or let through by the endpoint's own breaker
+    bool is_asking = false;     // ServiceCall::is_asking
+    std::uint8_t connects = 0;  // unanswered connection requests; 0 once it is sent
+    TimerId connect_timer = {};
+    Instant connect_until = {};
   };
   static constexpr std::size_t kTriedMax = 8;
   enum class Stage : std::uint8_t { at_gates, queued, rationed, pending, attempting, pausing };
@@ -182,6 +187,7 @@ class Caller {
     bool was_sent = false;
     bool has_fallen_back = false;
     bool has_waited = false;  // the attempt at hand, at a gate
+    bool is_connecting = false;  // the timeout of the attempt has not begun
     std::uint8_t gates_passed = 0;
     std::int32_t attempt = 0;
     std::int64_t first_try = 0;  // its number; 0 before it is sent and after the call has ended
@@ -211,7 +217,7 @@ class Caller {
     std::int64_t let_through = 0;  // and not ended; of a host's own
     bool is_on_board = true;
   };
-  enum class Wakes : std::uint8_t { call, hedge };
+  enum class Wakes : std::uint8_t { call, hedge, connect };
   struct Meaning {
     std::uint32_t slot;
     Wakes wakes;
@@ -222,6 +228,8 @@ class Caller {
   void pass_gates(Context& ctx, std::uint32_t slot);
   Passage pass(Context& ctx, std::uint32_t slot, Gate gate);
   bool pass_breaker(Context& ctx, Open& call);
+  // Like pick_host, but skips hosts whose own breakers would reject the try.
+  std::optional<HostId> pick_ready_host(Context& ctx, const Open& call);
   Passage pass_rate_limit(Context& ctx, std::uint32_t slot);
   Passage pass_bulkhead(Context& ctx, std::uint32_t slot);
   void refuse(Context& ctx, std::uint32_t slot, Name refusal, Failure failure = Failure::overflow);
@@ -231,7 +239,7 @@ class Caller {
   // Of a host's own breaker: whether it lets a try through, and how that ended; without an outcome it was not sent, or
   // nobody waits for it any more.
   bool try_host(Context& ctx, HostId host);
-  void end_at_host(Context& ctx, HostId host, std::optional<AttemptOutcome> outcome, Duration took);
+  void end_at_host(Context& ctx, const Open& call, HostId host, std::optional<AttemptOutcome> outcome, Duration took);
   void retire_breaker(Context& ctx, BreakerOfCalls& breaker);
   void take_off_board(BreakerOfCalls& breaker);
   // A place in the bulkhead is free: whoever is next goes on when the handler at hand is through.
@@ -251,6 +259,10 @@ class Caller {
   // Sets Open::host; an endpoint's own breaker has let it through. Nothing where there is no such host.
   void choose_host(Context& ctx, Open& call);
   void send_try(Context& ctx, std::uint32_t slot, HostId host, Instant since, const Redirect* redirect = nullptr);
+  // Sends the try if its host's machine replies in time. Otherwise it waits, and asks again.
+  void connect(Context& ctx, std::uint32_t slot, Try& one);
+  void on_connect_timer(Context& ctx, std::uint32_t slot, TimerId timer);
+  void transmit(Context& ctx, std::uint32_t slot, const Try& one);
   // Another is to be asked in place of the n-th try, within the attempt.
   void follow_redirect(Context& ctx, std::uint32_t slot, std::size_t n, const Redirect& redirect);
   void plan_hedge(Context& ctx, std::uint32_t slot);
@@ -260,7 +272,7 @@ class Caller {
   void drop_try(Context& ctx, Open& call, std::size_t n, std::optional<AttemptOutcome> outcome);
   void fail_try(Context& ctx, std::uint32_t slot, std::size_t n, AttemptOutcome outcome, Failure failure,
                 bool may_have_effect);
-  void on_host_result(Context& ctx, HostId host, AttemptOutcome outcome);
+  void on_host_result(Context& ctx, const Open& call, HostId host, AttemptOutcome outcome);
   void on_outlier_interval(Context& ctx);
   void tell_outlier(Context& ctx, const OutlierChange& change);
   void note_if_retired(Context& ctx, const Open& call) const;
@@ -284,6 +296,8 @@ class Caller {
   // Whatever was on its way is given up, and every policy that let the attempt through hears of its end.
   void end_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcome);
   void fail_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcome, Failure failure);
+  void cancel_attempt(Context& ctx, std::uint32_t slot);
+  bool may_retry(const Open& call) const;  // after Open::failure
   void after_failure(Context& ctx, std::uint32_t slot, Failure failure);
   CallLoad load() const;
   void give_up(Context& ctx, std::uint32_t slot);

@@ -12,7 +12,14 @@ using namespace calls;
 
 namespace {
 
-Balancer::Connection connection_after(AttemptOutcome outcome) {
+constexpr Name kConnectTimer{"connect"};
+// Linux 6.5 repeats a connection request each second at first, then doubles the wait, and finally gives up
+// (ip-sysctl.rst: tcp_syn_linear_timeouts and tcp_syn_retries).
+constexpr int kLinearConnects = 4;
+constexpr Duration kLongestConnect = Duration::seconds(131);
+
+Balancer::Connection connection_after(std::optional<AttemptOutcome> outcome) {
+  if (!outcome) return Balancer::Connection::unknown;
   if (outcome == AttemptOutcome::reset) return Balancer::Connection::broken;
   return outcome == AttemptOutcome::timed_out ? Balancer::Connection::silent : Balancer::Connection::answered;
 }
@@ -61,14 +68,18 @@ std::optional<HostId> Caller::pick_host(Context& ctx, const Open& call) {
   const std::span<const HostId> tried(call.tried.data(), std::min(call.tried_count, kTriedMax));
   const std::uint64_t key = key_hash(static_cast<std::uint64_t>(call.request.operation.key));
   RandomStream& random = ctx.random(kBalanceDraws);
+  balancer_->set_time(ctx.clock());
   if (max_fails_)
     for (const OutlierChange& change : max_fails_->restore_due(*hosts_, ctx.clock())) tell_outlier(ctx, change);
   if (tried.empty()) return balancer_->pick(key, *hosts_, random);
   const HostId last = call.tried[(call.tried_count - 1) % kTriedMax];
   switch (stack_->previous_hosts) {
     case PreviousHosts::exclude: return balancer_->pick_untried(key, *hosts_, random, tried);
-    case PreviousHosts::avoid_last: return pick_other(*balancer_, key, *hosts_, random, {&last, 1});
-    case PreviousHosts::same: return hosts_->is_eligible(last) ? last : balancer_->pick(key, *hosts_, random);
+    case PreviousHosts::avoid_last: return balancer_->pick_avoiding(key, *hosts_, random, last);
+    case PreviousHosts::same:
+      return hosts_->is_eligible(last) || (hosts_->is_member(last) && !hosts_->is_ejected(last) && call.tries.empty())
+                 ? last
+                 : balancer_->pick(key, *hosts_, random);
     default: return pick_other(*balancer_, key, *hosts_, random, tried);
   }
 }
@@ -88,7 +99,7 @@ void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant sin
   const NodeId node = node_of(host);
   hosts_->on_call_begin(host);
   ++tries_under_way_;
-  call.tries.push_back({++last_number_, host, since});
+  call.tries.push_back({++last_number_, host, since, redirect != nullptr && !redirect->is_lasting});
   if (call.first_try == 0) call.first_try = last_number_;
   if (stack_->previous_hosts != PreviousHosts::allow) call.tried[call.tried_count++ % kTriedMax] = host;
   ++call.tries_made;
@@ -96,31 +107,72 @@ void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant sin
   const DomainEvent& event = redirect != nullptr ? kRedirected : call.tries_made == 1 ? kAttempted : kHedged;
   note_if_retired(ctx, call);
   owner_.on_try(ctx, event, request, node, call.attempt);
+  if (limits_ != nullptr) limits_->on_try_begin(node);
+  if (stack_->connect_timeout) {
+    call.tries.back().connect_until = ctx.clock() + std::min(*stack_->connect_timeout, kLongestConnect);
+    connect(ctx, slot, call.tries.back());
+  } else {
+    transmit(ctx, slot, call.tries.back());
+  }
+  if (const auto change = max_fails_ ? max_fails_->on_sent(*hosts_, host, ctx.clock()) : std::nullopt)
+    tell_outlier(ctx, *change);
+  plan_hedge(ctx, slot);
+}
+
+// The round trip itself costs nothing here; an ambassador's connection_pool models that.
+void Caller::connect(Context& ctx, std::uint32_t slot, Try& one) {
+  Open& call = open_[slot];
+  const Duration left = one.connect_until - ctx.clock();
+  const bool is_silent = ctx.try_connect(node_of(one.host)).round_trip >= left;
+  if (call.is_connecting || (is_silent && call.tries.size() == 1)) {
+    call.is_connecting = is_silent;
+    cancel_timer(ctx, call.timer);
+    await_answer(ctx, slot, timeout_for(one.host) + (is_silent ? left : Duration()));
+  }
+  if (!is_silent) {
+    one.connects = 0;
+    return transmit(ctx, slot, one);
+  }
+  const Duration wait = Duration::seconds(1 << std::max(0, one.connects++ - kLinearConnects));
+  one.connect_timer = set_timer(ctx, kConnectTimer, std::min(wait, left), {slot, Wakes::connect});
+}
+
+void Caller::on_connect_timer(Context& ctx, std::uint32_t slot, TimerId timer) {
+  Open& call = open_[slot];
+  const auto one = std::ranges::find(call.tries, timer, &Try::connect_timer);
+  one->connect_timer = {};
+  if (is_too_late(ctx, call)) return on_attempt_timer(ctx, slot);
+  if (ctx.clock() < one->connect_until) return connect(ctx, slot, *one);
+  call.answered_by = kNoNode;
+  fail_try(ctx, slot, static_cast<std::size_t>(one - call.tries.begin()), AttemptOutcome::timed_out,
+           Failure::connect_timeout, false);
+}
+
+void Caller::transmit(Context& ctx, std::uint32_t slot, const Try& one) {
+  const Open& call = open_[slot];
+  const CallRequest& request = call.request;
+  const NodeId node = node_of(one.host);
   const Instant now = ctx.clock();
   const Instant until = has_session_ ? call.deadline : call.attempt_until;
-  ServiceCall message{{last_number_, slot, number_},
+  ServiceCall message{{one.number, slot, number_},
                       request.origin,
                       request.idempotency_key,
                       request.operation,
                       time_until(until, now),
                       call.attempt,
                       request.size,
-                      redirect != nullptr && !redirect->is_lasting,
+                      one.is_asking,
                       consistency_of(*stack_, request.operation),
                       time_until(call.travelling, now)};
   if (stack_->propagates_deadline == true) message.deadline = message.left;
   if (stack_->propagates_deadline == false) message.left = message.deadline = Duration::max();
   if (!stack_->is_idempotent)
-    message.operation.salt = Digest().add(index(ctx.self())).add(number_).add(last_number_).value();
+    message.operation.salt = Digest().add(index(ctx.self())).add(number_).add(one.number).value();
   if (limits_ != nullptr) {
-    limits_->on_try_begin(node);
     owner_.send_upstream(ctx, node, message);
   } else {
     ctx.send(node, std::move(message));
   }
-  if (const auto change = max_fails_ ? max_fails_->on_sent(*hosts_, host, now) : std::nullopt)
-    tell_outlier(ctx, *change);
-  plan_hedge(ctx, slot);
 }
 
 // Instances that send a call in circles have nobody who serves it, and one that names itself or a stranger is no help.
@@ -157,7 +209,7 @@ void Caller::plan_hedge(Context& ctx, std::uint32_t slot) {
 bool Caller::hedge(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
   if (call.attempt_until <= ctx.clock() || (budget_ && budget_->is_throttling())) return false;
-  const std::optional<HostId> host = pick_host(ctx, call);
+  const std::optional<HostId> host = pick_ready_host(ctx, call);
   if (!host || (limits_ != nullptr && !limits_->has_room(node_of(*host)))) return false;
   if (!call.hedged->try_hedge(*hedge_allowance_) || (has_own_breakers() && !try_host(ctx, *host))) return false;
   send_try(ctx, slot, *host, ctx.clock());
@@ -165,6 +217,7 @@ bool Caller::hedge(Context& ctx, std::uint32_t slot) {
 }
 
 void Caller::drop_try(Context& ctx, Open& call, std::size_t n, std::optional<AttemptOutcome> outcome) {
+  if (call.tries[n].connects > 0) cancel_timer(ctx, call.tries[n].connect_timer);
   const Try over = call.tries[n];
   call.tries[n] = call.tries.back();
   call.tries.pop_back();
@@ -178,9 +231,9 @@ void Caller::drop_try(Context& ctx, Open& call, std::size_t n, std::optional<Att
                                  outcome,
                                  ctx.clock() - over.since});
   }
-  if (outcome) balancer_->on_try_end(over.host, connection_after(*outcome), over.since, ctx.clock());
-  if (has_own_breakers()) end_at_host(ctx, over.host, outcome, ctx.clock() - over.since);
-  if ((outliers_ || max_fails_) && outcome) on_host_result(ctx, over.host, *outcome);
+  balancer_->on_try_end(over.host, connection_after(outcome), over.since, ctx.clock());
+  if (has_own_breakers()) end_at_host(ctx, call, over.host, outcome, ctx.clock() - over.since);
+  if ((outliers_ || max_fails_) && outcome) on_host_result(ctx, call, over.host, *outcome);
   if (outcome && *outcome != AttemptOutcome::ok) owner_.on_failed_try(ctx, call.request, node_of(over.host));
 }
 
@@ -189,6 +242,7 @@ void Caller::fail_try(Context& ctx, std::uint32_t slot, std::size_t n, AttemptOu
                       bool may_have_effect) {
   Open& call = open_[slot];
   call.may_have_effect |= may_have_effect;
+  call.failure = failure;
   balancer_->learn(call.tries[n].host, false);
   drop_try(ctx, call, n, outcome);
   if (!call.tries.empty()) return;
@@ -205,11 +259,11 @@ void Caller::on_connect_failure(Context& ctx, const ReturnAddress& address) {
   let_ready_go_on(ctx);
 }
 
-void Caller::on_host_result(Context& ctx, HostId host, AttemptOutcome outcome) {
+void Caller::on_host_result(Context& ctx, const Open& call, HostId host, AttemptOutcome outcome) {
   const bool is_failure = outcome != AttemptOutcome::ok;
   const bool is_unanswered = outcome == AttemptOutcome::timed_out || outcome == AttemptOutcome::reset;
-  const bool is_retried =
-      is_failure && stack_->retry.attempts_max > 1 && stack_->retry_classes.covers(failure_of(outcome), true);
+  // nginx 1.22.1, ngx_http_upstream_test_next: a response that goes to the client is no failure of the server.
+  const bool is_retried = is_failure && may_retry(call);
   const auto change = outliers_ ? outliers_->on_result(*hosts_, host, is_failure, ctx.clock())
                                 : max_fails_->on_result(*hosts_, host, is_unanswered || is_retried, ctx.clock());
   if (change) tell_outlier(ctx, *change);

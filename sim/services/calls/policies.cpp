@@ -61,6 +61,8 @@ constexpr Parameter kRetryRows[] = {
      "Whether the call is safe to execute more than once. If false, retry.non_idempotent decides whether it is "
      "retried, and a store applies every attempt that arrives",
      against(harms::kRepeats, "true")},
+    {"idempotent_reads", ParameterType::boolean, "false", "",
+     "Whether a call with `idempotent: false` is still retried when it only reads, as a GET among POST requests is"},
     {"retry", ParameterType::section, "none", "", "Retry policy: repeats an attempt that failed or timed out",
      against(harms::kStalls | harms::kRepeats | harms::kLoss, "{ max_attempts: 3 }|none", "none: does not retry")},
     {"retry.max_attempts", ParameterType::integer, "3", "1..1000",
@@ -73,8 +75,8 @@ constexpr Parameter kRetryRows[] = {
     {"retry.jitter", ParameterType::choice, "full", "none|full|equal|decorrelated|envoy|grpc",
      "Randomisation of the delay before a retry. Let d be the delay from exponential backoff, and base the lower end "
      "of retry.backoff. `none` waits exactly d. `full` picks from 0 to d. `equal` picks from d/2 to d. `decorrelated` "
-     "picks from base to 3 times the previous delay. `envoy` picks from 0 to 2d - base. `grpc` picks from 0.8d to "
-     "1.2d",
+     "picks from base to 3 times the previous delay. `envoy` picks from 0 to 2d - base, as Envoy's manual says; "
+     "its code now uses `full`. `grpc` picks from 0.8d to 1.2d",
      against(harms::kRequests, "full",
              "none: backs off without jitter[, so all callers wait equally long]|"
              "backs off with {0} jitter[, which spreads its retries over time]")},
@@ -82,14 +84,20 @@ constexpr Parameter kRetryRows[] = {
      "Whether retries and hedged requests avoid the instances that the call has tried. `avoid` asks the load balancer "
      "up to three times for another one (Envoy: the previous_hosts predicate). `allow` takes its first choice, as "
      "Envoy does by default. `exclude` never tries an instance twice, as nginx does. `avoid-last` skips only the "
-     "instance of the last attempt (HAProxy: option redispatch). `same` stays with that instance, as HAProxy does by "
-     "default"},
+     "instance of the last attempt (HAProxy: option redispatch). `same` stays with that instance even if it fails its "
+     "health checks, as HAProxy does by default"},
+    {"retry.reconnect_delay", ParameterType::duration, "0s", "0s..24h",
+     "Least wait before a refused connection is tried again, if the retry cannot go to another instance"},
 };
 constexpr Parameter kTimeoutRows[] = {
     {"timeout", ParameterType::duration, "", "1us..24h",
      "Time to wait for the response to one attempt before treating the attempt as failed. The target goes on working "
      "(Envoy: per_try_timeout)",
      against(harms::kStalls | harms::kRepeats, "<timeout/3>|<timeout*4>", "waits up to {0} for each attempt")},
+    {"connect_timeout", ParameterType::duration, "none", "1us..24h",
+     "Time to wait for a machine to accept the connection; `timeout` begins after that. A crashed or unreachable "
+     "machine is silent, but that of a paused process accepts. If unset, `timeout` covers both",
+     against(harms::kStalls, "<connect_timeout/10>")},
 };
 constexpr Parameter kWeightRows[] = {
     {"weights", ParameterType::text, "equal", "",
@@ -110,12 +118,15 @@ std::string contradiction_of_times(const ParameterValues& policies) {
 }
 
 std::string contradiction_of_retry(const ParameterValues& policies) {
+  if (policies.boolean("idempotent_reads") && (policies.boolean("idempotent") || !policies.has("retry")))
+    return "idempotent_reads requires retry and idempotent: false";
   if (!policies.has("retry")) {
     if (!policies.has("retry_budget") || (policies.has("hedge") && policies.form("retry_budget").name == "tokens"))
       return {};
     return "retry_budget requires retry: add a retry policy or remove the budget";
   }
-  if (!policies.boolean("idempotent") && policies.word("retry.non_idempotent") == "never")
+  if (!policies.boolean("idempotent") && !policies.boolean("idempotent_reads") &&
+      policies.word("retry.non_idempotent") == "never")
     return "retry has no effect when idempotent is false and retry.non_idempotent is never";
   return {};
 }
@@ -131,7 +142,7 @@ std::string contradiction_of_weights(const ParameterValues& policies) {
       return fmt::format("weights: expected whole numbers from 1 to {}, found {}", kWeightMax, in_quotes(word));
   }
   const std::string& balance = std::string(policies.form("balance").name);
-  if (balance == "round-robin" || balance == "random" || balance == "pick-first")
+  if (balance == "round-robin" || balance == "random" || balance == "pick-first" || balance == "peak-ewma")
     return fmt::format(
         "weights ({}) have no effect with balance {}: use weighted-round-robin, least-request, ring-hash or maglev",
         text, balance);

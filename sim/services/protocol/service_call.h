@@ -97,6 +97,7 @@ struct ServiceAnswer {
   // Of what was rejected: by a limit of the proxy's own, and a proxy that hears it does not try again (Envoy's header
   // x-envoy-overloaded).
   bool is_overloaded = false;
+  int http_status = 500;  // of a failure
 
   void describe(Description& out) const {
     out.add("status", name_of(result.status).text());
@@ -104,6 +105,7 @@ struct ServiceAnswer {
     if (result.version != 0) out.add("version", result.version);
     out.add("full", is_full);
     if (is_overloaded) out.add("overloaded", true);
+    if (http_status != 500) out.add("http_status", std::int64_t{http_status});
   }
   Bytes wire_size() const { return size; }
 };

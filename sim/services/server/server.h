@@ -71,7 +71,10 @@ class Server {
       handle(call);
     } else {
       refused(call);
-      respond(ctx, envelope.from(), {call.from, status});
+      respond(ctx, envelope.from(),
+              {.to = call.from,
+               .result = status,
+               .http_status = status == AnswerStatus::failed ? ctx.outage_status() : 500});
     }
     return true;
   }

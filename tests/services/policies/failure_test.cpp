@@ -66,7 +66,7 @@ TEST_CASE("a class that there is not is refused with the nearest that there is")
   CHECK(contradiction("5xx timeuot") ==
         "retry.on: expected one or more of 5xx, gateway-error, reset, connect-failure, connection-error, "
         "error-response, refused, timeout, "
-        "retriable-4xx, local-rejection, found "
+        "retriable-4xx, local-rejection, connect-timeout, broken-connection, 4xx, 500, 502, 503, 504, found "
         "'timeuot' (did you mean 'timeout'?)");
-  CHECK(contradiction("").find("remove retry") != std::string::npos);
+  CHECK(contradiction("").find("remove it") != std::string::npos);
 }

@@ -17,9 +17,14 @@ std::optional<HostId> WeightedRoundRobin::pick_untried(std::uint64_t, const Host
   if (eligible.empty()) return {};
   if (version_ != hosts.version()) {
     // A new round begins: credit that was earned among other hosts or weights means nothing among these.
+    // A host that is only unhealthy keeps its credit (nginx 1.22.1, ngx_http_upstream_get_peer).
     const bool is_first = !version_;
     version_ = hosts.version();
-    credit_.assign(eligible.size(), 0);
+    const HostList members = hosts.members();
+    std::vector<std::int64_t> weights(index(members[members.size() - 1]) + 1);
+    for (const HostId host : members) weights[index(host)] = hosts.weight(host);
+    if (weights != weights_) credit_.assign(weights.size(), 0);
+    weights_ = std::move(weights);
     if (is_first)
       for (std::uint64_t skipped = random.below(eligible.size()); skipped > 0; --skipped) turn(hosts, {});
   }
@@ -27,19 +32,16 @@ std::optional<HostId> WeightedRoundRobin::pick_untried(std::uint64_t, const Host
 }
 
 std::optional<HostId> WeightedRoundRobin::turn(const HostSet& hosts, std::span<const HostId> tried) {
-  const auto eligible = hosts.eligible();
   std::int64_t sum = 0;
-  std::optional<std::size_t> most;
-  for (std::size_t i = 0; i < eligible.size(); ++i) {
-    if (std::ranges::count(tried, eligible[i]) > 0) continue;
-    const std::int64_t weight = hosts.weight(eligible[i]);
-    sum += weight;
-    credit_[i] += weight;
-    if (!most || credit_[i] > credit_[*most]) most = i;
+  std::optional<HostId> most;
+  for (const HostId host : hosts.eligible()) {
+    if (std::ranges::count(tried, host) > 0) continue;
+    sum += weights_[index(host)];
+    credit_[index(host)] += weights_[index(host)];
+    if (!most || credit_[index(host)] > credit_[index(*most)]) most = host;
   }
-  if (!most) return {};
-  credit_[*most] -= sum;
-  return eligible[*most];
+  if (most) credit_[index(*most)] -= sum;
+  return most;
 }
 
 }  // namespace orrery

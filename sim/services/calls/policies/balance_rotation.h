@@ -32,7 +32,7 @@ class WeightedRoundRobin final : public Balancer {
   std::optional<HostId> turn(const HostSet& hosts, std::span<const HostId> tried);
 
   std::optional<std::uint64_t> version_;
-  std::vector<std::int64_t> credit_;  // of the eligible hosts, in their order; adds up to 0
+  std::vector<std::int64_t> credit_, weights_;  // by HostId; the credit adds up to 0
 };
 
 }  // namespace orrery

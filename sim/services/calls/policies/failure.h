@@ -12,7 +12,7 @@ namespace orrery {
 
 enum class Failure : std::uint8_t {
   error,            // the callee answered with an error of its own (500)
-  gateway,          // it answered for someone behind it that failed (502, 503, 504)
+  gateway,          // it answered for someone behind it that failed (502)
   conflict,         // it answered that another change came first (409)
   timeout,          // the attempt had no answer in time
   reset,            // the connection broke while the attempt was under way
@@ -22,8 +22,12 @@ enum class Failure : std::uint8_t {
   overloaded,       // a proxy before the callee turned it away at a limit of its own (Envoy's x-envoy-overloaded)
   no_host,          // none of the callee's instances is in order
   deadline,         // the call's own time ran out
+  unavailable,      // an error response with the status 503
+  gateway_timeout,  // an error response with the status 504
+  connect_timeout,  // no connection within connect_timeout: the attempt never left
 };
 std::string_view name_of(Failure failure);  // "connect-failure"
+Failure failure_of_status(int http_status);  // of an error response
 
 class FailureSet {
  public:
@@ -47,6 +51,17 @@ class FailureSet {
   std::uint16_t bits_ = 0;
 };
 
+inline constexpr FailureSet kErrorResponses{Failure::error, Failure::gateway, Failure::unavailable,
+                                            Failure::gateway_timeout};
+// An attempt without any answer would have been answered with a 5xx by a proxy: it is of every class of theirs.
+inline constexpr FailureSet kUnserved{Failure::timeout, Failure::reset, Failure::connect_failure,
+                                      Failure::connect_timeout, Failure::refused};
+
+// The failures that a list of the words of `retry.on` names.
+FailureSet failures_named(std::string_view list);
+// Empty, or an error message about the first word of such a list that names no failure.
+std::string unknown_failure(std::string_view list);
+
 extern const PolicyRows retry_class_rows;
 // Empty, or which word of `retry.on` is no class.
 std::string contradiction_of_retry_classes(const ParameterValues& policies);
@@ -56,18 +71,18 @@ enum class RetryUnsafe : std::uint8_t {
   never,      // work that is not idempotent is tried once
   unstarted,  // again only where the failure says that it was not begun: connect_failure, refused, overflow
   always,
+  unsent,  // again only if the attempt never left the caller
 };
 
 struct RetryClasses {
-  FailureSet on{Failure::error, Failure::gateway,         Failure::timeout,
-                Failure::reset, Failure::connect_failure, Failure::refused};
+  FailureSet on = kErrorResponses | kUnserved;
   RetryUnsafe unsafe = RetryUnsafe::never;
 
   RetryClasses() = default;
   // `policies` have retry_class_rows.
   explicit RetryClasses(const ParameterValues& policies);
 
-  // Never covers an expired deadline, a proxy that reports overload, or the lack of a host.
+  // Never covers an expired deadline or the lack of a host. Only `503` covers a proxy that reports overload.
   bool covers(Failure failure, bool is_idempotent) const;
 };
 

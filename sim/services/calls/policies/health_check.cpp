@@ -9,6 +9,11 @@ constexpr Parameter kHealthCheckRows[] = {
      "Active health checking: probes every host periodically and stops routing to unhealthy hosts",
      against(harms::kStalls, "{ interval: 500ms, timeout: 250ms, unhealthy: 2 }",
              "none: has no health checks[ to find a failing {1} node]|checks the health of each node")},
+    {"health_check.type", ParameterType::choice, "http", "http|tcp",
+     "`http` asks the application. `tcp` only opens a connection, so a process that hangs or returns errors passes",
+     against(harms::kRequests, "http", "tcp: checks only that the port is open")},
+    {"health_check.stagger", ParameterType::boolean, "false", "",
+     "Whether the first checks of the hosts are spread evenly over one interval, as in HAProxy"},
     {"health_check.interval", ParameterType::duration, "5s", "1ms..24h",
      "Time from the end of one health check to the start of the next",
      against(harms::kRequests, "<health_check.interval/5>")},
@@ -19,6 +24,14 @@ constexpr Parameter kHealthCheckRows[] = {
      against(harms::kRequests, "1")},
     {"health_check.healthy", ParameterType::integer, "2", "1..1000",
      "Consecutive successful health checks that mark a host healthy again (Envoy: healthy_threshold)"},
+    {"health_check.fail_fast", ParameterType::boolean, "false", "",
+     "Whether one error response to an HTTP check marks the host unhealthy, as in Envoy. Timeouts and broken "
+     "connections still count towards health_check.unhealthy",
+     against(harms::kFailures, "true")},
+    {"health_check.ends_ejection", ParameterType::boolean, "false", "",
+     "Whether every successful check ends an ejection by outlier detection. If false, only a change from unhealthy to "
+     "healthy does (Envoy: successful_active_health_check_uneject_host)",
+     against(harms::kFailures, "false")},
 };
 
 }  // namespace
@@ -29,7 +42,11 @@ HealthCheckSettings::HealthCheckSettings(const ParameterValues& policies)
     : interval(policies.duration("health_check.interval")),
       timeout(policies.duration("health_check.timeout")),
       unhealthy_threshold(policies.integer("health_check.unhealthy")),
-      healthy_threshold(policies.integer("health_check.healthy")) {}
+      healthy_threshold(policies.integer("health_check.healthy")),
+      is_tcp(policies.word("health_check.type") == "tcp"),
+      is_staggered(policies.boolean("health_check.stagger")),
+      fails_fast(policies.boolean("health_check.fail_fast")),
+      ends_ejection(policies.boolean("health_check.ends_ejection")) {}
 
 bool HealthCheck::on_result(State says, std::int64_t needed) {
   if (says == state_) {

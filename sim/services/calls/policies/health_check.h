@@ -18,6 +18,7 @@ struct HealthCheckSettings {
   Duration timeout = Duration::seconds(1);   // a check that is not answered by then has failed
   std::int64_t unhealthy_threshold = 3;
   std::int64_t healthy_threshold = 2;
+  bool is_tcp = false, is_staggered = false, fails_fast = false, ends_ejection = false;
 
   HealthCheckSettings() = default;
   explicit HealthCheckSettings(const ParameterValues& policies);  // has health_check_rows
@@ -31,7 +32,10 @@ class HealthCheck {
 
   // True where the state changed by this result.
   bool on_passed() { return on_result(State::healthy, settings_.healthy_threshold); }
-  bool on_failed() { return on_result(State::unhealthy, settings_.unhealthy_threshold); }
+  // Envoy, health_checker_base_impl.cc at commit 040783c8 (setUnhealthy): the threshold is for network failures only.
+  bool on_failed(bool is_response = false) {
+    return on_result(State::unhealthy, is_response && settings_.fails_fast ? 1 : settings_.unhealthy_threshold);
+  }
 
   State state() const { return state_; }
 

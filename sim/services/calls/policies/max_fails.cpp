@@ -8,10 +8,10 @@ namespace {
 
 constexpr Parameter kMaxFailsRows[] = {
     {"max_fails", ParameterType::integer, "0", "0..1000000",
-     "Number of timeouts, broken connections and responses of the types in retry.on after which a host is left out "
+     "Number of timeouts, broken connections and retried error responses after which a host is left out "
      "for fail_timeout. The only host of a group is never left out. 0 disables this check (nginx: max_fails)",
      against(harms::kRequests, "0")},
-    {"fail_timeout", ParameterType::duration, "none", "1s..24h",
+    {"fail_timeout", ParameterType::duration, "none", "0s..24h",
      "Time without a failure after which a host that has reached max_fails gets one trial request. If that succeeds, "
      "its failures are forgotten. If unset, 10s (nginx: fail_timeout)"},
 };

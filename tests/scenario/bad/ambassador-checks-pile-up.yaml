@@ -1,7 +1,0 @@
-orrery: 1
-title: A test
-run_for: 10s
-system:
-  app: { kind: client, count: 2, calls: { ambassador: { timeout: 1s, balance: own } } }
-  backend: { kind: service, count: 3 }
-  ambassador: { kind: ambassador, count: 2, health_check: { interval: 1s, timeout: 2s }, calls: { backend: { timeout: 1s } } }
