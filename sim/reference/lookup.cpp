@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "patterns/presets.h"
+#include "patterns/registry.h"
 #include "reference/catalog.h"
 #include "reference/words.h"
 
@@ -50,6 +51,11 @@ Entries lookup_qualified(std::string_view query) {
   if (colon == std::string_view::npos) return {};
   const std::string_view name = query.substr(colon + 1);
   Entries entries = named(name);
+  // A pattern that is not listed, such as optimistic-locking, has only its term.
+  if (query.substr(0, colon) == "pattern" && find_pattern(name) != nullptr) {
+    prefer(entries, [](const Entry* entry) { return entry->category == Category::pattern; });
+    return entries;
+  }
   for (std::size_t begin = 0; begin < colon; begin = query.find(':', begin) + 1) {
     const std::string qualifier = search_key(query.substr(begin, query.find(':', begin) - begin));
     const auto matches = [&](std::string_view text) { return search_key(text) == qualifier; };

@@ -85,6 +85,7 @@ TEST_CASE("common product terms are known") {
 TEST_CASE("there are eight patterns, and optimistic-locking remains a name") {
   CHECK(entries_of(Category::pattern).size() == 8);
   CHECK(find_pattern("optimistic-locking") != nullptr);
+  CHECK_FALSE(lookup("pattern:optimistic-locking").empty());
   CHECK(contains(lookup("optimistic-locking").at(0)->see, "versioned-row"));
 }
 
