@@ -17,8 +17,10 @@ constexpr std::size_t kFaultsNamed = 3;
 std::string fault_label(const Fault& fault) {
   if (fault.verb == nullptr) return "the random faults of the nemesis";
   const std::string label =
-      fmt::format("the {} {}", fault.verb->told.empty() ? noun_of(*fault.verb) + " to" : fault.verb->told.text(),
-                  std::visit([](const auto& target) { return target.text(); }, fault.target));
+      fault.set.size() == 1
+          ? fmt::format("the change of {} to {}", fault.set[0].path, fault.set[0].text)
+          : fmt::format("the {} {}", fault.verb->told.empty() ? noun_of(*fault.verb) + " to" : fault.verb->told.text(),
+                        std::visit([](const auto& target) { return target.text(); }, fault.target));
   const FaultSchedule& schedule = fault.schedule;
   if (schedule.kind == FaultSchedule::Kind::every) return label + " every " + exact_text(schedule.every);
   const bool is_fixed = schedule.when.begin.fault.empty() && schedule.kind != FaultSchedule::Kind::at_window;
@@ -35,10 +37,7 @@ Overrides disabling(const Faults& faults) {
 class CauseSearch {
  public:
   CauseSearch(Inquiry& inquiry, Reruns& reruns)
-      : inquiry_(inquiry),
-        finding_(inquiry.finding),
-        reruns_(reruns),
-        named_(named_faults(reruns.scenario().faults, reruns.scenario().nemesis)) {
+      : inquiry_(inquiry), reruns_(reruns), named_(named_faults(reruns.scenario().faults, reruns.scenario().nemesis)) {
     const std::optional<Nemesis>& nemesis = reruns.scenario().nemesis;
     for (const Fault& fault : named_)
       if (fault.verb != nullptr ? fault.is_enabled : nemesis && nemesis->values.boolean("enabled"))
@@ -49,14 +48,18 @@ class CauseSearch {
     if (reruns_.result({without(all_)}) == nullptr)
       return inquiry_.lines.push_back({Line::Type::note, "no cause found: no run without the faults was completed"});
     const double rest = amount_without(all_);
-    if (rest > kReduced * finding_.amount) return blame_load_or_design();
-    blame_faults(rest + kNearlyGone * (finding_.amount - rest));
-    if (rest > kNearlyGone * finding_.amount)
+    if (rest > kReduced * inquiry_.amount) return blame_load_or_design();
+    if (is_normal(rest)) normal_ = rest;
+    blame_faults(rest + kNearlyGone * (inquiry_.amount - rest));
+    if (rest - normal_ > kNearlyGone * inquiry_.amount)
       inquiry_.lines.push_back(
-          rerun_line(Line::Type::cause, "the rest needs no fault. Without any", finding_, without(all_), reruns_));
+          rerun_line(Line::Type::cause, "the rest needs no fault. Without any", inquiry_, without(all_), reruns_));
   }
 
  private:
+  // A lag, a queue or a latency never falls to zero.
+  bool is_normal(double amount) const { return inquiry_.gauge && 2 * amount <= inquiry_.amount; }
+
   void blame_faults(double nearly_gone) {
     std::vector<Trial> singles;
     for (const Fault* fault : all_) singles.push_back({disabling({fault})});
@@ -64,10 +67,14 @@ class CauseSearch {
     Faults needed, contributing;
     for (const Fault* fault : all_) {
       const double amount = amount_without({fault});
-      if (amount <= std::min(nearly_gone, kReduced * finding_.amount)) needed.push_back(fault);
-      if (amount < finding_.amount) contributing.push_back(fault);
+      if (amount <= std::min(nearly_gone, kReduced * inquiry_.amount)) needed.push_back(fault);
+      if (amount < inquiry_.amount) contributing.push_back(fault);
     }
     for (const Fault* fault : needed) blame({fault}, needed.size() > 1 ? ", only together with the other cause" : "");
+    for (const Fault* fault : contributing)
+      if (!needed.empty() && std::ranges::count(needed, fault) == 0 && inquiry_.finding.total > 0 &&
+          inquiry_.amount - amount_without({fault}) >= std::max(20.0, (1 - kReduced) * inquiry_.amount))
+        blame({fault}, ", which made it worse");
     if (!needed.empty()) return;
 
     // Several faults do the harm independently. Put back each one that does none.
@@ -78,7 +85,7 @@ class CauseSearch {
     }
     blame(removed);
     for (const Fault* fault : removed)
-      if (removed.size() > 1 && amount_without({fault}) <= kReduced * finding_.amount) blame({fault});
+      if (removed.size() > 1 && amount_without({fault}) <= kReduced * inquiry_.amount) blame({fault});
   }
 
   // Makes the run. A fault that remains may then have no target, such as the restart of a node that has not crashed.
@@ -93,7 +100,7 @@ class CauseSearch {
     return overrides;
   }
 
-  double amount_without(const Faults& removed) { return amount_in(finding_, reruns_.result({without(removed)})); }
+  double amount_without(const Faults& removed) { return amount_in(inquiry_, reruns_.result({without(removed)})); }
 
   void focus_on(const Selector& target) {
     for (const Selector* term : target.terms())
@@ -115,15 +122,14 @@ class CauseSearch {
       }
     }
     if (faults.size() > kFaultsNamed) labels.push_back(fmt::format("{} more", faults.size() - kFaultsNamed));
-    const double share = amount_without(faults) / finding_.amount;
+    const double share = (amount_without(faults) - normal_) / (inquiry_.amount - normal_);
     const std::string text = fmt::format("{}{}{}. Without {}",
-                                         share == 0     ? ""
-                                         : share < 0.25 ? "mainly "
-                                                        : "partly ",
+                                         share <= (inquiry_.gauge ? kNearlyGone : 0) ? ""
+                                         : share < 0.25                              ? "mainly "
+                                                                                     : "partly ",
                                          fmt::join(labels, " and "), remark,
                                          faults.size() > 1 || faults.front()->verb == nullptr ? "them" : "it");
-    if (inquiry_.control.empty()) inquiry_.control = without(faults);
-    inquiry_.lines.emplace_back(rerun_line(Line::Type::cause, text, finding_, without(faults), reruns_)).faults = ids;
+    inquiry_.lines.emplace_back(rerun_line(Line::Type::cause, text, inquiry_, without(faults), reruns_)).faults = ids;
   }
 
   void blame_load_or_design() {
@@ -137,17 +143,17 @@ class CauseSearch {
                               fmt::format("{}/s", form.number("rate") / 2));
       }
     reruns_.run({Trial{halved}});
-    const bool is_load = amount_in(finding_, reruns_.result({halved})) <= kNearlyGone * finding_.amount &&
-                         (finding_.amount >= kBeyondChance || finding_.kind > Harm::overdue_requests);
+    const double left = amount_in(inquiry_, reruns_.result({halved}));
+    const bool is_load = (left <= kNearlyGone * inquiry_.amount || is_normal(2 * left)) &&
+                         (inquiry_.amount >= kBeyondChance || inquiry_.finding.kind > Harm::overdue_requests);
     const auto add = [&](Line::Type type, const char* text, const Overrides& overrides) {
       if (!overrides.empty() && reruns_.result({overrides}) != nullptr)
-        inquiry_.lines.push_back(rerun_line(type, text, finding_, overrides, reruns_));
+        inquiry_.lines.push_back(rerun_line(type, text, inquiry_, overrides, reruns_));
     };
     if (is_load) {
-      inquiry_.control = halved;
       add(Line::Type::cause, "the load. At half the request rate", halved);
     } else {
-      const bool is_less = amount_without(all_) < finding_.amount;
+      const bool is_less = amount_without(all_) < inquiry_.amount;
       inquiry_.lines.push_back({Line::Type::cause, fmt::format("the design or the load: {} happens without any fault",
                                                                is_less ? "most of it" : "it")});
       add(Line::Type::note, "at half the request rate", halved);
@@ -156,7 +162,7 @@ class CauseSearch {
   }
 
   Inquiry& inquiry_;
-  const RunFinding& finding_;
+  double normal_ = 0;  // the lag, queue or latency of a healthy run
   Reruns& reruns_;
   const std::vector<Fault> named_;
   Faults all_;

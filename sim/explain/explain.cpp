@@ -58,6 +58,36 @@ std::vector<Inquiry> inquiries_of(const Reruns& reruns) {
   return inquiries;
 }
 
+void add_gauges(std::vector<Inquiry>& inquiries, Reruns& reruns) {
+  std::vector<Expectation> gauges;
+  for (Inquiry& inquiry : inquiries) {
+    const RunFinding& finding = inquiry.finding;
+    const bool is_latency = finding.kind == Harm::high_latency, is_lag = finding.resolution > Duration();
+    if (finding.kind != Harm::backlog && !is_latency) continue;
+    inquiry.gauge = gauges.size();
+    gauges.push_back(probe_of(finding.evidence,
+                              is_latency ? "p90"
+                              : is_lag   ? "max"
+                                         : "",
+                              *reruns.system().find(finding.subject)));
+    if (!is_latency && !is_lag) continue;
+    WindowExpression& window = gauges.back().during.emplace();
+    window.begin.offset = (is_lag ? finding.from : finding.largest_episode()->begin).since_start();
+    window.end.offset =
+        std::min(is_lag ? finding.until : finding.largest_episode()->last, reruns.result()->end).since_start();
+  }
+  reruns.measure(std::move(gauges));
+  if (reruns.result() == nullptr) inquiries.clear();
+  for (Inquiry& inquiry : inquiries) inquiry.amount = amount_in(inquiry, reruns.result());
+}
+
+std::vector<Overrides> causes_of(const Inquiry& inquiry) {
+  std::vector<Overrides> causes;
+  for (const Line& line : inquiry.lines)
+    if (line.type == Line::Type::cause && !line.overrides.empty()) causes.push_back(line.overrides);
+  return causes;
+}
+
 std::string closing_text(const Report& report, const Request& request, bool is_undecided, bool has_minor) {
   std::string text = fmt::format("{} run{}.", report.runs, report.runs == 1 ? "" : "s");
   if (report.findings.empty())
@@ -89,28 +119,29 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
   for (const Scenario& scenario : *variants) {
     Reruns reruns(parsed, scenario, request, report);
     reruns.run({Trial()});
+    std::vector<Inquiry> inquiries = reruns.result() != nullptr ? inquiries_of(reruns) : std::vector<Inquiry>();
+    add_gauges(inquiries, reruns);
     const RunResult* result = reruns.result();
-    std::vector<Inquiry> inquiries = result != nullptr ? inquiries_of(reruns) : std::vector<Inquiry>();
     for (Inquiry& inquiry : inquiries) find_causes(inquiry, reruns);
     for (Inquiry& inquiry : inquiries) {
-      const Inquiry& first = *std::ranges::find(inquiries, inquiry.control, &Inquiry::control);
-      inquiry.follows = &first != &inquiry && !inquiry.control.empty() &&
-                                std::ranges::count(inquiry.lines, Line::Type::cause, &Line::type) == 1 &&
-                                (inquiry.finding.kind > Harm::failed_requests || inquiry.finding.is_minor ||
-                                 inquiry.finding.kind == first.finding.kind)
-                            ? std::optional<std::size_t>(&first - inquiries.data())
-                            : std::nullopt;
+      const Inquiry& first = *std::ranges::find(inquiries, causes_of(inquiry), causes_of);
+      const RunFinding& finding = inquiry.finding;
+      const bool is_milder =
+          finding.kind > Harm::failed_requests || finding.is_minor || finding.kind == first.finding.kind;
+      if (&first != &inquiry && is_milder && !causes_of(inquiry).empty()) inquiry.follows = &first - inquiries.data();
       inquiry.is_secondary |= inquiry.follows.has_value();
+      if (!request.seeks_remedies || finding.kind == Harm::missed_expectation) continue;
+      if (!finding.mechanism.empty()) inquiry.lines.push_back({Line::Type::how, mechanism_text(finding)});
+      if (!finding.example.empty()) inquiry.lines.push_back({Line::Type::how, "the first case: " + finding.example});
     }
-    for (Inquiry& inquiry : inquiries)
-      if (request.seeks_remedies && !inquiry.is_secondary) find_symptoms(inquiry, reruns);
     if (request.seeks_remedies) find_remedies(inquiries, reruns);
     if (const auto& error = reruns.error()) return tl::unexpected(*error);
     is_undecided = is_undecided || result == nullptr || verdict_of(*result) == Verdict::undecided;
     report.findings.assign(inquiries.begin(), inquiries.end());
     if (result != nullptr && (!inquiries.empty() || variants->size() == 1))
       for (const RunFinding& one : result->findings)
-        if (is_absorbed(one) || (inquiries.empty() && one.kind != Harm::high_latency))
+        if (is_absorbed(one) || (one.is_minor && one.kind == Harm::failed_requests) ||
+            (inquiries.empty() && one.kind != Harm::high_latency))
           absorbed.push_back(finding_text(one));
     if (!inquiries.empty()) report.variant = scenario.variant;
     if (!inquiries.empty() || report.is_cut_short) break;
@@ -142,6 +173,7 @@ std::string report_json(const Report& report) {
     findings.push_back({{"kind", kHarmNames[static_cast<std::size_t>(finding.kind)]},
                         {"subject", finding.subject},
                         {"evidence", finding.evidence},
+                        {"part", finding.part},
                         {"amount", finding.amount},
                         {"text", text},
                         {"lines", rows}});

@@ -27,7 +27,7 @@ struct Line {
   // Of the rerun that shows it, if there is one. The overrides follow those of the request, at the report's seed.
   Overrides overrides = {};
   std::string option = {};               // the same for a shell: "--set system.api.workers=96"
-  std::optional<double> amount = {};     // RunFinding::amount in that run; 0 if the harm is gone
+  std::optional<double> amount = {};     // in that run, in the finding's period; of slow requests, their p90
   std::vector<std::string> faults = {};  // of a cause: the ids of those removed, or "nemesis"
   std::vector<std::string> adds = {};    // of a remedy: each harm that it adds or worsens, in words; not in `text`
 };
@@ -63,9 +63,9 @@ struct Request {
 // Blocks until the report is complete. An invalid scenario gives RunError::Kind::input with the text to show.
 tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const Request& request);
 
-// {scenario, variant, seed, runs, cut_short, summary, findings: [{kind, subject, evidence, amount, text, lines: [{type,
-// label, text, overrides: [{path, value}], option, amount (or null), faults, adds}]}]}. `type` is the enumerator's
-// name.
+// {scenario, variant, seed, runs, cut_short, summary, findings: [{kind, subject, evidence, part, amount, text, lines:
+// [{type, label, text, overrides: [{path, value}], option, amount (or null), faults, adds}]}]}. `type` is the
+// enumerator's name.
 std::string report_json(const Report& report);
 
 }  // namespace orrery::explain

@@ -11,13 +11,19 @@ struct Inquiry : Explained {
   unsigned sought = 0;                    // the harms whose settings are tried
   std::set<const GroupSpec*> path = {};   // the groups whose settings can bear on it
   std::set<const GroupSpec*> focus = {};  // those that are hit by its cause, saturated or blamed
-  Overrides control = {};                 // what removes its cause; empty if nothing does
   bool is_secondary = false;  // an expectation or a milder effect of an earlier cause; it gets a shorter search
+  // A harm that is a finding only above a threshold is compared by this figure of RunResult::told.
+  std::optional<std::size_t> gauge = {};
+  double amount = finding.amount;  // as amount_in gives it for the unchanged run
 };
 
+// Of the harm, in the finding's period. Without a result, or if the run cannot decide the check, it is unchanged.
+double amount_in(const Inquiry& inquiry, const RunResult* result);
+// A line that ends with the harm's figure in a rerun, which must have a result.
+Line rerun_line(Line::Type type, const std::string& text, const Inquiry& inquiry, const Overrides& overrides,
+                const Reruns& reruns);
+
 void find_causes(Inquiry& inquiry, Reruns& reruns);
-// What was measured during the harm, and differs from the control run.
-void find_symptoms(Inquiry& inquiry, Reruns& reruns);
 // For all findings at once, so that they share the remaining runs.
 void find_remedies(std::vector<Inquiry>& inquiries, Reruns& reruns);
 

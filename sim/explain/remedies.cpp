@@ -27,20 +27,22 @@ struct Price {
   }
 };
 
-Price price_of(const RunResult& changed, const RunResult& original) {
+Price price_of(const RunResult& changed, const Reruns& reruns) {
+  const RunResult& original = *reruns.result();
   constexpr double kWorse = 1.1, kSlower = 1.5;
   Price price;
-  for (const RunFinding& found : changed.findings) {
+  for (const RunFinding& part : changed.findings) {
+    if (part.part > 1) continue;
+    const RunFinding found = whole_harm(part, changed.findings), known = whole_harm(part, original.findings);
     if (!is_notable(found) && found.kind != Harm::missed_expectation && found.evidence != "fallback_rate") continue;
-    const RunFinding* known = same_harm(found, original);
     // Requests that used to fail after a wait may now only wait.
-    if (known == nullptr || (is_notable(found) && !is_notable(*known)))
+    if (known.amount == 0 || (found.kind == Harm::overdue_requests && known.is_minor && found.longest > known.longest))
       price.add(found.kind, harm_text(found));
-    else if (found.amount > (found.kind < Harm::failed_requests ? 1 : kWorse) * known->amount)
-      price.add(found.kind, harm_text(found), amount_text(*known));
+    else if (found.amount > (found.kind < Harm::failed_requests ? 1 : kWorse) * known.amount)
+      price.add(found.kind, harm_text(found), amount_text(known));
   }
   // A client that is slow throughout has no overdue requests.
-  for (std::size_t i = 0; i < changed.told.size(); ++i) {
+  for (std::size_t i = reruns.gauge_count(); i < changed.told.size(); ++i) {
     const MetricFinding& told = changed.told[i];
     const Metric& metric = *find_metric(told.name);
     const double now = told.figure.value_or(0), before = original.told[i].figure.value_or(0);
@@ -64,7 +66,8 @@ class RemedySearch {
   // These four give the trials of one round each.
   std::vector<Trial> near_focus() { return up_to(Candidate::Promise::before_focus); }
   std::vector<Trial> elsewhere() {
-    return inquiry_.is_secondary || !best(1).empty() ? std::vector<Trial>() : up_to(Candidate::Promise::elsewhere);
+    const bool is_solved = !best(1).empty() && (inquiry_.gauge || share_with(best(1)[0]) <= kNearlyGone);
+    return inquiry_.is_secondary || is_solved ? std::vector<Trial>() : up_to(Candidate::Promise::elsewhere);
   }
 
   std::vector<Trial> pairs() {
@@ -104,9 +107,8 @@ class RemedySearch {
       tried += result != nullptr ? 1 : 0;
       // Only the failure of the setting that the run suspects is news.
       if (result != nullptr && candidate.promise == Candidate::Promise::blamed &&
-          amount_in(inquiry_.finding, result) >= inquiry_.finding.amount)
-        lines.push_back(
-            rerun_line(Line::Type::no_help, candidate.text, inquiry_.finding, candidate.overrides, reruns_));
+          amount_in(inquiry_, result) >= inquiry_.amount)
+        lines.push_back(rerun_line(Line::Type::no_help, candidate.text, inquiry_, candidate.overrides, reruns_));
     }
     if (std::ranges::count(lines, Line::Type::helps, &Line::type) == 0)
       lines.push_back(
@@ -125,10 +127,13 @@ class RemedySearch {
   double share_with(const Candidate& candidate) const {
     const RunFinding& finding = inquiry_.finding;
     const RunResult* result = reruns_.result({candidate.overrides});
-    const RunFinding failures{Harm::failed_requests, finding.subject, "success_rate"};
-    const bool is_delay = finding.kind == Harm::overdue_requests || finding.kind == Harm::high_latency;
-    const double added = is_delay ? amount_in(failures, result) - amount_in(failures, reruns_.result()) : 0;
-    return (amount_in(finding, result) + std::max(0.0, added)) / finding.amount;
+    if (result == nullptr) return 1;
+    const RunFinding failures{Harm::failed_requests, finding.subject, "success_rate", 0, 0, 0,
+                              finding.from,          finding.until};
+    const double added =
+        requests_in_period(failures, result->findings) - requests_in_period(failures, reruns_.result()->findings);
+    const bool can_fail = finding.total > 0 && (finding.kind != Harm::failed_requests || finding.is_declined);
+    return amount_in(inquiry_, result) / inquiry_.amount + (can_fail ? std::max(0.0, added) / finding.amount : 0);
   }
 
   // Those that help. A change that adds a harm at least as severe comes last; a pair must beat its first half.
@@ -139,7 +144,7 @@ class RemedySearch {
       if (share_with(one) <= kReduced * bar) helpful.push_back(one);
     }
     std::ranges::stable_sort(helpful, {}, [&](const Candidate& one) {
-      const Price price = price_of(*reruns_.result({one.overrides}), *reruns_.result());
+      const Price price = price_of(*reruns_.result({one.overrides}), reruns_);
       return std::tuple(price.worst <= inquiry_.finding.kind, std::ceil(share_with(one) / kNearlyGone),
                         one.promise != Candidate::Promise::blamed, price.texts.size());
     });
@@ -148,19 +153,18 @@ class RemedySearch {
   }
 
   Line remedy_line(const Candidate& candidate) const {
-    const RunFinding& finding = inquiry_.finding;
     int harmed = 0, helped = 0;
     for (std::uint64_t offset = 0; offset < kSeeds; ++offset) {
       const RunResult *before = reruns_.result({{}, offset}), *after = reruns_.result({candidate.overrides, offset});
-      const RunFinding* harm = before != nullptr && after != nullptr ? same_harm(finding, *before) : nullptr;
-      harmed += harm != nullptr ? 1 : 0;
-      helped += harm != nullptr && amount_in(*harm, after) <= kReduced * harm->amount ? 1 : 0;
+      if (before == nullptr || after == nullptr || amount_in(inquiry_, before) == 0) continue;
+      ++harmed;
+      helped += amount_in(inquiry_, after) <= kReduced * amount_in(inquiry_, before) ? 1 : 0;
     }
-    Line line = rerun_line(2 * helped > harmed ? Line::Type::helps : Line::Type::no_help, candidate.text, finding,
+    Line line = rerun_line(2 * helped > harmed ? Line::Type::helps : Line::Type::no_help, candidate.text, inquiry_,
                            candidate.overrides, reruns_);
     line.text +=
         harmed == 1 ? " (not confirmed at another seed)" : fmt::format(" (better at {} of {} seeds)", helped, harmed);
-    line.adds = price_of(*reruns_.result({candidate.overrides}), *reruns_.result()).texts;
+    line.adds = price_of(*reruns_.result({candidate.overrides}), reruns_).texts;
     return line;
   }
 

@@ -4,7 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "run/findings_text.h"
+#include "explain/inquiry.h"
+#include "patterns/registry.h"
+#include "run/captions.h"
 #include "run/run.h"
 #include "text/shell_word.h"
 
@@ -19,11 +21,7 @@ std::string option_of(const Overrides& overrides) {
   return text;
 }
 
-std::string key_of(const Trial& trial) {
-  const std::string window =
-      trial.probes.empty() ? "" : trial.probes.front().during.value_or(WindowExpression()).text();
-  return fmt::format("{} {} {}", trial.seed_offset, window, option_of(trial.overrides));
-}
+std::string key_of(const Trial& trial) { return fmt::format("{} {}", trial.seed_offset, option_of(trial.overrides)); }
 
 Finding check_in(const RunFinding& missed, const RunResult& result) {
   Finding worst;
@@ -33,18 +31,22 @@ Finding check_in(const RunFinding& missed, const RunResult& result) {
   return worst;
 }
 
-std::string outcome_text(const RunFinding& finding, const RunResult& result) {
+std::string outcome_text(const Inquiry& inquiry, const RunResult& result) {
+  const RunFinding& finding = inquiry.finding;
   if (finding.kind == Harm::missed_expectation) {
     const Finding check = check_in(finding, result);
     return fmt::format("{}, {}", verdict_text(check.verdict), check.figure);
   }
-  if (const RunFinding* same = same_harm(finding, result))
-    return amount_text(*same) == amount_text(finding)
-               ? "still " + amount_text(finding)
-               : fmt::format("{} instead of {}", amount_text(*same), amount_text(finding));
-  if (amount_in(finding, &result) > 0) return "not checked";
-  // The milder harms are findings only above a threshold.
-  return finding.kind <= Harm::stale_reads ? "none" : "below the reporting threshold";
+  const double amount = amount_in(inquiry, &result);
+  if (inquiry.gauge ? !result.told[*inquiry.gauge].figure
+                    : amount > 0 && whole_harm(finding, result.findings).amount == 0)
+    return "not measured";
+  const bool is_count = finding.kind == Harm::violation || !finding.profile.empty();
+  const MetricUnit unit = is_count ? MetricUnit::count : find_metric(finding.evidence)->unit;
+  const std::string now = short_figure(unit, amount), before = short_figure(unit, inquiry.amount);
+  std::string text = amount == 0 ? "none" : now == before ? "still " + now : now + " instead of " + before;
+  if (finding.kind == Harm::high_latency) return text + " (p90 latency in this period)";
+  return finding.covers(Instant::start()) && finding.covers(result.end) ? text : text + " in this period";
 }
 
 }  // namespace
@@ -61,7 +63,7 @@ Expectation probe_of(std::string_view metric, std::string_view statistic, const 
 RunBody Reruns::body_of(const Trial& trial, const Scenario& changed) const {
   return [this, &trial, &changed] {
     Outline outline;
-    outline.sentence.figures = trial.probes;
+    outline.sentence.figures = gauges_;
     for (const GroupSpec& group : system().groups())
       if (group.kind->has_operations)
         for (const auto& [metric, statistic] : {std::pair("throughput", ""), std::pair("latency", "p99")})
@@ -117,16 +119,19 @@ const RunResult* Reruns::result(const Trial& trial) const {
   return found ? &*found : nullptr;
 }
 
-const RunFinding* same_harm(const RunFinding& finding, const RunResult& result) {
-  for (const RunFinding& other : result.findings)
-    if (other.kind == finding.kind && other.subject == finding.subject && other.evidence == finding.evidence)
-      return &other;
-  return nullptr;
+void Reruns::measure(std::vector<Expectation> gauges) {
+  if (gauges.empty()) return;
+  gauges_ = std::move(gauges);
+  report_.runs -= std::exchange(results_, {}).size();
+  run({Trial()});
 }
 
-double amount_in(const RunFinding& finding, const RunResult* result) {
-  if (result == nullptr) return finding.amount;
-  if (const RunFinding* same = same_harm(finding, *result)) return same->amount;
+double amount_in(const Inquiry& inquiry, const RunResult* result) {
+  const RunFinding& finding = inquiry.finding;
+  if (result == nullptr) return inquiry.amount;
+  if (inquiry.gauge) return result->told[*inquiry.gauge].figure.value_or(inquiry.amount);
+  if (!finding.profile.empty()) return requests_in_period(finding, result->findings);
+  if (const double amount = whole_harm(finding, result->findings).amount; amount > 0) return amount;
   if (finding.kind == Harm::missed_expectation) return check_in(finding, *result).verdict == Verdict::held ? 0 : 1;
   if (finding.kind != Harm::violation) return 0;
   const auto is_open = [](const InvariantFinding& one) {
@@ -139,11 +144,11 @@ double amount_in(const RunFinding& finding, const RunResult* result) {
   return is_unknown ? finding.amount : 0;
 }
 
-Line rerun_line(Line::Type type, const std::string& text, const RunFinding& finding, const Overrides& overrides,
+Line rerun_line(Line::Type type, const std::string& text, const Inquiry& inquiry, const Overrides& overrides,
                 const Reruns& reruns) {
   const RunResult* result = reruns.result({overrides});
-  return {type, fmt::format("{}: {}", text, outcome_text(finding, *result)), overrides, option_of(overrides),
-          amount_in(finding, result)};
+  return {type, fmt::format("{}: {}", text, outcome_text(inquiry, *result)), overrides, option_of(overrides),
+          amount_in(inquiry, result)};
 }
 
 }  // namespace orrery::explain

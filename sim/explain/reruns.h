@@ -10,7 +10,6 @@ namespace orrery::explain {
 struct Trial {
   Overrides overrides = {};
   std::uint64_t seed_offset = 0;
-  std::vector<Expectation> probes = {};  // further figures for RunResult::told, all of one window
 };
 
 Expectation probe_of(std::string_view metric, std::string_view statistic, const GroupSpec& group);
@@ -23,6 +22,9 @@ class Reruns {
 
   // Runs the trials that are new and valid, in order, until only `reserve` runs are left.
   void run(const std::vector<Trial>& trials, std::size_t reserve = 0);
+  // Makes these the first figures of RunResult::told, and repeats the unchanged run for them.
+  void measure(std::vector<Expectation> gauges);
+  std::size_t gauge_count() const { return gauges_.size(); }
   // nullptr if the trial has not run, or ended with an error.
   const RunResult* result(const Trial& trial = {}) const;
 
@@ -40,17 +42,10 @@ class Reruns {
   const Request& request_;
   Report& report_;
   std::map<std::string, std::optional<RunResult>> results_;
+  std::vector<Expectation> gauges_;
   std::optional<RunError> error_;
   bool is_cancelled_ = false;
 };
-
-// The same harm in another run; nullptr if it has none.
-const RunFinding* same_harm(const RunFinding& finding, const RunResult& result);
-// Without a result, or if the run cannot decide the check, the harm counts as unchanged.
-double amount_in(const RunFinding& finding, const RunResult* result);
-// A line that ends with the harm's figure in a rerun, which must have a result.
-Line rerun_line(Line::Type type, const std::string& text, const RunFinding& finding, const Overrides& overrides,
-                const Reruns& reruns);
 
 // Shares of a harm that remain: up to the first it is nearly gone, and up to the second it is reduced.
 inline constexpr double kNearlyGone = 0.1, kReduced = 0.8;

@@ -87,7 +87,8 @@ std::vector<SummaryQuery> harm_queries(const SystemGraph& system, bool keeps_his
 std::vector<MetricQuery> undated_queries(const std::vector<SummaryQuery>& all) {
   std::vector<MetricQuery> queries;
   for (const SummaryQuery& asked : all)
-    if (!is_in_ledger(asked) && asked.query.metric->harm != Harm::mechanism && !asked.query.metric->is_final &&
+    if ((!is_in_ledger(asked) || !asked.query.metric->counts.is_empty()) &&
+        asked.query.metric->harm != Harm::mechanism && !asked.query.metric->is_final &&
         has_time_series(*asked.query.metric))
       queries.emplace_back(asked.query).window.is_sliding = true;
   return queries;
@@ -149,13 +150,20 @@ std::vector<RunFinding> verdict_findings(const RunResult& result) {
 }
 
 FindingWatch::FindingWatch(const Scenario& scenario, bool keeps_history)
-    : system_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values)),
+    : faults_(scenario.faults),
+      step_(Duration::seconds(1 + scenario.run_for / Duration::seconds(120))),
+      system_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values)),
       queries_(harm_queries(system_, keeps_history)),
       metric_episodes_(scenario.placements.size(), undated_queries(queries_), scenario.run_for),
       mechanisms_(scenario, system_, info_) {
   for (const GroupSpec& group : system_.groups())
     client_of_.insert(client_of_.end(), group.nodes.size(),
                       group.kind->has_operations ? &clients_.emplace_back() : nullptr);
+  for (RequestWatch& client : clients_)
+    client.on_harm = [this](RunFinding& harm, const Record& invoked, Instant time) {
+      if (is_of_requests(harm.kind)) ++harm.profile[step_of(time).since_start() / Duration::seconds(1)];
+      if (!harm.is_declined) mechanisms_.count_reasons(harm.kind, invoked, step_of(time));
+    };
 }
 
 void FindingWatch::on_batch(const RecordBatch& batch) {
@@ -169,7 +177,8 @@ void FindingWatch::on_batch(const RecordBatch& batch) {
     if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended)
       follow_fault(record);
     else if (index(record.node) < client_of_.size() && client_of_[index(record.node)] != nullptr)
-      client_of_[index(record.node)]->follow(record);
+      client_of_[index(record.node)]->follow(record,
+                                             record.kind == RecordKind::failed && mechanisms_.is_declined(record));
   }
 }
 
@@ -189,6 +198,9 @@ std::string FindingWatch::label_of(const Record& began) const {
   const FaultVerb& verb = *find_fault_verb(info_.names->text(static_cast<NameId>(began.a)));
   constexpr std::size_t kTargetMax = 46;  // characters
   const auto fault = std::ranges::find(info_.faults, info_.names->text(began.name), &RunInfo::FaultInfo::id);
+  if (const auto given = std::ranges::find(faults_, info_.names->text(began.name), &Fault::id);
+      given != faults_.end() && given->set.size() == 1)
+    return fmt::format("the change of {} to {}", given->set[0].path, given->set[0].text);
   std::string written = fault != info_.faults.end() ? fault->link + fault->target : "";
   if (written.size() > kTargetMax) written.clear();
   if (written.starts_with(fmt::format("{} ", began.b)) && verb.target != FaultTarget::link) written += " nodes";
@@ -236,6 +248,67 @@ void FindingWatch::add_occasions(RunFinding& finding, const RunResult& result) c
     finding.saturated = result.load.busiest;
 }
 
+// A part begins with each episode that follows a new fault. Harm that keeps occurring without faults stays whole.
+std::vector<RunFinding> FindingWatch::split(RunFinding whole) const {
+  constexpr std::size_t kPartsMax = 4;
+  const bool is_lag = whole.kind == Harm::backlog && whole.resolution > Duration();
+  if ((whole.profile.empty() && !is_lag) || whole.is_declined ||
+      (is_scattered(whole) && std::ranges::count(whole.episodes, std::string(), &Episode::occasion) > 2))
+    return {whole};
+  RunFinding blank = whole;
+  blank.episodes.clear();
+  blank.amount = 0;
+  blank.longest = {};
+  std::vector<RunFinding> parts{blank};
+  std::set<std::string> known;
+  for (const Episode& episode : whole.episodes) {
+    Instant cut = Instant::max();
+    for (const Strike& strike : strikes_)
+      if (const std::string id(info_.names->text(strike.began.name));
+          std::ranges::count(episode.faults, id) > 0 && known.insert(id).second)
+        cut = std::min(cut, step_of(strike.began.time));
+    if (RunFinding& last = parts.back(); !last.episodes.empty()) {
+      cut = std::max(cut, step_of(last.episodes.back().last) + step_);
+      if (cut <= episode.begin - whole.resolution) {
+        last.until = blank.from = cut;
+        last.is_ongoing = false;
+        parts.push_back(blank);
+      }
+    } else if (is_lag && cut <= episode.begin) {
+      last.from = whole.from = std::max(whole.from, cut);
+    }
+    parts.back().add(episode);
+  }
+  if (parts.size() == 1 || parts.size() > kPartsMax) return {whole};
+  for (RunFinding& part : parts) {
+    part.occasion = part.episodes.front().occasion;
+    if (is_lag) std::tie(part.amount, part.usual) = std::pair(part.longest.nanoseconds(), whole.usual);
+    std::erase_if(part.profile,
+                  [&](const auto& step) { return !part.covers(Instant::at(Duration::seconds(step.first))); });
+  }
+  std::ranges::stable_sort(parts, std::greater(), &RunFinding::amount);
+  return parts;
+}
+
+void FindingWatch::mark_minor_requests(RunFinding& finding, std::span<const RunFinding> all) const {
+  const auto total = static_cast<double>(finding.total);
+  // A few requests usually suffer before the first leader is elected.
+  const Instant started = strikes_.empty() ? Instant::at(kEpisodeGap) : strikes_[0].began.time;
+  finding.is_minor = is_of_start_up(finding) && 20 * finding.amount < total && finding.episodes.back().last < started;
+  if (finding.kind != Harm::overdue_requests) return;
+  double late = 0;
+  for (const Episode& episode : finding.episodes) late += static_cast<double>(episode.late);
+  const RunFinding failures{Harm::failed_requests,
+                            finding.subject,
+                            "success_rate",
+                            0,
+                            0,
+                            0,
+                            step_of(finding.episodes.front().begin),
+                            finding.episodes.back().last + step_};
+  finding.is_minor |= late <= requests_in_period(failures, all) || (100 * late < total && !has_stall(finding));
+}
+
 void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding> all, Instant end) const {
   const GroupSpec* subject = system_.find(finding.subject);
   if (subject == nullptr) return;
@@ -254,45 +327,26 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
     return target == subject ||
            (path.contains(group) && (target == nullptr || group == subject || path.contains(target)));
   };
-  MechanismWatch::Question question{finding.kind, Instant::start(), end, Instant::max(), 0, is_on_path};
+  MechanismWatch::Question question{finding, Instant::start(), end, Instant::max(), is_on_path};
   if (!strikes_.empty()) question.calm = std::min(end, std::ranges::max(strikes_, {}, &Strike::end).end) + kAftermath;
-  const Episode* main = is_scattered(finding) ? nullptr : finding.largest_episode();
-  if (finding.total > 0) question.amount = main != nullptr ? main->amount : std::llround(finding.amount);
-  if (main != nullptr) {
+  if (const Episode* main = is_scattered(finding) ? &finding.episodes.front() : finding.largest_episode()) {
     // A request is harmed while it waits. Other harms can show much later.
     const Duration lead = finding.total == 0                      ? kAftermath * 2
                           : finding.kind == Harm::failed_requests ? finding.longest
                                                                   : Duration();
     question.begin = std::max(question.begin, main->begin - finding.resolution - lead - kEpisodeGap / 5);
     question.onset = main->begin;
-    question.follows_fault = !main->faults.empty();
-    if (question.follows_fault) question.begin = std::max(question.begin, strikes_.front().began.time);
+    if (!main->faults.empty()) question.begin = std::max(question.begin, strikes_.front().began.time);
     if (main->amount > 0 || finding.resolution > Duration()) question.end = main->last;
-  } else if (finding.episodes.empty() && !strikes_.empty()) {
+    if (is_scattered(finding)) question.end = finding.episodes.back().last;
+  } else if (!strikes_.empty()) {
     question.begin = strikes_.front().began.time;
   }
   finding.mechanism = mechanisms_.mechanism(question, end);
-  // A second large episode can have another mechanism, such as a cold cache after its outage.
-  for (const Episode& other : finding.episodes) {
-    if (main == nullptr || &other <= main || other.amount < 10 || 4 * other.amount < main->amount) continue;
-    RunFinding part = finding;
-    part.episodes = {other};
-    add_mechanism(part, all, end);
-    if (!part.mechanism.empty() && std::ranges::count(finding.mechanism, part.mechanism[0]) == 0)
-      finding.mechanism.push_back("in a later episode, " + part.mechanism[0]);
-    break;
-  }
-  const auto explain_lag = [&](const RunFinding& lag) {
-    if (finding.mechanism.empty())
-      finding.mechanism.push_back(fmt::format("writes came faster than {} processed them", lag.subject));
-  };
-  if (finding.evidence == "projection_lag" || finding.evidence == "lag_time") explain_lag(finding);
   for (const RunFinding& lag : all)
     if (finding.kind == Harm::stale_reads && lag.evidence == "projection_lag" && !lag.is_minor &&
-        path.contains(system_.find(lag.subject))) {
-      explain_lag(lag);
+        path.contains(system_.find(lag.subject)) && lag.part <= 1)
       finding.mechanism.push_back(harm_text(lag));
-    }
 }
 
 // Those during and just after which no finding has an episode.
@@ -338,13 +392,24 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
   for (const auto& [group, rate] : result.load.growing)
     findings.push_back(
         {.kind = Harm::backlog, .subject = group, .evidence = "queue_growth", .amount = rate, .is_ongoing = true});
-  for (RunFinding& finding : findings)
-    if (finding.kind < Harm::missed_expectation) add_occasions(finding, result);
+  for (RunFinding& whole : std::exchange(findings, {})) {
+    if (whole.kind < Harm::missed_expectation) add_occasions(whole, result);
+    std::ranges::move(split(whole), std::back_inserter(findings));
+  }
+  for (std::size_t i = 0; i < findings.size(); ++i) {
+    if (!findings[i].profile.empty()) mark_minor_requests(findings[i], findings);
+    if (i == 0 || findings[i].episodes.empty() || !findings[i].is_same_harm(findings[i - 1])) continue;
+    findings[i - 1].part = std::max(1, findings[i - 1].part);
+    findings[i].part = findings[i - 1].part + 1;
+  }
   for (RunFinding& finding : findings)
     if (is_notable(finding)) add_mechanism(finding, findings, result.end);
   add_survived_faults(findings);
-  std::ranges::stable_sort(findings, {}, [](const RunFinding& one) {
-    return std::tuple(one.is_minor, one.kind,
+  std::ranges::stable_sort(findings, {}, [&](const RunFinding& one) {
+    // What the faults did comes before what happens anyway.
+    const bool is_routine =
+        !strikes_.empty() && ((one.is_declined && one.episodes[0].faults.empty()) || is_of_start_up(one));
+    return std::tuple(one.is_minor, is_routine ? Harm::high_latency : one.kind,
                       is_of_requests(one.kind) || one.kind == Harm::stale_reads ? -one.amount : 0);
   });
   return findings;

@@ -37,11 +37,16 @@ class FindingWatch final : public Sink {
   };
 
   void follow_fault(const Record& record);
+  Instant step_of(Instant time) const { return time - time.since_start() % step_; }
   std::string label_of(const Record& began) const;
   void add_occasions(RunFinding& finding, const RunResult& result) const;
+  std::vector<RunFinding> split(RunFinding whole) const;
+  void mark_minor_requests(RunFinding& finding, std::span<const RunFinding> all) const;
   void add_mechanism(RunFinding& finding, std::span<const RunFinding> all, Instant end) const;
   void add_survived_faults(std::vector<RunFinding>& findings) const;
 
+  const std::vector<Fault>& faults_;
+  const Duration step_;  // of profiles; whole seconds
   const SystemGraph& system_;
   RunInfo info_;
   std::vector<SummaryQuery> queries_;

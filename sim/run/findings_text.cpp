@@ -1,6 +1,7 @@
 #include "run/findings_text.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/ranges.h>
 
@@ -22,19 +23,27 @@ std::string short_duration(Duration length) {
   return short_figure(MetricUnit::duration, static_cast<double>(length.nanoseconds()));
 }
 
+std::string fate_text(const RunFinding& requests) {
+  if (requests.kind == Harm::failed_requests && !requests.is_declined) return "failed";
+  const char* delay = requests.kind == Harm::overdue_requests ? "overdue" : "slow";
+  return fmt::format("{} {}", requests.amount == 1 ? "was" : "were", requests.is_declined ? "declined" : delay);
+}
+
 bool is_survival(const RunFinding& finding) { return finding.kind == Harm::mechanism && finding.subject.empty(); }
 
 std::string extent_text(const RunFinding& finding) {
   const Episode* main = finding.largest_episode();
   if (main == nullptr) return finding.is_ongoing ? " when the run ends" : "";
   const bool reaches_end = finding.is_ongoing && main == &finding.episodes.back();
-  if (finding.resolution > Duration())
-    return fmt::format(
-        fmt::runtime(finding.episodes.size() > 1 ? "; the longest episode was from {} to {}" : ", between {} and {}"),
-        when_text(std::max(Instant::start(), main->begin - finding.resolution)),
-        reaches_end ? "the end" : when_text(main->last));
+  if (finding.resolution > Duration() && !is_scattered(finding))
+    return fmt::format(fmt::runtime(finding.episodes.size() > 1 && finding.kind != Harm::backlog
+                                        ? "; the longest episode was from {} to {}"
+                                        : ", between {} and {}"),
+                       when_text(std::max(Instant::start(), main->begin - finding.resolution)),
+                       reaches_end ? "the end" : when_text(main->last));
   if (is_scattered(finding))
-    return fmt::format(", on and off from {} to {}", when_text(finding.episodes.front().begin),
+    return fmt::format(", on and off from {} to {}",
+                       when_text(std::max(Instant::start(), finding.episodes.front().begin - finding.resolution)),
                        when_text(finding.episodes.back().last));
   const std::string from = when_text(main->begin), to = when_text(main->last);
   if (main->amount == 0) return (finding.amount > 1 ? ", first at " : " at ") + from;
@@ -45,14 +54,12 @@ std::string extent_text(const RunFinding& finding) {
 
 // It states only the order of events. Whether the fault is the cause takes a rerun.
 std::string occasion_text(const RunFinding& finding) {
-  constexpr Instant kStartUp = Instant::at(Duration::seconds(1));
   const Episode* main = finding.largest_episode();
   if (main == nullptr)
     return finding.occasion.empty() || is_survival(finding) ? "" : ", in a run with " + finding.occasion;
   if (is_scattered(finding)) main = &finding.episodes.front();
   if (!main->occasion.empty()) return ", following " + main->occasion;
-  const bool is_brief = finding.total > 0 && !finding.is_ongoing && finding.episodes.size() < 3;
-  return is_brief && main->begin < kStartUp && main->last.seconds() < 5 ? ", during the start-up" : "";
+  return is_of_start_up(finding) ? ", during the start-up" : "";
 }
 
 std::string as_sentence(std::string text) {
@@ -62,7 +69,18 @@ std::string as_sentence(std::string text) {
 
 }  // namespace
 
+bool is_of_start_up(const RunFinding& finding) {
+  const std::vector<Episode>& all = finding.episodes;
+  return finding.total > 0 && !finding.is_ongoing && !all.empty() && all.back().faults.empty() &&
+         finding.occasion.empty() && all.front().begin.since_start() < kEpisodeGap + finding.longest &&
+         all.back().last.seconds() < 5;
+}
+
 bool is_scattered(const RunFinding& finding) {
+  // These amounts need their whole period: a part would read as a total, and a share has no largest episode.
+  if ((finding.part > 0 && finding.total > 0) || finding.kind == Harm::stale_reads ||
+      (is_of_data(finding.kind) && finding.resolution > Duration()))
+    return finding.episodes.size() > 1;
   return finding.resolution == Duration() && finding.episodes.size() > 2 &&
          2 * static_cast<double>(finding.largest_episode()->amount) < finding.amount;
 }
@@ -84,10 +102,7 @@ std::string label_text(const RunFinding& finding) {
            (finding.usual > Duration() ? " after start-up" : "");
   if (finding.kind == Harm::violation) return fmt::format("violation{} of {}", is_one ? "" : "s", finding.evidence);
   if (finding.kind == Harm::missed_expectation) return "expectation missed: " + finding.evidence;
-  if (finding.kind == Harm::failed_requests)
-    return fmt::format("request{} from {} failed", is_one ? "" : "s", finding.subject);
-  return fmt::format("request{} from {} {} {}", is_one ? "" : "s", finding.subject, is_one ? "was" : "were",
-                     finding.kind == Harm::overdue_requests ? "overdue" : "slow");
+  return fmt::format("request{} from {} {}", is_one ? "" : "s", finding.subject, fate_text(finding));
 }
 
 std::string harm_text(const RunFinding& finding) {
@@ -100,10 +115,12 @@ std::string harm_text(const RunFinding& finding) {
       metric != nullptr && metric->unit != MetricUnit::count && metric->unit != MetricUnit::percent)
     return fmt::format("the {} {} {}", label_text(finding), finding.is_ongoing ? "is" : "was", amount_text(finding));
   // The totals of other harms include unfinished requests, and would give the same client a second total.
-  const bool has_total = finding.kind == Harm::failed_requests && finding.total > 0 && finding.amount > 1;
+  const bool has_total =
+      finding.kind == Harm::failed_requests && finding.total > 0 && finding.amount > 1 && finding.part == 0;
   const std::string share = has_total ? " of " + grouped_count(finding.total) : "";
   const std::string text = fmt::format("{}{} {}", amount_text(finding), share, label_text(finding));
-  if (!finding.operation.empty()) return fmt::format("{} (all of them \"{}\")", text, finding.operation);
+  if (!finding.operation.empty() && finding.amount > 1)
+    return fmt::format("{} (all of them \"{}\")", text, finding.operation);
   return finding.usual == Duration() ? text
                                      : fmt::format("{} ({}{} instead of {})", text, finding.amount > 1 ? "up to " : "",
                                                    short_duration(finding.longest), short_duration(finding.usual));
@@ -134,10 +151,7 @@ std::string mechanism_text(const RunFinding& finding, std::size_t length_max) {
 }
 
 std::string summary_text(std::span<const RunFinding> findings) {
-  constexpr std::size_t kLengthMax = 280;
-  const auto is_first_of_kind = [&](const RunFinding& one) {
-    return &one == &*std::ranges::find(findings, one.kind, &RunFinding::kind);
-  };
+  constexpr std::size_t kLengthMax = 250;
   auto main = std::ranges::find_if(findings, is_notable);
   if (main == findings.end()) main = std::ranges::find(findings, Harm::missed_expectation, &RunFinding::kind);
   if (main == findings.end()) return {};
@@ -154,29 +168,21 @@ std::string summary_text(std::span<const RunFinding> findings) {
     add(suspicion_text(*main));
   else if (!has_mechanism && main->kind <= Harm::wrong_data && !main->example.empty())
     add("the first: " + main->example);
-  // Damage and failures are always told.
-  const auto is_needed = [&](const RunFinding& one) {
-    return is_notable(one) && one.kind <= Harm::failed_requests && is_first_of_kind(one);
-  };
+  // Each kind of damage or failure is told, and so is the rest of a total.
+  std::set<Harm> told{main->kind};
   for (const RunFinding& one : findings) {
-    if (&one == &*main || !is_needed(one)) continue;
-    const std::string explained = harm_text(one) + ": " + mechanism_text(one, 0);
-    const bool is_apart = one.occasion != main->occasion;
-    add(is_apart && !one.mechanism.empty() && explained.size() < room(kLengthMax * 5 / 4) ? explained
-        : is_apart                                                                        ? finding_text(one)
-                                                                                          : harm_text(one));
-  }
-  for (const Episode& other : main->episodes)
-    if (!other.occasion.empty() && other.occasion != main->occasion && !is_scattered(*main) &&
-        10 * other.amount > std::llround(main->amount) && room(kLengthMax) > 0)
-      add(fmt::format("another {} followed {}", grouped_count(other.amount), other.occasion));
-  for (const RunFinding& one : findings) {
-    const bool is_news = one.is_minor ? is_absorbed(one)
-                                      : is_notable(one) && &one != &*main &&
-                                            std::ranges::count(main->mechanism, harm_text(one)) == 0 &&
-                                            (one.subject != main->subject || one.mechanism != main->mechanism);
-    const std::string text = one.is_minor || one.occasion == main->occasion ? harm_text(one) : finding_text(one);
-    if (is_news && !is_needed(one) && text.size() < room(kLengthMax)) add(text);
+    const bool is_rest = one.is_same_harm(*main) && one.total > 0;
+    const bool is_echo =
+        one.subject == main->subject && one.occasion == main->occasion && one.kind > Harm::failed_requests;
+    if (&one == &*main || !(is_rest || is_absorbed(one) || (is_notable(one) && !is_echo)) ||
+        std::ranges::count(main->mechanism, harm_text(one)) > 0)
+      continue;
+    std::string text = is_rest ? "another " + amount_text(one) + " " + fate_text(one) : harm_text(one);
+    if (!is_absorbed(one) && !one.is_declined && (one.part > 0 || one.occasion != main->occasion))
+      text += occasion_text(one).empty() ? extent_text(one) : occasion_text(one);
+    const bool is_severe = one.kind <= Harm::failed_requests, is_first = told.insert(one.kind).second;
+    const bool fits = text.size() < room(kLengthMax + (is_severe || one.is_same_harm(*main) ? 60 : 0));
+    if (is_rest || (is_severe ? is_first || fits : fits && (is_first || one.kind == main->kind))) add(text);
   }
   return summary;
 }

@@ -12,6 +12,7 @@
 #include "services/clients/client_events.h"
 #include "services/data/log_capture.h"
 #include "services/database/database_events.h"
+#include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 #include "services/server/shared_cache.h"
 
@@ -21,8 +22,10 @@ namespace {
 
 // Clues that no single event is.
 constexpr Name kCalledDown{"called-down"}, kCalledPaused{"called-paused"}, kCallTimedOut{"call-timed-out"},
-    kCallReset{"call-reset"}, kCallDeclined{"call-declined"}, kNodeBack{"node-back"}, kSlowSync{"slow-sync"},
-    kSlowMessage{"slow-message"}, kLostMessage{"lost-message"};
+    kCallReset{"call-reset"}, kCallRefused{"call-refused"}, kSlowWork{"slow-work"}, kNodeBack{"node-back"},
+    kSlowSync{"slow-sync"}, kSlowMessage{"slow-message"}, kLostMessage{"lost-message"};
+
+bool is_absence(const Clue& clue) { return clue.event == kCalledDown || clue.event == kCalledPaused; }
 
 std::vector<Clue> service_clues() {
   using namespace harms;
@@ -32,9 +35,11 @@ std::vector<Clue> service_clues() {
       {kLogPositionGone, origin, kLoss | kStale | kBacklog, "{group} lost its position in the log of {target}"},
       {database::kRewound, origin, kLoss, "{node} discarded changes that the new primary never received", has_amount},
       {database::kLogDiskChanged, origin, kStalls, "the log filled the disk of {node}", has_amount},
-      {kCallDeclined, origin, kFailures, R"(the application itself declined[ "{name}"] requests)"},
-      {kCalledDown, origin, kStalls, "{group} kept calling {peers}{several|, which was| that were} down"},
-      {kCalledPaused, origin, kStalls, "{group} kept calling {peers}{several|, which was| that were} paused"},
+      {kCalledDown, origin, kStalls,
+       "{group} got no answer[ within {timeout}] from {peers}{several|, which was| that were} down"},
+      {kCalledPaused, origin, kStalls,
+       "{group} waited for {peers}{several|, which was| that were} paused[, with a timeout of {timeout}]"},
+      {kSlowWork, origin, kDelays, "most of the wait was for processing at {nodes}"},
       {kEntryMissing, origin, kRequests, "[cache misses at {group} fell through to {overloaded}]"},
       {kSlowSync, origin, kStalls | kStale, "{node} waited {duration} for a write to its disk"},
       {kSlowMessage, origin, kStalls | kStale | kRepeats,
@@ -49,7 +54,8 @@ std::vector<Clue> service_clues() {
       {service::kQueueFull, failure, kStalls | kLoss, "{nodes} rejected requests with a full queue"},
       {service::kCodelDropped, failure, kStalls, "{nodes} shed requests that had queued too long"},
       {kCallTimedOut, failure, kStalls | kLoss | kRepeats,
-       "calls from {group} to {target}[ with {level}] timed out after {duration}"},
+       "calls from {group} to {target}[ with {level}] timed out[ after {timeout}]"},
+      {kCallRefused, failure, kRequests, "{target} could not serve calls from {group}[ with {level}]"},
       {kCallReset, failure, kStalls | kLoss | kRepeats, "connections from {group} to {target} failed"},
       {calls::kBreakerRefused, reaction, kFailures | kBacklog | kLoss,
        "the breaker of {group} rejected calls[ to {target}]"},
@@ -84,7 +90,15 @@ MechanismWatch::MechanismWatch(const Scenario& scenario, const SystemGraph& syst
       back_at_(absences_.size()) {
   for (const Pattern* pattern : patterns()) std::ranges::copy(pattern->clues, std::back_inserter(clues_));
   std::ranges::copy(service_clues(), std::back_inserter(clues_));
-  for (std::size_t i = 0; i < clues_.size(); ++i) positions_.set(static_cast<std::uint64_t>(clues_[i].event.id()), i);
+  std::set<NameId> reasons{kCalledDown.id(), kCalledPaused.id(), kCallTimedOut.id(),
+                           kCallReset.id(),  kCallRefused.id(),  kSlowWork.id()};
+  for (const GroupSpec& group : system.groups())
+    for (const DomainEvent& event : group.kind->events)
+      if (event.told.find("{op}") != std::string_view::npos) reasons.insert(event.id());
+  for (const Clue& clue : clues_) {
+    positions_.set(static_cast<std::uint64_t>(clue.event.id()), is_reason_.size());
+    is_reason_.push_back(reasons.contains(clue.event.id()) && clue.event.id() != client::kRetried.id());
+  }
 }
 
 void MechanismWatch::follow(const Record& record) {
@@ -98,8 +112,12 @@ void MechanismWatch::follow(const Record& record) {
     if (record.name == service::kQueueLength.id() && record.a > record.b) note(record.name, record);
   } else if (record.kind == event) {
     if (record.name == calls::kAttempted.id() || record.name == client::kRetried.id() ||
-        record.name == calls::kGaveUp.id())
+        record.name == calls::kGaveUp.id() || record.name == calls::kRedirected.id())
       return follow_call(record);
+    // A rejection that a fallback has covered neither fails nor delays the request.
+    if (record.name == calls::kFellBack.id())
+      std::erase_if(trail_of(record.a).reasons,
+                    [&](const auto& one) { return one.second.time == record.time && one.second.c == 0; });
     if (record.name == life_cycle::kLinkSaturated.id()) saturated_[record.a] = record;
     if (record.name == life_cycle::kLinkRecovered.id()) saturated_.erase(record.a);
     note(record.name, record);
@@ -108,14 +126,71 @@ void MechanismWatch::follow(const Record& record) {
   } else if (record.kind == restarted || record.kind == resumed || record.kind == started) {
     back_at_[index(record.node)] = record.time;
     if (std::exchange(absences_[index(record.node)], kNoName) != kNoName) note(kNodeBack.id(), record);
-  } else if (record.kind == failed && system_.group_of(record.node)->kind->has_operations &&
-             !system_.group_of(record.node)->values.calls().empty()) {
-    // After any other failure, a caller first records that it gives up.
-    const Record* previous = info_.recent->find(RecordId{number(record.id) - 1});
-    if (previous == nullptr || previous->kind != delivered) return;
-    while (previous != nullptr && (previous->kind != invoked || operation_key(*previous) != operation_key(record)))
-      previous = info_.recent->find(RecordId{number(previous->id) - 1});
-    note(kCallDeclined.id(), previous != nullptr ? *previous : record);
+  } else if (ends_operation(record.kind)) {
+    last_end_ = record.id;
+    if (record.kind == ok) return;
+    for (const Record* answer = info_.recent->origin(record);
+         answer != nullptr && answer->name == ServiceAnswer::name.id(); answer = info_.recent->origin(*answer))
+      if (inherit_steps(record.a, answer->cause)) break;
+  } else if (record.kind == invoked && record.peer != kNoNode && last_end_ > record.cause &&
+             !system_.group_of(record.node)->kind->has_operations) {
+    inherit_steps(record.a, record.cause);
+  }
+}
+
+bool MechanismWatch::inherit_steps(std::int64_t operation, RecordId handler) {
+  bool has_step = false;
+  for (auto* end = info_.recent->find(next(handler)); end != nullptr && end->cause == handler;
+       end = info_.recent->find(next(end->id))) {
+    if (!ends_operation(end->kind)) continue;
+    const Trail step = trail_of(end->a);
+    Trail& trail = trail_of(operation);
+    trail.has_failed_call |= step.has_failed_call;
+    trail.reasons.insert(step.reasons.begin(), step.reasons.end());
+    has_step = true;
+  }
+  return has_step;
+}
+
+MechanismWatch::Trail& MechanismWatch::trail_of(std::int64_t operation) {
+  Trail& trail = trails_[static_cast<std::uint64_t>(operation) % trails_.size()];
+  if (trail.operation != operation) trail = {operation, false, {}};
+  return trail;
+}
+
+bool MechanismWatch::is_declined(const Record& failed) {
+  const Record* answer = info_.recent->find(failed.cause);
+  return answer != nullptr && answer->name == ServiceAnswer::name.id() && !trail_of(failed.a).has_failed_call;
+}
+
+// The chain of causes of a success is its critical path, including the requests that it queued behind.
+void MechanismWatch::follow_wait(const Record& invoked, const Record& end) {
+  constexpr int kHopsMax = 32;
+  const Record* hop = &end;
+  std::map<NodeId, Duration> work;
+  for (int i = 0; i < kHopsMax && hop != nullptr && hop->time > invoked.time;
+       ++i, hop = info_.recent->find(hop->cause)) {
+    if (hop->name != service::kServed.id() || back_at_[index(hop->node)] > invoked.time) continue;
+    work[hop->node] += hop->time - std::max(invoked.time, Instant::nanoseconds(hop->a));
+    if (work[hop->node] > (end.time - invoked.time) / 2)
+      return note(kSlowWork.id(), {hop->time, hop->id, hop->cause, hop->kind, hop->node, kNoName, kNoNode, invoked.a});
+  }
+}
+
+void MechanismWatch::count_reasons(Harm harm, const Record& invoked, Instant step) {
+  if (const Record* end = info_.recent->find(last_end_);
+      end != nullptr && end->kind == RecordKind::ok && end->a == invoked.a)
+    follow_wait(invoked, *end);
+  const auto& met = trail_of(invoked.a).reasons;
+  for (const auto& [source, record] : met) {
+    const Clue& clue = clues_[std::get<0>(source)];
+    // Failures spread to the callers, so only the innermost counts.
+    const auto is_deeper = [target = std::get<2>(source)](const auto& other) {
+      return find_reach(*target, *std::get<1>(other.first)) != nullptr;
+    };
+    if ((clue.event == kCallTimedOut || clue.event == kCallRefused) && std::ranges::any_of(met, is_deeper)) continue;
+    reasons_.try_emplace({step, system_.group_of(invoked.node), harm, source}, Tally{record, 0})
+        .first->second.add({record}, clue);
   }
 }
 
@@ -123,45 +198,80 @@ void MechanismWatch::follow_delay(Record record) {
   if (record.kind == RecordKind::dropped) {
     for (const Name reason : {drop_reason::loss, drop_reason::partition, drop_reason::buffer_full})
       if (static_cast<NameId>(record.c) == reason.id()) note(kLostMessage.id(), record);
+    // Not every client records its first attempt.
+    const Record* sent = info_.recent->find(next(record.cause));
+    if (record.name == ServiceCall::name.id() && absences_[index(record.node)] == kCalledDown.id() && sent != nullptr &&
+        sent->kind == RecordKind::invoked)
+      note(kCalledDown.id(),
+           {sent->time, sent->id, sent->cause, sent->kind, sent->node, kNoName, record.node, sent->a});
   } else if (back_at_[index(record.node)] < Instant::nanoseconds(record.a)) {
     record.a = record.time.nanoseconds() - record.a;
     note((record.kind == RecordKind::synced ? kSlowSync : kSlowMessage).id(), record);
   }
 }
 
-void MechanismWatch::follow_call(Record record) {
+void MechanismWatch::follow_call(const Record& record) {
+  const bool gives_up = record.name == calls::kGaveUp.id();
+  if (gives_up) trail_of(record.a).has_failed_call = true;
   if (record.peer == kNoNode) return;
-  if (record.name != calls::kGaveUp.id()) {
-    if (const NameId absence = absences_[index(record.peer)]; absence != kNoName) note(absence, record);
-    if (record.b < 2) return;
+  if (!gives_up && record.b > 1 && record.name != calls::kRedirected.id()) {
+    follow_failed_attempt(record);
     note(client::kRetried.id(), record);
   }
-  const Record* cause = info_.recent->find(record.cause);
-  if (cause != nullptr && cause->name == calls::kPause.id()) cause = info_.recent->find(cause->cause);
+  if (const NameId absence = absences_[index(record.peer)]; absence != kNoName) note(absence, record);
+  if (gives_up) follow_failed_attempt(record);
+}
+
+// `next` is the retry, or the end of the call.
+void MechanismWatch::follow_failed_attempt(const Record& next) {
+  const Record* cause = info_.recent->find(next.cause);
+  const bool has_paused = cause != nullptr && cause->name == calls::kPause.id();
+  if (has_paused) cause = info_.recent->find(cause->cause);
   if (cause == nullptr) return;
-  if (cause->kind == RecordKind::reset && system_.group_of(cause->peer) == system_.group_of(record.peer))
-    note(kCallReset.id(), record);
-  if (cause->kind != RecordKind::timer_fired || cause->name != calls::kTimeout.id()) return;
-  record.a = cause->time.nanoseconds() - cause->a;
-  note(kCallTimedOut.id(), record);
+  if (cause->kind == RecordKind::timer_fired && cause->name == calls::kTimeout.id())
+    return note(kCallTimedOut.id(), next, cause->time - Instant::nanoseconds(cause->a));
+  if (system_.group_of(cause->peer) != system_.group_of(next.peer)) return;
+  if (cause->kind == RecordKind::reset) note(kCallReset.id(), next);
+  // Without a pause, the answer may be that of another call, which made room for the retry.
+  if (cause->name == ServiceAnswer::name.id() && (has_paused || next.name == calls::kGaveUp.id()))
+    note(kCallRefused.id(), next);
 }
 
 void MechanismWatch::Tally::add(const Tally& other, const Clue& clue) {
   count += other.count;
   has_several_nodes |= other.has_several_nodes || other.sample.node != sample.node;
   has_several_peers |= other.has_several_peers || other.sample.peer != sample.peer;
+  if (sample.c == 0) sample.c = other.sample.c;
+  has_several_timeouts |= other.has_several_timeouts || (other.sample.c != 0 && other.sample.c != sample.c);
   const bool has_peak = clue.stage == Clue::overload || clue.event == kSlowSync || clue.event == kSlowMessage;
   if (has_peak && other.sample.a > sample.a) sample = other.sample;
 }
 
-void MechanismWatch::note(NameId event, const Record& record) {
+void MechanismWatch::note(NameId event, const Record& record, Duration timeout) {
   const std::size_t* position = positions_.find(static_cast<std::uint64_t>(event));
   if (position == nullptr || record.node == kNoNode) return;
   const Clue& clue = clues_[*position];
   if (clue.counts != nullptr && !clue.counts(record)) return;
-  std::vector<Tally>& steps = tallies_[{*position, system_.group_of(record.node), system_.group_of(record.peer)}];
-  if (steps.empty() || record.time - steps.back().begin > step_) return steps.push_back({record});
-  steps.back().add({record}, clue);
+  const Source source{*position, system_.group_of(record.node), system_.group_of(record.peer)};
+  Record sample = record;
+  sample.c = timeout.nanoseconds();
+  std::vector<Tally>& steps = tallies_[source];
+  if (steps.empty() || record.time - steps.back().begin > step_) steps.push_back({sample, 0});
+  steps.back().add({sample}, clue);
+  if (!is_reason_[*position]) return;
+
+  Trail& trail = trail_of(record.a);
+  trail.has_failed_call |= clue.explains == harms::kFailures;
+  for (auto& [known, earlier] : trail.reasons) {
+    // The timeout or reset of a call to an absent node is no second reason.
+    const bool ends_call = (clue.event == kCallTimedOut || clue.event == kCallReset) && earlier.c == 0 &&
+                           is_absence(clues_[std::get<0>(known)]) && earlier.node == record.node &&
+                           std::get<2>(known) == std::get<2>(source);
+    if (known != source && !ends_call) continue;
+    earlier.c = sample.c;
+    return;
+  }
+  trail.reasons.emplace(source, sample);
 }
 
 std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Question& question,
@@ -186,10 +296,12 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
       {"a", short_figure(MetricUnit::count, static_cast<double>(record.a))},
       {"b", std::to_string(record.b)},
       {"duration", short_figure(MetricUnit::duration, static_cast<double>(record.a))},
+      {"timeout", record.c == 0 || tally.has_several_timeouts
+                      ? ""
+                      : short_figure(MetricUnit::duration, static_cast<double>(record.c))},
       {"time", when_text(record.time)},
       {"when", (is_late ? "only at " : "at ") + when_text(record.time)},
-      {"repeater", question.harm == Harm::repeated_data && target != nullptr ? target->name : ""},
-      {"name", std::string(info_.names->text(record.name))},
+      {"repeater", question.finding.kind == Harm::repeated_data && target != nullptr ? target->name : ""},
       {"level", level_text(*group, target)},
       {"overloaded", adds_load ? overloaded->name : ""},
       {"storm", adds_load && record.time > question.calm ? "a retry storm" : ""}};
@@ -210,69 +322,97 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
   std::int64_t all = 0;
   for (const Tally& step : steps) all += step.count;
   const Instant end =
-      question.end + (clue.stage == Clue::recovery || clue.event == kSlowSync ? kEpisodeGap : Duration());
+      question.end + (clue.stage == Clue::recovery || clue.event == kSlowSync ? kEpisodeGap * 2 : Duration());
   const Instant begin =
       clue.stage == Clue::recovery ? std::max(question.begin, question.onset - kEpisodeGap) : question.begin;
   std::erase_if(steps, [&](const Tally& one) { return one.sample.time < begin || one.sample.time > end; });
   if (steps.empty()) return std::nullopt;
-  const bool is_per_request = clue.stage == Clue::failure || clue.stage == Clue::reaction ||
-                              clue.event == kCalledDown || clue.event == kCalledPaused;
-  // What began well after the harm is not its origin.
-  if (is_per_request && clue.stage == Clue::origin && question.follows_fault &&
-      steps[0].begin - question.onset > kEpisodeGap)
-    return std::nullopt;
+  const bool is_per_request = clue.stage == Clue::failure || clue.stage == Clue::reaction;
   Tally sum{steps[is_per_request ? steps.size() / 2 : 0].sample, 0};
   for (const Tally& step : steps) sum.add(step, clue);
   if (clue.stage == Clue::overload || clue.stage == Clue::recovery || clue.event == life_cycle::kLinkSaturated)
     return sum;
   const double inside = (question.end - question.begin).seconds(), outside = run_end.seconds() - inside;
-  // Refusals after a fault are the effect of another failure.
-  if (clue.event == kCallDeclined)
-    return question.follows_fault || 2 * sum.count <= question.amount ? std::nullopt : std::optional(sum);
   const bool is_usual = static_cast<double>(sum.count) * outside < 2 * static_cast<double>(all - sum.count) * inside;
-  return is_usual || (is_per_request && 10 * sum.count < question.amount) ? std::nullopt : std::optional(sum);
+  const bool is_rare =
+      is_per_request && question.finding.total > 0 && 10 * static_cast<double>(sum.count) < question.finding.amount;
+  return is_usual || is_rare ? std::nullopt : std::optional(sum);
+}
+
+// Up to three that a tenth of the requests met. A policy's rejections also need the failures that it reacts to.
+MechanismWatch::Found MechanismWatch::main_reasons(const Question& question) const {
+  const RunFinding& finding = question.finding;
+  std::map<Source, Tally> sums;
+  for (const auto& [key, tally] : reasons_)
+    if (const auto& [step, client, harm, source] = key; harm == finding.kind && client->name == finding.subject &&
+                                                        finding.covers(step) &&
+                                                        question.is_on_path(std::get<1>(source), nullptr))
+      sums.try_emplace(source, Tally{tally.sample, 0}).first->second.add(tally, clues_[std::get<0>(source)]);
+  Found all, main;
+  for (const auto& [source, sum] : sums) all.emplace_back(&clues_[std::get<0>(source)], sum);
+  std::ranges::stable_sort(all, {}, [](const auto& one) { return -one.second.count; });
+  // The tallies of slow requests include stray ones outside the episodes, so only a majority is telling.
+  const double least = finding.amount / (finding.kind == Harm::high_latency ? 2 : 10);
+  for (const auto& one : all) {
+    const bool is_needed = main.size() == 1 && main[0].first->stage == Clue::reaction;
+    if (main.size() < 3 && (static_cast<double>(one.second.count) >= least || is_needed)) main.push_back(one);
+  }
+  std::ranges::stable_sort(main, {}, [](const auto& one) { return one.first->stage == Clue::reaction; });
+  return main;
 }
 
 std::vector<std::string> MechanismWatch::mechanism(const Question& question, Instant run_end) const {
-  std::map<Clue::Stage, std::vector<std::pair<const Clue*, Tally>>> stages;
+  const RunFinding& finding = question.finding;
+  if (finding.is_declined) return {"no call failed; the application answered with a refusal or a version conflict"};
+  std::vector<std::string> clauses;
+  std::set<const GroupSpec*> places, absent, callers;
+  for (const auto& [clue, tally] : main_reasons(question)) {
+    clauses.push_back(clause(*clue, tally, question, nullptr));
+    if (const auto count = static_cast<double>(tally.count); count < 0.95 * finding.amount)
+      clauses.back() +=
+          fmt::format(" (at least {} request{})", short_figure(MetricUnit::count, count), count == 1 ? "" : "s");
+    const GroupSpec *group = system_.group_of(tally.sample.node), *place = system_.group_of(tally.sample.peer);
+    if (place == nullptr || find_reach(*group, *place) == nullptr) place = group;
+    callers.insert(group);
+    if (is_absence(*clue))
+      absent.insert(place);
+    else
+      for (const GroupSpec& behind : system_.groups())
+        if (find_reach(*place, behind) != nullptr) places.insert(&behind);
+  }
+  const auto is_in_place = [&](const Clue& clue, const GroupSpec* group, const GroupSpec* target) {
+    if (clue.stage == Clue::recovery)
+      return absent.contains(group) || absent.contains(target) || places.contains(group) || places.contains(target);
+    // These say themselves which queue or link they load.
+    if (clue.event.id() == client::kRetried.id() || clue.event.id() == kEntryMissing.id() ||
+        clue.event == life_cycle::kLinkSaturated)
+      return !places.empty();
+    return places.contains(group) || (callers.contains(group) && places.contains(target));
+  };
+
+  std::map<Clue::Stage, Found> stages;
   for (const auto& [source, steps] : tallies_) {
     const auto& [position, group, target] = source;
     const Clue& clue = clues_[position];
     // A controller acts on the path from outside.
     const bool is_control = clue.stage == Clue::recovery && target != nullptr && !group->kind->server;
-    if ((clue.explains & harms::of(question.harm)) == 0 || !question.is_on_path(is_control ? target : group, target))
+    if ((clue.explains & harms::of(finding.kind)) == 0 || !question.is_on_path(is_control ? target : group, target) ||
+        (finding.total > 0 && is_reason_[position]) || (!clauses.empty() && !is_in_place(clue, group, target)))
       continue;
     if (const auto sum = unusual(clue, steps, question, run_end)) stages[clue.stage].emplace_back(&clue, *sum);
   }
-  // Queues and failures spread to the callers, so the innermost one is their source.
-  const auto depth = [&](const auto& one) { return system_.group_of(one.second.sample.node)->reach.size(); };
-  auto &queues = stages[Clue::overload], &failures = stages[Clue::failure];
-  std::int64_t most = 0;
-  for (const auto& [clue, tally] : failures) most = std::max(most, tally.count);
-  const bool is_loss_explained = question.harm == Harm::lost_data && stages.contains(Clue::origin);
-  std::erase_if(failures, [&](const auto& one) { return is_loss_explained || 6 * one.second.count < most; });
-  std::ranges::stable_sort(queues, {}, depth);
-  std::ranges::stable_sort(failures, {}, [&](const auto& one) { return std::pair(depth(one), -one.second.count); });
-  if (!failures.empty())
-    std::erase_if(queues, [&](const auto& queue) {
-      const Record& failure = failures[0].second.sample;
-      const GroupSpec &at = *system_.group_of(queue.second.sample.node), *target = system_.group_of(failure.peer);
-      return find_reach(at, *system_.group_of(failure.node)) == nullptr &&
-             (target == nullptr || find_reach(*target, at) == nullptr);
+  if (finding.kind == Harm::lost_data && stages.contains(Clue::origin)) stages.erase(Clue::failure);
+  for (const Clue::Stage stage : {Clue::overload, Clue::failure, Clue::reaction})
+    std::ranges::stable_sort(stages[stage], {}, [&](const auto& one) {
+      return std::pair(system_.group_of(one.second.sample.node)->reach.size(), -one.second.count);
     });
+  const Found& queues = stages[Clue::overload];
   const GroupSpec* overloaded = queues.empty() ? nullptr : system_.group_of(queues[0].second.sample.node);
-  // Workers that wait for a failing call make a queue, and not the other way round.
-  if (!queues.empty() && !failures.empty() && depth(failures[0]) <= depth(queues[0]) && depth(queues[0]) > 1) {
-    std::swap(queues, failures);
-    overloaded = nullptr;
-  }
-  std::vector<std::string> clauses;
   for (const auto& [stage, found] : stages)
     for (const auto& [clue, tally] : found) {
       const std::string text = clause(*clue, tally, question, overloaded);
-      if (text.empty() || (clue->event == kNodeBack && !clauses.empty() && !stages.contains(Clue::origin))) continue;
+      if (text.empty() || (clue->event == kNodeBack && clauses.size() > (callers.empty() ? 0U : 1U))) continue;
       clauses.push_back(text);
-      if (clue->event == kCallDeclined && failures.empty()) return clauses;
       break;
     }
   return clauses;

@@ -1,15 +1,19 @@
-// Collects the clues of a run (kit/pattern.h), and words those that coincide with a harm. Each clause states only what
-// a Record shows; that it bears on the harm is an inference from its time and its place in the system.
+// Tells how a harm came about, from the clues of a run (kit/pattern.h).
+//
+// A clue whose Record names an operation is a reason: it counts for a request finding only if a harmed request met it.
+// Any other clue is a circumstance. It must coincide with the harm, at a group where the reasons place it.
 #pragma once
 
 #include <functional>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "core/flat_table.h"
 #include "core/sink.h"
 #include "kit/pattern.h"
 #include "kit/system_graph.h"
+#include "run/run_finding.h"
 #include "scenario/scenario.h"
 
 namespace orrery {
@@ -17,13 +21,11 @@ namespace orrery {
 class MechanismWatch {
  public:
   struct Question {
-    Harm harm;
+    const RunFinding& finding;
     Instant begin, end;
-    Instant calm;         // when the last fault had worn off
-    std::int64_t amount;  // of harmed requests; 0 for other harms
+    Instant calm;  // when the last fault had worn off
     std::function<bool(const GroupSpec* group, const GroupSpec* target)> is_on_path;
     Instant onset = {};  // of the harm itself, which can be later than `begin`
-    bool follows_fault = false;
   };
 
   MechanismWatch(const Scenario& scenario, const SystemGraph& system, const RunInfo& info);
@@ -34,22 +36,40 @@ class MechanismWatch {
     if (has_waited ? record.time.nanoseconds() - record.a > kLong.nanoseconds() : record.kind == RecordKind::dropped)
       follow_delay(record);
   }
+  // Whether the failure is the application's answer, and no call for the operation has failed.
+  bool is_declined(const Record& failed);
+  // Counts what the request has met so far. `step` is that of RunFinding::profile.
+  void count_reasons(Harm harm, const Record& invoked, Instant step);
   std::vector<std::string> mechanism(const Question& question, Instant run_end) const;
 
  private:
   using Source = std::tuple<std::size_t, const GroupSpec*, const GroupSpec*>;  // clue, group and the peer's group
   struct Tally {
-    Record sample;  // of an overload or a delay, the peak
+    Record sample;  // of an overload or a delay, the peak; c is the timeout of its call, or 0
     std::int64_t count = 1;
     Instant begin = sample.time;
-    bool has_several_nodes = false, has_several_peers = false;
+    bool has_several_nodes = false, has_several_peers = false, has_several_timeouts = false;
 
     void add(const Tally& other, const Clue& clue);
   };
 
+  using Found = std::vector<std::pair<const Clue*, Tally>>;
+  // What one operation has met, at any depth.
+  struct Trail {
+    std::int64_t operation = 0;
+    bool has_failed_call = false;
+    std::map<Source, Record> reasons;
+  };
+
+  Trail& trail_of(std::int64_t operation);
+  // A step of a saga is an operation of its own. Adds the trails of those that the handler ended, if any.
+  bool inherit_steps(std::int64_t operation, RecordId handler);
+  void follow_wait(const Record& invoked, const Record& end);
+  void follow_failed_attempt(const Record& next);
+  Found main_reasons(const Question& question) const;
   void follow_delay(Record record);
-  void follow_call(Record record);
-  void note(NameId event, const Record& record);
+  void follow_call(const Record& record);
+  void note(NameId event, const Record& record, Duration timeout = {});
   // The sum during the harm, unless the clue is too rare to account for it, or half as frequent at other times.
   static std::optional<Tally> unusual(const Clue& clue, std::vector<Tally> steps, const Question& question,
                                       Instant run_end);
@@ -59,9 +79,13 @@ class MechanismWatch {
   const RunInfo& info_;
   const Duration step_;
   std::vector<Clue> clues_;
-  FlatTable<std::size_t> positions_;              // in clues_, by event
-  std::map<Source, std::vector<Tally>> tallies_;  // one for each step with such events
-  std::vector<NameId> absences_;                  // by node: the clue that a call to it is now, if any
+  std::vector<bool> is_reason_;      // by clue
+  std::vector<Trail> trails_{4096};  // a ring by operation, so counts of reasons are lower bounds
+  std::map<std::tuple<Instant, const GroupSpec*, Harm, Source>, Tally> reasons_;  // by step and client
+  RecordId last_end_{};                                                           // of an operation
+  FlatTable<std::size_t> positions_;                                              // in clues_, by event
+  std::map<Source, std::vector<Tally>> tallies_;                                  // one for each step with such events
+  std::vector<NameId> absences_;              // by node: the clue that a call to it is now, if any
   std::vector<Instant> back_at_;              // by node: its last start or resumption, which explains earlier delays
   std::map<std::int64_t, Record> saturated_;  // by link
 };

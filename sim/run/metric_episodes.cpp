@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <utility>
 
 #include "kit/system_graph.h"
 
@@ -35,28 +34,27 @@ void MetricEpisodes::poll(Instant now) {
   polled_ = now;
   for (std::size_t i = 0; i < queries_.size(); ++i)
     if (const std::optional<double> figure = metrics_.figure(i); figure > queries_[i].metric->harmless) {
-      extents_[i].add({now, now});
-      figures_[i].emplace_back(now, figure.value_or(0));
+      const bool is_lag = queries_[i].metric->harm == Harm::backlog;
+      extents_[i].add({now, now, 0, {}, {}, Duration::nanoseconds(is_lag ? std::llround(figure.value_or(0)) : 0)});
     }
 }
 
 void MetricEpisodes::date(RunFinding& finding, Instant started) const {
   for (std::size_t i = 0; i < queries_.size(); ++i) {
     const MetricQuery& query = queries_[i];
-    if (query.metric->name != finding.evidence || query.system->group_of(query.nodes.front())->name != finding.subject)
+    if (query.metric->name != finding.series || !finding.episodes.empty() ||
+        query.system->group_of(query.nodes.front())->name != finding.subject)
       continue;
     finding.episodes = extents_[i].episodes;
     finding.resolution = step_;
     finding.is_ongoing = !finding.episodes.empty() && finding.episodes.back().last == polled_;
-    if (finding.kind != Harm::backlog || query.metric->unit != MetricUnit::duration ||
-        std::erase_if(finding.episodes, [&](const Episode& one) { return one.last < started; }) == 0)
-      continue;
-    double early = 0, later = 0;
-    for (const auto& [time, figure] : figures_.at(i)) {
-      double& peak = finding.episode_at(time) != nullptr ? later : early;
-      peak = std::max(peak, figure);
-    }
-    if (early > later) finding.usual = Duration::nanoseconds(std::llround(std::exchange(finding.amount, later)));
+    if (finding.kind != Harm::backlog || finding.episodes.empty()) continue;
+    std::erase_if(finding.episodes, [&](const Episode& one) { return one.last < started; });
+    const Episode* peak = finding.largest_episode();
+    if (peak != nullptr) finding.from = std::clamp(finding.episodes.front().begin - step_, Instant::start(), started);
+    if (peak != nullptr && peak->longest == extents_[i].longest) continue;
+    finding.usual = extents_[i].longest;
+    finding.amount = peak != nullptr ? static_cast<double>(peak->longest.nanoseconds()) : 0;
   }
 }
 

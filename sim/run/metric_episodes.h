@@ -1,7 +1,6 @@
 // Finds when metrics exceed their harmless value, by measuring each hundredth of the run separately.
 #pragma once
 
-#include <map>
 #include <vector>
 
 #include "run/metrics.h"
@@ -29,7 +28,6 @@ class MetricEpisodes final : public Sink {
   std::vector<MetricQuery> queries_;
   Metrics metrics_;
   Duration step_;
-  std::map<std::size_t, std::vector<std::pair<Instant, double>>> figures_;  // by query: the harmful polls
   Instant polled_;
   std::vector<RunFinding> extents_;  // by query
 };

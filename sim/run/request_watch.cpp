@@ -12,6 +12,10 @@ constexpr std::int64_t kBaselineMin = 3, kLatencyBlock = 32;  // successes
 
 }  // namespace
 
+bool has_stall(const RunFinding& overdue) {
+  return overdue.longest >= Duration::milliseconds(250) && overdue.longest / (5 * kOverdueFactor) >= overdue.usual;
+}
+
 void RequestWatch::Baseline::add(Duration latency) {
   constexpr std::size_t kHalf = 128;
   if (++count % stride != 0) return;
@@ -22,11 +26,11 @@ void RequestWatch::Baseline::add(Duration latency) {
   stride *= 2;
 }
 
-void RequestWatch::follow(const Record& record) {
+void RequestWatch::follow(const Record& record, bool is_declined) {
   if (record.kind == RecordKind::invoked) {
     begin(record);
   } else if (ends_operation(record.kind)) {
-    end(record);
+    end(record, is_declined);
   } else if (record.kind == RecordKind::fault_began) {
     first_fault_ = std::min(first_fault_, record.time);
     has_met_fault_ = has_met_fault_ || successes_ >= kBaselineMin;
@@ -55,7 +59,7 @@ RequestWatch::Request RequestWatch::take(std::size_t position) {
   return request;
 }
 
-void RequestWatch::end(const Record& ended) {
+void RequestWatch::end(const Record& ended, bool is_declined) {
   const std::size_t* position = positions_.find(operation_key(ended));
   if (position == nullptr) return;
   const Request request = take(*position);
@@ -63,15 +67,18 @@ void RequestWatch::end(const Record& ended) {
   ++failed_.total;
   count_overdue(request, ended.time, has_failed);
   if (has_failed) {
-    const NameId operation = request.invoked.name;
-    failed_operation_ = failed_.amount == 0 || failed_operation_ == operation ? operation : kNoName;
+    RunFinding& harm = is_declined ? declined_ : failed_;
+    NameId& operation = is_declined ? declined_operation_ : failed_operation_;
+    operation = harm.amount == 0 || operation == request.invoked.name ? request.invoked.name : kNoName;
+    harm.is_declined = is_declined;
     // However rare the requests are, only a success ends an episode.
-    failed_.add({has_last_failed_ ? failed_.episodes.back().last : ended.time, ended.time, 1}, ended.id);
-    failed_.longest = std::max(failed_.longest, ended.time - request.invoked.time);
+    const Instant begin = has_last_failed_ && !is_declined ? harm.episodes.back().last : ended.time;
+    harm.add({begin, ended.time, 1, {}, {}, ended.time - request.invoked.time, {}, ended.id});
+    if (on_harm) on_harm(harm, request.invoked, ended.time);
   } else {
     count_success(request, ended);
   }
-  has_last_failed_ = has_failed;
+  has_last_failed_ = has_failed && !is_declined;
 }
 
 void RequestWatch::count_overdue(const Request& request, Instant now, bool has_failed) {
@@ -79,11 +86,10 @@ void RequestWatch::count_overdue(const Request& request, Instant now, bool has_f
       now - request.invoked.time > kEpisodeGap * (now > first_fault_ ? 1 : 5))
     early_.emplace_back(request, now);
   if (now <= request.due) return;
-  overdue_.add({request.due, now, 1}, request.invoked.id);
-  if (!has_failed) ++late_;
-  if (now - request.invoked.time <= overdue_.longest) return;
-  overdue_.longest = now - request.invoked.time;
-  overdue_.usual = request.baseline->count > 0 ? request.baseline->percentile(50) : Duration();
+  const Duration usual = request.baseline->count > 0 ? request.baseline->percentile(50) : Duration();
+  overdue_.add(
+      {request.due, now, 1, {}, {}, now - request.invoked.time, usual, request.invoked.id, has_failed ? 0 : 1});
+  if (on_harm) on_harm(overdue_, request.invoked, request.due);
 }
 
 void RequestWatch::count_success(const Request& request, const Record& ended) {
@@ -93,17 +99,13 @@ void RequestWatch::count_success(const Request& request, const Record& ended) {
   if (is_known && latency / 2 > baseline.percentile(90)) {
     if (block_.amount++ == 0) block_.begin = ended.time;
     block_.last = ended.time;
-    if (latency > std::max(block_longest_, slow_.longest)) slow_.usual = baseline.percentile(50);
-    block_longest_ = std::max(block_longest_, latency);
+    if (on_harm) on_harm(slow_, request.invoked, ended.time);
+    if (latency > block_.longest) std::tie(block_.longest, block_.usual) = std::pair(latency, baseline.percentile(50));
   }
   if (!is_known || (!has_met_fault_ && ended.time <= request.due)) baseline.add(latency);
   if (++successes_ % kLatencyBlock != 0) return;
-  if (4 * block_.amount >= kLatencyBlock) {
-    slow_.add(block_);
-    slow_.longest = std::max(slow_.longest, block_longest_);
-  }
-  block_.amount = 0;
-  block_longest_ = {};
+  if (4 * block_.amount >= kLatencyBlock) slow_.add(block_);
+  block_ = {};
 }
 
 std::int64_t RequestWatch::overdue_at(Instant time) const {
@@ -111,8 +113,6 @@ std::int64_t RequestWatch::overdue_at(Instant time) const {
 }
 
 std::vector<RunFinding> RequestWatch::finish(const std::string& group, Instant end, const NameTable& names) {
-  constexpr double kNoticeable = 0.01, kWidespread = 0.05;
-  constexpr Duration kStallMin = Duration::milliseconds(250);
   // An operation that hardly ever succeeds has no usual latency.
   for (Request& request : open_)
     if (request.baseline->count < kBaselineMin && end - request.invoked.time > end.since_start() / 2)
@@ -130,28 +130,21 @@ std::vector<RunFinding> RequestWatch::finish(const std::string& group, Instant e
   std::ranges::move(std::exchange(overdue_.episodes, {}), std::back_inserter(episodes));
   std::ranges::stable_sort(episodes, {}, &Episode::last);
   overdue_.amount = 0;
-  for (const Episode& episode : episodes) overdue_.add(episode, overdue_.record);
+  for (const Episode& episode : episodes) overdue_.add(episode);
 
-  const auto total = static_cast<double>(overdue_.total);
-  const bool has_stall = overdue_.longest >= kStallMin && overdue_.longest / (5 * kOverdueFactor) >= overdue_.usual;
-  overdue_.is_minor = late_ <= failed_.amount || (late_ < kNoticeable * total && !has_stall);
-  slow_.is_minor = slow_.amount < kWidespread * total || 4 * overdue_.amount > slow_.amount;
-  // A few requests usually suffer before the first leader is elected.
-  for (RunFinding* finding : {&failed_, &overdue_})
-    if (finding->amount > 0 && finding->amount < kWidespread * total &&
-        finding->episodes.back().last < std::min(first_fault_, Instant::at(kEpisodeGap)))
-      finding->is_minor = true;
+  slow_.is_minor = 20 * slow_.amount < static_cast<double>(slow_.total) || 4 * overdue_.amount > slow_.amount;
   // A latency shows a long stall only when it is over.
-  if (has_stall && overdue_.longest > kEpisodeGap) overdue_.series = failed_.series;
+  if (has_stall(overdue_) && overdue_.longest > kEpisodeGap) overdue_.series = failed_.series;
   overdue_.is_ongoing = overdue_at(end) > 0;
   for (RunFinding* finding : {&failed_, &slow_})
     if (const Episode* last = finding->episode_at(end))
       finding->is_ongoing = end - last->last < (last->last - last->begin) / 20;
   failed_.is_ongoing = failed_.is_ongoing || has_last_failed_;
-  if (failed_operation_ != kNoName && baselines_.size() > 1 && failed_.amount > 1)
-    failed_.operation = names.text(failed_operation_);
+  declined_.total = failed_.total;
+  for (const auto& [harm, operation] : {std::pair(&failed_, failed_operation_), {&declined_, declined_operation_}})
+    if (operation != kNoName && baselines_.size() > 1) harm->operation = names.text(operation);
 
-  std::vector<RunFinding> findings{failed_, overdue_, slow_};
+  std::vector<RunFinding> findings{failed_, declined_, overdue_, slow_};
   std::erase_if(findings, [](const RunFinding& finding) { return finding.amount == 0; });
   for (RunFinding& finding : findings) finding.subject = group;
   return findings;

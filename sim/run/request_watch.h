@@ -5,6 +5,7 @@
 // twice the usual 90th percentile.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -15,10 +16,16 @@
 
 namespace orrery {
 
+// Whether some overdue request waited far longer than it takes to be overdue.
+bool has_stall(const RunFinding& overdue);
+
 class RequestWatch {
  public:
+  // Called for each request that fails, is overdue or is slow, with the time at which that began.
+  std::function<void(RunFinding& harm, const Record& invoked, Instant time)> on_harm;
+
   // Takes the Records of the group's nodes, and those of faults.
-  void follow(const Record& record);
+  void follow(const Record& record, bool is_declined = false);
   // Of the open requests. The time is not before that of the last Record.
   std::int64_t overdue_at(Instant time) const;
   // Once, at the end of the run.
@@ -40,7 +47,7 @@ class RequestWatch {
   };
 
   void begin(const Record& invoked);
-  void end(const Record& ended);
+  void end(const Record& ended, bool is_declined);
   Request take(std::size_t position);
   void count_overdue(const Request& request, Instant now, bool has_failed);
   void count_success(const Request& request, const Record& ended);
@@ -54,11 +61,10 @@ class RequestWatch {
   RunFinding failed_{.kind = Harm::failed_requests, .evidence = "success_rate", .series = "success_rate"};
   RunFinding overdue_{.kind = Harm::overdue_requests, .evidence = "latency", .series = "latency"};
   RunFinding slow_{.kind = Harm::high_latency, .evidence = "latency", .series = "latency"};
-  NameId failed_operation_ = kNoName;  // of all failures so far, if they have the same
-  double late_ = 0;                    // overdue requests that have not failed
+  RunFinding declined_ = failed_;
+  NameId failed_operation_ = kNoName, declined_operation_ = kNoName;  // of all so far, if they have the same
   std::int64_t successes_ = 0;
   Episode block_;  // the slow ones of the latest successes
-  Duration block_longest_;
 };
 
 }  // namespace orrery

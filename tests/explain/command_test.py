@@ -70,6 +70,17 @@ class Explain(ProgramTest):
         scenario = with_faults(FIRST, "{ id: second, at: 2510ms, crash: api-2, for: 500ms }")
         self.assertEqual(self.causes(scenario), [(["first", "second"], 0), (["first"], 10), (["second"], 20)])
 
+    def test_each_episode_has_its_own_cause(self):
+        scenario = with_faults(FIRST, "{ id: second, at: 5s, crash: api-2, for: 500ms }")
+        for position, fault in enumerate(("first", "second")):
+            self.assertEqual(self.causes(scenario, "--set", "run_for=7s", position=position), [([fault], 0)])
+
+    def test_a_lag_is_compared_by_its_figure_below_the_threshold_too(self):
+        faults = "faults: [{ id: nap, at: 5s, pause: sink, for: 1500ms }]"
+        (cause, lag), = self.causes(BROKER.partition("faults:")[0] + faults)
+        self.assertEqual(cause, ["nap"])
+        self.assertTrue(0 < lag < 10**9)
+
     def test_a_fault_that_another_one_reverts(self):
         scenario = with_faults("{ id: first, at: 1s, pause: api-1 }", "{ at: 2s, heal: api-1 }")
         self.assertEqual(self.causes(scenario), [(["first"], 0)])
@@ -84,7 +95,7 @@ class Explain(ProgramTest):
         scenario = with_faults("{ at: 1s, crash: idle }")
         overloaded = self.explain(scenario, "--set", "system.api.service_time=70ms")["findings"][0]
         self.assertEqual(lines(overloaded, "cause")[0]["option"], "--set system.user.arrivals.rate=20/s")
-        self.assertIn("the utilisation of api", lines(overloaded, "how")[-1]["text"])
+        self.assertIn("the queue for workers at api", lines(overloaded, "how")[-1]["text"])
         self.assertEqual(lines(overloaded, "helps")[0]["option"], "--set system.api.workers=4")
         broken = self.explain(scenario, "--set", "system.api.error_rate=100%")["findings"][0]
         self.assertIn("without any fault", lines(broken, "cause")[0]["text"])
@@ -152,11 +163,6 @@ class Explain(ProgramTest):
         scenario = with_faults(FIRST) + "expect: [{ metric: success_rate, at_least: 99% }]"
         text = self.orrery("explain", self.write("scenario.yaml", scenario), "--causes-only").stdout
         self.assertEqual(re.findall(r"(?m)^  (\w+)", text), ["cause", "also"])
-
-    def test_a_mean_latency_says_that_it_omits_failures(self):
-        scenario = with_faults("{ during: 1s..3s, slow: api, factor: 8 }")
-        finding = self.explain(scenario, "--set", "system.api.service_time=10ms", "--runs", "6")["findings"][0]
-        self.assertIn("successful requests took", lines(finding, "how")[-1]["text"])
 
     def test_failures_during_the_start_up_are_not_called_nothing(self):
         report = self.explain("""{ orrery: 1, title: Start, run_for: 9s, system: { db: { kind: raft, count: 3 },

@@ -1,5 +1,6 @@
 """The mechanisms of findings, on small systems whose failures are known."""
 import unittest
+from pathlib import Path
 
 from harness import ProgramTest
 
@@ -28,16 +29,29 @@ class Mechanisms(ProgramTest):
 
     def test_calls_to_a_dead_node_and_not_those_of_another_client(self):
         self.assertEqual(self.mechanism(CRASH + ", { at: 2s, crash: aside, for: 1s }"),
-                         "api kept calling db-1, which was down; calls from api to db timed out after 200 ms; "
-                         "db-1 was unavailable until 4 s")
+                         "api got no answer within 200 ms from db-1, which was down; db-1 was unavailable until 4 s")
 
     def test_retries_are_a_storm_only_if_the_overload_outlasts_the_fault(self):
         retry = "api.calls.db.retry={ max_attempts: 4 }"
         self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db, factor: 5 }", retry), "at db-. grew.*retry storm")
         self.assertRegex(self.mechanism("{ during: 2s..19s, slow: db, factor: 5 }", retry), "added load on db$")
 
-    def test_a_queue_behind_failing_calls_comes_after_them(self):
-        self.assertRegex(self.mechanism(CRASH, "api.workers=2"), "timed out.*queue for workers at api")
+    def test_trouble_that_the_failed_requests_did_not_meet_is_left_out(self):
+        faults = CRASH + ", { during: 2s..4s, delay: user -> api, by: 300ms }"
+        self.assertNotIn("held up", self.mechanism(faults))
+
+    def test_a_wait_without_a_failed_call_is_placed_by_its_chain_of_causes(self):
+        self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db-2, factor: 20 }", "api.calls.db.timeout=1s",
+                                        "db.workers=50"), "^most of the wait was for processing at db-2")
+
+    def test_requests_that_wait_for_a_crashed_leader(self):
+        first = self.json("run", "leader-election/leader-crash")["runs"][0]["findings"][0]
+        self.assertRegex("; ".join(first["mechanism"]), "no answer .* from server-2, which was down.*elected leader")
+
+    def test_a_saga_has_the_reasons_of_its_steps(self):
+        file = Path(__file__).parents[1] / "findings/systems/rejected-undo.yaml"
+        found = self.json("run", file, "--until", "15s", codes=(0, 1))["runs"][0]["findings"]
+        self.assertRegex(str(next(one for one in found if one["total"])["mechanism"]), "timed out.*breaker")
 
     def test_errors_name_the_one_node_that_returns_them(self):
         self.assertEqual(self.mechanism("{ at: 2s, outage: db-2, for: 2s }"), "db-2 returned errors")
@@ -46,16 +60,24 @@ class Mechanisms(ProgramTest):
         self.assertIn("to db were held up, one for 1 s", self.mechanism("{ during: 2s..8s, delay: api -> db, by: 1s }"))
         self.assertNotIn("held up", self.mechanism("{ at: 2s, pause: db-1, for: 2s }"))
 
-    def test_a_crash_in_the_middle_of_the_harm_is_not_its_origin(self):
+    def test_each_reason_has_its_count(self):
         faults = "{ at: 2s, outage: db-2, for: 6s }, { at: 5s, crash: db-1, for: 2s }"
-        self.assertEqual(self.mechanism(faults), "db-2 returned errors")
+        self.assertRegex(self.mechanism(faults), r"^db-2 returned errors \(at least 120 .*down \(at least 40 ")
 
     def test_a_later_episode_has_its_own_origin(self):
-        self.assertRegex(self.mechanism(CRASH + ", { at: 9s, outage: db-2, for: 1s }"), "later episode, db-2 returned")
+        first, second = self.findings(CRASH + ", { at: 9s, outage: db-2, for: 1s }")[:2]
+        self.assertEqual((first["amount"], first["occasion"]), (40, "the crash of db-1"))
+        self.assertEqual((second["amount"], second["mechanism"]), (20, ["db-2 returned errors"]))
+
+    def test_declined_requests_are_apart_from_those_that_a_fault_fails(self):
+        found = self.findings("{ at: 9s, crash: db, for: 1s }", "db={ kind: database, data: accounts }",
+                              "user.mix={ get: 50%, withdraw: 50% }", "user.value=1000")
+        self.assertEqual([(one["declined"], one["operation"]) for one in found if one["kind"] == "failed_requests"],
+                         [(False, ""), (True, "withdraw")])
 
     def test_a_saturated_link(self):
         self.assertRegex(self.mechanism("{ during: 2s..8s, bandwidth: api -> db, limit: 4kbit/s }"),
-                         "^the link api-1 -> db-. was saturated")
+                         "the link api-1 -> db-. was saturated")
 
     def test_only_a_fault_without_failures_was_survived(self):
         survived = self.findings(CRASH + ", { at: 3s, pause: idle, for: 1s }, { at: 9s, crash: idle, for: 1s }")[-1]

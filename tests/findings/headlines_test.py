@@ -24,6 +24,7 @@ from runner import Runner, scenario_text  # noqa: E402
 MS, SECOND, END = 10**6, 10**9, 10**9
 Request = namedtuple("Request", "group name began ended is_ok")
 NAME, COUNT = r"(?P<group>[\w-]+)", r"(?P<count>\d[\d,]*)"
+FAULTS = "SELECT time FROM events e JOIN kinds k ON k.id = e.kind WHERE k.text = 'fault_began'"
 # The counts of harm that a headline can give, and the metrics of which one must agree.
 COUNTS = {
     rf"{COUNT} (acknowledged )?(write|commit)s? lost by {NAME}": ["data_lost"],
@@ -100,6 +101,12 @@ class HeadlinesTest(ProgramTest):
         self.assertRegex(end["headline"],
                          r"^18 job runs missed by biller; the longest episode .* 17.6 s, following the")
 
+    def test_a_bad_setting_is_named_and_its_repair_replaces_the_breakers(self):
+        bad, repaired = self.watch("bad-config", 6000, 11000)
+        self.assertIn("All requests fail, following the change of calls.maps.timeout to 5ms", bad["headline"])
+        self.assertIn("(last 1 s)", bad["caption"])
+        self.assertNotRegex(str(repaired["cards"]), "open|probes")
+
     def test_a_long_run_says_which_findings_it_omits(self):
         file = self.write("long.yaml", """{ orrery: 1, title: Long, run_for: 901s, system: { db: { kind: database },
             user: { kind: client, arrivals: constant rate=1/s, mix: { put: 100% },
@@ -149,23 +156,27 @@ class HeadlinesTest(ProgramTest):
 
     def check_end(self, end, result, requests):
         self.check_counts(end["headline"], result)
-        failed = {one["subject"]: one for one in result["findings"] if one["evidence"] == "success_rate"}
-        self.assertEqual({group: one["amount"] for group, one in failed.items()},
+        failed = [one for one in result["findings"] if one["evidence"] == "success_rate"]
+        self.assertEqual(sum((Counter({one["subject"]: one["amount"]}) for one in failed), Counter()),
                          Counter(one.group for one in requests if not one.is_ok))
-        for group, finding in failed.items():
+        for finding in failed:
+            group = finding["subject"]
             times = [one.ended for one in requests if one.group == group and not one.is_ok]
+            is_mixed = len({one["declined"] for one in failed if one["subject"] == group}) > 1
             self.assertEqual(finding["total"], sum(one.group == group for one in requests))
+            self.assertEqual(finding["amount"], sum(count for _, count in finding["profile"]))
             for episode in finding["episodes"]:
                 within = [time for time in times if episode["begin_ns"] <= time <= episode["last_ns"]]
-                self.assertEqual((min(within), max(within), len(within)),
-                                 (episode["begin_ns"], episode["last_ns"], episode["amount"]))
+                self.assertEqual((min(within), max(within)), (episode["begin_ns"], episode["last_ns"]))
+                (self.assertGreaterEqual if is_mixed else self.assertEqual)(len(within), episode["amount"])
                 self.checked["episodes"] += 1
         has_loss = any(account["lost"] for account in result["data"]["accounts"])
         if has_loss:
             self.assertRegex(end["headline"], "lost|deleted|ignored")
         if any(account["duplicated"] for account in result["data"]["accounts"]):
             self.assertRegex(end["headline"], "again|repeated")
-        if result["verdict"] == "failed" or has_loss or any(not one.is_ok and one.ended > SECOND for one in requests):
+        started = min(5 * SECOND, *(time for time, in self.sql("run.orrery", FAULTS) or [(SECOND,)]))
+        if result["verdict"] == "failed" or has_loss or any(not one.is_ok and one.ended > started for one in requests):
             self.assertTrue(end["figures"][0]["red"], end)
 
     def check_system(self, file, seed):
@@ -181,7 +192,8 @@ class HeadlinesTest(ProgramTest):
                                                        trace="until.orrery"))
         self.check_end(end, result, requests)
         for time, header in zip(times, headers):
-            self.check_figure(header["figures"][0], time * MS, requests)
+            second = time // 1000 * 1000  # every curve has a sample there
+            self.check_figure(self.headers(second)[0]["figures"][0], second * MS, requests)
             if not numbers(header["headline"]):
                 continue
             # A frame includes the events of its instant, and a run excludes those of its end.

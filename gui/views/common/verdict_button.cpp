@@ -84,7 +84,7 @@ QString findingsHtml(const std::vector<ListedFinding>& findings, const Explainer
     for (qsizetype i = 0; i < explained.size(); ++i) {
       const QJsonValue one = explained[i];
       if (one[u"kind"] != qt(kHarmNames[static_cast<int>(finding.kind)]) || one[u"subject"] != qt(finding.subject) ||
-          one[u"evidence"] != qt(finding.evidence))
+          one[u"evidence"] != qt(finding.evidence) || one[u"part"].toInt() != finding.part)
         continue;
       // A stored run may have been cut short, or made by another version.
       const bool isSame = one[u"amount"].toDouble() == finding.amount;

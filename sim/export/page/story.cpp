@@ -63,6 +63,7 @@ Json listed_findings_json(const Source& source, const FaultNames& faults) {
     all.push_back({{"kind", kHarmNames[static_cast<int>(finding.kind)]},
                    {"subject", finding.subject},
                    {"evidence", finding.evidence},
+                   {"part", finding.part},
                    {"text", text},
                    {"suspicion", suspicion},
                    {"begin", begin ? Json(begin->nanoseconds()) : Json()},

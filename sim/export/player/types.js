@@ -147,7 +147,7 @@
  * @property {{name: string, kind: string, hidden: boolean}[]} nodes
  * @property {NodeState[]} state before the first exported event
  * @property {Note[]} notes
- * @property {{kind: string, subject: string, evidence: string, text: string, suspicion: string, begin: number | null, isNotable: boolean}[]} findings
+ * @property {{kind: string, subject: string, evidence: string, part: number, text: string, suspicion: string, begin: number | null, isNotable: boolean}[]} findings
  * @property {{claim: string, figure: string, verdict: string}[]} expectations
  * @property {EventKind[]} kinds
  * @property {string[]} texts

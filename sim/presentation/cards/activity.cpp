@@ -93,8 +93,8 @@ LinkActivity& LinkActivity::operator+=(const LinkActivity& other) {
 }
 
 double Activity::rate(std::int64_t count) const {
-  // The first request of a run is not a high rate.
-  const double seconds_min = is_sparse && count < 3 ? 1 : 0.1;
+  // The first few requests of a run are not extrapolated.
+  const double seconds_min = count < 10 ? 1 : 0.1;
   return weight * static_cast<double>(count) / std::max((until - from).seconds(), seconds_min);
 }
 
@@ -124,32 +124,23 @@ ActivityReader::ActivityReader(const run_file::RunFile& file, const gui::Marks& 
     : file_(file), marks_(marks), observations_(file, system) {}
 
 const Activity& ActivityReader::at(const run_file::Frame& frame) {
-  constexpr std::int64_t kSteps = 4, kSparseWidening = 3, kSparseRequestsMax = 30;
-  constexpr double kSparseRate = 6;
+  constexpr std::int64_t kSparseWidening = 3, kSparseRequestsMax = 30;
   constexpr std::uint64_t kSparseRecordsMax = 2000;
-  const Duration length =
-      Duration::seconds(std::max<std::int64_t>(1, file_.info().end.since_start() / Duration::seconds(60)));
+  const Duration length = activity_window(file_.info().end);
   const Duration elapsed = frame.time.since_start();
-  const Duration step = elapsed < length / kSteps ? length / 100 : length / kSteps;
+  const Duration step = elapsed < length / kWindowSteps ? length / 100 : length / kWindowSteps;
   const Instant stepped = frame.time - elapsed % step;
   measure(stepped_, frame, stepped - length, stepped);
   std::int64_t requests = 0;
   for (const NodeActivity& node : stepped_.nodes) requests += std::max(node.requests, node.endings.total());
-  if ((requests <= 2 || stepped_.rate(requests) <= kSparseRate) && requests <= kSparseRequestsMax &&
-      records_in(stepped_) <= kSparseRecordsMax) {
+  if ((requests <= 2 || static_cast<double>(requests) <= kSparseRate * (stepped - stepped_.from).seconds()) &&
+      requests <= kSparseRequestsMax && records_in(stepped_) <= kSparseRecordsMax) {
     const Instant change = latest_change(frame, frame.time - length * kSparseWidening);
     measure(sparse_, frame, std::min(change, frame.time - length), frame.time);
     sparse_.is_sparse = true;
     return sparse_;
   }
-  const Instant change = latest_change(frame, stepped_.from);
-  if (change == stepped_.from) return stepped_;
-  // Long enough for a few requests.
-  const Duration shortest = length / std::clamp<std::int64_t>(requests / 2, 2, 10);
-  const Instant until = stepped - change >= shortest ? stepped : frame.time - elapsed % (step / 5);
-  measure(shortened_, frame, std::min(change, until - shortest), until);
-  shortened_.follows_change = until - shortened_.from < length * 3 / 4;
-  return shortened_;
+  return stepped_;
 }
 
 // What happened before it says little about the present. Roles that change all the time do not count.

@@ -15,6 +15,13 @@
 
 namespace orrery::scene {
 
+// The window of the cards, the lines, the headline and the large success rate, in a run that is planned to `end`.
+inline Duration activity_window(Instant end) {
+  return Duration::seconds(std::max<std::int64_t>(1, end.since_start() / Duration::seconds(60)));
+}
+inline constexpr std::int64_t kWindowSteps = 4;
+inline constexpr double kSparseRate = 6;  // requests per second
+
 struct Endings {
   std::array<std::int64_t, kEndingCount> counts = {};
 
@@ -52,9 +59,8 @@ struct NodeActivity {
 struct Activity {
   RecordId after{}, last{};
   Instant from = {}, until = {};
-  double weight = 1;            // how many Records each counted one stands for
-  bool follows_change = false;  // it is shorter than usual, because of a fault, restart or change of role
-  bool is_sparse = false;       // so few requests that the eye follows each
+  double weight = 1;       // how many Records each counted one stands for
+  bool is_sparse = false;  // so few requests that the eye follows each
   std::vector<NodeActivity> nodes = {};
   std::vector<Instant> starts = {};  // of each node that is up
   std::map<std::pair<NodeId, NodeId>, LinkActivity> links = {};
@@ -74,9 +80,8 @@ class ActivityReader {
  public:
   ActivityReader(const run_file::RunFile& file, const gui::Marks& marks, const SystemGraph* system);
 
-  // The window is a second long, or more in a long or sparse run, and shorter just after a fault, restart or change of
-  // role. Unless requests are sparse, it advances in steps, so that its figures can be read. Valid until a call for
-  // another frame.
+  // The window is that of activity_window(), and advances in steps so that its figures can be read. If requests are
+  // sparse, it is up to three times as long and ends at the playhead. Valid until a call for another frame.
   const Activity& at(const run_file::Frame& frame);
   // How a client's latest requests ended, oldest first.
   std::vector<Observation> last_requests(NodeId client, RecordId until, std::size_t count);
@@ -89,7 +94,7 @@ class ActivityReader {
   const run_file::RunFile& file_;
   const gui::Marks& marks_;
   ObservationReader observations_;
-  Activity stepped_, shortened_, sparse_;
+  Activity stepped_, sparse_;
 };
 
 }  // namespace orrery::scene

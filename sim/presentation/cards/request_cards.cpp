@@ -43,7 +43,7 @@ std::string failure_text(const Endings& endings, std::string_view whose = {}) {
 }
 
 Text failure_label(const Endings& endings) {
-  const bool fails_fast = endings.failing() == 1 && endings.main_failure() == Ending::breaker;
+  const bool fails_fast = endings.main_failure() == Ending::breaker;
   return {failure_text(endings), Ink::refusing, fails_fast ? Fact::failing_fast : Fact::other};
 }
 
@@ -344,9 +344,6 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
     const std::string whose = has_several ? " from " + group.name : "";
     const NodeActivity all = client_activity(input, group.nodes);
     std::string sentence = failing_sentence(all.endings, whose);
-    // Just after a change, the window can be too short to tell how many.
-    if (!sentence.empty() && input.activity.follows_change && all.endings.total() < 3 && !input.activity.is_sparse)
-      sentence = fmt::format("Requests{} fail", whose);
     const bool is_late = is_affected(input, group.name, Harm::overdue_requests);
     std::int64_t all_waiting = 0;
     for (const NodeId& node : group.nodes) {
@@ -397,12 +394,12 @@ void add_steady_state(const CardInput& input, Content& content) {
       input.groups, [&](const CardGroup& group) { return is_affected(input, group.name, Harm::overdue_requests); });
   std::string text;
   if (all.endings.total() > 0 && !is_troubled) {
-    text = all.endings.failing() > kNotableFailures                 ? "Some recent requests failed"
-           : is_late                                                ? "Some requests take much longer than usual"
-           : all.requests > 3 * all.endings.total() / 2 + 20        ? "Requests are sent faster than they are answered"
-           : all.endings.failed() > 0                               ? "Nearly all requests succeed"
-           : input.activity.follows_change || has_any_failed(input) ? "Requests succeed now"
-                                                                    : "Requests succeed";
+    text = all.endings.failing() > kNotableFailures          ? "Some recent requests failed"
+           : is_late                                         ? "Some requests take much longer than usual"
+           : all.requests > 3 * all.endings.total() / 2 + 20 ? "Requests are sent faster than they are answered"
+           : all.endings.failed() > 0                        ? "Nearly all requests succeed"
+           : has_any_failed(input)                           ? "Requests succeed now"
+                                                             : "Requests succeed";
   } else if (content.conditions.empty()) {
     const auto running = std::ranges::count(input.frame.state.nodes, true, &run_file::NodeState::up);
     text = running == 0 ? "The system is about to start"

@@ -381,6 +381,8 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
             picture::Ink::refusing};
   const std::string caption =
       caption_text(*claim.metric, claim.figure.statistic, names_scope ? claim.scope : "", value == 1.0);
+  if (!value && claim.is_found && claim.metric->name == "lag_time")
+    return {"0", fmt::format("new messages processed{}{}{}", claim.scope.empty() ? "" : " by ", claim.scope, period)};
   if (!value) return {"–", caption + (claim.trailing ? " (no recent sample)" : " (no sample yet)")};
   constexpr double kNotable = 0.05;
   Reading reading{short_figure(claim.metric->unit, *value), caption, ink_of_value(claim, *value, time),

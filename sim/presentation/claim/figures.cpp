@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <utility>
 
 #include "run/captions.h"
@@ -91,14 +92,17 @@ bool differs_more_since_fault(const Claim& own, const Claim& rival, Instant time
 // The totals of the findings. Otherwise a recovery would make a harmful run end looking healthy.
 std::vector<Reading> closing_readings(const Claim& claim) {
   std::vector<Reading> readings;
-  Harm previous = Harm::none;
-  for (const RunFinding& finding : claim.findings)
-    if ((is_notable(finding) || (readings.empty() && finding.kind == Harm::missed_expectation)) &&
-        std::exchange(previous, finding.kind) != finding.kind)
-      readings.push_back({amount_text(finding), label_text(finding),
-                          claim.has_failed || (finding.kind <= Harm::failed_requests && !finding.is_minor)
-                              ? Ink::refusing
-                              : Ink::slow});
+  std::set<Harm> shown;
+  const bool is_severe = std::ranges::any_of(
+      claim.findings, [](const RunFinding& one) { return one.kind <= Harm::failed_requests && !one.is_minor; });
+  for (const RunFinding& part : claim.findings) {
+    if (!(is_notable(part) || (readings.empty() && part.kind == Harm::missed_expectation)) ||
+        !shown.insert(part.kind).second)
+      continue;
+    const RunFinding whole = whole_harm(part, claim.findings);
+    readings.push_back({amount_text(whole), label_text(whole) + (part.part > 0 && part.total > 0 ? " in all" : ""),
+                        claim.has_failed || is_severe ? Ink::refusing : Ink::slow});
+  }
   return readings;
 }
 

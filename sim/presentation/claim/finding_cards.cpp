@@ -29,7 +29,7 @@ class FindingCards final : public Contributor {
     if (std::ranges::any_of(result->metrics, is_rate) && std::ranges::none_of(result->metrics, is_flawed))
       all_clear_ =
           result->data.acknowledged > 0 ? "No request has failed and no write is lost" : "No request has failed";
-    constexpr std::size_t kShort = 270;
+    constexpr std::size_t kShort = 250;
     const auto is_severe = [](const RunFinding& one) { return one.kind <= Harm::failed_requests; };
     if (!closing_.empty() && closing_.size() < kShort && !all_clear_.empty() &&
         std::ranges::none_of(result->findings, is_severe))
@@ -48,14 +48,16 @@ class FindingCards final : public Contributor {
       const bool is_claimed = has_own_claim(input_.scenario) && finding.evidence == claimed_;
       if (is_of_data(finding.kind) && !finding.is_minor && !is_claimed)
         add_damage(finding, has_begun, is_over, content);
-      if (const Episode* episode = finding.episode_at(frame.time);
-          episode != nullptr && frame.time <= episode->last && finding.resolution > Duration() &&
-          finding.kind != Harm::stale_reads && !finding.is_minor && !has_own_claim(input_.scenario))
-        add_trouble(finding, content);
-      // Nothing has been averted while a client waits or fails.
-      if (is_of_requests(finding.kind) && !finding.is_minor && has_begun && !has_own_claim(input_.scenario))
-        std::erase_if(content.conditions, [](const Condition& one) { return one.rank == Rank::averted; });
+      if (finding.is_minor || finding.episodes.empty() || has_own_claim(input_.scenario)) continue;
+      const Episode* episode = finding.episode_at(frame.time);
+      if (finding.kind == Harm::stale_reads && has_begun && frame.time <= finding.episodes.back().last)
+        content.conditions.push_back({Rank::failing, fmt::format("Some reads by {} have been stale", finding.subject)});
+      else if (episode != nullptr && frame.time <= episode->last)
+        finding.resolution > Duration() ? add_trouble(finding, content) : name_change(finding, *episode, content);
     }
+    // Only an author knows that a pattern's work is what spared the clients.
+    if (!has_own_claim(input_.scenario))
+      std::erase_if(content.conditions, [](const Condition& one) { return one.rank == Rank::averted; });
     for (const RunFinding& finding : findings)
       if (finding.kind == Harm::violation && finding.record <= frame.event && !finding.episodes.empty() &&
           finding.episodes.front().begin <= frame.time &&
@@ -68,6 +70,15 @@ class FindingCards final : public Contributor {
 
  private:
   using Rank = Condition::Rank;
+
+  // A change of a setting is never in force as a fault is, so no other condition names it.
+  void name_change(const RunFinding& finding, const Episode& episode, Content& content) const {
+    for (const Fault& fault : input_.scenario.faults)
+      for (Condition& one : content.conditions)
+        if (!fault.set.empty() && episode.faults == std::vector{fault.id} && one.rank == Rank::failing &&
+            one.group == finding.subject && !std::exchange(one.is_dated, true))
+          one.text += ", following " + episode.occasion;
+  }
 
   // What the pattern says of the group becomes the first thing to say.
   static void add_trouble(const RunFinding& finding, Content& content) {

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "patterns/registry.h"
+#include "presentation/cards/activity.h"
 #include "run/captions.h"
 #include "run/request_watch.h"
 #include "services/metrics/operation_metrics.h"
@@ -17,8 +18,8 @@ Duration round_share(Instant end, double share) {
   return Duration::from_seconds(round_up(std::max(end.seconds() * share, 1e-9)));
 }
 
-void divide_run(Claim& claim, double steps_max) {
-  claim.step = round_share(claim.end, 1 / steps_max);
+void divide_run(Claim& claim, Duration step) {
+  claim.step = step;
   const auto steps = (claim.end.since_start() + claim.step - Duration::nanoseconds(1)) / claim.step;
   claim.values.assign(static_cast<std::size_t>(steps) + 1, std::nullopt);
   claim.left_out.assign(claim.values.size(), 0);
@@ -35,7 +36,8 @@ class RunningSampler final : public Sink {
  public:
   RunningSampler(Claim& claim, const MetricQuery& query, std::size_t node_count)
       : claim_(claim), metrics_(node_count, {query}) {
-    divide_run(claim, claim.metric->is_final ? 400 : 2000);  // a final figure scans all data
+    divide_run(claim,
+               round_share(claim.end, 1.0 / (claim.metric->is_final ? 400 : 2000)));  // a final figure scans all data
   }
 
   void on_start(const RunInfo& info) override { metrics_.on_start(info); }
@@ -93,7 +95,7 @@ class TrailingSampler final : public Sink {
   }
   void on_finish(Instant /*end*/) override {
     constexpr double kRecordsFed = 2e6;
-    const Duration window = suitable_window();
+    const Duration window = shares_window() ? activity_window(info_.end) : suitable_window();
     // Under a recurring fault, a short window would compare the variants at one arbitrary phase.
     const bool is_recurring = faults_ >= 6 && !claim_.foil.empty() && claim_.metric->unit == MetricUnit::percent;
     // Without faults, a mean is an estimate of one constant.
@@ -107,12 +109,20 @@ class TrailingSampler final : public Sink {
     // A step can cost as much as the Records that it covers, so a long run gets fewer steps.
     const double share_fed =
         is_of_operations() && claim_.trailing ? window.seconds() / std::max(claim_.end.seconds(), 1e-9) : 0.5;
-    divide_run(claim_, std::clamp(kRecordsFed / (share_fed * static_cast<double>(records_.size() + 1)), 60.0, 500.0));
+    const double steps = std::clamp(kRecordsFed / (share_fed * static_cast<double>(records_.size() + 1)), 60.0, 500.0);
+    divide_run(claim_, shares_window() ? window / kWindowSteps : round_share(claim_.end, 1 / steps));
     sample_all();
   }
 
  private:
   bool is_of_operations() const { return &family_ == &operation_metrics; }
+
+  // The headline and the lines tell of the same requests, so they must be counted alike.
+  bool shares_window() const {
+    const double seconds = claim_.end.seconds();
+    return claim_.is_found && claim_.metric->name == "success_rate" && info_.end.seconds() >= 10 &&
+           own_requests_ >= 2 * seconds && own_requests_ + other_requests_ > kSparseRate * seconds;
+  }
 
   // Long enough for a steady figure, and short enough to follow a fault.
   Duration suitable_window() const {

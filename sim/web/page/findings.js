@@ -19,8 +19,8 @@ const linesOf = lines => make("dl", "", ...lines.flatMap(({ label, text, overrid
 
 /** @param {Explained[]} explained @param {string} status */
 export function showFindings(explained = [], status = "") {
-  element("findings").replaceChildren(...view.run.findings.map(({ kind, subject, evidence, text, suspicion, begin, isNotable }) => {
-    const tested = explained.find(one => one.kind === kind && one.subject === subject && one.evidence === evidence);
+  element("findings").replaceChildren(...view.run.findings.map(({ kind, subject, evidence, part, text, suspicion, begin, isNotable }) => {
+    const tested = explained.find(one => one.kind === kind && one.subject === subject && one.evidence === evidence && one.part === part);
     const title = make(isNotable ? "b" : "span", "", tested?.text ?? text);
     return make("li", "", begin === null ? title : Object.assign(make("button", "plain", title), { onclick: () => seek(begin) }),
       tested ? linesOf(tested.lines) : make("p", "quiet", suspicion));

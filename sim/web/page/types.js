@@ -11,7 +11,7 @@
  */
 
 /**
- * @typedef {{kind: string, subject: string, evidence: string, text: string,
+ * @typedef {{kind: string, subject: string, evidence: string, part: number, text: string,
  *   lines: {label: string, text: string, overrides: Override[], adds: string[]}[]}} Explained
  */
 

@@ -24,9 +24,17 @@ def ask(command, text, seed, *options):
     return json.loads(done.stdout)
 
 
+def parts(finding, run):
+    return [one for one in run["runs"][0]["findings"]
+            if all(one[key] == finding[key] for key in ("kind", "subject", "evidence"))]
+
+
 def amount(finding, run):
-    return next((one["amount"] for one in run["runs"][0]["findings"]
-                 if all(one[key] == finding[key] for key in ("kind", "subject", "evidence"))), 0)
+    if not finding["profile"]:
+        return sum(one["amount"] for one in parts(finding, run))
+    return sum(count for one in parts(finding, run) if one["declined"] == finding["declined"]
+               for second, count in one["profile"]
+               if finding["from_ns"] <= second * 10**9 < finding.get("until_ns", float("inf")))
 
 
 def without(scenario, ids):
@@ -46,8 +54,12 @@ class RandomSystems(unittest.TestCase):
         for seed in seeds:
             configuration = Configuration(self.registry, seed)
             configuration.settle(sweep.RUNNER, run=False)
+            run = ask("run", scenario_text(configuration.scenario), seed)
             for finding in ask("explain", scenario_text(configuration.scenario), seed, *options)["findings"]:
-                yield from ((seed, configuration.scenario, finding, line) for line in finding["lines"])
+                if finding["kind"] in ("backlog", "high_latency"):
+                    continue  # a plain run omits these figures below their thresholds
+                own = next(one for one in parts(finding, run) if one["part"] == finding["part"])
+                yield from ((seed, configuration.scenario, own, line) for line in finding["lines"])
 
     @suite.sampled
     def test_deleting_a_cause_from_the_file_removes_the_harm(self):

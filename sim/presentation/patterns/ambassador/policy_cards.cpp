@@ -404,19 +404,23 @@ class PolicyCards final : public Contributor {
       double factor = 1;
       std::int64_t layers = 0;
       const GroupSpec* last = &origin;
-      for (; last->values.calls().size() == 1 && last->linked(LinkType::calls) != nullptr;
-           last = last->linked(LinkType::calls)) {
-        const LinkActivity link = activity.between(last->nodes, last->linked(LinkType::calls)->nodes);
-        if (3 * link.retries <= link.sent || link.retries == link.sent) continue;
+      for (std::size_t depth = 0; depth < input_.system.groups().size() && !last->links.empty(); ++depth) {
+        const auto calls_on = [&](const Link& one) { return activity.between(last->nodes, one.to->nodes); };
+        const Link& busiest =
+            *std::ranges::max_element(last->links, {}, [&](const Link& one) { return calls_on(one).sent; });
+        const LinkActivity link = calls_on(busiest);
+        if (link.sent == 0 || (link.retries == 0 && last->links.size() > 1)) break;
+        last = busiest.to;
+        if (20 * link.retries <= link.sent || link.retries == link.sent) continue;
         factor *= ratio_of(link.sent, link.sent - link.retries);
         ++layers;
       }
-      if (layers < 2) continue;
+      if (layers < 2 || factor < 2) continue;
       std::erase_if(content.conditions, [](const Condition& one) { return one.fact == Fact::retry_load; });
-      content.conditions.push_back(
-          {Condition::Rank::transition,
-           fmt::format("Retries in {} layers multiply {} by {:.0f}", layers, load_text(origin, *last), factor),
-           last->name});
+      content.conditions.insert(content.conditions.begin(), {Condition::Rank::transition,
+                                                             fmt::format("Retries in {} layers multiply {} by {:.0f}",
+                                                                         layers, load_text(origin, *last), factor),
+                                                             origin.name});
     }
   }
 

@@ -27,7 +27,7 @@ constexpr Change kChanges[] = {{calls::kBreakerOpened, BreakerState::open},
                                {calls::kBreakerReset, BreakerState::closed, true}};
 
 std::vector<Name> breakerEvents() {
-  std::vector<Name> events{calls::kBreakerReached, calls::kBreakerHeard, calls::kBreakerRefused};
+  std::vector<Name> events{calls::kBreakerReached, calls::kBreakerHeard, calls::kBreakerRefused, calls::kPoliciesSet};
   for (const Change& one : kChanges) events.push_back(one.event);
   return events;
 }
@@ -55,21 +55,19 @@ BreakerLane& BreakerHistory::laneOf(const Record& record) {
 
 void BreakerHistory::change(const Event& event) {
   const Record& record = event.record;
-  if (record.kind != RecordKind::event)
+  // New policies come with new breakers.
+  const bool isReplaced = record.name == calls::kPoliciesSet.id() && record.c != 0;
+  if (record.kind != RecordKind::event || isReplaced)
     for (auto& [key, one] : logs_)
       if (key.first == record.node) one.phases.set(record.id, {BreakerState::closed, record, record.id});
-  if (record.kind == RecordKind::crashed) {
+  for (BreakerLane& lane : lanes_) {
+    if (lane.node != record.node) continue;
     // A breaker is lost with its node's memory.
-    for (BreakerLane& lane : lanes_)
-      if (lane.node == record.node) lane.pieces.back().to = record.time;
-    return;
+    if (record.kind == RecordKind::crashed || isReplaced) lane.pieces.back().to = record.time;
+    if (record.kind == RecordKind::restarted || isReplaced)
+      lane.pieces.push_back({record.time, Instant::max(), BreakerState::closed, record.id});
   }
-  if (record.kind == RecordKind::restarted) {
-    for (BreakerLane& lane : lanes_)
-      if (lane.node == record.node)
-        lane.pieces.push_back({record.time, Instant::max(), BreakerState::closed, record.id});
-    return;
-  }
+  if (record.kind != RecordKind::event) return;
   reachedRates_.follow(record);
   const auto found = std::find_if(std::begin(kChanges), std::end(kChanges),
                                   [&](const Change& one) { return one.event.id() == record.name; });
@@ -123,7 +121,7 @@ bool BreakerHistory::readOn(std::size_t events, const std::function<void(const R
   return feed_.read(events, [&](const Event& event) {
     const NameId name = event.record.name;
     name == calls::kBreakerHeard.id() || name == calls::kBreakerRefused.id() ? count(event.record) : change(event);
-    if (onRead) onRead(event.record);
+    if (onRead && name != calls::kPoliciesSet.id()) onRead(event.record);
   });
 }
 

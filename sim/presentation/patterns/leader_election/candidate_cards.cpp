@@ -167,9 +167,13 @@ void CandidateCards::add_leases(const GroupScene& scene, NodeSpan queue) const {
     const bool is_valid = renewal != nullptr && renewal->expires > scene.frame.time;
     if (const std::string left = candidacies_.leaseText(node, scene.frame.time);
         !left.empty() && (token > 0 || !scene.is_running(node))) {
-      const Text label{"lease: " + left, token > 0 && !is_valid                ? Ink::refusing
-                                         : is_valid && !scene.is_running(node) ? Ink::undecided
-                                                                               : Ink::quiet};
+      // ZooKeeper rounds a session's expiry up to its next tick.
+      const bool is_rounded = is_valid && group_.values.has("election.lease_duration") &&
+                              renewal->expires - scene.frame.time > group_.values.duration("election.lease_duration");
+      const Text label{is_rounded ? "lease: renewed" : "lease: " + left, token > 0 && !is_valid ? Ink::refusing
+                                                                         : is_valid && !scene.is_running(node)
+                                                                             ? Ink::undecided
+                                                                             : Ink::quiet};
       parts.push_back(is_valid ? scene.countdown(label, renewal->time, renewal->expires)
                                : Part{Part::Type::gauge, label});
     }

@@ -40,7 +40,7 @@ class ConfigCards final : public GroupCards {
     };
     const Record commit = value_at(commits_, key_, scene.now);
     const std::string what = commit.a == 1 && !change_.empty() ? fmt::format(" ({})", change_) : "";
-    const Text current{fmt::format("config v{}{}", commit.a, what), commit.a > 0 ? Ink::good : Ink::quiet};
+    const Text current{fmt::format("config v{}{}", commit.a, what), commit.a > 0 ? Ink::text : Ink::quiet};
     std::vector<NodeId> stale;
     for (const NodeId node : group_.nodes) {
       if (!scene.state(node).up) continue;
