@@ -3,11 +3,10 @@ title: "Fan-out: two consumer groups read one topic at their own pace"
 patterns: [publish-subscribe]
 terms: [fan-out, consumer group, topic, offset, consumer lag]
 story: >
-  In publish-subscribe, as in Kafka, a publisher appends messages to a topic without knowing who reads them. The broker
-  keeps the topic in two partitions. Two consumer groups (billing, shipping) each receive every message, which is called
-  fan-out. Each group has its own offset, the position of the next message that it reads. The shipping consumer crashes
-  at 4 s. Its offset stops and its consumer lag grows, while the publisher and billing continue. After its restart at
-  8 s, it resumes from its offset and catches up.
+  In publish-subscribe, as in Kafka, a publisher appends messages to a topic without knowing who reads them. Two
+  consumer groups (billing, shipping) each receive every message, which is called fan-out. Each group has its own
+  offset, the position of the next message that it reads. Shipping crashes at 4 s. Its consumer lag grows, while the
+  publisher and billing continue. After its restart at 8 s, it resumes from its offset and catches up.
 result: >
   Billing processed {handled of billing} messages and shipping {handled of shipping}. The crash
   lost none.

@@ -137,7 +137,7 @@ std::any* WorldContext::external_state() {
 }
 
 ConnectReply WorldContext::try_connect(NodeId peer) {
-  constexpr Name kDraws{"connect"};
+  constexpr Name kDraws{"connect-reply"};
   return world_.network_.try_connect(self_, peer, random(kDraws));
 }
 

@@ -326,7 +326,16 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
   const Instant begin =
       clue.stage == Clue::recovery ? std::max(question.begin, question.onset - kEpisodeGap) : question.begin;
   std::erase_if(steps, [&](const Tally& one) { return one.sample.time < begin || one.sample.time > end; });
+  const bool is_of_requests = question.finding.total > 0;
+  // A recovery must end the harm, and a failure must begin before most of it is over.
+  if (is_of_requests && clue.stage == Clue::recovery)
+    std::erase_if(steps, [&](const Tally& one) {
+      return question.end - one.sample.time > std::max(kEpisodeGap * 2, (one.sample.time - begin) / 2);
+    });
   if (steps.empty()) return std::nullopt;
+  if (is_of_requests && clue.stage == Clue::failure &&
+      steps[0].begin > question.end - (question.end - std::max(begin, question.onset)) / 4)
+    return std::nullopt;
   const bool is_per_request = clue.stage == Clue::failure || clue.stage == Clue::reaction;
   Tally sum{steps[is_per_request ? steps.size() / 2 : 0].sample, 0};
   for (const Tally& step : steps) sum.add(step, clue);
@@ -335,7 +344,7 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
   const double inside = (question.end - question.begin).seconds(), outside = run_end.seconds() - inside;
   const bool is_usual = static_cast<double>(sum.count) * outside < 2 * static_cast<double>(all - sum.count) * inside;
   const bool is_rare =
-      is_per_request && question.finding.total > 0 && 10 * static_cast<double>(sum.count) < question.finding.amount;
+      is_per_request && is_of_requests && 10 * static_cast<double>(sum.count) < question.finding.amount;
   return is_usual || is_rare ? std::nullopt : std::optional(sum);
 }
 

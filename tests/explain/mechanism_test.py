@@ -53,6 +53,13 @@ class Mechanisms(ProgramTest):
         found = self.json("run", file, "--until", "15s", codes=(0, 1))["runs"][0]["findings"]
         self.assertRegex(str(next(one for one in found if one["total"])["mechanism"]), "timed out.*breaker")
 
+    def test_a_failure_precedes_the_harm_and_a_recovery_ends_it(self):
+        for name, true, false in [("parcel-kafka", "kafka-2 was unavailable until 25 s", "took over"),
+                                  ("wallet-ledger", "timed out", "conflicts")]:
+            found = self.json("run", Path(__file__).parents[1] / f"findings/systems/{name}.yaml")["runs"][0]["findings"]
+            self.assertIn(true, str(found[0]["mechanism"]))
+            self.assertNotIn(false, str(found[0]["mechanism"]))
+
     def test_errors_name_the_one_node_that_returns_them(self):
         self.assertEqual(self.mechanism("{ at: 2s, outage: db-2, for: 2s }"), "db-2 returned errors")
 

@@ -44,7 +44,8 @@ const Parameters MqttBroker::parameters{
      against(harms::kLoss, "true")},
     {"autosave_interval", ParameterType::duration, "30min", "0ms..24h",
      "Interval between saves with `persistence`. With 0ms, the broker saves only when it is stopped (Mosquitto's "
-     "autosave_interval: 1800s)"},
+     "autosave_interval: 1800s)",
+     against(harms::kLoss, "1s")},
     {"autosave_on_changes", ParameterType::integer, "none", "1..1000000000",
      "Number of subscription changes, retained messages and queued messages after which the broker saves, instead of "
      "at an interval. With 1, it saves after each (Mosquitto's autosave_on_changes, with this number as "

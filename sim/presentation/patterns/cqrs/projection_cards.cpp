@@ -144,7 +144,7 @@ struct ProjectionCards {
     else
       parts.push_back(changes_around(progress.next, one, applied));
     if (const std::int64_t behind = model.behind(one, now); lags(one) && !has_one_key && out.is_up(nodes))
-      parts.push_back({Part::Type::queue, {fmt::format("{} waiting", behind), Ink::slow}, static_cast<double>(behind)});
+      parts.push_back({Part::Type::queue, {fmt::format("{} behind", behind), Ink::slow}, static_cast<double>(behind)});
     if (has_one_key && nodes.size() == 1 && poison_of(one) == nullptr) parts.push_back(batch_progress(nodes[0]));
     parts.push_back(count_part(progress.repeated, "", "applied again", Ink::refusing));
     parts.push_back(count_part(progress.late, "", "applied out of order", Ink::refusing));

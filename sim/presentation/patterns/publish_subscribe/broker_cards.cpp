@@ -149,11 +149,12 @@ struct BrokerCards {
     for (const TopicModel::Reader& reader :
          std::span(model.readers()).first(std::min(kRowsMax, model.readers().size()))) {
       const std::int64_t backlog = model.lag(reader, now);
-      rows.items.push_back({.text = reader.name,
-                            .colour = {is_notable_lag(out, model, backlog) ? Ink::slow : Ink::serving},
-                            .share = static_cast<double>(backlog) / scale,
-                            .note = fmt::format("backlog {}", backlog),
-                            .subject = {"consumer-group", reader.group->name, reader.nodes.front()}});
+      rows.items.push_back(
+          {.text = reader.name,
+           .colour = {is_notable_lag(out, model, backlog) ? Ink::slow : Ink::serving},
+           .share = static_cast<double>(backlog) / scale,
+           .note = has_sessions ? fmt::format("{} undelivered", backlog) : fmt::format("backlog {}", backlog),
+           .subject = {"consumer-group", reader.group->name, reader.nodes.front()}});
     }
     if (model.readers().size() > kRowsMax)
       rows.label.text = fmt::format("{} of {} {}", kRowsMax, model.readers().size(), rows.label.text);
