@@ -55,8 +55,7 @@ class EndpointMeasure final : public Measure {
   }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (metric == "endpoint_latency") return latency_.statistic(statistic);
-    if (metric == "endpoint_requests")
-      return is_logged_ ? std::optional(static_cast<double>(attempts_.total())) : std::nullopt;
+    if (metric == "endpoint_requests") return is_logged_ ? std::optional(attempts_.total()) : std::nullopt;
     return quotient_of(failures_.total(), latency_.count());
   }
 
