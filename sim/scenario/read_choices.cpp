@@ -16,6 +16,25 @@
 namespace orrery {
 namespace {
 
+CardPlaces read_places(LoadContext& load, const Fields& show, const std::vector<Group>& groups) {
+  std::vector<std::string_view> names(groups.size());
+  std::ranges::transform(groups, names.begin(), &Group::name);
+  const bool knows_groups = !load.reporter.has_errors();
+  CardPlaces places;
+  for (const YamlEntry* entry : show.entries("places")) {
+    if (knows_groups && std::ranges::count(names, entry->key) == 0)
+      load.reporter.error(entry->key_place, fmt::format("show.places: there is no group {}; expected {}",
+                                                        in_quotes(entry->key), one_of(names)));
+    else if (const auto place = read_card_place(entry->value.text))
+      places[entry->key] = *place;
+    else
+      load.reporter.error(entry->key_place,
+                          fmt::format("show.places: expected two percentages from 0% to 100%, from the left and from "
+                                      "the top, such as '40% 25%'; found {}", found_text(entry->value)));
+  }
+  return places;
+}
+
 std::optional<ReadVariant> read_variant(LoadContext& load, const YamlNode& item) {
   const Fields fields(load, item, language::variant, "this variant", item.place);
   const auto id = fields.value<std::string>("id");
@@ -199,6 +218,13 @@ std::vector<Knob> read_knobs(LoadContext& load, const Fields& scenario, const Ya
   return out;
 }
 
+std::optional<CardPlaces::mapped_type> read_card_place(std::string_view text) {
+  const std::size_t space = text.find(' '), second = text.find_first_not_of(' ', space);
+  if (second == std::string_view::npos) return std::nullopt;
+  const auto x = read_percent(text.substr(0, space)), y = read_percent(text.substr(second));
+  return x && y ? std::optional(std::pair(*x, *y)) : std::nullopt;
+}
+
 Show read_show(LoadContext& load, const Fields& scenario, const std::vector<Group>& groups) {
   const YamlNode* given = scenario.node("show");
   if (given == nullptr) return {};
@@ -212,7 +238,7 @@ Show read_show(LoadContext& load, const Fields& scenario, const std::vector<Grou
       load.reporter.error(fields.place_of("picture"),
                           fmt::format("show.picture: {} needs {}", in_quotes(picture), missing));
   return {fields.value<std::string>("layout").value_or(""), texts(fields.words("hide")), std::move(events),
-          diagram_id(picture)};
+          diagram_id(picture), {}, read_places(load, fields, groups)};
 }
 
 }  // namespace orrery

@@ -27,4 +27,7 @@ std::vector<ReadVariant> read_variants(LoadContext& load, const Fields& scenario
 std::vector<Knob> read_knobs(LoadContext& load, const Fields& scenario, const YamlNode& root);
 Show read_show(LoadContext& load, const Fields& scenario, const std::vector<Group>& groups);
 
+// One value of `show.places`, such as "40% 25%". Nothing if it is invalid.
+std::optional<CardPlaces::mapped_type> read_card_place(std::string_view text);
+
 }  // namespace orrery

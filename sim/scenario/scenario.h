@@ -75,11 +75,15 @@ struct Sentence {
   std::vector<Expectation> figures;  // metrics without bounds; with `variant` the figure is that variant's
 };
 
+// By group: its centre, as shares of the stage's width and height.
+using CardPlaces = std::map<std::string, std::pair<double, double>>;
+
 struct Show {
   std::string layout;  // "ring"; empty: the window's choice
   std::vector<std::string> hide, slow_motion;
   std::string picture;  // the diagram or panel that the window opens with; empty: the window's choice
   std::optional<Expectation> claim = {};  // the figure that the timeline shows; nothing: the window's choice
+  CardPlaces places = {};
 };
 
 // Conditions that hold from the start: `network.conditions`.

@@ -208,6 +208,9 @@ constexpr Key kExpectation[] = {
 
 constexpr Key kShow[] = {
     value("layout", choice, "", "ring|row|grid|layers|map", "Arrangement of the nodes in the window"),
+    shaped("places", Shape::text_map,
+           "Centre of each group's cards, from the left and the top of the stage: `api: 40% 25%`. Dragging a card "
+           "sets it; it does not affect the run"),
     shaped("hide", Shape::words, "Groups and message types that the window does not draw"),
     shaped("slow_motion", Shape::words, "Events at which playback slows down"),
     value("picture", choice, "",
