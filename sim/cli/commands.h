@@ -96,6 +96,7 @@ struct ExportOptions {
   std::string since, until;  // of a run file: the part that is exported
   std::string output;        // a file; empty: standard output
   std::vector<std::string> more_runs = {};  // further run files for one page
+  bool all_events = false;                  // the page omits no event, whatever its size
   bool all_variants = false;                // the page also holds the other variants of the run's scenario
   std::string at = {};                      // the time that an SVG file shows; empty: the end
 };

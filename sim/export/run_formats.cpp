@@ -1,5 +1,7 @@
 #include "export/run_formats.h"
 
+#include <algorithm>
+
 #include "export/run_svg.h"
 #include "run_file/event_json.h"
 
@@ -21,7 +23,8 @@ void write_run(RunFormat format, const ExportedRun& run, const TextOutput& out) 
 void for_each_event(const ExportedRun& run, const std::function<void(const run_file::Event&)>& visit) {
   constexpr std::size_t kBlock = 4096;
   for (RecordId next = run.first; next <= run.last;) {
-    const std::vector<run_file::Event> events = run.file.events(next, kBlock);
+    const std::size_t left = static_cast<std::size_t>(run.last) - static_cast<std::size_t>(next) + 1;
+    const std::vector<run_file::Event> events = run.file.events(next, std::min(left, kBlock));
     if (events.empty()) return;
     for (const run_file::Event& event : events) {
       if (event.record.id > run.last) return;

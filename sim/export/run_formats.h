@@ -1,6 +1,7 @@
 // A run file as other tools read it: each format is one file of this folder and a row in catalog.h.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -17,6 +18,7 @@ struct ExportedRun {
   const run_file::RunFile& file;
   RecordId first{1};
   RecordId last{};
+  std::int64_t most_events = INT64_MAX;  // about so many are stored in a page
 };
 
 using TextOutput = std::function<void(std::string_view text)>;

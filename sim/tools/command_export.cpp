@@ -101,6 +101,8 @@ ExitCode export_settings(const ExportOptions& options) {
 }  // namespace
 
 ExitCode export_any(const ExportOptions& options, const std::string& seeds) {
+  if (options.all_events && (options.to != "html" || lesson::names_lessons(options.scenario)))
+    return refuse("export", "--all-events needs --to html, and a run or a scenario");
   if (!options.at.empty() && options.to != "svg")
     return refuse("export", "--at needs --to svg: the other formats do not show a single moment");
   if (lesson::names_lessons(options.scenario)) return export_lessons(options, seeds);

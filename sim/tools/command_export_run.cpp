@@ -51,6 +51,17 @@ RecordedRuns runs_to_export(const ExportOptions& options, bool is_page, output::
   return runs;
 }
 
+// Keeps a page small enough to send by mail.
+void limit_events(std::span<ExportedRun> parts, std::size_t count) {
+  constexpr std::int64_t kMost = 300'000;
+  if (count <= kMost) return;
+  for (ExportedRun& part : parts) part.most_events = kMost / std::ssize(parts);
+  complain(
+      fmt::format("note: the page plays the whole time, but lists only some of the {} events; --all-events stores all",
+                  count),
+      "export");
+}
+
 }  // namespace
 
 ExitCode export_run(const ExportOptions& options) {
@@ -96,6 +107,7 @@ ExitCode export_run(const ExportOptions& options) {
                       format->name, format->event_limit, count));
     auto file = open_output("-o", options.output, inputs);
     if (!file) return refuse("export", file.error());
+    if (is_page && !options.all_events) limit_events(parts, count);
     const TextOutput out = [&](std::string_view text) { file->write(text); };
     if (is_page)
       write_page(parts, out);

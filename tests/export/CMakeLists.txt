@@ -14,3 +14,7 @@ foreach(part files browser)
   orrery_python_test("export: lessons, ${part}" lesson_${part}_test.py)
   set_tests_properties("export: lessons, ${part}" "export: lessons, ${part} (long)" PROPERTIES TIMEOUT 900)
 endforeach()
+
+orrery_python_test("export: the size of every page" page_size_test.py)
+set_tests_properties("export: the size of every page" PROPERTIES TIMEOUT 3600)
+orrery_long_test("export: the size of every page" nightly)

@@ -24,6 +24,8 @@ const scene::View kLaptopView{1240, 430};
 
 class PageInBrowser {
  public:
+  std::int64_t most_events_of_last = INT64_MAX;
+
   const run_file::RunFile& add(const Scenario& scenario) {
     const std::string path = folder_.file(std::to_string(files_.size()));
     test::run_traced(scenario, 1, path);
@@ -35,6 +37,7 @@ class PageInBrowser {
     std::vector<ExportedRun> runs;
     runs.reserve(files_.size());
     for (const auto& file : files_) runs.push_back({*file, RecordId{1}, file->last()});
+    runs.back().most_events = most_events_of_last;
     std::ofstream page(folder_.file("page.html"));
     page << fmt::format(R"(<meta charset="utf-8"><pre></pre><iframe width={} height={} srcdoc=")", width, height);
     write_page(runs, [&](std::string_view text) {
@@ -123,6 +126,34 @@ TEST_CASE("the page says of every event, sentence, cause and node what the windo
   CHECK(runs.at(0).at("unseen").empty());
   REQUIRE(runs.at(0).at("votes").size() >= 3);
   for (const nlohmann::json& ms : runs.at(0).at("votes")) CHECK(ms.get<double>() >= 1'000);
+}
+
+TEST_CASE("a page that omits events agrees with a complete one wherever it shows any", "[chromium]") {
+  if (test::skip_without_browser()) return;
+  PageInBrowser page;
+  for (int copy = 0; copy < 2; ++copy) page.add(test::scenario_of("circuit-breaker/first-trip"));
+  page.most_events_of_last = 100;
+  const auto runs = page.ask(1366, 768, R"(page.runs.map((run, k) => {
+    showRun(k);
+    const { events } = view, { passages } = page.runs[1];
+    const stored = [...events.time.keys()].filter(i => eventsOfRun(1).kinds[i] > 0);
+    view.selected = 0;
+    openDetails(EVENTS);
+    showEvent(passages[0][1]);
+    const inspector = element("inspector").textContent;
+    openDetails(SPACE_TIME);
+    view.draw();
+    return { inspector, omitted: events.kinds.filter(kind => kind === 0).length, same: {
+      count: run.count, isSorted: events.time.every((time, i) => i === 0 || time >= events.time[i - 1]),
+      events: stored.map(i => [events.kind(i), events.time[i], events.from[i], events.node[i], events.cause[i]]),
+      states: passages.flat().map(count => run.nodes.map((_, node) => events.stateOf(node, count))),
+      chains: run.notes.map(({ at }) => events.causes(at).map(i => events.sentence(i))) } };
+  }))");
+  CHECK(runs.at(0).at("omitted") == 0);
+  CHECK(runs.at(1).at("omitted").get<int>() > 400);
+  CHECK(runs.at(1).at("same") == runs.at(0).at("same"));
+  CHECK_THAT(runs.at(0).at("inspector").get<std::string>(), !Catch::Contains("--all-events"));
+  CHECK_THAT(runs.at(1).at("inspector").get<std::string>(), Catch::Contains("--all-events"));
 }
 
 TEST_CASE("the page has the window's large figure at any instant, and a finding leads to its beginning", "[chromium]") {

@@ -339,6 +339,7 @@ void CommandGrammar::add_export() {
           "A run file, a lesson or a folder of lessons; with --call or --to html also a scenario's name or file")
       ->required();
   command.add_option("runs", asked_.exported.more_runs, "With --to html or svg: further run files to compare");
+  command.add_flag("--all-events", asked_.exported.all_events, "With --to html: store every event, also of a long run");
   command.add_flag("--all-variants", asked_.exported.all_variants,
                    "With --to html or svg: also run the other variants of the run's scenario");
   command

@@ -5,6 +5,7 @@
 #include <set>
 #include <tuple>
 
+#include "export/page/event_choice.h"
 #include "presentation/event_blocks.h"
 #include "run/state_text.h"
 #include "run_file/event_text.h"
@@ -13,8 +14,6 @@
 namespace orrery::page {
 
 namespace {
-
-constexpr std::size_t kLongestChain = 40;
 
 // Base64 (RFC 4648, section 4) of a stream of bytes.
 class Base64Output {
@@ -56,37 +55,48 @@ class EventWriter {
  public:
   EventWriter(const Source& source, const TextOutput& out)
       : source_(source), file_(source.file), teller_(source.file), blocks_(source.file), out_(out) {
-    if (source.is_long())
-      for (const run_file::Note& note : source.notes) add_chain(note.event);
+    if (source.is_long()) told_ = narrated_causes(source);
   }
 
   Json write() {
-    Instant before = source_.begin;
-    std::size_t count = 0;
-    for_each_event(source_.run, [&](const run_file::Event& event) {
-      const Record& record = event.record;
-      ++count;
-      add(kind_of(event));
-      add(static_cast<std::uint64_t>((record.time - before).nanoseconds()));
-      before = record.time;
-      add(record.node == kNoNode ? 0 : index(record.node) + 1);
-      add(record.peer == kNoNode ? 0 : index(record.peer) + 1);
-      add(record.cause == kNoCause ? 0
-                                   : static_cast<std::uint64_t>(record.id) - static_cast<std::uint64_t>(record.cause));
-      if (is_traffic(record.kind)) add(static_cast<std::uint64_t>(record.time.nanoseconds() - record.a));
-      add(text_of(event));
-    });
+    const std::vector<bool> is_chosen = choose_events(source_, told_);
+    const auto id_of = [&](auto position) {
+      return RecordId{static_cast<std::uint64_t>(source_.run.first) + static_cast<std::uint64_t>(position)};
+    };
+    for (auto from = is_chosen.begin(), to = from; from != is_chosen.end(); from = to) {
+      to = std::find(from, is_chosen.end(), !*from);
+      if (*from)
+        for_each_event({file_, id_of(from - is_chosen.begin()), id_of(to - is_chosen.begin() - 1)},
+                       [this](const run_file::Event& event) { add_event(event); });
+      else
+        add_gap(static_cast<std::uint64_t>(to - from));
+    }
     out_.finish();
-    return {{"kinds", std::move(kinds_)}, {"texts", std::move(texts_)}, {"count", count}};
+    return {{"kinds", std::move(kinds_)},
+            {"texts", std::move(texts_)},
+            {"count", count_},
+            {"passages", passages_of(source_)}};
   }
 
  private:
-  void add_chain(RecordId id) {
-    for (std::size_t i = 0; i < kLongestChain && id != kNoCause && told_.insert(id).second; ++i) {
-      const auto event = file_.event(id);
-      if (!event) return;
-      id = event->record.cause;
-    }
+  void add_event(const run_file::Event& event) {
+    const Record& record = event.record;
+    ++count_;
+    add(kind_of(event));
+    add(static_cast<std::uint64_t>((record.time - before_).nanoseconds()));
+    before_ = record.time;
+    add(record.node == kNoNode ? 0 : index(record.node) + 1);
+    add(record.peer == kNoNode ? 0 : index(record.peer) + 1);
+    add(record.cause == kNoCause ? 0
+                                 : static_cast<std::uint64_t>(record.id) - static_cast<std::uint64_t>(record.cause));
+    if (is_traffic(record.kind)) add(static_cast<std::uint64_t>(record.time.nanoseconds() - record.a));
+    add(text_of(event));
+  }
+
+  void add_gap(std::uint64_t length) {
+    count_ += length;
+    add(0);
+    add(length);
   }
 
   void add(std::uint64_t number) {
@@ -144,7 +154,9 @@ class EventWriter {
   std::set<RecordId> told_;
   std::map<std::tuple<RecordKind, NameId, MessageLook, bool, NameId>, std::size_t> known_kinds_;
   std::map<std::string, std::size_t> known_texts_;
-  Json kinds_ = Json::array(), texts_ = Json::array();
+  Json kinds_ = Json::array({Json{{"what", "omitted"}, {"name", ""}, {"takesTime", false}}}), texts_ = Json::array();
+  Instant before_ = source_.begin;
+  std::uint64_t count_ = 0;
 };
 
 }  // namespace

@@ -19,7 +19,7 @@ Sampling sampling_of(const Source& source, std::vector<Instant> changes, std::si
   sampling.narrated.reserve(source.notes.size());
   for (const run_file::Note& note : source.notes) sampling.narrated.push_back(note.time);
   sampling.most = most;
-  sampling.bytes = kLeastBytes + static_cast<std::size_t>(source.count());
+  sampling.bytes = kLeastBytes + static_cast<std::size_t>(std::min(source.count(), source.run.most_events));
   return sampling;
 }
 

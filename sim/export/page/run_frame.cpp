@@ -150,13 +150,14 @@ Json node_outlines(scene::Scene& scene, const scene::View& view, ShapeTable& sha
 Json run_scene_json(const Source& source, const Pace& pace, ShapeTable& shapes) {
   constexpr std::size_t kLeastBytes = 250'000;
   // The middle one is for tablets, and for a laptop with the details open.
-  const SceneSampling sampling{.begin = source.begin,
-                               .end = source.end,
-                               .views = {kPhoneView, {740, 430}, {1240, 430}},
-                               .slow = pace.slow,
-                               .watched = [&](Instant time) { return pace.watched_at(time); },
-                               .bytes = kLeastBytes + static_cast<std::size_t>(source.count()),
-                               .has_words = true};
+  const SceneSampling sampling{
+      .begin = source.begin,
+      .end = source.end,
+      .views = {kPhoneView, {740, 430}, {1240, 430}},
+      .slow = pace.slow,
+      .watched = [&](Instant time) { return pace.watched_at(time); },
+      .bytes = kLeastBytes + static_cast<std::size_t>(std::min(source.count(), source.run.most_events)),
+      .has_words = true};
   scene::Scene scene(source.file);
   run_file::FrameReader frames(source.file);
   Json json = scene_frames_json(scene, sampling, std::bind_front(&run_file::FrameReader::at, &frames), shapes);

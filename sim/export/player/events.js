@@ -2,6 +2,7 @@
 import { countUpTo, durationText } from "./support.js";
 
 const LONGEST_CHAIN = 40;
+export const OMITTED = "This page omits events here. To see them, export with --all-events, or with --since and --until.";
 const LIFE_EVENTS = ["started", "restarted", "crashed", "paused", "resumed"];
 
 export class Events {
@@ -42,8 +43,10 @@ export class Events {
       return value;
     };
     for (let i = 0; i < this.run.count; ++i) {
-      this.kinds[i] = number();
+      const first = i;
+      while (!(this.kinds[i] = number()) && at < bytes.length) i += number();
       this.time[i] = now += number();
+      if (i > first) this.fillGap(first, i);
       this.node[i] = number() - 1;
       this.peer[i] = number() - 1;
       const back = number(), { takesTime, message } = this.kind(i);
@@ -55,6 +58,16 @@ export class Events {
       this.longestMessage = Math.max(this.longestMessage, now - this.from[i]);
     }
     return messages;
+  }
+
+  /**
+   * Omitted events keep their numbers, and get evenly spaced times. The first and last events are never omitted.
+   * @param {number} first @param {number} end
+   */
+  fillGap(first, end) {
+    const begin = this.time[first - 1], step = (this.time[end] - begin) / (end - first + 1);
+    for (let i = first; i < end; ++i) this.from[i] = this.time[i] = Math.ceil(begin + step * (i - first + 1));
+    for (const column of [this.node, this.peer, this.cause]) column.fill(-1, first, end);
   }
 
   /** @param {number} i */
@@ -81,6 +94,7 @@ export class Events {
     const { what, name, message } = this.kind(i), stored = this.run.texts[this.text[i] - 1];
     const took = durationText(this.time[i] - this.from[i]), peer = this.run.nodes[this.peer[i]]?.name;
     if (what === "state") return `${name} = ${stored}`;
+    if (what === "omitted") return OMITTED;
     if (stored) return stored;
     if (message) return message.lost ? `x- ${peer ?? "-"}  ${name}  lost: ${message.lost}` : `<- ${peer ?? "-"}  ${name}  (${took})`;
     if (what === "timer_fired") return `timer ${name} fires after ${took}`;

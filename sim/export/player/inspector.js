@@ -1,4 +1,5 @@
 // The state of the selected node, or a summary of all nodes and the run's expectations.
+import { OMITTED } from "./events.js";
 import { sceneSummary } from "./run_scene.js";
 import { element, make, seconds } from "./support.js";
 import { view } from "./view.js";
@@ -18,7 +19,8 @@ function systemSummary() {
 function nodeSummary(node) {
   const { name, kind } = view.run.nodes[node], { up, paused, since, fields } = view.events.stateOf(node, view.count);
   const life = up || since > 0 ? `${!up ? "down" : paused ? "paused" : "up"} since ${seconds(since)}` : "not started";
-  return [make("h2", "", `${name}: ${kind}, ${life}`),
+  const isKnown = view.run.passages.some(([first, end]) => first <= view.count && view.count <= end);
+  return [make("h2", "", `${name}: ${kind}, ${life}`), !isKnown ? make("p", "quiet", OMITTED) :
     inspectorTable(Object.entries(fields).map(([field, value]) => [field, value.text, "since " + seconds(value.since)]))];
 }
 

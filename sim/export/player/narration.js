@@ -27,6 +27,7 @@ function storyRow(classes, when, who, text, onClick) {
 
 /** @param {number} i @param {string} when @param {() => void} onClick */
 function eventRow(i, when, onClick) {
+  if (view.events.kind(i).what === "omitted") return storyRow("later", "", "", view.events.sentence(i), onClick);
   const { run, events } = view, tone = run.notes.find(note => note.at === i)?.tone ?? "";
   const classes = [tone, i === view.count - 1 && "now", events.time[i] > view.now && "later", view.chain.includes(i) && "cause"];
   return storyRow(classes.filter(Boolean).join(" "), when, run.nodes[events.node[i]]?.name ?? "fault", events.sentence(i), onClick);

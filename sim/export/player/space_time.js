@@ -1,7 +1,7 @@
 // The space-time diagram. Its axis follows the pace of playback, so slow motion is wide.
 import { colour, colourOfTone } from "./colours.js";
 import { seek, simulatedAt, watchedAt } from "./playback.js";
-import { elided, fontOf, labelShape, lineShape, markerShape, paintShapes } from "./shapes.js";
+import { cellShape, elided, fontOf, labelShape, lineShape, markerShape, paintShapes } from "./shapes.js";
 import { canvasOf, clamp, pointerOf, seconds, surface } from "./support.js";
 import { view } from "./view.js";
 
@@ -37,6 +37,16 @@ function messageLines(begin, x, y) {
   });
 }
 
+/** @param {(time: number) => number} x @param {number} width @param {number} height */
+function omittedStretches(x, width, height) {
+  const { run: { passages }, events: { time } } = view;
+  return passages.slice(1).flatMap(([next], i) => {
+    const [left, right] = [passages[i][1], next].map(position => clamp(x(time[position]), NAMES_WIDTH, width));
+    return [cellShape([left, 0], [right, height - 18], colour("hairline", 0.6)),
+      labelShape([(left + right) / 2, height / 2], right - left > 110 ? "messages omitted" : "")];
+  });
+}
+
 export function drawSpaceTime() {
   const canvas = canvasOf("space-time"), [g, width, height] = surface(canvas), { x, timeAt } = spaceTimeAxis(width);
   const rows = new Map(view.run.nodes.flatMap(({ hidden }, node) => hidden ? [] : [node]).map((node, row) => [node, row]));
@@ -50,7 +60,7 @@ export function drawSpaceTime() {
   g.beginPath();
   g.rect(NAMES_WIDTH, 0, width, height);
   g.clip();
-  paintShapes(g, [...messageLines(begin, x, y),
+  paintShapes(g, [...omittedStretches(x, width, height), ...messageLines(begin, x, y),
     ...notes.map(note => markerShape([x(note.time), y(note.node)], 5, { fill: colourOfTone(note.tone) })),
     lineShape([[x(view.now), 2], [x(view.now), height - 16]], colour("text"), 1.5)]);
   g.restore();

@@ -151,6 +151,7 @@
  * @property {{claim: string, figure: string, verdict: string}[]} expectations
  * @property {EventKind[]} kinds
  * @property {string[]} texts
+ * @property {[number, number][]} passages the ranges of positions in which no event is omitted
  * @property {SceneFrames} scene
  * @property {Timeline} timeline
  * @property {Pace} pace

@@ -1,0 +1,26 @@
+"""No shipped scenario exports to a page of more than 8 MB."""
+import unittest
+from pathlib import Path
+
+from harness import ProgramTest
+
+PINNED = Path(__file__).resolve().parents[1] / "cli/golden/fingerprints"
+SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
+
+
+class PageSizeTest(ProgramTest):
+    def test_every_page_is_small(self):
+        files = sorted(file for shelf in PINNED.iterdir() for file in (SCENARIOS / shelf.stem).glob("*.yaml"))
+        self.assertGreater(len(files), 150)
+        for file in files:
+            with self.subTest(file.stem):
+                page = self.folder / "page.html"
+                done = self.orrery("export", file, "--to", "html", "-o", page, codes=(0, 2), timeout=900)
+                if done.returncode:
+                    self.assertIn("html supports at most", done.stderr)
+                else:
+                    self.assertLess(page.stat().st_size, 8_000_000)
+
+
+if __name__ == "__main__":
+    unittest.main()
