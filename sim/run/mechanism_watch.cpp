@@ -230,6 +230,7 @@ void MechanismWatch::follow_failed_attempt(const Record& next) {
   if (cause == nullptr) return;
   if (cause->kind == RecordKind::timer_fired && cause->name == calls::kTimeout.id())
     return note(kCallTimedOut.id(), next, cause->time - Instant::nanoseconds(cause->a));
+  if (cause->kind == RecordKind::timer_fired && cause->name == name_id("connect")) return note(kCallReset.id(), next);
   if (system_.group_of(cause->peer) != system_.group_of(next.peer)) return;
   if (cause->kind == RecordKind::reset) note(kCallReset.id(), next);
   // Without a pause, the answer may be that of another call, which made room for the retry.

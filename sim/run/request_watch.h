@@ -26,7 +26,7 @@ class RequestWatch {
 
   // Takes the Records of the group's nodes, and those of faults.
   void follow(const Record& record, bool is_declined = false);
-  // Of the open requests. The time is not before that of the last Record.
+  // Of the requests that are open now.
   std::int64_t overdue_at(Instant time) const;
   // Once, at the end of the run.
   std::vector<RunFinding> finish(const std::string& group, Instant end, const NameTable& names);

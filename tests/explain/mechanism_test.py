@@ -31,6 +31,10 @@ class Mechanisms(ProgramTest):
         self.assertEqual(self.mechanism(CRASH + ", { at: 2s, crash: aside, for: 1s }"),
                          "api got no answer within 200 ms from db-1, which was down; db-1 was unavailable until 4 s")
 
+    def test_a_connect_timeout_is_a_failed_connection(self):
+        self.assertIn("connections from api to db failed",
+                      self.mechanism("{ during: 2s..4s, partition: db }", "api.calls.db.connect_timeout=50ms"))
+
     def test_retries_are_a_storm_only_if_the_overload_outlasts_the_fault(self):
         retry = "api.calls.db.retry={ max_attempts: 4 }"
         self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db, factor: 5 }", retry), "at db-. grew.*retry storm")

@@ -10,12 +10,13 @@ SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 
 class PageSizeTest(ProgramTest):
     def test_every_page_is_small(self):
-        files = sorted(file for shelf in PINNED.iterdir() for file in (SCENARIOS / shelf.stem).glob("*.yaml"))
+        files = sorted(file for shelf in PINNED.iterdir() for file in (SCENARIOS / shelf.stem).glob("*.yaml")
+                       if len(file.suffixes) == 1)
         self.assertGreater(len(files), 150)
         for file in files:
             with self.subTest(file.stem):
                 page = self.folder / "page.html"
-                done = self.orrery("export", file, "--to", "html", "-o", page, codes=(0, 2), timeout=900)
+                done = self.orrery("export", file, "--to", "html", "-o", page, codes=(0, 2))
                 if done.returncode:
                     self.assertIn("html supports at most", done.stderr)
                 else:

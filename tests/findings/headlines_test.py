@@ -60,6 +60,11 @@ class HeadlinesTest(ProgramTest):
             JOIN kinds kind ON kind.id = e.kind WHERE kind.text != 'crashed'""")
         return [Request(*row) for row in rows if row[0] in clients]
 
+    def test_steady_timeouts_count_once(self):
+        # One of three servers is down, and each of its requests fails only after waiting.
+        for figure in self.watch("connect-timeouts", 5500, 10000):
+            self.assertAlmostEqual(float(figure["value"][:-1]), 67, delta=2)
+
     def test_a_failed_run_ends_red_with_its_harm_duration_and_occasion(self):
         middle, end = self.watch("checkout", 15000, END)
         self.assertIn("ide effects repeated by psp", middle["headline"])

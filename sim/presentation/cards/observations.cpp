@@ -15,6 +15,7 @@ namespace {
 using Observed = Observation::Type;
 
 constexpr Name kConnectFailure{"connect_failed"};  // of any caller with a connection pool
+constexpr Name kConnectTimer{"connect"};
 
 bool is_event_among(const Record& record, std::initializer_list<NameId> names) {
   return record.kind == RecordKind::event && std::find(names.begin(), names.end(), record.name) != names.end();
@@ -23,6 +24,15 @@ bool is_event_among(const Record& record, std::initializer_list<NameId> names) {
 bool sends_call(const Record& record) {
   return is_event_among(record,
                         {calls::kAttempted.id(), calls::kHedged.id(), calls::kRedirected.id(), client::kRetried.id()});
+}
+
+// The timer also repeats a connection request; the attempt is over only if the caller retries or gives up.
+bool is_connect_timeout(std::span<const run_file::Event> step) {
+  const auto has = [&](std::initializer_list<NameId> names) {
+    return std::ranges::any_of(step, [&](const run_file::Event& one) { return is_event_among(one.record, names); });
+  };
+  return step.front().record.name == kConnectTimer.id() && has({calls::kGaveUp.id(), calls::kRetryAdmitted.id()}) &&
+         !has({kConnectFailure.id()});
 }
 
 Ending ending_of_answer(const run_file::Event& answer) {
@@ -129,6 +139,7 @@ void ObservationReader::decode(Step step, std::int64_t cancelled_timeouts, std::
       case RecordKind::timer_fired:
         if (record.name == calls::kTimeout.id())
           add(Observed::call_ended, unresponsive_node(step), record.a, Ending::timeout);
+        if (is_connect_timeout(step)) add(Observed::call_ended, unresponsive_node(step), 0, Ending::disconnected);
         break;
       case RecordKind::reset:
         for (std::int64_t call = 0; call < cancelled_timeouts; ++call)

@@ -167,6 +167,7 @@ void prefer_damage(Claim& claim, const run_file::RunFile& file, const Scenario& 
     claim.since_fault.clear();
     std::ranges::fill(claim.left_out, 0);
     std::ranges::fill(claim.overdue, 0);
+    claim.missing = claim.overdue;
     claim.is_stalled.assign(claim.values.size(), false);
     for (std::size_t i = 0; i < claim.values.size(); ++i)
       claim.values[i] = static_cast<double>(damage.count_at(file.last_until(claim.time_of(i))));
@@ -233,7 +234,7 @@ std::optional<double> Claim::shown(std::size_t position) const {
   // An author's figure may include requests that are slow by design, such as those that end in a fallback.
   constexpr double kStall = 0.2;
   const bool counts_overdue = metric->caption.better == Better::higher && (is_found || overdue[position] >= kStall);
-  return value && counts_overdue ? *value * (1 - overdue[position]) : value;
+  return value && counts_overdue ? *value * (1 - missing[position]) : value;
 }
 
 bool Claim::is_troubled(Instant time) const {

@@ -24,6 +24,7 @@ void divide_run(Claim& claim, Duration step) {
   claim.values.assign(static_cast<std::size_t>(steps) + 1, std::nullopt);
   claim.left_out.assign(claim.values.size(), 0);
   claim.overdue.assign(claim.values.size(), 0);
+  claim.missing = claim.overdue;
   claim.is_stalled.assign(claim.values.size(), false);
 }
 
@@ -143,6 +144,7 @@ class TrailingSampler final : public Sink {
     Metrics metrics(info_.nodes.size(), queries);
     metrics.on_start(info_);
     std::size_t first = 0, fed = 0;
+    std::vector<double> overdue_counts;
     for (std::size_t i = 0; i < claim_.values.size() && goes_on_(); ++i) {
       const Instant now = claim_.time_of(i);
       const Instant begin = std::max(Instant::start(), now - claim_.trailing.value_or(now.since_start()));
@@ -154,7 +156,15 @@ class TrailingSampler final : public Sink {
       metrics.on_finish(now);
       claim_.values[i] = metrics.figure(0);
       claim_.left_out[i] = metrics.left_out(0);
-      if (overdue > 0) claim_.overdue[i] = overdue / (overdue + metrics.figure(1).value_or(0));
+      overdue_counts.push_back(overdue);
+      if (overdue > 0) {
+        // In a steady flow, the window already has as many ends of overdue requests as there are new ones.
+        const bool is_flowing = overdue > count_overdue({}, begin);
+        const double missing = is_flowing ? overdue - overdue_counts[claim_.index_at(begin)] : overdue;
+        const double ended = metrics.figure(1).value_or(0);
+        claim_.overdue[i] = overdue / (overdue + ended);
+        if (missing > 0) claim_.missing[i] = missing / (missing + ended);
+      }
       if (!is_of_operations() || claim_.values[i]) continue;
       for (; first < last && records_[first].time < begin; ++first) count_open(records_[first]);
       claim_.is_stalled[i] = claim_.overdue[i] == 1 || is_stalled(std::span(records_).subspan(first, last - first));

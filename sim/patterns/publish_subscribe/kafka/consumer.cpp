@@ -104,7 +104,8 @@ const Parameters Consumer::parameters{
          "Broker group, or GROUP/TOPIC, that receives messages whose processing has failed `max_attempts` times (the "
          "dead-letter topic). If unset, those messages are discarded"}),
     {"request_timeout", ParameterType::duration, "30s", "1ms..1h",
-     "Time to wait for a broker's response (Kafka's request.timeout.ms: 30s)"},
+     "Time to wait for a broker's response (Kafka's request.timeout.ms: 30s)",
+     against(harms::kBacklog, "<request_timeout/10>")},
     {"metadata_age", ParameterType::duration, "5min", "1ms..24h",
      "Interval at which this node asks a broker for the topic's list of partitions, to discover new ones (Kafka's "
      "metadata.max.age.ms: 5min)"},
