@@ -35,6 +35,8 @@ struct Tools {
   std::vector<CatalogEntry> (*exercise_rows)();
   language::Format (*lesson_format)();
   language::Format (*exercise_format)();
+  Validation (*validate_course)(const std::string& path);
+  language::Format (*course_format)();
 };
 
 // Must be called before tools(). `linked` is null in `orrery`; `arguments` is the command line after the program.

@@ -32,6 +32,7 @@ constexpr KindText kKindTexts[] = {
     {FileKind::experiment, "an experiment", "`orrery batch {0}` runs it"},
     {FileKind::lesson, "a lesson", "`orrery gui {0}` opens it"},
     {FileKind::course, "a folder of lessons", "`orrery export {0} --to html -o FOLDER` writes its pages"},
+    {FileKind::course_file, "a course file", "`orrery export {0} --to site -o FOLDER` writes its site"},
     {FileKind::exercise, "an exercise", "`orrery exercise {0}` prints its task, and `orrery grade` grades a solution"},
     {FileKind::run_file, "a run file", "`orrery log {0}` prints it, and `orrery gui {0}` plays it"},
     {FileKind::results, "the results of a batch", "`orrery rerun {0}` repeats a run, and `orrery gui {0}` shows them"},
@@ -68,6 +69,7 @@ FileKind kind_of_file(const std::string& name) {
   if (name.ends_with(experiment::kFileEnding)) return FileKind::experiment;
   const std::string text = read_text_file(name).value_or("");
   if (has_top_key(text, "orrery")) return FileKind::scenario;
+  if (has_top_key(text, "orrery-course")) return FileKind::course_file;
   if (has_top_key(text, "orrery-exercise")) return FileKind::exercise;
   if (!lesson::find_lessons(name).empty()) return FileKind::lesson;
   if (!experiment::find_experiment(name).empty()) return FileKind::experiment;

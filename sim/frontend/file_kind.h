@@ -13,6 +13,7 @@ enum class FileKind : std::uint8_t {
   experiment,
   lesson,
   course,  // a folder of lessons
+  course_file,
   exercise,
   run_file,
   results,

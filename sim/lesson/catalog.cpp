@@ -38,7 +38,8 @@ std::optional<Entry> read_entry(const fs::path& path, const std::string& name) {
                text_at(*root, "summary"),
                text_at(*root, "pattern"),
                read_integer(text_at(*root, "minutes")).value_or(0),
-               read_integer(text_at(*root, "order")).value_or(0)};
+               read_integer(text_at(*root, "order")).value_or(0),
+               text_at(*root, "exercise")};
 }
 
 bool is_shipped_name(std::string_view name) {

@@ -15,6 +15,7 @@ struct Entry {
   std::string pattern = {};  // may be empty
   std::int64_t minutes = 0;
   std::int64_t order = 0;
+  std::string exercise = {};  // the one that its closing step names; may be empty
 };
 
 // The lessons that the argument names, in course order: one for a lesson file or `lessons/NAME`, and all of a folder or

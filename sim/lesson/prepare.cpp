@@ -174,7 +174,8 @@ Step card(std::string title, std::string say, std::vector<std::string> points) {
 Step exercise_card(const std::string& name) {
   return card("Exercise", "Implement the pattern yourself in Python, and test it under crashes and partitions.",
               {fmt::format("Get the task and a skeleton: orrery exercise {0} my-{0}", name),
-               fmt::format("Check your solution: orrery grade {0} my-{0}/solution.py", name)});
+               fmt::format("Check your solution: orrery grade {0} my-{0}/solution.py", name),
+               "Without an installation: open the exercise on your course's site"});
 }
 
 }  // namespace
@@ -210,8 +211,7 @@ tl::expected<Lesson, Diagnostics> prepare(const Entry& entry, std::uint64_t seed
   StepReader reader(material, reporter, lesson.title);
   const std::vector<const YamlNode*> steps = items_at(*root, "steps");
   for (std::size_t i = 0; i < steps.size(); ++i) lesson.steps.push_back(reader.read(*steps[i], plan.steps[i]));
-  if (const std::string exercise = text_at(*root, "exercise"); !exercise.empty())
-    lesson.steps.push_back(exercise_card(exercise));
+  if (!entry.exercise.empty()) lesson.steps.push_back(exercise_card(entry.exercise));
   if (reporter.has_errors()) return failure();
   return lesson;
 }

@@ -72,7 +72,7 @@ The manual, scenarios and JSON Schemas are in share/orrery below the installatio
 
 function(install_command_files)
   set(program orrery)
-  foreach(format scenario experiment lesson exercise)
+  foreach(format scenario experiment lesson exercise course)
     ask_orrery(text schema ${format})
     install_text(orrery/schemas/${format}.schema.json)
   endforeach()

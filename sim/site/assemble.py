@@ -1,7 +1,10 @@
 """Assembles build/site from the WebAssembly module, the page, the licences and the sources that the LGPL requires.
 
-Usage: assemble.py [FOLDER], which receives a copy. `./orrery site` builds the module and calls it.
+Usage: assemble.py ORRERY_TOOLS [FOLDER], which receives a copy. `./orrery site` builds both programs and calls it.
 """
+import base64
+import json
+import os
 import subprocess
 import sys
 import tempfile
@@ -28,9 +31,9 @@ NOTICES = {
     "yaml-cpp": ["yaml-cpp/LICENSE"],
     "zlib": ["zlib/LICENSE"],
 }
-# What `./orrery site` reads, with the two libraries where it would unpack them.
-SOURCES = """orrery CMakeLists.txt CMakePresets.json install.cmake targets.cmake LICENSE sim scenarios
-    docs/project/site.md build/web-deps/simgrid build/web-deps/libcsv""".split()
+# What `./orrery site` reads besides the scenarios, with the two libraries where it would unpack them.
+SOURCES = """orrery CMakeLists.txt CMakePresets.json install.cmake targets.cmake LICENSE sim
+    docs/project/site.md docs/reference/python-api.md build/web-deps/simgrid build/web-deps/libcsv""".split()
 RELINKING = """Orrery's WebAssembly module contains SimGrid and libcsv, which are licensed under the GNU LGPL 2.1.
 You may modify them and relink the module. The site's file relink/source.tar.gz has their sources and Orrery's;
 distribute it with the site or with orrery.html. On Debian 12 or 13:
@@ -48,23 +51,41 @@ def licences() -> str:
     return RELINKING + "".join(f"\n\n{name}\n{'=' * len(name)}\n\n{text}" for name, text in sections.items())
 
 
-def write_relink_folder(folder: Path) -> None:
+def unpack_course_files(site: Path, root: Path) -> None:
+    course = (site / "index.html").read_text("utf-8").partition(' id="course">')[2].partition("<")[0]
+    for name, data in json.loads(course)["files"].items():
+        path = root / name.lstrip("/")
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(base64.b64decode(data))
+
+
+def write_relink_folder(folder: Path, public: Path) -> None:
+    """Takes scenarios/exercises from `public`, because the source tree's may hold solutions and example programs."""
+    scenarios = sorted(f"scenarios/{name}" for name in os.listdir(ROOT / "scenarios") if name != "exercises")
+    (public / "scenarios/exercises").mkdir(parents=True, exist_ok=True)
     folder.mkdir()
     (folder / "README.txt").write_text(RELINKING)
     subprocess.run(["tar", "--create", "--gzip", f"--file={folder}/source.tar.gz", "--sort=name", "--mtime=2020-01-01Z",
                     "--owner=0", "--group=0", "--numeric-owner", "--exclude=node_modules", "--exclude=__pycache__",
-                    "--transform=s,^,orrery/,S", *SOURCES], cwd=ROOT, check=True)
+                    "--transform=s,^,orrery/,S", *SOURCES, *scenarios, f"--directory={public}", "scenarios/exercises"],
+                   cwd=ROOT, check=True)
 
 
 def main() -> None:
     with tempfile.TemporaryDirectory(dir=BUILD / "web") as scratch:
-        site, notices = Path(scratch, "site"), Path(scratch, "licences.txt")
-        site.mkdir()
+        empty, site, notices = Path(scratch, "empty"), Path(scratch, "site"), Path(scratch, "licences.txt")
+        empty.mkdir()
         notices.write_text(licences(), "utf-8")
-        subprocess.run(["node", "sim/web/page/build.mjs", BUILD / "web/module", BUILD / "npm", notices, site],
+        subprocess.run(["node", "sim/web/page/build.mjs", BUILD / "web/module", BUILD / "npm", notices, empty],
                        cwd=ROOT, check=True)
-        write_relink_folder(site / "relink")
-        for folder in [BUILD / "site", *map(Path, sys.argv[1:])]:
+        subprocess.run([sys.argv[1], "export", "scenarios/course.yaml", "--to", "site", "-o", site], cwd=ROOT,
+                       env=os.environ | {"ORRERY_SITE": str(empty), "ORRERY_SCENARIOS": ""},
+                       stdout=subprocess.DEVNULL, check=True)
+        for manifest in list(site.rglob(".orrery-files")):
+            manifest.unlink()
+        unpack_course_files(site, Path(scratch))
+        write_relink_folder(site / "relink", Path(scratch, "share/orrery"))
+        for folder in [BUILD / "site", *map(Path, sys.argv[2:])]:
             publish(site, folder)
 
 

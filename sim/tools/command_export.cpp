@@ -105,6 +105,7 @@ ExitCode export_any(const ExportOptions& options, const std::string& seeds) {
     return refuse("export", "--all-events needs --to html, and a run or a scenario");
   if (!options.at.empty() && options.to != "svg")
     return refuse("export", "--at needs --to svg: the other formats do not show a single moment");
+  if (options.to == "site") return export_site(options, seeds);
   if (lesson::names_lessons(options.scenario)) return export_lessons(options, seeds);
   if (options.to == "gift" || options.to == "runs")
     return refuse("export", fmt::format("--to {} needs a lesson, but {} is none", options.to, options.scenario));

@@ -142,9 +142,7 @@ ExitCode export_gift(const Lessons& lessons, const experiment::Seeds& seeds, Out
 std::string mistake_in_lesson_export(const ExportOptions& options, std::uint64_t seeds, bool is_course) {
   constexpr std::uint64_t kMostSeeds = 1'000;
   const std::vector<std::string_view> formats{"html", "gift", "runs"};
-  if (!options.variant.empty() || !options.set.empty() || !options.call.empty() || !options.since.empty() ||
-      !options.until.empty() || options.all_variants)
-    return "a lesson takes only --to, -o, --seed and --seeds";
+  if (has_run_options(options)) return "a lesson takes only --to, -o, --seed and --seeds";
   if (!options.more_runs.empty()) return "name one lesson, or a folder of lessons";
   if (std::ranges::count(formats, options.to) == 0)
     return fmt::format("--to needs {} for a lesson, found {}{}", one_of(formats), in_quotes(options.to),
@@ -159,6 +157,11 @@ std::string mistake_in_lesson_export(const ExportOptions& options, std::uint64_t
 }
 
 }  // namespace
+
+bool has_run_options(const ExportOptions& options) {
+  return !options.variant.empty() || !options.set.empty() || !options.call.empty() || !options.since.empty() ||
+         !options.until.empty() || options.all_variants;
+}
 
 ExitCode export_lessons(const ExportOptions& options, const std::string& seeds) {
   const auto range = seeds.empty() ? experiment::Seeds() : experiment::read_seeds(seeds);

@@ -2,6 +2,7 @@
 
 #include "exercise/exercise.h"
 #include "lesson/format.h"
+#include "tools/course_file.h"
 #include "tools/lesson_commands.h"
 
 namespace orrery::cli {
@@ -24,7 +25,9 @@ const Tools* all_tools() {
                                 .validate_exercise = validate_exercise,
                                 .exercise_rows = exercise_rows,
                                 .lesson_format = lesson::file_format,
-                                .exercise_format = exercise::file_format};
+                                .exercise_format = exercise::file_format,
+                                .validate_course = validate_course,
+                                .course_format = course_format};
   return &kTools;
 }
 

@@ -1,4 +1,4 @@
-// What `describe`, `validate` and `export` do with lessons.
+// What `describe`, `validate` and `export` do with lessons and courses.
 #pragma once
 
 #include <cstdint>
@@ -29,5 +29,11 @@ ExitCode describe_lesson(const std::string& what, std::uint64_t seed);
 // `seeds` is a checked range, or empty for seed 1.
 void validate_lessons(const std::string& what, const std::string& seeds, const ReportValidation& report);
 ExitCode export_lessons(const ExportOptions& options, const std::string& seeds);
+// Whether an option is given that applies only to a run or a scenario.
+bool has_run_options(const ExportOptions& options);
+
+// Both take a course file.
+ExitCode export_site(const ExportOptions& options, const std::string& seeds);
+Validation validate_course(const std::string& path);
 
 }  // namespace orrery::cli

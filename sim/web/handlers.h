@@ -29,9 +29,6 @@ Scenario scenario_of(const Json& request);
 Json on_gallery(const Json& request);
 Json on_search(const Json& request);
 
-// course.cpp
-Json on_course(const Json& request);
-
 // document.cpp
 Json on_read(const Json& request);
 Json on_check(const Json& request);

@@ -59,7 +59,7 @@ class Consistency(ProgramTest):
             self.assertGreater(len(self.orrery(command, "--all").stdout.splitlines()), 2 * len(lines))
         self.assertIn(SCENARIO, self.orrery("list").stdout)
         self.assertEqual(len(self.json("list", "exercises")["entries"]), 9)
-        for kind in ("lesson", "exercise"):
+        for kind in ("lesson", "exercise", "course"):
             for key in json.loads(self.orrery("schema", kind).stdout).get("properties", {"title": 0}):
                 self.assertIn(f"\n  {key} ", self.orrery("describe", kind).stdout)
 

@@ -95,6 +95,7 @@ void print_meanings(const reference::Entries& meanings) {
 // A name may mean more than one thing: all of them are described.
 ExitCode describe(const std::string& what, std::optional<std::uint64_t> seed) {
   if (what == "lesson") return describe_format(what, tools().lesson_format());
+  if (what == "course") return describe_format(what, tools().course_format());
   if (what == "exercise") return describe_format(what, tools().exercise_format());
   // The folder of a student's exercise often has the name of its pattern.
   if (kind_of(what) == FileKind::exercise && reference::lookup(what).empty()) return tools().describe_exercise(what);

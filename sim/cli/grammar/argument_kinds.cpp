@@ -34,7 +34,7 @@ std::string check_argument_kinds(const std::string& command, const Asked& asked)
   for (const std::string& binding : asked.nodes) need({binding.substr(binding.find('=') + 1)}, {program});
 
   const std::string words = fmt::format("{}", fmt::join(asked.words, " "));
-  if (command == "validate") need(asked.words, {scenario, experiment, lesson, course, exercise});
+  if (command == "validate") need(asked.words, {scenario, experiment, lesson, course, course_file, exercise});
   if (command == "describe" && kind_of(words) != course && kind_of(words) != unknown &&
       reference::lookup(words).empty())
     need({words}, {scenario, experiment, lesson, exercise});
@@ -42,6 +42,8 @@ std::string check_argument_kinds(const std::string& command, const Asked& asked)
   const ExportOptions& exported = asked.exported;
   if (exported.to == "html" && exported.call.empty())
     need({exported.scenario}, {run_file, scenario, lesson, course});
+  else if (exported.to == "site" || kind_of(exported.scenario) == course_file)
+    need({exported.scenario}, {exported.to == "site" ? course_file : run_file});
   else if (exported.to == "gift" || exported.to == "runs")
     need({exported.scenario}, {lesson, course});
   else if (std::ranges::count(run_format_names(), exported.to) > 0 && exported.call.empty())

@@ -145,7 +145,7 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
     });
   if (command == "export" && before == "--to") {
     std::vector<std::string> formats = {std::begin(kSettingsFormatNames), std::end(kSettingsFormatNames)};
-    append(formats, {"gift", "runs"});
+    append(formats, {"gift", "runs", "site"});
     for (const std::string_view name : run_format_names()) formats.emplace_back(name);
     return formats;
   }
@@ -176,7 +176,7 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
       for (const lesson::Entry& entry : lesson::shipped_lessons()) names.push_back(entry.name);
     return names;
   }
-  if (command == "schema") return {"scenario", "experiment", "lesson", "exercise"};
+  if (command == "schema") return {"scenario", "experiment", "lesson", "exercise", "course"};
   if ((command == "exercise" || command == "grade") && words.size() == 2) return exercise::shipped_exercises();
   if (command == "explain" || command == "fuzz" || command == "shrink") return scenario_names();
   if (command == "list") return list_topics();

@@ -34,9 +34,9 @@ constexpr ScriptCommand kScriptCommands[] = {
      "this machine)."},
     {"install", "Build and install the command, the window and the scenarios",
      "Arguments: --prefix DIR (default ~/.local), --no-gui (the command line only, without Qt), --pgo (profile-guided "
-     "optimisation: a longer build and faster runs)."},
+     "optimisation: a longer build and faster runs), --site (also build for the browser, which course sites need)."},
     {"package", "Build the Debian packages and the portable archive",
-     "They are written to build/packages. Arguments: --pgo (profile-guided optimisation, as for install)."},
+     "They are written to build/packages. Arguments: --pgo and --site, as for install."},
     {"test", "Build and run the tests, or those of one folder",
      "Arguments: FOLDER (below tests, such as patterns/sharding), --all, and options for ctest, such as -R raft. "
      "Without any, it omits the long tests."},
@@ -327,25 +327,27 @@ void CommandGrammar::add_validate() {
 void CommandGrammar::add_schema() {
   CLI::App& command = add(kWriting, "schema", "Print the JSON Schema of a file format, for editors",
                           [this] { return schema(asked_.word); });
-  command.add_option("of", asked_.word, "scenario (default), experiment, lesson or exercise");
+  command.add_option("of", asked_.word, "scenario (default), experiment, lesson, exercise or course");
 }
 
 void CommandGrammar::add_export() {
-  CLI::App& command = add(kReading, "export", "Export a run, lessons or a call's policies for another tool",
+  CLI::App& command = add(kReading, "export", "Export a run, lessons, a course site or a call's policies",
                           [this] { return tools().export_any(asked_.exported, asked_.run.seeds); });
   command
-      .add_option(
-          "what", asked_.exported.scenario,
-          "A run file, a lesson or a folder of lessons; with --call or --to html also a scenario's name or file")
+      .add_option("what", asked_.exported.scenario,
+                  "A run file, a lesson, a folder of lessons or a course file; with --call or --to html also a "
+                  "scenario's name or file")
       ->required();
   command.add_option("runs", asked_.exported.more_runs, "With --to html or svg: further run files to compare");
   command.add_flag("--all-events", asked_.exported.all_events, "With --to html: store every event, also of a long run");
   command.add_flag("--all-variants", asked_.exported.all_variants,
                    "With --to html or svg: also run the other variants of the run's scenario");
   command
-      .add_option("--to", asked_.exported.to,
-                  fmt::format("Output format. For a run: {}. For a lesson: html, gift, runs. For a call: {}",
-                              fmt::join(run_format_names(), ", "), fmt::join(kSettingsFormatNames, ", ")))
+      .add_option(
+          "--to", asked_.exported.to,
+          fmt::format(
+              "Output format. For a run: {}. For a lesson: html, gift, runs. For a course file: site. For a call: {}",
+              fmt::join(run_format_names(), ", "), fmt::join(kSettingsFormatNames, ", ")))
       ->type_name("FORMAT")
       ->required();
   command

@@ -99,7 +99,8 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& less
     return refuse("validate", "--seeds applies only to lessons; for a scenario use `orrery run --seeds`");
   // tools() may restart the command, so it must come before any output.
   for (const std::string& file : files)
-    if (lesson::names_lessons(file) || kind_of(file) == FileKind::exercise || kind_of(file) == FileKind::experiment)
+    if (lesson::names_lessons(file) || kind_of(file) == FileKind::exercise || kind_of(file) == FileKind::experiment ||
+        kind_of(file) == FileKind::course_file)
       tools();
   ExitCode code = ExitCode::held;
   nlohmann::ordered_json list = nlohmann::ordered_json::array();
@@ -118,6 +119,8 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& less
   for (const std::string& file : files) {
     if (kind_of(file) == FileKind::exercise)
       report(tools().validate_exercise(file));
+    else if (kind_of(file) == FileKind::course_file)
+      report(tools().validate_course(file));
     else if (lesson::names_lessons(file))
       tools().validate_lessons(file, lesson_seeds, report);
     else if (const std::string found = experiment::find_experiment(file); !found.empty())
@@ -132,6 +135,7 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& less
 ExitCode schema(const std::string& of) {
   print(of == "lesson"       ? schema_text(tools().lesson_format())
         : of == "exercise"   ? schema_text(tools().exercise_format())
+        : of == "course"     ? schema_text(tools().course_format())
         : of == "experiment" ? experiment_schema_text()
                              : schema_text());
   return ExitCode::held;

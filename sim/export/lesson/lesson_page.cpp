@@ -121,6 +121,7 @@ tl::expected<std::string, std::string> scenes_text(const lesson::Lesson& lesson,
       auto scene = writer.write(order);
       if (!scene) return tl::unexpected(scene.error());
       scenes[i] = *std::move(scene);
+      scenes[i]["run"] = run;
       // The knobs may have changed what the title says.
       scenes[i]["title"] = planned[i].is_attempt ? "" : lesson.runs[run].title;
     }
@@ -131,7 +132,7 @@ tl::expected<std::string, std::string> scenes_text(const lesson::Lesson& lesson,
 }  // namespace
 
 tl::expected<std::string, std::string> lesson_page(const lesson::Lesson& lesson, const std::string& folder,
-                                                   const CoursePage& place, const CoursePage* next) {
+                                                   const CoursePage& place, const CoursePage* next, const Json* site) {
   StepWriter writer;
   Json json{{"title", lesson.title},
             {"seed", std::to_string(lesson.seed)},
@@ -139,6 +140,7 @@ tl::expected<std::string, std::string> lesson_page(const lesson::Lesson& lesson,
             {"steps", Json::array()}};
   for (const lesson::Step& step : lesson.steps) json["steps"].push_back(writer.write(step));
   if (!place.file.empty()) json["course"] = {{"index", kCourseIndex}, {"glossary", kCourseGlossary}};
+  if (site != nullptr) json["site"] = *site;
   if (next != nullptr) json["next"] = {{"title", next->entry.title}, {"file", next->file}};
 
   constexpr std::size_t kBudgets[] = {2'400'000, 600'000, 0};

@@ -28,9 +28,10 @@ std::vector<CoursePage> course_pages(std::span<const lesson::Entry> lessons);
 
 // `folder` holds the lesson's run files. `next` is the following lesson of a course, or null. Detail is reduced until
 // the page is under kLessonPageBytes, which fails only if the pictures at the stops alone are larger. The error is one
-// line. May throw SqliteError.
+// line. May throw SqliteError. `site` makes the lesson live; it is a Site of player/lesson/types.js.
 tl::expected<std::string, std::string> lesson_page(const lesson::Lesson& lesson, const std::string& folder,
-                                                   const CoursePage& place, const CoursePage* next);
+                                                   const CoursePage& place, const CoursePage* next,
+                                                   const nlohmann::json* site = nullptr);
 
 std::string course_index(std::span<const CoursePage> pages);
 std::string course_glossary(std::span<const CoursePage> pages);

@@ -1,4 +1,4 @@
-// Writes the site's pages. Usage: node build.mjs MODULE_DIR NPM_DIR LICENCES_TXT OUT_DIR; `./orrery site` calls it.
+// Writes the site without a course. Usage: node build.mjs MODULE_DIR NPM_DIR LICENCES_TXT OUT_DIR; `./orrery site` calls it.
 import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -46,12 +46,11 @@ async function build() {
     player: markup.slice(markup.indexOf("<header>"), markup.indexOf("<!--DATA-->")),
     worker: load("esbuild").transformSync(read(moduleFolder, "orrery.js"), { minify: true }).code + bundle("worker.js") };
   const pageWith = (/** @type {Record<string, string>} */ parts) => read(here, "live.html").replace(/@(\w+)@/g, (_, name) => parts[name]);
-  mkdirSync(join(out, "course"), { recursive: true });
+  mkdirSync(out, { recursive: true });
   writeFileSync(join(out, "index.html"), pageWith({ ...common, href: "engine.bin?" + digest(engine, "hex").slice(0, 12), engine: "" }));
   writeFileSync(join(out, "orrery.html"), pageWith({ ...common, href: "", engine: engine.toString("base64") }));
   writeFileSync(join(out, "engine.bin"), engine);
   writeFileSync(join(out, "licences.txt"), licences);
-  for (const [name, html] of Object.entries(ask({ do: "course" }))) writeFileSync(join(out, "course", name), html);
 }
 
 build();

@@ -28,6 +28,9 @@ export const course = { title: "", summary: "", isFirst: false, units: [], files
 /** For the file system of each instance of the module. */
 export const courseFiles = Object.fromEntries(Object.entries(course.files).map(([path, data]) => [path, fromBase64(data)]));
 
+// A lesson that shows this page has its own way back.
+if (window.name === "orrery-lesson") element("home").style.display = "none";
+
 // Lessons and Python are files beside index.html, which the single file lacks.
 /** @param {CourseItem} item */
 const isAvailable = item => item.type === "scenario" || Boolean(element("engine").dataset.href);

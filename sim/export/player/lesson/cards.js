@@ -41,5 +41,6 @@ export function resultParts(restart) {
   const result = make("section", "", score ? make("h3", "", score) : "", make("ul", "", ...questions),
     make("p", "actions", again, lesson.next ? link("Next lesson: " + lesson.next.title, lesson.next.file) : ""));
   const terms = make("section", "", make("h3", "", "Terms"), termList());
-  return [Object.assign(result, { id: "result" }), ...lesson.terms.length ? [Object.assign(terms, { id: "terms" })] : []];
+  const exercise = lesson.site?.exercise;
+  return [exercise ? link("Open the exercise: " + exercise.title, exercise.href) : "", Object.assign(result, { id: "result" }), ...lesson.terms.length ? [Object.assign(terms, { id: "terms" })] : []];
 }

@@ -2,6 +2,7 @@
 import { forgetColours } from "../colours.js";
 import { clamp, element, make, setText } from "../support.js";
 import { cardParts, resultParts, scoreText } from "./cards.js";
+import { liveDialog, openLive } from "./live.js";
 import { exerciseName, isUnanswered, lesson, progress, restoreProgress, saveProgress, stepOfAddress } from "./progress.js";
 import { choiceInputs, chosenChoices, questionForm, rightAnswerText, verdictOf } from "./question.js";
 import { drawScenes, replayScenes, screening, showScenes, skipToStop } from "./scenes.js";
@@ -121,6 +122,7 @@ function actionOfKey({ key, target }) {
   if (key === "PageUp") return goBack;
   if (key === "Escape") return hideDefinition;
   if (target instanceof HTMLSelectElement) return undefined;
+  if (key === "x") return openLive;
   if (key === "r") return replayScenes;
   const choice = /^[1-9]$/.test(key) ? choiceInputs()[+key - 1] : undefined;
   if (choice) return () => { choice.click(); choice.focus(); };
@@ -135,13 +137,14 @@ function fitToScreen() {
 }
 
 addEventListener("keydown", event => {
-  const action = event.ctrlKey || event.altKey || event.metaKey ? undefined : actionOfKey(event);
+  const action = liveDialog.open || event.ctrlKey || event.altKey || event.metaKey ? undefined : actionOfKey(event);
   if (!action) return;
   event.preventDefault();
   action();
 });
 setText(element("title"), lesson.title);
 if (lesson.course) Object.assign(element("course"), { href: lesson.course.index, hidden: false });
+if (lesson.site) Object.assign(element("course"), { href: lesson.site.home, textContent: "‹ Course" });
 screening.onChange = element("side").onchange = drawButtons;
 element("next").onclick = goForward;
 element("back").onclick = goBack;

@@ -20,7 +20,7 @@ export function drawScenes() {
 }
 
 /** @param {boolean} isPlaying */
-function setPlaying(isPlaying) {
+export function setPlaying(isPlaying) {
   cancelAnimationFrame(screening.frame);
   screening.isPlaying = isPlaying;
   screening.stamp = performance.now();

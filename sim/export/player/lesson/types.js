@@ -10,6 +10,7 @@
 /**
  * It has either `diagram` or `stage`.
  * @typedef {object} Scene
+ * @property {number} run its index
  * @property {string} title of its run
  * @property {number} from
  * @property {number} to the stop
@@ -54,6 +55,11 @@
 /** @typedef {{name: string, anchor: string, definitions: string[]}} Term */
 
 /**
+ * What a lesson knows of the site that it is part of. The text of a run includes the lesson's changes and seed.
+ * @typedef {{home: string, runs: {scenario: string, variant: string, text: string}[], exercise?: {title: string, href: string}}} Site
+ */
+
+/**
  * @typedef {object} Lesson
  * @property {string} title
  * @property {string} seed
@@ -61,6 +67,7 @@
  * @property {Step[]} steps
  * @property {{index: string, glossary: string}} [course]
  * @property {{title: string, file: string}} [next]
+ * @property {Site} [site]
  */
 
 /** @typedef {import("../types.js").Page & {lesson: Lesson, scenes: Scene[]}} LessonPage */

@@ -1,0 +1,148 @@
+#include "tools/course_file.h"
+
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "scenario/document/check_form.h"
+#include "scenario/document/text_file.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/library.h"
+
+namespace orrery::cli {
+
+namespace {
+
+constexpr language::Key kCourseItemKeys[] = {
+    language::value("lesson", ParameterType::text, "", "", "A lesson file, a folder of lessons, or a shipped lesson"),
+    language::value("exercise", ParameterType::text, "", "", "An exercise's folder, or a shipped exercise"),
+    language::value("scenario", ParameterType::text, "", "", "A scenario file, or a shipped scenario"),
+    language::value("variant", ParameterType::text, "", "", "The variant at which the scenario opens"),
+    language::value("summary", ParameterType::text, "", "", "Replaces the text under its title, as for a deadline"),
+};
+constexpr language::Section kCourseItem{
+    .name = "item", .help = "One lesson, exercise or scenario", .keys = kCourseItemKeys, .is_literal = true};
+constexpr language::Key kCourseUnitKeys[] = {
+    language::required_value("title", ParameterType::text, "", "Its heading"),
+    language::value("summary", ParameterType::text, "", "", "Text under the heading"),
+    language::required_shaped("items", language::Shape::section_list, "Its content, in order", &kCourseItem),
+};
+constexpr language::Section kCourseUnit{
+    .name = "unit", .help = "A week or chapter", .keys = kCourseUnitKeys, .is_literal = true};
+constexpr language::Key kCourseKeys[] = {
+    language::required_value("orrery-course", ParameterType::integer, "0..", "Version of the file format; must be 1"),
+    language::required_value("title", ParameterType::text, "", "Title of the course"),
+    language::value("summary", ParameterType::text, "", "", "Text under the title"),
+    language::value("gallery_first", ParameterType::boolean, "false", "", "Open the site at the gallery of patterns"),
+    language::required_shaped("units", language::Shape::section_list, "The weeks or chapters, in order", &kCourseUnit),
+};
+constexpr language::Section kCourse{
+    .name = "course", .help = "Top-level keys", .keys = kCourseKeys, .is_file = true, .is_literal = true};
+constexpr const language::Section* kCourseFormat[] = {&kCourse, &kCourseUnit, &kCourseItem};
+
+// A name is a path from the course file's folder, or else that of something shipped.
+class CourseReader {
+ public:
+  CourseReader(const std::filesystem::path& file, Reporter& reporter)
+      : folder_(file.has_parent_path() ? file.parent_path() : "."), reporter_(reporter) {}
+
+  tl::expected<Course, std::string> read(const YamlNode& root) {
+    course_.title = text_at(root, "title");
+    course_.summary = text_at(root, "summary");
+    course_.is_gallery_first = read_boolean(text_at(root, "gallery_first")).value_or(false);
+    for (const YamlNode* unit : items_at(root, "units")) {
+      course_.units.push_back({text_at(*unit, "title"), text_at(*unit, "summary")});
+      for (const YamlNode* item : items_at(*unit, "items")) read_item(*item);
+    }
+    if (reporter_.has_errors()) return tl::unexpected(reporter_.errors().str() + other_errors_);
+    return std::move(course_);
+  }
+
+ private:
+  void read_item(const YamlNode& item) {
+    const auto count = [&](std::string_view key) { return text_at(item, key).empty() ? 0 : 1; };
+    if (count("lesson") + count("exercise") + count("scenario") != 1)
+      return reporter_.error(item.place, "an item needs exactly one of `lesson`, `exercise` and `scenario`");
+    if (count("variant") > count("scenario"))
+      return reporter_.error(child(item, "variant")->place, "only a scenario has variants");
+    if (count("lesson") > 0) add_lessons(item, *child(item, "lesson"));
+    if (count("exercise") > 0) add_exercise(item, *child(item, "exercise"));
+    if (count("scenario") > 0) add_scenario(item, *child(item, "scenario"));
+  }
+
+  void add(const YamlNode& item, decltype(CourseItem::content) content) {
+    course_.items.push_back({course_.units.size() - 1, std::move(content), text_at(item, "summary")});
+  }
+
+  void report_unknown(const YamlNode& name, std::string_view type, const std::vector<std::string>& shipped) {
+    const std::string meant = did_you_mean(name.text, {shipped.begin(), shipped.end()});
+    reporter_.error(
+        name.place, fmt::format("no such {}: {}", type, in_quotes(name.text)),
+        meant.empty() ? fmt::format("give a path from this file, or a name of `orrery list {}s`", type) : meant);
+  }
+
+  void report_invalid(const YamlNode& name, const std::string& errors) {
+    reporter_.error(name.place, fmt::format("{} cannot be loaded; see below", in_quotes(name.text)));
+    other_errors_ += errors;
+  }
+
+  void add_lessons(const YamlNode& item, const YamlNode& name) {
+    const std::vector<lesson::Entry> own = lesson::find_lessons((folder_ / name.text).string());
+    for (const lesson::Entry& entry : own) add(item, entry);
+    if (!own.empty()) return;
+    std::vector<std::string> shipped;
+    for (const lesson::Entry& entry : lesson::shipped_lessons()) {
+      shipped.push_back(std::filesystem::path(entry.name).filename());
+      if (name.text == entry.name || name.text == shipped.back()) return add(item, entry);
+    }
+    report_unknown(name, "lesson", shipped);
+  }
+
+  void add_exercise(const YamlNode& item, const YamlNode& name) {
+    const std::filesystem::path library = library_directory();
+    for (const std::filesystem::path& folder : {folder_, library / "exercises", library}) {
+      const std::string path = folder / name.text;
+      if (std::error_code error; !std::filesystem::is_regular_file(exercise::exercise_file(path), error)) continue;
+      const auto loaded = exercise::read_exercise(path);
+      return loaded ? add(item, *loaded) : report_invalid(name, loaded.error());
+    }
+    report_unknown(name, "exercise", exercise::shipped_exercises());
+  }
+
+  void add_scenario(const YamlNode& item, const YamlNode& name) {
+    std::error_code error;
+    const std::string own = folder_ / name.text;
+    const auto found = find_scenario(std::filesystem::is_regular_file(own, error) ? own : name.text);
+    if (!found) return reporter_.error(name.place, found.error().text, found.error().note);
+    const auto loaded = load_scenario(found->path, {text_at(item, "variant"), {}});
+    if (!loaded) return report_invalid(name, loaded.error().str());
+    for (const Group& group : loaded->groups)
+      if (is_program(*group.kind))
+        return reporter_.error(name.place, fmt::format("its group {} needs a program", in_quotes(group.name)),
+                               "make the scenario a stage of an exercise");
+    add(item, *loaded);
+  }
+
+  std::filesystem::path folder_;
+  Reporter& reporter_;
+  Course course_;
+  std::string other_errors_;  // in the files that the course names
+};
+
+}  // namespace
+
+tl::expected<Course, std::string> read_course(const std::string& path) {
+  const auto source = read_text_file(path);
+  Reporter reporter;
+  reporter.add_source(path, source.value_or(""));
+  if (!source) reporter.error({0, source.error().line, source.error().column}, source.error().text);
+  const auto root = source ? parse_yaml(*source, reporter) : std::nullopt;
+  if (root) check_form(*root, kCourse, reporter);
+  if (!root || reporter.has_errors()) return tl::unexpected(reporter.errors().str());
+  return CourseReader(path, reporter).read(*root);
+}
+
+language::Format course_format() { return kCourseFormat; }
+
+}  // namespace orrery::cli

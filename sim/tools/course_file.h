@@ -1,0 +1,37 @@
+// A course file: the lessons, exercises and scenarios of a site, in order (docs/teaching/course-site.md).
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include <tl/expected.hpp>
+
+#include "exercise/exercise.h"
+#include "lesson/catalog.h"
+
+namespace orrery::cli {
+
+struct CourseUnit {
+  std::string title, summary;
+};
+
+struct CourseItem {
+  std::size_t unit = 0;  // in Course::units
+  std::variant<lesson::Entry, exercise::Exercise, Scenario> content;
+  std::string summary;  // empty: that of the content
+};
+
+struct Course {
+  std::string title, summary;
+  bool is_gallery_first = false;
+  std::vector<CourseUnit> units;
+  std::vector<CourseItem> items;
+};
+
+// Loads the exercises and scenarios, but does not run the lessons. The error is text to show, with its final newline.
+tl::expected<Course, std::string> read_course(const std::string& path);
+language::Format course_format();
+
+}  // namespace orrery::cli

@@ -1,0 +1,334 @@
+// A course site is a copy of the prebuilt site with other lesson pages, and with another course in one element of the
+// live page (web/page/course.js). No folder of the lecturer's is copied: a file is published only if an item needs it.
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <map>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <boost/archive/iterators/base64_from_binary.hpp>
+#include <boost/archive/iterators/transform_width.hpp>
+
+#include "cli/runs/run_queries.h"
+#include "editing/branch_scenario.h"
+#include "exercise/hand_out.h"
+#include "experiment/inputs.h"
+#include "export/lesson/lesson_page.h"
+#include "export/lesson/page_parts.h"
+#include "export/page/tables.h"
+#include "frontend/console.h"
+#include "input/input_report.h"
+#include "input/installation.h"
+#include "kit/program_binding.h"
+#include "output/digest.h"
+#include "output/output_folder.h"
+#include "scenario/document/text_file.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
+#include "scenario/library.h"
+#include "tools/course_file.h"
+#include "tools/lesson_commands.h"
+
+namespace orrery::cli {
+
+namespace {
+namespace course_site {
+
+namespace fs = std::filesystem;
+using page::Json;
+
+constexpr const char* kModuleLibrary = "/share/orrery/scenarios";
+constexpr const char* kCourseAddress = "../index.html#shelf=course";
+constexpr std::string_view kCourseElement = R"(<script type="application/json" id="course">)";
+// Every visitor downloads the module's files, and every Worker holds a copy.
+constexpr std::size_t kMostModuleBytes = 20'000'000;
+
+struct Refusal {
+  std::string text;  // one line, or diagnostics with their final newline
+};
+
+template <class Result>
+Result required(tl::expected<Result, std::string> result) {
+  if (!result) throw Refusal{result.error()};
+  if constexpr (!std::is_void_v<Result>) return *std::move(result);
+}
+
+std::string content_of(const fs::path& path) {
+  if (auto content = output::file_content(path)) return *std::move(content);
+  throw Refusal{fmt::format("{} cannot be read", path.string())};
+}
+
+std::string base64_of(const std::string& bytes) {
+  namespace iterators = boost::archive::iterators;
+  using Encoder = iterators::base64_from_binary<iterators::transform_width<const char*, 6, 8>>;
+  return std::string(Encoder(bytes.data()), Encoder(bytes.data() + bytes.size()))
+      .append((3 - bytes.size() % 3) % 3, '=');
+}
+
+bool is_within(const fs::path& path, const fs::path& folder) {
+  std::error_code error;
+  const fs::path relative = fs::relative(fs::absolute(path), fs::absolute(folder), error);
+  return !relative.empty() && *relative.begin() != "..";
+}
+
+// The files that the page adds to the WebAssembly module's file system.
+class ModuleFiles {
+ public:
+  // Returns the scenario's name on the site. `text` may differ from its file, and name other inputs.
+  std::string add_scenario(const std::string& path, const std::string& text) {
+    const ScenarioText scenario = scenario_text_as(text, path);
+    const fs::path file = path;
+    // Each folder of the lecturer's stays a folder, because two may have inputs of the same name.
+    std::string name = scenario.name != scenario.path
+                           ? scenario.name
+                           : name_of(file, name_of(scenario.directory, "", "course") + "/", file.stem());
+    const fs::path target = fs::path(kModuleLibrary) / (name + ".yaml");
+    add(target, file);
+    add_inputs(scenario, target.parent_path());
+    return name;
+  }
+
+  // Returns the exercise's name on the site.
+  std::string add_exercise(const exercise::Exercise& one) {
+    const fs::path file = exercise::exercise_file(one.name);
+    const fs::path folder =
+        fs::path(kModuleLibrary) / name_of(file, "exercises/", fs::canonical(one.folder).filename());
+    for (const auto& [name, source] : required(exercise::public_sources(one)))
+      if (name != exercise::kExerciseFile) add(folder / name, source);
+    // Without its comments, where a lecturer might note the private seeds.
+    files_[folder / exercise::kExerciseFile] =
+        document_yaml(parse_map(read_text_file(file).value_or("")).value_or(empty_map()));
+    for (const exercise::Stage& stage : one.stages) add_inputs(stage.text, (folder / stage.file).parent_path());
+    return folder.filename();
+  }
+
+  Json json() const {
+    Json encoded = Json::object();
+    for (const auto& [path, content] : files_) encoded[path.string()] = base64_of(content);
+    return encoded;
+  }
+
+  const std::vector<std::string>& own_files() const { return own_files_; }
+
+ private:
+  // The same for the same source, and different for another. It needs no escaping in an address.
+  std::string name_of(const fs::path& source, const std::string& prefix, const std::string& wanted) {
+    const std::string slug = page::slug_of(wanted), first = prefix + (slug.empty() ? "item" : slug);
+    const fs::path identity = fs::canonical(source);
+    std::string name = first;
+    for (int number = 2; sources_.emplace(name, identity).first->second != identity; ++number)
+      name = fmt::format("{}-{}", first, number);
+    return name;
+  }
+
+  void add(const fs::path& target, const fs::path& source) {
+    const std::string content = content_of(source);
+    const auto [entry, is_new] = files_.emplace(target.lexically_normal(), content);
+    if (entry->second != content)
+      throw Refusal{fmt::format("{} has the same name on the site as another file; rename it", source.string())};
+    if (!is_new) return;
+    bytes_ += content.size();
+    if (bytes_ > kMostModuleBytes)
+      throw Refusal{fmt::format("with {}, the course's files exceed {} bytes", source.string(), kMostModuleBytes)};
+    if (!is_within(source, library_directory())) own_files_.push_back(fs::proximate(source));
+  }
+
+  void add_inputs(const ScenarioText& scenario, const fs::path& folder) {
+    experiment::InputRecorder recorder;
+    if (const auto loaded = load_scenario_text(scenario); !loaded) throw Refusal{loaded.error().str()};
+    for (const experiment::InputFile& input : required(recorder.take()))
+      add(folder / fs::path(input.platform).parent_path() / input.name, input.path);
+  }
+
+  std::map<fs::path, std::string> files_;
+  std::map<std::string, fs::path> sources_;  // by name
+  std::vector<std::string> own_files_;
+  std::size_t bytes_ = 0;
+};
+
+// What a course adds to the prebuilt site.
+class Content {
+ public:
+  Content(const Course& course, std::uint64_t seed) {
+    Json units = Json::array();
+    for (const CourseUnit& unit : course.units) units.push_back({{"title", unit.title}, {"summary", unit.summary}});
+    for (const CourseItem& item : course.items) {
+      Json tile = std::visit([this](const auto& content) { return add(content); }, item.content);
+      if (!item.summary.empty()) tile["summary"] = item.summary;
+      units[item.unit]["items"].push_back(std::move(tile));
+    }
+    std::vector<CoursePage> places = course_pages(lessons_);
+    for (CoursePage& place : places) add_page(place, &place == &places.back() ? nullptr : &place + 1, seed);
+    pages[kCourseIndex] = course_index(places);
+    pages[kCourseGlossary] = course_glossary(places);
+    element = page::script_text({{"title", course.title},
+                                 {"summary", course.summary},
+                                 {"isFirst", !course.is_gallery_first},
+                                 {"units", std::move(units)},
+                                 {"files", files.json()}});
+  }
+
+  ModuleFiles files;
+  std::map<std::string, std::string> pages;  // by their name in the folder `course`
+  std::string element;
+
+ private:
+  Json add(const lesson::Entry& entry) {
+    lessons_.push_back(entry);
+    const std::string file = course_pages(lessons_).back().file;
+    return {{"type", "lesson"},
+            {"name", file},
+            {"title", entry.title},
+            {"summary", entry.summary},
+            {"pattern", entry.pattern},
+            {"href", "course/" + file},
+            {"extent", entry.minutes > 0 ? fmt::format("{} min", entry.minutes) : ""}};
+  }
+
+  Json add(const exercise::Exercise& one) {
+    const std::string name = files.add_exercise(one);
+    exercises_[name] = &one;
+    std::string stages;
+    for (const exercise::Stage& stage : one.stages) stages += (stages.empty() ? "" : " · ") + stage.title;
+    const auto& taught = one.stages.front().scenario.patterns;
+    return {{"type", "exercise"},
+            {"name", name},
+            {"title", one.title},
+            {"summary", stages},
+            {"pattern", taught.empty() ? "" : taught.front()},
+            {"href", "#exercise=" + name},
+            {"extent", counted_noun(one.stages.size(), "stage")}};
+  }
+
+  Json add(const Scenario& scenario) {
+    const std::string name = files.add_scenario(scenario.path, scenario.source), &story = scenario.story;
+    return {{"type", "scenario"},
+            {"name", name},
+            {"title", scenario.title.empty() ? name : scenario.title},
+            {"summary", story.substr(0, std::min(story.find(". "), story.size()) + 1)},
+            {"pattern", ""},
+            {"extent", ""},
+            {"href", "#scenario=" + name + (scenario.variant.empty() ? "" : "&variant=" + scenario.variant)}};
+  }
+
+  // The closing step gives commands to type. On a site it links to the exercise, or is left out with it.
+  void link_exercise(const lesson::Entry& entry, std::vector<lesson::Step>& steps, Json& site) const {
+    auto found = std::ranges::find_if(exercises_, [&](const auto& one) {
+      std::error_code error;
+      return fs::equivalent(one.second->folder, fs::path(entry.path).parent_path() / entry.exercise, error);
+    });
+    if (found == exercises_.end()) found = exercises_.find(entry.exercise);
+    if (found == exercises_.end()) return steps.pop_back();
+    steps.back().points.clear();
+    site["exercise"] = {{"title", found->second->title}, {"href", "../index.html#exercise=" + found->first}};
+  }
+
+  void add_page(CoursePage& place, const CoursePage* next, std::uint64_t seed) {
+    PreparedLesson prepared = required(prepare_lesson(place.entry, seed));
+    Json site{{"home", kCourseAddress}, {"runs", Json::array()}};
+    for (const lesson::Run& run : prepared.lesson.runs) {
+      const run_file::RunFile file = required(run_file::RunFile::open(fs::path(prepared.folder) / run.file));
+      const std::string text = required(gui::scenarioOfBranch(file.head()));
+      site["runs"].push_back(
+          {{"scenario", files.add_scenario(file.head().path, text)}, {"variant", file.head().variant}, {"text", text}});
+    }
+    if (!place.entry.exercise.empty()) link_exercise(place.entry, prepared.lesson.steps, site);
+    place.terms = prepared.lesson.terms;
+    pages[place.file] = required(lesson_page(prepared.lesson, prepared.folder, place, next, &site));
+  }
+
+  std::vector<lesson::Entry> lessons_;
+  std::map<std::string, const exercise::Exercise*> exercises_;  // by their name on the site
+};
+
+fs::path prebuilt_site() {
+  const char* given = std::getenv("ORRERY_SITE");
+  fs::path site = given != nullptr && *given != '\0'
+                      ? given
+                      : shipped_scenarios().parent_path() / (is_installed() ? "site" : "build/site");
+  for (const char* name : {"index.html", "orrery.html"})
+    if (output::file_content(site / name).value_or("").find(kCourseElement) == std::string::npos)
+      throw Refusal{fmt::format("{} lacks this version's build for the browser; {}", site.string(),
+                                is_installed() ? "use a release's package or archive, or `./orrery install --site`"
+                                               : "`./orrery site` builds it")};
+  return site;
+}
+
+void copy_prebuilt(const fs::path& site, const std::string& element, output::OutputFolder& out) {
+  for (const char* name : {"index.html", "orrery.html"}) {
+    std::string html = content_of(site / name);
+    const std::size_t start = html.find(kCourseElement) + kCourseElement.size();
+    out.add(name, html.replace(start, html.find('<', start) - start, element));
+  }
+  for (const char* name : {"engine.bin", "licences.txt"}) out.copy(name, site / name);
+  for (const char* folder : {"pyodide", "relink"}) {
+    std::error_code absent;
+    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(site / folder, absent))
+      if (entry.is_regular_file() && !entry.path().filename().string().starts_with('.'))
+        out.copy(entry.path().lexically_relative(site), entry.path());
+  }
+}
+
+void write_site(const std::string& path, const std::string& folder, std::uint64_t seed) {
+  const Course course = required(read_course(path));
+  const auto check_outside = [&](const fs::path& source) {
+    if (is_within(source, folder))
+      throw Refusal{
+          fmt::format("{} contains {}, so your private files would be published with the site; choose "
+                      "another folder",
+                      folder, source.string())};
+  };
+  check_outside(path);
+  for (const CourseItem& item : course.items)
+    if (const auto* one = std::get_if<exercise::Exercise>(&item.content)) check_outside(one->folder);
+  const fs::path site = prebuilt_site();
+  output::OutputFolder out(folder);
+  required(out.check({"index.html"}));
+  const Content content(course, seed);
+  copy_prebuilt(site, content.element, out);
+  for (const auto& [name, html] : content.pages) out.add("course/" + name, html);
+  for (const char* part : {"course", "pyodide"}) out.remove(part, [](std::string_view) { return true; });
+  required(out.commit());
+  print(fmt::format("Wrote the site with {} to {}. Copy that folder to any static web server.\n",
+                    counted_noun(course.items.size(), "item"), folder));
+  if (const auto& own = content.files.own_files(); !own.empty())
+    print(fmt::format("Students can read these files of yours:\n  {}\n", fmt::join(own, "\n  ")));
+}
+
+// Empty after success; otherwise text to show, with its final newline.
+std::string errors_of(std::string_view command, const std::function<void()>& work) try {
+  work();
+  return {};
+} catch (const Refusal& refusal) {
+  return refusal.text.ends_with('\n') ? refusal.text : fmt::format("orrery {}: {}\n", command, refusal.text);
+} catch (const fs::filesystem_error& error) {
+  return fmt::format("orrery {}: {}: {}\n", command, error.path1().string(), error.code().message());
+}
+
+}  // namespace course_site
+}  // namespace
+
+ExitCode export_site(const ExportOptions& options, const std::string& seeds) {
+  const auto range = seeds.empty() ? experiment::Seeds() : experiment::read_seeds(seeds);
+  if (!range || range->count() > 1) return refuse("export", "--to site takes one seed, such as --seed 2");
+  if (has_run_options(options) || !options.more_runs.empty() || !bound_programs().empty())
+    return refuse("export", "--to site takes only one course file, -o and --seed");
+  if (options.output.empty() || options.output == "-") return refuse("export", "name a folder for the site with -o");
+  return reading("export", options.scenario, [&] {
+    const std::string errors = course_site::errors_of(
+        "export", [&] { course_site::write_site(options.scenario, options.output, (*range)[0]); });
+    return errors.empty() ? ExitCode::held : refuse_text(errors);
+  });
+}
+
+Validation validate_course(const std::string& path) {
+  const auto course = read_course(path);
+  const std::string errors =
+      course ? course_site::errors_of("validate", [&] { const course_site::Content content(*course, 1); })
+             : course.error();
+  if (!errors.empty()) return {path, ExitCode::bad_input, errors};
+  return {path, ExitCode::held, {}, "items", course->items.size()};
+}
+
+}  // namespace orrery::cli
