@@ -195,7 +195,12 @@ void MainWindow::compare(int a, int b) {
   // Two variants by their names, otherwise what was done.
   const bool areVariants = branches_->order(a).variant != branches_->order(b).variant;
   const auto scenario = run_file::scenario_of(room_->session().file());
+  const Branches::Series series = branches_->seriesOf(b);
   const auto nameOf = [&](int branch) {
+    QStringList values;
+    for (const DifferenceWords& one : series.changes)
+      values << qt(one.part + ": " + one.setting + " " + (branch == a ? one.before : one.after));
+    if (a == series.start && !values.isEmpty()) return values.join(QLatin1String(", "));
     for (const Variant& variant : areVariants && scenario ? scenario->variants : std::vector<Variant>())
       if (qt(variant.id) == branches_->order(branch).variant && !variant.title.empty()) return qt(variant.title);
     return areVariants ? branches_->order(branch).variant : branches_->name(branch);
@@ -251,6 +256,7 @@ void MainWindow::saveBranch(int branch) {
   if (path.isEmpty()) return;
   if (const QString error = saveFile(path, QByteArray::fromStdString(*text)); !error.isEmpty()) return showFailure(error);
   remember(path);
+  room_->showDone(tr("Saved as %1").arg(path));
 }
 
 void MainWindow::cancelRuns() {
