@@ -14,6 +14,12 @@ orrery_compile(orrery_gui window)
 target_include_directories(orrery_gui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(orrery_gui PUBLIC orrery_editing orrery_lesson orrery_presentation orrery_reference Qt6::Widgets Qt6::Svg orrery_experiment PRIVATE orrery_frontend CLI11::CLI11 GIF::GIF)
 
+# Linked as an object: nothing refers to a resource's initializer, so an archive would drop it.
+add_library(orrery_style OBJECT style/style.qrc)
+set_target_properties(orrery_style PROPERTIES AUTORCC ON AUTOMOC OFF)
+target_link_libraries(orrery_style PRIVATE Qt6::Core)
+target_link_libraries(orrery_gui INTERFACE orrery_style $<TARGET_OBJECTS:orrery_style>)
+
 # The window runs scenarios with the command that is built beside it.
 add_executable(orrery_window main.cpp)
 set_target_properties(orrery_window PROPERTIES OUTPUT_NAME orrery-window)

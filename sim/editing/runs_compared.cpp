@@ -6,7 +6,9 @@
 #include <fmt/format.h>
 
 #include "patterns/registry.h"
+#include "run/fault_names.h"
 #include "run/metrics.h"
+#include "run_file/closing.h"
 #include "run_file/diff.h"
 #include "run_file/event_text.h"
 #include "run_file/sqlite.h"
@@ -43,8 +45,28 @@ double changeOf(std::optional<double> a, std::optional<double> b) {
   return std::min(kMost, std::abs(std::log(after / before)));
 }
 
-std::vector<RunsCompared::Metric> metricsOf(const RunResult& a, const RunResult& b) {
+// Checks are paired by their claim, because an edit moves their lines.
+void addChecks(std::vector<RunsCompared::Metric>& checks, const RunResult& result, std::size_t side) {
+  const std::string absent = "not checked";
+  const auto text = side == 0 ? &RunsCompared::Metric::a : &RunsCompared::Metric::b;
+  const auto add = [&](const std::string& name, std::string_view figure, bool hasFailed) {
+    auto check = std::ranges::find_if(checks, [&](const auto& one) { return one.name == name && one.*text == absent; });
+    if (check == checks.end()) check = checks.insert(check, RunsCompared::Metric{name, absent, absent});
+    (*check).*text = fmt::format("{}{}", hasFailed ? "✗ " : "", figure);
+    check->hasFailed[side] = hasFailed;
+    check->change = !check->hasFailed[1] ? 100 : check->hasFailed[0] ? 200 : 300;
+  };
+  for (const ExpectationFinding& one : result.expectations)
+    add(one.claim, one.finding.figure, one.finding.verdict == Verdict::failed);
+  for (const InvariantFinding& one : result.invariants)
+    add(one.name, one.state_text(), one.breach_count > 0 && !one.breach_is_expected);
+}
+
+std::vector<RunsCompared::Metric> metricsOf(const RunResult& a, const RunResult& b, const FaultNames& faults) {
   std::vector<RunsCompared::Metric> all;
+  addChecks(all, faults.reworded(a), 0);
+  addChecks(all, faults.reworded(b), 1);
+  std::erase_if(all, [](const auto& check) { return !check.hasFailed[0] && !check.hasFailed[1]; });
   for (const run_file::MetricDifference& one : run_file::differences(a, b)) {
     const Metric* declared = find_metric(one.name);
     std::string name = one.statistic.empty() ? one.name : fmt::format("{} {}", one.statistic, one.name);
@@ -71,7 +93,8 @@ RunsCompared compared(const RunFile& a, const RunFile& b, const std::function<bo
   RunsCompared found;
   const auto parting = run_file::find_divergence(a, b, [&](RecordId) { return goesOn(); });
   const auto ofA = a.result(), ofB = b.result();
-  found.areFinished = ofA && ofB;
+  const auto scenario = run_file::scenario_of(b);
+  if (ofA && ofB) found.metrics = metricsOf(*ofA, *ofB, scenario ? FaultNames({&*scenario, 1}) : FaultNames());
   if (!parting) {
     found.areSame = true;
     found.common = static_cast<std::uint64_t>(a.last());
@@ -83,7 +106,6 @@ RunsCompared compared(const RunFile& a, const RunFile& b, const std::function<bo
                                            : parting->b->record.time;
   found.a = eventSentence(a, parting->a);
   found.b = eventSentence(b, parting->b);
-  if (ofA && ofB) found.metrics = metricsOf(*ofA, *ofB);
   return found;
 }
 

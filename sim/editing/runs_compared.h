@@ -1,6 +1,7 @@
 // Two runs held against one another: up to where they are the same, what followed in each, and what it came to.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <optional>
 #include <string>
@@ -19,14 +20,15 @@ struct RunsCompared {
     // Whether the second run did better; nothing where neither more nor less is better by itself.
     std::optional<bool> isBetter = {};
     double change = 0;  // by which factor, as the logarithm's size; what users feel counts for more
+    std::array<bool, 2> hasFailed = {};  // by run; set only for an expectation or an invariant
   };
 
-  bool areSame = false;      // then the rest is empty
+  bool areSame = false;
   std::uint64_t common = 0;  // events that both have
   Instant partsAt;
   std::string a, b;             // the first event of each run that differs, in a sentence; empty: it has ended
-  bool areFinished = false;     // both have come to their end: their metrics are known
-  std::vector<Metric> metrics;  // those that differ, the largest changes first
+  // The checks that failed in either run, new failures first; then the metrics that differ, by their change.
+  std::vector<Metric> metrics;
 };
 
 // Reads both files up to where they part. The error is one line. `goesOn` is asked now and then; false ends it, and

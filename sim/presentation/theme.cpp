@@ -9,8 +9,9 @@ namespace orrery::picture {
 namespace {
 
 // Okabe and Ito, "Color Universal Design", 2008. The yellow is darker, so that a thin line shows on white.
+// Their vermilion is replaced by a red that is more vivid than any other colour and is used only for failure.
 constexpr Rgb kOrange = 0xE69F00, kSkyBlue = 0x56B4E9, kGreen = 0x009E73, kYellow = 0xC9B800, kBlue = 0x0072B2,
-              kVermilion = 0xD55E00, kPurple = 0xCC79A7, kGrey = 0x8A919C, kNearBlack = 0x1F2430, kWhite = 0xFFFFFF;
+              kBrown = 0x9C755F, kPurple = 0xCC79A7, kGrey = 0x8A919C, kNearBlack = 0x1F2430, kWhite = 0xFFFFFF;
 
 template <Rgb... kHues>
 constexpr std::array<Rgb, sizeof...(kHues)> kCycle = {kHues...};
@@ -44,16 +45,16 @@ std::span<const Rgb> hues_of(Ink ink, bool is_dark) {
     case Ink::hairline: return is_dark ? kCycle<0x2B313A> : kCycle<0xE3E5E8>;
     case Ink::surface: return is_dark ? kCycle<0x1B1F26> : kCycle<kWhite>;
     case Ink::serving: return kCycle<kSkyBlue>;
-    case Ink::in_charge: return kCycle<kOrange>;
-    case Ink::undecided: return kCycle<kYellow>;
-    case Ink::refusing: return kCycle<kVermilion>;
+    case Ink::in_charge: return is_dark ? kCycle<0xCC963A> : kCycle<kOrange>;
+    case Ink::undecided: return is_dark ? kCycle<0xB3AC48> : kCycle<kYellow>;
+    case Ink::refusing: return is_dark ? kCycle<0xFF4B36> : kCycle<0xE32D14>;
     case Ink::down: return kCycle<kGrey>;
     case Ink::slow: return kCycle<kPurple>;
     case Ink::good: return kCycle<kGreen>;
-    case Ink::term: return kCycle<kSkyBlue, kOrange, kGreen, kPurple, kYellow, kBlue, kVermilion>;
+    case Ink::term: return kCycle<kSkyBlue, kOrange, kGreen, kPurple, kYellow, kBlue, kBrown>;
     case Ink::owner:
-      return kCycle<0x4E79A7, 0xF1B04C, 0x76B7B2, 0xB07AA1, 0x8CD17D, 0x9C755F, 0xA0CBE8, 0xD4A6C8, 0x499894, 0xC9B458,
-                    0xD1323C, 0x2F4B7C>;
+      return kCycle<0x4E79A7, 0xF1B04C, 0x76B7B2, 0xB07AA1, 0x8CD17D, kBrown, 0xA0CBE8, 0xD4A6C8, 0x499894, 0xC9B458,
+                    0x7B6FD0, 0x2F4B7C>;
     case Ink::none:
     case Ink::ground: break;
   }
@@ -65,8 +66,10 @@ Rgb rgb_of(Colour colour, bool is_dark) {
   return hues[static_cast<std::uint64_t>(colour.index) % hues.size()];
 }
 
+Rgb tint_of(Rgb hue, bool is_dark) { return mixed(rgb_of({Ink::surface}, is_dark), hue, 0.2); }
+
 Rgb readable(Rgb hue, bool is_dark) {
-  const Rgb tint = mixed(rgb_of({Ink::surface}, is_dark), hue, 0.2);
+  const Rgb tint = tint_of(hue, is_dark);
   while (contrast(hue, tint) < 4.5) hue = mixed(hue, is_dark ? kWhite : 0, 0.08);
   return hue;
 }

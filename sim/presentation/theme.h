@@ -15,6 +15,8 @@ using Rgb = std::uint32_t;  // 0xRRGGBB
 std::span<const Rgb> hues_of(Ink ink, bool is_dark);
 // Of a fill or a stroke, without its opacity.
 Rgb rgb_of(Colour colour, bool is_dark);
+// A surface with a little of the hue.
+Rgb tint_of(Rgb hue, bool is_dark);
 // The hue, darkened or lightened until text in it has a contrast of 4.5 to 1 on the ground and on a tint of itself.
 Rgb readable(Rgb hue, bool is_dark);
 // Dark or white, whichever has more contrast on the fill.

@@ -23,7 +23,7 @@ FailureNote::FailureNote(QWidget* parent) : QLabel(parent) {
   setWordWrap(true);
   setTextFormat(Qt::RichText);
   setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::LinksAccessibleByMouse);
-  setMargin(10);
+  setContentsMargins(24, 10, 24, 10);
   setAutoFillBackground(true);
   setAccessibleName(tr("Error details"));
   connect(this, &QLabel::linkActivated, this, [this](const QString& target) {
@@ -40,9 +40,7 @@ FailureNote::FailureNote(QWidget* parent) : QLabel(parent) {
 void FailureNote::restyle() {
   const Look& look = Look::instance();
   QPalette colours = palette();
-  colours.setColor(QPalette::Window, !hasFailed_     ? look.panel()
-                                     : look.isDark() ? QColor("#4A2413")
-                                                     : QColor("#FBE9DF"));
+  colours.setColor(QPalette::Window, hasFailed_ ? look.tint(Tone::failing) : look.panel());
   colours.setColor(QPalette::WindowText, look.ink());
   setPalette(colours);
 }

@@ -1,8 +1,11 @@
 #include "views/common/look.h"
 
 #include <QApplication>
+#include <QFileInfo>
 #include <QLabel>
-#include <QPalette>
+#include <QLayout>
+#include <QMessageBox>
+#include <QMetaEnum>
 #include <QProxyStyle>
 
 #include "presentation/theme.h"
@@ -15,17 +18,45 @@ using picture::Ink;
 
 QColor themed(Ink ink, bool dark, std::int64_t index = 0) { return picture::rgb_of({ink, index}, dark); }
 
-// Qt takes any text that looks like HTML for markup. Labels, tool tips and message boxes show titles and file names, so
-// they are plain text unless they ask for Qt::RichText and escape what they insert.
-class PlainTextStyle final : public QProxyStyle {
+// Gives a dialog the margins of a card, and its title as a heading.
+void frameDialog(QDialog& dialog) {
+  if (dialog.layout() == nullptr || dialog.layout()->menuBar() != nullptr) return;
+  if (auto* box = qobject_cast<QMessageBox*>(&dialog)) box->setIcon(QMessageBox::NoIcon);
+  auto* heading = new QLabel(dialog.windowTitle(), &dialog);
+  heading->setFont(Look::instance().heading(17));
+  heading->setWordWrap(true);
+  heading->setContentsMargins(24, 20, 24, 0);
+  QObject::connect(&dialog, &QWidget::windowTitleChanged, heading, &QLabel::setText);
+  dialog.layout()->setMenuBar(heading);
+  dialog.layout()->setContentsMargins(24, 14, 24, 20);
+  dialog.layout()->setSpacing(10);
+}
+
+// What a style sheet cannot declare.
+class BaseStyle final : public QProxyStyle {
  public:
-  PlainTextStyle() : QProxyStyle(QStringLiteral("Fusion")) {}
+  BaseStyle() : QProxyStyle(QStringLiteral("Fusion")) {}
 
   using QProxyStyle::polish;
   void polish(QWidget* widget) override {
     QProxyStyle::polish(widget);
+    if (auto* dialog = qobject_cast<QDialog*>(widget)) frameDialog(*dialog);
+    // Qt takes any text that looks like HTML for markup. Labels, tool tips and message boxes show titles and file
+    // names, so they are plain text unless they ask for Qt::RichText and escape what they insert.
     auto* label = qobject_cast<QLabel*>(widget);
     if (label != nullptr && label->textFormat() == Qt::AutoText) label->setTextFormat(Qt::PlainText);
+  }
+
+  int styleHint(StyleHint hint, const QStyleOption* option, const QWidget* widget,
+                QStyleHintReturn* data) const override {
+    if (hint == SH_UnderlineShortcut) return QApplication::keyboardModifiers().testFlag(Qt::AltModifier);
+    return QProxyStyle::styleHint(hint, option, widget, data);
+  }
+
+  // The aliases in style/style.qrc choose the icons that are replaced.
+  QIcon standardIcon(StandardPixmap icon, const QStyleOption* option, const QWidget* widget) const override {
+    const QString file = QStringLiteral(":/style/%1").arg(QMetaEnum::fromType<StandardPixmap>().valueToKey(icon));
+    return QFileInfo(file).isFile() ? QIcon(file) : QProxyStyle::standardIcon(icon, option, widget);
   }
 };
 
@@ -38,7 +69,8 @@ Look& Look::instance() {
 
 void Look::applyTo(QApplication& application) {
   application_ = &application;
-  application.setStyle(new PlainTextStyle);
+  QApplication::setAttribute(Qt::AA_UseStyleSheetPropagationInWidgetStyles);
+  application.setStyle(new BaseStyle);
   restyle();
 }
 
@@ -56,7 +88,7 @@ void Look::setTextScale(double scale) { rescale(textScale_, scale); }
 void Look::rescale(double& scale, double to) {
   if (scale == to) return;
   scale = to;
-  restyle();
+  application_->setFont(words(13 / pictureScale_));
   emit changed();
 }
 
@@ -65,7 +97,6 @@ QColor Look::panel() const { return themed(Ink::surface, dark_); }
 QColor Look::ink() const { return themed(Ink::text, dark_); }
 QColor Look::quietInk() const { return themed(Ink::quiet, dark_); }
 QColor Look::hairline() const { return themed(Ink::hairline, dark_); }
-QColor Look::slow() const { return themed(Ink::slow, dark_); }
 QColor Look::of(Standing standing) const { return themed(picture::ink_of(standing), dark_); }
 QColor Look::ofOwner(std::int64_t place) const { return themed(Ink::owner, dark_, place); }
 
@@ -73,10 +104,18 @@ QColor Look::of(Tone tone) const {
   return tone == Tone::plain ? ink() : picture::readable(picture::rgb_of({picture::ink_of(tone)}, dark_), dark_);
 }
 
+QColor Look::tint(Tone tone) const { return picture::tint_of(picture::rgb_of({picture::ink_of(tone)}, dark_), dark_); }
+
 QFont Look::words(double pixels) const {
   QFont font("Inter");
   font.setStyleHint(QFont::SansSerif);
   font.setPixelSize(qRound(pixels * scale()));
+  return font;
+}
+
+QFont Look::heading(double pixels) const {
+  QFont font = words(pixels / pictureScale_);
+  font.setWeight(QFont::DemiBold);
   return font;
 }
 
@@ -89,23 +128,23 @@ QFont Look::figures(double pixels) const {
 
 void Look::restyle() {
   QPalette palette;
-  palette.setColor(QPalette::Window, ground());
-  palette.setColor(QPalette::Base, panel());
-  palette.setColor(QPalette::AlternateBase, ground());
-  palette.setColor(QPalette::Button, panel());
-  palette.setColor(QPalette::ToolTipBase, panel());
+  for (const auto role : {QPalette::Window, QPalette::AlternateBase}) palette.setColor(role, ground());
+  for (const auto role : {QPalette::Base, QPalette::Button, QPalette::ToolTipBase}) palette.setColor(role, panel());
   for (const QPalette::ColorRole role :
        {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::ToolTipText, QPalette::BrightText})
     palette.setColor(role, ink());
-  palette.setColor(QPalette::PlaceholderText, quietInk());
+  for (const auto role : {QPalette::PlaceholderText, QPalette::Shadow}) palette.setColor(role, quietInk());
+  palette.setColor(QPalette::Dark, hairline().lighter(dark_ ? 150 : 89));
   palette.setColor(QPalette::Mid, hairline());
-  palette.setColor(QPalette::Highlight, of(Standing::serving).lighter(dark_ ? 55 : 130));
+  palette.setColor(QPalette::Highlight, tint(Tone::serving));
   palette.setColor(QPalette::HighlightedText, ink());
   palette.setColor(QPalette::Link, of(Tone::serving));
   for (const QPalette::ColorRole role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
     palette.setColor(QPalette::Disabled, role, quietInk());
   application_->setPalette(palette);
   application_->setFont(words(13 / pictureScale_));
+  // A style sheet reads the palette only when it is set.
+  application_->setStyleSheet(QStringLiteral("file:///:/style/widgets.qss"));
 }
 
 }  // namespace orrery::gui

@@ -7,7 +7,7 @@
 
 namespace orrery::gui {
 
-int scaledPixels(double pixels) { return qRound(pixels * Look::instance().scale()); }
+int scaledPixels(double pixels) { return qRound(pixels * Look::instance().widgetScale()); }
 
 void followLook(QObject& owner, const std::function<void()>& restyle) {
   restyle();

@@ -10,7 +10,7 @@
 
 namespace orrery::gui {
 
-// Pixels at the present Look::scale().
+// Pixels at the present Look::widgetScale().
 int scaledPixels(double pixels);
 // Calls `restyle` now and whenever the theme or the scale changes, as long as `owner` exists.
 void followLook(QObject& owner, const std::function<void()>& restyle);

@@ -22,12 +22,9 @@ SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vecto
   setAttribute(Qt::WA_DeleteOnClose);
   setWindowTitle(title);
   auto* column = new QVBoxLayout(this);
-  auto* heading = new QLabel(title, this);
-  heading->setTextFormat(Qt::PlainText);
-  heading->setWordWrap(true);
-  column->addWidget(heading);
   auto* rows = new QWidget;
   form_ = new QFormLayout(rows);
+  form_->setContentsMargins(0, 0, 0, 0);
   if (fields_.size() > kRowsAtOnce) {
     auto* search = new QLineEdit(this);
     search->setPlaceholderText(tr("Filter the settings"));
@@ -46,11 +43,10 @@ SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vecto
   for (const SettingField& field : fields_) {
     QWidget* editor = editors_.emplace_back(makeSettingEditor(field));
     editor->installEventFilter(this);
-    form_->addRow(qt(field.path), editor);
+    form_->addRow(qt(field.path).replace(u'_', u' ').replace(u'.', tr(" › ")), editor);
   }
   for (QLabel** label : {&help_, &error_}) {
     *label = new QLabel(this);
-    (*label)->setTextFormat(Qt::PlainText);
     (*label)->setWordWrap(true);
     (*label)->setAlignment(Qt::AlignTop);
     column->addWidget(*label);

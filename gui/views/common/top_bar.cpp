@@ -6,7 +6,6 @@
 
 #include "models/qt_text.h"
 #include "views/common/look.h"
-#include "views/common/shape_painter.h"
 
 namespace orrery::gui {
 
@@ -30,6 +29,7 @@ TopBar::TopBar(const QString& back, QWidget* parent)
   row->setContentsMargins(14, 0, 14, 1);
   row->setSpacing(0);
   row->addWidget(back_);
+  back_->setHidden(back.isEmpty());
   row->addSpacing(10);
   row->addWidget(title_);
   row->addSpacing(18);
@@ -45,7 +45,7 @@ TopBar::TopBar(const QString& back, QWidget* parent)
   for (Pill* button : {dropDown_, menu_}) button->setMenu(new QMenu(button));
   followLook(*this, [this] {
     setFixedHeight(scaledPixels(46));
-    title_->setFont(shapeFont(scaledPixels(15), true));
+    title_->setFont(Look::instance().heading());
   });
 }
 

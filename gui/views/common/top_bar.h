@@ -1,4 +1,4 @@
-// The bar above a run or a comparison: the way back, the title, the variants, buttons and the menu.
+// The bar above every page: the way back (unless its text is empty), the title, the variants, buttons and the menu.
 #pragma once
 
 #include <QBoxLayout>

@@ -7,17 +7,13 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QLabel>
-
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
 
-#include <QVBoxLayout>
-
 #include "experiment/analysis/capacity.h"
 #include "models/qt_text.h"
 #include "views/common/actions.h"
-#include "views/common/elided_label.h"
 #include "views/common/failure_note.h"
 #include "views/common/look.h"
 #include "views/compare/report_plots.h"
@@ -41,22 +37,23 @@ QLabel* makeSentence(const QString& name, QWidget* parent) {
 }
 
 QString outcomesText(const experiment::Experiment& experiment, const experiment::Summary& summary) {
-  QStringList parts;
+  QString html = QObject::tr(", seeds %1.").arg(qt(experiment::seeds_text(experiment.seeds)));
+  const auto add = [&](const QString& sentence, std::size_t part, std::size_t whole, std::size_t wanted) {
+    const QString text = sentence.arg(part).arg(whole), red = Look::instance().of(Tone::failing).name();
+    html += part == wanted ? u' ' + text : QStringLiteral(" <b style='color:%1'>%2</b>").arg(red, text);
+  };
   if (const std::uint64_t planned = experiment.levels.size() * experiment.seeds.count(); summary.runs < planned)
-    parts << QObject::tr("Incomplete: %1 of %2 runs have finished.").arg(summary.runs).arg(planned);
+    add(QObject::tr("Incomplete: %1 of %2 runs have finished."), summary.runs, planned, planned);
   if (!summary.broken.empty())
-    parts << QObject::tr("%1 of %2 runs were aborted and have no measurements.")
-                 .arg(summary.broken.size())
-                 .arg(summary.runs);
+    add(QObject::tr("%1 of %2 runs were aborted and have no measurements."), summary.broken.size(), summary.runs, 0);
   if (experiment.is_judged)
-    parts << QObject::tr("%1 of %2 runs met all expectations and invariants.")
-                 .arg(std::accumulate(summary.held.begin(), summary.held.end(), std::size_t{0}))
-                 .arg(summary.runs);
+    add(QObject::tr("%1 of %2 runs met all expectations and invariants."),
+        std::accumulate(summary.held.begin(), summary.held.end(), std::size_t{0}), summary.runs, summary.runs);
   if (const auto published = experiment::compare(experiment, summary); !published.empty())
-    parts << QObject::tr("%1 of %2 published values are met.")
-                 .arg(std::count_if(published.begin(), published.end(), [](const auto& one) { return one.holds(); }))
-                 .arg(published.size());
-  return parts.join(QLatin1Char(' '));
+    add(QObject::tr("%1 of %2 published values are met."),
+        static_cast<std::size_t>(std::ranges::count_if(published, [](const auto& one) { return one.holds(); })),
+        published.size(), published.size());
+  return html;
 }
 
 // A target's answer comes first, as in the report.
@@ -85,13 +82,13 @@ QString rowText(MetricUnit unit, const experiment::LevelFigures& figures) {
 BatchRoom::BatchRoom(const QString& program, QWidget* parent)
     : QWidget(parent),
       batch_(program),
-      title_(new ElidedLabel(this)),
-      about_(new ElidedLabel(this)),
-
+      bar_(new TopBar(tr("Back"), this)),
+      column_(new QVBoxLayout(this)),
       go_(new QPushButton(tr("Run"), this)),
-      save_(new QPushButton(tr("Save…"), this)),
+      save_(new Pill(tr("Save…"), Pill::Style::flat, this)),
       progress_(new QProgressBar(this)),
       note_(new FailureNote(this)),
+      choice_(new QWidget(this)),
       measure_(new QComboBox(this)),
       answer_(makeSentence(tr("Summary of results"), this)),
       outcomes_(makeSentence(tr("Outcomes of the runs"), this)),
@@ -107,21 +104,23 @@ BatchRoom::BatchRoom(const QString& program, QWidget* parent)
   };
   go_->setObjectName(QStringLiteral("run"));
   save_->setToolTip(tr("Save the results and their report in a folder"));
-  auto* back = new QPushButton(tr("Back"), this);
-  back->setToolTip(tr("Show the run or the gallery. The results stay open"));
+  go_->setDefault(true);
+  bar_->addButton(save_);
   measure_->setAccessibleName(tr("Measure"));
   measure_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
   measure_->setMinimumContentsLength(40);
   progress_->setFormat(tr("%v of %m runs"));
   auto* hint = new ElidedLabel(this);
   hint->setText(tr("Click a point to watch its run. Shift+click compares it with the median run."));
-  for (QLabel* quiet : {static_cast<QLabel*>(about_), static_cast<QLabel*>(hint), outcomes_})
-    quiet->setForegroundRole(QPalette::PlaceholderText);
+  outcomes_->setTextFormat(Qt::RichText);
+  outcomes_->setForegroundRole(QPalette::PlaceholderText);
+  hint->setForegroundRole(QPalette::PlaceholderText);
   auto* scroll = new QScrollArea(this);
   scroll->setWidgetResizable(true);
   scroll->setFrameShape(QFrame::NoFrame);
   scroll->setFocusPolicy(Qt::NoFocus);
   scroll->setWidget(new QWidget);
+  scroll->setBackgroundRole(QPalette::Base);
   auto* results = new QVBoxLayout(scroll->widget());
   results->setContentsMargins(0, 0, 0, 0);
   results->addWidget(chart_, 1);
@@ -129,25 +128,28 @@ BatchRoom::BatchRoom(const QString& program, QWidget* parent)
   setFocusProxy(chart_);
 
   auto* head = new QHBoxLayout;
-  head->addWidget(title_, 1);
-  for (QPushButton* button : {go_, save_, back}) head->addWidget(button);
-  auto* choice = new QHBoxLayout;
+  head->addWidget(answer_, 1);
+  head->addWidget(go_, 0, Qt::AlignTop);
+  auto* choice = new QHBoxLayout(choice_);
+  choice->setSpacing(14);
   choice->addWidget(measure_);
   choice->addWidget(hint, 1);
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(16, 12, 16, 12);
-  column->addLayout(head);
-  for (QWidget* part : std::initializer_list<QWidget*>{about_, note_, progress_, answer_, outcomes_})
-    column->addWidget(part);
-  column->addLayout(choice);
-  column->addWidget(scroll, 1);
+  auto* card = new QFrame(this);
+  card->setObjectName(QStringLiteral("card"));
+  (new QVBoxLayout(card))->addWidget(choice_);
+  card->layout()->addWidget(scroll);
+  column_->setContentsMargins(24, 16, 24, 20);
+  column_->setSpacing(12);
+  column_->addLayout(head);
+  for (QWidget* part : std::initializer_list<QWidget*>{outcomes_, note_, progress_}) column_->addWidget(part);
+  column_->addWidget(card, 1);
+  column_->setMenuBar(bar_);
 
   makeAction(*this, tr("Dismiss message"), tr("Dismiss the error or status message"),
              {QKeySequence(Qt::CTRL | Qt::Key_D)}, [this] { note_->hide(); });
   redraw_.setSingleShot(true);
   connect(go_, &QPushButton::clicked, this, &BatchRoom::startOrCancel);
-  connect(save_, &QPushButton::clicked, this, &BatchRoom::save);
-  connect(back, &QPushButton::clicked, this, &BatchRoom::left);
+  connect(save_, &Pill::clicked, this, &BatchRoom::save);
   connect(measure_, &QComboBox::currentIndexChanged, this, &BatchRoom::showChart);
   connect(&redraw_, &QTimer::timeout, this, &BatchRoom::showResults);
   connect(&batch_, &SeedBatch::grew, this, [this] {
@@ -160,22 +162,17 @@ BatchRoom::BatchRoom(const QString& program, QWidget* parent)
   });
   connect(chart_, &RunsChart::chosen, this, &BatchRoom::choose);
   connect(chart_, &RunsChart::reached, scroll, [scroll](QPoint at) { scroll->ensureVisible(at.x(), at.y()); });
-  connect(&Look::instance(), &Look::changed, this, &BatchRoom::restyle);
-  restyle();
-}
-
-void BatchRoom::restyle() {
-  QFont large = Look::instance().words(18);
-  large.setWeight(QFont::DemiBold);
-  title_->setFont(large);
-  answer_->setFont(Look::instance().words(15));
+  followLook(*this, [this] {
+    answer_->setFont(Look::instance().words(18));
+    showResults();
+  });
 }
 
 void BatchRoom::offerVariation(const RunOrder& order, const Scenario& scenario, const YamlNode& root) {
   origin_ = order;
   subject_ = order.scenario;
   form_ = new VariationForm(scenario, root, this);
-  static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(note_), form_);
+  column_->insertWidget(0, form_);
   start_ = [this, order] { batch_.vary(order, form_->path(), form_->values(), form_->seeds(), form_->options()); };
   connect(form_, &VariationForm::entered, this, [this] {
     if (!batch_.isRunning()) startOrCancel();
@@ -236,16 +233,15 @@ void BatchRoom::showResults() {
   const BatchResults& results = batch_.results();
   const experiment::Experiment& experiment = results.experiment;
   const bool isRunning = batch_.isRunning();
-  title_->setText(title());
-  about_->setText(results.summary ? tr("%1, seeds %2").arg(subject_, qt(experiment::seeds_text(experiment.seeds)))
-                                  : subject_);
+  bar_->setTitle(title());
   go_->setText(isRunning ? tr("Cancel") : tr("Run"));
   go_->setVisible(start_ != nullptr);
   save_->setEnabled(!isRunning && results.summary.has_value());
   progress_->setVisible(isRunning);
   progress_->setRange(0, results.summary ? 0 : static_cast<int>(batch_.total()));
   progress_->setValue(static_cast<int>(batch_.done()));
-  outcomes_->setText(results.summary ? outcomesText(experiment, *results.summary) : QString());
+  outcomes_->setText(QFileInfo(QDir::cleanPath(subject_)).fileName().toHtmlEscaped() +
+                     (results.summary ? outcomesText(experiment, *results.summary) : QString()));
   QStringList names, shown;
   for (std::size_t i = 0; i < results.runs.size(); ++i) names << qt(experiment.measures[i].name);
   for (int i = 0; i < measure_->count(); ++i) shown << measure_->itemText(i);
@@ -256,7 +252,7 @@ void BatchRoom::showResults() {
     measure_->addItems(names);
     measure_->setCurrentIndex(std::max(0, measure_->findText(chosen)));
   }
-  measure_->setVisible(!names.isEmpty());
+  choice_->setVisible(!names.isEmpty());
   showChart();
 }
 
@@ -267,7 +263,7 @@ void BatchRoom::showChart() {
                                                       : std::vector<experiment::ReportChart>());
   answer_->setText(batch_.isRunning() ? tr("The conclusion follows when the runs have finished.")
                    : results.summary  ? conclusionOf(results.experiment, *results.summary, measure())
-                                      : tr("Every value runs with the same seeds. Each point is one run."));
+                                      : tr("Choose a setting and its values. Every value runs with the same seeds."));
   if (results.runs.empty()) return;
   const MetricUnit unit = results.experiment.measures[measure()].unit;
   std::vector<RunsChart::Level> levels(results.experiment.levels.size());

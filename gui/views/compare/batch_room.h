@@ -12,7 +12,7 @@
 
 #include "presenters/seed_batch.h"
 #include "scenario/document/yaml_tree.h"
-#include "scenario/scenario.h"
+#include "views/common/top_bar.h"
 
 class QComboBox;
 class QLabel;
@@ -21,7 +21,6 @@ class QPushButton;
 
 namespace orrery::gui {
 
-class ElidedLabel;
 class FailureNote;
 class ReportPlots;
 class RunsChart;
@@ -53,6 +52,7 @@ class BatchRoom final : public QWidget {
   bool mayDiscard();
 
   SeedBatch& batch() { return batch_; }
+  TopBar& topBar() { return *bar_; }
   RunsChart& chart() { return *chart_; }
   Questions& questions() { return questions_; }
 
@@ -60,13 +60,11 @@ class BatchRoom final : public QWidget {
   void runWanted(const orrery::gui::RunOrder& run);
   // One run of the batch, and the one in the middle of its level.
   void pairWanted(const orrery::gui::RunOrder& median, const orrery::gui::RunOrder& run);
-  void left();
 
  private:
   void startOrCancel();
   void showResults();
   void showChart();
-  void restyle();
   void choose(std::size_t level, std::uint64_t seed, bool isCompared);
   std::size_t measure() const;
 
@@ -76,13 +74,14 @@ class BatchRoom final : public QWidget {
   std::function<void()> start_;  // none for stored results
   QString subject_;              // the scenario, the experiment file or the results
   QTimer redraw_;
-  ElidedLabel* title_;
-  ElidedLabel* about_;
+  TopBar* bar_;
+  QVBoxLayout* column_;  // below the bar
   VariationForm* form_ = nullptr;
   QPushButton* go_;
-  QPushButton* save_;
+  Pill* save_;
   QProgressBar* progress_;
   FailureNote* note_;
+  QWidget* choice_;
   QComboBox* measure_;
   QLabel* answer_;
   QLabel* outcomes_;

@@ -2,13 +2,10 @@
 
 #include <algorithm>
 
-#include <QHBoxLayout>
 #include <QHeaderView>
-#include <QKeySequence>
-#include <QLabel>
 #include <QMenu>
 #include <QTableWidget>
-#include <QVBoxLayout>
+#include <QTextBrowser>
 
 #include "models/qt_text.h"
 #include "run_file/closing.h"
@@ -18,6 +15,7 @@
 #include "views/common/scene_header.h"
 #include "views/common/timeline.h"
 #include "views/common/top_bar.h"
+#include "views/panels/charts.h"
 #include "views/stage/stage.h"
 #include "views/stage/stage_actions.h"
 
@@ -28,7 +26,7 @@ CompareRoom::CompareRoom(std::unique_ptr<Comparison> comparison, const QString& 
       comparison_(std::move(comparison)),
       names_{a, b},
       leading_(comparison_->sides()[0].session->end() > comparison_->sides()[1].session->end() ? 0 : 1),
-      summary_(new QLabel(this)),
+      summary_(new QTextBrowser(this)),
       bar_(new TopBar(tr("Back"), this)) {
   setAccessibleName(tr("Two runs side by side"));
   const Comparison::Side& leading = comparison_->sides()[leading_];
@@ -53,9 +51,8 @@ CompareRoom::CompareRoom(std::unique_ptr<Comparison> comparison, const QString& 
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(0);
   column->addWidget(bar_);
-  column->addLayout(scenes, 2);
-  column->addLayout(makeToolRow());
-  column->addWidget(metrics_, 1);
+  column->addWidget(makeLead());
+  column->addLayout(scenes, 1);
   column->addWidget(new Transport(*leading.session, comparison_->playback(), playback.transport, timeline_, this));
 
   actions_ << makeAction(*this, tr("Back"), tr("Close the comparison"), {QKeySequence(Qt::Key_K)},
@@ -63,7 +60,7 @@ CompareRoom::CompareRoom(std::unique_ptr<Comparison> comparison, const QString& 
   connect(bar_, &TopBar::backWanted, this, &CompareRoom::left);
   connect(&comparison_->playback(), &Playback::askedBeyondEnd, this, &CompareRoom::left);
   connect(comparison_.get(), &Comparison::compared, this, &CompareRoom::showFound);
-  connect(comparison_.get(), &Comparison::failed, this, [this](const QString& why) { summary_->setText(why.toHtmlEscaped()); });
+  connect(comparison_.get(), &Comparison::failed, summary_, &QTextBrowser::setPlainText);
   followLook(*this, [this] { showFound(); });
 }
 
@@ -76,12 +73,12 @@ QWidget* CompareRoom::makeSide(std::size_t at) {
   const Comparison::Side& side = comparison_->sides()[at];
   auto* box = new QWidget(this);
   auto* name = new ElidedLabel(box);
-  name->setText(names_[at]);
+  name->setText((at == leading_ ? "━━  " : "╌╌  ") + names_[at]);
   name->setAlignment(Qt::AlignHCenter | Qt::AlignBottom);
-  // In the colour of its line on the timeline.
+  // The key to its line in the charts.
   name->setForegroundRole(at == leading_ ? QPalette::Link : QPalette::PlaceholderText);
   followLook(*name, [name] {
-    name->setFont(shapeFont(scaledPixels(14), true));
+    name->setFont(Look::instance().heading(14));
     name->setFixedHeight(scaledPixels(26));
   });
   stages_[at] = new Stage(*side.session, *side.marks, comparison_->playback(), side.show, box);
@@ -95,68 +92,93 @@ QWidget* CompareRoom::makeSide(std::size_t at) {
   return box;
 }
 
-QLayout* CompareRoom::makeToolRow() {
+QWidget* CompareRoom::makeLead() {
   QAction* parting = makeAction(*this, tr("Go to divergence"), tr("Go to the first event that differs between the runs"),
                                 {QKeySequence(Qt::Key_G)}, [this] { goToParting(); });
   QAction* table = makeAction(*this, tr("Differences"), tr("Show or hide the metrics that differ"),
-                              {QKeySequence(Qt::SHIFT | Qt::Key_D)}, [this] { metrics_->setVisible(metrics_->isHidden()); });
+                              {QKeySequence(Qt::SHIFT | Qt::Key_D)}, [this] {
+                                summary_->setVisible(summary_->isHidden());
+                                metrics_->setVisible(summary_->isHidden());
+                              });
   table->setCheckable(true);
   actions_ << parting << table;
-  summary_->setTextFormat(Qt::RichText);
-  summary_->setWordWrap(true);
-  summary_->setMinimumSize(1, 1);
-  summary_->setIndent(10);
+  for (QAction* action : {parting, table}) bar_->addButton(new Pill(action, Pill::Style::flat, this));
+  summary_->setFrameShape(QFrame::NoFrame);
+  summary_->setFocusPolicy(Qt::NoFocus);
   summary_->setAccessibleName(tr("Summary of differences"));
-  auto* row = new QHBoxLayout;
-  row->setContentsMargins(24, 6, 24, 8);
-  row->setSpacing(6);
-  for (QAction* action : {parting, table}) row->addWidget(new Pill(action, Pill::Style::outlined, this));
-  row->addWidget(summary_, 1);
-  return row;
+  summary_->document()->setDefaultStyleSheet(QStringLiteral("h3, b { font-weight: 600 } h3, p { margin: 5px 0 }"));
+  charts_ = new ChartsView(*comparison_->sides()[leading_].session, this);
+  charts_->compareWith(comparison_->sides()[1 - leading_].session->file().path());
+  charts_->hide();
+  auto* lead = new QFrame(this);
+  lead->setObjectName(QStringLiteral("band"));
+  followLook(*lead, [lead] { lead->setFixedHeight(scaledPixels(144)); });
+  auto* row = new QHBoxLayout(lead);
+  row->setContentsMargins(20, 8, 10, 6);
+  for (QWidget* half : std::initializer_list<QWidget*>{summary_, metrics_, charts_}) row->addWidget(half, 1);
+  return lead;
 }
 
 void CompareRoom::makeTable() {
   metrics_ = new QTableWidget(0, 4, this);
   metrics_->setAccessibleName(tr("Metrics that differ"));
-  metrics_->setFrameShape(QFrame::NoFrame);
+  metrics_->setWordWrap(false);
   metrics_->setEditTriggers(QAbstractItemView::NoEditTriggers);
   metrics_->setShowGrid(false);
   metrics_->verticalHeader()->hide();
   metrics_->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-  metrics_->setHorizontalHeaderLabels({tr("Metrics that differ"), names_[0], names_[1], QString()});
-  metrics_->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+  metrics_->setHorizontalHeaderLabels({tr("Select a row for its chart"), tr("Left"), tr("Right"), QString()});
+  QHeaderView& header = *metrics_->horizontalHeader();
+  header.setSectionResizeMode(QHeaderView::Stretch);
+  header.setSectionResizeMode(3, QHeaderView::ResizeToContents);
+  header.setDefaultAlignment(Qt::AlignLeft);
   metrics_->setSelectionBehavior(QAbstractItemView::SelectRows);
   metrics_->setSelectionMode(QAbstractItemView::SingleSelection);
-  metrics_->setAlternatingRowColors(true);
+  connect(metrics_, &QTableWidget::currentCellChanged, this, [this](int row) {
+    if (row >= 0) charts_->scrollToFirstOf({comparison_->found()->metrics[static_cast<std::size_t>(row)].name});
+  });
   metrics_->hide();
 }
 
-QString CompareRoom::summary() const { return summary_->text(); }
+QString CompareRoom::summary() const { return summary_->toPlainText(); }
 
 void CompareRoom::fillMetrics(const RunsCompared& found) {
   metrics_->setRowCount(static_cast<int>(found.metrics.size()));
-  for (int row = 0; row < metrics_->rowCount(); ++row) {
-    const RunsCompared::Metric& metric = found.metrics[static_cast<std::size_t>(row)];
-    metrics_->setItem(row, 0, new QTableWidgetItem(qt(metric.name)));
-    metrics_->setItem(row, 1, new QTableWidgetItem(qt(metric.a)));
-    metrics_->setItem(row, 2, new QTableWidgetItem(qt(metric.b)));
-    for (int column = 1; column < 3; ++column)
-      metrics_->item(row, column)->setTextAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    const QString verdict = !metric.isBetter ? QString() : *metric.isBetter ? tr("better") : tr("worse");
-    metrics_->setItem(row, 3, new QTableWidgetItem(verdict));
-    if (metric.isBetter)
-      metrics_->item(row, 3)->setForeground(Look::instance().of(*metric.isBetter ? Tone::serving : Tone::failing));
+  std::vector<std::string> names;
+  for (const RunsCompared::Metric& metric : found.metrics) {
+    const QString change = !metric.isBetter ? QString() : *metric.isBetter ? tr("better") : tr("worse");
+    const std::pair<QString, bool> cells[] = {{qt(metric.name).replace(u'_', u' '), false},
+                                              {qt(metric.a), metric.hasFailed[0]},
+                                              {qt(metric.b), metric.hasFailed[1]},
+                                              {change, metric.isBetter == false}};
+    for (int column = 0; const auto& [text, isBad] : cells) {
+      auto* item = new QTableWidgetItem(text);
+      item->setToolTip(text);
+      if (isBad) item->setForeground(Look::instance().of(Tone::failing));
+      metrics_->setItem(static_cast<int>(names.size()), column++, item);
+    }
+    names.push_back(metric.name);
   }
+  charts_->scrollToFirstOf(std::move(names));
+  charts_->show();
 }
 
 QString CompareRoom::verdict() const {
   const auto& metrics = comparison_->found()->metrics;
-  const auto felt =
-      std::find_if(metrics.begin(), metrics.end(), [](const auto& one) { return one.isBetter.has_value(); });
-  if (felt == metrics.end()) return {};
-  return tr(" <b>%1: %2 on the left, %3 on the right, which is %4.</b>")
-      .arg(qt(felt->name).replace(QLatin1Char('_'), QLatin1Char(' ')).toHtmlEscaped(), qt(felt->a).toHtmlEscaped(), qt(felt->b).toHtmlEscaped(),
-           *felt->isBetter ? tr("better") : tr("worse"));
+  const auto failed =
+      std::ranges::count_if(metrics, [](const auto& one) { return one.hasFailed[0] || one.hasFailed[1]; });
+  if (QString result = failed == 0 ? outcome() : QString(); !result.isEmpty()) return result;
+  const auto lead =
+      std::ranges::find_if(metrics, [&](const auto& one) { return failed > 0 || one.isBetter.has_value(); });
+  if (lead == metrics.end()) return tr("<h3>No expectation failed in either run</h3>");
+  const QString finding = failed == 0 ? (*lead->isBetter ? tr("Better on the right") : tr("Worse on the right"))
+                          : !lead->hasFailed[0] ? tr("Expectation failed on the right")
+                          : !lead->hasFailed[1] ? tr("Expectation failed on the left")
+                                                : tr("Expectation failed in both runs");
+  return tr("<h3 style='color:%1'>%2: %3</h3><p>Left: <b>%4</b> &nbsp; &nbsp; Right: <b>%5</b></p>%6")
+      .arg(Look::instance().of(failed > 0 ? Tone::failing : Tone::plain).name(), finding,
+           qt(lead->name).replace(u'_', u' ').toHtmlEscaped(), qt(lead->a).toHtmlEscaped(), qt(lead->b).toHtmlEscaped(),
+           failed > 1 ? tr("<p>%1 more failed: see Differences.</p>").arg(failed - 1) : QString());
 }
 
 QString CompareRoom::outcome() const try {
@@ -166,7 +188,7 @@ QString CompareRoom::outcome() const try {
   if (a.head().variant == b.head().variant || !scenario || !other) return {};
   const std::string joint = run_file::closing_sentence(a, *scenario, {&*other, 1});
   if (joint == run_file::closing_sentence(a, *scenario)) return {};
-  return QStringLiteral("<b>%1</b>").arg(qt(joint).trimmed().toHtmlEscaped());
+  return QStringLiteral("<p><big>%1</big></p>").arg(qt(joint).trimmed().toHtmlEscaped());
 } catch (const SqliteError&) {
   return {};
 }
@@ -178,7 +200,9 @@ void CompareRoom::showFound() {
     return Claims::Source{.path = qt(comparison_->sides()[side].session->file().path()), .name = names_[side]};
   };
   if (!claims_.hasStarted()) claims_.read({sourceOf(leading_), sourceOf(1 - leading_)});
-  if (found->areSame) return summary_->setText(tr("<b>The runs are identical</b>: %1 events.").arg(found->common));
+  fillMetrics(*found);
+  if (found->areSame)
+    return summary_->setHtml(verdict() + tr("<p>The runs are identical: %1 events.</p>").arg(found->common));
   const auto ending = [](const std::string& parts) {
     return parts.empty() ? tr("the run has ended") : qt(parts).toHtmlEscaped();
   };
@@ -190,9 +214,8 @@ void CompareRoom::showFound() {
                                     .arg(qt(to_text(found->partsAt, Duration::microseconds(1))))
                                     .arg(found->common)
                                     .arg(ending(found->a), ending(found->b));
-  const QString told = outcome();
-  summary_->setText(((told.isEmpty() ? verdict() : told) + QLatin1Char(' ') + parting).trimmed());
-  fillMetrics(*found);
+  summary_->setHtml(verdict() +
+                    QStringLiteral("<p style='color:%1'>%2</p>").arg(Look::instance().quietInk().name(), parting));
   timeline_->setParting(found->partsAt);
   if (isPartingWanted_) goToParting();
 }

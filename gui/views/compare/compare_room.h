@@ -9,12 +9,13 @@
 #include "presenters/claims.h"
 #include "presenters/comparison.h"
 
-class QLabel;
 class QMenu;
 class QTableWidget;
+class QTextBrowser;
 
 namespace orrery::gui {
 
+class ChartsView;
 class Stage;
 class Timeline;
 class TopBar;
@@ -42,8 +43,8 @@ class CompareRoom final : public QWidget {
  private:
   QWidget* makeSide(std::size_t side);
   void makeTable();
-  QLayout* makeToolRow();
-  // "success rate of browser: 2.33% against 100%, better"
+  QWidget* makeLead();
+  // A failed check, or else the scenario's result, or else the largest change that users feel. Rich text.
   QString verdict() const;
   // The scenario's result, if it compares these two variants; otherwise empty.
   QString outcome() const;
@@ -55,9 +56,10 @@ class CompareRoom final : public QWidget {
   std::size_t leading_;  // the side whose faults and solid line the timeline shows
   Claims claims_;
   std::array<Stage*, 2> stages_{};
-  QLabel* summary_ = nullptr;
+  QTextBrowser* summary_ = nullptr;
   TopBar* bar_ = nullptr;
   Timeline* timeline_ = nullptr;
+  ChartsView* charts_ = nullptr;
   QTableWidget* metrics_ = nullptr;
   QList<QAction*> actions_;
   bool isPartingWanted_ = false;

@@ -116,7 +116,7 @@ void RunsChart::paintLevel(QPainter& painter, std::size_t number) const {
 
   const QColor colour = look.ofOwner(static_cast<std::int64_t>(number));
   QColor pale = colour;
-  pale.setAlphaF(level.runs.size() > 200 ? 0.35F : 0.6F);
+  pale.setAlphaF(level.runs.size() > 200 ? 0.35F : 0.85F);
   painter.setPen(Qt::NoPen);
   painter.setBrush(pale);
   for (const experiment::SeedFigure& run : level.runs) painter.drawEllipse(placeOf(number, run), kDot * s, kDot * s);
@@ -163,7 +163,8 @@ void RunsChart::paintEvent(QPaintEvent* event) {
   painter.setRenderHint(QPainter::Antialiasing);
   painter.fillRect(event->rect(), look.panel());
   painter.setFont(look.words(12));
-  if (levels_.empty()) return;
+  painter.setPen(look.quietInk());
+  if (levels_.empty()) return painter.drawText(rect(), Qt::AlignCenter, tr("Each run will appear here as a point."));
   const QRectF area = plot();
   painter.setPen(look.hairline());
   for (const double tick : ticks())

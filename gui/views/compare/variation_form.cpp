@@ -43,6 +43,7 @@ VariationForm::VariationForm(const Scenario& scenario, const YamlNode& root, QWi
   for (const Target& one : targets_) target_->addItem(qt(one.label));
   auto* grid = new QGridLayout(this);
   grid->setContentsMargins(0, 0, 0, 0);
+  grid->setSpacing(10);
   const auto add = [&](const QString& name, QWidget* field, int row, int column) {
     auto* label = new QLabel(name, this);
     label->setBuddy(field);

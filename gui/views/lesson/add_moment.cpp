@@ -94,6 +94,7 @@ void AddMomentDialog::makeForm(const QString& lessonPath) {
   file_ = field("file", tr("Lesson &file"), tr("A new or an existing lesson"));
   file_->setText(lessonPath);
   auto* browse = new QPushButton(tr("&Choose…"), this);
+  browse->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
   browse->setAutoDefault(false);
   form->addRow(QString(), browse);
   connect(browse, &QPushButton::clicked, this, [this] {

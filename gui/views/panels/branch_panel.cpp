@@ -29,7 +29,7 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
   column->addWidget(title_);
   tree_->setModel(&branches_);
   tree_->setHeaderHidden(true);
-  tree_->setFrameShape(QFrame::NoFrame);
+  tree_->setObjectName(QStringLiteral("choices"));
   tree_->setAccessibleName(tr("The run and its branches"));
   tree_->setIndentation(12);
   // A name begins with when and ends with whom: neither is to go.
@@ -42,7 +42,8 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
   row->addStretch(1);
   column->addLayout(row);
   compare_->setText(tr("Compare"));
-  compare_->setToolTip(tr("Compare the selected branch with its parent run (K)"));
+  compare_->setToolTip(
+      tr("Compare this run with the one before the latest series of edits, or with the selected branch (K)"));
   connect(compare_, &QToolButton::clicked, this, &BranchPanel::compare);
   save_->setText(tr("Save as scenario…"));
   save_->setToolTip(tr("Save the selected branch's settings and faults as a scenario file (Ctrl+B)"));
@@ -55,9 +56,8 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
     refresh();
   });
   connect(&branches_, &QAbstractItemModel::dataChanged, this, &BranchPanel::refresh);
-  connect(&Look::instance(), &Look::changed, this, &BranchPanel::restyle);
+  followLook(*this, [this] { title_->setFont(Look::instance().heading()); });
   tree_->setCurrentIndex(branches_.indexOf(shown_));
-  restyle();
   refresh();
 }
 
@@ -87,13 +87,6 @@ void BranchPanel::refresh() {
   };
   compare_->setEnabled(one != other && isThere(one) && isThere(other));
   save_->setEnabled(isThere(one));
-}
-
-void BranchPanel::restyle() {
-  QFont font = Look::instance().words(15);
-  font.setWeight(QFont::DemiBold);
-  title_->setFont(font);
-  tree_->setFont(Look::instance().words(13));
 }
 
 }  // namespace orrery::gui

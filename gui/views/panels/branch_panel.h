@@ -31,7 +31,6 @@ class BranchPanel final : public QWidget {
   int current() const;
   // With which it is compared; itself where there is none.
   int other() const;
-  void restyle();
   void refresh();
 
   Branches& branches_;

@@ -2,12 +2,13 @@
 
 #include <algorithm>
 
-#include <QScrollArea>
 #include <QSettings>
+#include <QTextBrowser>
 
 #include "models/qt_text.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"
+#include "views/common/pill.h"
 #include "views/panels/event_log.h"
 #include "views/stage/stage_legend.h"
 
@@ -80,11 +81,11 @@ LogView::LogView(RunSession& session, QWidget* parent) : QTabWidget(parent) {
   setDocumentMode(true);
   addTab(new ChaptersView(session, this), tr("Story"));
   addTab(new EventLogView(session, this), tr("All events"));
-  auto* signs = new QScrollArea(this);
-  signs->setWidgetResizable(true);
+  auto* signs = new QTextBrowser(this);
+  signs->setAccessibleName(tr("Legend"));
   signs->setFrameShape(QFrame::NoFrame);
   addTab(signs, tr("Legend"));
-  signs->setWidget(new StageLegend);
+  followLook(*signs, [signs] { signs->setHtml(legendHtml()); });
   setCurrentIndex(QSettings().value(kInFront).toInt());
   connect(this, &QTabWidget::tabBarClicked, this, [kInFront](int tab) { QSettings().setValue(kInFront, tab); });
 }

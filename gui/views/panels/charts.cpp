@@ -1,6 +1,8 @@
 #include "views/panels/charts.h"
 
 #include <QPainter>
+#include <QPainterPath>
+#include <QScrollBar>
 
 #include "models/label_place.h"
 #include "models/qt_text.h"
@@ -41,11 +43,34 @@ QColor verdictColor(const std::optional<Verdict>& verdict) {
   return look.of(*verdict == Verdict::held ? Tone::serving : Tone::failing);
 }
 
+std::string fullNameOf(const Series& series) {
+  return (series.statistic.empty() ? "" : series.statistic + " ") + series.metric +
+         (series.of.empty() ? "" : " of " + series.of);
+}
+
+// Gives both the same rows in the order of `own`. A row that one run lacks has no values there.
+void alignRows(SeriesTable& own, SeriesTable& other) {
+  const auto blank = [](Series series) {
+    std::ranges::fill(series.values, series.whole = std::nullopt);
+    return series;
+  };
+  const auto key = [](const Series& series) { return std::pair(fullNameOf(series), series.isRunningTotal); };
+  std::vector<Series> rest = std::exchange(other.series, {});
+  for (const Series& series : own.series) {
+    const auto same = std::ranges::find(rest, key(series), key);
+    other.series.push_back(same == rest.end() ? blank(series) : *same);
+    if (same != rest.end()) rest.erase(same);
+  }
+  std::ranges::transform(rest, std::back_inserter(own.series), blank);
+  std::ranges::move(rest, std::back_inserter(other.series));
+}
+
 }  // namespace
 
 ChartsView::ChartsView(RunSession& session, QWidget* parent)
     : TimeView(session, tr("Charts"), parent) {
   connect(&session, &RunSession::grew, this, &ChartsView::followRun);
+  connect(verticalScrollBar(), &QScrollBar::rangeChanged, this, [this] { scrollToFirstOf(wanted_); });
   addCommand(tr("Stop or start computing"), QKeySequence(Qt::Key_C), [this] {
     if (job_.isRunning()) {
       job_.cancel();
@@ -80,13 +105,34 @@ void ChartsView::compute() {
       });
     return job_.isWanted();
   };
-  job_.start([path = session().file().path(), buckets, progress] { return readSeries(path, buckets, progress); },
-             [this](tl::expected<SeriesTable, std::string> read) {
-               if (!read) return showState(QString::fromStdString(read.error()));
-               table_ = std::make_shared<const SeriesTable>(*std::move(read));
-               showState({});
-               followRun();
-             });
+  job_.start(
+      [path = session().file().path(), other = otherPath_, buckets, progress] {
+        return std::pair(readSeries(path, buckets, progress),
+                         other.empty() ? SeriesTable() : readSeries(other, buckets, progress));
+      },
+      [this](auto read) {
+        auto& [own, other] = read;
+        if (!own || !other) return showState(qt((own ? other : own).error()));
+        other_ = *std::move(other);
+        if (!otherPath_.empty()) alignRows(*own, other_);
+        table_ = std::make_shared<const SeriesTable>(*std::move(own));
+        showState({});
+        scrollToFirstOf(wanted_);
+        followRun();
+      });
+}
+
+void ChartsView::scrollToFirstOf(std::vector<std::string> names) {
+  wanted_ = std::move(names);
+  if (table_ == nullptr) return;
+  for (const std::string& name : wanted_) {
+    const auto bound = std::ranges::find(table_->bounds, name, &ExpectedBound::claim);
+    const auto row = bound != table_->bounds.end()
+                         ? static_cast<std::ptrdiff_t>(bound->series)
+                         : std::ranges::find(table_->series, name, fullNameOf) - table_->series.begin();
+    if (row < std::ssize(table_->series))
+      return verticalScrollBar()->setValue(qRound(static_cast<double>(row) * rowHeight()));
+  }
 }
 
 void ChartsView::showState(const QString& text) {
@@ -95,7 +141,9 @@ void ChartsView::showState(const QString& text) {
   invalidate();
 }
 
-double ChartsView::rowHeight() const { return 74 * scale(); }
+double ChartsView::rowHeight() const {
+  return otherPath_.empty() ? 74 * scale() : viewport()->height() - rulerHeight();
+}
 
 int ChartsView::contentHeight() const {
   return table_ == nullptr ? 0 : static_cast<int>(rowHeight() * static_cast<double>(table_->series.size()));
@@ -105,6 +153,7 @@ ChartsView::Scale ChartsView::scaleOf(std::size_t at, const TimelineAxis& axis) 
   const Series& series = table_->series[at];
   double most = 0;
   for (const auto& value : series.values) most = std::max(most, value.value_or(0));
+  if (!other_.series.empty()) most = std::max(most, std::ranges::max(other_.series[at].values).value_or(0));
   for (const ExpectedBound& bound : table_->bounds)
     if (bound.series == at && bound.bound) most = std::max(most, *bound.bound);
   Scale scale_of;
@@ -191,13 +240,24 @@ void ChartsView::paintLine(QPainter& painter, const TimelineAxis& axis, std::siz
   painter.restore();
 }
 
+void ChartsView::paintOther(QPainter& painter, const TimelineAxis& axis, std::size_t at, const Scale& scale_of) const {
+  const auto& values = other_.series[at].values;
+  QPainterPath line;
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    if (!values[i]) continue;
+    const QPointF start(axis.xOf(other_.startOf(i)), scale_of.yOf(values[i].value_or(0)));
+    i > 0 && values[i - 1] ? line.lineTo(start) : line.moveTo(start);
+    line.lineTo(axis.xOf(other_.startOf(i + 1)), start.y());
+  }
+  painter.strokePath(line, QPen(Look::instance().quietInk(), 1.5 * scale(), Qt::DashLine));
+}
+
 void ChartsView::paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
   const Look& look = Look::instance();
   if (!state_.isEmpty()) {
     painter.setFont(look.words(13));
     painter.setPen(look.quietInk());
     painter.drawText(QRectF(visible).adjusted(0, 0, -12, 0), Qt::AlignCenter, state_);
-    if (table_ == nullptr) return;
   }
   if (table_ == nullptr) return;
   for (std::size_t i = 0; i < table_->series.size(); ++i) {
@@ -207,6 +267,7 @@ void ChartsView::paintContent(QPainter& painter, const TimelineAxis& axis, const
     painter.drawLine(QPointF(0, scale_of.plot.bottom()), QPointF(axis.width(), scale_of.plot.bottom()));
     paintBounds(painter, axis, i, scale_of);
     paintLine(painter, axis, i, scale_of);
+    if (!other_.series.empty()) paintOther(painter, axis, i, scale_of);
   }
 }
 
@@ -256,10 +317,12 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
     painter.drawText(where, Qt::AlignTop | Qt::AlignLeft | Qt::TextWordWrap, nameOf(series), &used);
     painter.setPen(look.quietInk());
     painter.setFont(look.figures(10.5));
-    const QString of = series.of.empty() ? tr("all") : QString::fromStdString(series.of);
-    painter.drawText(QRectF(where.left(), used.bottom() + s, where.width(), where.bottom() - used.bottom()),
-                     Qt::AlignTop | Qt::AlignLeft,
-                     session().isCovered() ? of : of + "\n" + figureOf(series, series.whole));
+    QStringList lines{series.of.empty() ? tr("all") : qt(series.of)};
+    if (!other_.series.empty())
+      lines << "╌╌ " + figureOf(series, other_.series[i].whole) << "━━ " + figureOf(series, series.whole);
+    else if (!session().isCovered())
+      lines << figureOf(series, series.whole);
+    painter.drawText(where.adjusted(0, used.height() + s, 0, 0), Qt::AlignTop | Qt::AlignLeft, lines.join(u'\n'));
   }
 }
 
@@ -270,10 +333,7 @@ TimeView::Hit ChartsView::hitAt(const QPointF& at) {
   const Series& series = table_->series[row];
   if (at.x() < 0) {
     const Metric* metric = find_metric(series.metric);
-    const QString help = metric == nullptr
-                             ? QString()
-                             : QString::fromUtf8(metric->help.data(), static_cast<qsizetype>(metric->help.size()));
-    return {{}, {}, nameOf(series) + ":\n" + help};
+    return {{}, {}, nameOf(series) + ":\n" + (metric == nullptr ? QString() : qt(metric->help))};
   }
   const std::size_t bucket = table_->bucketAt(axis().timeAt(at.x()));
   const QString figure = figureOf(series, series.values[bucket]), until = timeText(table_->startOf(bucket + 1));

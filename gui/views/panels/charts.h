@@ -12,6 +12,11 @@ class ChartsView final : public TimeView {
  public:
   ChartsView(RunSession& session, QWidget* parent);
 
+  // Adds another finished run as dashed lines, and gives each chart the whole height. Call it before the view is shown.
+  void compareWith(const std::string& runFile) { otherPath_ = runFile; }
+  // Scrolls to the first of these expectations or metrics that has a chart. They are named as in RunsCompared.
+  void scrollToFirstOf(std::vector<std::string> names);
+
   QString textEquivalent() const override;
   bool isReady() const { return table_ != nullptr && !job_.isRunning(); }
   bool isComputing() const { return job_.isRunning(); }
@@ -37,12 +42,16 @@ class ChartsView final : public TimeView {
   // The figures of the expectations and the top of the scale, out of the playhead's way.
   void paintFigures(QPainter& painter, const TimelineAxis& axis, std::size_t series, const Scale& scale) const;
   void paintLine(QPainter& painter, const TimelineAxis& axis, std::size_t series, const Scale& scale) const;
+  void paintOther(QPainter& painter, const TimelineAxis& axis, std::size_t series, const Scale& scale) const;
   void followRun();
   void compute();
   void showState(const QString& text);
 
   Job job_;
   std::shared_ptr<const SeriesTable> table_;
+  std::string otherPath_;
+  SeriesTable other_;  // empty, or with the same rows as table_
+  std::vector<std::string> wanted_;
   RecordId computed_{};  // how far the run was
   QString state_;        // what is said in place of charts
 };

@@ -197,9 +197,7 @@ void InspectorView::fitColumns() {
 
 void InspectorView::restyle() {
   const Look& look = Look::instance();
-  QFont name = look.words(15);
-  name.setWeight(QFont::DemiBold);
-  name_->setFont(name);
+  name_->setFont(look.heading());
   headline_->setFont(look.words(12));
   fitColumns();
   tree_->doItemsLayout();

@@ -4,9 +4,7 @@
 #include <utility>
 
 #include <QBoxLayout>
-#include <QTabBar>
 
-#include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/time_view.h"
 #include "views/common/transport.h"
@@ -19,8 +17,6 @@ PanelTabs::PanelTabs(RunSession& session, Panel::Place place, QWidget* parent) :
   setBackgroundRole(QPalette::Base);
   setAutoFillBackground(true);
   setMinimumSize(200, 110);
-  tabBar()->setDrawBase(false);
-  tabBar()->setExpanding(false);
   hide();
   for (const Panel& panel : panels()) {
     if (panel.place != place || !panel.isOffered(session)) continue;
@@ -39,16 +35,6 @@ PanelTabs::PanelTabs(RunSession& session, Panel::Place place, QWidget* parent) :
   });
   connect(&session_, &RunSession::grew, this, [this] {
     if (!isHidden() && !session_.isRecording()) chooseByContent();
-  });
-  followLook(*this, [this] {
-    const Look& look = Look::instance();
-    tabBar()->setStyleSheet(
-        QStringLiteral("QTabBar { font-size: %4px; }"
-                       "QTabBar::tab { padding: 6px 12px; border-bottom: 2px solid transparent; color: %1; }"
-                       "QTabBar::tab:selected { color: %2; border-color: %2; }"
-                       "QTabBar::tab:selected:focus { border-color: %3; }")
-            .arg(look.quietInk().name(), look.ink().name(), look.of(Tone::serving).name(),
-                 QString::number(scaledPixels(13))));
   });
 }
 

@@ -1,32 +1,36 @@
 #include "views/stage/stage_legend.h"
 
+#include "presentation/theme.h"
+#include "views/common/look.h"
+
 namespace orrery::gui {
 
-StageLegend::StageLegend(QWidget* parent) : QLabel(parent) {
-  setAccessibleName(tr("Legend"));
-  setTextFormat(Qt::RichText);
-  setWordWrap(true);
-  setAlignment(Qt::AlignTop);
-  setMargin(12);
-  showOnly({});
-}
-
-void StageLegend::showOnly(const QString& text) {
-  const std::pair<QString, QString> symbols[] = {
-      {tr("Stacked card"), tr("A folded group; its dots are its nodes. Click to unfold it.")},
-      {tr("Grey card"), tr("A node that has crashed, has stopped or has not started.")},
-      {tr("Line"), tr("Measured traffic: wider with its rate, red if requests fail, dashed if idle.")},
-      {tr("Moving dot"), tr("One message when paused or in slow motion; otherwise the direction of traffic.")},
-      {tr("Switch on a line"), tr("A circuit breaker: closed, half-open or open.")},
-      {tr("Dashed red wall"), tr("A network partition.")},
-      {tr("Cell"), tr("A log entry, chunk or partition, coloured by term or owner. Dashed: uncommitted or in transit. "
-                      "Outlined: not yet read. Crossed out: lost.")},
-      {tr("Numbered arrows"), tr("The messages of a followed request or a causal chain, in order.")}};
-  QString html;
-  for (const auto& [name, meaning] : symbols)
-    if (name.contains(text, Qt::CaseInsensitive) || meaning.contains(text, Qt::CaseInsensitive))
-      html += QStringLiteral("<p><b>%1</b><br>%2</p>").arg(name, meaning);
-  setText(html);
+QString legendHtml(const QString& filter) {
+  using enum picture::Ink;
+  const std::tuple<picture::Ink, QString, QString, QString> entries[] = {
+      {refusing, "●", "Red", "Failure: errors, lost data, an open breaker, a fault on the timeline."},
+      {slow, "●", "Pink", "Slow or overloaded: a queue, a delay, a wrong clock. Also a warning."},
+      {undecided, "●", "Olive", "In transition: a candidate, a half-open breaker, a retry, a fallback."},
+      {in_charge, "●", "Orange", "In charge: a leader or a primary. On the timeline, an admin command."},
+      {good, "●", "Green", "Success: a call that succeeded, a closed breaker."},
+      {serving, "●", "Blue", "Normal work: healthy traffic and nodes."},
+      {down, "●", "Grey", "Idle or down. A grey card has crashed, has stopped or has not started."},
+      {serving, "•••", "Stacked card", "A folded group. Each dot is a node, in its state's colour; a cross is down."},
+      {serving, "⟶", "Line", "Measured traffic: wider with its rate, red if requests fail, dashed if idle."},
+      {serving, "–•–", "Moving dot", "One message when paused or in slow motion; otherwise the direction of traffic."},
+      {good, "•–•", "Switch on a line", "A circuit breaker: closed, half-open or open."},
+      {refusing, "–×–", "Red cross", "A cut link. A dashed red wall is a network partition."},
+      {down, "▢", "Tinted area", "A zone or region."},
+      {owner, "■□", "Cell",
+       "A log entry, chunk or partition. Its colour only tells terms or owners apart. Dashed: "
+       "uncommitted or in transit. Outlined: not yet read. Crossed out: lost."},
+      {good, "①", "Numbered arrows", "A followed request or a causal chain: calls in green, events in pink."}};
+  QString rows;
+  for (const auto& [ink, sample, name, meaning] : entries)
+    if (name.contains(filter, Qt::CaseInsensitive) || meaning.contains(filter, Qt::CaseInsensitive))
+      rows += QStringLiteral("<tr><th style='color:%1; white-space:pre'>%2</th><td><b>%3</b> &nbsp; %4</td></tr>")
+                  .arg(QColor(picture::rgb_of({ink}, Look::instance().isDark())).name(), sample, name, meaning);
+  return rows.isEmpty() ? rows : QStringLiteral("<table cellspacing=0 cellpadding=7>%1</table>").arg(rows);
 }
 
 }  // namespace orrery::gui

@@ -1,16 +1,11 @@
 // What the scene does not say in words.
 #pragma once
 
-#include <QLabel>
+#include <QString>
 
 namespace orrery::gui {
 
-class StageLegend final : public QLabel {
-  Q_OBJECT
- public:
-  explicit StageLegend(QWidget* parent = nullptr);
-  // The lines that contain the text; capitals do not count.
-  void showOnly(const QString& text);
-};
+// The colours and symbols as rich text in the current theme. Only the entries that contain `filter`, ignoring case.
+QString legendHtml(const QString& filter = {});
 
 }  // namespace orrery::gui

@@ -13,7 +13,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "views/common/actions.h"
 #include "views/common/failure_note.h"
-#include "views/common/look.h"
+#include "views/common/pill.h"
 #include "views/editor/editor_desk.h"
 #include "views/editor/scenario_editor.h"
 #include "views/window/main_window.h"
@@ -31,19 +31,13 @@ FailureFinder::FailureFinder(MainWindow& window, const QString& program)
     : QDialog(&window),
       window_(window),
       search_(program),
-      heading_(new QLabel(this)),
       text_(new QLabel(this)),
       progress_(new QProgressBar(this)) {
-  setWindowTitle(tr("Find a failure"));
   auto* column = new QVBoxLayout(this);
   column->setSizeConstraint(QLayout::SetFixedSize);
-  column->setSpacing(10);
-  for (QLabel* label : {heading_, text_}) {
-    label->setTextFormat(Qt::PlainText);
-    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    label->setWordWrap(true);
-    column->addWidget(label);
-  }
+  text_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+  text_->setWordWrap(true);
+  column->addWidget(text_);
   progress_->setAccessibleName(tr("Progress of the search"));
   progress_->setFormat(tr("%v of %m runs"));
   column->addWidget(progress_);
@@ -66,7 +60,7 @@ FailureFinder::FailureFinder(MainWindow& window, const QString& program)
   connect(buttons, &QDialogButtonBox::rejected, this, &FailureFinder::reject);
   connect(&search_, &FailureSearch::progressed, this, [this](int runs) { progress_->setValue(seedsDone_ + runs); });
   connect(&search_, &FailureSearch::shrinking, this, [this](const QString& failure) {
-    heading_->setText(tr("Found a failure: %1").arg(failure));
+    setWindowTitle(tr("Found a failure: %1").arg(failure));
     text_->setText(tr("Removing the faults, nodes and time that the failure does not need…"));
     progress_->setRange(0, 0);
   });
@@ -151,14 +145,9 @@ void FailureFinder::onEnded(const SearchOutcome& outcome) {
 }
 
 void FailureFinder::tell(const QString& heading, const QString& text, bool offersMore) {
-  const Look& look = Look::instance();
-  QFont bold = look.words(15);
-  bold.setWeight(QFont::DemiBold);
-  heading_->setFont(bold);
-  heading_->setText(heading);
-  text_->setFont(look.words());
+  setWindowTitle(heading);
   text_->setText(text);
-  text_->setFixedWidth(qRound(kFinderWidth * look.scale()));
+  text_->setFixedWidth(scaledPixels(kFinderWidth));
   progress_->hide();
   more_->setVisible(offersMore);
   toggle_->setVisible(offersMore && expectations_ > 0);

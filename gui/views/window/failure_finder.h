@@ -41,7 +41,6 @@ class FailureFinder final : public QDialog {
   MainWindow& window_;
   FailureSearch search_;
   QAction* action_ = nullptr;
-  QLabel* heading_;
   QLabel* text_;
   QProgressBar* progress_;
   QPushButton *more_ = nullptr, *toggle_ = nullptr;

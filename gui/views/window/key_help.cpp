@@ -8,21 +8,22 @@
 #include <QCoreApplication>
 #include <QDialog>
 #include <QDialogButtonBox>
-#include <QHBoxLayout>
+#include <QGridLayout>
 #include <QHelpEvent>
 #include <QLabel>
 #include <QLineEdit>
-#include <QPlainTextEdit>
+#include <QListWidget>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QScreen>
-#include <QScrollArea>
+#include <QTextBrowser>
 #include <QTextDocumentFragment>
 #include <QToolTip>
-#include <QVBoxLayout>
 
 #include "models/glossary.h"
 #include "presenters/explanation.h"
 #include "views/common/look.h"
+#include "views/common/pill.h"
 #include "views/stage/stage_legend.h"
 
 namespace orrery::gui {
@@ -43,11 +44,30 @@ bool isSharedBySiblings(const QWidget& view, const KeyHelp& key) {
                      [&](const QWidget* one) { return one != &view && keysOf(*one).contains(key); });
 }
 
-QList<KeySection> keysWith(const QString& text, QList<KeySection> sections) {
-  for (KeySection& section : sections)
-    section.keys.removeIf(
-        [&](const KeyHelp& one) { return !(one.keys + " " + one.told).contains(text, Qt::CaseInsensitive); });
-  return sections;
+QString topicHtml(const QString& title, const QString& body) {
+  return body.isEmpty() ? body : QStringLiteral("<h3>%1</h3>%2").arg(title.toHtmlEscaped(), body);
+}
+
+QString keyTable(const KeySection& section, const QString& filter) {
+  const QString cap = QStringLiteral("<b style='background:%1'>&nbsp;&nbsp;%2&nbsp;&nbsp;</b> ");
+  QString rows;
+  for (const KeyHelp& one : section.keys) {
+    if (!(one.keys + " " + one.told).contains(filter, Qt::CaseInsensitive)) continue;
+    QString caps;
+    for (const QString& key : one.keys.split(", "))
+      caps += cap.arg(Look::instance().hairline().name(), key.toHtmlEscaped());
+    rows += QStringLiteral("<tr><td width='24%'>%1</td><td>%2</td></tr>").arg(caps, one.told.toHtmlEscaped());
+  }
+  return rows.isEmpty() ? rows : QStringLiteral("<table width='100%' cellpadding=4>%1</table>").arg(rows);
+}
+
+// From the layout of `orrery describe`: a line without indentation is a heading, and a deeply indented one continues.
+QString definitionHtml(QString text) {
+  static const QRegularExpression kContinuation("\n {5,}"), kColumnGap(" {2,}");
+  QString html;
+  for (const QString& line : text.replace(kContinuation, " ").toHtmlEscaped().split(u'\n', Qt::SkipEmptyParts))
+    html += QString(line.startsWith(u' ') ? "<p>%1</p>" : "<h3>%1</h3>").arg(line.trimmed().replace(kColumnGap, " · "));
+  return html;
 }
 
 // What stands under the pointer, plain or rich: a label, the row of a list, or the hint of a picture.
@@ -71,24 +91,12 @@ QString textPointedAt(const QWidget& window) {
   return hint;
 }
 
-// Explains the words of `pointedAt` at first, and then a word in the search that the program knows.
-QWidget* makeMeaning(QLineEdit& search, const QString& program, const QString& pointedAt) {
-  const QStringList meanings =
-      meaningsIn(Qt::mightBeRichText(pointedAt) ? QTextDocumentFragment::fromHtml(pointedAt).toPlainText() : pointedAt);
-  auto* meaning = new QPlainTextEdit(meanings.join(QStringLiteral("\n\n")), search.parentWidget());
-  meaning->setReadOnly(true);
-  meaning->setFont(Look::instance().figures(12));
-  meaning->setAccessibleName(QObject::tr("Definition"));
-  meaning->setHidden(meanings.isEmpty());
-  QObject::connect(&search, &QLineEdit::textChanged, meaning, [&search, meaning, program](const QString& typed) {
-    meaning->hide();
-    explainWord(program, typed.trimmed(), *meaning, [&search, meaning, typed](const QString& text, bool isKnown) {
-      if (!isKnown || search.text() != typed) return;
-      meaning->setPlainText(text);
-      meaning->show();
-    });
-  });
-  return meaning;
+QString meaningsHtml(const QString& text) {
+  QString html;
+  for (const QString& meaning :
+       meaningsIn(Qt::mightBeRichText(text) ? QTextDocumentFragment::fromHtml(text).toPlainText() : text))
+    html += QStringLiteral("<p>%1</p>").arg(meaning.toHtmlEscaped());
+  return topicHtml(QObject::tr("Under the pointer"), html);
 }
 
 }  // namespace
@@ -126,66 +134,53 @@ QList<KeySection> keysWithin(const QWidget& room) {
   return all;
 }
 
-QString keyTable(const QList<KeySection>& sections) {
-  const Look& look = Look::instance();
-  // Either cell has both types in it: their lines are as high, and their words stand on one baseline.
-  const QString mono = QStringLiteral("<span style=\"font-family:'%1'; font-size:%2px\">%3</span>");
-  const auto inMono = [&](const QString& text) {
-    return mono.arg(look.figures().family()).arg(look.figures().pixelSize()).arg(text);
-  };
-  QString rows;
-  for (const KeySection& section : sections) {
-    if (section.keys.isEmpty()) continue;
-    rows += QStringLiteral("<tr><td colspan='2' style='padding:12px 0 4px 0'><b>%1</b></td></tr>")
-                .arg(section.title.toHtmlEscaped());
-    for (const KeyHelp& one : section.keys)
-      rows += QStringLiteral(
-                  "<tr><td style='padding:2px 18px 2px 0; white-space:nowrap'>%1&nbsp;</td>"
-                  "<td style='padding:2px 0'>%2%3</td></tr>")
-                  .arg(inMono(one.keys.toHtmlEscaped()), inMono(QStringLiteral("&nbsp;")), one.told.toHtmlEscaped());
-  }
-  return QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
-}
-
 std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections) {
   auto dialog = std::make_unique<QDialog>(&window);
   dialog->setWindowTitle(QObject::tr("Shortcuts, symbols and glossary"));
-  auto* column = new QVBoxLayout(dialog.get());
   auto* search = new QLineEdit(dialog.get());
   search->setPlaceholderText(
       QObject::tr("Search shortcuts and symbols, or look up a term such as split brain, Kafka or p99"));
   search->setAccessibleName(QObject::tr("Search"));
   search->setClearButtonEnabled(true);
-  column->addWidget(search);
-  column->addWidget(makeMeaning(*search, program, textPointedAt(window)), 1);
-  auto* scroll = new QScrollArea(dialog.get());
-  scroll->setWidgetResizable(true);
-  auto* page = new QWidget(scroll);
-  auto* row = new QHBoxLayout(page);
-  row->setContentsMargins(12, 0, 12, 12);
-  row->setSpacing(28);
-  auto* label = new QLabel(keyTable(sections), page);
-  label->setTextFormat(Qt::RichText);
-  label->setFont(Look::instance().words());
-  label->setWordWrap(true);
-  label->setAlignment(Qt::AlignTop);
-  row->addWidget(label, 3);
-  auto* legend = new StageLegend(page);
-  row->addWidget(legend, 2);
-  QObject::connect(search, &QLineEdit::textChanged, label, [label, legend, sections](const QString& text) {
-    label->setText(keyTable(keysWith(text.trimmed(), sections)));
-    legend->showOnly(text.trimmed());
-  });
-  scroll->setWidget(page);
-  column->addWidget(scroll, 2);
+  auto* topics = new QListWidget(dialog.get());
+  topics->setObjectName(QStringLiteral("choices"));
+  topics->setAccessibleName(QObject::tr("Topics"));
+  topics->setFixedWidth(scaledPixels(210));
+  topics->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  topics->addItem(QObject::tr("Colours and symbols"));
+  for (const KeySection& section : sections) topics->addItem(section.title);
+  topics->setCurrentRow(0);
+  auto* page = new QTextBrowser(dialog.get());
+  page->setFrameShape(QFrame::NoFrame);
+  page->setAccessibleName(QObject::tr("Help"));
+  page->document()->setDefaultStyleSheet(QStringLiteral("h3, b { font-weight: 600 } p { margin: 3px 0 }"));
+  const auto fill = [=, pointedAt = meaningsHtml(textPointedAt(window))] {
+    const QString filter = search->text().trimmed();
+    QString html = filter.isEmpty() && topics->currentRow() == 0 ? pointedAt : QString();
+    for (int row = 0; row < topics->count(); ++row)
+      if (!filter.isEmpty() || row == topics->currentRow())
+        html +=
+            topicHtml(topics->item(row)->text(), row == 0 ? legendHtml(filter) : keyTable(sections[row - 1], filter));
+    topics->setVisible(filter.isEmpty());
+    page->setHtml(html.isEmpty() ? QObject::tr("No shortcut or symbol matches.") : html);
+    if (filter.isEmpty()) return;
+    explainWord(program, filter, *page, [=](const QString& text, bool isKnown) {
+      if (isKnown && search->text().trimmed() == filter) page->setHtml(html + definitionHtml(text));
+    });
+  };
+  QObject::connect(search, &QLineEdit::textChanged, page, fill);
+  QObject::connect(topics, &QListWidget::currentRowChanged, page, fill);
+  followLook(*page, fill);
   auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog.get());
   QObject::connect(buttons, &QDialogButtonBox::rejected, dialog.get(), &QDialog::reject);
   buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);  // Return after a word closes nothing
-  column->addWidget(buttons);
-  constexpr int kWidth = 1320, kHeight = 860;
-  const double scale = Look::instance().scale();
-  const QSize screen = window.screen()->availableSize();
-  dialog->resize(QSize(qRound(kWidth * scale), qRound(kHeight * scale)).boundedTo(screen * 0.95));
+  auto* grid = new QGridLayout(dialog.get());
+  grid->addWidget(search, 0, 0, 1, 2);
+  grid->addWidget(topics, 1, 0);
+  grid->addWidget(page, 1, 1);
+  grid->addWidget(buttons, 2, 1);
+  grid->setColumnStretch(1, 1);
+  dialog->resize(QSize(scaledPixels(980), scaledPixels(660)).boundedTo(window.screen()->availableSize() * 0.95));
   return dialog;
 }
 

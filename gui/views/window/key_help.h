@@ -28,10 +28,8 @@ QList<KeyHelp> keysOf(const QWidget& widget, SingleLetters letters = SingleLette
 // One section for each view within that has keys of its own while it has the focus; a key that views side by side have
 // for the same is told once, for the view that holds them.
 QList<KeySection> keysWithin(const QWidget& room);
-// Rich text: keys at the left, what they do at the right, on one baseline.
-QString keyTable(const QList<KeySection>& sections);
-// What F1 opens: the keys, and beside them the scene's legend. A search narrows
-// both, and has `program` explain the word. Before a search, the words under the pointer are explained.
+// What F1 opens: the legend and a topic for each section. A search covers all topics, and has `program` explain the
+// word. At first, the words under the pointer are explained.
 std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections);
 
 }  // namespace orrery::gui

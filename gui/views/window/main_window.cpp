@@ -28,13 +28,14 @@
 #include "views/common/failure_note.h"
 #include "views/common/later.h"
 #include "views/common/look.h"
+#include "views/common/top_bar.h"
 #include "views/compare/batch_room.h"
 #include "views/compare/compare_room.h"
+#include "views/editor/editor_desk.h"
 #include "views/editor/scenario_editor.h"
 #include "views/lesson/lesson_room.h"
 #include "views/panels/story_panel.h"
 #include "views/stage/stage.h"
-#include "views/editor/editor_desk.h"
 #include "views/window/failure_finder.h"
 #include "views/window/gallery.h"
 #include "views/window/hand_out.h"
@@ -69,6 +70,10 @@ MainWindow::MainWindow(QString program)
   starting_->setMaximumHeight(4);
   starting_->setAccessibleName(tr("Starting a run"));
   starting_->hide();
+  lessonTop_ = new TopBar(tr("Gallery"), centre);
+  lessonTop_->hide();
+  connectLater(lessonTop_, &TopBar::backWanted, [this] { showGallery(); });
+  column->addWidget(lessonTop_);
   column->addWidget(starting_);
   column->addWidget(makeLessonBar());
   column->addWidget(new ProgramBar(*this));
@@ -76,6 +81,9 @@ MainWindow::MainWindow(QString program)
   setCentralWidget(centre);
   makeDesk(*centre);
   makeMenus();
+  // It only holds the menus, which each page offers in its top bar.
+  menuBar()->hide();
+  lessonTop_->setMenus(menuBar()->actions());
   const QSettings settings;
   if (!restoreGeometry(settings.value(QStringLiteral("window/geometry")).toByteArray())) fitScreen();
   Look::instance().setTextScale(withinTextScale(settings.value(QStringLiteral("window/textScale"), 1.0).toDouble()));
@@ -139,6 +147,7 @@ void MainWindow::makeMenus() {
   add(file, tr("Open a results folder…"), tr("Open the folder that a batch has written"),
       {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)},
       [this] { open(QFileDialog::getExistingDirectory(this, tr("Open a results folder"))); });
+  file.addSeparator();
   ofBatch_ << add(file, tr("Batch results"), tr("Show the results of the latest batch"),
                   {QKeySequence(Qt::CTRL | Qt::Key_R)}, [this] { showBatch(); });
   ofBatch_ << add(file, tr("Save the batch…"), tr("Save the results of the batch and their report in a folder"),
@@ -165,6 +174,7 @@ void MainWindow::makeMenus() {
       });
   add(file, tr("Add this moment to a lesson…"), tr("Append the run, time, view and selection to a lesson file as a step"),
       {QKeySequence(Qt::CTRL | Qt::Key_L)}, [this] { addMoment(); });
+  file.addSeparator();
   add(file, tr("Quit"), tr("Close the window"), {QKeySequence(Qt::CTRL | Qt::Key_Q)}, [this] { close(); });
   QMenu& edit = *menuBar()->addMenu(tr("&Edit"));
   play_ = menuBar()->addMenu(tr("&Play"));
@@ -215,6 +225,7 @@ void MainWindow::resetRoomMenus() {
   view_->clear();
   view_->addActions({present_, dark_});
   view_->addActions(scales_);
+  view_->addSeparator();
 }
 
 void MainWindow::setTextScale(double scale) {
@@ -381,11 +392,16 @@ void MainWindow::carryOut(const WindowCommand& command) {
 void MainWindow::showKeys() {
   const QWidget* here = rooms_->currentWidget();
   QList<KeySection> sections;
-  if (here != nullptr && here == gallery_)
-    sections << KeySection{tr("Gallery"), Gallery::keys()};
-  else if (here != nullptr)
-    sections << KeySection{showsLesson() ? tr("Lesson") : showsBatch() ? tr("Batch results") : tr("This run"), keysOf(*here)};
-  sections << KeySection{tr("Global"), keysOf(*this, here == gallery_ ? SingleLetters::typed : SingleLetters::told)};
+  const SingleLetters letters = here == gallery_ ? SingleLetters::typed : SingleLetters::told;
+  QList<KeyHelp> others =
+      (here == nullptr || here == gallery_ ? Gallery::keys() : keysOf(*here)) + keysOf(*this, letters);
+  for (const QAction* entry : menuBar()->actions()) {
+    const QList<KeyHelp> keys = keysOf(*QMenu::menuInAction(entry), letters);
+    if (keys.size() < 2) continue;
+    sections << KeySection{tr("Keys: %1").arg(entry->iconText()), keys};
+    others.removeIf([&](const KeyHelp& key) { return keys.contains(key); });
+  }
+  sections << KeySection{tr("Other keys"), others};
   if (here != nullptr && here != gallery_)
     for (const KeySection& one : keysWithin(*here))
       sections << KeySection{tr("%1 (when focused)").arg(one.title), one.keys};

@@ -29,6 +29,7 @@ class LessonExport;
 class LessonRoom;
 class RunRoom;
 class SketchPage;
+class TopBar;
 class StageBuilder;
 struct KeptDraft;
 
@@ -160,6 +161,7 @@ class MainWindow final : public QMainWindow {
   QString failure_;
   std::optional<RunOrder> failed_;  // what the banner offers to edit
   QProgressBar* starting_;
+  TopBar* lessonTop_ = nullptr;  // outside the lesson's page, which is a slide
   QMenu* play_ = nullptr;
   QMenu* whatIf_ = nullptr;
   QMenu* view_ = nullptr;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include <QMenuBar>
 #include <QProgressBar>
 #include <QStackedWidget>
 
@@ -32,7 +33,8 @@ void MainWindow::takeBatch(std::unique_ptr<BatchRoom> room) {
   rooms_->addWidget(batchRoom_);
   connect(batchRoom_, &BatchRoom::runWanted, this, &MainWindow::watchRun);
   connect(batchRoom_, &BatchRoom::pairWanted, this, &MainWindow::runPair);
-  connect(batchRoom_, &BatchRoom::left, this, &MainWindow::leaveBatch);
+  batchRoom_->topBar().setMenus(menuBar()->actions());
+  connect(&batchRoom_->topBar(), &TopBar::backWanted, this, &MainWindow::leaveBatch);
   connect(&batchRoom_->batch(), &SeedBatch::ended, this, [this] {
     if (showsBatch()) setWindowTitle(tr("%1[*] · Orrery").arg(batchRoom_->title()));
   });

@@ -6,7 +6,6 @@
 #include <QDir>
 #include <QLabel>
 #include <QMenu>
-#include <QMenuBar>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScreen>
@@ -65,7 +64,7 @@ bool MainWindow::showsLesson() const { return lesson_ != nullptr && rooms_->curr
 QWidget* MainWindow::makeLessonBar() {
   lessonBar_ = new QWidget(this);
   auto* row = new QHBoxLayout(lessonBar_);
-  row->setContentsMargins(8, 2, 8, 2);
+  row->setContentsMargins(24, 4, 24, 4);
   lessonStatus_ = new ElidedLabel(lessonBar_);
   row->addWidget(lessonStatus_, 1);
   auto* back = new QPushButton(tr("Back to the lesson (Esc)"), lessonBar_);
@@ -84,8 +83,7 @@ void MainWindow::fitToLesson() {
   // A presentation enlarges a frame of 1200 by 670 pixels, in steps of a tenth, so that the scene keeps its detail.
   const int tenths = std::clamp(std::min(width() / 120, height() / 67), 11, 16);
   Look::instance().setRoomScale(isPresenting_ && !showsLesson() ? tenths / 10.0 : 1);
-  const QWidget* page = rooms_->currentWidget();
-  menuBar()->setVisible(!isPresenting_ && (page == nullptr || page->findChild<TopBar*>() == nullptr));
+  lessonTop_->setVisible(showsLesson() && !isPresenting_);
   Look::instance().setPictureScale(showsLesson() ? lesson_->pictureScale() : 1);
   const bool isAway = lesson_ != nullptr && !showsLesson();
   if (comingLesson_ != nullptr)
@@ -178,6 +176,7 @@ void MainWindow::showLesson() {
   fitToLesson();
   lesson_->setFocus();
   const lesson::Lesson& shown = lesson_->script().lesson();
+  lessonTop_->setTitle(tr("Lesson: %1").arg(qt(shown.title)));
   setWindowTitle(tr("%1 · seed %2 · Orrery").arg(qt(shown.title), QString::number(shown.seed)));
 }
 

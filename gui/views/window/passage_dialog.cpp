@@ -37,6 +37,7 @@ std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const TimeS
   auto* from = new QLineEdit(text(proposed.from), &dialog);
   auto* until = new QLineEdit(text(proposed.to()), &dialog);
   auto* hint = new QLabel(&dialog);
+  hint->setForegroundRole(QPalette::PlaceholderText);
   form->addRow(QObject::tr("&From"), from);
   form->addRow(QObject::tr("&Until"), until);
   form->addRow(hint);

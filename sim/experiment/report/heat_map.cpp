@@ -57,7 +57,7 @@ std::string heat_cell(const HeatCell& cell, const ChartMean& one, const std::str
       xml_text(fmt::format("{}: {}{}", name, text, one.mean && one.is_partial ? " " + one.note : "")));
   if (cell.height >= 16 && svg::text_width(text) <= cell.width)
     body += svg::text_at(cell.x + cell.width / 2, cell.y + cell.height / 2 + 4, text, "middle",
-                         share > 0.58 ? svg::kPanel : svg::kInk);
+                         share > 0.58 ? "white" : "black");  // in any theme, like the cell
   return body;
 }
 
