@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -94,12 +95,18 @@ class ModuleFiles {
     const fs::path file = exercise::exercise_file(one.name);
     const fs::path folder =
         fs::path(kModuleLibrary) / name_of(file, "exercises/", fs::canonical(one.folder).filename());
-    for (const auto& [name, source] : required(exercise::public_sources(one)))
-      if (name != exercise::kExerciseFile) add(folder / name, source);
+    const exercise::Sources handout = required(exercise::public_sources(one));
     // Without its comments, where a lecturer might note the private seeds.
     files_[folder / exercise::kExerciseFile] =
         document_yaml(parse_map(read_text_file(file).value_or("")).value_or(empty_map()));
-    for (const exercise::Stage& stage : one.stages) add_inputs(stage.text, (folder / stage.file).parent_path());
+    for (const exercise::Part& part : one.parts) add(folder / part.skeleton, one.folder / part.skeleton);
+    for (const exercise::Stage& stage : one.stages) {
+      add(folder / stage.file, one.folder / stage.file);
+      add_inputs(stage.text, (folder / stage.file).parent_path());
+    }
+    if (handout.contains(exercise::kTaskFile)) add_with_links(exercise::kTaskFile, handout, folder);
+    for (const auto& [name, source] : handout)
+      if (!files_.contains(folder / name)) unlinked.insert(fs::proximate(source));
     return folder.filename();
   }
 
@@ -109,7 +116,8 @@ class ModuleFiles {
     return encoded;
   }
 
-  const std::vector<std::string>& own_files() const { return own_files_; }
+  std::set<std::string> published;  // the lecturer's own files
+  std::set<std::string> unlinked;   // mentioned in a task, but left out
 
  private:
   // The same for the same source, and different for another. It needs no escaping in an address.
@@ -131,7 +139,24 @@ class ModuleFiles {
     bytes_ += content.size();
     if (bytes_ > kMostModuleBytes)
       throw Refusal{fmt::format("with {}, the course's files exceed {} bytes", source.string(), kMostModuleBytes)};
-    if (!is_within(source, library_directory())) own_files_.push_back(fs::proximate(source));
+    if (!is_within(source, library_directory())) published.insert(fs::proximate(source));
+  }
+
+  // A mention is not enough, because a task may name the file of the private seeds.
+  void add_with_links(const fs::path& page_name, const exercise::Sources& handout, const fs::path& folder) {
+    if (files_.contains(folder / page_name)) return;
+    add(folder / page_name, handout.at(page_name));
+    if (page_name.extension() != ".md") return;
+    const std::string& text = files_.at(folder / page_name);
+    for (const std::string_view opening : {"](", "]: "})
+      for (std::size_t at = text.find(opening); at != std::string::npos; at = text.find(opening, at)) {
+        at += opening.size();
+        const char* ends = text[at] == '<' ? ">" : ") #\r\n";
+        if (text[at] == '<') ++at;
+        const fs::path name =
+            (page_name.parent_path() / text.substr(at, text.find_first_of(ends, at) - at)).lexically_normal();
+        if (handout.contains(name)) add_with_links(name, handout, folder);
+      }
   }
 
   void add_inputs(const ScenarioText& scenario, const fs::path& folder) {
@@ -143,7 +168,6 @@ class ModuleFiles {
 
   std::map<fs::path, std::string> files_;
   std::map<std::string, fs::path> sources_;  // by name
-  std::vector<std::string> own_files_;
   std::size_t bytes_ = 0;
 };
 
@@ -292,8 +316,11 @@ void write_site(const std::string& path, const std::string& folder, std::uint64_
   required(out.commit());
   print(fmt::format("Wrote the site with {} to {}. Copy that folder to any static web server.\n",
                     counted_noun(course.items.size(), "item"), folder));
-  if (const auto& own = content.files.own_files(); !own.empty())
+  if (const auto& own = content.files.published; !own.empty())
     print(fmt::format("Students can read these files of yours:\n  {}\n", fmt::join(own, "\n  ")));
+  if (const auto& names = content.files.unlinked; !names.empty())
+    print(fmt::format("Left out, because a task mentions them without a Markdown link:\n  {}\n",
+                      fmt::join(names, "\n  ")));
 }
 
 // Empty after success; otherwise text to show, with its final newline.

@@ -37,9 +37,9 @@ export const library = [...new Set(readdirSync(PINNED).flatMap(file =>
   readFileSync(join(PINNED, file), "utf8").match(/^\S+/gm).map(name => `${file.replace(".txt", "")}/${name}`)))];
 
 /** A server without any special header, with the site below a folder. `sent` has what it was asked for. */
-export async function serve() {
+export async function serve(site = ORRERY_SITE) {
   const sent = new Map(), server = createServer(({ url }, response) => {
-    const name = new URL(url, "http://localhost").pathname.replace("/below/", ""), path = join(ORRERY_SITE, name);
+    const name = new URL(url, "http://localhost").pathname.replace("/below/", ""), path = join(site, name);
     sent.set(name, existsSync(path) ? readFileSync(path) : "");
     response.writeHead(200, { "Content-Type": name.endsWith(".html") ? "text/html" : "application/octet-stream" }).end(sent.get(name));
   });

@@ -1,0 +1,90 @@
+"""`orrery export --to site` with a stand-in for the prebuilt site. tests/site tries the real one."""
+import base64
+import json
+import shutil
+import unittest
+from pathlib import Path
+
+from harness import ProgramTest
+
+ELEMENT = '<script type="application/json" id="course">'
+LIBRARY = "/share/orrery/scenarios/"
+
+
+class CourseSite(ProgramTest):
+    def setUp(self) -> None:
+        super().setUp()
+        shutil.copytree(Path(__file__).parents[1] / "site/course", self.folder / "mine")
+        for name in ("index.html", "orrery.html", "engine.bin", "licences.txt", "pyodide/a.bin", "course/old.html"):
+            self.write(f"prebuilt/{name}", ELEMENT + '{"title":"Old"}</script>')
+        self.environment |= {"ORRERY_SITE": "prebuilt", "PATH": ""}
+
+    def export(self, *options: str, code: int = 0) -> str:
+        done = self.orrery("export", "mine/course.yaml", "--to", "site", *options or ["-o", "site"], codes=(code,))
+        return done.stdout + done.stderr
+
+    def choose(self, items: str) -> None:
+        self.write("mine/course.yaml", f"orrery-course: 1\ntitle: A\nunits:\n  - {{ title: B, items: [{items}] }}\n")
+
+    def course(self) -> dict:
+        return json.loads((self.folder / "site/index.html").read_text().removeprefix(ELEMENT).partition("<")[0])
+
+    def test_it_has_the_chosen_items_in_order_and_only_their_public_files(self) -> None:
+        published, _, left_out = self.export().partition("Left out")
+        course = self.course()
+        self.assertEqual(course["title"], "Systems </script><b>& Söhne")
+        self.assertEqual([[item["href"] for item in unit["items"]] for unit in course["units"]], [
+            ["#exercise=echo", "course/queues.html", "#scenario=course/service&variant=few"],
+            ["#scenario=leader-election/first-election", "#exercise=cqrs", "#scenario=course-2/service"]])
+        files = {name.removeprefix(LIBRARY): base64.b64decode(data) for name, data in course["files"].items()}
+        self.assertEqual({Path(name).name for name in files if "/echo/" in name},
+                         {"exercise.yaml", "answer.yaml", "skeleton.py", "task.md", "hints.md"})
+        self.assertNotIn(b"#", files["exercises/echo/exercise.yaml"])
+        for name, source in [("course/times.csv", "mine/two/times.csv"), ("course-2/times.csv", "mine/one/times.csv")]:
+            self.assertEqual(files[name], (self.folder / source).read_bytes())
+            self.assertIn(source, published)
+        self.assertIn("seeds.txt", left_out)
+        lesson = (self.folder / "site/course/queues.html").read_text()
+        self.assertIn("#exercise=echo", lesson)
+        for private in ("lecturer alone", "orrery grade", str(self.folder)):
+            self.assertNotIn(private, lesson)
+        self.assertIn("valid, 6 items", self.orrery("validate", "mine/course.yaml").stdout)
+
+    def test_another_export_removes_what_was_dropped_and_keeps_other_files(self) -> None:
+        self.choose("lesson: one")
+        self.export()
+        self.assertNotIn("#exercise=", (self.folder / "site/course/queues.html").read_text())
+        self.write("site/course/slides.html", "mine")
+        self.choose("exercise: exercises/cqrs")
+        self.export()
+        self.assertEqual({path.stem for path in self.folder.glob("site/course/*.html")}, {"index", "glossary", "slides"})
+
+    def test_a_frozen_exercise_comes_before_the_shipped_one(self) -> None:
+        self.orrery("exercise", "mine/one/echo", "mine/cqrs", "--freeze")
+        self.choose("exercise: cqrs/")
+        self.export()
+        item = self.course()["units"][0]["items"][0]
+        self.assertEqual((item["name"], item["title"]), ("cqrs", "Answer every request"))
+
+    def test_a_mistake_is_explained_and_nothing_is_written(self) -> None:
+        for options, words in [(["-o", "."], "private files"), (["-o", "mine/one"], "private files"),
+                               (["--seed", "1"], "with -o"), (["-o", "site", "--seeds", "1..2"], "one seed"),
+                               (["-o", "site", "--variant", "a"], "takes only")]:
+            self.assertIn(words, self.export(*options, code=2))
+        (self.folder / "mine/one/echo/skeleton.py").unlink()
+        for items, words in [("lesson: shardng", "'sharding'"), ("exercise: cqsr", "course.yaml:4:"),
+                             ("scenario: gone.yaml", "no such file"), ("leson: a", "'lesson'"), ("", "at least one"),
+                             ("{ lesson: cqrs, exercise: cqrs }", "exactly one"), ("exercise: one/echo", "skeleton.py"),
+                             ("{ lesson: cqrs, variant: a }", "only a scenario"),
+                             ("{ scenario: one/service.yaml, variant: a }", "no variant"),
+                             ("scenario: one/echo/answer.yaml", "needs a program")]:
+            self.choose(items)
+            self.assertIn(words, self.export(code=2))
+        self.choose("exercise: cqrs")
+        self.write("prebuilt/index.html", "an older site")
+        self.assertIn("build for the browser", self.export(code=2))
+        self.assertFalse((self.folder / "site").exists())
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,66 @@
+// A lecturer's course site and its live lesson, tried as a student would.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { launch, scratch, serve, Visitor } from "./browser.mjs";
+
+const { ORRERY_SITE, ORRERY_PROGRAM, ORRERY_ALL } = process.env, COURSE = "tests/site/course";
+/** @param {string[]} words */
+const orrery = (...words) => execFileSync(ORRERY_PROGRAM, words, { encoding: "utf8" });
+/** @param {string} folder @param {string[]} options */
+const fingerprintOf = (folder, ...options) => JSON.parse(orrery("run", `${COURSE}/${folder}/service.yaml`, "--json", ...options)).runs[0].fingerprint;
+
+/** @param {Visitor} user @returns {Promise<Visitor>} the same user, in the live page over the lesson */
+async function inLivePage(user) {
+  const frame = await user.page.waitForSelector("#live iframe"), origin = await frame.boundingBox(), page = await frame.contentFrame();
+  await page.waitForSelector("#fingerprint");
+  return Object.assign(new Visitor(), { page, pointAt: ({ x, y }) => user.pointAt({ x: origin.x + x, y: origin.y + y }) });
+}
+
+test("the default site offers every shipped lesson and exercise", () => {
+  const { units } = JSON.parse(readFileSync(join(ORRERY_SITE, "index.html"), "utf8").match(/ id="course">([^<]*)/)[1]);
+  const names = type => units.flatMap(unit => unit.items).filter(item => item.type === type).map(item => item.name.replace(".html", ".yaml")).sort();
+  assert.deepEqual(names("lesson"), readdirSync("scenarios/lessons").filter(name => name.endsWith(".yaml")).sort());
+  assert.deepEqual(names("exercise"), readdirSync("scenarios/exercises").filter(name => existsSync(`scenarios/exercises/${name}/exercise.yaml`)).sort());
+});
+
+test("a student tries a fault and a value in a lecturer's lesson, returns to it, and reaches its exercise", async t => {
+  orrery("export", `${COURSE}/course.yaml`, "--to", "site", "-o", join(scratch, "site"));
+  const browser = await launch();
+  t.after(() => browser.close());
+  const { address } = await serve(join(scratch, "site")), user = await Visitor.open(browser, address);
+  await user.sees("#start", /Systems <\/script><b>& Söhne.*Week 1.*Due on Friday.*Queues.*Service two.*Week 2/s);
+  await user.press("Scenario");
+  assert.equal(await user.ran(), fingerprintOf("two", "--variant", "few"));
+  await user.page.goto(address.replace("index.html", "course/queues.html#2"));
+  for (const key of ["1", "Enter"]) await user.page.keyboard.press(key);
+  const [step] = await user.sees("#side", /.*too long.*/s);
+
+  await user.press("Try it yourself");
+  const live = await inLivePage(user), taught = await live.ran();
+  assert.equal(taught, fingerprintOf("one", "--variant", "few", "--seed", "7", "--set", "system.web.workers=2",
+    "--set", "faults.lesson-2={ at: 500ms, pause: web, for: 300ms }"));
+  await live.press("Break a node");
+  await live.press("Crash");
+  const crashed = await live.ran(taught);
+  await live.page.focus("#load");
+  await user.page.keyboard.press("ArrowRight");
+  await live.ran(crashed);
+  await user.press("‹ Back to step 2");
+  await user.page.waitForFunction(() => !history.state.isLive && !document.querySelector("iframe"));
+  assert.equal(await user.text("#side"), step);
+
+  if (ORRERY_ALL) {
+    await user.page.keyboard.press("Home");
+    await user.page.keyboard.press("x");
+    assert.equal(await (await inLivePage(user)).ran(), taught);
+    await user.page.evaluate(() => history.back());
+    await user.page.waitForFunction(() => !document.querySelector("iframe"));
+  }
+  await user.page.keyboard.press("End");
+  await Promise.all([user.page.waitForNavigation(), user.press("Open the exercise")]);
+  await user.sees("body", /which you do not get/);
+  assert.deepEqual(user.errors, []);
+});

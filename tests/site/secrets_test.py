@@ -1,0 +1,111 @@
+"""No site holds a reference solution or a private seed, at any level of compression or encoding."""
+import base64
+import functools
+import gzip
+import io
+import json
+import os
+import re
+import subprocess
+import tarfile
+import tempfile
+import unittest
+import zipfile
+from collections.abc import Iterator
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+SITE, COURSE = Path(os.environ["ORRERY_SITE"]), ROOT / "tests/site/course"
+EXERCISES = ROOT / "scenarios/exercises"
+SOLUTIONS = [*(path for path in ROOT.glob("tests/exercises/solutions/*.py")
+               if (EXERCISES / path.stem.replace("_", "-")).is_dir()),
+             *(ROOT / f"tests/course_project/solution/{name}.py" for name in ("controller", "raft", "router", "server")),
+             COURSE / "one/echo/solution.py"]
+PRIVATE_SEED = b"918273645"
+BASE64 = re.compile(rb'(?<=[",>=])[\w+/-]{12,}(?==*["<&)])')
+
+
+def pieces_of(program: Path) -> list[bytes]:
+    """Its longest pieces of statements that no skeleton has, and that JSON and HTML would not escape."""
+    given = b"".join(path.read_bytes() for path in [*EXERCISES.rglob("skeleton.py"), *EXERCISES.rglob("skeleton/*.py")])
+    code = re.sub(rb'(?s:""".*?""")|#.*|(async )?def .*', b"", program.read_bytes())
+    pieces = {piece.strip() for piece in re.split(rb"[\n\"'<>&\\]", code)}
+    return sorted((piece for piece in pieces if piece not in given), key=lambda piece: (-len(piece), piece))[:4]
+
+
+PIECES = {path.name: pieces_of(path) for path in SOLUTIONS}
+
+
+def inner_parts(data: bytes) -> Iterator[bytes]:
+    if data.startswith(b"\x1f\x8b\x08"):
+        yield gzip.decompress(data)
+    elif data[257:262] == b"ustar":
+        with tarfile.open(fileobj=io.BytesIO(data)) as archive:
+            yield from (archive.extractfile(member).read() for member in archive if member.isfile())
+    elif data.startswith(b"PK\x03\x04"):
+        with zipfile.ZipFile(io.BytesIO(data)) as archive:
+            yield from map(archive.read, archive.namelist())
+    elif data.lstrip().startswith((b"<", b"{")):
+        yield from (base64.urlsafe_b64decode(run + b"==") for run in set(BASE64.findall(data)) if len(run) % 4 != 1)
+
+
+@functools.cache
+def secrets_in(data: bytes) -> frozenset[str]:
+    """One equal line can be chance, so it takes two to recognise a solution."""
+    found = {name for name, pieces in PIECES.items() if sum(piece in data for piece in pieces) >= 2}
+    found |= {"seed"} if PRIVATE_SEED in data else set()
+    return frozenset(found).union(*map(secrets_in, inner_parts(data)))
+
+
+def leaks(*folders: Path) -> set[tuple[str, str]]:
+    return {(path.name, secret) for folder in folders for path in folder.rglob("*") if path.is_file()
+            for secret in secrets_in(path.read_bytes())}
+
+
+class Secrets(unittest.TestCase):
+    def export(self, course: Path) -> Path:
+        site = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        subprocess.run([os.environ["ORRERY_PROGRAM"], "export", course, "--to", "site", "-o", site],
+                       check=True, stdout=subprocess.DEVNULL)
+        return site
+
+    def test_the_default_site_the_manual_and_the_examples_have_none(self) -> None:
+        self.assertEqual(leaks(SITE, ROOT / "docs", ROOT / "scenarios"), set())
+        with tarfile.open(SITE / "relink/source.tar.gz") as archive:
+            programs = [name for name in archive.getnames() if re.match(r"orrery/(scenarios|tests)/.*\.(py|cpp)", name)]
+        self.assertEqual([name for name in programs if "/skeleton" not in name], [])
+
+    def test_a_lecturers_site_has_none_of_those_in_the_exercises_folder(self) -> None:
+        self.assertEqual({secret for _, secret in leaks(COURSE)}, {"solution.py", "seed"})
+        site = self.export(COURSE / "course.yaml")
+        self.assertEqual(leaks(site), set())
+        for name in ("engine.bin", "orrery.html", "relink/source.tar.gz", "pyodide"):
+            self.assertTrue((site / name).exists(), name)
+
+    def test_the_search_knows_every_solution(self) -> None:
+        self.assertGreaterEqual(len(SOLUTIONS), 13)
+        for path in SOLUTIONS:
+            self.assertIn(path.name, secrets_in(json.dumps(path.read_text()).encode()))
+
+    def test_the_search_finds_what_is_planted_in_any_part(self) -> None:
+        planted = SOLUTIONS[0].read_bytes() + PRIVATE_SEED
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        comments = b"".join(b"# " + line + b"\n" for line in planted.splitlines())
+        (folder / "leaky.yaml").write_bytes((ROOT / "scenarios/leader-election/first-election.yaml").read_bytes() + comments)
+        (folder / "course.yaml").write_text("{orrery-course: 1, title: A, units: [{title: B, items: [scenario: leaky.yaml]}]}")
+        site = self.export(folder / "course.yaml")  # plants it in index.html
+        engine = (site / "engine.bin").read_bytes()
+        leaky_engine = engine + gzip.compress(planted)
+        (site / "engine.bin").write_bytes(leaky_engine)
+        single = (SITE / "orrery.html").read_bytes()
+        (site / "orrery.html").write_bytes(single.replace(base64.b64encode(engine), base64.b64encode(leaky_engine)))
+        with zipfile.ZipFile(site / "pyodide/library.zip", "w", zipfile.ZIP_DEFLATED) as library:
+            library.writestr("example.py", planted)
+        with tarfile.open(site / "relink/source.tar.gz", "w:gz") as archive:
+            archive.add(site / "pyodide/library.zip", "orrery/docs/library.zip")
+        parts = ("index.html", "engine.bin", "orrery.html", "library.zip", "source.tar.gz")
+        self.assertEqual(leaks(site), {(part, secret) for part in parts for secret in (SOLUTIONS[0].name, "seed")})
+
+
+if __name__ == "__main__":
+    unittest.main()
