@@ -71,7 +71,7 @@ orrery_profile(cold OPTIMISE ${cold_level} HEADERS ${common_headers} <fstream> <
 
 foreach(folder text core input engine faults kit services program patterns scenario ledger run reference run_file
                frontend cli output presentation editing lesson experiment fuzz explain exercise export web tools)
-  if(NOT (EMSCRIPTEN AND folder MATCHES "^(cli|exercise|tools)$"))
+  if(NOT (EMSCRIPTEN AND folder MATCHES "^(cli|tools)$"))
     add_subdirectory(sim/${folder})
   endif()
 endforeach()

@@ -14,6 +14,7 @@
 
 #include "core/value_text.h"
 #include "input/installation.h"
+#include "input/operating_system.h"
 #include "text/shell_word.h"
 #include "text/words.h"
 
@@ -69,6 +70,7 @@ std::vector<fs::path> module_files(const fs::path& folder, const std::string& na
 }
 
 tl::expected<fs::path, std::string> find_python() {
+  if (!os::has_concurrency()) return "pyodide";  // a browser starts no process; the page supplies the interpreter
   const char* const chosen = std::getenv("ORRERY_PYTHON");
   const std::string name = chosen != nullptr && *chosen != '\0' ? chosen : "python3";
   fs::path found = name;

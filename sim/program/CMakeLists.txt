@@ -1,2 +1,13 @@
 orrery_library(program COLD NATIVE ^process_tree LINKS orrery_services)
 orrery_unit(orrery_program all .)
+
+if(EMSCRIPTEN)
+  set(bridge ${CMAKE_CURRENT_SOURCE_DIR}/program_process_web.js)
+  target_link_options(orrery_program INTERFACE --js-library=${bridge})
+  set_property(TARGET orrery_program PROPERTY INTERFACE_LINK_DEPENDS ${bridge})
+  foreach(file sim/program/orrery.py sim/program/orrery_web.py docs/reference/python-api.md)
+    cmake_path(GET file FILENAME name)
+    target_link_options(orrery_program INTERFACE --embed-file=${PROJECT_SOURCE_DIR}/${file}@/share/orrery/python/${name})
+    set_property(TARGET orrery_program APPEND PROPERTY INTERFACE_LINK_DEPENDS ${PROJECT_SOURCE_DIR}/${file})
+  endforeach()
+endif()

@@ -528,7 +528,7 @@ def _node_class(module: ModuleType) -> type[Node]:
 
 
 class _Process:
-    """Serves the protocol for all nodes of a group."""
+    """Serves the protocol for all nodes of a group. In a browser, orrery_web.py takes the place of serve()."""
 
     life: _Life  # whose step is running
 
@@ -539,48 +539,60 @@ class _Process:
         self.steps = self.watched_step = self.ticks = 0
         self.step_limit = 2.0
         self.module_count = 0
+        self.lives: dict[str, _Life] = {}
+        self.settings = "{}"
+        self.code: CodeType | None = None
+        self.has_failed = False
+
+    def serve(self) -> None:
         # The protocol moves to new descriptors. Standard input is empty, and standard output joins standard error.
-        self.lines, self.wire = open(os.dup(0), encoding="utf-8", newline="\n"), os.dup(1)
+        lines, self.wire = open(os.dup(0), encoding="utf-8", newline="\n"), os.dup(1)
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         os.dup2(2, 1)
         self.output = sys.stdout = sys.stderr = open(2, "w", 1, "utf-8", "replace", closefd=False)
-
-    def serve(self) -> None:
         self.virtualise()
-        lives: dict[str, _Life] = {}
-        settings, code, previous = "{}", None, None
-        for line in self.lines:
-            self.steps += 1
-            step = _decode(line)[0]
-            try:
-                on = step["on"]
-                if on == "hello":
-                    settings, self.step_limit = json.dumps(step["settings"]), step["step_cpu_seconds"]
-                    _actions.append(_encode(["hello", PROTOCOL, "Python " + sys.version.split()[0]]))
-                else:
-                    if on == "start":
-                        self.all_lives.append(_Life(step))
-                        lives[step["node"]] = self.all_lives[-1]
-                    life = lives[step["node"]]
-                    if life is not previous:
-                        self.switch(previous, life)
-                        previous = life
-                    life.now, life.wall = step["now"], step["wall"]
-                    if on == "start":
-                        code = code or self.compile()
-                        life.start(step, code, settings)
-                    life.handle(step)
-            except BaseException as error:
-                self.report(error)
-            self.answer()
+        signal.signal(signal.SIGPROF, self.on_tick)
+        signal.setitimer(signal.ITIMER_PROF, _TICK, _TICK)
+        import resource
+        limit = resource.getrlimit(resource.RLIMIT_DATA)
+        if not 0 <= limit[0] <= 2**31:
+            resource.setrlimit(resource.RLIMIT_DATA, (2**31, limit[1]))
+        for line in lines:
+            self.step(line)
+
+    def step(self, line: str) -> None:
+        self.steps += 1
+        step = _decode(line)[0]
+        try:
+            on = step["on"]
+            if on == "hello":
+                self.settings, self.step_limit = json.dumps(step["settings"]), step["step_cpu_seconds"]
+                _actions.append(_encode(["hello", PROTOCOL, "Python " + sys.version.split()[0]]))
+            else:
+                if on == "start":
+                    self.all_lives.append(_Life(step))
+                    self.lives[step["node"]] = self.all_lives[-1]
+                life = self.lives[step["node"]]
+                self.switch(life)
+                life.now, life.wall = step["now"], step["wall"]
+                if on == "start":
+                    self.code = self.code or self.compile()
+                    life.start(step, self.code, self.settings)
+                life.handle(step)
+        except BaseException as error:
+            self.report(error)
+        self.answer()
 
     def compile(self) -> CodeType:
         with open(self.path, "rb") as source:
             code: CodeType = compile(source.read(), self.path, "exec", dont_inherit=True)
         return code
 
-    def switch(self, old: _Life | None, new: _Life) -> None:
+    def switch(self, new: _Life) -> None:
         """Replaces one node's copies of the user's modules by another's."""
+        old: _Life | None = getattr(self, "life", None)
+        if old is new:
+            return
         if old is not None:
             if len(sys.modules) != self.module_count + len(old.modules):
                 for name, module in list(sys.modules.items()):
@@ -624,17 +636,11 @@ class _Process:
         vars(sys.modules["_thread"]).update(start_new_thread=no_threads, start_joinable_thread=no_threads)
         warnings.filterwarnings("error", "coroutine .* was never awaited")
         sys.unraisablehook = self.on_unraisable
-        signal.signal(signal.SIGPROF, self.on_tick)
-        signal.setitimer(signal.ITIMER_PROF, _TICK, _TICK)
-        import resource
-        limit = resource.getrlimit(resource.RLIMIT_DATA)
-        if not 0 <= limit[0] <= 2**31:
-            resource.setrlimit(resource.RLIMIT_DATA, (2**31, limit[1]))
 
     def on_tick(self, _: int, frame: FrameType | None) -> None:
         self.ticks = self.ticks + 1 if self.watched_step == self.steps else 0
         self.watched_step = self.steps
-        if self.ticks * _TICK >= self.step_limit:
+        if self.ticks * _TICK >= self.step_limit and not self.has_failed:
             self.fail("endless-loop", f"a handler is still running after {self.step_limit:g} CPU seconds", frame,
                       "Is there an endless loop? Simulated time and messages advance only when a handler returns or "
                       "awaits.")
@@ -645,11 +651,12 @@ class _Process:
                       "An async method runs only with `await self.method()` or `self.spawn(self.method())`.")
 
     def fail(self, kind: str, summary: str, frame: FrameType | None, advice: str) -> NoReturn:
+        self.has_failed = True
         import traceback
         self.exit(kind, summary, traceback.extract_stack(frame), "", advice)
 
     def report(self, error: BaseException) -> NoReturn:
-        signal.setitimer(signal.ITIMER_PROF, 0)
+        self.has_failed = True
         import traceback
         frames = traceback.extract_tb(error.__traceback__)
         text = "".join(traceback.format_exception_only(type(error), error))
@@ -660,7 +667,6 @@ class _Process:
                   "" if isinstance(error, _Mistake) else text, advice)
 
     def exit(self, kind: str, summary: str, frames: Sequence[Any], exception: str, advice: str) -> NoReturn:
-        signal.setitimer(signal.ITIMER_PROF, 0)
         import traceback
         frames = [frame for frame in frames if frame.filename != _SOURCE and not frame.filename.startswith("<frozen")]
         folder = os.path.join(self.folder, "")

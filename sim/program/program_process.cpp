@@ -114,12 +114,8 @@ std::string_view Process::exchange(std::string_view line) {
     const std::size_t searched = answer_.size();
     if (events[0].revents != 0) read_available(output_, answer_);
     if (events[1].revents != 0) read_available(errors_, printed_);
-    if (printed_.size() > kMaxStepBytes)
-      throw Mistake{"output", "the program printed more than 1 MiB in one step", "Is there an endless loop?"};
     const std::size_t end = answer_.find('\n', searched);
-    if (std::min(end, answer_.size()) > kMaxStepBytes)
-      throw Mistake{"output", "the actions of one step are longer than 1 MiB",
-                    "Send or store less at a time, and check for a loop that does not end."};
+    check_step_bytes(printed_.size(), std::min(end, answer_.size()));
     if (end != std::string::npos) {
       if (end + 1 < answer_.size() && answer_.starts_with('['))
         throw Mistake{"output", "the program answered one step with several lines",
@@ -164,6 +160,9 @@ void Process::check_exit() {
   siginfo_t end{};
   if (::waitid(P_PID, static_cast<id_t>(id_), &end, WEXITED | WNOHANG | WNOWAIT) != 0 || end.si_pid == 0) return;
   read_available(errors_, printed_);
+  // A sandbox reports the signal as an exit code.
+  if (end.si_status == (end.si_code == CLD_EXITED ? 128 + SIGKILL : SIGKILL))
+    throw Mistake{"blocked", "the program was killed by signal 9 (Killed)", "The machine may have run out of memory."};
   constexpr std::size_t kTail = 1000;
   const std::string recent = printed_before_ + printed_;
   const std::string tail = recent.substr(recent.size() - std::min(recent.size(), kTail));

@@ -22,6 +22,14 @@ struct Mistake {
   std::string details = {};
 };
 
+inline void check_step_bytes(std::size_t printed, std::size_t answered) {
+  if (printed > kMaxStepBytes)
+    throw Mistake{"output", "the program printed more than 1 MiB in one step", "Is there an endless loop?"};
+  if (answered > kMaxStepBytes)
+    throw Mistake{"output", "the actions of one step are longer than 1 MiB",
+                  "Send or store less at a time, and check for a loop that does not end."};
+}
+
 class Process {
  public:
   // The CPU time of the process is added to `cpu_spent` from time to time. Throws Mistake.

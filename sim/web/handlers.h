@@ -51,11 +51,17 @@ Json on_frame(const Json& request);
 Json on_rival(const Json& request);
 Json on_compare(const Json& request);
 
+// homework.cpp. After on_bind(), this instance runs the document with the student's programs.
+Json on_exercise(const Json& request);
+Json on_grade(const Json& request);
+Json on_bind(const Json& request);
+Json on_program(const Json& request);
+
 // actions.cpp
 Json on_offers(const Json& request);
 Json on_act(const Json& request);
 
-// Tells the page that a long request is still advancing.
-void report_progress(double share);
+// Tells the page that a long request is still advancing: by the share that is done, or by a partial answer.
+void report_progress(const Json& progress);
 
 }  // namespace orrery::web

@@ -6,6 +6,7 @@
 #include "core/value_text.h"
 #include "explain/explain.h"
 #include "frontend/loading.h"
+#include "kit/program_binding.h"
 #include "patterns/registry.h"
 #include "presentation/finding_list.h"
 #include "run/bottleneck.h"
@@ -69,10 +70,11 @@ bool differs_from_library(const ScenarioText& text) {
 Json on_run(const Json& request) {
   const Scenario scenario = scenario_of(request);
   for (const Group& group : scenario.groups)
-    if (is_program(*group.kind))
-      throw std::runtime_error(fmt::format(
-          "Line {}: '{}' is a program, and the page runs no programs. Download the scenario for orrery run.",
-          group.line, group.name));
+    if (is_program(*group.kind) && bound_program(group.name) == nullptr)
+      throw std::runtime_error(
+          fmt::format("Line {}: '{}' is a program, and the page runs no programs but those of an exercise. Download "
+                      "the scenario for orrery run.",
+                      group.line, group.name));
   const Outline outline = outline_of({&scenario, 1});
   const auto outcome = launch([&]() -> tl::expected<RunResult, std::string> {
     RunMeter meter(request.value("mostEvents", 1e18));

@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
+import { writePyodide } from "./build_pyodide.mjs";
 import { callInstance } from "./call.js";
 
 const [self, moduleFolder, npm, licenceFile, out] = process.argv.slice(1).map(path => resolve(path));
@@ -26,8 +27,8 @@ const fonts = () => [400, 600].map(weight => {
 
 const npmLicences = () => Object.entries(JSON.parse(read(npm, "package-lock.json")).packages).flatMap(([path, { dev, version }]) => {
   if (!path || dev) return [];
-  const file = readdirSync(join(npm, path)).find(name => /^licen[cs]e/i.test(name)) ?? "LICENSE";
-  return `\n==== ${path.replace("node_modules/", "")} ${version} ====\n\n${read(npm, path, file)}`;
+  const file = readdirSync(join(npm, path)).find(name => /^licen[cs]e/i.test(name));
+  return !file ? [] : `\n==== ${path.replace("node_modules/", "")} ${version} ====\n\n${read(npm, path, file)}`;
 }).join("");
 
 async function build() {
@@ -37,8 +38,8 @@ async function build() {
     if (answer.error) throw new Error(answer.error);
     return answer;
   };
-  const { data, style } = ask({ do: "gallery", style: read(player, "shared.css") + read(player, "player.css") + read(here, "live.css") });
-  const script = bundle("main.js"), licences = read(licenceFile) + npmLicences(), markup = read(player, "player.html");
+  const { data, style } = ask({ do: "gallery", style: read(player, "shared.css") + read(player, "player.css") + read(here, "live.css") + read(here, "homework.css") });
+  const script = bundle("main.js"), licences = read(licenceFile) + npmLicences() + writePyodide(npm, out), markup = read(player, "player.html");
   // The page decompresses the module itself, so the server needs no configuration.
   const engine = gzipSync(readFileSync(join(moduleFolder, "orrery.wasm")), { level: 9 });
   const common = { data, script, style: fonts() + style, hash: "sha256-" + digest(script, "base64"),

@@ -57,9 +57,9 @@ export const table = (headings, rows) => !rows.length ? "" : make("table", "figu
 /** @param {string} verdict */
 export const markOf = verdict => verdict === "held" ? "✓" : verdict === "undecided" ? "?" : "✗";
 
-/** @param {string} name @param {string} text */
-export function download(name, text) {
-  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+/** @param {string} name @param {string | Uint8Array} content */
+export function download(name, content) {
+  const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
   Object.assign(make("a", ""), { href, download: name }).click();
 }
 

@@ -1,12 +1,15 @@
 // The Workers that run the simulator. The page itself never computes, so it cannot freeze.
 import { clamp, element } from "../../export/player/support.js";
+import { courseFiles } from "./course.js";
 import { fromBase64, gzipStream } from "./streams.js";
+import { exerciseOf, workOf } from "./work.js";
 
 /** @typedef {import("./types.js").Answers} Answers */
 
 // A Worker that is silent for this long is ended. Ticks are counted, so a computer's sleep is not taken for silence.
 const PATIENCE_SECONDS = 30;
 const MOST_WORKERS = 8;
+const REQUESTS_THAT_RUN = ["run", "explain", "fuzz", "shrink"];
 /** Fewer on a device with little memory, if the browser reports its gigabytes. */
 export const MOST_EVENTS = Math.min(10e6, 1.25e6 * (Reflect.get(navigator, "deviceMemory") ?? 8));
 
@@ -20,42 +23,83 @@ async function compile() {
 const compiled = compile();
 const script = URL.createObjectURL(new Blob([element("worker").textContent ?? ""], { type: "text/javascript" }));
 
+/** @type {Promise<Blob> | undefined} */
+let pyodide;
+
+async function downloadPyodide() {
+  if (location.protocol === "file:") throw new Error("Python is not in this file. Open the exercise on your course's site.");
+  try {
+    const response = await fetch("pyodide/pyodide.zip", { cache: "no-cache" });
+    if (!response.ok) throw new Error(`status ${response.status}`);
+    return await response.blob();
+  } catch (error) {
+    pyodide = undefined;
+    throw new Error(`Python could not be loaded (${Object(error).message}). Check your connection, and try again.`);
+  }
+}
+
 export class Engine {
   constructor() {
-    /** @type {{resolve: (answer: any) => void, reject: (error: Error) => void, onProgress?: (share: number) => void}[]} */
+    /** @type {{resolve: (answer: any) => void, reject: (error: Error) => void, onProgress?: (progress: any) => void}[]} */
     this.waiting = [];
     /** @type {Error | undefined} */
     this.ended = undefined;
+    /** @type {{python?: Promise<unknown>, programs?: Promise<void>}} */
+    this.loaded = {};
     this.silentSeconds = 0;
     this.worker = new Worker(script);
     this.worker.onmessage = ({ data }) => this.receive(data);
     this.worker.onerror = ({ message }) => this.receive({ fatal: message || "its Worker did not start" });
-    this.ready = compiled.then(module => this.worker.postMessage(module)).catch(error => this.end(new Error(
+    this.ready = compiled.then(module => this.worker.postMessage({ module, files: courseFiles })).catch(error => this.end(new Error(
       `The simulator could not be loaded (${error.message}). It needs a current browser; from a disk, open orrery.html.`)));
     this.watchdog = setInterval(() => {
-      if (this.waiting.length && ++this.silentSeconds > PATIENCE_SECONDS) this.receive({ fatal: `it made no progress for ${PATIENCE_SECONDS} s` });
+      const advice = this.loaded.python ? "; look for an endless loop in your program" : "";
+      if (this.waiting.length && ++this.silentSeconds > PATIENCE_SECONDS) this.receive({ fatal: `it made no progress for ${PATIENCE_SECONDS} s${advice}` });
     }, 1000);
   }
 
-  /** @param {{progress?: number, fatal?: string, answer?: {error?: string}}} message */
-  receive({ progress = 0, fatal, answer }) {
+  /** @param {{progress?: unknown, fatal?: string, answer?: {error?: string}}} message an empty one is a sign of life */
+  receive({ progress, fatal, answer }) {
     this.silentSeconds = 0;
     if (fatal) this.end(new Error(`The simulator was stopped: ${fatal}. Your text is kept.`));
-    else if (!answer) this.waiting[0]?.onProgress?.(progress);
-    else if (answer.error) this.waiting.shift()?.reject(new Error(answer.error));
-    else this.waiting.shift()?.resolve(answer);
+    else if (progress !== undefined) this.waiting[0]?.onProgress?.(progress);
+    else if (answer?.error) this.waiting.shift()?.reject(new Error(answer.error));
+    else if (answer) this.waiting.shift()?.resolve(answer);
   }
 
   /**
    * @template {keyof Answers} Name
-   * @param {Name} name @param {{[member: string]: unknown, file?: Uint8Array}} request @param {(share: number) => void} [onProgress]
+   * @param {Name} name @param {{[member: string]: unknown, file?: Uint8Array}} request @param {(progress: any) => void} [onProgress]
    * @returns {Promise<Answers[Name]>}
    */
   async ask(name, request, onProgress) {
     await this.ready;
+    if (REQUESTS_THAT_RUN.includes(name)) await (this.loaded.programs = this.loaded.programs ?? this.bind(Object(request.search ?? request)));
     if (this.ended) throw this.ended;
     this.worker.postMessage({ ...request, do: name }, request.file ? [request.file.buffer] : []);
     return new Promise((resolve, reject) => this.waiting.push({ resolve, reject, onProgress }));
+  }
+
+  startPython() {
+    pyodide = pyodide ?? downloadPyodide();
+    return this.loaded.python = this.loaded.python ?? pyodide.then(archive => this.ask("python", { archive }));
+  }
+
+  /** @param {import("./types.js").Files} files */
+  async submit(files) {
+    await this.startPython();
+    await this.ask("submit", { files });
+  }
+
+  /**
+   * A stage of an exercise runs with the student's own files; a link cannot supply any.
+   * @param {import("./types.js").Order} order
+   */
+  async bind({ scenario, variant, text }) {
+    const exercise = exerciseOf(scenario);
+    if (!exercise) return;
+    await this.submit(workOf(await this.ask("exercise", { exercise })));
+    await this.ask("bind", { scenario, variant, text, exercise });
   }
 
   /** @param {Error} reason for the requests that are unanswered */
@@ -84,6 +128,9 @@ export function takeEngine(signal) {
   signal.addEventListener("abort", () => engine.end());
   return engine;
 }
+
+/** Python takes seconds to start, so the next engine does that in advance. Whoever takes it gets any error. */
+export const preparePython = () => (spare = spare ?? new Engine()).startPython().catch(() => {});
 
 /** For quick requests about a text. */
 export const deskEngine = () => desk = desk.ended ? new Engine() : desk;

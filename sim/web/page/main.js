@@ -10,16 +10,20 @@ import { storedDraft } from "./drafts.js";
 import { currentText, redoEdit, revealCursor, undoEdit } from "./editor.js";
 import { deskEngine } from "./engine.js";
 import { explainRun } from "./findings.js";
+import { isAtHomework, leaveHomework, openHomework } from "./homework.js";
 import { limitLoad, showKnobs } from "./knobs.js";
 import { fragmentOf, linkOf } from "./link.js";
+import { showProgram } from "./program_tab.js";
 import { closeDocument, currentOrder, isCurrent, openDocument, openNew, rerun, session, stopRun } from "./session.js";
 import { paintEmblems, showStartScreen } from "./start_screen.js";
 import { showVerdict } from "./verdict.js";
+import { importWork } from "./work_editor.js";
 
 async function followAddress() {
   const fragment = location.hash, options = new URLSearchParams(fragment.slice(1));
   const draft = storedDraft(history.state?.draft ?? options.get("draft") ?? "");
   notify("");
+  leaveHomework(draft?.scenario ?? options.get("scenario") ?? "");
   if (draft) {
     history.replaceState({ draft: draft.id }, "", "#text=");
     return openDocument(draft, draft);
@@ -27,6 +31,7 @@ async function followAddress() {
   closeDocument();
   showStartScreen(options.get("shelf") ?? "");
   if (!fragment || options.has("shelf")) return;
+  if (options.has("exercise")) return openHomework(options);
   notify("Loading the simulator…");
   const link = await linkOf(fragment), text = link.text ?? (await deskEngine().ask("read", link)).text;
   const seeded = link.seed ? await deskEngine().ask("edit", { ...link, text }) : { text };
@@ -50,6 +55,7 @@ async function copyLink() {
 /** @param {File} [file] */
 async function openFile(file) {
   if (!file) return;
+  if (isAtHomework()) return importWork(file).finally(() => inputOf("file").value = "");
   // The loader decodes the bytes, and refuses a file that is too long.
   const bytes = new Uint8Array(await file.slice(0, gallery.mostBytes + 1).arrayBuffer());
   inputOf("file").value = "";
@@ -86,6 +92,7 @@ addEventListener("dragover", event => event.preventDefault());
 addEventListener("drop", event => {
   if (!event.dataTransfer?.files.length) return;
   event.preventDefault();
+  event.stopPropagation();
   openFile(event.dataTransfer.files[0]).catch(complain);
 }, { capture: true });
 addEventListener("keydown", event => {
@@ -97,6 +104,7 @@ addEventListener("keydown", event => {
   ACTIONS[action]();
 });
 addEventListener("checked", () => session.outline && showKnobs(session.outline));
+addEventListener("ran", showProgram);
 addEventListener("ran", () => session.shown && showVerdict(session.shown));
 addEventListener("ran", () => session.previous || limitLoad(view.run.count));
 addEventListener("ran", () => view.isPlaying && !element("notice").className && notify("Click a card or a line to break it."), { once: true });

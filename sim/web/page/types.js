@@ -54,6 +54,13 @@
  */
 
 /**
+ * @typedef {Record<string, string>} Files a student's, by name
+ * @typedef {{name: string, title: string, folder: string, reference: string, skeletons: Files,
+ *   stages: {id: string, title: string, points: number, file: string, seed: string}[]}} Exercise
+ * @typedef {{points: ?number, points_max: number, stages: {status: string, points: ?number, seed: ?string, reason: string}[]}} Grade
+ */
+
+/**
  * By the name of the request.
  * @typedef {object} Answers
  * @property {{names: string[], corrected: string}} search
@@ -71,6 +78,12 @@
  * @property {Frame} frame
  * @property {{}} rival
  * @property {{summary: string, metrics: string[][]}} compare
+ * @property {Exercise} exercise
+ * @property {{}} python
+ * @property {{}} submit
+ * @property {{}} bind
+ * @property {Grade} grade
+ * @property {{reason: string, at: ?number, warnings: string, prints: {time: number, node: string, text: string}[]}} program
  * @property {Offers} offers
  * @property {{text: string, label: string, at: number}} act
  */

@@ -1,17 +1,24 @@
-// The script of each Worker. Its first message is the compiled module; it answers the others in order.
+// The script of each Worker. Its first message has the compiled module and the course's files; it answers the others in order.
+import { unzipSync } from "fflate";
 import { Events } from "../../export/player/events.js";
 import { callInstance } from "./call.js";
+import { addFiles } from "./module_files.js";
+import { startPython } from "./python.js";
 
 const PROGRESS_MS = 100;
-/** @type {Promise<import("./types.js").Instance>} */
-let started;
+/** @type {import("./types.js").Instance} */
+let instance;
+/** @type {(files: import("./types.js").Files) => void} */
+let submit;
+let queue = Promise.resolve();
 let complaint = "", reportedAt = 0;
 
 /** @param {string} line from report_progress() */
 function print(line) {
-  if (performance.now() - reportedAt < PROGRESS_MS) return;
+  const progress = JSON.parse(line) ?? 0;
+  if (typeof progress === "number" && performance.now() - reportedAt < PROGRESS_MS) return;
   reportedAt = performance.now();
-  postMessage({ progress: +line });
+  postMessage({ progress });
 }
 
 /** @param {WebAssembly.Module} module */
@@ -24,9 +31,9 @@ const start = module => Reflect.get(self, "createOrrery")({
 
 /**
  * A run file travels beside the JSON: `file` is stored at the path `trace`, and `wantsFile` returns what is there.
- * @param {import("./types.js").Instance} instance @param {{do: string, trace: string, file?: Uint8Array, wantsFile?: boolean}} message
+ * @param {{do: string, trace: string, file?: Uint8Array, wantsFile?: boolean}} message
  */
-function answerTo(instance, { file, wantsFile, ...request }) {
+function answerTo({ file, wantsFile, ...request }) {
   if (file) instance.FS.writeFile(request.trace, file, { canOwn: true });
   const answer = callInstance(instance, request);
   if (answer.error) return { error: `${answer.error}\n${complaint}`.trim() };
@@ -35,13 +42,31 @@ function answerTo(instance, { file, wantsFile, ...request }) {
   return request.do === "open" ? new Events(answer.run, answer.events) : answer;
 }
 
-onmessage = async ({ data }) => {
-  if (!started) return started = start(data);
-  try {
-    complaint = "";
-    const answer = answerTo(await started, data);
-    postMessage({ answer }, { transfer: Object.values(answer).filter(ArrayBuffer.isView).map(array => array.buffer) });
-  } catch (error) {
-    postMessage({ fatal: complaint || String(Object(error).message) });
+/** @param {Blob} archive from build_pyodide.mjs */
+async function loadPython(archive) {
+  const files = unzipSync(new Uint8Array(await archive.arrayBuffer()));
+  for (const name of ["pyodide.js", "pyodide.asm.js"])
+    Reflect.get(self, "importScripts")(URL.createObjectURL(new Blob([files[name]], { type: "text/javascript" })));
+  // Pyodide can only fetch its other files.
+  self.fetch = async address => new Response(files[String(address).replace(/.*\//, "")], { headers: { "Content-Type": "application/wasm" } });
+  submit = await startPython(instance, "archive:/", () => postMessage({}));
+}
+
+/** @param {any} message */
+async function receive(message) {
+  if (!instance) {
+    instance = await start(message.module);
+    addFiles(instance, message.files);
+    // A link names a stage as exercises/NAME/FILE.
+    Reflect.get(instance.FS, "symlink")("/share/orrery/scenarios/exercises", "/exercises");
+    return;
   }
-};
+  complaint = "";
+  let answer = {};
+  if (message.do === "python") await loadPython(message.archive);
+  else if (message.do === "submit") submit(message.files);
+  else answer = answerTo(message);
+  postMessage({ answer }, { transfer: Object.values(answer).filter(ArrayBuffer.isView).map(array => array.buffer) });
+}
+
+onmessage = ({ data }) => queue = queue.then(() => receive(data)).catch(error => postMessage({ fatal: complaint || String(Object(error).message) }));
