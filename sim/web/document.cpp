@@ -49,8 +49,27 @@ Json problems_json(const Diagnostics& diagnostics) {
   return all;
 }
 
+// A knob for each value in the map, except kinds and the names of groups.
+void add_written_knobs(const YamlNode& system, const YamlNode& map, const std::string& prefix,
+                       std::vector<Knob>& knobs) {
+  for (const YamlEntry& entry : map.entries) {
+    const std::string path = prefix + entry.key;
+    add_written_knobs(system, entry.value, path + ".", knobs);
+    if (entry.value.is_text() && entry.key != "kind" && system.find(entry.value.text) == nullptr)
+      knobs.push_back({"system." + path, path, {}, {}, {}});
+  }
+}
+
+// A scenario that lists no knobs, like most of a lesson's, offers the values that its groups set.
 std::vector<gui::KnobValue> knobs_of(const Scenario& scenario) {
-  return gui::knobValues(scenario.source, scenario.knobs, scenario.variant).value_or(std::vector<gui::KnobValue>());
+  std::vector<Knob> knobs = scenario.knobs;
+  if (knobs.empty()) {
+    const YamlNode root = gui::treeOf(scenario.source, scenario.variant).value_or(empty_map());
+    if (const YamlNode* system = child(root, "system")) add_written_knobs(*system, *system, "", knobs);
+  }
+  auto values = gui::knobValues(scenario.source, knobs, scenario.variant).value_or(std::vector<gui::KnobValue>());
+  if (scenario.knobs.empty()) std::erase_if(values, [](const gui::KnobValue& one) { return one.parameter == nullptr; });
+  return values;
 }
 
 // A knob with a range gets the positions of its slider as `values`.
