@@ -19,7 +19,6 @@
 #include "views/panels/panel.h"
 #include "views/panels/panel_view.h"
 #include "views/stage/stage.h"
-#include "views/window/gallery.h"
 #include "views/window/main_window.h"
 #include "views/window/run_room.h"
 #include "window_command.h"
@@ -68,7 +67,9 @@ class FreeView {
     if (view == QLatin1String("stage")) {
       scenario_ = run_file::scenario_of(room.session().file());
       marks_ = std::make_unique<Marks>(room.session().file());
-      widget_ = std::make_unique<Stage>(room.session(), *marks_, room.playback(), scenario_ ? scenario_->show : show_);
+      auto stage = std::make_unique<Stage>(room.session(), *marks_, room.playback(), scenario_ ? scenario_->show : show_);
+      stage->setCardLayout(nullptr);
+      widget_ = std::move(stage);
     }
     for (const Panel& panel : panels())
       if (panel.id == view && panel.isOffered(room.session())) widget_.reset(panel.make(room.session(), nullptr));
@@ -129,7 +130,6 @@ void film(MainWindow& window, const WindowCommand& command, std::function<void(i
 
 void takeScreenshot(MainWindow& window, const WindowCommand& command, std::function<void(int)> done) {
   const auto finish = [&window, command, done] {
-    if (window.gallery() != nullptr && window.room() == nullptr) window.gallery()->readAll();
     if (const QString error = applyStageOptions(window, command); !error.isEmpty()) {
       cli::complain(error.toStdString(), "gui");
       return done(kBadInput);

@@ -214,7 +214,9 @@ Entry scenario_entry(const LibraryEntry& scenario) {
           .patterns = scenario.patterns,
           .owners = scenario.kinds,
           .see = scenario.terms,
-          .details = scenario.story};
+          .details = scenario.story,
+          .question = scenario.question,
+          .order = scenario.order};
 }
 
 const std::vector<Entry>& library_scenarios() {

@@ -51,6 +51,8 @@ struct Entry {
   std::string details = {};                   // a scenario's story; what counts as exercising an invariant
   std::vector<std::string> alias_notes = {};  // each alias, with the conversion of its values
   std::vector<std::string> related = {};      // words that lead to a glossary entry without being its synonyms
+  std::string question = {};                  // that a scenario answers
+  std::size_t order = 0;                      // a scenario's position in the teaching order
 
   bool is_glossary() const { return category <= Category::not_modelled; }
   bool is_member() const { return category >= Category::setting; }

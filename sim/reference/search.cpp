@@ -1,11 +1,14 @@
 #include "reference/search.h"
 
+#include <cmath>
 #include <map>
 
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "reference/catalog.h"
 #include "reference/lookup.h"
+#include "reference/shelves.h"
 #include "reference/words.h"
 
 namespace orrery::reference {
@@ -32,7 +35,7 @@ std::string_view short_name(const Entry& entry) {
 
 std::string heading_of(const Entry& entry) {
   return fmt::format("{} {} {} {}", short_name(entry), fmt::join(entry.synonyms, " "), fmt::join(entry.related, " "),
-                     entry.category == Category::scenario ? entry.summary : "");
+                     entry.category == Category::scenario ? entry.summary + " " + entry.question : "");
 }
 
 std::string keywords_of(const Entry& entry) {
@@ -118,78 +121,134 @@ SearchResult rank(std::string_view query, const Entries& candidates) {
   return result;
 }
 
-// Replaces each word that no candidate contains with the nearest one that some candidate does.
+// Replaces each word that is in no candidate with the nearest one that is, or else leaves it.
 std::string correct_spelling(std::string_view query, const Entries& candidates) {
   std::vector<std::string> vocabulary;
   for (const Entry* entry : candidates)
     std::ranges::move(split_words(heading_of(*entry) + " " + keywords_of(*entry)), std::back_inserter(vocabulary));
   std::vector<std::string> words = split_words(query);
   for (std::string& word : words) {
-    if (std::ranges::any_of(candidates, [&](const Entry* entry) { return word_score(*entry, word) > 0; })) continue;
-    word = nearest_name(word, {vocabulary.begin(), vocabulary.end()});
-    if (word.empty()) return {};
+    const auto has_it = [stem = stem_of(word)](const Entry* entry) { return word_score(*entry, stem) > 0; };
+    if (is_filler(word) || !similar_stems(word).empty() || std::ranges::any_of(candidates, has_it)) continue;
+    const std::string nearest = nearest_name(word, {vocabulary.begin(), vocabulary.end()});
+    if (nearest.starts_with(word.front())) word = nearest;
   }
   return fmt::format("{}", fmt::join(words, " "));
 }
 
-// The words of a question that carry its subject, with everyday ones replaced by the field's terms.
-std::vector<std::string> subject_of(std::string_view question) {
-  constexpr std::string_view kFillers =
-      " a about after an and are be becomes can could do does get gets go goes happen happens has have how i if in is "
-      "it "
-      "its make makes many me much my need of on one or s should show so the there thing things to too we what when "
-      "where which while who why will with "
-      "would ";
-  constexpr std::pair<std::string_view, std::string_view> kTerms[] = {
-      {" die dies died dead dying down killed crashes crashed ", "crash"},
-      {" fails failed failing breaks broken ", "fail"},
-      {" master boss ", "leader"},
-      {" split splits disconnected unreachable ", "partition"},
-      {" slows slower sluggish ", "slow"},
-      {" lose loses losing disappear disappears ", "lost"},
-      {" outdated ", "stale"},
-      {" twice doubled duplicated ", "duplicate"},
-      {" busy overloaded ", "overload"}};
-  std::vector<std::string> subject;
-  for (std::string& word : split_words(question)) {
-    const auto is_in = [&](std::string_view words) { return words.find(" " + word + " ") != std::string_view::npos; };
-    if (is_in(kFillers)) continue;
-    const auto* term = std::ranges::find_if(kTerms, is_in, &std::pair<std::string_view, std::string_view>::first);
-    subject.push_back(term != std::end(kTerms) ? std::string(term->second) : std::move(word));
-  }
-  return subject;
+// How much each stem says about the entry, from 0 to 1.
+std::map<std::string, double> stem_weights(const Entry& entry) {
+  std::map<std::string, double> weights;
+  const auto add = [&](std::string_view text, double weight) {
+    for (const std::string& word : split_words(text)) {
+      double& total = weights[stem_of(word)];
+      total += (1 - total) * weight;
+    }
+  };
+  add(heading_of(entry), 0.7);
+  add(keywords_of(entry), 0.25);
+  add(entry.summary + " " + entry.details, 0.22);
+  if (entry.category == Category::scenario)
+    for (const std::string& term : entry.see)
+      for (const Entry* meaning : term_meanings(entry, term)) add(heading_of(*meaning), 0.2);
+  return weights;
 }
 
-// By all words of its subject or, if it has three or more, by all but one.
-SearchResult answer(std::string_view question, const Entries& candidates) {
-  const std::vector<std::string> subject = subject_of(question);
-  for (std::size_t omitted = subject.size() + 1; omitted-- > (subject.size() < 3 ? subject.size() : 0);) {
-    std::vector<std::string> words = subject;
-    if (omitted < words.size()) words.erase(words.begin() + static_cast<std::ptrdiff_t>(omitted));
-    const std::string query = fmt::format("{}", fmt::join(words, " "));
-    SearchResult result = words.empty() ? SearchResult() : rank(query, candidates);
-    result.corrected = query;
-    if (!result.hits.empty()) return result;
+// Ranks by the words of a question, their other forms and their synonyms. A word counts by its inverse document
+// frequency. A hit matches more than `least_share` of the words, and scores at least 45% of the best.
+Entries answer(std::string_view question, const Entries& candidates, double least_share) {
+  constexpr double kOfSynonym = 0.75, kOfBest = 0.45;
+  std::vector<std::string> words = split_words(question);
+  std::erase_if(words, is_filler);
+  std::vector<std::map<std::string, double>> texts;
+  for (const Entry* entry : candidates) texts.push_back(stem_weights(*entry));
+  std::vector<double> scores(texts.size()), shares(texts.size());
+  for (const std::string& word : words) {
+    std::vector<std::string> stems = similar_stems(word);
+    stems.push_back(stem_of(word));
+    std::vector<double> matches(texts.size());
+    double frequency = 1;
+    for (std::size_t i = 0; i < texts.size(); frequency += matches[i++])
+      for (const std::string& stem : stems)
+        if (const auto found = texts[i].find(stem); found != texts[i].end())
+          matches[i] = std::max(matches[i], found->second * (stem == stems.back() ? 1 : kOfSynonym));
+    for (std::size_t i = 0; i < texts.size(); ++i) {
+      scores[i] += matches[i] * std::log(1 + static_cast<double>(texts.size()) / frequency);
+      shares[i] += matches[i] > 0 ? 1 / static_cast<double>(words.size()) : 0;
+    }
   }
-  return {};
+  std::multimap<double, const Entry*, std::greater<>> ranked;
+  for (std::size_t i = 0; i < texts.size(); ++i)
+    if (shares[i] > least_share) ranked.emplace(scores[i] * std::sqrt(shares[i]), candidates[i]);
+  Entries hits;
+  for (const auto& [score, entry] : ranked)
+    if (score >= kOfBest * ranked.begin()->first) hits.push_back(entry);
+  return hits;
+}
+
+SearchResult rank_tolerantly(std::string_view query, const Entries& candidates) {
+  SearchResult result = rank(query, candidates);
+  if (!result.hits.empty() &&
+      (!result.meanings.empty() || search_key(short_name(*result.hits[0])) == search_key(query)))
+    return result;
+  const std::vector<std::string> words = split_words(query);
+  const bool is_question = std::ranges::any_of(words, is_filler);
+  Entries hits = answer(query, candidates, is_question ? 0.35 : 0.5);
+  // A story may contain every word of a question by chance.
+  if (!is_question || hits.empty())
+    for (const Entry* hit : result.hits) add_once(hits, hit);
+  result.hits = std::move(hits);
+  return result;
+}
+
+// Those that share words with the query or, failing that, the most groups of three letters.
+Entries nearest_terms(std::string_view query, const Entries& scenarios) {
+  Entries terms;
+  for (const Entry* scenario : scenarios)
+    for (const std::string& term : scenario->see)
+      for (const Entry* meaning : term_meanings(*scenario, term))
+        if (std::ranges::count(terms, meaning->name, &Entry::name) == 0) terms.push_back(meaning);
+  if (Entries related = answer(query, terms, 0); !related.empty()) return related;
+  std::ranges::stable_sort(terms, std::greater(), [letters = compact(query)](const Entry* term) {
+    int shared = 0;
+    for (std::size_t i = 0; i + 3 <= term->name.size(); ++i)
+      shared += letters.find(term->name.substr(i, 3)) != std::string::npos ? 1 : 0;
+    return shared;
+  });
+  return terms;
 }
 
 }  // namespace
 
-SearchResult search(std::string_view query, const Entries& candidates) {
-  SearchResult result = rank(query, candidates);
-  if (!result.meanings.empty()) return result;
-  // A story may contain every word of a question by chance, but a title hardly does.
-  const std::vector<std::string> words = split_words(query);
-  const bool is_in_heading =
-      !result.hits.empty() && text_score(*result.hits.front(), words) == kInHeading * std::ssize(words);
-  if (!is_in_heading && subject_of(query) != words)
-    if (SearchResult answered = answer(query, candidates); !answered.hits.empty()) return answered;
-  if (!result.hits.empty()) return result;
+SearchResult search(std::string_view query, const Entries& candidates, bool is_tolerant) {
+  if (!is_tolerant) return rank(query, candidates);
+  SearchResult result = rank_tolerantly(query, candidates);
+  if (!result.hits.empty() || !result.meanings.empty()) return result;
   const std::string corrected = correct_spelling(query, candidates);
-  result = rank(corrected, candidates);
+  result = rank_tolerantly(corrected, candidates);
   if (!result.hits.empty()) result.corrected = corrected;
   return result;
+}
+
+ScenarioSearch search_scenarios(std::string_view query) {
+  constexpr std::size_t kMostTerms = 4;
+  const Entries scenarios = scenarios_in_teaching_order();
+  const auto [hits, meanings, corrected] = search(query, scenarios);
+  const std::string count = hits.empty() ? "No" : std::to_string(hits.size());
+  const std::string_view used = corrected.empty() ? query : corrected;
+  ScenarioSearch found{
+      fmt::format("{} scenario{} found for “{}”", count, hits.size() == 1 ? "" : "s", used), {}, hits, {}};
+  for (const Entry* entry : meanings) {
+    if (!entry->is_glossary()) continue;
+    const bool has_equivalent = entry->category == Category::product_setting && !entry->see.empty();
+    found.definitions +=
+        fmt::format("{}{}: {}{}\n", entry->name,
+                    entry->category == Category::not_modelled ? " (not modelled; showing the nearest scenarios)" : "",
+                    entry->summary, has_equivalent ? " In Orrery: " + entry->see.front() + "." : "");
+  }
+  if (hits.empty() || meanings.empty()) found.terms = nearest_terms(used, hits.empty() ? scenarios : hits);
+  found.terms.resize(std::min(found.terms.size(), kMostTerms));
+  return found;
 }
 
 }  // namespace orrery::reference

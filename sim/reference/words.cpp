@@ -1,6 +1,7 @@
 #include "reference/words.h"
 
 #include <algorithm>
+#include <sstream>
 
 namespace orrery::reference {
 
@@ -60,6 +61,50 @@ bool mentions(std::string_view text, std::string_view phrase) {
     }
   }
   return false;
+}
+
+std::string stem_of(std::string_view word) {
+  std::string stem = search_key(word);
+  if (stem.size() > 4 && stem.ends_with("ied")) return stem.substr(0, stem.size() - 3) + "y";
+  for (const std::string_view ending : {"ing", "ed", "ion", "e"})
+    if (stem.size() > ending.size() + 2 && stem.ends_with(ending)) stem.resize(stem.size() - ending.size());
+  if (stem.size() > 3 && stem.back() >= 'a' && stem.back() == stem[stem.size() - 2]) stem.pop_back();
+  return stem;
+}
+
+bool is_filler(const std::string& word) {
+  constexpr std::string_view kFillers =
+      " a about after all already also always am an and any are as at be because become becomes been being but by can "
+      "cannot "
+      "could did didn do does doesn doing don during even for from get gets getting go goes going got had happen "
+      "happens has have high how i if in into is isn it its just keep keeps make makes making many me much my need no "
+      "not "
+      "of off on or our out over really s should show so some sometimes still t take takes than that the their them "
+      "then there they thing things this to too up us very want was we were what when where which while who why will "
+      "with won would you your ";
+  return kFillers.find(" " + word + " ") != std::string_view::npos;
+}
+
+std::vector<std::string> similar_stems(std::string_view word) {
+  std::istringstream groups(
+      "crash die died dying dead kill down, fail failure break broken error faulty 500 503 5xx, leader master primary"
+      " lead boss, partition split unreachable disconnect netsplit, slow slower sluggish latency delay, p99 p95 p999 "
+      "percentile tail, lose lost loss disappear vanish missing drop gone, stale outdated old, duplicate twice double"
+      " repeat dedupe two, overload busy saturated overwhelm hammer, spike burst surge peak, lag behind backlog pile,"
+      " acknowledge ack confirm commit, write save update insert written, record row data, message event, database db"
+      " store postgres postgresql mysql, node server instance machine pod host replica, consumer subscriber worker, "
+      "region datacenter datacentre center centre zone, outage downtime offline unavailable, deploy deployment "
+      "upgrade release rollout, block stuck stall hang deadlock, pause gc freeze frozen, bad poison malformed "
+      "corrupt, undo compensate rollback revert refund, pay payment charge money deposit, hot uneven skew unbalanced "
+      "hotspot popular, lock lease mutex, drift disagree diverge inconsistent sync mismatch, certificate cert tls "
+      "ssl, think believe, migrate migration move, traffic load, proxy sidecar gateway, limit throttle, cron "
+      "scheduled, memory ram oom, order reorder, open trip, big large huge, remove delete");
+  for (std::string group; std::getline(groups, group, ',');) {
+    std::vector<std::string> stems = split_words(group);
+    std::ranges::transform(stems, stems.begin(), stem_of);
+    if (std::ranges::count(stems, stem_of(word)) > 0) return stems;
+  }
+  return {};
 }
 
 }  // namespace orrery::reference

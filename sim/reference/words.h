@@ -16,4 +16,11 @@ std::string search_key(std::string_view text);
 // Whether consecutive whole words of `text` match `phrase`.
 bool mentions(std::string_view text, std::string_view phrase);
 
+// The rest take one word of split_words(). "Deleted", "deletes" and "deleting" have the same stem.
+std::string stem_of(std::string_view word);
+// Whether it says nothing about the subject of a question.
+bool is_filler(const std::string& word);
+// The stems of the words that users mean by it in everyday speech; empty for most words.
+std::vector<std::string> similar_stems(std::string_view word);
+
 }  // namespace orrery::reference

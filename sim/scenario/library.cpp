@@ -53,7 +53,6 @@ std::vector<File> library_files(const std::string& directory) {
 void read_head(LibraryEntry& entry) {
   const auto text = read_text_file(entry.path);
   if (!text) return;
-  entry.length = text->size();
   const auto root = parse_map(*text);
   if (!root) return;
   if (const YamlEntry* title = root->find("title")) entry.title = title->value.text;
@@ -115,10 +114,13 @@ LibraryEntry read_library_entry(const std::string& path) {
 }
 
 std::vector<LibraryEntry> library_entries(const std::string& directory) {
+  const YamlNode contents = parse_map(read_text_file(directory + "/contents.yaml").value_or("")).value_or(YamlNode());
   std::vector<LibraryEntry> entries;
   for (const File& file : library_files(directory)) {
     entries.push_back(read_library_entry(file.path.string()));
     entries.back().name = file.name;
+    entries.back().question = text_at(contents, file.name);
+    entries.back().order = std::ranges::find(contents.entries, file.name, &YamlEntry::key) - contents.entries.begin();
   }
   return entries;
 }

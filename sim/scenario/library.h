@@ -19,8 +19,9 @@ struct LibraryEntry {
   std::vector<std::string> patterns;
   std::string story = {};
   std::vector<std::string> kinds = {};  // of its nodes, each once
-  std::size_t length = 0;               // of its text, in bytes: the longer the more there is to understand
   std::vector<std::string> terms = {};  // of the glossary
+  std::string question = {};            // that it answers, from the library's contents.yaml
+  std::size_t order = 0;                // its position there, which is the teaching order; last if it is not listed
 };
 
 // The environment variable ORRERY_SCENARIOS where it is set, otherwise the scenarios shipped with the program.

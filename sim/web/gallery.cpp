@@ -1,62 +1,59 @@
 // The data of the start screen. The site's build stores it in the page, which then needs no engine to show it.
-#include <algorithm>
-
 #include "editing/template_texts.h"
-#include "export/lesson/lesson_page.h"
 #include "export/page/tables.h"
 #include "export/page/theme_style.h"
 #include "fuzz/catalog.h"
 #include "input/installation.h"
 #include "presentation/patterns/emblems.h"
-#include "reference/catalog.h"
+#include "presentation/thumbnail.h"
 #include "reference/search.h"
-#include "reference/starters.h"
+#include "reference/shelves.h"
 #include "scenario/document/text_file.h"
 #include "text/json.h"
 #include "web/handlers.h"
 
 namespace orrery::web {
+namespace {
+
+Json picture_json(const picture::Diagram& diagram, page::ShapeTable& shapes) {
+  return {{"width", diagram.width}, {"height", diagram.height}, {"shapes", shapes.add(diagram.shapes)}};
+}
+
+}  // namespace
 
 Json on_gallery(const Json& request) {
-  const std::vector<std::string_view> starters = reference::starters();
-  std::vector<LibraryEntry> entries = library_entries();
-  std::ranges::stable_sort(entries, {}, [&](const LibraryEntry& entry) {
-    return reference::contains(starters, entry.name) ? 0 : entry.length;
-  });
   Json gallery{{"template", gui::kService},
                {"version", program_version()},
                {"mostBytes", kTextFileBytesMost},
                {"searchRuns", fuzz::kDefaultRuns}};
-  for (const LibraryEntry& entry : entries)
-    gallery["scenarios"].push_back(
-        {{"name", entry.name},
-         {"title", entry.title},
-         {"summary", entry.story.substr(0, std::min(entry.story.find(". "), entry.story.size()) + 1)}});
-  for (const CoursePage& lesson : course_pages(lesson::shipped_lessons()))
-    gallery["lessons"].push_back({{"pattern", lesson.entry.pattern}, {"file", lesson.file}});
+  for (const reference::Entry* entry : reference::scenarios_in_teaching_order())
+    gallery["scenarios"].push_back({{"name", entry->name}, {"title", entry->summary}, {"question", entry->question}});
+  for (const reference::Shelf& shelf : reference::shelves())
+    gallery["shelves"].push_back({{"name", shelf.name}, {"title", shelf.title}, {"about", shelf.about}});
   page::ShapeTable shapes;
-  for (const auto& [name, question, picture] : picture::emblems()) {
-    const Explanation& explanation = (*std::ranges::find(patterns(), name, &Pattern::name))->explanation;
-    gallery["patterns"].push_back({{"name", name},
-                                   {"title", explanation.title.substr(0, explanation.title.find(':'))},
-                                   {"about", explanation.does},
-                                   {"question", question},
-                                   {"starter", explanation.first},
-                                   {"width", picture.width},
-                                   {"height", picture.height},
-                                   {"shapes", shapes.add(picture.shapes)}});
-  }
+  for (const auto& [name, question, picture] : picture::emblems())
+    gallery["patterns"].push_back({{"name", name}, {"question", question}, {"picture", picture_json(picture, shapes)}});
   Json data = parse_json("{\"runs\":[]," + shapes.members_text() + "}");
   data["gallery"] = std::move(gallery);
   return {{"data", page::script_text(data)}, {"style", page::themed(request.at("style").get<std::string>())}};
 }
 
 Json on_search(const Json& request) {
-  const auto found =
-      reference::search(request.at("query").get<std::string>(), reference::pointers_to(reference::library_scenarios()));
-  Json names = Json::array();
+  const auto found = reference::search_scenarios(request.at("query").get<std::string>());
+  Json names = Json::array(), terms = Json::array();
   for (const reference::Entry* hit : found.hits) names.push_back(hit->name);
-  return {{"names", std::move(names)}, {"corrected", found.corrected}};
+  for (const reference::Entry* term : found.terms) terms.push_back({{"name", term->name}, {"about", term->summary}});
+  return {{"heading", found.heading}, {"definitions", found.definitions}, {"names", names}, {"terms", terms}};
+}
+
+Json on_thumbnail(const Json& request) {
+  const picture::Diagram diagram = scene::thumbnail_of(request.at("trace"), [] {
+    report_progress(1);
+    return true;
+  });
+  page::ShapeTable shapes;
+  const Json stored = picture_json(diagram, shapes);
+  return {{"picture", stored}, {"tables", "{" + shapes.members_text() + "}"}};
 }
 
 }  // namespace orrery::web

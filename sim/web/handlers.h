@@ -27,6 +27,7 @@ Scenario scenario_of(const Json& request);
 
 // gallery.cpp
 Json on_gallery(const Json& request);
+Json on_thumbnail(const Json& request);
 Json on_search(const Json& request);
 
 // document.cpp

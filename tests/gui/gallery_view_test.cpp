@@ -1,96 +1,119 @@
-// What typing does in the gallery.
+// The start screen, by mouse and keyboard.
 #include "views/window/gallery.h"
 
-#include <algorithm>
-
-#include <QAction>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListView>
-#include <QListWidget>
-#include <QMainWindow>
-#include <QSignalSpy>
-#include <QTest>
+#include <QScrollArea>
 #include <catch2/catch.hpp>
 
+#include "gui/gallery_window.h"
 #include "models/qt_text.h"
 #include "views/common/elided_lines.h"
-#include "views/common/look.h"
+#include "views/common/pill.h"
+#include "views/window/gallery_card.h"
 
 namespace orrery::gui {
 namespace {
 
-struct InWindow {
-  InWindow() {
-    // A single key of the window, as `e` and `d` are.
-    auto* edit = new QAction("Edit", &window);
-    edit->setShortcut(QKeySequence(Qt::Key_E));
-    window.addAction(edit);
-    QObject::connect(edit, &QAction::triggered, &window, [this] { ++heard; });
-    window.setCentralWidget(gallery);
-    window.show();
-    window.activateWindow();
-    list().setFocus();
+struct StartScreen : GalleryWindow {
+  explicit StartScreen(const QStringList& recent = {}) {
+    QSettings().setValue("recent", recent);
+    window.resize(1366, 768);
+    window.showGallery();
+    QTest::qWait(1);
   }
-  QListView& list() { return *gallery->findChild<QListView*>("cards"); }
-  QLineEdit& words() { return *gallery->findChild<QLineEdit*>(); }
-  int count() { return list().model()->rowCount(); }
-
-  int heard = 0;
-  QMainWindow window;
-  Gallery* gallery = new Gallery({}, &window);
+  QScrollArea& area() { return *window.gallery()->findChild<QScrollArea*>(); }
+  QList<GalleryCard*> cards() { return area().findChildren<GalleryCard*>(); }
+  QString query() { return window.gallery()->findChild<QLineEdit*>()->text(); }
+  QString text() {
+    QString all;
+    for (const QLabel* label : area().findChildren<QLabel*>()) all += label->text();
+    return all;
+  }
+  GalleryCard& card(const QString& title) {
+    for (GalleryCard* one : cards())
+      if (one->accessibleName() == title) return *one;
+    throw std::runtime_error("no card " + title.toStdString());
+  }
+  void type(std::string_view letters) {
+    for (const char letter : letters) QTest::keyClick(window.focusWidget(), letter);
+  }
+  std::string played() {
+    REQUIRE(QTest::qWaitFor([this] { return window.room() != nullptr; }, test::kPatienceMs));
+    return window.room()->session().file().head().scenario;
+  }
 };
 
-TEST_CASE("typing in the gallery searches, whatever single keys the window has, and Escape clears it") {
-  InWindow one;
-  const int shelf = one.count();
-  QTest::keyClick(&one.list(), Qt::Key_E);
-  CHECK(one.heard == 0);
-  CHECK(one.words().text() == "e");
-  CHECK(one.window.focusWidget() == &one.words());
-  QTest::keyClicks(&one.words(), "lection crash");
-  CHECK(one.words().text() == "election crash");
-  CHECK(one.count() > 0);
-  QTest::keyClick(&one.words(), Qt::Key_Down);
-  CHECK(one.window.focusWidget() == &one.list());
-  QTest::keyClick(&one.list(), Qt::Key_Backspace);
-  CHECK(one.words().text() == "election cras");
-  QTest::keyClick(&one.words(), Qt::Key_Escape);
-  CHECK(one.words().text().isEmpty());
-  CHECK(one.count() == shelf);
-  CHECK(one.window.focusWidget() == &one.list());
+TEST_CASE("the start screen fits a laptop, and one click plays a pattern's starter") {
+  StartScreen one;
+  CHECK(one.cards().size() == 12);
+  CHECK(one.area().widget()->height() <= one.area().height());
+  QTest::mouseClick(&one.card("Circuit breaker"), Qt::LeftButton);
+  CHECK(one.played() == "circuit-breaker/first-trip");
 }
 
-TEST_CASE("the gallery explains a pattern as `orrery describe` does") {
-  InWindow one;
-  auto& shelves = *one.gallery->findChild<QListWidget*>();
-  QString told;
-  const Pattern& pattern = *find_pattern("circuit-breaker");
-  for (int row = 0; row < shelves.count(); ++row) {
-    if (!shelves.item(row)->text().startsWith(qt(pattern.explanation.title))) continue;
-    shelves.setCurrentRow(row);
-    for (const QLabel* label : one.gallery->findChildren<QLabel*>()) told += label->text();
-  }
-  const Explanation& text = pattern.explanation;
+TEST_CASE("typing and Return play a scenario about a lost write") {
+  StartScreen one;
+  one.type("lost write");
+  one.press(Qt::Key_Return);
+  CHECK(one.played() == "publish-subscribe/fail-over");
+}
+
+TEST_CASE("letters search although they are keys of the window, and arrows move among the cards") {
+  StartScreen one;
+  one.type("dead letters");
+  CHECK_FALSE(Look::instance().isDark());
+  one.press(Qt::Key_Down);
+  CHECK(one.window.focusWidget() == one.cards().value(0));
+  one.press(Qt::Key_Backspace);
+  CHECK(one.query() == "dead letter");
+  for (const int key : {Qt::Key_Escape, Qt::Key_Down, Qt::Key_Right, Qt::Key_Down}) one.press(key);
+  CHECK(one.window.focusWidget() == &one.card("CQRS"));
+}
+
+TEST_CASE("a pattern's shelf has its questions in teaching order, and its explanation") {
+  StartScreen one;
+  one.card("Circuit breaker").findChildren<Pill*>().last()->click();
+  CHECK(one.cards().at(1) == &one.card("How does one slow dependency take everything down?"));
+  const Explanation& text = find_pattern("circuit-breaker")->explanation;
   for (const std::string_view part : {text.everyday, text.does, text.good_for, text.costs, text.systems})
-    CHECK(told.contains(qt(part).toHtmlEscaped()));
-  CHECK(one.list().model()->index(0, 0).data(GalleryModel::SubjectRole).toString() == qt(text.first));
+    CHECK(one.text().contains(qt(part).toHtmlEscaped()));
 }
 
-TEST_CASE("a search that finds nothing says so, and Escape brings everything back") {
-  InWindow one;
-  QTest::keyClicks(&one.list(), "x");
-  QTest::keyClicks(&one.words(), "yzzy");
-  REQUIRE(one.count() == 0);
-  const auto says = [&] {
-    const QList<QLabel*> labels = one.gallery->findChildren<QLabel*>();
-    return std::any_of(labels.begin(), labels.end(),
-                       [](QLabel* label) { return label->isVisible() && label->text().contains("'xyzzy'"); });
-  };
-  CHECK(says());
-  QTest::keyClick(&one.words(), Qt::Key_Escape);
-  CHECK_FALSE(says());
-  CHECK(one.count() > 0);
+TEST_CASE("a search without results offers terms that have some") {
+  StartScreen one;
+  one.type("xyzzy<b>");
+  CHECK(one.text().contains("No scenarios found for “xyzzy&lt;b&gt;”"));
+  REQUIRE_FALSE(one.cards().isEmpty());
+  one.cards().first()->click();
+  CHECK_FALSE(one.text().contains("No scenarios"));
+}
+
+TEST_CASE("the start screen leads to the lessons, the exercises and one's own files") {
+  const QTemporaryDir folder;
+  QFile mine(folder.filePath("shop.yaml"));
+  REQUIRE(mine.open(QIODevice::WriteOnly));
+  mine.write("orrery: 1\ntitle: My shop\n");
+  mine.close();
+  StartScreen one({"/nowhere/gone.orrery", mine.fileName(), ORRERY_SOURCE_DIR "/scenarios/composed/shop.yaml"});
+  one.card("Continue").click();
+  CHECK(one.cards().size() == 1);
+  CHECK(one.card("My shop").objectName() == mine.fileName());
+  one.press(Qt::Key_Escape);
+  one.card("The course").click();
+  CHECK(one.card("Sharding").objectName() == "lessons/sharding");
+  one.card("Write a shard router").click();
+  CHECK(one.text().contains("orrery exercise sharding"));
+}
+
+TEST_CASE("a thumbnail shows the decisive moment of a run, and is then read from the cache") {
+  Thumbnail made("circuit-breaker/first-trip"), cached("circuit-breaker/first-trip");
+  made.load();
+  made.make(ORRERY_PROGRAM, [] {});
+  REQUIRE(QTest::qWaitFor([&] { return !made.isRunning(); }, test::kPatienceMs));
+  CHECK_THAT(made.diagram().summary, Catch::Contains("open"));
+  cached.load();
+  CHECK(cached.diagram().shapes == made.diagram().shapes);
 }
 
 TEST_CASE("a story that is longer than its card ends with an ellipsis, in whole lines") {
@@ -111,16 +134,6 @@ TEST_CASE("a story that is longer than its card ends with an ellipsis, in whole 
   // Where the last line that there is room for is the story's own last one it is whole.
   CHECK(lines(story.trimmed(), static_cast<double>(whole.size())) == whole);
   CHECK(lines("word", 0.2).isEmpty());
-}
-
-TEST_CASE("Return runs what the search found first") {
-  InWindow one;
-  QString opened;
-  QObject::connect(one.gallery, &Gallery::opened, [&](const QString& subject, bool) { opened = subject; });
-  QTest::keyClicks(&one.list(), "l");
-  QTest::keyClicks(&one.words(), "eader-crash");
-  QTest::keyClick(&one.words(), Qt::Key_Return);
-  CHECK(opened == "leader-election/leader-crash");
 }
 
 }  // namespace

@@ -13,6 +13,7 @@ int main(int argc, char** argv) {
   const QTemporaryDir folder;
   qputenv("XDG_RUNTIME_DIR", folder.path().toUtf8());
   qputenv("XDG_DATA_HOME", folder.filePath("data").toUtf8());
+  qputenv("XDG_CACHE_HOME", folder.filePath("cache").toUtf8());
   int nothing = 1;
   QApplication application(nothing, argv);
   QApplication::setOrganizationName("Orrery");

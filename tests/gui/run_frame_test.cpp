@@ -79,7 +79,7 @@ TEST_CASE("the story is shown until the first play, and then the stage has 60% o
   CHECK(one.room().findChild<KnobPanel*>()->isVisible());
   one.click("Gallery");
   CHECK(one.window.room() == nullptr);
-  CHECK(one.window.menuBar()->isVisible());
+  CHECK_FALSE(one.window.menuBar()->isVisible());
 }
 
 TEST_CASE("in a small window every button is whole, a note covers nothing, and the menus keep their keys") {

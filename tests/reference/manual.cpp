@@ -9,6 +9,7 @@
 #include "reference/catalog.h"
 #include "reference/help_text.h"
 #include "reference/lookup.h"
+#include "reference/shelves.h"
 #include "reference/preset_tables.h"
 #include "reference/products.h"
 #include "scenario/language/short_forms.h"
@@ -249,12 +250,11 @@ std::map<std::string, std::string> manual_pages() {
 std::string with_scenario_table(std::string_view pattern, const std::string& page) {
   const std::string heading = "\n## Scenarios\n";
   const std::size_t begin = std::min(page.find(heading), page.size());
-  Entries scenarios = pointers_to(library_scenarios());
+  Entries scenarios = scenarios_in_teaching_order();
   std::erase_if(scenarios, [&](const Entry* scenario) { return !contains(scenario->patterns, pattern); });
-  std::ranges::stable_sort(scenarios, {},
-                           [&](const Entry* scenario) { return page.find("/" + scenario->name + ".yaml)", begin); });
+  std::ranges::stable_partition(scenarios, [&](const Entry* scenario) { return scenario->name.starts_with(pattern); });
   std::string text = page.substr(0, begin) + heading +
-                     "\n<!-- Generated, like the reference. Only the order of the rows is kept. -->\n"
+                     "\n<!-- Generated, like the reference. The order is that of scenarios/contents.yaml. -->\n"
                      "\nIn teaching order:\n" +
                      table_head({"Scenario", "Title"});
   const std::string folder = std::string(pattern) + "/";

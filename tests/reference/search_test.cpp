@@ -1,16 +1,19 @@
 #include "reference/search.h"
 
+#include <fstream>
+
 #include <catch2/catch.hpp>
 
 #include "reference/catalog.h"
 #include "reference/lookup.h"
+#include "reference/shelves.h"
 #include "reference/words.h"
 
 namespace orrery::reference {
 
 namespace {
 
-SearchResult search_scenarios(std::string_view query) { return search(query, pointers_to(library_scenarios())); }
+SearchResult search_library(std::string_view query) { return search(query, pointers_to(library_scenarios())); }
 
 }  // namespace
 
@@ -61,37 +64,76 @@ TEST_CASE("each meaning of an ambiguous term has the scenarios of its own patter
 }
 
 TEST_CASE("scenarios are found by name, pattern, synonym, product and nearest concept") {
-  CHECK(search_scenarios("LEADER crash").hits.at(0)->name == "leader-election/leader-crash");
-  CHECK(search_scenarios("leader election").hits.at(0)->name == "leader-election/first-election");
-  CHECK(search_scenarios("DLQ").hits.at(0)->name == "publish-subscribe/poison-message");
-  CHECK(contains(search_scenarios("debezium").hits.at(0)->patterns, "cqrs"));
-  CHECK(contains(search_scenarios("paxos").hits.at(0)->owners, "raft"));
+  CHECK(search_library("LEADER crash").hits.at(0)->name == "leader-election/leader-crash");
+  CHECK(search_library("leader election").hits.at(0)->name == "leader-election/first-election");
+  CHECK(search_library("DLQ").hits.at(0)->name == "publish-subscribe/poison-message");
+  CHECK(contains(search_library("debezium").hits.at(0)->patterns, "cqrs"));
+  CHECK(contains(search_library("paxos").hits.at(0)->owners, "raft"));
 }
 
 TEST_CASE("a question in everyday words finds the scenario about its subject") {
   for (const char* question :
        {"what happens when the leader dies", "What happens if my leader goes down?", "leader dies"})
-    CHECK(search_scenarios(question).hits.at(0)->name == "leader-election/leader-crash");
+    CHECK(search_library(question).hits.at(0)->name == "leader-election/leader-crash");
   for (const auto& [question, pattern] : {std::pair("what if a message is delivered twice", "publish-subscribe"),
                                           {"what happens when a consumer is too slow", "publish-subscribe"},
                                           {"how do I add a shard", "sharding"},
                                           {"what if the network splits the leader off", "leader-election"}}) {
     INFO(question);
-    CHECK(contains(search_scenarios(question).hits.at(0)->patterns, pattern));
+    CHECK(contains(search_library(question).hits.at(0)->patterns, pattern));
   }
-  CHECK(search_scenarios("what happens when").corrected.empty());
+  CHECK(search_library("what happens when").corrected.empty());
 }
 
 TEST_CASE("a misspelt query is corrected, and a meaningless one finds nothing") {
-  const SearchResult result = search_scenarios("electon");
+  const SearchResult result = search_library("electon");
   CHECK(result.corrected == "election");
-  CHECK(result.hits == search_scenarios("election").hits);
+  CHECK(result.hits == search_library("election").hits);
   for (const char* query : {"", ":", "::x", "=", "...", "qqqqqq", "raft qqqqqq", "\xff"}) {
     INFO(query);
     CHECK(lookup(query).empty());
   }
-  CHECK(search_scenarios("raft qqqqqq").hits.empty());
-  CHECK(search_scenarios("...").hits.empty());
+  CHECK(search_library("raft qqqqqq").hits.empty());
+  CHECK(search_library("...").hits.empty());
+}
+
+TEST_CASE("most plain questions find an answer in the first row of four scenarios") {
+  std::ifstream file(ORRERY_SOURCE_DIR "/tests/reference/questions.txt");
+  int answered = 0;
+  for (std::string line; std::getline(file, line);) {
+    const std::size_t bar = line.find(" | ");
+    if (bar == std::string::npos) continue;
+    Entries hits = search_scenarios(line.substr(0, bar)).hits;
+    hits.resize(std::min<std::size_t>(hits.size(), 4));
+    answered += std::ranges::any_of(hits, [&](const Entry* hit) {
+      return (line + " ").find(" " + hit->name.substr(hit->name.find('/') + 1) + " ", bar) != std::string::npos;
+    });
+  }
+  CHECK(answered >= 40);
+  CHECK(search_scenarios("why is my p99 high").hits.at(0)->name == "ambassador/hedging-helps");
+}
+
+TEST_CASE("a search without results offers terms, and each of them finds scenarios") {
+  for (const char* query : {"raft qqqqqq", "blockchain", "...", "\xff"}) {
+    const ScenarioSearch found = search_scenarios(query);
+    CHECK(found.hits.empty());
+    CHECK_FALSE(found.terms.empty());
+    for (const Entry* term : found.terms) CHECK_FALSE(search_scenarios(term->name).hits.empty());
+  }
+}
+
+TEST_CASE("every shipped scenario has a question and a place on a shelf, which begins with the starter") {
+  std::size_t position = 0;
+  for (const Shelf& shelf : shelves()) {
+    if (shelf.explanation != nullptr) CHECK(shelf.scenarios.front()->name == shelf.explanation->first);
+    CHECK(scenario_after(shelf.scenarios.front()->name) == shelf.scenarios.at(1));
+    CHECK(scenario_after(shelf.scenarios.back()->name) == nullptr);
+    for (const Entry* scenario : shelf.scenarios) {
+      INFO(scenario->name);
+      CHECK(scenario->question.ends_with('?'));
+      CHECK(scenario->order == position++);
+    }
+  }
 }
 
 }  // namespace orrery::reference

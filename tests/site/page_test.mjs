@@ -78,6 +78,9 @@ test("the start screen leads to every shipped scenario and the lessons, and sear
   await user.page.type("#search", "metastable");
   await user.sees("#shelf-title", /found for “metastable”/);
   assert.ok((await links("scenario")).includes("#scenario=composed/metastable-failure"));
+  await user.page.$eval("#search", field => field.select());
+  await user.page.type("#search", "first-trip");
+  await user.page.waitForSelector('#shelf a[href$="first-trip"] canvas[style]');
   await user.press("‹ All patterns");
   await user.press("Lesson");
   await user.page.waitForFunction(() => document.title.startsWith("Leader election"));

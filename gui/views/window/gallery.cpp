@@ -1,316 +1,372 @@
 #include "views/window/gallery.h"
 
-#include <QAction>
 #include <QApplication>
+#include <QDateTime>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QLineEdit>
-#include <QListView>
-#include <QListWidget>
-#include <QPainter>
-#include <QStyledItemDelegate>
-#include <QVBoxLayout>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QThread>
 
+#include "exercise/catalog.h"
+#include "experiment/catalog.h"
+#include "models/file_kind.h"
 #include "models/qt_text.h"
-#include "reference/lookup.h"
-#include "scenario/library.h"
-#include "views/common/elided_lines.h"
-#include "views/common/look.h"
-#include "views/common/pill.h"
+#include "presentation/patterns/emblems.h"
+#include "reference/catalog.h"
+#include "reference/search.h"
+#include "scenario/document/text_file.h"
 #include "views/common/shape_painter.h"
+#include "views/common/top_bar.h"
+#include "views/window/gallery_card.h"
 
 namespace orrery::gui {
-
 namespace {
 
-constexpr int kCardWidth = 346, kCardHeight = 262, kCardGap = 12;
+constexpr QLatin1String kCourseShelf("course"), kRecentShelf("recent"), kExerciseShelves("exercises/");
 
-// One paragraph for each meaning of the query in the glossary.
-QString definitionsHtml(const QString& query) {
-  QString html;
-  for (const reference::Entry* entry : reference::lookup(query.toStdString())) {
-    if (!entry->is_glossary()) continue;
-    QString name = qt(entry->name);
-    if (entry->category == reference::Category::not_modelled)
-      name = Gallery::tr("%1 (not modelled; showing the nearest scenarios)").arg(name);
-    QString definition = qt(entry->summary);
-    if (entry->category == reference::Category::product_setting && !entry->see.empty())
-      definition += Gallery::tr(" In Orrery: %1.").arg(qt(entry->see.front()));
-    html += QStringLiteral("<p style='margin:0 0 4px 0'><b>%1:</b> %2</p>")
-                .arg(name.toHtmlEscaped(), definition.toHtmlEscaped());
+// Without the files that are gone, and without those of the library.
+std::vector<reference::Entry> recentEntries(const QStringList& paths) {
+  const QString library = QFileInfo(qt(library_directory())).canonicalFilePath() + u'/';
+  std::vector<reference::Entry> entries;
+  for (const QString& path : paths) {
+    const QFileInfo file(path);
+    if (!file.exists() || file.canonicalFilePath().startsWith(library)) continue;
+    reference::Entry& entry = entries.emplace_back(reference::scenario_entry(read_library_entry(path.toStdString())));
+    if (const auto run = run_file::RunFile::open(entry.name)) entry.summary = run->head().title;
+    entry.question = entry.summary;
+    entry.summary =
+        Gallery::tr("%1, saved %2").arg(file.fileName(), file.lastModified().toString(u"d MMM")).toStdString();
   }
-  return html;
+  return entries;
 }
-
-class CardPainter final : public QStyledItemDelegate {
- public:
-  CardPainter(const GalleryModel& model, const GalleryRows& shown, QObject* parent)
-      : QStyledItemDelegate(parent), model_(model), shown_(shown) {}
-
-  QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override {
-    const double scale = Look::instance().scale();
-    return QSizeF(kCardWidth * scale, kCardHeight * scale).toSize();
-  }
-
-  void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-    Look& look = Look::instance();
-    const double scale = look.scale();
-    const QModelIndex source = shown_.mapToSource(index);
-    if (!source.isValid()) return;
-    const GalleryEntry& entry = model_.entry(source.row());
-    painter->save();
-    painter->setRenderHint(QPainter::Antialiasing);
-    const QRectF card = QRectF(option.rect).adjusted(kCardGap / 2, kCardGap / 2, -kCardGap / 2, -kCardGap / 2);
-    const bool isChosen = option.state.testFlag(QStyle::State_Selected);
-    const bool isHovered = option.state.testFlag(QStyle::State_MouseOver);
-    painter->setPen(QPen(isChosen    ? look.of(Tone::serving)
-                         : isHovered ? look.quietInk()
-                                     : look.hairline(),
-                         isChosen ? 2.5 : 1));
-    painter->setBrush(look.panel());
-    painter->drawRoundedRect(card, 6, 6);
-    QRectF area = card.adjusted(12, 10, -12, -10);
-    const QRectF above(area.topLeft(), QSizeF(area.width(), kThumbnailHeight * scale));
-    paintShapes(*painter, entry.thumbnail.shapes, fittedMapping(entry.thumbnail, above));
-    area.setTop(area.top() + kThumbnailHeight * scale + 4);
-    const auto line = [&](const QString& text, const QFont& font, const QColor& colour) {
-      painter->setFont(font);
-      painter->setPen(colour);
-      const QFontMetricsF metrics(font);
-      painter->drawText(QRectF(area.topLeft(), QSizeF(area.width(), metrics.height())),
-                        metrics.elidedText(text, Qt::ElideRight, area.width()));
-      area.setTop(area.top() + metrics.height());
-    };
-    const QString length = entry.minutes > 0 ? QObject::tr(" · %1 minutes").arg(entry.minutes) : QString();
-    line(entry.isRunFile ? QObject::tr("run file") : entry.subject + length, look.words(11), look.of(Tone::serving));
-    QFont title = look.words(14);
-    title.setWeight(QFont::DemiBold);
-    const QSizeF twoLines(area.width(), 2 * QFontMetricsF(title).lineSpacing() + 1);
-    for (const QString& one : linesWithin(entry.title.isEmpty() ? entry.subject : entry.title, title, twoLines))
-      line(one, title, look.ink());
-    painter->setFont(look.words(12));
-    painter->setPen(look.quietInk());
-    double top = area.top();
-    const QFontMetricsF metrics(painter->font());
-    for (const QString& one : linesWithin(entry.story, painter->font(), area.size())) {
-      painter->drawText(QPointF(area.left(), top + metrics.ascent()), one);
-      top += metrics.lineSpacing();
-    }
-    painter->restore();
-  }
-
- private:
-  const GalleryModel& model_;
-  const GalleryRows& shown_;
-};
 
 }  // namespace
 
-Gallery::Gallery(const QStringList& recent, QWidget* parent, const QString& shelf, const QString& course)
-    : QWidget(parent), model_(library_directory(), recent, course) {
-  shown_.setSourceModel(&model_);
-  auto* columns = new QHBoxLayout(this);
-  columns->setContentsMargins(20, 16, 12, 8);
-  columns->setSpacing(16);
-  auto* build = new Pill(tr("+  New system"), Pill::Style::outlined, this);
-  build->setInk(picture::Ink::serving);
-  build->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-  build->setToolTip(tr("Build a system of your own on an empty stage (Ctrl+T)"));
-  connect(build, &Pill::clicked, this, &Gallery::newWanted);
-  auto* side = new QVBoxLayout;
-  side->setSpacing(10);
-  side->addWidget(build);
-  side->addWidget(makeShelves());
-  columns->addLayout(side);
-  columns->addWidget(makeCards(), 1);
-  const auto setFonts = [this] {
-    QFont large = Look::instance().words(20);
-    large.setWeight(QFont::DemiBold);
-    title_->setFont(large);
-    shelves_->setFont(Look::instance().words(14));
-    // A long name is cut: the cards need the room.
-    constexpr int kMost = 250;
-    const double scale = Look::instance().scale();
-    shelves_->setFixedWidth(std::min(qRound(kMost * scale), shelves_->sizeHintForColumn(0) + qRound(28 * scale)));
-  };
-  setFonts();
-  connect(&Look::instance(), &Look::changed, this, setFonts);
-  connect(&reading_, &QTimer::timeout, this, [this] {
-    if (!model_.readNext()) reading_.stop();
-  });
-  reading_.start(0);
-  int first = 0;
-  for (std::size_t i = 0; i < model_.shelves().size(); ++i)
-    if (model_.shelves()[i].id == shelf) first = static_cast<int>(i);
-  shelves_->setCurrentRow(first);
-  showShelf();
-  setFocusProxy(list_);
-  for (QWidget* one : {static_cast<QWidget*>(list_), static_cast<QWidget*>(shelves_), static_cast<QWidget*>(words_)})
-    one->installEventFilter(this);
-}
-
-QWidget* Gallery::makeShelves() {
-  shelves_ = new QListWidget(this);
-  shelves_->setAccessibleName(tr("Scenario categories"));
-  shelves_->setFrameShape(QFrame::NoFrame);
-  shelves_->viewport()->setAutoFillBackground(false);
-  shelves_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  shelves_->setSpacing(3);
-  for (const GalleryShelf& shelf : model_.shelves())
-    // "CQRS: command query responsibility segregation" has its whole name over its scenarios.
-    shelves_->addItem(tr("%1  %2").arg(shelf.title.section(QLatin1String(": "), 0, 0)).arg(shelf.rows.size()));
-  connect(shelves_, &QListWidget::currentRowChanged, this, &Gallery::showShelf);
-  // Also where the shelf is the current one already, while something is searched.
-  connect(shelves_, &QListWidget::itemClicked, this, &Gallery::showShelf);
-  return shelves_;
-}
-
-QWidget* Gallery::makeCards() {
-  auto* box = new QWidget(this);
-  auto* column = new QVBoxLayout(box);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(8);
-  words_ = new QLineEdit(box);
-  words_->setPlaceholderText(tr("Search for a concept, a product or a question, such as saga, Kafka or what happens when the leader dies"));
+Gallery::Gallery(QString program, const QStringList& recent, const QString& course, QWidget* parent)
+    : QWidget(parent),
+      program_(std::move(program)),
+      hasOwnCourse_(!course.isEmpty()),
+      lessons_(hasOwnCourse_ ? lesson::find_lessons(course.toStdString()) : lesson::shipped_lessons()),
+      recent_(recentEntries(recent)),
+      bar_(new TopBar({}, this)),
+      head_(new QWidget(this)),
+      words_(new QLineEdit(head_)),
+      scroll_(new QScrollArea(this)) {
+  for (const lesson::Entry& one : lessons_)
+    lessonEntries_.push_back(
+        {.category = reference::Category::scenario,
+         .name = one.name,
+         .summary = (one.minutes > 0 ? std::to_string(one.minutes) + " minutes. " : "") + one.summary,
+         .question = one.title});
+  bar_->setTitle(tr("Orrery"));
+  auto* motto = new QLabel(tr("Break a distributed system, and see why it broke."), head_);
+  motto->setWordWrap(true);
+  words_->setPlaceholderText(tr("Search: kafka, why is my p99 high …"));
   words_->setAccessibleName(tr("Search scenarios"));
-  words_->setClearButtonEnabled(true);
-  column->addWidget(words_);
-  title_ = new QLabel(box);
-  column->addWidget(title_);
-  auto* texts = new QHBoxLayout;
-  texts->setSpacing(28);
-  for (QLabel** label : {&told_, &weighed_}) {
-    *label = new QLabel(box);
-    (*label)->setTextFormat(Qt::RichText);
-    (*label)->setWordWrap(true);
-    (*label)->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    (*label)->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    texts->addWidget(*label, 1);
+  auto* build = new QPushButton(tr("New system"), head_);
+  build->setDefault(true);
+  build->setToolTip(tr("Build a system of your own on an empty stage (Ctrl+T)"));
+  auto* row = new QHBoxLayout(head_);
+  row->setSpacing(12);
+  row->addWidget(motto, 5);
+  row->addWidget(words_, 2);
+  row->addWidget(build);
+  auto* column = new QVBoxLayout(this);
+  column->setContentsMargins(0, 0, 0, 0);
+  column->setSpacing(0);
+  column->addWidget(bar_);
+  column->addWidget(head_);
+  column->addWidget(scroll_, 1);
+  head_->setMinimumWidth(1);  // its margins follow the width, so they must not limit it
+  scroll_->setFrameShape(QFrame::NoFrame);
+  scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  scroll_->setAccessibleName(tr("Scenarios"));
+  setFocusProxy(scroll_);
+  // No run starts for the results of a half-typed query.
+  thumbnailDelay_.setInterval(200);
+  thumbnailDelay_.setSingleShot(true);
+  connect(&thumbnailDelay_, &QTimer::timeout, this, &Gallery::makeThumbnails);
+  connect(scroll_->verticalScrollBar(), &QScrollBar::valueChanged, this, [this] { thumbnailDelay_.start(); });
+  connect(build, &QPushButton::clicked, this, &Gallery::newWanted);
+  connect(words_, &QLineEdit::textChanged, this, &Gallery::fill);
+  if (hasOwnCourse_) shelf_ = kCourseShelf;
+  followLook(*this, [=, this] {
+    motto->setFont(shapeFont(scaledPixels(28), true));
+    for (QWidget* control : std::initializer_list<QWidget*>{words_, build}) {
+      control->setFont(shapeFont(scaledPixels(15), false));
+      control->setFixedHeight(scaledPixels(36));
+    }
+    fill();
+  });
+  scroll_->installEventFilter(this);
+  words_->installEventFilter(this);
+}
+
+void Gallery::showShelf(const QString& name) {
+  shelf_ = name;
+  scroll_->setFocus();
+  words_->text().isEmpty() ? fill() : words_->clear();
+}
+
+std::function<void()> Gallery::goingTo(const QString& name) {
+  return [this, name] { showShelf(name); };
+}
+
+void Gallery::fill() {
+  if (QWidget* old = scroll_->widget()) {
+    if (old->isAncestorOf(focusWidget())) scroll_->setFocus();
+    // One of its cards may be handling the click that led here.
+    scroll_->takeWidget()->setParent(this);
+    old->deleteLater();
   }
-  column->addLayout(texts);
-  list_ = new QListView(box);
-  list_->setObjectName(QStringLiteral("cards"));
-  list_->setModel(&shown_);
-  list_->setItemDelegate(new CardPainter(model_, shown_, list_));
-  list_->setViewMode(QListView::IconMode);
-  list_->setResizeMode(QListView::Adjust);
-  list_->setMovement(QListView::Static);
-  list_->setUniformItemSizes(true);
-  list_->setSelectionMode(QAbstractItemView::SingleSelection);
-  list_->setMouseTracking(true);
-  list_->setFrameShape(QFrame::NoFrame);
-  list_->setAccessibleName(tr("Scenarios"));
-  list_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-  column->addWidget(list_, 1);
-  connect(words_, &QLineEdit::textChanged, this, &Gallery::find);
-  connect(words_, &QLineEdit::returnPressed, this,
-          [this] { open(list_->currentIndex().isValid() ? list_->currentIndex() : shown_.index(0, 0)); });
-  connect(list_, &QListView::activated, this, &Gallery::open);
-  connect(list_, &QListView::clicked, this, &Gallery::open);
-  auto* edit = new QAction(tr("Edit (Ctrl+E)"), list_);
-  edit->setToolTip(tr("Run the scenario and open it in the editor (Ctrl+E)"));
-  connect(edit, &QAction::triggered, this, &Gallery::editCurrent);
-  list_->addAction(edit);
-  list_->setContextMenuPolicy(Qt::ActionsContextMenu);
-  return box;
+  scroll_->setWidget(new QWidget);
+  const QString query = words_->text().trimmed();
+  const bool isTask = query.isEmpty() && shelf_.startsWith(kExerciseShelves);
+  if (!query.isEmpty() || !shelf_.isEmpty()) {
+    auto* back = new Pill(isTask ? tr("‹ The course") : tr("‹ All patterns"), Pill::Style::outlined, scroll_->widget());
+    connect(back, &Pill::clicked, this, goingTo(isTask ? kCourseShelf : QLatin1String()));
+  }
+  const auto found = std::ranges::find(reference::shelves(), shelf_.toStdString(), &reference::Shelf::name);
+  if (!query.isEmpty()) {
+    addResults(query);
+  } else if (found != reference::shelves().end()) {
+    addShelf(*found);
+  } else if (shelf_ == kCourseShelf) {
+    addCourse();
+  } else if (shelf_ == kRecentShelf) {
+    addText(tr("Continue"), tr("The scenarios, lessons and runs that you open or save appear here."));
+    addEntries(reference::pointers_to(recent_));
+  } else if (isTask) {
+    const auto task =
+        read_text_file(exercise::exercise_file(shelf_.toStdString()).replace_filename("task.md").string());
+    QLabel& label = addText({});
+    label.setTextFormat(Qt::MarkdownText);
+    label.setText(tr("To get the files of this exercise, run `orrery exercise %1 DIR`.\n\n%2")
+                      .arg(shelf_.mid(kExerciseShelves.size()), qt(task.value_or(""))));
+  } else {
+    addPatterns();
+  }
+  for (QWidget* item : scroll_->widget()->findChildren<QWidget*>()) {
+    item->installEventFilter(this);
+    item->show();
+  }
+  arrange();
 }
 
-QString Gallery::shelf() const {
-  const int row = shelves_->currentRow();
-  return row < 0 ? QString() : model_.shelves()[static_cast<std::size_t>(row)].id;
+void Gallery::addPatterns() {
+  static const std::vector<picture::Emblem> emblems = picture::emblems();
+  for (const reference::Shelf& one : reference::shelves()) {
+    const auto emblem = std::ranges::find(emblems, one.name, &picture::Emblem::pattern);
+    if (emblem == emblems.end()) {
+      addCard(qt(one.title), qt(one.about), goingTo(qt(one.name)));
+      continue;
+    }
+    GalleryCard& card =
+        addSubject(qt(one.scenarios.front()->name), qt(one.title), qt(emblem->question), &emblem->picture);
+    card.addLink(tr("▶ Watch"), [&card] { card.click(); });
+    if (const auto taught = std::ranges::find(lessons_, one.name, &lesson::Entry::pattern); taught != lessons_.end())
+      card.addLink(tr("Lesson"), [this, taught] { emit opened(qt(taught->name)); });
+    card.addLink(tr("%1 scenarios ›").arg(one.scenarios.size()), goingTo(qt(one.name)));
+  }
+  const QString exercises =
+      hasOwnCourse_ ? QString() : tr(" and %1 exercises").arg(exercise::shipped_exercises().size());
+  addCard(tr("The course"), tr("%1 lessons").arg(lessons_.size()) + exercises, goingTo(kCourseShelf));
+  addCard(tr("Continue"), recent_.empty() ? tr("Your files will be here") : qt(recent_.front().summary),
+          goingTo(kRecentShelf));
 }
 
-void Gallery::showShelf() {
-  if (shelves_->currentRow() < 0) return;
-  const QSignalBlocker quiet(words_);
-  words_->clear();
-  const GalleryShelf& shelf = model_.shelves()[static_cast<std::size_t>(shelves_->currentRow())];
-  explain(shelf);
-  shown_.show(shelf.rows);
-  list_->setCurrentIndex(shown_.index(0, 0));
-  list_->scrollToTop();
+void Gallery::addShelf(const reference::Shelf& shown) {
+  addText(qt(shown.title), qt(shown.about));
+  addEntries(shown.scenarios);
+  if (const Explanation* text = shown.explanation) {
+    addText(tr("In everyday life"), qt(text->everyday));
+    addText(tr("Good for"), qt(text->good_for));
+    addText(tr("Trade-offs"), qt(text->costs));
+    addText(tr("Real systems"), qt(text->systems));
+  }
+  std::vector<std::string> batches = experiment::experiment_names();
+  std::erase_if(batches, [&](const std::string& name) { return !name.starts_with(shown.name + "/"); });
+  if (!batches.empty()) addText(tr("Compare settings over many seeds"));
+  for (const std::string& name : batches) {
+    const LibraryEntry batch = read_library_entry(experiment::find_experiment(name));
+    addSubject(qt(batch.path), qt(batch.title), qt(batch.story));
+  }
 }
 
-// What `orrery describe PATTERN` says of it.
-void Gallery::explain(const GalleryShelf& shelf) {
-  title_->setText(shelf.title);
-  weighed_->setVisible(shelf.explanation != nullptr);
-  if (shelf.explanation == nullptr) return told_->setText(shelf.about.toHtmlEscaped());
-  const Explanation& told = *shelf.explanation;
-  told_->setText(QStringLiteral("<p style='margin:0'>%1</p><p style='margin:6px 0 0 0'>%2</p>")
-                     .arg(qt(told.everyday).toHtmlEscaped(), qt(told.does).toHtmlEscaped()));
-  QString rows;
-  for (const auto& [name, text] :
-       {std::pair(tr("Good for"), told.good_for), {tr("Trade-offs"), told.costs}, {tr("Real systems"), told.systems}})
-    rows += QStringLiteral("<p style='margin:0 0 4px 0'><b>%1</b> %2</p>").arg(name, qt(text).toHtmlEscaped());
-  weighed_->setText(rows);
+void Gallery::addCourse() {
+  addText(tr("Lessons"), tr("For a class or for yourself. Predict what happens, and then watch it."));
+  addEntries(reference::pointers_to(lessonEntries_));
+  if (hasOwnCourse_) return;
+  addText(tr("Exercises"), tr("Write a node in Python, and see whether it survives the faults."));
+  for (const std::string& name : exercise::shipped_exercises())
+    addCard(qt(read_library_entry(exercise::exercise_file(name).string()).title), qt(name),
+            goingTo(kExerciseShelves + qt(name)));
 }
 
-void Gallery::find(const QString& text) {
-  if (text.trimmed().isEmpty()) return showShelf();
-  QString understood;
-  const std::vector<int> rows = model_.find(text, &understood);
-  title_->setText(rows.empty() ? tr("Nothing found") : tr("%n found", nullptr, static_cast<int>(rows.size())));
-  weighed_->hide();
-  QString hint = rows.empty() ? tr("No scenario matches '%1'. Escape clears the search.").arg(text)
-                              : tr("Return runs the first result. Escape clears the search.");
-  if (!understood.isEmpty()) hint.prepend(tr("Showing results for '%1'. ").arg(understood));
-  told_->setText(definitionsHtml(understood.isEmpty() ? text : understood) +
-                 QStringLiteral("<p style='margin:0'>%1</p>").arg(hint.toHtmlEscaped()));
-  shown_.show(rows);
-  list_->setCurrentIndex(shown_.index(0, 0));
-  list_->scrollToTop();
+void Gallery::addResults(const QString& query) {
+  const reference::ScenarioSearch found = reference::search_scenarios(query.toStdString());
+  const auto among = [&](const std::vector<reference::Entry>& entries) {
+    return reference::search(query.toStdString(), reference::pointers_to(entries), false).hits;
+  };
+  addText(qt(found.heading), qt(found.definitions));
+  addEntries(found.hits);
+  for (const auto& [heading, hits] :
+       {std::pair(tr("Your files"), among(recent_)), {tr("Lessons"), among(lessonEntries_)}}) {
+    if (!hits.empty()) addText(heading);
+    addEntries(hits);
+  }
+  if (!found.terms.empty()) addText(tr("Nearest terms"));
+  for (const reference::Entry* term : found.terms)
+    addCard(qt(term->name), qt(term->summary), [this, term] { words_->setText(qt(term->name)); });
 }
 
-QList<KeyHelp> Gallery::keys() {
-  const auto text = [](int key) { return QKeySequence(key).toString(QKeySequence::NativeText); };
-  return {{tr("letters"), tr("Type to search")},
-          {text(Qt::Key_Escape), tr("Clear the search")},
-          {tr("arrows"), tr("Select a scenario or a run")},
-          {text(Qt::Key_Tab), tr("Move to the list of categories")},
-          {text(Qt::Key_Return), tr("Run the selected scenario, or open the selected lesson or run")},
-          {QKeySequence(Qt::CTRL | Qt::Key_E).toString(QKeySequence::NativeText),
-           tr("Run the selected scenario and open it in the editor")}};
+QLabel& Gallery::addText(const QString& heading, const QString& text) {
+  QString html = QStringLiteral("<div style='font-size:%1px; font-weight:600'>%2</div>")
+                     .arg(scaledPixels(19))
+                     .arg(heading.toHtmlEscaped());
+  for (const QString& paragraph : text.split(u'\n', Qt::SkipEmptyParts))
+    html += QStringLiteral("<div style='margin-top:5px; color:%1'>%2</div>")
+                .arg(colourOf({picture::Ink::quiet}).name(), paragraph.toHtmlEscaped());
+  auto* label = new QLabel(html, scroll_->widget());
+  label->setFont(shapeFont(scaledPixels(15), false));
+  label->setWordWrap(true);
+  label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+  return *label;
 }
 
-bool Gallery::isSearched(const QKeyEvent& key) const {
-  if ((key.modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier)) != 0 || key.text().isEmpty()) return false;
-  const QChar typed = key.text().front();
-  // A sign begins no search, so that what is no letter can be a key of the window.
-  return typed.isLetterOrNumber() || (!words_->text().isEmpty() && (typed.isPrint() || key.key() == Qt::Key_Backspace));
+GalleryCard& Gallery::addCard(const QString& title, const QString& about, const std::function<void()>& act,
+                              const picture::Diagram* diagram) {
+  auto* card = new GalleryCard(title, about, diagram, scroll_->widget());
+  connect(card, &GalleryCard::clicked, this, act);
+  return *card;
 }
 
-void Gallery::clearSearch() {
-  words_->clear();
-  list_->setFocus();
+GalleryCard& Gallery::addSubject(const QString& subject, const QString& title, const QString& about,
+                                 const picture::Diagram* diagram) {
+  GalleryCard& card = addCard(title, about, [this, subject] { emit opened(subject); }, diagram);
+  card.setObjectName(subject);
+  card.setContextMenuPolicy(Qt::ActionsContextMenu);
+  connect(card.addAction(tr("Edit (Ctrl+E)")), &QAction::triggered, this, [this, subject] {
+    kindOf(subject.toStdString()) == FileKind::scenario ? emit editWanted(subject) : emit opened(subject);
+  });
+  return card;
 }
 
-// Typing searches, as where one opens files and programs: the single keys of the window are letters here.
+// Only the library's scenarios have pictures: a user's file is never run unasked.
+void Gallery::addEntries(const reference::Entries& entries) {
+  const reference::Entries shipped = reference::pointers_to(reference::library_scenarios());
+  for (const reference::Entry* entry : entries) {
+    const QString name = qt(entry->name),
+                  title = entry->question.empty() ? QFileInfo(name).fileName() : qt(entry->question);
+    const auto* diagram =
+        reference::contains(shipped, entry) ? &thumbnails_.try_emplace(name, name).first->second.diagram() : nullptr;
+    addSubject(name, title, qt(entry->summary), diagram)
+        .setToolTip(QStringLiteral("<b>%1</b><p>%2").arg(name.toHtmlEscaped(), qt(entry->details).toHtmlEscaped()));
+  }
+}
+
+// Cards stand in rows of equal height. Anything else has a row of its own.
+void Gallery::arrange() {
+  const int gap = scaledPixels(16), room = std::min(width() * 93 / 100, scaledPixels(1680)),
+            left = (width() - room) / 2;
+  const int columns = std::clamp((room + gap) / scaledPixels(276), 1, 4), cardWidth = (room + gap) / columns - gap;
+  head_->layout()->setContentsMargins(left, scaledPixels(26), left, scaledPixels(21));
+  QList<QWidget*> row;
+  int top = 0, bottom = -gap;
+  for (QWidget* item : scroll_->widget()->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
+    const bool isCard = qobject_cast<GalleryCard*>(item) != nullptr, isLink = qobject_cast<Pill*>(item) != nullptr;
+    if (!isCard || row.size() == columns ||
+        (!row.isEmpty() && row.last()->layout() != nullptr && item->layout() == nullptr))
+      row.clear();
+    if (row.isEmpty()) top = bottom + gap;
+    const int wide = isCard ? cardWidth : isLink ? item->sizeHint().width() : std::min(room, scaledPixels(960));
+    bottom = std::max(bottom, top + (isLink ? item->sizeHint().height() : item->heightForWidth(wide)));
+    item->move(left + static_cast<int>(row.size()) * (cardWidth + gap), top);
+    for (QWidget* member : row << item) member->resize(wide, bottom - top);
+    if (!isCard) row.clear();
+  }
+  scroll_->widget()->resize(left + room, bottom + gap);
+  for (const GalleryCard* card : cards())
+    if (!card->visibleRegion().isEmpty() && thumbnails_.contains(card->objectName()))
+      thumbnails_.at(card->objectName()).load();
+  thumbnailDelay_.start();
+}
+
+// For the cards in view and in the next row, on half of the processors.
+void Gallery::makeThumbnails() {
+  scroll_->widget()->update();
+  for (const GalleryCard* card : cards()) {
+    const auto found = thumbnails_.find(card->objectName());
+    const int top = card->y() - scroll_->verticalScrollBar()->value();
+    if (!isVisible() || found == thumbnails_.end() || card->layout() != nullptr) continue;
+    found->second.load();
+    const auto running = std::ranges::count_if(thumbnails_, [](const auto& one) { return one.second.isRunning(); });
+    if (top > -card->height() && top < scroll_->height() + card->height() &&
+        running < std::max(2, QThread::idealThreadCount() / 2))
+      found->second.make(program_, [this] { makeThumbnails(); });
+  }
+}
+
+QList<GalleryCard*> Gallery::cards() const { return scroll_->widget()->findChildren<GalleryCard*>(); }
+
+GalleryCard* Gallery::currentCard() const {
+  for (GalleryCard* card : cards())
+    if (card->isAncestorOf(focusWidget())) return card;
+  return cards().value(0);
+}
+
+void Gallery::moveFocus(int key) {
+  const QList<GalleryCard*> all = cards();
+  GalleryCard* from = currentCard();
+  if (!from->isAncestorOf(focusWidget())) return from->setFocus(Qt::TabFocusReason);
+  const int step = key == Qt::Key_Left || key == Qt::Key_Up ? -1 : 1;
+  for (qsizetype i = all.indexOf(from) + step; i >= 0 && i < all.size(); i += step)
+    if (key == Qt::Key_Left || key == Qt::Key_Right || all[i]->x() == from->x())
+      return all[i]->setFocus(Qt::TabFocusReason);
+}
+
 bool Gallery::eventFilter(QObject* watched, QEvent* event) {
-  if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress)
-    return QWidget::eventFilter(watched, event);
-  auto* key = static_cast<QKeyEvent*>(event);
-  const bool clears = key->key() == Qt::Key_Escape && !words_->text().isEmpty();
-  const bool goesDown = watched == words_ && key->key() == Qt::Key_Down;
-  const bool searches = watched != words_ && isSearched(*key);
-  if (!clears && !goesDown && !searches) return QWidget::eventFilter(watched, event);
+  if (watched == scroll_ && (event->type() == QEvent::Resize || event->type() == QEvent::Show)) arrange();
+  if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress) return false;
+  const auto& press = static_cast<QKeyEvent&>(*event);
+  if ((press.modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier)) != 0) return false;
+  const int key = press.key();
+  const bool isSearching = !words_->text().isEmpty(), hasCards = currentCard() != nullptr;
+  const QChar typed = press.text().isEmpty() || watched == words_ ? QChar() : press.text().front();
+  auto* button = qobject_cast<QAbstractButton*>(watched);
+  std::function<void()> act;
+  if (key == Qt::Key_Escape && (isSearching || !shelf_.isEmpty()))
+    act = goingTo(isSearching ? shelf_ : shelf_.startsWith(kExerciseShelves) ? QString(kCourseShelf) : QString());
+  else if ((key == Qt::Key_Return || key == Qt::Key_Enter) && (button != nullptr || hasCards))
+    act = [&] { (button != nullptr ? button : currentCard())->click(); };
+  else if (hasCards && (key == Qt::Key_Down || (watched != words_ && key >= Qt::Key_Left && key <= Qt::Key_Down)))
+    act = [&] {
+      moveFocus(key);
+      scroll_->ensureWidgetVisible(currentCard(), 0, scaledPixels(140));
+    };
+  // A letter searches, even if it is a shortcut of the window. Other characters only continue a search.
+  else if (typed.isLetterOrNumber() || (isSearching && (typed.isPrint() || typed == u'\b')))
+    act = [&] {
+      words_->setFocus();
+      words_->end(false);
+      QCoreApplication::sendEvent(words_, event);
+    };
+  if (!act) return false;
   event->accept();
-  if (event->type() == QEvent::ShortcutOverride) return true;
-  if (clears)
-    clearSearch();
-  else if (goesDown)
-    list_->setFocus();
-  else {
-    words_->setFocus();
-    words_->end(false);
-    QCoreApplication::sendEvent(words_, event);
-  }
+  if (event->type() == QEvent::KeyPress) act();
   return true;
 }
 
-void Gallery::readAll() {
-  while (model_.readNext()) {
-  }
+QList<KeyHelp> Gallery::keys() {
+  const auto text = [](const QKeySequence& key) { return key.toString(QKeySequence::NativeText); };
+  return {{tr("letters"), tr("Type to search")},
+          {text(Qt::Key_Escape), tr("Clear the search, or go back")},
+          {tr("arrows"), tr("Select a card")},
+          {text(Qt::Key_Tab), tr("Move to the next card or link")},
+          {text(Qt::Key_Return), tr("Open the selected card, or else the first")},
+          {text(Qt::CTRL | Qt::Key_E), tr("Run the selected scenario and open it in the editor")}};
 }
 
 void Gallery::focusSearch() {
@@ -319,16 +375,8 @@ void Gallery::focusSearch() {
 }
 
 void Gallery::editCurrent() {
-  const QModelIndex index = list_->currentIndex();
-  if (!index.isValid()) return;
-  const GalleryEntry& entry = model_.entry(shown_.mapToSource(index).row());
-  entry.isRunFile || entry.isLesson ? emit opened(entry.subject, entry.isRunFile) : emit editWanted(entry.subject);
-}
-
-void Gallery::open(const QModelIndex& index) {
-  if (!index.isValid()) return;
-  const GalleryEntry& entry = model_.entry(shown_.mapToSource(index).row());
-  emit opened(entry.subject, entry.isRunFile);
+  if (const GalleryCard* card = currentCard(); card != nullptr && !card->actions().isEmpty())
+    card->actions().first()->trigger();
 }
 
 }  // namespace orrery::gui

@@ -1,37 +1,43 @@
-// The gallery: scenarios and run files to open, with what they are about.
+// The start screen: the patterns, the scenarios of one shelf, the course, recent files, or the results of a search.
 #pragma once
+
+#include <map>
 
 #include <QTimer>
 #include <QWidget>
 
-#include "models/gallery_model.h"
+#include "lesson/catalog.h"
+#include "presenters/thumbnail.h"
+#include "reference/shelves.h"
 #include "views/window/key_help.h"
 
 class QKeyEvent;
 class QLabel;
 class QLineEdit;
-class QListView;
-class QListWidget;
+class QScrollArea;
 
 namespace orrery::gui {
+
+class GalleryCard;
+class TopBar;
 
 class Gallery final : public QWidget {
   Q_OBJECT
  public:
-  // `shelf` is the one to begin with, as shelf() gave it; the first where there is none such. `course` is a
-  // folder of lessons; empty: the shipped ones.
-  explicit Gallery(const QStringList& recent, QWidget* parent = nullptr, const QString& shelf = {}, const QString& course = {});
-  QString shelf() const;
-  // Reads all that is read while one looks, at once.
-  void readAll();
+  // `program` is the command orrery. `recent` are files, the latest first. `course` is a folder of lessons to show at
+  // once, in place of the shipped ones.
+  Gallery(QString program, const QStringList& recent, const QString& course, QWidget* parent);
+
+  TopBar& topBar() { return *bar_; }
+  // A folder of the library, "course", "recent" or "exercises/NAME"; empty for the patterns.
+  const QString& shelf() const { return shelf_; }
+  void showShelf(const QString& name);
   void focusSearch();
-  // What is chosen is to be edited.
   void editCurrent();
-  // What typing does in it.
   static QList<KeyHelp> keys();
 
  signals:
-  void opened(const QString& subject, bool isRunFile);
+  void opened(const QString& subject);
   void editWanted(const QString& scenario);
   void newWanted();
 
@@ -39,25 +45,35 @@ class Gallery final : public QWidget {
   bool eventFilter(QObject* watched, QEvent* event) override;
 
  private:
-  void open(const QModelIndex& index);
-  QWidget* makeShelves();
-  QWidget* makeCards();
-  void showShelf();
-  void find(const QString& text);
-  void explain(const GalleryShelf& shelf);
-  // Whether the key begins a search, or goes on with it, wherever the focus is.
-  bool isSearched(const QKeyEvent& key) const;
-  void clearSearch();
+  void fill();
+  void addPatterns();
+  void addShelf(const reference::Shelf& shown);
+  void addCourse();
+  void addResults(const QString& query);
+  QLabel& addText(const QString& heading, const QString& text = {});
+  GalleryCard& addCard(const QString& title, const QString& about, const std::function<void()>& act,
+                       const picture::Diagram* diagram = nullptr);
+  GalleryCard& addSubject(const QString& subject, const QString& title, const QString& about,
+                          const picture::Diagram* diagram = nullptr);
+  void addEntries(const reference::Entries& entries);
+  std::function<void()> goingTo(const QString& name);
+  void arrange();
+  void makeThumbnails();
+  QList<GalleryCard*> cards() const;
+  // The one with the focus, or else the first; nullptr if there is none.
+  GalleryCard* currentCard() const;
+  void moveFocus(int key);
 
-  GalleryModel model_;
-  GalleryRows shown_;
-  QListWidget* shelves_ = nullptr;
-  QLineEdit* words_ = nullptr;
-  QLabel* title_ = nullptr;  // of the shelf, or what was found
-  QLabel* told_ = nullptr;   // what a pattern is: at the left what it is like and does, at the right for and against it
-  QLabel* weighed_ = nullptr;
-  QListView* list_ = nullptr;
-  QTimer reading_;
+  QString program_, shelf_;
+  bool hasOwnCourse_;
+  std::vector<lesson::Entry> lessons_;
+  std::vector<reference::Entry> lessonEntries_, recent_;
+  std::map<QString, Thumbnail> thumbnails_;  // by scenario
+  QTimer thumbnailDelay_;
+  TopBar* bar_;
+  QWidget* head_;
+  QLineEdit* words_;
+  QScrollArea* scroll_;
 };
 
 }  // namespace orrery::gui

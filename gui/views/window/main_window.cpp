@@ -138,7 +138,7 @@ void MainWindow::makeMenus() {
         // Unsaved edits may have been kept.
         if (rooms_->currentWidget() == gallery_) gallery_->focusSearch();
       });
-  add(file, tr("Open a file…"), tr("Open a scenario, a lesson, a run file, an experiment file or the results of a batch"),
+  ofGallery_ << add(file, tr("Open a file…"), tr("Open a scenario, a lesson, a run file, an experiment file or the results of a batch"),
       {QKeySequence::Open}, [this] {
         open(QFileDialog::getOpenFileName(
             this, tr("Open"), {},
@@ -203,9 +203,10 @@ void MainWindow::makeMenus() {
   makeAction(*this, tr("Exit mode"), tr("Return to the lesson, exit presentation mode, close the comparison, or switch between a batch and its run"),
              {QKeySequence(Qt::Key_Escape)}, [this] { escape(); });
   QMenu& help = *menuBar()->addMenu(tr("&Help"));
-  add(help, tr("Shortcuts, symbols and glossary"),
+  ofGallery_ << add(help, tr("Shortcuts, symbols and glossary"),
       tr("Show the keyboard shortcuts, the stage's symbols and the glossary"),
       {QKeySequence(Qt::Key_F1), QKeySequence(Qt::Key_Question)}, [this] { showKeys(); });
+  ofGallery_.last()->setIconText(tr("Help"));
   resetRoomMenus();
   edit.addActions(desk_->actions() + builder_->actions());
   finder_ = new FailureFinder(*this, program_);
@@ -266,10 +267,11 @@ void MainWindow::showGallery(const QString& course) {
     rooms_->removeWidget(gallery_);
     gallery_->deleteLater();
   }
-  gallery_ = new Gallery(recent(), this, shelf, course);
-  connect(gallery_, &Gallery::opened, this, [this](const QString& subject, bool isRunFile) {
-    isRunFile ? openRunFile(subject) : open(subject);
-  });
+  gallery_ = new Gallery(program_, recent(), course, this);
+  if (!shelf.isEmpty()) gallery_->showShelf(shelf);
+  for (QAction* action : ofGallery_) gallery_->topBar().addButton(new Pill(action, Pill::Style::flat, gallery_));
+  gallery_->topBar().setMenus(menuBar()->actions());
+  connectLater(gallery_, &Gallery::opened, [this](const QString& subject) { open(subject); });
   connect(gallery_, &Gallery::editWanted, this, [this](const QString& subject) {
     desk_->open();
     runScenario(firstOrderOf(subject));

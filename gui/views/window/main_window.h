@@ -174,7 +174,7 @@ class MainWindow final : public QMainWindow {
   CompareRoom* compareRoom_ = nullptr;
   bool isPairOfBatch_ = false;  // of compareRoom_
   BatchRoom* batchRoom_ = nullptr;
-  QList<QAction*> ofBatch_;
+  QList<QAction*> ofBatch_, ofGallery_;
   LessonRoom* lesson_ = nullptr;
   std::unique_ptr<LessonExport> comingLesson_;
   std::uint64_t lessonSeed_ = 1;  // the latest that was asked for

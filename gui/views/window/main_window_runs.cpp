@@ -8,7 +8,8 @@
 
 
 #include "editing/branch_scenario.h"
-#include "models/gallery_model.h"
+#include "models/qt_text.h"
+#include "reference/shelves.h"
 #include "models/qt_text.h"
 #include "models/save_file.h"
 #include "presenters/branches.h"
@@ -134,9 +135,8 @@ void MainWindow::fillRoomMenus() {
 }
 
 void MainWindow::offerNext() {
-  const GalleryModel library(library_directory(), {});
-  const QString here = QString::fromStdString(room_->session().file().head().scenario);
-  if (const GalleryEntry* next = library.after(here)) room_->setNext({next->subject, 1, {}, {}}, next->title);
+  if (const reference::Entry* next = reference::scenario_after(room_->session().file().head().scenario))
+    room_->setNext({qt(next->name), 1, {}, {}}, qt(next->summary));
 }
 
 void MainWindow::tellRoom() {

@@ -15,7 +15,8 @@ import { limitLoad, showKnobs } from "./knobs.js";
 import { fragmentOf, linkOf } from "./link.js";
 import { showProgram } from "./program_tab.js";
 import { closeDocument, currentOrder, isCurrent, openDocument, openNew, rerun, session, stopRun } from "./session.js";
-import { paintEmblems, showStartScreen } from "./start_screen.js";
+import { showStartScreen } from "./start_screen.js";
+import { paintPictures } from "./thumbnails.js";
 import { showVerdict } from "./verdict.js";
 import { importWork } from "./work_editor.js";
 
@@ -115,9 +116,9 @@ addEventListener("unhandledrejection", event => {
   complain(event.reason);
 });
 addEventListener("popstate", () => followAddress().catch(complain));
-matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => { forgetColours(); paintEmblems(); });
+matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => { forgetColours(); paintPictures(); });
 new ResizeObserver(() => requestAnimationFrame(view.draw)).observe(element("scene-box"));
-document.fonts.ready.then(() => { paintEmblems(); view.draw(); });
+document.fonts.ready.then(() => { paintPictures(); view.draw(); });
 
 // The player's markup is that of the exported page. The title moves up, and the side panel's tabs take its place.
 const title = element("title");

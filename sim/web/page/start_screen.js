@@ -1,20 +1,13 @@
 // The start screen: the patterns, the scenarios of one of them, the results of a search, or the drafts.
-import { shapesOf } from "../../export/player/data.js";
-import { paintDiagram } from "../../export/player/diagram.js";
 import { element, make, setText } from "../../export/player/support.js";
 import { button, gallery, inputOf } from "./controls.js";
+import { course, courseItems, courseSections } from "./course.js";
 import { storedDrafts } from "./drafts.js";
 import { deskEngine } from "./engine.js";
+import { canvasOf, paintPictures, thumbnailOf } from "./thumbnails.js";
 
-const DRAFTS = "drafts";
-const OTHER_SHELVES = [
-  { name: "composed", title: "All eight together", about: "A whole shop, and other large systems" },
-  { name: "experiments", title: "Experiments", about: "Systems from papers and books" },
-];
-// Decoded now, because a run replaces the tables.
-const emblems = gallery.patterns.map(pattern => ({ ...pattern, shapes: shapesOf(pattern.shapes), time: 0, summary: "", canvas: make("canvas", "") }));
-// The lessons are files beside index.html, which the single file lacks.
-const lessons = element("engine").dataset.href ? gallery.lessons : [];
+const DRAFTS = "drafts", COURSE = "course", PATTERNS = "patterns";
+const emblems = gallery.patterns.map(pattern => ({ ...pattern, canvas: canvasOf(pattern.picture) }));
 let shownShelf = "";
 
 /** @param {string} href @param {string} classes @param {(Node | string)[]} children */
@@ -24,18 +17,29 @@ const tile = (href, title, text) => anchor(href, "tile", make("b", "", title), m
 /** @param {string} shelf */
 const scenariosOf = shelf => gallery.scenarios.filter(({ name }) => name.startsWith(shelf + "/"));
 /** @param {typeof gallery.scenarios[0]} scenario */
-const scenarioTile = ({ name, title, summary }) => tile("#scenario=" + name, title, summary);
+const scenarioTile = ({ name, title, question }) =>
+  anchor("#scenario=" + name, "tile", thumbnailOf(name), make("b", "", question), make("span", "", title));
+/** @param {string} name of a shipped scenario or of the course's */
+const foundTiles = name => [...gallery.scenarios.filter(one => one.name === name).map(scenarioTile),
+  ...courseItems.filter(item => item.name === name).map(({ href, title, summary }) => tile(href, title, summary))].slice(0, 1);
+/** @param {{name: string, about: string}} term */
+const termTile = ({ name, about }) => Object.assign(tile("#", name, about), { onclick() {
+  inputOf("search").value = name;
+  drawStartScreen();
+  return false;
+} });
 /** @param {import("./drafts.js").Draft} draft */
 const editedText = ({ edited }) => "edited " + new Date(edited).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" });
 
-/** @param {typeof emblems[0]} pattern */
-function patternCard({ name, title, question, starter, canvas }) {
-  const watch = anchor("#scenario=" + starter, "watch", "▶︎ Watch"), all = anchor("#shelf=" + name, "", `${scenariosOf(name).length} scenarios ›`);
-  const lesson = lessons.find(({ pattern }) => pattern === name);
+/** @param {typeof gallery.shelves[0]} shelf */
+function shelfCard({ name, title, about }) {
+  const emblem = emblems.find(one => one.name === name), scenarios = scenariosOf(name);
+  if (!emblem) return tile("#shelf=" + name, title, about);
+  const watch = anchor("#scenario=" + scenarios[0].name, "watch", "▶︎ Watch");
+  const lesson = courseItems.find(({ type, pattern }) => type === "lesson" && pattern === name);
   watch.setAttribute("aria-label", "Watch " + title);
-  canvas.setAttribute("aria-hidden", "true");
-  return make("article", "", canvas, make("h2", "", title), make("p", "quiet", question),
-    make("div", "links", watch, lesson ? anchor("course/" + lesson.file, "", "Lesson") : "", all));
+  return make("article", "", emblem.canvas, make("h2", "", title), make("p", "quiet", emblem.question),
+    make("div", "links", watch, lesson ? anchor(lesson.href, "", "Lesson") : "", anchor("#shelf=" + name, "", `${scenarios.length} scenarios ›`)));
 }
 
 /** @param {import("./drafts.js").Draft} draft */
@@ -50,34 +54,38 @@ function fill(title, about, items) {
   setText(element("shelf-title"), title);
   setText(element("shelf-about"), about);
   element("shelf").replaceChildren(...items);
-}
-
-export function paintEmblems() {
-  for (const emblem of emblems) paintDiagram(emblem.canvas, emblem, 1);
+  paintPictures();
 }
 
 async function drawStartScreen() {
   const query = inputOf("search").value.trim(), drafts = storedDrafts();
-  const shelf = [...gallery.patterns, ...OTHER_SHELVES].find(({ name }) => name === shownShelf);
+  const shelf = gallery.shelves.find(({ name }) => name === shownShelf);
   if (query) {
-    const { names, corrected } = await deskEngine().ask("search", { query });
+    const { heading, definitions, names, terms } = await deskEngine().ask("search", { query });
     if (query !== inputOf("search").value.trim()) return;
-    fill(`${names.length || "Nothing"} found for “${corrected || query}”`, "", names.flatMap(name => gallery.scenarios.filter(one => one.name === name)).map(scenarioTile));
+    fill(heading, definitions, [...names.flatMap(foundTiles), ...terms.length ? [make("h2", "", "Nearest terms")] : [], ...terms.map(termTile)]);
   } else if (shelf) {
-    fill(shelf.title, shelf.about, scenariosOf(shelf.name).map(scenarioTile));
+    const exercises = courseItems.filter(({ type, pattern }) => type === "exercise" && pattern === shelf.name);
+    fill(shelf.title, shelf.about, [...scenariosOf(shelf.name).map(scenarioTile), ...exercises.length ? [make("h2", "", "Exercises")] : [],
+      ...exercises.map(({ href, title, summary }) => tile(href, title, summary))]);
+  } else if (shownShelf === COURSE && courseItems.length) {
+    document.title = course.title;
+    fill(course.title, course.summary, courseSections());
   } else if (shownShelf === DRAFTS) {
     fill("Your drafts", "Each scenario that you edit is kept here, in this browser only. Download what you must not lose.", drafts.map(draftTile));
   } else {
-    fill("", "", [...emblems.map(patternCard), ...lessons.length ? [tile("course/index.html", "The course", `${lessons.length} lessons with questions`)] : [],
-      ...OTHER_SHELVES.map(({ name, title, about }) => tile("#shelf=" + name, title, about)),
+    const extent = ["lesson", "exercise", "scenario"].flatMap(type => {
+      const count = courseItems.filter(item => item.type === type).length;
+      return count ? `${count} ${type}${count > 1 ? "s" : ""}` : [];
+    }).join(", ");
+    fill("", "", [...gallery.shelves.map(shelfCard), ...extent ? [tile("#shelf=" + COURSE, "The course", extent)] : [],
       tile("#shelf=" + DRAFTS, "Continue", drafts.length ? `${drafts[0].scenario.split("/").pop()}, ${editedText(drafts[0])}` : "Your drafts will be here")]);
-    paintEmblems();
   }
 }
 
-/** @param {string} shelf a folder of the library or "drafts"; empty for the patterns */
+/** @param {string} shelf a folder of the library, "patterns", "course" or "drafts"; empty for the site's first page */
 export function showStartScreen(shelf) {
-  shownShelf = shelf;
+  shownShelf = shelf || (course.isFirst ? COURSE : PATTERNS);
   inputOf("search").value = "";
   document.title = "Orrery";
   document.body.classList.add("at-start");
@@ -86,5 +94,5 @@ export function showStartScreen(shelf) {
 }
 
 element("search").oninput = drawStartScreen;
-element("search").onkeydown = ({ key }) => void (key === "Enter" && element("shelf").querySelector("a")?.click());
-element("all-patterns").onclick = () => showStartScreen("");
+element("search").onkeydown = ({ key }) => void (key === "Enter" && drawStartScreen().then(() => element("shelf").querySelector("a")?.click()));
+Object.assign(element("all-patterns"), { href: "#shelf=" + PATTERNS, onclick: () => showStartScreen(PATTERNS) });

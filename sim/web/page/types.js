@@ -16,11 +16,11 @@
  */
 
 /**
+ * @typedef {{width: number, height: number, shapes: number[]}} StoredPicture
  * @typedef {object} Gallery
- * @property {{name: string, title: string, summary: string}[]} scenarios the simplest first
- * @property {{name: string, title: string, about: string, question: string, starter: string, width: number,
- *   height: number, shapes: number[]}[]} patterns
- * @property {{pattern: string, file: string}[]} lessons in the order of the course
+ * @property {{name: string, title: string, question: string}[]} scenarios in teaching order
+ * @property {{name: string, title: string, about: string}[]} shelves
+ * @property {{name: string, question: string, picture: StoredPicture}[]} patterns
  * @property {string} template the text of a new system
  * @property {string} version
  * @property {number} mostBytes of a scenario's text
@@ -46,7 +46,8 @@
  * @typedef {object} Frame
  * @property {boolean} isFirst its tables replace the earlier ones
  * @property {string} tables as JSON
- * @property {SceneFrames & {subjects: (Subject & {shape: number})[]}} scene
+ * @property {SceneFrames & {subjects: (Subject & {shape: number})[], areas: Record<string, number[]>}} scene an area is a centre and a size, in shares
+ * @property {object} [layout]
  * @property {SceneFrames} [compared]
  * @property {Run["timeline"]} timeline
  * @property {Run["diagrams"][0]["frames"]} [diagram]
@@ -63,7 +64,8 @@
 /**
  * By the name of the request.
  * @typedef {object} Answers
- * @property {{names: string[], corrected: string}} search
+ * @property {{heading: string, definitions: string, names: string[], terms: {name: string, about: string}[]}} search
+ * @property {{picture: StoredPicture, tables: string}} thumbnail
  * @property {{text: string}} read
  * @property {{problems: Problem[], outline?: Outline}} check
  * @property {{typed: number, options: {label: string, info: string}[]}} complete

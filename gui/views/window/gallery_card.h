@@ -1,0 +1,32 @@
+// A card of the gallery: a title and a text, below a picture if it has one.
+#pragma once
+
+#include <QAbstractButton>
+
+#include "presentation/picture.h"
+
+namespace orrery::gui {
+
+class GalleryCard final : public QAbstractButton {
+  Q_OBJECT
+ public:
+  // `diagram` must outlive it; while that has no shapes, a placeholder is shown.
+  GalleryCard(const QString& title, const QString& about, const picture::Diagram* diagram, QWidget* parent);
+
+  // A button in a row at the bottom. The first is emphasised.
+  void addLink(const QString& label, const std::function<void()>& act);
+  int heightForWidth(int cardWidth) const override;
+
+ protected:
+  void paintEvent(QPaintEvent*) override;
+
+ private:
+  // Of the title, or else of the text.
+  QStringList lines(bool isTitle, int cardWidth) const;
+  QFont fontOf(bool isTitle) const;
+  int pictureHeight(int cardWidth) const;
+
+  const picture::Diagram* diagram_;
+};
+
+}  // namespace orrery::gui
