@@ -254,8 +254,10 @@ class Content {
     for (const lesson::Run& run : prepared.lesson.runs) {
       const run_file::RunFile file = required(run_file::RunFile::open(fs::path(prepared.folder) / run.file));
       const std::string text = required(gui::scenarioOfBranch(file.head()));
-      site["runs"].push_back(
-          {{"scenario", files.add_scenario(file.head().path, text)}, {"variant", file.head().variant}, {"text", text}});
+      site["runs"].push_back({{"scenario", files.add_scenario(file.head().path, text)},
+                              {"variant", file.head().variant},
+                              {"run", file.fingerprint()},
+                              {"text", text}});
     }
     if (!place.entry.exercise.empty()) link_exercise(place.entry, prepared.lesson.steps, site);
     place.terms = prepared.lesson.terms;

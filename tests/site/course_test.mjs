@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { launch, scratch, serve, Visitor } from "./browser.mjs";
+import { launch, nativeRun, scratch, serve, Visitor } from "./browser.mjs";
 
 const { ORRERY_SITE, ORRERY_PROGRAM, ORRERY_ALL } = process.env, COURSE = "tests/site/course";
 /** @param {string[]} words */
@@ -26,6 +26,15 @@ test("the default site offers every shipped lesson and exercise", () => {
   assert.deepEqual(names("exercise"), readdirSync("scenarios/exercises").filter(name => existsSync(`scenarios/exercises/${name}/exercise.yaml`)).sort());
 });
 
+test("the text of a lesson's live run gives the run that the lesson shows", () => {
+  for (const name of readdirSync("scenarios/lessons").filter(one => one.endsWith(".yaml"))) {
+    const html = readFileSync(join(ORRERY_SITE, "course", name.replace(".yaml", ".html")), "utf8");
+    const { runs } = JSON.parse(html.match(/ id="data">([^<]*)/)[1]).lesson.site;
+    for (const { text, variant, run } of ORRERY_ALL ? runs : runs.slice(-1))
+      assert.equal(nativeRun(text, ...variant ? ["--variant", variant] : []).fingerprint, run, `${name}:\n${text}`);
+  }
+});
+
 test("a student tries a fault and a value in a lecturer's lesson, returns to it, and reaches its exercise", async t => {
   orrery("export", `${COURSE}/course.yaml`, "--to", "site", "-o", join(scratch, "site"));
   const browser = await launch();
@@ -45,8 +54,9 @@ test("a student tries a fault and a value in a lecturer's lesson, returns to it,
   await live.press("Break a node");
   await live.press("Crash");
   const crashed = await live.ran(taught);
-  await live.page.focus("#load");
-  await user.page.keyboard.press("ArrowRight");
+  await live.press("Knobs");
+  await live.page.$eval("#knobs input", field => { field.focus(); field.select(); });
+  await user.page.keyboard.type("poisson rate=33/s\n");
   await live.ran(crashed);
   await user.press("‹ Back to step 2");
   await user.page.waitForFunction(() => !history.state.isLive && !document.querySelector("iframe"));

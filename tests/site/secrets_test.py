@@ -30,7 +30,7 @@ def pieces_of(program: Path) -> list[bytes]:
     given = b"".join(path.read_bytes() for path in [*EXERCISES.rglob("skeleton.py"), *EXERCISES.rglob("skeleton/*.py")])
     code = re.sub(rb'(?s:""".*?""")|#.*|(async )?def .*', b"", program.read_bytes())
     pieces = {piece.strip() for piece in re.split(rb"[\n\"'<>&\\]", code)}
-    return sorted((piece for piece in pieces if piece not in given), key=lambda piece: (-len(piece), piece))[:4]
+    return sorted((piece for piece in pieces if piece not in given), key=lambda piece: (-len(piece), piece))[:8]
 
 
 PIECES = {path.name: pieces_of(path) for path in SOLUTIONS}
@@ -51,8 +51,8 @@ def inner_parts(data: bytes) -> Iterator[bytes]:
 
 @functools.cache
 def secrets_in(data: bytes) -> frozenset[str]:
-    """One equal line can be chance, so it takes two to recognise a solution."""
-    found = {name for name, pieces in PIECES.items() if sum(piece in data for piece in pieces) >= 2}
+    """Programs share some lines by chance, so it takes four to recognise a solution."""
+    found = {name for name, pieces in PIECES.items() if sum(piece in data for piece in pieces) >= 4}
     found |= {"seed"} if PRIVATE_SEED in data else set()
     return frozenset(found).union(*map(secrets_in, inner_parts(data)))
 

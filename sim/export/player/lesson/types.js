@@ -55,8 +55,9 @@
 /** @typedef {{name: string, anchor: string, definitions: string[]}} Term */
 
 /**
- * What a lesson knows of the site that it is part of. The text of a run includes the lesson's changes and seed.
- * @typedef {{home: string, runs: {scenario: string, variant: string, text: string}[], exercise?: {title: string, href: string}}} Site
+ * What a lesson knows of the site that it is part of. The text of a run includes the lesson's changes and seed;
+ * `run` is its fingerprint.
+ * @typedef {{home: string, runs: {scenario: string, variant: string, run: string, text: string}[], exercise?: {title: string, href: string}}} Site
  */
 
 /**

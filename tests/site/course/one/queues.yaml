@@ -15,7 +15,7 @@ runs:
 steps:
   - title: A pause
     run: paused
-    stop: 1s
+    stop: { at: start, plus: 1s }
     notes: Words for the lecturer alone
     ask: { question: "Do requests time out?", choices: [Some, Not one], answer: Some, explanation: The pause is too long. }
-  - { title: Both, compare: [calm, paused], stop: 1s, say: Compare them. }
+  - { title: Both, compare: [calm, paused], stop: { at: start, plus: 1s }, say: Compare them. }

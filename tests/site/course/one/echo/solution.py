@@ -3,5 +3,7 @@ from orrery import Node, Request
 
 class Echo(Node):
     def on_request(self, request: Request) -> None:
-        value_of_the_reference_solution = request.value
-        self.reply(request, value=value_of_the_reference_solution)
+        echoed_key = request.key
+        echoed_value = request.value
+        self.show(key=echoed_key, value=echoed_value)
+        self.reply(request, value=echoed_value)
