@@ -25,6 +25,7 @@ import orrery
 
 FOLDER = "/sandbox/submission/"
 MAX_STEP_BYTES = 2**20  # as in program_process.h
+MAX_DEPTH = 250  # beyond it, a property that reads itself can overflow a Worker's stack, which ends Pyodide
 LIBRARY = compile(Path(orrery.__file__).read_bytes(), orrery.__file__, "exec")
 
 
@@ -92,6 +93,7 @@ class Host:
             del sys.modules[name]
         sys.path[:] = [*(path for path in sys.path if path.startswith("/lib/")), FOLDER]
         sys.stdin = io.StringIO()
+        sys.setrecursionlimit(MAX_DEPTH)
         gc.freeze()
 
     def start(self, path: str) -> int:
