@@ -1,5 +1,6 @@
 #include "presenters/thumbnail.h"
 
+#include <QDir>
 #include <QSaveFile>
 #include <QStandardPaths>
 #include <nlohmann/json.hpp>

@@ -215,6 +215,7 @@ Entry scenario_entry(const LibraryEntry& scenario) {
           .owners = scenario.kinds,
           .see = scenario.terms,
           .details = scenario.story,
+          .related = scenario.related,
           .question = scenario.question,
           .order = scenario.order};
 }

@@ -157,7 +157,7 @@ std::map<std::string, double> stem_weights(const Entry& entry) {
 // Ranks by the words of a question, their other forms and their synonyms. A word counts by its inverse document
 // frequency. A hit matches more than `least_share` of the words, and scores at least 45% of the best.
 Entries answer(std::string_view question, const Entries& candidates, double least_share) {
-  constexpr double kOfSynonym = 0.75, kOfBest = 0.45;
+  constexpr double kOfSynonym = 0.65, kOfBest = 0.45;
   std::vector<std::string> words = split_words(question);
   std::erase_if(words, is_filler);
   std::vector<std::map<std::string, double>> texts;
@@ -192,8 +192,8 @@ SearchResult rank_tolerantly(std::string_view query, const Entries& candidates) 
       (!result.meanings.empty() || search_key(short_name(*result.hits[0])) == search_key(query)))
     return result;
   const std::vector<std::string> words = split_words(query);
-  const bool is_question = std::ranges::any_of(words, is_filler);
-  Entries hits = answer(query, candidates, is_question ? 0.35 : 0.5);
+  const bool is_question = words.size() > 3 || std::ranges::any_of(words, is_filler);
+  Entries hits = answer(query, candidates, is_question ? 0.3 : 0.5);
   // A story may contain every word of a question by chance.
   if (!is_question || hits.empty())
     for (const Entry* hit : result.hits) add_once(hits, hit);

@@ -76,11 +76,13 @@ bool is_filler(const std::string& word) {
   constexpr std::string_view kFillers =
       " a about after all already also always am an and any are as at be because become becomes been being but by can "
       "cannot "
-      "could did didn do does doesn doing don during even for from get gets getting go goes going got had happen "
+      "could did didn do does doesn doing don during each even for from get gets getting go goes going got had happen "
       "happens has have high how i if in into is isn it its just keep keeps make makes making many me much my need no "
       "not "
-      "of off on or our out over really s should show so some sometimes still t take takes than that the their them "
-      "then there they thing things this to too up us very want was we were what when where which while who why will "
+      "of off on or other our out over really s should show so some sometimes still t take takes than that the their "
+      "them "
+      "then there they thing things this to too up us very want was we were what when whenever where which while who "
+      "why will "
       "with won would you your ";
   return kFillers.find(" " + word + " ") != std::string_view::npos;
 }
@@ -90,7 +92,7 @@ std::vector<std::string> similar_stems(std::string_view word) {
       "crash die died dying dead kill down, fail failure break broken error faulty 500 503 5xx, leader master primary"
       " lead boss, partition split unreachable disconnect netsplit, slow slower sluggish latency delay, p99 p95 p999 "
       "percentile tail, lose lost loss disappear vanish missing drop gone, stale outdated old, duplicate twice double"
-      " repeat dedupe two, overload busy saturated overwhelm hammer, spike burst surge peak, lag behind backlog pile,"
+      " repeat dedupe, overload busy saturated overwhelm hammer, spike burst surge peak, lag behind backlog pile,"
       " acknowledge ack confirm commit, write save update insert written, record row data, message event, database db"
       " store postgres postgresql mysql, node server instance machine pod host replica, consumer subscriber worker, "
       "region datacenter datacentre center centre zone, outage downtime offline unavailable, deploy deployment "

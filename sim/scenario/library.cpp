@@ -119,7 +119,8 @@ std::vector<LibraryEntry> library_entries(const std::string& directory) {
   for (const File& file : library_files(directory)) {
     entries.push_back(read_library_entry(file.path.string()));
     entries.back().name = file.name;
-    entries.back().question = text_at(contents, file.name);
+    for (const YamlNode* item : items_at(contents, file.name))
+      (entries.back().question.empty() ? entries.back().question : entries.back().related.emplace_back()) = item->text;
     entries.back().order = std::ranges::find(contents.entries, file.name, &YamlEntry::key) - contents.entries.begin();
   }
   return entries;

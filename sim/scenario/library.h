@@ -18,10 +18,11 @@ struct LibraryEntry {
   std::string title;  // empty where the file cannot be read
   std::vector<std::string> patterns;
   std::string story = {};
-  std::vector<std::string> kinds = {};  // of its nodes, each once
-  std::vector<std::string> terms = {};  // of the glossary
-  std::string question = {};            // that it answers, from the library's contents.yaml
-  std::size_t order = 0;                // its position there, which is the teaching order; last if it is not listed
+  std::vector<std::string> kinds = {};    // of its nodes, each once
+  std::vector<std::string> terms = {};    // of the glossary
+  std::string question = {};              // that it answers, from the library's contents.yaml
+  std::size_t order = 0;                  // its position there, which is the teaching order; last if it is not listed
+  std::vector<std::string> related = {};  // everyday words for its subject, from the same file
 };
 
 // The environment variable ORRERY_SCENARIOS where it is set, otherwise the scenarios shipped with the program.

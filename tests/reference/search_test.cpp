@@ -109,7 +109,7 @@ TEST_CASE("most plain questions find an answer in the first row of four scenario
       return (line + " ").find(" " + hit->name.substr(hit->name.find('/') + 1) + " ", bar) != std::string::npos;
     });
   }
-  CHECK(answered >= 40);
+  CHECK(answered >= 67);
   CHECK(search_scenarios("why is my p99 high").hits.at(0)->name == "ambassador/hedging-helps");
 }
 

@@ -7,6 +7,8 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QTextBlock>
+#include <QTextCursor>
 #include <QThread>
 
 #include "exercise/catalog.h"
@@ -42,6 +44,20 @@ std::vector<reference::Entry> recentEntries(const QStringList& paths) {
   return entries;
 }
 
+QString taskHtml(const QString& name) {
+  const auto task = read_text_file(exercise::exercise_file(name.toStdString()).replace_filename("task.md").string());
+  QTextDocument document;
+  document.setDefaultFont(shapeFont(scaledPixels(15), false));
+  document.setMarkdown(Gallery::tr("`orrery exercise %1 DIR` writes the files of this exercise.\n\n").arg(name) +
+                       qt(task.value_or("")));
+  for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
+    QTextBlockFormat format = block.blockFormat();
+    format.setTopMargin(scaledPixels(format.headingLevel() > 0 ? 24 : 8));
+    QTextCursor(block).setBlockFormat(format);
+  }
+  return document.toHtml();
+}
+
 }  // namespace
 
 Gallery::Gallery(QString program, const QStringList& recent, const QString& course, QWidget* parent)
@@ -64,6 +80,7 @@ Gallery::Gallery(QString program, const QStringList& recent, const QString& cour
   auto* motto = new QLabel(tr("Break a distributed system, and see why it broke."), head_);
   motto->setWordWrap(true);
   words_->setPlaceholderText(tr("Search: kafka, why is my p99 high …"));
+  words_->setTextMargins(6, 0, 6, 0);
   words_->setAccessibleName(tr("Search scenarios"));
   auto* build = new QPushButton(tr("New system"), head_);
   build->setDefault(true);
@@ -139,12 +156,7 @@ void Gallery::fill() {
     addText(tr("Continue"), tr("The scenarios, lessons and runs that you open or save appear here."));
     addEntries(reference::pointers_to(recent_));
   } else if (isTask) {
-    const auto task =
-        read_text_file(exercise::exercise_file(shelf_.toStdString()).replace_filename("task.md").string());
-    QLabel& label = addText({});
-    label.setTextFormat(Qt::MarkdownText);
-    label.setText(tr("To get the files of this exercise, run `orrery exercise %1 DIR`.\n\n%2")
-                      .arg(shelf_.mid(kExerciseShelves.size()), qt(task.value_or(""))));
+    addText({}).setText(taskHtml(shelf_.mid(kExerciseShelves.size())));
   } else {
     addPatterns();
   }
@@ -231,6 +243,7 @@ QLabel& Gallery::addText(const QString& heading, const QString& text) {
                 .arg(colourOf({picture::Ink::quiet}).name(), paragraph.toHtmlEscaped());
   auto* label = new QLabel(html, scroll_->widget());
   label->setFont(shapeFont(scaledPixels(15), false));
+  label->setTextFormat(Qt::RichText);
   label->setWordWrap(true);
   label->setTextInteractionFlags(Qt::TextSelectableByMouse);
   return *label;
