@@ -236,10 +236,12 @@ steps:
     stop: { at: third, plus: 300ms }
     figures: { Counter after three increments: "{third.value}" }
     say: >-
-      A response is delayed, so the client retries and its increment enters the log twice. Servers that remember each
-      request's id and result apply it only once.
+      A response is delayed, so the client retries. Without request ids, its increment is logged and applied twice. With
+      them, the leader recognises the retry and returns the stored result.
     check: "{twice: third.value} > {once: third.value}"
-    notes: The table of ids is part of the replicated state, so a new leader has it too.
+    notes: >-
+      The table of ids is part of the replicated state, so a new leader has it too. A retry that arrives before the first
+      attempt is applied can still enter the log again; the servers then skip it when they apply it.
 
   - title: Reads need a majority too
     run:
@@ -271,7 +273,9 @@ steps:
       - [The current term, The server could follow a leader that has been replaced]
       - [Its vote in that term, "It could vote twice, and elect two leaders"]
       - [The log, A committed entry could be left without a majority]
-    notes: The commit index and the state machine can be rebuilt from the log.
+    notes: >-
+      The commit index need not be stored, but the log does not give it, because the last entries may be uncommitted. It
+      restarts at 0 and comes from a leader. The server then rebuilds its state machine by applying the log up to there.
 
   - title: Real systems
     table:
