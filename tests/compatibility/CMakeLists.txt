@@ -19,3 +19,6 @@ foreach(folder ambassador circuit-breaker composed cqrs event-sourcing exercises
   orrery_python_test("compatibility: the released files of ${folder}" released_files_test.py ARGUMENTS ${folder})
   orrery_long_test("compatibility: the released files of ${folder}")
 endforeach()
+orrery_python_test("compatibility: every released stage" released_files_test.py ARGUMENTS exercises
+  ENVIRONMENT ORRERY_ALL_RELEASED=1)
+orrery_long_test("compatibility: every released stage" nightly)

@@ -3,6 +3,7 @@
 A copy that equals the shipped file is left to the tests of that file, unless ORRERY_ALL_RELEASED is set.
 """
 import os
+import re
 import sys
 import unittest
 from pathlib import Path
@@ -62,7 +63,11 @@ class ReleasedFiles(ProgramTest):
                       if file.is_file() and file.suffix != ".md"]
             if exercise.name == "circuit-breaker" or self.needs_run(release, graded):
                 with self.subTest(release=release, exercise=exercise.name):
-                    self.orrery("grade", exercise, solution, "--no-sandbox", "--out", f"{release}-{exercise.name}")
+                    options = ["--out", f"{release}-{exercise.name}"]
+                    # If the shipped exercise lists the same stages, only the nightly checks run all the released ones.
+                    if not self.needs_run(release, [exercise / "exercise.yaml"]):
+                        options = ["--stage", re.search(r"id: ([\w-]+)", (exercise / "exercise.yaml").read_text())[1]]
+                    self.orrery("grade", exercise, solution, "--no-sandbox", *options)
         for program in sorted(folder.glob("examples/*.py")):
             with self.subTest(release=release, program=program.name):
                 group = {"election": "server"}.get(program.stem, program.stem)

@@ -7,6 +7,8 @@ foreach(file ${exercises})
 endforeach()
 
 orrery_python_test("exercises: checks" checks_test.py)
+orrery_python_test("exercises: lazy programs" lazy_test.py)
+orrery_python_test("exercises: the request that went wrong" wrong_request_test.py)
 
 # Too long for the other tests.
 add_custom_target(exercise_seeds

@@ -26,7 +26,7 @@ MISTAKES = {
         Mistake("pauses past the deadline", "attempts", 1, "requests of backend from 32",
                 {"            answer = await": "            await self.sleep(0.03 if attempt else 0)\n"
                                                "            answer = await"}),
-        Mistake("forgets an earlier timeout", "attempts", 1, "double_effects", {"= may_have_effect or ": "= "}),
+        Mistake("forgets an earlier timeout", "charge-once", 1, "double_effects", {"= may_have_effect or ": "= "}),
         Mistake("no retry", "retry", 1, "success_rate", {"ATTEMPTS = 4": "ATTEMPTS = 1"}),
         Mistake("endless retries", "limits", 1, "requests of backend from outage", {"ATTEMPTS = 4": "ATTEMPTS = 9999"}),
         Mistake("ignores the deadline", "limits", 1, "requests of backend from hang",
@@ -120,7 +120,7 @@ MISTAKES = {
         Mistake("vote without log check", "partitions", 1, LINEARIZABILITY, {" and log_end >= self.log_end()": ""}),
         Mistake("acknowledges before sync", "crashes", 1, LINEARIZABILITY,
                 {"length))\n        await self.sync()": "length))\n        self.sync()"}),
-        Mistake("local reads", "partitions", 1, LINEARIZABILITY,
+        Mistake("local reads", "partitions", 2, LINEARIZABILITY,
                 {"self.waiting[request.id] = request":
                  'if request.op == "get": return self.reply(request, value=self.registers.get(request.key, 0))\n'
                  "        self.waiting[request.id] = request"}),
@@ -169,6 +169,8 @@ MISTAKES = {
         Mistake("draws for each request", "canary", 1, LINEARIZABILITY,
                 {"self.has_moved(request.key)": "self.random.random() * 100 < self.percent"}),
         Mistake("never moves", "canary", 1, "written_key_share", {"key % 100 < self.percent": "False"}),
+        Mistake("moves 30% for any order below 100%", "canary", 1, "written_key_share",
+                {"< self.percent": "< (30 if 0 < self.percent < 100 else self.percent)"}),
         Mistake("no backfill", "retire", 1, "requests of legacy", {"self.spawn(self.backfill())": "pass"}),
         Mistake("backfill overwrites newer data", "retire", 1, LINEARIZABILITY, {", expected=0": ""}),
         Mistake("forgets that the copy is done", "facade-crash", 1, "requests of legacy",

@@ -16,12 +16,15 @@ ENVIRONMENT = {"ORRERY_PYTHON": sys.executable, **os.environ}  # a version manag
 class Stage(NamedTuple):
     id: str
     scenario: Path
-    group: str
+    files: dict  # by group; the names of the programs in a solution that is a folder
+    points: int
     seeds: range
 
     def run(self, solution, seeds):
         """The JSON result of each seed."""
-        done = subprocess.run([os.environ["ORRERY_PROGRAM"], "run", self.scenario, "--node", f"{self.group}={solution}",
+        nodes = [f"--node={group}={solution / file if solution.is_dir() else solution}"
+                 for group, file in self.files.items()]
+        done = subprocess.run([os.environ["ORRERY_PROGRAM"], "run", self.scenario, *nodes,
                                "--seeds", f"{seeds[0]}..{seeds[-1]}", "--jobs", "1", "--json"], env=ENVIRONMENT,
                               stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", check=False)
         results = [json.loads(line) for line in done.stdout.splitlines()]
@@ -37,12 +40,16 @@ def patterns():
 
 def stages_of(pattern):
     text = (EXERCISES / pattern / "exercise.yaml").read_text()
-    group = re.search(r"^group: (\S+)", text, re.M)[1]
-    return {id: Stage(id, EXERCISES / pattern / file, group, range(int(first), int(last) + 1))
-            for id, file, first, last in re.findall(r"id: ([\w-]+),.*scenario: (\S+),.*seeds: (\d+)\.\.(\d+)", text)}
+    group = re.search(r"^group: (\S+)", text, re.M)
+    files = {group[1]: "solution.py"} if group else dict(re.findall(r"([\w-]+): (\w+\.py)", text))
+    rows = re.findall(r"id: ([\w-]+),.*scenario: (\S+), points: (\d+), seeds: (\d+)(?:\.\.(\d+))?", text)
+    return {id: Stage(id, EXERCISES / pattern / file, files, int(points), range(int(first), int(last or first) + 1))
+            for id, file, points, first, last in rows}
 
 
 def reference_of(pattern):
+    if pattern == "sharded-store":
+        return ROOT / "tests/course_project/solution"
     return SOLUTIONS / f"{pattern.replace('-', '_')}.py"
 
 

@@ -24,3 +24,8 @@ expect:
     at_least: 60
     at_most: 100
     hint: Every attempt at these 20 requests failed. Make three to five attempts for each.
+  - metric: operations
+    of: client
+    during: 0s..10900ms
+    at_least: 20
+    hint: Reply "failed" when you give up. Do not leave the client waiting.

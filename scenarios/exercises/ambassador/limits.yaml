@@ -56,3 +56,8 @@ expect:
     stat: max
     at_most: 50ms
     hint: A replica answers within 20 ms here. Reply as soon as it has.
+  - metric: requests
+    of: backend
+    during: 0s..outage
+    at_most: 75
+    hint: The client sent 30 requests, and all replicas are healthy. Do not send each request to every replica.

@@ -25,3 +25,7 @@ expect:
     of: client
     at_least: 95%
     hint: One attempt in five fails. Make at least three attempts before you give up.
+  - metric: requests
+    of: backend
+    at_most: 630
+    hint: The client sends about 240 requests here. Make another attempt only after an error or a timeout.

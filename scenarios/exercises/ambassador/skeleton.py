@@ -1,4 +1,4 @@
-"""Write an ambassador that retries. The task is in task.md."""
+"""Write an ambassador that retries."""
 from __future__ import annotations
 
 from orrery import Node, Request

@@ -25,3 +25,8 @@ expect:
     at_least: 80
     at_most: 200
     hint: No attempt at these 40 requests succeeded. Retry after a timeout, up to five attempts for each.
+  - metric: operations
+    of: client
+    during: 0s..10900ms
+    at_least: 20
+    hint: Reply "unknown" when you give up. Do not leave the client waiting.

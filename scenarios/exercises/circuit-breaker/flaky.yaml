@@ -29,3 +29,8 @@ expect:
     during: outage + 2s..outage.end
     at_most: 20
     hint: The backend has been failing for 2 s, so the breaker should be open, however many requests succeeded before.
+  - metric: requests
+    of: backend
+    during: outage + 2s..outage.end
+    at_least: 1
+    hint: An open breaker must send a probe at least every 2 s.

@@ -1,4 +1,4 @@
-"""Write a circuit breaker. The task is in task.md."""
+"""Write a circuit breaker."""
 from __future__ import annotations
 
 from orrery import Node, Request

@@ -49,3 +49,8 @@ expect:
     during: lag.end + 3s..9s
     at_least: 50
     hint: The views have caught up, and must answer most gets.
+  - metric: latency
+    of: client
+    stat: p50
+    at_least: 4ms
+    hint: These replies came sooner than a view can answer. Relay its answer; do not answer from copies of your own.

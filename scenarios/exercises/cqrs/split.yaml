@@ -36,3 +36,12 @@ expect:
     of: client
     at_most: 1s
     hint: The views are only 100 ms behind the store. Do not answer from old copies of your own.
+  - metric: latency
+    of: client
+    stat: p50
+    at_least: 4ms
+    hint: These replies came sooner than a view can answer. Relay its answer; do not answer from copies of your own.
+  - metric: requests
+    of: view
+    at_least: 100
+    hint: About 200 of the requests are gets. Send them to the views.

@@ -77,3 +77,8 @@ expect:
     during: blip.end + 2s..blip.end + 2600ms
     at_least: 5
     hint: Both views have been back for 2 s. Skip a silent view for less than that.
+  - metric: latency
+    of: client
+    stat: p50
+    at_least: 4ms
+    hint: These replies came sooner than a view can answer. Relay its answer; do not answer from copies of your own.

@@ -3,8 +3,9 @@ title: "Event sourcing exercise: recover from crashes"
 patterns: [event-sourcing]
 story: >
   The machine of your ledger loses power six times. Each time it must rebuild the balances from its log, and nothing
-  that a client has seen may be lost.
-run_for: 5s
+  that a client has seen may be lost. At the end, 400 accounts get one write each, and the log may take 1 kB for each
+  write.
+run_for: 25s
 network: { preset: lan, latency: 500us }
 
 system:
@@ -15,11 +16,18 @@ system:
     keys: uniform items=3
     mix: { get: 40%, add: 45%, put: 15% }
     calls: { ledger: { timeout: 400ms } }
+  opener:
+    kind: client
+    mix: { put: 100% }
+    arrivals: constant rate=20/s
+    keys: increasing
+    calls: { ledger: { timeout: 400ms } }
   ledger:
     kind: program
     checks: [linearizability, past-versions]
     storage: log
     disk: { sync: uniform 10ms..30ms }
+    max_written: 700kB
 
 faults:
   - { at: 500ms, crash: ledger, for: 30ms }
@@ -28,6 +36,8 @@ faults:
   - { at: 2s, crash: ledger, for: 30ms }
   - { at: 2500ms, crash: ledger, for: 30ms }
   - { id: last, at: 3s, crash: ledger, for: 30ms }
+  - { at: 5s, stop: client }
+  - { at: 5s, start: opener }
 
 expect:
   - invariants: linearizability

@@ -2,7 +2,8 @@ orrery: 1
 title: "Event sourcing exercise: reveal only durable versions"
 patterns: [event-sourcing]
 story: >
-  The same, while an auditor asks for version 1 of each new account.
+  An auditor asks for version 1 of each new account. The ledger loses power whenever it replies while it has unsynced
+  events. Later it loses power twice more.
 run_for: 10s
 network: { preset: lan, latency: 500us }
 
@@ -25,10 +26,13 @@ system:
     checks: [linearizability, past-versions]
     storage: log
     disk: { sync: uniform 10ms..30ms }
+    max_written: 100kB
     trigger: { fault: crash, unsynced: 100%, for: 5ms, during: 0s..2500ms, times: 8 }
 
 faults:
   - { at: 2800ms, stop: auditor }
+  - { at: 4090ms, crash: ledger, for: 5ms }
+  - { at: 5090ms, crash: ledger, for: 5ms }
 
 expect:
   - invariants: linearizability
@@ -40,3 +44,7 @@ expect:
     during: 9s..10s
     at_least: 99%
     hint: The ledger is running again, and must answer every request within 400 ms.
+  - metric: goodput
+    of: auditor
+    at_least: 0.1/s
+    hint: Answer get-version once the version is durable (rule 5).

@@ -2,7 +2,7 @@ orrery: 1
 title: "Event sourcing exercise: reveal only durable events"
 patterns: [event-sourcing]
 story: >
-  The ledger loses power whenever it replies while it has unsynced events.
+  The ledger loses power whenever it replies while it has unsynced events. Later it loses power twice more.
 run_for: 10s
 network: { preset: lan, latency: 500us }
 
@@ -24,10 +24,13 @@ system:
     checks: [linearizability, past-versions]
     storage: log
     disk: { sync: uniform 10ms..30ms }
+    max_written: 100kB
     trigger: { fault: crash, unsynced: 100%, for: 5ms, during: 0s..2500ms, times: 8 }
 
 faults:
   - { at: 2800ms, stop: reader }
+  - { at: 4090ms, crash: ledger, for: 5ms }
+  - { at: 5090ms, crash: ledger, for: 5ms }
 
 expect:
   - invariants: linearizability

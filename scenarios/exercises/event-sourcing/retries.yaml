@@ -3,8 +3,9 @@ title: "Event sourcing exercise: recognise retries"
 patterns: [event-sourcing]
 story: >
   Your ledger is killed again and again, often after it has logged an event and before it has replied. The clients now
-  retry, and each of their writes must count once.
-run_for: 5s
+  retry, and each of their writes must count once. At the end, 400 accounts get one write each, and the log may take 1
+  kB for each write.
+run_for: 25s
 network: { preset: lan, latency: 500us }
 
 system:
@@ -15,11 +16,18 @@ system:
     keys: uniform items=3
     mix: { get: 40%, add: 45%, put: 15% }
     calls: { ledger: { timeout: 400ms, retry: { max_attempts: 8, backoff: 20ms..200ms } } }
+  opener:
+    kind: client
+    mix: { put: 100% }
+    arrivals: constant rate=20/s
+    keys: increasing
+    calls: { ledger: { timeout: 400ms } }
   ledger:
     kind: program
     checks: [linearizability, past-versions]
     storage: log
     disk: { sync: uniform 10ms..30ms }
+    max_written: 700kB
 
 faults:
   - { at: 500ms, kill: ledger, for: 30ms }
@@ -29,6 +37,8 @@ faults:
   - { at: 2500ms, kill: ledger, for: 30ms }
   - { at: 3s, crash: ledger, for: 30ms }
   - { at: 3500ms, crash: ledger, for: 30ms }
+  - { at: 5s, stop: client }
+  - { at: 5s, start: opener }
 
 expect:
   - invariants: linearizability
@@ -36,5 +46,6 @@ expect:
   - invariants: past-versions
   - metric: success_rate
     of: client
+    during: 0s..5s
     at_least: 98%
     hint: The clients retry until the ledger is back. Answer a retry with "ok" and the result of its first attempt.

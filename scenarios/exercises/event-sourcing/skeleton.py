@@ -1,4 +1,4 @@
-"""Write an event-sourced ledger. The task is in task.md."""
+"""Write an event-sourced ledger."""
 from __future__ import annotations
 
 from orrery import Node, Request

@@ -3,8 +3,8 @@ title: "Leader election exercise: repair logs that diverge"
 patterns: [leader-election]
 story: >
   Servers are cut off just as they accept or answer a request, so their logs diverge. The client waits for late
-  replies.
-run_for: 22s
+  replies. At the end a random server fails for good, and the others must serve its data.
+run_for: 26s
 network: { preset: lan, latency: 500us }
 
 system:
@@ -15,6 +15,12 @@ system:
     keys: uniform items=6
     mix: { add: 100% }
     calls: { server: { timeout: 3s, balance: round-robin } }
+  auditor:
+    kind: kv-client
+    arrivals: closed think=150ms
+    keys: uniform items=6
+    mix: { get: 100% }
+    calls: { server: { timeout: 300ms, retry: { max_attempts: 50, backoff: 10ms..50ms, jitter: full } } }
   server:
     kind: program
     count: 3
@@ -22,6 +28,11 @@ system:
     transport: datagram
     disk: { sync: uniform 1ms..3ms }
     trigger: { fault: partition, accept: 50%, reply: 70%, for: 1500ms, during: 0s..19s, times: 200 }
+
+faults:
+  - { at: 22s, stop: client }
+  - { id: gone, at: 22s, crash: any server }
+  - { at: 22s, start: auditor }
 
 expect:
   - invariants: linearizability
@@ -32,3 +43,9 @@ expect:
     during: 20s..22s
     at_least: 0.5/s
     hint: The client is not answered. While a majority is connected, the servers must elect a leader and answer.
+  - metric: goodput
+    of: auditor
+    during: gone + 1s..26s
+    at_least: 0.5/s
+    hint: A majority of the servers is still running. They must elect a leader that has all the data, whichever server
+      has failed.

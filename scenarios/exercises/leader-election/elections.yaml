@@ -3,8 +3,9 @@ title: "Leader election exercise: survive contested elections"
 patterns: [leader-election]
 story: >
   Two servers cannot reach each other and compete for the vote of the third, which keeps restarting. This happens
-  three times, and random faults follow.
-run_for: 14s
+  three times, and random faults follow. At the end a random server fails for good, and the others must serve its
+  data.
+run_for: 18s
 network: { preset: lan, latency: 500us }
 
 system:
@@ -18,6 +19,12 @@ system:
   reader:
     kind: kv-client
     arrivals: closed think=exponential mean=150ms
+    keys: uniform items=2
+    mix: { get: 100% }
+    calls: *calls
+  auditor:
+    kind: kv-client
+    arrivals: closed think=150ms
     keys: uniform items=2
     mix: { get: 100% }
     calls: *calls
@@ -57,6 +64,9 @@ faults:
   - { at: 5300ms, crash: server-2, for: 1ms }
   - { at: 5350ms, crash: server-2, for: 1ms }
   - { at: 5400ms, crash: server-2, for: 1ms }
+  - { at: 14s, stop: writer and reader }
+  - { id: gone, at: 14s, crash: any server }
+  - { at: 14s, start: auditor }
 
 nemesis: { profile: hostile, during: 7s..10s, of: server, kinds: [crash, pause, partition, loss, reorder], leaders: 0%, rate: 120/min, lasts: 50ms..1s }
 
@@ -74,3 +84,9 @@ expect:
     during: 11s..14s
     at_least: 0.5/s
     hint: All faults have ended. The servers must elect a leader and answer again.
+  - metric: goodput
+    of: auditor
+    during: gone + 1s..18s
+    at_least: 0.5/s
+    hint: A majority of the servers is still running. They must elect a leader that has all the data, whichever server
+      has failed.

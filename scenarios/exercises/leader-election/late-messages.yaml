@@ -1,9 +1,10 @@
 orrery: 1
 title: "Leader election exercise: ignore late messages"
 story: >
-  Half of the messages arrive up to 1.2 s late, many of them in a later term, while servers are cut off in turn.
+  Half of the messages arrive up to 1.2 s late, many of them in a later term, while servers are cut off in turn. At
+  the end a random server fails for good, and the others must serve its data.
 patterns: [leader-election]
-run_for: 44s
+run_for: 48s
 network: { preset: lan, latency: 500us }
 
 system:
@@ -14,6 +15,12 @@ system:
     keys: uniform items=6
     mix: { add: 100% }
     calls: { server: { timeout: 1s, balance: round-robin } }
+  auditor:
+    kind: kv-client
+    arrivals: closed think=150ms
+    keys: uniform items=6
+    mix: { get: 100% }
+    calls: { server: { timeout: 300ms, retry: { max_attempts: 50, backoff: 10ms..50ms, jitter: full } } }
   server:
     kind: program
     count: 3
@@ -25,6 +32,9 @@ system:
 faults:
   - { during: 0s..40s, reorder: server -> server, probability: 50%, by: uniform 100ms..1200ms }
   - { during: 0s..40s, duplicate: server -> server, probability: 30% }
+  - { at: 44s, stop: client }
+  - { id: gone, at: 44s, crash: any server }
+  - { at: 44s, start: auditor }
 
 expect:
   - invariants: linearizability
@@ -35,3 +45,9 @@ expect:
     during: 42500ms..44s
     at_least: 0.5/s
     hint: The client is not answered. While a majority is connected, the servers must elect a leader and answer.
+  - metric: goodput
+    of: auditor
+    during: gone + 1s..48s
+    at_least: 0.5/s
+    hint: A majority of the servers is still running. They must elect a leader that has all the data, whichever server
+      has failed.

@@ -1,4 +1,4 @@
-"""Write a replicated store with a leader. The task is in task.md."""
+"""Write a replicated store with a leader."""
 from __future__ import annotations
 
 from orrery import Node, Request

@@ -3,7 +3,7 @@ title: "Publish-subscribe exercise: redeliver in order"
 patterns: [publish-subscribe]
 story: >
   The subscribers fail one delivery in ten. Your topic must deliver those messages again, without letting later
-  messages of the same key overtake them.
+  messages of the same key overtake them. The topic loses power once while messages wait.
 run_for: 12s
 network: { preset: lan, latency: 500us }
 
@@ -26,12 +26,20 @@ system:
 faults:
   - { id: publishers-stop, at: 4s, stop: publisher }
   - { during: 2s..2400ms, outage: billing }
+  - { during: 0s..350ms, outage: mailer }
+  - { at: 340ms, crash: topic, for: 10ms }
 
 expect:
   - invariants: ordered-delivery
     hint: Repeat a delivery until the subscriber answers "ok", with the same id each time. Send the next message of a
-      key only after that.
+      key only after that. After a restart, deliver what your log still holds.
   - metric: success_rate
     of: publisher
     at_least: 98%
     hint: Reply "ok" to each publication once it is safe on your disk. Do not wait for the subscribers.
+  - metric: goodput
+    of: publisher
+    during: 2100ms..2400ms
+    at_least: 2/s
+    hint: A subscriber is unavailable here. Acknowledge each publication once it is on your disk, without waiting for
+      its delivery.

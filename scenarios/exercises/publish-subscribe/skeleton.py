@@ -1,4 +1,4 @@
-"""Write a durable topic. The task is in task.md."""
+"""Write a durable topic."""
 from __future__ import annotations
 
 from orrery import Node, Request

@@ -3,7 +3,7 @@ title: "Publish-subscribe exercise: outlast a subscriber"
 patterns: [publish-subscribe]
 story: >
   Each subscriber is down for two seconds. The other must keep receiving messages, and the one that was down must
-  catch up.
+  catch up. The topic loses power once while messages wait.
 run_for: 11s
 network: { preset: lan, latency: 500us }
 
@@ -27,10 +27,12 @@ faults:
   - { id: mailer-down, during: 500ms..2500ms, crash: mailer }
   - { id: billing-down, during: 4s..6s, crash: billing }
   - { id: publishers-stop, at: 6500ms, stop: publisher }
+  - { at: 720ms, crash: topic, for: 10ms }
 
 expect:
   - invariants: ordered-delivery
-    hint: Keep a position for each subscriber, and advance it only when that subscriber has answered "ok".
+    hint: Keep a position for each subscriber, and advance it only when that subscriber has answered "ok". The
+      backlog must survive your own restart.
   - metric: success_rate
     of: publisher
     at_least: 98%
@@ -45,3 +47,9 @@ expect:
     during: billing-down + 500ms..billing-down.end
     at_least: 12
     hint: The other subscriber is down, but mailer is healthy. Deliver to each subscriber independently.
+  - metric: goodput
+    of: publisher
+    during: billing-down + 500ms..billing-down.end
+    at_least: 8/s
+    hint: A subscriber is unavailable here. Acknowledge each publication once it is on your disk, without waiting for
+      its delivery.

@@ -42,3 +42,9 @@ expect:
     of: publisher
     at_least: 98%
     hint: Reply "ok" to each publication once it is safe on your disk. Do not wait for the subscribers.
+  - metric: goodput
+    of: publisher
+    during: 600ms..3s
+    at_least: 2/s
+    hint: A subscriber is unavailable here. Acknowledge each publication once it is on your disk, without waiting for
+      its delivery.

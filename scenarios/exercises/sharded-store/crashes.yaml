@@ -3,9 +3,9 @@ title: "Sharded store project: crashes during moves"
 patterns: [sharding, leader-election]
 story: >
   The destination of a move loses power while it can neither sync nor replicate, and then the source of another. The
-  controller loses power in the middle of these and of slow moves, and again when a former owner is unreachable. At last every node
-  loses power.
-run_for: 13s
+  controller loses power in the middle of these and of slow moves, and again when a former owner is unreachable. At
+  last every node loses power. Each server of store-a is then down in turn.
+run_for: 19s
 network: { preset: lan, latency: 500us }
 
 system:
@@ -47,7 +47,11 @@ faults:
   - { at: 6600ms, order: controller, name: store-b, value: 1 }
   - { id: only-b, during: 9s..11s, isolate: store-c and controller }
   - { at: 11s, crash: store-a and router, for: 20ms }
-  - { id: only-a, during: 11s..13s, crash: store-b and store-c and controller }
+  - { id: only-a, at: 11s, crash: store-b and store-c and controller }
+  - { at: 13s, crash: client1 and client2 and client4 }
+  - { id: down-1, during: 13s..15s, crash: store-a-1 }
+  - { id: down-2, during: 15s..17s, crash: store-a-2 }
+  - { id: down-3, during: 17s..19s, crash: store-a-3 }
 
 expect:
   - invariants: linearizability
@@ -57,9 +61,15 @@ expect:
   - { metric: goodput, of: client2, during: only-b + 100ms..only-b.end, at_least: 0.5/s,
       hint: "Rules 2, 4 and 5: shard 2 was ordered to store-c and then to store-b, shortly before the controller lost
         power." }
-  - { metric: goodput, of: client3, during: only-a + 100ms..only-a.end, at_least: 0.5/s,
+  - { metric: goodput, of: client3, during: only-a + 100ms..13s, at_least: 0.5/s,
       hint: "Rules 2, 4 and 5: shard 3 was ordered to store-a while the disks of store-b were stalled. Both groups and
         the controller have lost power since." }
-  - { metric: goodput, of: client4, during: only-a + 100ms..only-a.end, at_least: 0.5/s,
+  - { metric: goodput, of: client4, during: only-a + 100ms..13s, at_least: 0.5/s,
       hint: "Rules 2, 4 and 5: shard 4 was ordered to store-c before the controller lost power, and to store-a while it
         was down." }
+  - { metric: goodput, of: client3, during: down-1 + 100ms..down-1.end, at_least: 0.5/s,
+      hint: "Rule 2: store-a owns shard 3, and must serve it while store-a-1 is down." }
+  - { metric: goodput, of: client3, during: down-2 + 100ms..down-2.end, at_least: 0.5/s,
+      hint: "Rule 2: store-a owns shard 3, and must serve it while store-a-2 is down." }
+  - { metric: goodput, of: client3, during: down-3 + 100ms..down-3.end, at_least: 0.5/s,
+      hint: "Rule 2: store-a owns shard 3, and must serve it while store-a-3 is down." }

@@ -2,9 +2,10 @@ orrery: 1
 title: "Sharded store project: move shards"
 patterns: [sharding, leader-election]
 story: >
-  Shards move while nothing fails: to an empty group, in opposite directions, twice in a row, and back. To show where a
-  shard is, the other groups and the controller are cut off 2 s after the orders.
-run_for: 11900ms
+  Shards move while nothing fails: to an empty group, in opposite directions, twice in a row, and back. To show where
+  a shard is, the other groups and the controller are cut off 2 s after the orders. Finally the routers restart, and
+  each server of store-b is down in turn.
+run_for: 17900ms
 network: { preset: lan, latency: 500us }
 
 system:
@@ -40,6 +41,12 @@ faults:
   - { at: 5700ms, order: controller, name: store-a, value: 2 }
   - { id: only-a, during: 7900ms..9900ms, isolate: store-b and store-c and controller }
   - { id: only-b, during: 9900ms..11900ms, isolate: store-a and store-c and controller }
+  - { at: 11900ms, crash: client2 and client3 and client4 }
+  - { at: 11900ms, crash: store-a and store-c and controller }
+  - { at: 11900ms, crash: router, for: 20ms }
+  - { id: down-1, during: 11900ms..13900ms, crash: store-b-1 }
+  - { id: down-2, during: 13900ms..15900ms, crash: store-b-2 }
+  - { id: down-3, during: 15900ms..17900ms, crash: store-b-3 }
 
 expect:
   - invariants: linearizability
@@ -53,3 +60,9 @@ expect:
       hint: "Rules 2 and 4: shard 1 was ordered to store-a and at once to store-b, which must serve it alone." }
   - { metric: goodput, of: client4, during: only-b + 100ms..only-b.end, at_least: 0.5/s,
       hint: "Rules 2 and 4: shard 4 was ordered to store-b, which already owned it and must still serve it." }
+  - { metric: goodput, of: client1, during: down-1 + 100ms..down-1.end, at_least: 0.5/s,
+      hint: "Rule 2: store-b owns shard 1, and must serve it while store-b-1 is down." }
+  - { metric: goodput, of: client1, during: down-2 + 100ms..down-2.end, at_least: 0.5/s,
+      hint: "Rule 2: store-b owns shard 1, and must serve it while store-b-2 is down." }
+  - { metric: goodput, of: client1, during: down-3 + 100ms..down-3.end, at_least: 0.5/s,
+      hint: "Rule 2: store-b owns shard 1, and must serve it while store-b-3 is down." }

@@ -2,9 +2,10 @@ orrery: 1
 title: "Sharded store project: partitions and random faults"
 patterns: [sharding, leader-election]
 story: >
-  One move waits for its destination and another for its source, while the other shards must be served and a third move
-  must finish. Then shards keep moving under random faults.
-run_for: 15s
+  One move waits for its destination and another for its source, while the other shards must be served and a third
+  move must finish. Then shards keep moving under random faults. Finally the routers restart, and each server of
+  store-b is down in turn.
+run_for: 21s
 network: { preset: lan, latency: 500us }
 
 system:
@@ -42,6 +43,12 @@ faults:
   - { at: 10s..10500ms, order: controller, name: store-b, value: 2 }
   - { at: 10s..10500ms, order: controller, name: store-b, value: 3 }
   - { id: only-b, during: 13s..15s, isolate: store-a and store-c and controller }
+  - { at: 15s, crash: client2 and client3 and client4 }
+  - { at: 15s, crash: store-a and store-c and controller }
+  - { at: 15s, crash: router, for: 20ms }
+  - { id: down-1, during: 15s..17s, crash: store-b-1 }
+  - { id: down-2, during: 17s..19s, crash: store-b-2 }
+  - { id: down-3, during: 19s..21s, crash: store-b-3 }
 
 nemesis:
   profile: hostile
@@ -68,3 +75,9 @@ expect:
   - { metric: goodput, of: client2, during: only-b + 100ms..only-b.end, at_least: 0.5/s, hint: *hint-4 }
   - { metric: goodput, of: client3, during: only-b + 100ms..only-b.end, at_least: 0.5/s, hint: *hint-4 }
   - { metric: goodput, of: client4, during: only-b + 100ms..only-b.end, at_least: 0.5/s, hint: *hint-4 }
+  - { metric: goodput, of: client1, during: down-1 + 100ms..down-1.end, at_least: 0.5/s,
+      hint: "Rule 2: store-b owns shard 1, and must serve it while store-b-1 is down." }
+  - { metric: goodput, of: client1, during: down-2 + 100ms..down-2.end, at_least: 0.5/s,
+      hint: "Rule 2: store-b owns shard 1, and must serve it while store-b-2 is down." }
+  - { metric: goodput, of: client1, during: down-3 + 100ms..down-3.end, at_least: 0.5/s,
+      hint: "Rule 2: store-b owns shard 1, and must serve it while store-b-3 is down." }

@@ -4,7 +4,7 @@ patterns: [sharding, leader-election]
 story: >
   Only store-a runs, and clients use only its shards. Each server in turn is cut off from its group, together with a
   router. Then the group loses power three times while two disks are stalled, and the server with the healthy disk
-  returns last.
+  returns last. The last time, the routers restart too and the controller fails.
 run_for: 15500ms
 network: { preset: lan, latency: 500us }
 
@@ -37,6 +37,8 @@ faults:
   - { during: 13200ms..13500ms, stall: store-a-1 and store-a-2 }
   - { at: 13499ms, crash: store-a-1 and store-a-2, for: 20ms }
   - { id: down-3, at: 13499ms, crash: store-a-3, for: 2s }
+  - { at: 13499ms, crash: router, for: 20ms }
+  - { at: 13499ms, crash: controller }
 
 expect:
   - invariants: linearizability

@@ -2,9 +2,10 @@ orrery: 1
 title: "Sharded store project: retries and late messages"
 patterns: [sharding, leader-election]
 story: >
-  Twice, shards move while all replies to the routers are lost, so clients repeat at the new owner what the old one has
-  done. Then all shards move back and forth while the network duplicates messages and delivers some much later.
-run_for: 12s
+  Twice, shards move while all replies to the routers are lost, so clients repeat at the new owner what the old one
+  has done. Then all shards move back and forth while the network duplicates messages and delivers some much later.
+  Finally a shard moves to store-c, the routers restart, and each server of store-c is down in turn.
+run_for: 20s
 network: { preset: lan, latency: 500us }
 
 system:
@@ -56,6 +57,13 @@ faults:
   - { at: 4800ms, order: controller, name: store-a, value: 3 }
   - { at: 4800ms, order: controller, name: store-a, value: 4 }
   - { id: only-a, during: 10s..12s, isolate: store-b and store-c and controller }
+  - { at: 12s, order: controller, name: store-c, value: 1 }
+  - { at: 14s, crash: client2 and client3 and client4 }
+  - { at: 14s, crash: store-a and store-b and controller }
+  - { at: 14s, crash: router, for: 20ms }
+  - { id: down-1, during: 14s..16s, crash: store-c-1 }
+  - { id: down-2, during: 16s..18s, crash: store-c-2 }
+  - { id: down-3, during: 18s..20s, crash: store-c-3 }
 
 expect:
   - invariants: linearizability
@@ -69,3 +77,9 @@ expect:
   - { metric: goodput, of: client3-2, during: only-a + 100ms..only-a.end, at_least: 0.5/s, hint: *hint-1 }
   - { metric: goodput, of: client4-1, during: only-a + 100ms..only-a.end, at_least: 0.5/s, hint: *hint-1 }
   - { metric: goodput, of: client4-2, during: only-a + 100ms..only-a.end, at_least: 0.5/s, hint: *hint-1 }
+  - { metric: goodput, of: client1, during: down-1 + 100ms..down-1.end, at_least: 0.5/s,
+      hint: "Rule 2: store-c owns shard 1, and must serve it while store-c-1 is down." }
+  - { metric: goodput, of: client1, during: down-2 + 100ms..down-2.end, at_least: 0.5/s,
+      hint: "Rule 2: store-c owns shard 1, and must serve it while store-c-2 is down." }
+  - { metric: goodput, of: client1, during: down-3 + 100ms..down-3.end, at_least: 0.5/s,
+      hint: "Rule 2: store-c owns shard 1, and must serve it while store-c-3 is down." }

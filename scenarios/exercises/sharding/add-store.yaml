@@ -61,3 +61,8 @@ expect:
     during: grow + 4s..6s
     at_most: 66
     hint: The move must be over. Send each of the auditor's 60 gets to one store only.
+  - metric: latency
+    of: auditor
+    stat: p50
+    at_least: 10ms
+    hint: These replies came sooner than a store can answer. Relay its answer; do not answer from copies of your own.

@@ -59,3 +59,17 @@ expect:
     during: 0s..grow + 4s
     at_least: 8%
     hint: The new store should own about a quarter of the keys. Copy them to it within 4 s of the order.
+  - metric: relocated_keys
+    of: store
+    at_most: 50%
+    hint: Only about a quarter of the keys need to move. Leave the others where they are.
+  - metric: requests
+    of: store-4
+    during: grow + 4s..6s
+    at_least: 4
+    hint: After the move, send the requests for the moved keys to the new store.
+  - metric: latency
+    of: auditor
+    stat: p50
+    at_least: 10ms
+    hint: These replies came sooner than a store can answer. Relay its answer; do not answer from copies of your own.

@@ -52,3 +52,17 @@ expect:
     during: grow + 5s..7s
     at_most: 66
     hint: The move must be over. Resume it after a restart, without waiting for requests.
+  - metric: relocated_keys
+    of: store
+    at_most: 50%
+    hint: Only about a quarter of the keys need to move. Leave the others where they are.
+  - metric: requests
+    of: store-4
+    during: grow + 5s..7s
+    at_least: 4
+    hint: After the move, send the requests for the moved keys to the new store.
+  - metric: latency
+    of: auditor
+    stat: p50
+    at_least: 10ms
+    hint: These replies came sooner than a store can answer. Relay its answer; do not answer from copies of your own.

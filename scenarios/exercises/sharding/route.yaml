@@ -60,3 +60,8 @@ expect:
     of: store
     at_most: 0%
     hint: Write each key to one store only.
+  - metric: latency
+    of: auditor
+    stat: p50
+    at_least: 10ms
+    hint: These replies came sooner than a store can answer. Relay its answer; do not answer from copies of your own.

@@ -69,3 +69,8 @@ expect:
     during: grow + 5s..7s
     at_least: 4
     hint: After the move, send the requests for the moved keys to the new store.
+  - metric: latency
+    of: auditor
+    stat: p50
+    at_least: 10ms
+    hint: These replies came sooner than a store can answer. Relay its answer; do not answer from copies of your own.

@@ -1,4 +1,4 @@
-"""Write a shard router. The task is in task.md."""
+"""Write a shard router."""
 from __future__ import annotations
 
 from orrery import Node, Request

@@ -2,8 +2,9 @@ orrery: 1
 title: "Strangler fig exercise: move 30% of the keys"
 patterns: [strangler-fig]
 story: >
-  An operator orders 30% of the keys to the modern system, which starts empty. Users must not notice.
-run_for: 6s
+  An operator orders 30% of the keys to the modern system, which starts empty. Users must not notice. Later the share
+  rises to 70%.
+run_for: 11s
 network: { preset: lan, latency: 500us }
 
 system:
@@ -38,6 +39,8 @@ system:
 faults:
   - { id: loaded, at: 502ms, stop: loader }
   - { id: canary, at: 1s, order: facade, name: migrate, value: 30 }
+  - { at: 6s, stop: auditor }
+  - { at: 6s, order: facade, name: migrate, value: 70 }
 
 expect:
   - invariants: linearizability
@@ -58,3 +61,19 @@ expect:
     during: canary + 4s..6s
     at_least: 15
     hint: Serve the moved keys from the modern system.
+  - metric: requests
+    of: modern
+    during: 0s..canary
+    at_most: 0
+    hint: Send nothing to the modern system before the first order.
+  - metric: written_key_share
+    of: modern
+    at_least: 51%
+    at_most: 90%
+    hint: After the second order, the modern system should hold about 70% of the keys. Use the value of the order.
+  - metric: latency
+    of: loader
+    stat: p50
+    at_least: 10ms
+    hint: These replies came sooner than the legacy system can answer. Relay its answer; do not answer from copies of
+      your own.

@@ -53,3 +53,9 @@ expect:
     of: modern
     at_most: 0
     hint: Send nothing to the modern system before the first order.
+  - metric: latency
+    of: loader
+    stat: p50
+    at_least: 10ms
+    hint: These replies came sooner than the legacy system can answer. Relay its answer; do not answer from copies of
+      your own.

@@ -65,3 +65,14 @@ expect:
     at_least: 8
     at_most: 50
     hint: The modern system should serve about 30% of the keys.
+  - metric: requests
+    of: modern
+    during: 0s..canary
+    at_most: 0
+    hint: Send nothing to the modern system before the first order.
+  - metric: latency
+    of: loader
+    stat: p50
+    at_least: 10ms
+    hint: These replies came sooner than the legacy system can answer. Relay its answer; do not answer from copies of
+      your own.

@@ -56,3 +56,19 @@ expect:
     during: retired..retired.end
     at_most: 0
     hint: The legacy system is retired. Finish the copy before that, also after a restart and a second order.
+  - metric: requests
+    of: modern
+    during: 0s..canary
+    at_most: 0
+    hint: Send nothing to the modern system before the first order.
+  - metric: written_key_share
+    of: modern
+    during: 0s..retired
+    at_least: 100%
+    hint: The modern system must have every key when the legacy one is retired.
+  - metric: latency
+    of: loader
+    stat: p50
+    at_least: 10ms
+    hint: These replies came sooner than the legacy system can answer. Relay its answer; do not answer from copies of
+      your own.

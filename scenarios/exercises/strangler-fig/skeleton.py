@@ -1,4 +1,4 @@
-"""Write a migration facade. The task is in task.md."""
+"""Write a migration facade."""
 from __future__ import annotations
 
 from orrery import Node, Request

@@ -1,4 +1,4 @@
-"""The controller of the sharded store. The task is in task.md."""
+"""The controller of the sharded store."""
 from __future__ import annotations
 
 from orrery import Node

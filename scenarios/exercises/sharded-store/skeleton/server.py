@@ -1,4 +1,4 @@
-"""A server of store-a, store-b or store-c. The task is in task.md."""
+"""A server of store-a, store-b or store-c."""
 from __future__ import annotations
 
 from typing import Any
