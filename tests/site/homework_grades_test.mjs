@@ -35,7 +35,7 @@ const started = (async () => {
   addFiles(instance, files);
   for (const [name, text] of Object.entries(OWN)) addFiles(instance, { ["/share/orrery/scenarios/exercises/own/" + name]: Buffer.from(text) });
   load("pyodide/pyodide.asm.js");
-  globalThis.loadPyodide = load("pyodide").loadPyodide;
+  global.loadPyodide = load("pyodide").loadPyodide;
   const submit = await startPython(instance, dirname(load.resolve("pyodide")), () => {});
   return { submit, ask(name, request) {
     const answer = callInstance(instance, { ...request, do: name });

@@ -89,7 +89,18 @@ async function runCheck() {
     return points === null ? "Undecided: check it again" : `${points} of ${most} points at the public seeds`;
   }).catch(messageOf);
   mine.life.abort();
-  if (status) update({ status });
+  if (!status) return;
+  update({ status });
+  element("stages").scrollTop = element("stages").querySelector("pre")?.parentElement?.offsetTop ?? 0;
+}
+
+/** @param {import("./types.js").Exercise} read */
+function showExercise(read) {
+  check?.life.abort();
+  [exercise, check] = [read, undefined];
+  showHandout(exercise);
+  openWork(exercise);
+  showCheck();
 }
 
 /** @param {URLSearchParams} options of the address */
@@ -102,11 +113,7 @@ export async function openHomework(options) {
     const read = await deskEngine().ask("exercise", { exercise: name });
     if (fragment !== location.hash) return;
     notify("");
-    check?.life.abort();
-    [exercise, check] = [read, undefined];
-    showHandout(exercise);
-    openWork(exercise);
-    showCheck();
+    showExercise(read);
   }
   document.body.classList.add("at-homework");
   setText(element("work-title"), document.title = exercise.title);

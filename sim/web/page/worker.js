@@ -54,7 +54,7 @@ async function loadPython(archive) {
 
 /** @param {any} message */
 async function receive(message) {
-  if (!instance) {
+  if (message.module) {
     instance = await start(message.module);
     addFiles(instance, message.files);
     // A link names a stage as exercises/NAME/FILE.
