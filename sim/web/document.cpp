@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "editing/branch_scenario.h"
+#include "editing/card_places.h"
 #include "editing/completion.h"
 #include "editing/knob_scale.h"
 #include "editing/knob_values.h"
@@ -143,6 +144,8 @@ Json on_complete(const Json& request) {
 
 Json on_edit(const Json& request) {
   if (request.contains("seed")) return {{"text", required(gui::withSeed(text_of(request).text, seed_of(request)))}};
+  if (request.contains("places"))
+    return {{"text", required(gui::withPlaces(text_of(request).text, request["places"].get<CardPlaces>()))}};
   const Scenario scenario = scenario_of(request);
   if (request.contains("factor")) return {{"text", required(gui::withLoadScaled(scenario, request.at("factor")))}};
   return {{"text", required(with_knob(scenario, request.at("path"), request.at("value")))}};

@@ -11,7 +11,18 @@
 #include "export/page/run_frame.h"
 #include "export/page/story.h"
 #include "presentation/claim/framing.h"
+#include "presentation/scene/layout.h"
 #include "web/open_run.h"
+
+// The page carries the layout from the Worker of one run to that of the next.
+namespace orrery::gui {
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Vec2, x, y)
+}
+namespace orrery::scene {
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BlockForm, nodes, unfolding, columns, card, card_min, gap, height_wanted, lane,
+                                   footer_height, dot_pitch, has_heading, reserves_dots, is_by_zone)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Layout, size, scale, gap, structure, focus, forms, centres)
+}  // namespace orrery::scene
 
 namespace orrery::web {
 namespace {
@@ -61,12 +72,17 @@ page::Json scene_json(OpenRun& run, const run_file::Frame& frame, const Json& re
                           {"height", drawn.height},
                           {"frames", page::Json::array({indices})},
                           {"outlines", page::node_outlines(run.scene, view, shapes)}};
+  page::Json areas = page::Json::object();
+  for (const auto& [group, area] : run.scene.areas(view))
+    areas[group] = {area.centre().x / drawn.width, area.centre().y / drawn.height, area.width / drawn.width,
+                    area.height / drawn.height};
   page::Track summaries;
   summaries.set(frame.time.nanoseconds(), shapes.add_string(drawn.summary));
   return {{"at", page::Json::array({frame.time.nanoseconds()})},
           {"views", page::Json::array({layout})},
           {"headlines", constant(shapes.add_string(scene::headline_of(run.scene.reader(), content)))},
           {"summaries", summaries.json()},
+          {"areas", std::move(areas)},
           {"subjects", std::move(subjects)}};
 }
 
@@ -114,6 +130,8 @@ OpenRun& shown_run() { return stage().run; }
 
 Json on_open(const Json& request) {
   open_stage = std::make_unique<Stage>(request.at("trace"));
+  shown_run().scene.keep(std::make_shared<scene::Layout>(
+      request.contains("layout") ? nlohmann::json(request["layout"]).get<scene::Layout>() : scene::Layout()));
   add_claim(stage().claims, request);
   const page::Source& source = shown_run().source;
   page::Json run = page::story_json(source, {&source, 1});
@@ -140,6 +158,7 @@ Json on_frame(const Json& request) {
   const run_file::Frame& frame = shown.run.frame_at(request);
   const page::FrameAt frame_at = [&](Instant) -> const run_file::Frame& { return frame; };
   page::Json json{{"isFirst", shown.sent_bytes == 0}, {"scene", scene_json(shown.run, frame, request.at("scene"))}};
+  if (shown.sent_bytes == 0) json["layout"] = nlohmann::json(*shown.run.scene.kept());
   const bool compares = shown.compared && request.contains("compared");
   if (compares)
     json["compared"] =

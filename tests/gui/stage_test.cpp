@@ -6,6 +6,7 @@
 #include <QTest>
 #include <QToolTip>
 
+#include "editing/card_places.h"
 #include "gui/golden_picture.h"
 #include "gui/run_files.h"
 #include "presentation/ribbon.h"
@@ -248,6 +249,24 @@ TEST_CASE("groups fold and unfold by mouse and keyboard") {
   CHECK(on.shapeOf("folded-group").subject.name == "server");
   on.stage.setOpenGroups({});
   CHECK(on.area("server-2") == open);
+}
+
+TEST_CASE("a dragged card stays where it is dropped, also in the saved scenario") {
+  OnStage on("circuit-breaker/first-trip", 500_ms);
+  std::string saved;
+  QObject::connect(&on.stage, &Stage::cardMoved, [&](const std::string&, const CardPlaces& places) {
+    saved = withPlaces(on.scenario.source, places).value();
+  });
+  const QPoint way(-60, 110);
+  const QPointF caller = on.area("caller-1").center(), dropped = on.area("database-1").center() + way;
+  on.drag(on.title("database-1"), on.title("database-1") + way);
+  CHECK(on.card() == nullptr);
+  const test::TemporaryFolder folder;
+  OnStage reopened(folder.write("moved.yaml", saved), 500_ms);
+  for (OnStage* one : {&on, &reopened}) {
+    CHECK((one->area("database-1").center() - dropped).manhattanLength() < 4);
+    CHECK((one->area("caller-1").center() - caller).manhattanLength() < 4);
+  }
 }
 
 TEST_CASE("zooming keeps what is under the cursor, and panning stops at the scene's edge") {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -33,8 +34,30 @@ inline bool encloses(const scene::Rect& outer, const scene::Rect& inner) {
   return outer.grown(0.6).contains({inner.x, inner.y}) && outer.grown(0.6).contains({inner.right(), inner.bottom()});
 }
 
-inline Findings unreadable_in(const picture::Diagram& diagram, Instant time) {
+// A label may lie on one link, which is its own.
+inline Findings labels_on_other_lines(const picture::Diagram& diagram) {
   Findings findings;
+  for (const picture::Shape& pill : diagram.shapes) {
+    if (pill.form != picture::Form::cell || pill.fill.ink != picture::Ink::surface ||
+        pill.stroke.ink != picture::Ink::none)
+      continue;
+    std::set<std::pair<NodeId, NodeId>> links;
+    for (const picture::Shape& line : diagram.shapes)
+      for (std::size_t i = 1; line.subject.type == "link" && i < line.points.size(); ++i) {
+        const gui::Vec2 from{line.points[i - 1].x, line.points[i - 1].y}, to{line.points[i].x, line.points[i].y};
+        for (int steps = 1 + static_cast<int>(norm(to - from) / 6), step = 0; step < steps; ++step)
+          if (cell_area(pill).contains(from + (to - from) * (1.0 * step / steps)))
+            links.insert(std::minmax({line.subject.node, line.subject.peer}));
+      }
+    if (links.size() > 1)
+      findings.push_back(
+          fmt::format("the label at {:.0f}, {:.0f} lies on another line", pill.points[0].x, pill.points[0].y));
+  }
+  return findings;
+}
+
+inline Findings unreadable_in(const picture::Diagram& diagram, Instant time) {
+  Findings findings = labels_on_other_lines(diagram);
   std::vector<scene::Rect> cards;
   for (const picture::Shape& shape : diagram.shapes) {
     if (shape.form != picture::Form::cell || shape.subject.node == kNoNode || shape.fill.opacity < 1) continue;

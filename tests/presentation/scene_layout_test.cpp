@@ -2,8 +2,9 @@
 
 #include <catch2/catch.hpp>
 
-#include "presentation/scene/plan.h"
+#include "presentation/scene/layout.h"
 #include "presentation/scene_checks.h"
+#include "scenario/load.h"
 #include "support/traced_run.h"
 
 namespace orrery::scene {
@@ -28,6 +29,7 @@ Survey random_survey(std::mt19937& random) {
       sample.nodes.push_back(
           {{"follower"}, std::vector<Part>(random() % 4, Part{Part::Type::gauge, {"3 of 8 workers"}})});
     }
+    if (group.nodes.size() == 1) group.home = group.zones[0];
     survey.groups.push_back(group);
     if (const GroupLink link{random() % groups, random() % groups, random() % 4 > 0}; link.from != link.to)
       survey.links.push_back(link);
@@ -42,9 +44,10 @@ struct DrawnRun {
   Scene drawn{file};
   run_file::FrameReader frames{file};
 
-  explicit DrawnRun(const std::string& name) : file(record(name)) {}
-  run_file::RunFile record(const std::string& name) const {
-    test::run_traced(test::scenario_of(name), 1, folder.file("run.orrery"));
+  explicit DrawnRun(const Scenario& scenario) : file(record(scenario)) {}
+  explicit DrawnRun(const std::string& name) : DrawnRun(test::scenario_of(name)) {}
+  run_file::RunFile record(const Scenario& scenario) const {
+    test::run_traced(scenario, 1, folder.file("run.orrery"));
     return test::open_run(folder.file("run.orrery"));
   }
   const run_file::Frame& frame(std::int64_t milliseconds) {
@@ -80,6 +83,123 @@ TEST_CASE("every node of a random system has a place of its own inside the scene
     for (const SceneGroup& group : survey.groups)
       CHECK((plan.place_of(group.nodes.back()) == nullptr) == group.is_hidden);
   }
+}
+
+TEST_CASE("the cards of a random system keep their sides at every size, and instances stand in order") {
+  std::mt19937 random(8);
+  for (int round = 0; round < 30; ++round) {
+    INFO("round " << round);
+    Survey survey = random_survey(random);
+    for (SceneGroup& group : survey.groups) std::ranges::fill(group.zones, "");
+    const Layout layout = adapted({}, survey);
+    const Plan first = plan_of(survey, {layout.size.x, layout.size.y}, &layout);
+    for (const View& view : {View{1366, 441}, View{900, 460}, View{1000, 220}, View{2400, 1100}}) {
+      const Plan plan = plan_of(survey, view, &layout);
+      for (std::size_t a = 0; a < plan.blocks.size(); ++a) {
+        const std::vector<Place>& places = plan.blocks[a].places;
+        CHECK(places.size() == first.blocks[a].places.size());
+        CHECK(std::ranges::is_sorted(places, {}, &Place::nodes));
+        if (survey.wish != "map")
+          CHECK(std::ranges::is_sorted(places, {}, [](const Place& one) { return std::pair(one.area.y, one.area.x); }));
+        for (std::size_t b = 0; b < plan.blocks.size(); ++b) {
+          if (places.empty() || plan.blocks[b].places.empty()) continue;
+          const Rect &one = first.blocks[a].area, &other = first.blocks[b].area;
+          if (one.right() < other.x)
+            CHECK(plan.blocks[a].area.right() <= plan.blocks[b].area.x + 1);
+          else if (one.x < other.right() && one.bottom() < other.y)
+            CHECK(plan.blocks[a].area.bottom() <= plan.blocks[b].area.y + 1);
+        }
+      }
+    }
+  }
+}
+
+TEST_CASE("groups stay apart and inside the scene wherever they are dropped") {
+  std::mt19937 random(9);
+  const auto share = [&] { return static_cast<double>(random() % 5) / 4; };
+  for (int round = 0; round < 30; ++round) {
+    const Survey survey = random_survey(random);
+    const Layout layout = adapted({}, survey);
+    View view{1100, round % 5 == 0 ? 0.0 : 400};
+    for (const SceneGroup& group : survey.groups) {
+      if (random() % 4 > 0) view.places[group.name] = {share(), share()};
+      if (random() % 4 == 0) view.is_open[group.name] = random() % 2 == 0;
+    }
+    const Plan plan = plan_of(survey, view, &layout);
+    for (const Block& block : plan.blocks) {
+      CHECK(test::encloses(plan.bounds, block.area));
+      CHECK(std::ranges::count_if(plan.blocks,
+                                  [&](const Block& other) { return other.area.overlaps(block.area.grown(-1)); }) <= 1);
+    }
+  }
+}
+
+std::string two_regions(const std::string& more) {
+  return R"(orrery: 1
+title: Two regions
+run_for: 4s
+network: { preset: wan }
+system:
+  us-users: { kind: client, on: us-east, arrivals: constant rate=10/s, calls: { us-api: { timeout: 1s } } }
+  eu-users: { kind: client, on: eu-west, arrivals: constant rate=10/s, calls: { eu-api: { timeout: 1s } } }
+  eu-api: { kind: service, on: eu-west, calls: { store: { timeout: 500ms } } }
+  us-api: { kind: service, on: us-east, calls: { store: { timeout: 500ms } } }
+  store: { kind: raft, count: 3 }
+)" + more;
+}
+
+TEST_CASE("a fault moves no card, and a cut is drawn on its link") {
+  DrawnRun calm(test::load(two_regions("")));
+  calm.drawn.keep(std::make_shared<Layout>());
+  const auto before = calm.drawn.areas({});
+  for (const std::string fault : {"crash: eu-api", "partition: store-1 <-> store-2", "isolate: store-1"}) {
+    INFO(fault);
+    DrawnRun run(test::load(two_regions("faults: [{ at: 2s, " + fault + " }]")));
+    run.drawn.keep(calm.drawn.kept());
+    CHECK(run.drawn.areas({}) == before);
+    const picture::Diagram diagram = run.at(3900);
+    CHECK(shows_text(diagram, "link cut") == fault.starts_with("partition"));
+    const auto is_wall = [](const picture::Shape& one) {
+      return one.form == picture::Form::cell && one.is_dashed && one.stroke_width >= 3;
+    };
+    CHECK(std::ranges::any_of(diagram.shapes, is_wall) == fault.starts_with("isolate"));
+  }
+}
+
+TEST_CASE("the groups of a region share one ground, and a phone shows the faulty group first") {
+  DrawnRun run(test::load(two_regions("faults: [{ at: 2s, crash: store-3 }]")));
+  for (const char* region : {"us-east", "eu-west"})
+    CHECK(std::ranges::count(run.at(1000).shapes, region, &picture::Shape::text) == 1);
+  CHECK(run.drawn.areas({360, 0}).at("store").bottom() <= kFirstScreen + 6);
+}
+
+TEST_CASE("saved places are validated, and honoured at every size") {
+  DrawnRun run(test::load(two_regions("show: { places: { us-users: 85% 30%, store: 20% 50% } }")));
+  for (const View& view : {View{1366, 480}, View{1920, 800}}) {
+    const Vec2 centre = run.drawn.areas(view).at("us-users").centre();
+    CHECK(norm(centre - Vec2{0.85 * view.width, 0.3 * view.height}) < 2);
+  }
+  const auto error_of = [&](const std::string& places) {
+    const auto loaded =
+        load_scenario(run.folder.write("bad.yaml", two_regions("show: { places: " + places + " }")), {});
+    return loaded ? "" : loaded.error().str();
+  };
+  CHECK(error_of("{ stor: 1% 1% }").find("there is no group 'stor'") != std::string::npos);
+  for (const std::string bad : {"1%", "1 2", "101% 5%", "1% 2% 3%", "[1%, 2%]"})
+    CHECK(error_of("{ store: " + bad + " }").find("expected two percentages") != std::string::npos);
+}
+
+TEST_CASE("a card's top stays, and its height follows its content") {
+  DrawnRun run("circuit-breaker/first-trip");
+  const auto card_with = [&](std::size_t lines) {
+    Content content = run.drawn.reader().at(run.frame(500));
+    content.nodes[0].parts.assign(lines, {.label = {"text"}});
+    const picture::Diagram diagram = run.drawn.draw(content, {}, {1366, 900});
+    CHECK(std::ranges::count(diagram.shapes, "text", &picture::Shape::text) == std::ssize(content.nodes[0].parts));
+    return test::cell_area(*std::ranges::find(diagram.shapes, Subject{.node = NodeId{0}}, &picture::Shape::subject));
+  };
+  CHECK(card_with(1).y == card_with(8).y);
+  CHECK(card_with(1).height < card_with(3).height);
 }
 
 TEST_CASE("a line goes around the card between its ends, and is the same in both directions") {

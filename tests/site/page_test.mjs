@@ -61,6 +61,27 @@ test("from a disk: play the election, crash the leader, change a timeout, and sh
   assert.equal(await user.ran(crashed), original);
 });
 
+test("a crash moves no card, and a dragged card is saved without changing the run", async t => {
+  const user = await visit(t, "#scenario=circuit-breaker/first-trip&at=0"), { mouse } = user.page, original = await user.ran();
+  const title = () => user.until("the card", () => user.page.$eval("#scene", canvas => {
+    const found = canvas.texts?.find(({ text }) => text === "database"), box = canvas.getBoundingClientRect();
+    return found && { x: box.x + found.x, y: box.y + found.y };
+  }));
+  await user.seek(0.1);
+  await user.pressInScene(/^database$/);
+  const before = await title();
+  await user.press("Crash");
+  const crashed = await user.ran(original);
+  await user.until("the card in its place", async () => Math.abs((await title()).y - before.y) < 2);
+  await mouse.move(before.x, before.y);
+  await mouse.down();
+  await mouse.move(before.x, before.y + 90, { steps: 3 });
+  await mouse.up();
+  await user.until("the moved card", async () => Math.abs((await title()).y - before.y - 90) < 4);
+  assert.equal(await user.ran(), crashed);
+  assert.match(await user.scenarioText(), /database: [\d.]+% [\d.]+%/);
+});
+
 test("the first picture needs two files of at most 5 MB together", async t => {
   await (await visit(t, "#scenario=leader-election/first-election")).ran();
   const { sent } = await server;

@@ -69,6 +69,11 @@ void ScenePane::setOpenGroups(std::map<std::string, bool> groups) {
   redraw();
 }
 
+void ScenePane::setPlaces(CardPlaces places) {
+  view_.places = std::move(places);
+  redraw();
+}
+
 bool ScenePane::setOpen(const std::string& group, bool isOpen) {
   const auto before = view_.is_open;
   view_.is_open[group] = isOpen;
@@ -81,7 +86,12 @@ bool ScenePane::setOpen(const std::string& group, bool isOpen) {
   return false;
 }
 
-double ScenePane::scale() const { return zoom_ * Look::instance().scale(); }
+// A scene that is too large is reduced while its text stays legible, and scrolls beyond that.
+double ScenePane::scale() {
+  const double fitting = std::min(view_.width / diagram().width, view_.height / diagram().height);
+  return zoom_ * std::clamp(fitting, 0.7, 1.0) * Look::instance().scale();
+}
+
 QSizeF ScenePane::extent() { return QSizeF(diagram().width, diagram().height) * scale(); }
 
 QPointF ScenePane::corner() {
@@ -94,7 +104,8 @@ QPointF ScenePane::corner() {
 
 void ScenePane::zoomBy(double factor, QPointF fixed) {
   constexpr double kZoomMax = 8;
-  const double least = std::min({1.0, view_.width / diagram().width, view_.height / diagram().height});
+  const double least =
+      std::min({1.0, zoom_ * size_.width() / extent().width(), zoom_ * size_.height() / extent().height()});
   const double wanted = std::clamp(zoom_ * factor, least, kZoomMax);
   corner_ = fixed - (fixed - corner()) * wanted / zoom_;
   zoom_ = wanted;
@@ -126,11 +137,21 @@ void ScenePane::resetZoom() {
 
 ShapeMapping ScenePane::mapping() { return uniformMapping(corner(), scale(), session_.time()); }
 
+QRectF ScenePane::pixelsOf(const scene::Rect& rect) {
+  return {corner() + QPointF(rect.x, rect.y) * scale(), QSizeF(rect.width, rect.height) * scale()};
+}
+
 std::optional<QRectF> ScenePane::placeOf(NodeId node) {
-  const QPointF origin = corner();
+  content();  // reads what has been recorded since
   const auto place = scene_.place_of(node, view_);
-  if (!place) return std::nullopt;
-  return QRectF(origin + QPointF(place->x, place->y) * scale(), QSizeF(place->width, place->height) * scale());
+  return place ? std::optional(pixelsOf(*place)) : std::nullopt;
+}
+
+std::map<std::string, QRectF> ScenePane::groupAreas() {
+  content();
+  std::map<std::string, QRectF> areas;
+  for (const auto& [group, rect] : scene_.areas(view_)) areas[group] = pixelsOf(rect);
+  return areas;
 }
 
 void ScenePane::paint(QPainter& painter) {

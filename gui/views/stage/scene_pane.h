@@ -36,6 +36,7 @@ class ScenePane {
   void setOpenGroups(std::map<std::string, bool> groups);
   // False if the group is too large to have a card for each node.
   bool setOpen(const std::string& group, bool isOpen);
+  void setPlaces(CardPlaces places);
 
   double zoom() const { return zoom_; }
   // Zooms out only until everything is visible.
@@ -48,10 +49,13 @@ class ScenePane {
   ShapeMapping mapping();
   // In pixels; nothing if the node is hidden.
   std::optional<QRectF> placeOf(NodeId node);
+  std::map<std::string, QRectF> groupAreas();
+  QRectF area() { return {corner(), extent()}; }
   void paint(QPainter& painter);
 
  private:
-  double scale() const;
+  double scale();
+  QRectF pixelsOf(const scene::Rect& rect);
   QSizeF extent();
   QPointF corner();
 

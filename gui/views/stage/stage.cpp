@@ -7,6 +7,7 @@
 
 #include "models/qt_text.h"
 #include "models/save_file.h"
+#include "presentation/scene/layout.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
 #include "run_file/sqlite.h"
@@ -33,6 +34,7 @@ Stage::Stage(RunSession& session, const Marks& marks, Playback& playback, const 
   setFocusPolicy(Qt::StrongFocus);
   setAccessibleName(tr("Stage"));
   setMinimumSize(240, 180);
+  setCardLayout(std::make_shared<scene::Layout>());
   if (!show.picture.empty()) diagrams_.choose(show.picture);
   const auto redraw = [this] {
     pane_.redraw();
@@ -84,6 +86,26 @@ std::optional<QRectF> Stage::placeOf(NodeId node) {
   std::optional<QRectF> place;
   guarded([&] { place = pane_.placeOf(node); });
   return place;
+}
+
+void Stage::setCardLayout(std::shared_ptr<scene::Layout> layout) {
+  scene().keep(std::move(layout));
+  pane_.redraw();
+  update();
+}
+
+CardPlaces Stage::places() {
+  CardPlaces all;
+  guarded([&] {
+    for (const auto& [group, area] : pane_.groupAreas()) all[group] = placeAt(area.center());
+  });
+  return all;
+}
+
+CardPlaces::mapped_type Stage::placeAt(QPointF position) {
+  QRectF area = rect();
+  guarded([&] { area = pane_.area(); });
+  return {(position.x() - area.x()) / area.width(), (position.y() - area.y()) / area.height()};
 }
 
 QString Stage::textEquivalent() const {
@@ -142,6 +164,17 @@ void Stage::paintCut(QPainter& painter, const Divider& line) {
 void Stage::paintAll(QPainter& painter) {
   painter.fillRect(rect(), Look::instance().ground());
   guarded([&] { diagrams_.isShown() ? diagrams_.paint(painter) : pane_.paint(painter); });
+  if (!draggedBy_.isNull())
+    guarded([&] {
+      const QRectF area = pane_.groupAreas()[dragged_].adjusted(-2, -6, 6, 3);
+      painter.save();
+      painter.setOpacity(0.85);
+      painter.fillRect(area, Look::instance().ground());
+      painter.translate(draggedBy_);
+      painter.setClipRect(area);
+      pane_.paint(painter);
+      painter.restore();
+    });
   if (line_) paintCut(painter, *line_);
   if (followed_ != nullptr) followed_->paintCaption(painter, caption_, width() - buttons_.front().area.left());
   paintButtons(painter, buttons_);
@@ -202,6 +235,7 @@ void Stage::setOpenGroups(std::map<std::string, bool> groups) {
 
 void Stage::setCutting(bool on) {
   isCutting_ = on;
+  draggedBy_ = {};
   if (on) showDiagram(DiagramPane::kNone);
   if (std::exchange(grabbed_, std::nullopt)) forgetLine();
   setCursor(on ? Qt::CrossCursor : Qt::ArrowCursor);
@@ -251,6 +285,8 @@ bool Stage::showDiagram(const std::string& id) {
 }
 
 void Stage::compareWith(Stage& other) {
+  setCardLayout(std::make_shared<scene::Layout>(scene::Layout{{680, 360}}));
+  other.setCardLayout(cardLayout());
   for (const auto& [one, two] : {std::pair(this, &other), std::pair(&other, this)})
     connect(one, &Stage::diagramChanged, two, [from = one, to = two] {
       const QSignalBlocker blocker(to);

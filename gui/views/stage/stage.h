@@ -41,7 +41,13 @@ class Stage final : public QWidget, public TextEquivalent {
   // The groups that the user has unfolded (true) or folded.
   const std::map<std::string, bool>& openGroups() const { return pane_.openGroups(); }
   void setOpenGroups(std::map<std::string, bool> groups);
-  // Two stages side by side show the same diagram, and unfold the same groups.
+  // Pass it on to the stage of the next run, so that the cards stay where they are. See scene::Scene::keep.
+  std::shared_ptr<scene::Layout> cardLayout() { return scene().kept(); }
+  void setCardLayout(std::shared_ptr<scene::Layout> layout);
+  // Where all visible groups stand, and the place of a point on the stage.
+  CardPlaces places();
+  CardPlaces::mapped_type placeAt(QPointF position);
+  // Two stages side by side show the same diagram, and have the same layout.
   void compareWith(Stage& other);
 
   // Null while none is followed.
@@ -75,6 +81,8 @@ class Stage final : public QWidget, public TextEquivalent {
   void lineDrawn(const orrery::gui::Divider& line, QPoint where);
   // Another diagram is shown, or a group was folded or unfolded.
   void diagramChanged();
+  // The user has dragged this group's card. The places are those of all visible groups.
+  void cardMoved(const std::string& group, const orrery::CardPlaces& places);
 
  protected:
   void paintEvent(QPaintEvent*) override;
@@ -101,6 +109,7 @@ class Stage final : public QWidget, public TextEquivalent {
   // With `mustAct`, it looks beneath shapes that have only a tooltip.
   std::optional<picture::Shape> shapeUnder(QPointF position, bool mustAct);
   void click(QPointF position);
+  void dropCard();
   void select(const picture::Shape& shape);
   bool moveInDiagram(int step);
   bool setGroupOpen(const std::string& group, bool isOpen);
@@ -117,6 +126,8 @@ class Stage final : public QWidget, public TextEquivalent {
   QRectF caption_;  // of followed_
   std::vector<StageButton> buttons_;
   std::optional<QPointF> grabbed_;
+  std::string dragged_;  // the group under the pressed mouse
+  QPointF draggedBy_;
   bool hasMoved_ = false;
   bool isCutting_ = false;
   std::optional<Divider> line_;  // in pixels

@@ -120,6 +120,15 @@ void Stage::click(QPointF position) {
   if (!shape->event) actOn(subject, position, false);
 }
 
+void Stage::dropCard() {
+  const QPointF way = std::exchange(draggedBy_, {});
+  CardPlaces all = places();
+  guarded([&] { all[dragged_] = placeAt(pane_.groupAreas()[dragged_].center() + way); });
+  pane_.setPlaces(all);
+  update();
+  emit cardMoved(dragged_, all);
+}
+
 void Stage::mousePressEvent(QMouseEvent* event) {
   if (event->button() != Qt::LeftButton) return;
   const QPointF at = event->position();
@@ -130,6 +139,13 @@ void Stage::mousePressEvent(QMouseEvent* event) {
   }
   hasMoved_ = false;
   grabbed_ = at;
+  dragged_.clear();
+  // In a magnified scene, cards may leave no background to pan by.
+  if (showsScene() && zoom() < 1.01)
+    guarded([&] {
+      for (const auto& [group, area] : pane_.groupAreas())
+        if (area.contains(at)) dragged_ = group;
+    });
   if (isCutting_) line_ = {{at.x(), at.y()}, {at.x(), at.y()}};
 }
 
@@ -147,6 +163,8 @@ void Stage::mouseMoveEvent(QMouseEvent* event) {
   grabbed_ = at;
   if (isCutting_ && line_)
     line_->to = {at.x(), at.y()};
+  else if (!dragged_.empty())
+    draggedBy_ += way;
   else if (!diagrams_.isShown())
     guarded([&] { pane_.panBy(way); });
   update();
@@ -155,6 +173,7 @@ void Stage::mouseMoveEvent(QMouseEvent* event) {
 void Stage::mouseReleaseEvent(QMouseEvent* event) {
   if (event->button() != Qt::LeftButton || !std::exchange(grabbed_, std::nullopt)) return;
   if (isCutting_ && line_) return emit lineDrawn(*line_, event->globalPosition().toPoint());
+  if (!draggedBy_.isNull()) return dropCard();
   if (!hasMoved_) click(event->position());
 }
 

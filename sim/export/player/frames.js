@@ -25,8 +25,8 @@ export function frameAt({ at, views }, time, room) {
 }
 
 /**
- * A scene is never scaled down, so that its text stays readable.
+ * By default a scene is not scaled down, so that its text stays readable.
  * @param {{width: number, height: number}} frame @param {HTMLElement} box @param {boolean} mayGrow the box, in height
  */
-export const sceneScale = ({ width, height }, box, mayGrow) =>
-  clamp(Math.min(box.clientWidth / width, mayGrow ? LARGEST_STACK_SCALE : box.clientHeight / height), 1, LARGEST_SCENE_SCALE);
+export const sceneScale = ({ width, height }, box, mayGrow, least = 1) =>
+  clamp(Math.min(box.clientWidth / width, mayGrow ? LARGEST_STACK_SCALE : box.clientHeight / height), least, LARGEST_SCENE_SCALE);

@@ -33,15 +33,22 @@ export function drawHeadline() {
   element("value").style.color = textColour(role);
 }
 
-/** @param {number[]} outlines by node @param {number[]} nodes @param {Partial<import("./types.js").Style>} style */
-const outlinesOf = (outlines, nodes, style) => shapesOf([...new Set(nodes.map(node => outlines[node]))].filter(index => index >= 0))
-  .map(shape => ({ ...shape, style: { ...shape.style, ...style } }));
+/**
+ * @param {{outlines: number[], shapes: import("./types.js").Shape[]}} frame @param {number[]} nodes
+ * @param {Partial<import("./types.js").Style>} style
+ */
+const outlinesOf = ({ outlines, shapes }, nodes, style) => shapesOf([...new Set(nodes.map(node => outlines[node]))].filter(index => index >= 0))
+  .map(({ points: [[left, top], end], ...shape }) => {
+    // A card's height follows its content.
+    const card = shapes.find(({ node, points }) => node !== undefined && points.length === 2 && Math.hypot(points[0][0] - left - 3, points[0][1] - top - 3) < 2);
+    return { ...shape, points: [[left, top], [end[0], card ? card.points[1][1] + 3 : end[1]]], style: { ...shape.style, ...style } };
+  });
 
 /** @param {number} room in pixels */
 function currentScene(room) {
   const frame = frameAt(view.run.scene, view.now, room), causes = view.chain.map(i => view.events.node[i]);
-  frame.shapes.push(...outlinesOf(frame.outlines, causes, { stroke: colour("in-charge"), width: 2, dashed: true }),
-    ...outlinesOf(frame.outlines, [view.selected], { stroke: colour("text"), width: 1.5 }));
+  frame.shapes.push(...outlinesOf(frame, causes, { stroke: colour("in-charge"), width: 2, dashed: true }),
+    ...outlinesOf(frame, [view.selected], { stroke: colour("text"), width: 1.5 }));
   return { ...frame, summary: sceneSummary(), watched: 1e6 * watchedAt(view.now) };
 }
 
@@ -50,12 +57,14 @@ export function drawScene() {
   const scene = diagram ? undefined : currentScene(box.clientWidth), frame = diagram ? diagram.frames && diagramAt(diagram.frames, view.now) : scene;
   if (!frame) return;
   const margin = diagram ? DIAGRAM_MARGIN : 0, size = { width: frame.width + 2 * margin, height: frame.height + 2 * margin };
-  const lags = scene && !view.isPlaying && seconds(scene.sampled) !== seconds(view.now), overflows = size.width > box.clientWidth;
+  // The live scene keeps its arrangement beside a drawer, and may have to be reduced.
+  const least = scene && !isNarrow() ? 0.7 : 1;
+  const lags = scene && !view.isPlaying && seconds(scene.sampled) !== seconds(view.now), overflows = least * size.width > box.clientWidth;
   setText(element("sampled"), lags ? `Cards as of ${seconds(scene.sampled)}` : "");
   element("fit").hidden = !overflows;
   setText(element("fit"), isDiagramFitted ? "Enlarge" : "Fit to the screen");
   box.style.minHeight = isNarrow() ? "" : size.height + "px";
-  const scale = overflows && isDiagramFitted ? box.clientWidth / size.width : sceneScale(size, box, isNarrow());
+  const scale = overflows && isDiagramFitted ? box.clientWidth / size.width : sceneScale(size, box, isNarrow(), least);
   const find = paintDiagram(canvas, frame, scale, margin);
   makeShapesClickable(canvas, pointer => {
     const shape = find(pointer);

@@ -257,6 +257,16 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
       if (marked.emplace(node, labels[node].text).second) mark_card(content.nodes[index(node)], labels[node]);
     }
   }
+  // A folded group has no line on which to show a cut among its nodes.
+  for (const Wall& wall : content.walls)
+    for (const CardGroup& group : input.groups) {
+      const auto is_within = [&](NodeId node) { return group.nodes.front() <= node && node <= group.nodes.back(); };
+      if (wall.from.size() != 1 || wall.to.size() != 1 || !is_within(wall.from[0]) || !is_within(wall.to[0])) continue;
+      std::vector<Part>& parts = content.groups[group.name].parts;
+      parts.insert(parts.begin(), {.label = {fmt::format("link cut ({} to {})", input.file.node_name(wall.from[0]),
+                                                         input.file.node_name(wall.to[0])),
+                                             Ink::refusing}});
+    }
   for (const CardGroup& group : input.groups) {
     std::map<std::pair<Ink, std::string_view>, std::size_t> counts;
     for (const NodeId node : group.nodes) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <numeric>
 #include <random>
 
@@ -52,22 +53,23 @@ struct Segment {
 // Simulated annealing over the column and the wished height of each box.
 class Annealer {
  public:
-  Annealer(const std::vector<Vec2>& sizes, const std::vector<GroupLink>& links, Vec2 room, double gap)
-      : links_(links), room_(room), gap_(gap), order_(sizes.size()), segments_(links.size()) {
+  Annealer(const std::vector<Box>& boxes, const std::vector<GroupLink>& links, Vec2 room, double gap)
+      : links_(links), room_(room), gap_(gap), order_(boxes.size()), segments_(links.size()) {
     std::iota(order_.begin(), order_.end(), 0);
     double widths = 0;
-    for (const Vec2 size : sizes) {
-      present_.areas.push_back({0, 0, size.x, size.y});
-      widths += size.x + gap;
+    for (const Box& box : boxes) {
+      if (!box.zone.empty()) zones_[box.zone].push_back(present_.areas.size());
+      present_.areas.push_back({0, 0, box.size.x, box.size.y});
+      widths += box.size.x + gap;
     }
-    const int fitting = std::max(1, static_cast<int>((room.x + gap) / widths * static_cast<double>(sizes.size())));
+    const int fitting = std::max(1, static_cast<int>((room.x + gap) / widths * static_cast<double>(boxes.size())));
     columns_ = fitting + 2;
-    is_origin_.resize(sizes.size());
+    is_origin_.resize(boxes.size());
     for (const GroupLink& link : links)
       if (link.carries_data) is_origin_[link.from] = true;
     for (const GroupLink& link : links)
       if (link.carries_data) is_origin_[link.to] = false;
-    const std::vector<int> layers = layers_of(sizes.size(), links);
+    const std::vector<int> layers = layers_of(boxes.size(), links);
     // A path that is much longer than a row returns in a second one.
     is_folded_ = fitting >= 5 && std::ranges::max(layers) >= fitting + 2;
     for (const int layer : layers) {
@@ -170,10 +172,22 @@ class Annealer {
     return excess + std::max(0.0, -spare);
   }
 
+  // The boxes that stand among those of another zone.
+  double intruders() const {
+    std::ptrdiff_t count = 0;
+    for (const auto& [zone, members] : zones_) {
+      Rect hull = present_.areas[members[0]];
+      for (const std::size_t box : members) hull = united(hull, present_.areas[box]);
+      count += std::ranges::count_if(present_.areas, [&](const Rect& box) { return box.overlaps(hull); }) -
+               std::ssize(members);
+    }
+    return static_cast<double>(count);
+  }
+
   double evaluate() {
     const double excess = place();
     const std::vector<Rect>& areas = present_.areas;
-    double flaws = 0, untidiness = 0;
+    double flaws = 2.5 * intruders(), untidiness = 0;
     for (std::size_t i = 0; i < links_.size(); ++i) {
       const GroupLink& link = links_[i];
       const Rect &from = areas[link.from], &to = areas[link.to];
@@ -221,24 +235,74 @@ class Annealer {
   std::vector<bool> is_origin_;     // of data: it belongs on the left
   std::vector<std::size_t> order_;  // by column and level
   std::vector<Segment> segments_;   // by link
+  std::map<std::string, std::vector<std::size_t>> zones_;
   Arrangement present_;
   std::minstd_rand random_;  // the standard fixes its sequence
 };
 
+Arrangement in_rows(const std::vector<Box>& boxes, const std::vector<std::size_t>& order,
+                    const std::vector<GroupLink>& links, double width, double gap) {
+  Arrangement rows{std::vector<Rect>(boxes.size()), true};
+  // Positive if the box is linked to earlier ones on the right.
+  const auto pull = [&](std::size_t box) {
+    double sum = 0;
+    for (const GroupLink& link : links)
+      if (const Rect& other = rows.areas[link.from == box ? link.to : link.from];
+          (link.from == box || link.to == box) && other.width > 0)
+        sum += other.centre().x - width / 2;
+    return sum;
+  };
+  double y = 0;
+  for (std::size_t i = 0; i < order.size(); ++i) {
+    std::size_t left = order[i], right = left;
+    if (i + 1 < order.size() && std::max(boxes[left].size.x, boxes[order[i + 1]].size.x) <= (width - gap) / 2)
+      right = order[++i];
+    if (pull(left) > pull(right)) std::swap(left, right);
+    const double height = std::max(boxes[left].size.y, boxes[right].size.y),
+                 aside = left == right ? 0 : (width + gap) / 4;
+    for (const std::size_t box : {left, right}) {
+      const Vec2 size = boxes[box].size;
+      rows.areas[box] = {(width - size.x) / 2 + (box == left ? -aside : aside), y + (height - size.y) / 2, size.x,
+                         size.y};
+    }
+    y += height + 44;
+  }
+  return rows;
+}
+
+double flaws_of_stack(const std::vector<Box>& boxes, const std::vector<std::size_t>& wished,
+                      const std::vector<GroupLink>& links, const std::vector<Rect>& areas) {
+  double flaws = 0;
+  for (std::size_t i = 0; i < wished.size(); ++i) {
+    const Rect& area = areas[wished[i]];
+    if (boxes[wished[i]].is_focus && area.y > 0) flaws += area.bottom() > kFirstScreen ? 1000 : area.y / 200;
+    if (i > 0 && area.bottom() < areas[wished[i - 1]].y) flaws += boxes[wished[i]].saved_place ? 20 : 0.4;
+  }
+  for (const GroupLink& link : links) {
+    const Rect &from = areas[link.from], &to = areas[link.to];
+    const Segment line{from.centre(), to.centre()};
+    const auto met =
+        std::ranges::count_if(areas, [&](const Rect& box) { return &box != &from && &box != &to && line.meets(box); });
+    flaws += (link.carries_data ? 1 : 0.5) * (norm(line.to - line.from) / 300 + 3 * static_cast<double>(met));
+  }
+  return flaws;
+}
+
 }  // namespace
 
-Arrangement arrange(const std::vector<Vec2>& sizes, const std::vector<GroupLink>& links, Vec2 room, double gap) {
-  if (sizes.empty()) return {.fits = true};
+Arrangement arrange(const std::vector<Box>& boxes, const std::vector<GroupLink>& links, Vec2 room, double gap) {
+  if (boxes.empty()) return {.fits = true};
   double covered = 0;
-  for (const Vec2 size : sizes) {
+  for (const Box& box : boxes) {
+    const Vec2 size = box.size;
     if (size.x > room.x || size.y > room.y) return {};
     covered += (size.x + gap) * size.y;
   }
-  if (covered > (room.x + gap) * room.y * (sizes.size() > 6 ? 0.8 : 1)) return {};
-  Arrangement best = Annealer(sizes, links, room, gap).run(1);
+  if (covered > (room.x + gap) * room.y * (boxes.size() > 6 ? 0.8 : 1)) return {};
+  Arrangement best = Annealer(boxes, links, room, gap).run(1);
   // A system of this size has many local optima.
-  for (unsigned seed = 2; seed <= 3 && sizes.size() >= 10 && sizes.size() <= 16; ++seed)
-    if (Arrangement other = Annealer(sizes, links, room, gap).run(seed);
+  for (unsigned seed = 2; seed <= 3 && boxes.size() >= 10 && boxes.size() <= 16; ++seed)
+    if (Arrangement other = Annealer(boxes, links, room, gap).run(seed);
         other.fits && (!best.fits || other.flaws < best.flaws))
       best = std::move(other);
   const double spare =
@@ -247,18 +311,33 @@ Arrangement arrange(const std::vector<Vec2>& sizes, const std::vector<GroupLink>
   return best;
 }
 
-Arrangement stack(const std::vector<Vec2>& sizes, const std::vector<GroupLink>& links, double width) {
-  const std::vector<int> layers = layers_of(sizes.size(), links);
-  std::vector<std::size_t> order(sizes.size());
+Arrangement stack(const std::vector<Box>& boxes, const std::vector<GroupLink>& links, double width, double gap) {
+  const std::vector<int> layers = layers_of(boxes.size(), links);
+  std::vector<std::size_t> order(boxes.size());
   std::iota(order.begin(), order.end(), 0);
-  std::ranges::sort(order, {}, [&](std::size_t box) { return std::pair(layers[box], box); });
-  Arrangement stacked{std::vector<Rect>(sizes.size()), true};
-  double y = 0;
-  for (const std::size_t box : order) {
-    stacked.areas[box] = {(width - sizes[box].x) / 2, y, sizes[box].x, sizes[box].y};
-    y += sizes[box].y + 48;
+  std::ranges::sort(order, {}, [&](std::size_t box) {
+    const Vec2 place = boxes[box].saved_place.value_or(Vec2{(layers[box] + 0.5) / (std::ranges::max(layers) + 1), 0});
+    return std::tuple(place.x, place.y, boxes[box].zone, box);
+  });
+  // Moves one box at a time while that helps, starting with the data flowing down and then up.
+  const std::vector<std::size_t> wished = order;
+  Arrangement best{.flaws = std::numeric_limits<double>::infinity()};
+  for (std::vector<std::size_t> start : {order, {order.rbegin(), order.rend()}}) {
+    double least = std::numeric_limits<double>::infinity();
+    const std::size_t count = start.size(), tries = std::min<std::size_t>(3 * count * count, 700);
+    for (std::size_t step = 0; step < tries; ++step) {
+      order = start;
+      order.erase(order.begin() + static_cast<std::ptrdiff_t>(step % count));
+      order.insert(order.begin() + static_cast<std::ptrdiff_t>(step / count % count), start[step % count]);
+      Arrangement tried = in_rows(boxes, order, links, width, gap);
+      tried.flaws = flaws_of_stack(boxes, wished, links, tried.areas);
+      if (tried.flaws >= least) continue;
+      least = tried.flaws;
+      start = order;
+      if (least < best.flaws) best = std::move(tried);
+    }
   }
-  return stacked;
+  return {std::move(best.areas), true};
 }
 
 }  // namespace orrery::scene

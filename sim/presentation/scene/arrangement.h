@@ -5,10 +5,16 @@
 
 #include <vector>
 
-#include "presentation/scene/sheet.h"
-#include "presentation/scene/survey.h"
+#include "presentation/scene/plan.h"
 
 namespace orrery::scene {
+
+struct Box {
+  Vec2 size;
+  std::string zone;  // boxes of one zone stand together; may be empty
+  std::optional<Vec2> saved_place;
+  bool is_focus;
+};
 
 struct Arrangement {
   std::vector<Rect> areas = {};
@@ -17,8 +23,8 @@ struct Arrangement {
 };
 
 // The same input gives the same result. `gap` is the least distance of two columns.
-Arrangement arrange(const std::vector<Vec2>& sizes, const std::vector<GroupLink>& links, Vec2 room, double gap);
-// One below the other, in the order in which data flows.
-Arrangement stack(const std::vector<Vec2>& sizes, const std::vector<GroupLink>& links, double width);
+Arrangement arrange(const std::vector<Box>& boxes, const std::vector<GroupLink>& links, Vec2 room, double gap);
+// In rows of one or two, in the order of their saved places or of the flow of data. The focus is on the first screen.
+Arrangement stack(const std::vector<Box>& boxes, const std::vector<GroupLink>& links, double width, double gap);
 
 }  // namespace orrery::scene

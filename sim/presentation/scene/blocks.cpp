@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <span>
 
 #include <fmt/format.h>
 
@@ -12,7 +11,7 @@ namespace orrery::scene {
 
 namespace {
 
-constexpr double kGridGap = 8, kHeadingHeight = 26;
+constexpr double kGridGap = 8, kHeadingHeight = 26, kZoneRoom = 32;
 constexpr std::size_t kRingNodesMax = 10;
 
 double rows_for(std::size_t count, double columns) { return std::ceil(static_cast<double>(count) / columns); }
@@ -22,7 +21,7 @@ double dots_across(const Place& place) {
 
 std::vector<Place> places_of(const SceneGroup& group, Unfolding unfolding) {
   if (group.nodes.size() > 1 && unfolding == Unfolding::folded)
-    return {{fmt::format("{} ×{}", group.name, group.nodes.size()), group.nodes}};
+    return {{group.with_zone(fmt::format("{} ×{}", group.name, group.nodes.size()), group.nodes), group.nodes}};
   std::vector<Place> places;
   for (std::size_t i = 0; i < group.nodes.size(); ++i) {
     if (unfolding != Unfolding::by_set || group.set_size == 0)
@@ -31,6 +30,7 @@ std::vector<Place> places_of(const SceneGroup& group, Unfolding unfolding) {
       places.push_back({fmt::format("Set {}", places.size() + 1), {}});
     places.back().nodes.push_back(group.nodes[i]);
   }
+  for (Place& place : places) place.title = group.with_zone(place.title, place.nodes);
   return places;
 }
 
@@ -44,16 +44,19 @@ void arrange_in_grid(Block& block, Vec2 card, double columns, Vec2 gap, bool by_
   block.is_column = columns == 1;
 }
 
-// Clockwise in two rows. Returns the right end.
-double arrange_in_ring(std::span<Place> places, double left, Vec2 card, Vec2 gap) {
-  const std::size_t above = places.size() / 2, below = places.size() - above;
-  const double pitch = card.x + gap.x, lower = (card.y + gap.y) * (above == 0 ? 0.5 : 1);
+// Two rows in reading order.
+void arrange_in_ring(std::vector<Place>& places, Vec2 card, Vec2 gap) {
+  const std::size_t above = places.size() / 2;
   for (std::size_t i = 0; i < places.size(); ++i) {
     const double column =
-        i < above ? static_cast<double>(i) + (below > above ? 0.5 : 0) : static_cast<double>(places.size() - 1 - i);
-    places[i].area = {left + column * pitch, i < above ? 0 : lower, card.x, card.y};
+        i < above ? static_cast<double>(i) + (places.size() % 2 == 1 ? 0.5 : 0) : static_cast<double>(i - above);
+    places[i].area = {column * (card.x + gap.x), i < above ? 0 : card.y + gap.y, card.x, card.y};
   }
-  return left + pitch * static_cast<double>(below);
+}
+
+bool has_dots(const SceneGroup& group, const Place& place) {
+  return place.nodes.size() > 1 &&
+         (group.interest > 0 ? place.nodes.size() > 4 || !group.is_uniform : !group.are_clients && !group.is_uniform);
 }
 
 void enclose(Block& block, double padding, double top) {
@@ -76,7 +79,7 @@ double Place::dots_height() const { return dot_pitch > 0 ? dot_pitch * rows_for(
 Rect Place::dot(std::size_t number) const {
   const double across = dots_across(*this), row = std::floor(static_cast<double>(number) / across);
   return {area.x + kCardPadding + dot_pitch * (static_cast<double>(number) - row * across),
-          area.bottom() - 5 - dots_height() + dot_pitch * row, dot_pitch * 0.7, dot_pitch * 0.7};
+          area.y + kCardHeightMin + dot_pitch * row, dot_pitch * 0.7, dot_pitch * 0.7};
 }
 
 double BlockMaker::wanted(const SceneGroup& group, const std::vector<Place>& places, double width) {
@@ -91,105 +94,110 @@ double BlockMaker::wanted(const SceneGroup& group, const std::vector<Place>& pla
   return known->second;
 }
 
-double BlockMaker::shortfall(const SceneGroup& group, const Block& block) {
-  const Place& place = block.places.front();
-  return std::max(0.0, 1 - (place.area.height - place.dots_height()) / wanted(group, block.places, place.area.width));
+double BlockMaker::height_wanted_in(const SceneGroup& group, const BlockForm& form) {
+  return wanted(group, places_of(group, form.unfolding), form.card.x);
 }
 
-Block BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Density& density, Vec2 room) {
+BlockForm BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Density& density, Vec2 room) {
   const std::string& wish = survey_.wish;
-  Block block{.places = places_of(group, unfolding)};
-  std::vector<Place>& places = block.places;
-  for (Place& place : places) place.title = group.with_zone(place.title, place.nodes);
+  const std::vector<Place> places = places_of(group, unfolding);
   const bool stacks = room.y == 0, has_parts = density.card_height > kCardHeightMin;
+  BlockForm form{.nodes = group.nodes.size(),
+                 .unfolding = unfolding,
+                 .has_heading = has_parts,
+                 .reserves_dots = has_dots(group, places.front()),
+                 .is_by_zone = wish == "map"};
+  Vec2& card = form.card;
 
   double title = 0;
   for (const Place& place : places)
     title = std::max(title, std::ceil(text_width(place.title, kStrong)) + 2 * kCardPadding);
-  Vec2 card{
-      std::max(std::clamp(wanted(group, places), density.card_width * 0.6, density.card_width), std::min(title, 240.0)),
-      0};
-  const bool is_paired = stacks && places.size() > 2 && 2 * title + 3 * kGridGap <= room.x;
+  form.card_min = {std::clamp(title, 104.0, 240.0), places.size() > 1 ? 60.0 : 52.0};
+  card.x =
+      std::max(std::clamp(wanted(group, places), density.card_width * 0.6, density.card_width), std::min(title, 240.0));
+  const bool is_paired = stacks && places.size() > 1 && 2 * title + 3 * kGridGap <= room.x;
   if (stacks) card.x = std::min(card.x, std::floor(is_paired ? (room.x - 3 * kGridGap) / 2 : room.x - 2 * kGridGap));
-  if (const auto count = static_cast<double>(places.front().nodes.size());
-      count > 1 && (group.interest > 0 ? count > 4 || !group.is_uniform : !group.are_clients && !group.is_uniform)) {
-    if (count > 60 && !stacks) card.x = std::max(card.x, density.card_width * 1.6);
-    for (Place& place : places) {
-      place.area.width = card.x;
-      place.dot_pitch =
-          std::clamp(std::floor(std::sqrt(card.x * density.card_height * 0.6 / count)), 2.0, has_parts ? 14.0 : 9.0);
-    }
-  }
-  const double dots = places.front().dots_height();
-  card.y = std::min(std::max(wanted(group, places, card.x), 56.0), density.card_height) + dots;
-  if (places.size() == 1) {
-    block.area = places.front().area = {0, 0, card.x, card.y};
-    return block;
-  }
+  const auto members = static_cast<double>(places.front().nodes.size()), count = static_cast<double>(places.size());
+  if (form.reserves_dots && members > 60 && !stacks) card.x = std::max(card.x, density.card_width * 1.6);
+  form.dot_pitch =
+      std::clamp(std::floor(std::sqrt(card.x * density.card_height * 0.6 / members)), 2.0, has_parts ? 14.0 : 9.0);
+  form.height_wanted = wanted(group, places, card.x);
+  card.y = std::min(std::max(form.height_wanted, 56.0), density.card_height);
+  if (places.size() == 1) return form;
 
-  block.has_heading = has_parts;
-  const double top = has_parts ? kHeadingHeight : kGridGap;
-  if (wish == "map")
-    std::ranges::sort(places, {},
-                      [&](const Place& place) { return std::pair(group.zone_of(place.nodes[0]), place.nodes[0]); });
-  const auto stays_connected = [&](const Place& place) {
-    return std::ranges::count(group.cut_off, place.nodes[0]) == 0;
-  };
-  // The sides of a partition stand apart, so that a straight wall divides them.
-  const auto rest = group.are_peers && group.set_size == 0
-                        ? std::stable_partition(places.begin(), places.end(), stays_connected)
-                        : places.end();
+  room.y -= (has_parts ? kHeadingHeight : kGridGap) + (group.home.empty() ? 0 : kZoneRoom);
   const bool suits_ring = group.are_peers && group.set_size == 0 && survey_.groups.size() <= 3 &&
-                          std::ranges::count(survey_.groups, true, &SceneGroup::are_peers) == 1 &&
-                          density.open_groups > 1;
-  block.is_ring = !stacks && places.size() <= kRingNodesMax &&
-                  (wish == "ring" ? density.open_groups > 1 : suits_ring && (wish.empty() || wish == "map"));
-  if (block.is_ring) {
-    card.y = std::max(kCardHeightMin, std::min(card.y, std::floor((room.y - top - 12 - density.gap * 0.6) / 2)));
-    const Vec2 gap{density.gap * (survey_.groups.size() == 1 && places.size() <= 4 ? 1.5 : 0.45),
-                   std::clamp(room.y - top - 12 - 2 * card.y, 0.0, density.gap * 1.2)};
-    const double left = arrange_in_ring({places.begin(), rest}, 0, card, gap);
-    arrange_in_ring({rest, places.end()}, left + 20, card, gap);
-    enclose(block, 12, top);
-    return block;
+                          std::ranges::count(survey_.groups, true, &SceneGroup::are_peers) == 1;
+  const double dots = block_of(group, form).places.front().dots_height();
+  if (!stacks && places.size() <= kRingNodesMax && density.open_groups > 1 &&
+      (wish == "ring" || (suits_ring && (wish.empty() || wish == "map")))) {
+    form.columns = 0;
+    card.y = std::max(kCardHeightMin, std::min(card.y, std::floor((room.y - 12 - density.gap * 0.6) / 2) - dots));
+    form.gap = {density.gap * (survey_.groups.size() == 1 && places.size() <= 4 ? 1.5 : 0.45),
+                std::clamp(room.y - 12 - 2 * (card.y + dots), 0.0, density.gap * 1.2)};
+    return form;
   }
-  if (const auto rows = static_cast<double>(rest - places.begin());
-      rest != places.end() && rows <= 4 && (is_paired || (!stacks && survey_.groups.size() <= 3 && wish.empty()))) {
-    // One column on each side of the wall.
-    constexpr double kWallRoom = 34;
-    if (stacks)
-      card.x = std::min(card.x, std::floor((room.x - kWallRoom) / 2 - kGridGap));
-    else
-      card.y = std::max(kCardHeightMin, std::min(card.y, std::floor((room.y - top) / rows - kGridGap)));
-    for (auto place = places.begin(); place != places.end(); ++place) {
-      const auto row = static_cast<double>(place - (place < rest ? places.begin() : rest));
-      place->area = {place < rest ? 0 : card.x + kWallRoom, row * (card.y + (stacks ? 44 : kGridGap)), card.x, card.y};
-    }
-    enclose(block, kGridGap, top);
-    return block;
-  }
-  const auto count = static_cast<double>(places.size());
   if (const auto settings = survey_.samples.front().settings.find(group.name);
       has_parts && settings != survey_.samples.front().settings.end()) {
     Sheet scratch({});
-    block.footer_height = draw_settings(scratch, settings->second, {0, 0, card.x * (count > 4 ? 2 : 1) - 8, 64});
-    if (!stacks) room.y -= block.footer_height;
-  }
-  double columns = is_paired ? 2 : 1;
-  if (!stacks) {
-    if (unfolding == Unfolding::by_node && group.set_size > 0) columns = static_cast<double>(group.set_size);
-    if (wish == "row" || wish == "grid") columns = wish == "row" ? count : std::ceil(std::sqrt(count));
-    const auto height = [&] { return std::floor((room.y - top) / rows_for(places.size(), columns) - kGridGap); };
-    while (columns < count && height() < std::min(card.y, density.crowded_height + dots)) ++columns;
-    card.y = std::max(kCardHeightMin + dots, std::min(card.y, height()));
+    form.footer_height =
+        draw_settings(scratch, settings->second, {0, 0, card.x * (count > 4 || is_paired ? 2 : 1) - 8, 64});
+    if (!stacks) room.y -= form.footer_height;
   }
   // Data travels between the columns, or beside a single one.
-  const double lane = group.moves_data && !stacks && density.open_groups > 1 ? 56 : 0;
-  arrange_in_grid(block, card, columns,
-                  {kGridGap + lane, stacks && (group.are_peers || group.moves_data) ? 48 : kGridGap}, wish == "map");
-  enclose(block, kGridGap, top);
-  if (columns == 1) block.area.width += lane;
+  form.lane = group.moves_data && !stacks && density.open_groups > 1 ? 56 : 0;
+  form.gap = {kGridGap + form.lane, stacks && (group.are_peers || group.moves_data) ? 26 : kGridGap};
+  const auto height = [&](double all) {
+    return std::floor(all / rows_for(places.size(), form.columns) - form.gap.y) - dots;
+  };
+  if (stacks) {
+    form.columns = is_paired ? 2 : 1;
+    card.y = std::min(card.y, std::max(76.0, height(kFirstScreen + room.y + form.gap.y)));
+    return form;
+  }
+  if (unfolding == Unfolding::by_node && group.set_size > 0) form.columns = static_cast<double>(group.set_size);
+  if (wish == "row" || wish == "grid") form.columns = wish == "row" ? count : std::ceil(std::sqrt(count));
+  while (form.columns < count && height(room.y) < std::min(card.y, density.crowded_height)) ++form.columns;
+  card.y = std::max(kCardHeightMin, std::min(card.y, height(room.y)));
+  return form;
+}
+
+Block block_of(const SceneGroup& group, const BlockForm& form, Vec2 centre) {
+  Block block{
+      .places = places_of(group, form.unfolding), .is_ring = form.columns == 0, .footer_height = form.footer_height};
+  std::vector<Place>& places = block.places;
+  for (Place& place : places) {
+    place.area.width = form.card.x;
+    place.dot_pitch = form.reserves_dots || has_dots(group, place) ? form.dot_pitch : 0;
+  }
+  const double dots = places.front().dots_height();
+  const Vec2 card{form.card.x, std::max(form.card.y + (form.reserves_dots ? dots : 0), kCardHeightMin + dots)};
+  const bool has_zone_rows = form.columns > 1 && group.set_size == 0 &&
+                             std::ranges::count(group.zones, group.zones[0]) % static_cast<int>(form.columns) == 0;
+  if (form.is_by_zone || has_zone_rows)
+    std::ranges::stable_sort(
+        places, {}, [&](const Place& place) { return std::ranges::find(group.zones, group.zone_of(place.nodes[0])); });
+  if (places.size() == 1) {
+    block.area = places.front().area = {0, 0, card.x, card.y};
+  } else {
+    block.has_heading = form.has_heading;
+    block.is_ring ? arrange_in_ring(places, card, form.gap)
+                  : arrange_in_grid(block, card, form.columns, form.gap, form.is_by_zone && !has_zone_rows);
+    enclose(block, block.is_ring ? 12 : kGridGap, form.has_heading ? kHeadingHeight : kGridGap);
+    if (block.is_column) block.area.width += form.lane;
+  }
+  block.area.x = std::round(centre.x - block.area.width / 2);
+  block.area.y = std::round(centre.y - block.area.height / 2);
+  for (Place& place : places) {
+    place.area.x += block.area.x;
+    place.area.y += block.area.y;
+  }
   return block;
+}
+
+Vec2 extent_of(const SceneGroup& group, const BlockForm& form) {
+  const Rect area = block_of(group, form).area;
+  return {area.width, area.height + (group.home.empty() ? 0 : kZoneRoom)};
 }
 
 }  // namespace orrery::scene

@@ -15,7 +15,7 @@ namespace {
 constexpr double kPartGap = 3, kCardRadius = 9, kBottomPadding = 6;
 
 // Returns the height that it needs.
-double draw_face(Sheet& sheet, const Rect& area, const std::string& title, const Card& card) {
+double draw_face(Sheet& sheet, const Rect& area, const std::string& title, const Card& card, double dots = 0) {
   const Rect inner{area.x + kCardPadding, area.y, area.width - 2 * kCardPadding, area.height - kBottomPadding};
   const Font font = text_width(title, kTitle) <= inner.width ? kTitle : kStrong;
   const double middle = area.y + std::min(17.0, area.height / 2);
@@ -35,7 +35,7 @@ double draw_face(Sheet& sheet, const Rect& area, const std::string& title, const
   for (const Part& part : card.parts)
     if (!part.is_filler) parts.push_back(&part);
 
-  double y = area.y + kCardHeightMin - 1;
+  double y = area.y + kCardHeightMin - 1 + dots;
   const auto add = [&](const Part& part, double bottom) {
     if (const double used = draw_part(sheet, part, {inner.x, y, inner.width, bottom - y}); used > 0)
       y += used + kPartGap;
@@ -181,7 +181,7 @@ void draw_place(Sheet& sheet, const Place& place, const SceneGroup& group, const
   face.tip = card_text(place.title, card);
   face.subject = place.nodes.size() > 1 ? Subject{"folded-group", group.name, place.nodes.front()}
                                         : Subject{.node = place.nodes.front()};
-  draw_face(sheet, {area.x, area.y, area.width, area.height - place.dots_height()}, place.title, card);
+  draw_face(sheet, area, place.title, card, place.dots_height());
   if (place.dot_pitch > 0) draw_dots(sheet, place, group, content);
 }
 

@@ -7,6 +7,9 @@
 
 namespace orrery::scene {
 
+// The share of its way that a message travels before a wall stops it.
+inline constexpr double kWayToWall = 0.75;
+
 struct Drawing {
   Sheet& sheet;
   const Survey& survey;
@@ -17,16 +20,18 @@ struct Drawing {
   bool shows_hidden = false;
 };
 
-// The ground of each open group, and partitions as walls with tinted sides.
+// The grounds of zones and open groups.
 void draw_grounds(const Drawing& drawing);
+// The wall around the smaller side of each partition, which also tints the cards there.
+void draw_fences(const Drawing& drawing);
 // Lines with their measured traffic, breakers and cuts.
 void draw_links(const Drawing& drawing);
 void draw_transfers(const Drawing& drawing);
 // Those in flight, or the hops of the overlay.
 void draw_messages(const Drawing& drawing);
 
-// The part of a way from the node up to the wall that stops it.
-Polyline up_to_wall(const Drawing& drawing, NodeId from, const Polyline& way);
+// The wall surrounds cards of this group. Otherwise it only cuts links, and is drawn on them.
+bool is_fence(const Drawing& drawing, const Wall& wall, const SceneGroup& group);
 // No message passes from any of these nodes to any of those.
 bool is_walled(const Content& content, std::span<const NodeId> from, std::span<const NodeId> to);
 

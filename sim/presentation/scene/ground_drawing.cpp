@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -9,7 +10,7 @@ namespace orrery::scene {
 
 namespace {
 
-constexpr double kGroundRadius = 12, kWallWidth = 4;
+constexpr double kGroundRadius = 12;
 
 bool includes_all(const std::vector<NodeId>& side, std::span<const NodeId> nodes) {
   return std::ranges::all_of(nodes, [&](NodeId node) { return std::ranges::find(side, node) != side.end(); });
@@ -45,71 +46,74 @@ void draw_group_settings(Sheet& sheet, const Block& block, std::span<const Text>
   }
 }
 
-struct Division {
-  double x;
-  std::size_t on_left;  // nodes
-  bool from_is_left;
-};
-
-// The vertical line that has each card of the block on its side of the wall, if there is one.
-std::optional<Division> division_of(const Block& block, const Wall& wall) {
-  const bool from_is_left = includes_all(wall.from, block.places.front().nodes);
-  double left_end = block.area.x, right_begin = block.area.right();
-  std::size_t on_left = 0;
-  for (const Place& place : block.places) {
-    if (includes_all(from_is_left ? wall.from : wall.to, place.nodes)) {
-      left_end = std::max(left_end, place.area.right());
-      on_left += place.nodes.size();
-    } else if (includes_all(from_is_left ? wall.to : wall.from, place.nodes)) {
-      right_begin = std::min(right_begin, place.area.x);
-    } else {
-      return std::nullopt;
+// Joins areas into larger rectangles wherever those cover nothing else.
+std::vector<Rect> enclosures(std::vector<Rect> areas, const std::vector<Rect>& others) {
+  for (std::size_t i = 0; i < areas.size(); ++i)
+    for (std::size_t next = 0; next < areas.size(); ++next) {
+      const Rect both = united(areas[i], areas[next]);
+      if (next == i || std::ranges::any_of(others, [&](const Rect& other) { return other.overlaps(both); })) continue;
+      areas[i] = both;
+      areas.erase(areas.begin() + static_cast<std::ptrdiff_t>(next));
+      return enclosures(std::move(areas), others);
     }
-  }
-  if (on_left == 0 || right_begin - left_end < 24) return std::nullopt;
-  return Division{(left_end + right_begin) / 2, on_left, from_is_left};
+  return areas;
 }
 
-// False if the wall does not divide the block by a straight line.
-bool draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, const Wall& wall, bool is_one_of_several) {
-  const std::optional<Division> division = division_of(block, wall);
-  if (!division) return false;
-  const auto [x, on_left, from_is_left] = *division;
-  const Rect& area = block.area;
-  const std::size_t count = group.nodes.size();
-  const auto heading = [&](std::size_t side, bool is_from) -> Text {
-    if (!block.has_heading) return {};
-    const std::string_view size = 2 * side > count ? "Majority" : 2 * side < count ? "Minority" : "Half";
-    return {fmt::format("{}: {} of {}{}{}", size, side, count, is_one_of_several ? " in " + group.name : "",
-                        is_from && !wall.is_both_ways ? ", cannot send across" : ""),
-            2 * side > count ? Ink::good : Ink::refusing};
-  };
-  draw_ground(sheet, {area.x, area.y, x - 8 - area.x, area.height}, group, heading(on_left, from_is_left));
-  draw_ground(sheet, {x + 8, area.y, area.right() - x - 8, area.height}, group,
-              heading(count - on_left, !from_is_left));
-  sheet.line({{x, area.y}, {x, area.bottom() - block.footer_height}}, {Ink::refusing}, kWallWidth).is_dashed = true;
-  sheet.take({x - kWallWidth, area.y, 2 * kWallWidth, kLineHeight});
-  return true;
-}
-
-// Where a wall is not straight, it surrounds the cards of its smaller side. Between whole groups it is on their link.
-void draw_fences(const Drawing& drawing, const Wall& wall, bool is_drawn) {
-  const std::vector<NodeId>& side = wall.from.size() <= wall.to.size() ? wall.from : wall.to;
-  const auto is_one_group = [&](const std::vector<NodeId>& nodes) {
-    return std::ranges::any_of(drawing.survey.groups, [&](const SceneGroup& group) {
-      return std::ranges::is_permutation(group.nodes, nodes);
-    });
-  };
-  if (is_one_group(wall.from) && is_one_group(wall.to)) return;
-  for (const Block& block : drawing.plan.blocks) {
-    if (is_drawn && division_of(block, wall)) continue;
-    for (const Place& place : block.places) {
-      if (!includes_all(side, place.nodes)) continue;
-      Shape& fence = drawing.sheet.box(place.area.grown(4.5), kGroundRadius, tinted(Ink::refusing), {Ink::refusing});
-      fence.stroke_width = 3;
-      fence.is_dashed = true;
+void draw_zones(const Drawing& drawing) {
+  std::set<std::string> zones;
+  std::vector<Rect> drawn;
+  for (const SceneGroup& first : drawing.survey.groups) {
+    if (first.home.empty() || !zones.insert(first.home).second) continue;
+    std::vector<Rect> members, others = drawn;
+    for (std::size_t i = 0; i < drawing.plan.blocks.size(); ++i) {
+      const Rect& area = drawing.plan.blocks[i].area;
+      const std::string& home = drawing.survey.groups[i].home;
+      if (area.width > 0)
+        (home == first.home ? members : others)
+            .push_back(home.empty() ? area : Rect{area.x - 8, area.y - 21, area.width + 18, area.height + 30});
+    }
+    const std::int64_t hue = std::ssize(zones) - 1;
+    for (const Rect& area : enclosures(members, others)) {
+      drawn.push_back(area);
+      drawing.sheet.box(area, kGroundRadius, {Ink::owner, hue, 0.09}, {Ink::owner, hue, 0.4});
+      const std::string name = elided(first.home, area.width - 24, kStrong);
+      drawing.sheet.text({area.x + 12, area.y + 9}, {name, Ink::text}, kStrong);
+      drawing.sheet.take({area.x + 12, area.y, text_width(name, kStrong), kLineHeight});
     }
   }
+}
+
+const std::vector<NodeId>& smaller_side(const Wall& wall) {
+  return wall.from.size() <= wall.to.size() ? wall.from : wall.to;
+}
+
+std::size_t members_on(const std::vector<NodeId>& side, const SceneGroup& group) {
+  return std::ranges::count_if(side, [&](NodeId node) { return group.has(node); });
+}
+
+bool divides(const Wall& wall, const SceneGroup& group) {
+  const std::size_t from = members_on(wall.from, group), to = members_on(wall.to, group);
+  return from > 0 && to > 0 && from + to == group.nodes.size() && wall.from.size() + wall.to.size() > 2;
+}
+
+// The heading names both sides, in the colours of their grounds.
+void draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, const Wall& wall) {
+  const std::size_t count = group.nodes.size(), inside = members_on(smaller_side(wall), group);
+  const auto heading = [&](std::size_t side, bool is_from) {
+    return fmt::format("{}: {} of {}{}",
+                       2 * side > count   ? "Majority"
+                       : 2 * side < count ? "Minority"
+                                          : "Half",
+                       side, count, is_from && !wall.is_both_ways ? ", cannot send across" : "");
+  };
+  const bool is_from_inside = &smaller_side(wall) == &wall.from;
+  const std::string outer = heading(count - inside, !is_from_inside);
+  draw_ground(sheet, block.area, group, {outer, 2 * inside < count ? Ink::good : Ink::quiet});
+  const double x = block.area.x + text_width(outer, kStrong) + 28;
+  const std::string inner = clauses_within(heading(inside, is_from_inside), block.area.right() - 8 - x, kStrong);
+  const Rect line{x, block.area.y + 5, text_width(inner, kStrong), kLineHeight};
+  sheet.text({x, line.centre().y}, {inner, Ink::refusing}, kStrong);
+  sheet.take(line);
 }
 
 }  // namespace
@@ -121,26 +125,39 @@ bool is_walled(const Content& content, std::span<const NodeId> from, std::span<c
   });
 }
 
-Polyline up_to_wall(const Drawing& drawing, NodeId from, const Polyline& way) {
-  double length = polylineLength(way) / 2;
+bool is_fence(const Drawing& drawing, const Wall& wall, const SceneGroup& group) {
+  const bool concerns_all = wall.from.size() + wall.to.size() == drawing.content.nodes.size();
+  return members_on(smaller_side(wall), group) > 0 &&
+         (divides(wall, group) || (concerns_all && drawing.survey.groups.size() > 2));
+}
+
+void draw_fences(const Drawing& drawing) {
   for (const Wall& wall : drawing.content.walls)
-    if (const auto division = division_of(drawing.plan.blocks[drawing.plan.seats[index(from)].block], wall))
-      length = gui::Divider{{division->x, 0}, {division->x, 1}}.crossing(way).value_or(length);
-  return slice(way, 0, length);
+    for (std::size_t i = 0; i < drawing.plan.blocks.size(); ++i) {
+      if (!is_fence(drawing, wall, drawing.survey.groups[i])) continue;
+      std::vector<Rect> inside, outside;
+      for (const Place& place : drawing.plan.blocks[i].places)
+        (includes_all(smaller_side(wall), place.nodes) ? inside : outside).push_back(place.area);
+      const double side = drawing.plan.blocks[i].is_ring ? 8 : 4;
+      for (const Rect& area : enclosures(inside, outside)) {
+        Shape& fence = drawing.sheet.box({area.x - side, area.y - 3, area.width + 2 * side, area.height + 3 + side},
+                                         kGroundRadius, tinted(Ink::refusing, 0.12), {Ink::refusing});
+        fence.stroke_width = 3;
+        fence.is_dashed = true;
+      }
+    }
 }
 
 void draw_grounds(const Drawing& drawing) {
   const std::vector<Wall>& walls = drawing.content.walls;
-  std::vector<bool> is_drawn(walls.size());
-  const bool has_several = std::ranges::count(drawing.survey.groups, true, &SceneGroup::are_peers) > 1;
+  draw_zones(drawing);
   for (std::size_t i = 0; i < drawing.plan.blocks.size(); ++i) {
     const Block& block = drawing.plan.blocks[i];
     const SceneGroup& group = drawing.survey.groups[i];
     if (block.places.size() < 2) continue;
-    std::size_t wall = 0;
-    while (wall < walls.size() && !draw_divided(drawing.sheet, block, group, walls[wall], has_several)) ++wall;
-    if (wall < walls.size())
-      is_drawn[wall] = true;
+    const auto wall = std::ranges::find_if(walls, [&](const Wall& one) { return divides(one, group); });
+    if (wall != walls.end() && group.are_peers && group.set_size == 0 && block.has_heading)
+      draw_divided(drawing.sheet, block, group, *wall);
     else
       draw_ground(drawing.sheet, block.area, group,
                   {!block.has_heading   ? ""
@@ -149,7 +166,6 @@ void draw_grounds(const Drawing& drawing) {
     if (const auto settings = drawing.content.settings.find(group.name); settings != drawing.content.settings.end())
       draw_group_settings(drawing.sheet, block, settings->second);
   }
-  for (std::size_t wall = 0; wall < walls.size(); ++wall) draw_fences(drawing, walls[wall], is_drawn[wall]);
 }
 
 }  // namespace orrery::scene

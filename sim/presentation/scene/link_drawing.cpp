@@ -16,6 +16,10 @@ struct End {
   Rect area;
   std::span<const NodeId> nodes;  // consecutive
   bool has(NodeId node) const { return nodes.front() <= node && node <= nodes.back(); }
+  std::vector<NodeId> among(std::vector<NodeId> side) const {
+    std::erase_if(side, [&](NodeId node) { return !has(node); });
+    return side;
+  }
 };
 
 struct Line {
@@ -25,6 +29,7 @@ struct Line {
   bool is_within = false;                      // a group
   bool is_sparse = false, is_claimed = false;  // the latter: the claim states how many of its requests fail
   bool has_label = true;
+  bool is_severed = false;  // a fault cuts this link, or some of those that it stands for
   std::string receiver = {};
   LinkNote note = {};
 
@@ -114,7 +119,11 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
       line.note.step = std::max(line.note.step, note->step);
       if (!line.touches(note->endpoint) || !line.touches(note->origin)) continue;
       const bool is_partial = note->endpoint != kNoNode && line.to.has(note->endpoint) && line.to.nodes.size() > 1;
-      if (line.note.breaker == LinkNote::Switch::none && !is_partial) line.note.breaker = note->breaker;
+      // The breakers of several endpoints share one switch, which is half open if any is not closed.
+      if (line.note.breaker == LinkNote::Switch::none)
+        line.note.breaker = is_partial ? std::min(note->breaker, LinkNote::Switch::half_open) : note->breaker;
+      else if (is_partial && note->breaker > line.note.breaker)
+        line.note.breaker = LinkNote::Switch::half_open;
       if (!line.note.label.text.empty() || note->label.text.empty()) continue;
       line.note.label = note->label;
       if (is_partial) line.note.label.text.insert(0, target.name_of(note->endpoint) + ": ");
@@ -147,19 +156,72 @@ std::vector<Line> lines_within(const Content& content, const Block& block) {
   // Among many, only the longest line with a label keeps it.
   std::ranges::stable_sort(lines, std::greater(),
                            [](const Line& line) { return norm(line.to.area.centre() - line.from.area.centre()); });
+  // The three shortest are enough to show that a wall stops messages.
+  const auto is_stopped = [&](const Line& line) { return is_walled(content, line.from.nodes, line.to.nodes); };
+  while (std::ranges::count_if(lines, is_stopped) > 3) lines.erase(std::ranges::find_if(lines, is_stopped));
   std::set<std::string> said;
   for (Line& line : lines)
     if (block.places.size() > 3 && !said.insert(line.note.label.text).second) line.note.label.text.clear();
   return lines;
 }
 
+const SceneGroup& group_at(const Drawing& drawing, NodeId node) {
+  return drawing.survey.groups[drawing.plan.seats[index(node)].block];
+}
+
 // As a fault names it.
 std::string selector_of(const Drawing& drawing, const End& end) {
-  const SceneGroup& group = drawing.survey.groups[drawing.plan.seats[index(end.nodes[0])].block];
+  const SceneGroup& group = group_at(drawing, end.nodes[0]);
   if (end.nodes.size() == group.nodes.size()) return group.name;
   std::string names;
   for (const NodeId node : end.nodes) names.append(names.empty() ? "" : " and ").append(group.name_of(node));
   return names;
+}
+
+// A cut between two cards of a group has a line of its own, whether or not messages try to pass.
+void add_cut_lines(const Drawing& drawing, std::size_t group, std::vector<Line>& lines) {
+  const std::vector<Place>& places = drawing.plan.blocks[group].places;
+  for (const Wall& wall : drawing.content.walls) {
+    if (is_fence(drawing, wall, drawing.survey.groups[group])) continue;
+    for (const Place& from : places)
+      for (const Place& to : places) {
+        const Line cut{.from = {from.area, from.nodes},
+                       .to = {to.area, to.nodes},
+                       .is_minor = true,
+                       .is_within = true,
+                       .is_severed = true};
+        if (&from == &to || cut.from.among(wall.from).empty() || cut.to.among(wall.to).empty()) continue;
+        std::erase_if(lines,
+                      [&](const Line& line) { return line.touches(from.nodes[0]) && line.touches(to.nodes[0]); });
+        lines.push_back(cut);
+      }
+  }
+}
+
+// Names the nodes if the line also stands for links that still work.
+void mark_if_cut(const Drawing& drawing, Line& line) {
+  for (const Wall& wall : drawing.content.walls)
+    for (const auto& [from, to] : {std::pair(line.from, line.to), std::pair(line.to, line.from)}) {
+      const std::vector<NodeId> senders = from.among(wall.from), receivers = to.among(wall.to);
+      if (senders.empty() || receivers.empty() || (line.is_within && !line.is_severed)) continue;
+      const auto name = [&](const std::vector<NodeId>& nodes) {
+        const SceneGroup& group = group_at(drawing, nodes[0]);
+        return nodes.size() > 2 && nodes.size() < group.nodes.size() ? fmt::format("{} of {}", nodes.size(), group.name)
+                                                                     : selector_of(drawing, {{}, nodes});
+      };
+      const bool is_whole = senders.size() == from.nodes.size() && receivers.size() == to.nodes.size();
+      const auto shows_wall = [&](NodeId node) {
+        return is_fence(drawing, wall, group_at(drawing, node)) && drawing.plan.place_of(node)->nodes.size() == 1;
+      };
+      const bool is_shown = shows_wall(senders[0]) || shows_wall(receivers[0]);
+      line.is_severed |= !is_shown || line.is_failing();
+      if (is_shown || !line.note.label.text.empty() || (is_whole && wall.is_both_ways && line.is_failing())) continue;
+      line.note.label = {
+          is_whole && wall.is_both_ways
+              ? "link cut"
+              : fmt::format("{} ({} to {})", is_whole ? "cut one way" : "partly cut", name(senders), name(receivers)),
+          Ink::refusing};
+    }
 }
 
 void draw_switch(Sheet& sheet, Vec2 hinge, Vec2 contact, LinkNote::Switch state) {
@@ -183,17 +245,20 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
   const bool is_noted = line.note.origin != kNoNode;
   const bool is_busy = is_noted || (line.rate > 0 && (!line.is_minor || is_within));
   const bool is_cut = is_walled(drawing.content, line.from.nodes, line.to.nodes);
-  Ink ink = !is_busy ? Ink::quiet : line.failing > 0.1 * line.rate || is_cut ? Ink::refusing : Ink::serving;
+  Ink ink = is_cut                           ? Ink::refusing
+            : !is_busy                       ? Ink::quiet
+            : line.failing > 0.1 * line.rate ? Ink::refusing
+                                             : Ink::serving;
   if ((is_noted || line.note.label.fact == Fact::saturated) && !is_cut) ink = line.note.label.ink;
   // The path of a request stands out from the other lines.
-  const double opacity = !has_path(drawing.content) || ink == Ink::refusing ? 0.5 : line.note.step > 0 ? 0.9 : 0.3;
+  const double opacity = ink == Ink::refusing ? 1 : !has_path(drawing.content) ? 0.5 : line.note.step > 0 ? 0.9 : 0.3;
   if (line.note.step > 0 && ink == Ink::serving) ink = Ink::owner;
   const double width = is_busy && !line.is_minor ? std::clamp(std::round(2 + 1.4 * std::log10(1 + line.rate)), 2.0, 7.0)
-                       : is_noted                ? 2.4
-                                                 : 1.4;
+                       : is_noted || ink == Ink::refusing ? 2.4
+                                                          : 1.4;
   const auto stroke = [&](const Polyline& part, bool is_live, bool is_last) {
     Shape& shape = sheet.line(part, tinted(is_live ? ink : Ink::quiet, opacity), is_live ? width : 1.4);
-    shape.is_dashed = !is_live && !is_within;
+    shape.is_dashed = is_within ? line.is_severed : !is_live;
     shape.has_arrow = is_last && (!line.is_minor || is_noted);
     shape.subject = {"link", fmt::format("{} <-> {}", selector_of(drawing, line.from), selector_of(drawing, line.to)),
                      line.from.nodes.front(), line.to.nodes.front()};
@@ -202,8 +267,8 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
   const double length = polylineLength(way), half_gap = std::min(16.0, length / 4);
   const bool is_open = line.note.breaker == LinkNote::Switch::open;
   if (is_cut && is_within) {
-    const Polyline part = up_to_wall(drawing, line.from.nodes[0], way);
-    stroke(part, true, false);
+    const Polyline part = slice(way, 0, length * (line.is_severed || length < 70 ? 0.5 : kWayToWall));
+    stroke(line.is_severed ? way : part, true, false);
     sheet.cross(part.back());
   } else if (is_cut || line.note.breaker != LinkNote::Switch::none) {
     const Polyline before = slice(way, 0, length / 2 - half_gap), after = slice(way, length / 2 + half_gap, length);
@@ -222,6 +287,7 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
     if (!drawing.content.walls.empty() && !is_within && is_busy) sheet.line(way, {Ink::ground}, width + 4);
     stroke(way, is_busy, true);
   }
+  if (line.is_severed && !is_cut) sheet.cross(pose_at(way, line.note.breaker == LinkNote::Switch::none ? 0.5 : 0.8).at);
   if (!is_busy || is_cut || is_open || drawing.overlay.names_messages || !drawing.overlay.hops.empty()) return;
   constexpr Duration kPassage = Duration::milliseconds(900);
   for (std::int64_t i = 0; i < (line.rate < 5 || line.is_minor ? 1 : 2); ++i) {
@@ -238,9 +304,13 @@ void draw_links(const Drawing& drawing) {
   const auto append = [&](const std::vector<Line>& more) { lines.insert(lines.end(), more.begin(), more.end()); };
   for (const Block& block : drawing.plan.blocks)
     if (block.is_ring) append(lines_within(drawing.content, block));
+  for (std::size_t group = 0; group < drawing.plan.blocks.size(); ++group) add_cut_lines(drawing, group, lines);
   for (const GroupLink& link : drawing.survey.links) append(lines_of(drawing, link));
+  for (Line& line : lines) mark_if_cut(drawing, line);
   const auto way_of = [&](const Line& line) {
     const Router& router = drawing.plan.router;
+    if (line.is_within && !drawing.plan.blocks[drawing.plan.seats[index(line.from.nodes[0])].block].is_ring)
+      return router.way(line.from.area, line.to.area, 40);
     return line.is_within ? router.direct_way(line.from.area, line.to.area) : router.way(line.from.area, line.to.area);
   };
   for (const Line& line : lines) draw_line(drawing, line, way_of(line));
@@ -259,21 +329,20 @@ void draw_links(const Drawing& drawing) {
       // The line of a ring's clients runs between its rows.
       drawing.sheet.label(
           line.is_within && line.note.label.text == "entries" ? slice(way, 1.1 * middle, 2 * middle) : way,
-          line.note.label, line.is_within ? 12 : 84);
+          line.note.label, line.is_within ? 24 : 84);
     else if (!line.note.label.text.empty())
       drawing.sheet.label(slice(way, middle - 10, middle + 10), line.note.label, 120);
     else if (line.note.breaker == LinkNote::Switch::closed && !drawing.survey.is_large())
       drawing.sheet.label(slice(way, middle - 10, middle + 10), {"breaker closed", Ink::good}, 24);
   }
   const auto is_notable = [&](const Line& line) {
-    return !drawing.survey.is_large() || line.is_failing() ||
-           drawing.survey.groups[drawing.plan.seats[index(line.from.nodes[0])].block].are_clients;
+    return !drawing.survey.is_large() || line.is_failing() || group_at(drawing, line.from.nodes[0]).are_clients;
   };
   for (const Line& line : lines)
     if (line.note.label.text.empty() && line.has_label && is_notable(line) &&
         (line.is_failing() || !has_path(drawing.content)))
       drawing.sheet.label(way_of(line), rate_label(line),
-                          line.is_failing() || line.note.breaker != LinkNote::Switch::none ? 36 : 0);
+                          line.is_failing() || line.note.breaker != LinkNote::Switch::none ? 60 : 0);
 }
 
 }  // namespace orrery::scene

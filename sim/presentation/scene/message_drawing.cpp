@@ -123,11 +123,16 @@ void draw_messages(const Drawing& drawing) {
     // The line of a transfer or a rate already stands for it.
     if (from != to && !is_vote && is_routine(drawing, flight)) continue;
     if (++count > kMessagesMax) break;
-    if (is_stopped) way = up_to_wall(drawing, flight.from, way);
+    if (is_stopped) way = slice(way, 0, polylineLength(way) * kWayToWall);
     const Ink ink = is_stopped ? Ink::refusing : flight.name.ink;
     if (from != to && earlier == 0 && named < kNamedMax) {
       ++named;
-      drawing.sheet.line(way, tinted(ink, 0.5), 1.2).has_arrow = !is_stopped;
+      // It would dull the red of a failing line.
+      const auto fails = [&](const Traffic& one) {
+        return one.failing > 0 && std::minmax(one.from, one.to) == std::minmax(flight.from, flight.to);
+      };
+      if (is_stopped || is_vote || std::ranges::none_of(drawing.content.traffic, fails))
+        drawing.sheet.line(way, tinted(ink, 0.5), 1.2).has_arrow = !is_stopped;
       if (is_stopped) drawing.sheet.cross(way.back());
       // Messages between two groups share one line.
       if (labelled.emplace(way.front().x, way.front().y, way.back().x, way.back().y, flight.name.text).second)

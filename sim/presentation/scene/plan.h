@@ -9,12 +9,15 @@
 
 namespace orrery::scene {
 
+// The height of a stack that a phone shows without scrolling.
+inline constexpr double kFirstScreen = 410;
+
 // The place of one card: for a node, a replica set or a folded group.
 struct Place {
   std::string title;
   std::vector<NodeId> nodes;
   Rect area = {};
-  double dot_pitch = 0;  // of the grid at its bottom that has a dot for each node; 0: it has none
+  double dot_pitch = 0;  // of the grid below its title that has a dot for each node; 0: it has none
 
   Rect outline() const;  // with the card behind it that stands for further nodes
   double dots_height() const;
@@ -54,6 +57,7 @@ struct Plan {
   Rect spot_of(NodeId node) const;
 };
 
-Plan plan_of(const Survey& survey, const View& view);
+// Without a layout, it searches for the best one for this view.
+Plan plan_of(const Survey& survey, const View& view, const Layout* layout = nullptr);
 
 }  // namespace orrery::scene

@@ -75,6 +75,12 @@ Polyline Router::search(const Rect& from, const Rect& to, double length_min) con
   };
   const double across = to.x - from.right();
   if (across > 0) consider(curve(port(from, kRight), port(to, kLeft)), across > 44 ? 0 : 140);
+  const Rect &upper = from.y < to.y ? from : to, &lower = from.y < to.y ? to : from;
+  if (const double right = std::min(from.right(), to.right()); right - to.x > 48 && upper.bottom() < lower.y)
+    for (const double x : {(to.x + right) / 2, to.x + 16, right - 16}) {
+      const Vec2 top{x, upper.bottom()}, bottom{x, lower.y};
+      consider(from.y < to.y ? Polyline{top, bottom} : Polyline{bottom, top}, 100);
+    }
   for (const Vec2 out : {kRight, kDown, kUp, kLeft})
     for (const Vec2 in : {kRight, kUp, kDown, kLeft}) {
       consider(curve(port(from, out), port(to, in)), out == in          ? (out == kLeft ? 260 : 160)

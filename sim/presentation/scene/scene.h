@@ -20,6 +20,7 @@ struct View {
   double height = 480;                       // 0: the groups stack, and the scene is as high as they need
   std::map<std::string, bool> is_open = {};  // the groups that the user has unfolded or folded
   bool shows_hidden = false;                 // disregards the scenario's `show.hide`
+  CardPlaces places = {};                    // take precedence over the scenario's `show.places`
   bool operator==(const View&) const = default;
 };
 
@@ -44,12 +45,13 @@ struct Rect {
   bool operator==(const Rect&) const = default;
 };
 
+struct Layout;
 struct Plan;
 
 // Refers to the file, which must outlive it, and may throw SqliteError.
 //
 // Its shapes are in pixels and are never scaled down. The diagram has the view's size, unless the system does not fit
-// even with all groups folded. A card or dot has its node as its Subject. A folded group has the type "folded-group"
+// even with the smallest cards. A card or dot has its node as its Subject. A folded group has the type "folded-group"
 // and the heading of an open one "open-group", both with the group's name and first node. A line has the type "link".
 class Scene {
  public:
@@ -59,22 +61,27 @@ class Scene {
   // Reads the events appended since the last call. Cards can move only while the run is being recorded.
   void refresh();
   ContentReader& reader() { return reader_; }
+  // From now on all views have the same arrangement. An empty layout is filled in; one from another run of the same
+  // groups and links is kept. With nullptr, each view gets the arrangement that suits its size best.
+  void keep(std::shared_ptr<Layout> layout);
+  const std::shared_ptr<Layout>& kept() const { return kept_; }
 
   // `content` is that of reader() at `time`.
   picture::Diagram draw(const Content& content, Instant time, const View& view, const Overlay& overlay = {});
   // The node's card or dot, or the card that it is folded into. Nothing if it is hidden.
   std::optional<Rect> place_of(NodeId node, const View& view);
+  // Of each visible group.
+  std::map<std::string, Rect> areas(const View& view);
 
  private:
   const Plan& plan_for(const View& view);
 
   ContentReader reader_;
+  std::shared_ptr<Layout> kept_;
   struct Plans;
   std::unique_ptr<Plans> plans_;
 };
 
-// The scene of a scenario that has not run, for a thumbnail.
-picture::Diagram outline_of(const Scenario& scenario, const View& view);
 // The scene of a system that cannot run yet, with a card for each of its nodes. There is at least one.
 picture::Diagram outline_of(const gui::LayoutInput& system, std::vector<Card> cards, const View& view);
 

@@ -7,6 +7,31 @@ namespace orrery::scene {
 
 using picture::Form;
 
+namespace {
+
+bool passes_through(const Polyline& line, const Rect& area) {
+  for (std::size_t i = 1; i < line.size(); ++i) {
+    const Vec2 from = line[i - 1], along = line[i] - from;
+    if (united({from.x, from.y}, {line[i].x, line[i].y}).overlaps(area) &&
+        2 * std::abs(cross(along, area.centre() - from)) <=
+            std::abs(along.x) * area.height + std::abs(along.y) * area.width)
+      return true;
+  }
+  return false;
+}
+
+bool runs_along(const Polyline& part, const Polyline& whole) {
+  const auto is_on = [&](Vec2 at) { return passes_through(whole, Rect{at.x, at.y}.grown(1)); };
+  return !part.empty() && is_on(part.front()) && is_on(part.back());
+}
+
+}  // namespace
+
+Rect united(const Rect& a, const Rect& b) {
+  const double x = std::min(a.x, b.x), y = std::min(a.y, b.y);
+  return {x, y, std::max(a.right(), b.right()) - x, std::max(a.bottom(), b.bottom()) - y};
+}
+
 Shape& Sheet::box(const Rect& area, double radius, Colour fill, Colour stroke) {
   return shapes_.emplace_back(Shape{
       .points = {{area.x, area.y}, {area.right(), area.bottom()}}, .fill = fill, .stroke = stroke, .size = radius});
@@ -14,7 +39,13 @@ Shape& Sheet::box(const Rect& area, double radius, Colour fill, Colour stroke) {
 
 Shape& Sheet::line(const Polyline& points, Colour colour, double width) {
   Shape& shape = shapes_.emplace_back(Shape{.form = Form::series, .stroke = colour, .stroke_width = width});
-  for (const Vec2 point : points) shape.points.push_back({point.x, point.y});
+  if (points.empty()) return shape;
+  Rect bounds{points[0].x, points[0].y};
+  for (const Vec2 point : points) {
+    shape.points.push_back({point.x, point.y});
+    bounds = united(bounds, {point.x, point.y});
+  }
+  lines_.emplace_back(bounds, points);
   return shape;
 }
 
@@ -23,8 +54,7 @@ Shape& Sheet::dot(Vec2 at, double radius, Colour fill) {
 }
 
 void Sheet::cross(Vec2 at) {
-  dot(at, 9, {Ink::surface}).stroke = {Ink::refusing};
-  dot(at, 4, {Ink::refusing}).symbol = picture::Symbol::cross;
+  crosses_.push_back(at);
   take(Rect{at.x, at.y}.grown(9));
 }
 
@@ -53,6 +83,23 @@ bool Sheet::is_free(const Rect& area) const {
          std::ranges::none_of(taken_, [&](const Rect& other) { return other.overlaps(area); });
 }
 
+bool Sheet::is_clear(const Rect& area, const Polyline& own) const {
+  return std::ranges::none_of(lines_, [&](const auto& one) {
+    return one.first.overlaps(area) && passes_through(one.second, area) && !runs_along(one.second, own) &&
+           !runs_along(own, one.second);
+  });
+}
+
+Rect Sheet::shorten(Rect card, double height) {
+  height = std::max(height, card.height / 2 + 10);
+  for (const auto& [bounds, points] : lines_)
+    for (const Vec2 end : {points.front(), points.back()})
+      if (card.grown(1).contains(end) && end.y < card.bottom() - 1) height = std::max(height, end.y + 10 - card.y);
+  if (height > card.height - 8) return card;
+  shortened_.emplace_back(card, card.y + height);
+  return {card.x, card.y, card.width, height};
+}
+
 bool Sheet::try_label(const Polyline& way, const std::vector<std::string>& lines, Ink ink, double offset) {
   double width = 0;
   for (const std::string& one : lines) width = std::max(width, text_width(one, kStrong) + 2 * kPillPadding);
@@ -60,13 +107,13 @@ bool Sheet::try_label(const Polyline& way, const std::vector<std::string>& lines
   // Lines that run down beside other cards share their way, so their labels stand at their ends.
   const Vec2 span = way.back() - way.front();
   const double stretch = std::abs(span.y) > 3 * std::abs(span.x) + 160 ? 160 / std::abs(span.y) : 1;
-  for (const double share : {0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2}) {
+  for (const double share : {0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1}) {
     const auto [anchor, heading] = pose_at(way, 1 - stretch * (1 - share));
     const Vec2 aside = std::abs(heading.x) > 0.5 ? Vec2{0, -offset - height / 2} : Vec2{offset + width / 2, 0};
     for (const double side : {1.0, -1.0}) {
       const Vec2 centre = offset > 0 ? anchor + aside * side : anchor;
       const Rect area{std::round(centre.x - width / 2), std::round(centre.y - height / 2), width, height};
-      if (!is_free(area.grown(2))) continue;
+      if (!is_free(area.grown(2)) || !is_clear(area.grown(1), way)) continue;
       take(area);
       labels_.push_back({area, lines, ink, anchor});
       return true;
@@ -75,7 +122,8 @@ bool Sheet::try_label(const Polyline& way, const std::vector<std::string>& lines
   return false;
 }
 
-void Sheet::label(const Polyline& way, const Text& text, double reach) {
+void Sheet::place_label(const Request& request) {
+  const auto& [way, text, reach] = request;
   constexpr double kStep = 12;
   for (std::string rest = text.text; !rest.empty();
        rest = clauses_within(rest, text_width(rest, kStrong) - 1, kStrong)) {
@@ -101,7 +149,8 @@ void Sheet::badge(const Polyline& way, const std::string& text) {
       const Vec2 at = on_way + Vec2{-heading.y, heading.x} * offset;
       const Rect area = Rect{at.x, at.y}.grown(kRadius);
       // On a short line it would hide the arrow.
-      if (!is_free(area) || (offset == 0 && polylineLength(way) < 3 * kRadius)) continue;
+      if (!is_free(area) || !is_clear(area.grown(-2), way) || (offset == 0 && polylineLength(way) < 3 * kRadius))
+        continue;
       take(area);
       Shape& disc = dot(at, kRadius, {Ink::text});
       disc.text = text;
@@ -111,6 +160,17 @@ void Sheet::badge(const Polyline& way, const std::string& text) {
 }
 
 picture::Diagram Sheet::finish(double scale) {
+  for (const Vec2 at : crosses_) {
+    dot(at, 9, {Ink::surface}).stroke = {Ink::refusing};
+    dot(at, 4, {Ink::refusing}).symbol = picture::Symbol::cross;
+  }
+  for (const Request& request : requests_) place_label(request);
+  for (Shape& shape : shapes_) {
+    if (shape.form != Form::series || shape.points.empty()) continue;
+    for (const auto& [card, bottom] : shortened_)
+      for (picture::Point* end : {&shape.points.front(), &shape.points.back()})
+        if (Rect{card.x, card.bottom() - 1, card.width, 2}.contains({end->x, end->y})) end->y = bottom;
+  }
   for (const Label& one : labels_)
     if (!one.area.grown(26).contains(one.anchor)) line({one.anchor, one.area.centre()}, tinted(one.ink, 0.5), 1);
   for (const Label& one : labels_) {

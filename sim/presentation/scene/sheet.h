@@ -1,4 +1,5 @@
-// The drawing operations of the scene. The sheet knows which areas are taken, so that no label covers another.
+// The drawing operations of the scene. The sheet knows which areas are taken, so that no label covers another,
+// or a line other than its own.
 #pragma once
 
 #include <string>
@@ -34,9 +35,13 @@ class Sheet {
 
   void take(const Rect& area) { taken_.push_back(area); }
   bool is_free(const Rect& area) const;
+  // No line passes through the area, except those that run along `own`.
+  bool is_clear(const Rect& area, const Polyline& own = {}) const;
+  // Makes a card as low as `height` and the lines at its sides allow. Lines at its bottom will follow it.
+  Rect shorten(Rect card, double height);
   // Puts a pill on the way, or at most `reach` beside it, on top of everything else. It is wrapped or loses clauses if
-  // necessary, and is omitted if there is still no room.
-  void label(const Polyline& way, const Text& text, double reach = 0);
+  // necessary, and is omitted if there is still no room. Labels are placed in this order by finish().
+  void label(const Polyline& way, const Text& text, double reach = 0) { requests_.push_back({way, text, reach}); }
 
   // A short text in a dark disc, where the way has room.
   void badge(const Polyline& way, const std::string& text);
@@ -51,14 +56,25 @@ class Sheet {
     Ink ink;
     Vec2 anchor;
   };
+  struct Request {
+    Polyline way;
+    Text text;
+    double reach;
+  };
+  void place_label(const Request& request);
   bool try_label(const Polyline& way, const std::vector<std::string>& lines, Ink ink, double offset);
 
   Rect bounds_;
   std::vector<Shape> shapes_;
   std::vector<Rect> taken_;
+  std::vector<std::pair<Rect, Polyline>> lines_;    // with their bounds
+  std::vector<std::pair<Rect, double>> shortened_;  // with the new bottom
+  std::vector<Vec2> crosses_;                       // drawn above the cards
+  std::vector<Request> requests_;
   std::vector<Label> labels_;
 };
 
+Rect united(const Rect& a, const Rect& b);
 // The point at a share of the way's length.
 gui::Pose pose_at(const Polyline& way, double share);
 // For a shape that is drawn at the start of the way.

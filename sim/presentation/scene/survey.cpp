@@ -1,7 +1,6 @@
 #include "presentation/scene/survey.h"
 
 #include <algorithm>
-#include <iterator>
 #include <set>
 
 #include <fmt/format.h>
@@ -83,6 +82,11 @@ Survey structure_of(const gui::LayoutInput& input, const Scenario* scenario) {
     if (declared == scenario->groups.end()) continue;
     const NodeKind& kind = *declared->kind;
     group.is_hidden = std::ranges::count(scenario->show.hide, group.name) > 0;
+    if (const auto place = scenario->show.places.find(group.name); place != scenario->show.places.end())
+      group.place = {place->second.first, place->second.second};
+    if ((!declared->on.empty() || !declared->beside.empty()) &&
+        std::ranges::count(group.zones, group.zones[0]) == std::ssize(group.zones))
+      group.home = group.zones[0];
     group.are_clients = kind.has_operations && !kind.consumer;
     group.claims_success =
         group.are_clients && claim.subject == "success_rate" && (!claim.of || claim.of->group == group.name);
@@ -125,11 +129,8 @@ void weigh(SceneGroup& group, const std::vector<gui::FaultSpan>& faults, const s
   bool is_singled_out = false;
   for (const gui::FaultSpan& fault : faults)
     for (const std::vector<NodeId>* side : {&fault.hit, &fault.fromSide, &fault.toSide}) {
-      std::vector<NodeId> members;
-      std::ranges::copy_if(*side, std::back_inserter(members), [&](NodeId node) { return group.has(node); });
-      if (members.empty() || members.size() == group.nodes.size()) continue;
-      is_singled_out = true;
-      if (fault.cuts && group.cut_off.empty() && 2 * members.size() <= group.nodes.size()) group.cut_off = members;
+      const auto members = std::ranges::count_if(*side, [&](NodeId node) { return group.has(node); });
+      is_singled_out |= members > 0 && members < std::ssize(group.nodes);
     }
   for (const Content& sample : samples)
     for (const Transfer& transfer : sample.transfers)
@@ -173,6 +174,15 @@ Survey survey_of(ContentReader& reader) {
   for (const Instant time : instants_to_sample(reader)) survey.samples.push_back(reader.at(frames.at(time)));
   for (SceneGroup& group : survey.groups) weigh(group, reader.marks().faults(), survey.samples);
   orient_by_traffic(survey);
+  const auto& faults = reader.marks().faults();
+  const auto focus = std::ranges::max_element(survey.groups, {}, [&](const SceneGroup& group) {
+    const auto first = std::ranges::find_if(faults, [&](const gui::FaultSpan& fault) {
+      return std::ranges::any_of(fault.hit.empty() ? fault.toSide : fault.hit,
+                                 [&](NodeId node) { return group.has(node); });
+    });
+    return std::tuple(!group.is_hidden && !group.are_clients, faults.end() - first, group.interest);
+  });
+  if (focus != survey.groups.end()) survey.focus = focus->name;
   return survey;
 }
 
@@ -182,17 +192,6 @@ Survey survey_of(const gui::LayoutInput& input, std::vector<Card> cards) {
   return survey;
 }
 
-Survey survey_of(const Scenario& scenario) {
-  Survey survey = structure_of(gui::layoutInputOf(scenario), &scenario);
-  Content& sample = survey.samples.emplace_back(Content{.nodes = std::vector<Card>(scenario.placements.size())});
-  for (const Fault& fault : scenario.faults) {
-    const auto* target = std::get_if<Selector>(&fault.target);
-    if (target == nullptr || !fault.is_enabled) continue;
-    const auto hit = std::ranges::find_if(
-        scenario.placements, [&](const Scenario::Placement& node) { return target->can_mean(node.node, node.group); });
-    if (hit != scenario.placements.end()) sample.nodes[hit - scenario.placements.begin()].state.ink = Ink::refusing;
-  }
-  return survey;
-}
+Survey survey_of(const Scenario& scenario) { return structure_of(gui::layoutInputOf(scenario), &scenario); }
 
 }  // namespace orrery::scene

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "presentation/cards/content_reader.h"
+#include "presentation/geometry.h"
 #include "presentation/layout_input.h"
 
 namespace orrery::scene {
@@ -14,7 +15,8 @@ struct SceneGroup {
   std::string name;
   std::vector<NodeId> nodes = {};                   // consecutive
   std::vector<std::string> names = {}, zones = {};  // of the nodes; the zones are empty if the system has only one
-  std::vector<NodeId> cut_off = {};                 // the smaller side of the first partition that divides it
+  std::string home = {};                            // the one zone that the scenario puts it in, if there are several
+  std::optional<gui::Vec2> place = {};              // from `show.places`
   std::string kind = {};                            // shown on a card without a state; empty where the name says it
   bool is_hidden = false;
   bool are_peers = false;  // its nodes exchange messages
@@ -42,14 +44,15 @@ struct Survey {
   std::vector<SceneGroup> groups;
   std::vector<GroupLink> links;  // at most one for each pair of groups
   std::vector<Content> samples;
-  std::string wish;  // `show.layout`
+  std::string wish;   // `show.layout`
+  std::string focus;  // the group that the first fault hits, or else the most interesting one
 
   // A large system shows fewer routine figures.
   bool is_large() const { return std::ranges::count(groups, false, &SceneGroup::is_hidden) > 9; }
 };
 
 Survey survey_of(ContentReader& reader);
-// Its only sample has empty cards, on which the targets of faults are marked.
+// Without samples.
 Survey survey_of(const Scenario& scenario);
 // Its only sample has these cards, by node.
 Survey survey_of(const gui::LayoutInput& input, std::vector<Card> cards);

@@ -8,7 +8,7 @@ import { storeDraft } from "./drafts.js";
 import { currentText, openText, replaceText, showProblems } from "./editor.js";
 import { deskEngine, MOST_EVENTS, takeEngine } from "./engine.js";
 import { fragmentOf } from "./link.js";
-import { closeStage, openStage } from "./stage.js";
+import { closeStage, makeCardsDraggable, openStage } from "./stage.js";
 
 const TYPING_MS = 500;
 // A run that is out of date gets this long to finish, so that a moving slider shows intermediate runs.
@@ -142,7 +142,7 @@ let edits = Promise.resolve();
 
 /**
  * Edits are made one after the other, each on the text that the previous one left.
- * @param {{seed: string} | {path: string, value: string}} change
+ * @param {{seed: string} | {path: string, value: string} | {places: Record<string, number[]>}} change
  */
 export function editText(change) {
   return edits = edits.catch(() => {}).then(async () => {
@@ -150,6 +150,8 @@ export function editText(change) {
     if (isCurrent(order)) replaceText(text);
   });
 }
+
+makeCardsDraggable(places => editText({ places }).catch(error => notify(messageOf(error), true)));
 
 export function closeDocument() {
   session.shown?.life.abort();

@@ -10,7 +10,7 @@ import { currentDiagram } from "../../export/player/run_scene.js";
 import { canvasOf, clamp, element, isNarrow, setText } from "../../export/player/support.js";
 import { runSource, showRun, view } from "../../export/player/view.js";
 
-// Each new size is a new layout, so sizes are rounded down to this.
+// Each new size needs new shapes, so sizes are rounded down to this.
 const SIZE_STEP = 16;
 // Faster than this, a message is gone before its name can be read.
 const SLOW_MOTION = 0.1;
@@ -23,6 +23,10 @@ export const stage = {
    * @type {Record<string, boolean>}
    */
   groups: {},
+  /** @type {object | undefined} Passed from each run to the next, so that cards stay where they are. */
+  layout: undefined,
+  /** @type {import("./types.js").Frame["scene"]["areas"]} */
+  areas: {},
   isComparing: false,
   /** The latest request, as text, and whether its answer is awaited. */
   asked: "",
@@ -45,7 +49,8 @@ function frameRequest(time) {
 }
 
 /** @param {import("./types.js").Run} run @param {ReturnType<typeof frameRequest>} request @param {import("./types.js").Frame} frame */
-function adopt(run, request, { isFirst, tables, scene, timeline, diagram, panel, compared }) {
+function adopt(run, request, { isFirst, tables, scene, timeline, diagram, panel, compared, layout = stage.layout }) {
+  Object.assign(stage, { layout, areas: scene.areas });
   extendTables(JSON.parse(tables), isFirst);
   Object.assign(run, { scene, timeline });
   for (const subject of scene.subjects) shapesOf([subject.shape])[0].subject = subject;
@@ -69,6 +74,33 @@ runSource.afterDraw = async () => {
   if (!view.isPlaying) view.draw();
 };
 
+/**
+ * Lets the mouse move a group.
+ * @param {(places: Record<string, number[]>) => void} save gets the centres of all groups
+ */
+export function makeCardsDraggable(save) {
+  const canvas = canvasOf("scene");
+  canvas.onmousedown = down => {
+    const { left, top, width, height } = canvas.getBoundingClientRect(), areas = Object.entries(stage.areas);
+    const hit = areas.find(([, [x, y, w, h]]) => Math.abs((down.x - left) / width - x) < w / 2 && Math.abs((down.y - top) / height - y) < h / 2);
+    if (!hit || down.button || isNarrow() || currentDiagram()) return;
+    const [group, [x, y, w, h]] = hit, drag = new AbortController();
+    const copy = Object.assign(document.createElement("canvas"), { width: w * canvas.width, height: h * canvas.height });
+    copy.getContext("2d")?.drawImage(canvas, (w / 2 - x) * canvas.width, (h / 2 - y) * canvas.height);
+    copy.style.cssText = `position: fixed; opacity: 0.85; left: ${left + (x - w / 2) * width}px; top: ${top + (y - h / 2) * height}px; width: ${w * width}px`;
+    addEventListener("mousemove", move => {
+      if (!copy.isConnected && Math.hypot(move.x - down.x, move.y - down.y) > 4) document.body.append(copy);
+      copy.style.translate = `${move.x - down.x}px ${move.y - down.y}px`;
+    }, { signal: drag.signal });
+    addEventListener("mouseup", up => {
+      drag.abort();
+      if (!copy.isConnected) return;
+      copy.remove();
+      save({ ...Object.fromEntries(areas.map(([name, area]) => [name, area.slice(0, 2)])), [group]: [x + (up.x - down.x) / width, y + (up.y - down.y) / height] });
+    }, { signal: drag.signal });
+  };
+}
+
 /** For a change that only the Worker knows of. */
 export function refreshStage() {
   stage.asked = "";
@@ -82,7 +114,7 @@ export function refreshStage() {
  */
 export async function openStage(engine, trace, { variants, variant }, time) {
   /** @type {Events} */
-  const events = Object.setPrototypeOf(await engine.ask("open", { trace }), Events.prototype), { run } = events;
+  const events = Object.setPrototypeOf(await engine.ask("open", { trace, layout: stage.layout }), Events.prototype), { run } = events;
   const request = frameRequest(clamp(time ?? view.now, 0, run.end));
   adopt(run, request, await engine.ask("frame", request));
   Object.assign(stage, { engine, asked: "", isWaiting: false });
@@ -94,7 +126,7 @@ export async function openStage(engine, trace, { variants, variant }, time) {
 
 export function closeStage() {
   pause();
-  Object.assign(stage, { engine: undefined, groups: {} });
+  Object.assign(stage, { engine: undefined, groups: {}, layout: undefined });
   Object.assign(view, { run: undefined, events: undefined, now: 0, diagram: "", panel: "", hasDetails: false, isCovered: true });
   element("drawer").hidden = element("variants").hidden = true;
 }
