@@ -24,7 +24,7 @@ std::vector<Block> paletteBlocks();
 Block blockOf(const NodeKind& kind);
 
 // Adds a group or a pattern. A group that is dropped on a call goes between its ends, and one that is dropped on a
-// group is connected with it, if that is valid.
+// group is connected with it, if that is valid. A pattern is applied to the call, or to a call of the group.
 EditedText withBlock(const SystemBuilder& system, const Block& block, const ScenarioPart& droppedOn = {});
 
 }  // namespace orrery::gui

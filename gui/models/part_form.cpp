@@ -153,13 +153,20 @@ PartForm formOf(const YamlNode& root, const ScenarioPart& part) {
   return {};
 }
 
+bool hasLeader(const YamlNode& root, const std::string& group) {
+  using enum StoreRole::Replication;
+  const NodeKind* kind = kindOfGroup(root, group);
+  return kind != nullptr && kind->store &&
+         (kind->store->replication == primary || kind->store->replication == consensus);
+}
+
 // The defaults of a breaker need 100 calls to trip and then wait a minute, which is longer than most runs. One failing
 // instance of several would not trip a breaker that they share.
 std::string startingSection(const YamlNode& root, const ScenarioPart& part, std::string_view path) {
   if (part.type != ScenarioPart::Type::link || path != "breaker") return std::string(kSectionOn);
   const bool isSingle = givenValue(root, fmt::format("system.{}.count", part.link.to)).value_or("1") == "1";
-  return fmt::format("{{ {}window: {{ calls: 10 }}, wait_open: 2s, half_open_calls: 3 }}",
-                     isSingle ? "" : "per: endpoint, ");
+  return fmt::format("{{ {}window: {{ calls: 10 }}, wait_open: 1s, half_open_calls: 3 }}",
+                     isSingle || hasLeader(root, part.link.to) ? "" : "per: endpoint, ");
 }
 
 std::vector<GroupLink> linksOf(const YamlNode& root, const std::string& group) {

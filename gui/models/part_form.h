@@ -39,6 +39,8 @@ inline constexpr std::string_view kNameField = "name";
 
 // `root` has the settings of the variant, as from treeOf().
 PartForm formOf(const YamlNode& root, const ScenarioPart& part);
+// One instance of the group takes the writes, and the others redirect their callers to it.
+bool hasLeader(const YamlNode& root, const std::string& group);
 // The value of an optional section that is switched on.
 std::string startingSection(const YamlNode& root, const ScenarioPart& part, std::string_view path);
 // The group's links, in the order of their declaration.

@@ -74,6 +74,7 @@ class MentionFinder {
   const char* keyContext() const {
     const bool isCall = path_.size() == 4 && path_[2] == "calls";
     if (path_[0] == "system") return of_ == Of::group && (path_.size() == 2 || isCall) ? kAnywhere : nullptr;
+    if (path_[0] == "show") return of_ == Of::group && path_.size() == 3 && path_[1] == "places" ? kAnywhere : nullptr;
     return path_.size() == 4 && path_[2] == "set" ? pathContext() : nullptr;
   }
 

@@ -12,7 +12,7 @@ namespace orrery::gui {
 // if that makes the errors fewer.
 EditedText withGroupRenamed(const std::string& text, const std::string& from, const std::string& to,
                             const std::function<std::size_t(const std::string& text)>& countErrors = {});
-// Without the faults, expectations, knobs, figures and variants' settings that name the group. `system` is unchanged.
+// Without the faults, expectations, knobs, figures, places and variants' settings that name it. `system` is unchanged.
 EditedText withoutUsesOfGroup(const std::string& text, const std::string& group);
 // Without the fault and everything that names it.
 EditedText withoutFault(const std::string& text, const std::string& id);

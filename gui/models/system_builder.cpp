@@ -4,10 +4,12 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <QRegularExpression>
 
 #include "core/value_text.h"
 #include "editing/knob_values.h"
 #include "input/data_files.h"
+#include "models/qt_text.h"
 #include "models/references.h"
 #include "patterns/registry.h"
 #include "scenario/checks/check_links.h"
@@ -17,6 +19,10 @@
 namespace orrery::gui {
 
 namespace {
+
+// A single worker would wait out each timeout in turn, which gives a breaker too few failures to count.
+constexpr std::pair<std::string_view, std::string_view> kStartingSettings[] = {
+    {"service", "workers: 16"}, {"database", "count: 3, failover: { after: 500ms }"}};
 
 bool mentionsGroup(const std::string& error, const std::string& group) {
   return error.find(in_quotes(group)) != std::string::npos;
@@ -92,6 +98,8 @@ EditedText SystemBuilder::withEntry(const std::string& name, const std::string& 
 }
 
 EditedText SystemBuilder::withGroup(const std::string& name, const NodeKind& kind) const {
+  for (const auto& [owner, settings] : kStartingSettings)
+    if (owner == kind.name) return withEntry(name, fmt::format("{{ kind: {}, {} }}", kind.name, settings));
   return withEntry(name, fmt::format("{{ kind: {} }}", kind.name));
 }
 
@@ -122,7 +130,6 @@ EditedText SystemBuilder::without(const ScenarioPart& part) const {
   return text ? without_yaml_key(*text, {"system", part.name}) : text;
 }
 
-// With the values that are valid by themselves.
 GroupSpec SystemBuilder::specOf(const std::string& group) const {
   const NodeKind* kind = kindOf(group);
   GroupSpec spec{group, kind, ParameterValues(*kind->parameters)};
@@ -193,9 +200,17 @@ std::string SystemBuilder::whyNoLink(const std::string& from, const std::string&
   return possibleLinks(to, from).empty() ? "neither can use the other" : "drag the other way";
 }
 
+// Timeouts shrink along a chain of calls, so that the caller next to a failure notices it first.
+std::string SystemBuilder::startingPolicies(const std::string& caller, const std::string& target) const {
+  const NodeKind *from = kindOf(caller), *to = kindOf(target);
+  const int timeout = from != nullptr && !from->server ? 500 : to != nullptr && to->caller ? 400 : 250;
+  return fmt::format("{{ timeout: {}ms{} }}", timeout, hasLeader(root_, target) ? ", balance: leader" : "");
+}
+
 EditedText SystemBuilder::withLink(const GroupLink& link) const {
   const std::vector<std::string> values =
-      link.setting.empty() ? std::vector<std::string>{"{ timeout: 1s }", "{}"} : std::vector{scalar_yaml(link.to)};
+      link.setting.empty() ? std::vector<std::string>{startingPolicies(link.from, link.to), "{ timeout: 1s }", "{}"}
+                           : std::vector{scalar_yaml(link.to)};
   // A group that `from` names may have to make the same calls, as a facade's change capture does.
   std::vector<std::vector<GroupLink>> attempts{{link}};
   for (const GroupLink& named : linksOf(root_, link.from))
@@ -216,12 +231,15 @@ EditedText SystemBuilder::withLink(const GroupLink& link) const {
   return tl::unexpected(reason);
 }
 
-EditedText SystemBuilder::withGroupInCall(const GroupLink& call, const std::string& group) const {
-  if (!kindOf(group)->server) return tl::unexpected(fmt::format("{} cannot be called", in_quotes(group)));
-  return withLink({group, {}, call.to})
-      .and_then(
-          [&](const std::string& text) { return with_yaml_key(text, {"system", call.from, "calls", call.to}, group); })
-      .map([&](std::string text) { return completed(std::move(text)); });
+EditedText SystemBuilder::withCallRedirected(const GroupLink& call, const std::string& group) const {
+  EditedText edited = text();
+  const std::string balance = call.path() + ".balance";
+  if (hasLeader(root_, group) != (givenValue(root_, balance) == "leader") && has_all_policies(*kindOf(call.from)))
+    edited = gui::withSetting(*edited, variant_, balance, hasLeader(root_, group) ? "leader" : "");
+  if (edited && group != call.to) edited = with_yaml_key(*edited, keysOfPath(call.path()), group);
+  if (!edited) return edited;
+  const QRegularExpression path(QRegularExpression::escape(qt(call.path())) + QStringLiteral(R"((?![\w-]))"));
+  return completed(qt(*edited).replace(path, qt(GroupLink{call.from, {}, group}.path())).toStdString());
 }
 
 // Gives equal shares of the first two choices wherever the loader misses a setting of shares.

@@ -28,6 +28,7 @@ class SystemBuilder {
   const NodeKind* kindOf(const std::string& group) const;
   // With a suffix if a group has that name.
   std::string freeName(const std::string& name) const;
+  // With settings under which a fault of a few seconds has a visible effect.
   EditedText withGroup(const std::string& name, const NodeKind& kind) const;
   // Adds the groups of another scenario, under free names.
   EditedText withSystemOf(std::string scenario) const;
@@ -41,8 +42,12 @@ class SystemBuilder {
   std::string whyNoLink(const std::string& from, const std::string& to) const;
   // Also adds what the link makes necessary, such as the mix of operations for a store.
   EditedText withLink(const GroupLink& link) const;
-  // The call goes through the group, and keeps its policies up to there.
-  EditedText withGroupInCall(const GroupLink& call, const std::string& group) const;
+  // The call goes to the group instead, and keeps its policies and knobs.
+  EditedText withCallRedirected(const GroupLink& call, const std::string& group) const;
+  // The policies that a new call starts with, as YAML. `caller` need not exist yet.
+  std::string startingPolicies(const std::string& caller, const std::string& target) const;
+  // With the values that are valid by themselves.
+  GroupSpec specOf(const std::string& group) const;
 
   // Fails on a value that its declaration does not allow.
   EditedText withSetting(const ScenarioPart& part, const SettingChange& change) const;
@@ -59,7 +64,6 @@ class SystemBuilder {
   std::string completed(std::string text) const;
   std::string textOfGroups(const std::string& text, const GroupLink& link) const;
   std::string objection(const GroupLink& link, const std::string& edited) const;
-  GroupSpec specOf(const std::string& group) const;
   std::string nameError(const std::string& name) const;
 
   ScenarioText source_;

@@ -7,6 +7,7 @@
 #include "core/value_text.h"
 #include "editing/knob_values.h"
 #include "presentation/run_scenario.h"
+#include "scenario/read_choices.h"
 
 namespace orrery::gui {
 
@@ -31,12 +32,14 @@ bool lacksLink(const SystemBuilder& system, const std::string& group) {
 
 }  // namespace
 
-picture::Diagram sketchOf(const SystemBuilder& system, const scene::View& view) {
+picture::Diagram sketchOf(const SystemBuilder& system, scene::View view) {
   LayoutInput layout;
   std::vector<scene::Card> cards;
   for (const std::string& group : system.groups()) {
     const NodeKind& kind = *system.kindOf(group);
     layout.nodes.push_back({group, group, {}, {}});
+    if (const YamlNode* given = yaml_at(system.root(), {"show", "places", group}))
+      if (const auto place = read_card_place(given->text)) view.places[group] = *place;
     for (const GroupLink& link : linksOf(system.root(), group))
       layout.links.push_back(linkOf(
           group, link.target(), link.setting.empty() ? LinkType::calls : kind.parameters->find(link.setting)->link));

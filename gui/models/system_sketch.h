@@ -9,7 +9,7 @@
 namespace orrery::gui {
 
 // Each group is one node, in the order of SystemBuilder::groups().
-picture::Diagram sketchOf(const SystemBuilder& system, const scene::View& view);
+picture::Diagram sketchOf(const SystemBuilder& system, scene::View view);
 // The next step towards a run, in a sentence or two.
 std::string adviceFor(const SystemBuilder& system);
 

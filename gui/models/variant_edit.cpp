@@ -7,6 +7,7 @@
 
 #include "editing/branch_scenario.h"
 #include "editing/knob_values.h"
+#include "models/part_form.h"
 #include "models/qt_text.h"
 #include "models/references.h"
 #include "scenario/document/yaml_nodes.h"
@@ -67,6 +68,36 @@ EditedText reverted(const std::string& text, const std::string& variant, const S
 }
 
 }  // namespace
+
+DifferenceWords wordsOf(const SettingDifference& change, const YamlNode& root) {
+  const auto setting = find_setting(root, change.path);
+  const Parameter* declared = setting ? setting->parameter : nullptr;
+  const bool isFault = change.path.starts_with(kFaultPrefix);
+  const auto shown = [&](std::optional<YamlNode> value) -> std::string {
+    if (declared != nullptr && declared->type == ParameterType::section) return value ? "on" : "off";
+    if (value && isFault) erase(*value, "id");
+    return value ? flow_text(*value) : std::string(declared != nullptr && !isFault ? declared->default_text : "none");
+  };
+  DifferenceWords words{isFault ? "fault" : "scenario", change.path.substr(isFault ? kFaultPrefix.size() : 0),
+                        shown(change.before), shown(change.after)};
+  // A group comes before its calls, so the longest prefix wins.
+  for (const auto& [type, name, link] : partsOf(root)) {
+    const std::string prefix = (type == ScenarioPart::Type::group ? "system." + name : link.path()) + ".";
+    if (!change.path.starts_with(prefix)) continue;
+    words.part = name.empty() ? link.text() : name;
+    words.setting = change.path.substr(prefix.size());
+  }
+  std::ranges::replace_if(words.setting, [](char c) { return c == '_' || c == '.'; }, ' ');
+  return words;
+}
+
+std::vector<std::string> structureOf(const std::string& text) {
+  std::vector<std::string> structure;
+  for (const ScenarioPart& part : partsOf(treeOf(text, {}).value_or(empty_map())))
+    if (part.type == ScenarioPart::Type::group || part.type == ScenarioPart::Type::link)
+      structure.push_back(part.name + part.link.text());
+  return structure;
+}
 
 std::vector<SettingDifference> settingDifferences(const std::string& before, const std::string& after,
                                                   const std::string& variant) {

@@ -14,6 +14,14 @@ struct SettingDifference {
   std::optional<YamlNode> before, after;  // nothing: the text does not give it
 };
 
+// A difference in the words of the settings cards.
+struct DifferenceWords {
+  std::string part, setting, before, after;  // "service", "workers", "1", "4"
+};
+DifferenceWords wordsOf(const SettingDifference& change, const YamlNode& root);
+
+// The names of the text's groups and links.
+std::vector<std::string> structureOf(const std::string& text);
 // Between two texts with the same groups, as the variant (empty: none) has them. A fault counts as one setting.
 std::vector<SettingDifference> settingDifferences(const std::string& before, const std::string& after,
                                                   const std::string& variant);

@@ -19,6 +19,10 @@ struct Variation {
 std::vector<Variation> variationsOf(const YamlNode& root, const std::vector<Knob>& knobs);
 bool canVary(const PartForm& form, const SettingField& field);
 
+// The field's value with one number moved to the next round value; `direction` is 1 or -1. That number is the first
+// that ends at or after `cursor`, which moves to its start. Empty if the value has no such number.
+std::string steppedValue(const SettingField& field, int direction, int& cursor);
+
 struct Target {
   std::string label;
   std::vector<std::string> conditions;  // as `--target` takes them

@@ -5,7 +5,11 @@
 #include <QFont>
 #include <QPointer>
 
-#include "models/draft_changes.h"
+#include "editing/branch_scenario.h"
+#include "editing/knob_values.h"
+#include "models/qt_text.h"
+#include "run_file/run_file.h"
+#include "scenario/document/yaml_nodes.h"
 
 namespace orrery::gui {
 
@@ -195,12 +199,54 @@ QString spaced(const QString& change) { return QString(change).replace(QLatin1Ch
 // Empty where nothing was edited.
 QString editText(const QString& before, const RunOrder& after) {
   if (before == after.draft) return {};
-  const auto changes = draftChanges(before.toStdString(), after.draft.toStdString(), after.variant.toStdString());
-  if (!changes) return Branches::tr("edited");
-  return changes->empty() ? Branches::tr("comments edited") : spaced(QString::fromStdString(summaryOf(*changes)));
+  const auto changes = settingDifferences(before.toStdString(), after.draft.toStdString(), after.variant.toStdString());
+  if (changes.empty()) return Branches::tr("edited");
+  const auto& [path, earlier, value] = changes.front();
+  const QString first = qt(path + (!value             ? " removed"
+                                   : value->is_text() ? " = " + value->text
+                                   : earlier          ? " changed"
+                                                      : " added"));
+  return changes.size() == 1 ? first : Branches::tr("%1, +%2 more").arg(first, QString::number(changes.size() - 1));
+}
+
+enum class EditSort : std::uint8_t { settings, load, faults, structure };
+
+EditSort sortOfEdit(const std::string& path) {
+  if (path.starts_with("faults") || path.starts_with("nemesis")) return EditSort::faults;
+  return path.ends_with(".arrivals") ? EditSort::load : EditSort::settings;
 }
 
 }  // namespace
+
+Branches::Series Branches::seriesOf(int branch) const {
+  const auto textOf = [this](int number) {
+    const auto file = run_file::RunFile::open(path(number).toStdString());
+    return file ? scenarioOfBranch(file->head()).value_or("") : "";
+  };
+  const std::string variant = order(branch).variant.toStdString(), last = textOf(branch);
+  const YamlNode root = treeOf(last, variant).value_or(empty_map());
+  Series series{parentOf(branch).value_or(branch)};
+  std::optional<EditSort> sort;
+  std::string before = last;
+  for (auto at = parentOf(branch); at && !isAside(branch); at = parentOf(*at)) {
+    if (order(*at).seed != order(branch).seed || order(*at).variant != order(branch).variant ||
+        documentOf(*at) != documentOf(branch))
+      break;
+    const std::string after = std::exchange(before, textOf(*at));
+    const auto step = settingDifferences(before, after, variant), all = settingDifferences(before, last, variant);
+    if (step.empty()) continue;
+    const EditSort own = structureOf(before) != structureOf(after) ? EditSort::structure : sortOfEdit(step[0].path);
+    if (!sort) series.lastPart = wordsOf(step[0], root).part;
+    if (std::exchange(sort, own).value_or(own) != own) break;
+    // Edits that cancel out would compare the run with itself.
+    if (all.empty()) continue;
+    series.start = *at;
+    series.changes.clear();
+    for (const SettingDifference& change : all)
+      if (own == EditSort::settings || own == EditSort::load) series.changes.push_back(wordsOf(change, root));
+  }
+  return series;
+}
 
 QString Branches::changeText(const RunOrder& before, const RunOrder& after, const QString& textBefore) {
   QStringList changes;

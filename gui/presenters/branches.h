@@ -8,6 +8,7 @@
 #include <QAbstractItemModel>
 
 #include "core/time.h"
+#include "models/variant_edit.h"
 #include "presenters/child_run.h"
 #include "presenters/reproduction_check.h"
 
@@ -46,6 +47,14 @@ class Branches final : public QAbstractItemModel {
   QString path(int branch) const;
   Progress progress(int branch) const { return one(branch).progress; }
   std::optional<int> parentOf(int branch) const { return one(branch).parent; }
+  // The edits of one sort that led to a branch without interruption: of settings, of the load, of faults, or of groups
+  // and links. Edits that leave the run as it is do not interrupt them.
+  struct Series {
+    int start = 0;                              // the branch before them; without any, the parent; of a trunk, itself
+    std::vector<DifferenceWords> changes = {};  // of settings or of the load, since `start`
+    std::string lastPart = {};                  // that the last edit changed
+  };
+  Series seriesOf(int branch) const;
   // nullptr of a file that was there before.
   ChildRun* child(int branch) const { return one(branch).child.get(); }
   // Stops it where it still runs. One that has not begun is as if it had failed.

@@ -15,6 +15,7 @@ struct SettingField {
   std::string value = {};                 // empty: not given, so the default applies
   std::vector<std::string> choices = {};  // closed, except of a form such as arrivals
   bool isMain = true;                     // otherwise it is under "More"
+  std::string label = {};                 // shown in place of the path
 };
 
 // A value that the user entered, in YAML that is valid in block and in flow style. Empty: back to the default.

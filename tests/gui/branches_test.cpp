@@ -11,7 +11,6 @@
 #include "gui/patience.h"
 #include "gui/run_files.h"
 #include "editing/branch_scenario.h"
-#include "models/draft_changes.h"
 #include "presenters/comparison.h"
 #include "views/common/scene_header.h"
 #include "views/common/timeline.h"
@@ -65,47 +64,38 @@ TEST_CASE("a branch that cannot run says why, and those beside it live on") {
 
 TEST_CASE("a branch is named by what was changed") {
   const RunOrder order{kScenario, 1, "calm", {"system.server.count=3"}};
-  const QString text = "system: { server: { count: 3 } }";
+  const QString text = "system: { server: { kind: raft, count: 3 } }";
   const auto told = [&](const RunOrder& after) { return Branches::changeText(order, after, text); };
   CHECK(told(order) == "run again");
   CHECK(told({kScenario, 2, "calm", {"system.server.count=3"}}) == "seed 2");
   CHECK(told({kScenario, 1, "rough", {"system.server.count=5"}}) == "variant rough, system.server.count = 5");
   CHECK(told({kScenario, 1, "calm", {}}) == "system.server.count reset to the scenario's value");
   // What was set is in the edited text, whether or not it stayed.
-  CHECK(told({kScenario, 1, "calm", {}, "system: { server: { count: 5 } }"}) == "system.server.count = 5");
+  CHECK(told({kScenario, 1, "calm", {}, "system: { server: { kind: raft, count: 5 } }"}) == "system.server.count = 5");
   CHECK(told({kScenario, 2, "calm", {}, text}) == "seed 2");
-  CHECK(told({kScenario, 1, "calm", {}, text + "  # three"}) == "comments edited");
+  CHECK(told({kScenario, 1, "calm", {}, text + "  # three"}) == "edited");
   CHECK(told({kScenario, 1, "calm", {}, "run_for: 2s\nsystem: { server: { count: 5, kind: raft } }"}) ==
-        "run_for = 2s, +2 more");
+        "run_for = 2s, +1 more");
 }
 
-TEST_CASE("what was edited in a text is told as the settings that it changed") {
-  const std::string before =
-      "system:\n  server: { count: 3 }\nfaults:\n  - { id: dies, at: 2s }\nexpect:\n  - { metric: a, at_most: 1s }\n"
-      "variants:\n  - { id: calm, set: { system.server.count: 5 } }\n  - { id: rough }\nshow: { hide: [client] }\n";
-  const auto told = [&](const std::string& from, const std::string& to) {
-    std::string after = before;
-    after.replace(after.find(from), from.size(), to);
-    return draftChanges(before, after, "calm").value();
+TEST_CASE("a series of edits begins after the last edit of another sort") {
+  Branches branches(ORRERY_PROGRAM);
+  RunOrder order{kScenario, 1, {}, {}};
+  waitForEnd(branches, branches.run(order));
+  const auto startAfter = [&](const QStringList& set) {
+    order.set = set;
+    const int branch = branches.branchOff(branches.count() - 1, order, {}, std::nullopt);
+    waitForEnd(branches, branch);
+    return branches.seriesOf(branch).start;
   };
-  using Told = std::vector<std::string>;
-  CHECK(told("", "# why\n").empty());
-  CHECK(told("count: 3", "count: 7") == Told{"system.server.count=7"});
-  CHECK(told("count: 3", "kind: raft") == Told{"system.server.kind=raft", "system.server.count removed"});
-  CHECK(told("at: 2s }", "at: 3s }") == Told{"faults.dies.at=3s"});
-  CHECK(told("  - { id: dies, at: 2s }", "  - { id: dies, at: 2s }\n  - { id: b, at: 4s }") ==
-        Told{"faults.b={ id: b, at: 4s }"});
-  CHECK(told("id: dies", "id: ends") == Told{"faults.ends={ id: ends, at: 2s }", "faults.dies removed"});
-  CHECK(told("at_most: 1s", "at_most: 2s") == Told{"expect.1.at_most=2s"});
-  CHECK(told("[client]", "[client, heartbeat]") == Told{"show.hide=[client, heartbeat]"});
-  // What the variant that is run sets is as it would be set; of another it is not.
-  CHECK(told("system.server.count: 5", "system.server.count: 9") == Told{"system.server.count=9"});
-  CHECK(told("id: rough }", "id: rough, set: { a: 1 } }") == Told{"variants.rough.set={ a: 1 }"});
-  CHECK(told("count: 3", "name: äääääääääääääääääääääääääääääää") ==
-        Told{"system.server.name=äääääääääääääääääääää…", "system.server.count removed"});
-  CHECK_FALSE(draftChanges(before, "[", "calm"));
-  CHECK(summaryOf({"a=1"}) == "a=1");
-  CHECK(summaryOf({"a=1", "b=2", "c removed"}) == "a=1, +2 more");
+  CHECK(branches.seriesOf(0).start == 0);
+  CHECK(startAfter({"system.server.count=4"}) == 0);
+  CHECK(startAfter({"system.server.count=4", kBroken}) == 1);
+  for (const QString count : {"5", "5", "6"}) CHECK(startAfter({"system.server.count=" + count, kBroken}) == 2);
+  const auto [part, setting, before, after] = branches.seriesOf(5).changes.at(0);
+  CHECK(std::vector{part, setting, before, after} == std::vector<std::string>{"server", "count", "4", "6"});
+  order.seed = 2;
+  CHECK(startAfter(order.set) == 5);
 }
 
 TEST_CASE("two runs are played as slowly as the slower one needs") {

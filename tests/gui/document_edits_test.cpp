@@ -9,6 +9,7 @@
 #include <catch2/catch.hpp>
 
 #include "editing/branch_scenario.h"
+#include "editing/card_places.h"
 #include "experiment/planning/plan.h"
 #include "gui/run_files.h"
 #include "models/blocks.h"
@@ -107,7 +108,7 @@ TEST_CASE("removing every group of a starter leaves nothing that a new system wo
     for (const std::string& group : system.groups())
       system = after(system, system.without({ScenarioPart::Type::group, group}));
     system = after(system, withBlock(system, paletteBlocks()[1]));
-    CHECK_THAT(system.text(), Catch::Contains("\nsystem:\n") && Catch::Contains("\n  service: { kind: service }"));
+    CHECK_THAT(system.text(), Catch::Contains("\nsystem:\n") && Catch::Contains("\n  service: { kind: service"));
     // Only a figure that names no group can be left without nodes to measure.
     for (const std::string& error : system.errors()) CHECK_THAT(error, !Catch::Contains("no group"));
   }
@@ -158,6 +159,68 @@ TEST_CASE("a proxy that is dropped on a call goes between its ends") {
   CHECK(system.errors().empty());
   CHECK_THAT(system.text(), Catch::Contains("calls: { proxy: { timeout: 500ms } }"));
   CHECK(linksOf(system.root(), "proxy") == std::vector<GroupLink>{{"proxy", {}, "web"}});
+}
+
+// Each block is dropped on the one before it.
+SystemBuilder chainOf(const std::vector<std::string>& labels) {
+  const std::vector<Block> blocks = paletteBlocks();
+  SystemBuilder system = emptySystem();
+  ScenarioPart last;
+  for (const std::string& label : labels) {
+    system = after(system, withBlock(system, *std::ranges::find(blocks, label, &Block::label), last));
+    last = {ScenarioPart::Type::group, system.groups().back()};
+  }
+  return system;
+}
+
+TEST_CASE("each pattern that is dropped on a call becomes part of a working system (long)") {
+  using Labels = std::vector<std::string>;
+  const SystemBuilder system = chainOf(
+      GENERATE(Labels{"Client", "Service"}, Labels{"Client", "Database"}, Labels{"Client", "Service", "Database"}));
+  for (const ScenarioPart& call : partsOf(system.root()))
+    for (const Block& block : paletteBlocks()) {
+      if (block.type != Block::Type::pattern || call.type != ScenarioPart::Type::link) continue;
+      INFO(block.label << " where " << call.link.text());
+      const EditedText edited = withBlock(system, block, call);
+      if (!edited && call.link.to != system.groups().back()) {
+        CHECK_THAT(edited.error(), Catch::Contains("the last call"));
+        continue;
+      }
+      const std::string text = after(system, edited).text();
+      INFO(text);
+      CHECK(text != system.text());
+      const auto run = runOfText(withOverride(text, {}, "run_for", "1s").value() +
+                                 "expect: [{ metric: success_rate, of: client, during: 500ms..1s, at_least: 95% }]\n");
+      CHECK(verdict_of(run->session()->file().result().value_or(RunResult())) == Verdict::held);
+    }
+}
+
+TEST_CASE("a card's place is renamed and removed with its group") {
+  SystemBuilder system = chainOf({"Client", "Service", "Database"});
+  system = after(system, withPlaces(system.text(), {{"database", {0.5, 0.25}}}));
+  system = after(system, system.withSetting({ScenarioPart::Type::group, "database"}, {"name", "orders"}));
+  CHECK_THAT(system.text(), Catch::Contains("orders: 50% 25%"));
+  system = after(system, system.without({ScenarioPart::Type::group, "orders"}));
+  CHECK(system.errors() == std::vector<std::string>());
+}
+
+TEST_CASE("a stepper moves one number to the next round value") {
+  using enum ParameterType;
+  const auto stepped = [](ParameterType type, const char* shown, int direction, int cursor = 0) {
+    return steppedValue({"x", {"x", type, "none", "", ""}, shown}, direction, cursor);
+  };
+  CHECK(stepped(integer, "3", 1) == "4");
+  CHECK(stepped(integer, "100", 1) == "200");
+  CHECK(stepped(duration, "1s", -1) == "500ms");
+  CHECK(stepped(duration, "500ms", 1) == "1s");
+  CHECK(stepped(duration, "", 1) == "20ms");
+  CHECK(stepped(duration_range, "50ms..1s", 1, 7) == "50ms..2s");
+  CHECK(stepped(percent, "100%", 1) == "100%");
+  CHECK(stepped(form, "poisson rate=100/s", 1) == "poisson rate=200/s");
+  CHECK(stepped(form, "ramp from=1/s to=5/s over=2s", -1, 17) == "ramp from=1/s to=3/s over=2s");
+  CHECK(stepped(shares, "{ get: 50%, put: 50% }", 1) == "{ get: 60%, put: 40% }");
+  CHECK(stepped(text, "95%", 1) == "99%");
+  for (const char* words : {"Shop 2", "web-1", ""}) CHECK(stepped(text, words, 1).empty());
 }
 
 TEST_CASE("a moved or stretched bar is where the next run has its fault") {

@@ -8,6 +8,7 @@
 #include <QSplitter>
 
 #include "models/qt_text.h"
+#include "views/build/settings_card.h"
 #include "views/common/elided_label.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"
@@ -106,9 +107,10 @@ BlockPalette::BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds
   auto* sections = new QVBoxLayout(tiles);
   sections->setContentsMargins(0, 0, 0, 0);
   sections->setSpacing(4);
-  for (const auto& [type, title, ink] : {std::tuple(Block::Type::group, tr("Drag onto the stage"), Ink::serving),
-                                         std::tuple(Block::Type::pattern, tr("Working patterns"), Ink::good),
-                                         std::tuple(Block::Type::fault, tr("Drag onto a node"), Ink::refusing)}) {
+  for (const auto& [type, title, ink] :
+       {std::tuple(Block::Type::group, tr("Drag onto the stage"), Ink::serving),
+        std::tuple(Block::Type::pattern, tr("Drag onto a line, or the stage"), Ink::good),
+        std::tuple(Block::Type::fault, tr("Drag onto a node"), Ink::refusing)}) {
     QGridLayout& grid = addSection(*sections, title);
     for (const Block& block : paletteBlocks()) {
       if (block.type != type) continue;
@@ -129,6 +131,7 @@ BlockPalette::BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds
   tiles_->setFocusPolicy(Qt::NoFocus);
   tiles->setBackgroundRole(QPalette::Base);
   tiles_->setWidget(tiles);
+  note_->setTextFormat(Qt::PlainText);
   note_->setWordWrap(true);
   note_->setAccessibleName(tr("Next step"));
   note_->setAutoFillBackground(true);
@@ -161,13 +164,24 @@ QGridLayout& BlockPalette::addSection(QVBoxLayout& column, const QString& title)
 }
 
 void BlockPalette::followText() {
-  const bool showsText = !text_.isHidden(), showedText = tiles_->isHidden();
-  tiles_->setVisible(!showsText);
+  const bool showsText = !text_.isHidden(), showedText = std::exchange(showsText_, showsText);
+  tiles_->setVisible(!showsText && !showsCard_);
   setMinimumWidth(scaledPixels(258));
   setMaximumWidth(showsText ? QWIDGETSIZE_MAX : minimumWidth());
   const int wide = showsText ? std::min(scaledPixels(760), window()->width() * 2 / 5) : minimumWidth();
   if (auto* columns = qobject_cast<QSplitter*>(parentWidget()); columns != nullptr && !(showsText && showedText))
     columns->setSizes({wide, window()->width() - wide});
+}
+
+void BlockPalette::showCard(SettingsCard& card) {
+  const auto follow = [this](bool isShown) {
+    showsCard_ = isShown;
+    followText();
+  };
+  follow(true);
+  setNote({});
+  static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(tiles_), &card, 1);
+  connect(&card, &SettingsCard::closing, this, [follow] { follow(false); });
 }
 
 void BlockPalette::setDocument(const QString& name, bool isModified) {
@@ -176,6 +190,7 @@ void BlockPalette::setDocument(const QString& name, bool isModified) {
 
 void BlockPalette::setNote(const QString& note, bool isError) {
   note_->setText(note);
+  note_->setVisible(!note.isEmpty());
   QPalette colours = palette();
   colours.setColor(QPalette::Window, colourOf({isError ? Ink::refusing : Ink::serving, 0, 0.12}));
   note_->setPalette(colours);

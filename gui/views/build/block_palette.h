@@ -14,6 +14,8 @@ class QVBoxLayout;
 
 namespace orrery::gui {
 
+class SettingsCard;
+
 class BlockPalette final : public QWidget {
   Q_OBJECT
  public:
@@ -25,6 +27,8 @@ class BlockPalette final : public QWidget {
   // While the text is shown, it replaces the tiles, and the column is wider and can be resized.
   void followText();
 
+  // The card replaces the tiles and the note until it closes.
+  void showCard(SettingsCard& card);
   void setDocument(const QString& name, bool isModified);
   void setNote(const QString& note, bool isError = false);
 
@@ -42,6 +46,7 @@ class BlockPalette final : public QWidget {
   QLabel *name_, *note_;
   QWidget& text_;
   QScrollArea* tiles_;
+  bool showsText_ = false, showsCard_ = false;
 };
 
 }  // namespace orrery::gui

@@ -51,6 +51,12 @@ std::map<std::string, QRectF> LinkLayer::areas() const {
   return areas;
 }
 
+CardPlaces LinkLayer::placesWith(const std::string& group, QPointF centre) const {
+  CardPlaces places{{group, scene_.placeAt(centre)}};
+  for (const auto& [other, area] : areas()) places.try_emplace(other, scene_.placeAt(area.center()));
+  return places;
+}
+
 LinkLayer::Hit LinkLayer::hitAt(QPointF position) const {
   Hit card, line;
   double nearest = scaledPixels(kLineReach);
@@ -108,6 +114,8 @@ bool LinkLayer::eventFilter(QObject* /*watched*/, QEvent* event) {
     from_ = to_ = mouse->position();
     targets_.reset();
     grabbed_ = hitAt(from_);
+    holdsDot_ = desk_.system().canConnect(grabbed_->group) &&
+                QLineF(dotOf(areas()[grabbed_->group]), from_).length() <= scaledPixels(kDotRadius + 3);
     if (grabbed_->group.empty()) grabbed_.reset();
     return grabbed_.has_value();
   }
@@ -115,10 +123,12 @@ bool LinkLayer::eventFilter(QObject* /*watched*/, QEvent* event) {
   if (!grabbed) return false;
   const Hit target = hitAt(mouse->position());
   update();
-  if (!std::exchange(targets_, std::nullopt) || (target.group == grabbed->group && target.other.empty()))
+  if (!std::exchange(targets_, std::nullopt))
     emit clicked(*grabbed);
-  else if (!target.group.empty() && target.other.empty())
+  else if (!target.group.empty() && target.other.empty() && target.group != grabbed->group)
     emit linkDrawn(grabbed->group, target.group, mouse->globalPosition().toPoint());
+  else if (!holdsDot_)
+    emit cardMoved(grabbed->group, placesWith(grabbed->group, areas()[grabbed->group].center() + to_ - from_));
   return true;
 }
 
@@ -132,8 +142,13 @@ void LinkLayer::paintEvent(QPaintEvent* /*event*/) {
     painter.setBrush(Qt::NoBrush);
     painter.drawRoundedRect(area.adjusted(-4, -4, 4, 4), 12, 12);
   };
-  const bool isLinking = grabbed_ && targets_;
-  if (!isLinking && !pointed_.group.empty()) outline(pointed_.area, {picture::Ink::serving}, 2);
+  const bool isLinking =
+      grabbed_ && targets_ &&
+      (holdsDot_ || (!pointed_.group.empty() && pointed_.other.empty() && pointed_.group != grabbed_->group));
+  if (grabbed_ && targets_ && !isLinking)
+    outline(areas()[grabbed_->group].translated(to_ - from_), {picture::Ink::serving}, 2);
+  else if (!isLinking && !pointed_.group.empty())
+    outline(pointed_.area, {picture::Ink::serving}, 2);
   for (const auto& [group, area] : areas()) {
     if (isLinking && group != grabbed_->group) {
       if (targets_->contains(group))

@@ -1,5 +1,5 @@
-// A transparent layer over a scene that is being edited. A drag from a group connects it, and a click chooses a group
-// or a line. It works alike on the stage of a run and on the sketch of an incomplete system.
+// A transparent layer over a scene that is being edited. A drag from a group to another connects them, a drag of a card
+// to free space moves it, and a click chooses a group or a line. It works alike on a run's stage and on a sketch.
 #pragma once
 
 #include <functional>
@@ -9,6 +9,7 @@
 
 #include <QWidget>
 
+#include "scenario/scenario.h"
 #include "views/common/shape_painter.h"
 
 namespace orrery::gui {
@@ -22,6 +23,7 @@ class LinkLayer final : public QWidget {
     std::function<std::span<const picture::Shape>()> shapes;  // empty while the mouse has another job
     std::function<ShapeMapping()> mapping;
     std::function<std::string(NodeId)> groupOf;
+    std::function<CardPlaces::mapped_type(QPointF)> placeAt;
   };
   // Positions and areas are in the pixels of the canvas.
   struct Hit {
@@ -37,6 +39,8 @@ class LinkLayer final : public QWidget {
   Hit hitAt(QPointF position) const;
   // Of each group's cards.
   std::map<std::string, QRectF> areas() const;
+  // The places of all groups, if this one had its centre there.
+  CardPlaces placesWith(const std::string& group, QPointF centre) const;
   // Outlines what is there, as the pointer does.
   void pointAt(QPointF position);
 
@@ -44,6 +48,7 @@ class LinkLayer final : public QWidget {
   void pressed();  // anywhere on the canvas, even while the desk is closed
   void clicked(const orrery::gui::LinkLayer::Hit& hit);
   void linkDrawn(const std::string& from, const std::string& to, QPoint onScreen);
+  void cardMoved(const std::string& group, const orrery::CardPlaces& places);
 
  protected:
   bool eventFilter(QObject* watched, QEvent* event) override;
@@ -58,6 +63,7 @@ class LinkLayer final : public QWidget {
   Hit pointed_;
   std::optional<Hit> grabbed_;
   QPointF from_, to_;
+  bool holdsDot_ = false;
   std::optional<std::set<std::string>> targets_;  // the valid ones, from when the pointer has moved
 };
 

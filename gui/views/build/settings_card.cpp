@@ -4,12 +4,12 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QScrollArea>
 
-#include "core/value_text.h"
 #include "models/qt_text.h"
 #include "models/variations.h"
 #include "views/common/elided_label.h"
@@ -24,56 +24,29 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr int kCardWidth = 404, kLabelWidth = 126, kShadow = 4, kHelpLines = 4;
+constexpr int kHelpLines = 5;
 
 bool isWithin(const SettingField& field, const SettingField& section) {
   return section.parameter.type == ParameterType::section && field.path.starts_with(section.path + ".");
 }
 
-// The setting's own name, in words. Below its section it stands indented, without the section's name.
-QString labelOf(const PartForm& form, const SettingField& field) {
-  const auto section = std::ranges::find_if(form.fields, [&](const SettingField& one) { return isWithin(field, one); });
-  const bool isBelow = section != form.fields.end();
-  const QString words =
-      qt(field.path.substr(isBelow ? section->path.size() + 1 : 0)).replace(u'_', u' ').replace(u'.', u' ');
-  return isBelow ? QStringLiteral("    ") + words : words.left(1).toUpper() + words.mid(1);
-}
-
-// Beside its subject or at an edge, wherever it hides least. It may grow to the whole height.
-int leftOfCard(const SettingsCard::Surroundings& around, int width) {
-  const int last = around.bounds.right() + 1 - width;
-  const auto within = [&](int left) { return std::clamp(left, around.bounds.left(), last); };
-  return std::ranges::min(
-      {within(around.subject.right() + 16), within(around.subject.left() - 10 - width), last, around.bounds.left()}, {},
-      [&](int left) {
-        const auto hidden = [&](QRect area) {
-          const QRect part = area.intersected({left, area.top(), width, area.height()});
-          return part.isEmpty() ? 0.0 : 1.0 * part.width() / area.width();
-        };
-        double sum = 10 * hidden(around.subject);
-        for (const QRect area : around.related) sum += hidden(area);
-        return sum;
-      });
-}
-
 }  // namespace
 
-SettingsCard::SettingsCard(EditorDesk& desk, ScenarioPart part, Surroundings around, QWidget* parent)
+SettingsCard::SettingsCard(EditorDesk& desk, ScenarioPart part, QWidget* parent)
     : QWidget(parent),
       desk_(desk),
       part_(std::move(part)),
-      around_(std::move(around)),
-      title_(new ElidedLabel(this)),
+      title_(new QLabel(this)),
       help_(new QLabel(this)),
       filter_(new QLineEdit(this)),
       scroll_(new QScrollArea(this)),
-      buttons_(new QHBoxLayout),
-      more_(new Pill(tr("More"), Pill::Style::outlined, this)) {
+      buttons_(new QGridLayout),
+      more_(addButton(tr("More"))) {
   setAttribute(Qt::WA_DeleteOnClose);
-  setAttribute(Qt::WA_NoMousePropagation);
+  title_->setTextFormat(Qt::PlainText);
+  title_->setWordWrap(true);
   title_->setFont(shapeFont(scaledPixels(15), true));
-  auto* done = new Pill(tr("Close"), Pill::Style::flat, this);
-  done->setInk(picture::Ink::quiet);
+  auto* done = new Pill(tr("Close"), Pill::Style::outlined, this);
   connect(done, &Pill::clicked, this, &QWidget::close);
   auto* head = new QHBoxLayout;
   head->addWidget(title_, 1);
@@ -105,10 +78,9 @@ SettingsCard::SettingsCard(EditorDesk& desk, ScenarioPart part, Surroundings aro
     arrange();
     if (isOn) filter_->setFocus();
   });
-  buttons_->addWidget(more_);
-  buttons_->addStretch();
+  buttons_->setSpacing(3);
   auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(scaledPixels(16), scaledPixels(8), scaledPixels(12) + kShadow, scaledPixels(12) + kShadow);
+  column->setContentsMargins(0, scaledPixels(8), 0, 0);
   column->addLayout(head);
   column->addWidget(filter_);
   column->addWidget(scroll_, 1);
@@ -137,17 +109,19 @@ void SettingsCard::addRow(const PartForm& form, const SettingField& field) {
   auto* line = new QWidget(scroll_->widget());
   Row& row = rows_.emplace_back(Row{field, line, makeSettingEditor(field), new QLabel(line)});
   auto* label = new ElidedLabel(line);
-  label->setText(labelOf(form, field));
-  label->setFixedWidth(scaledPixels(kLabelWidth));
+  // A setting stands indented below its section, without the section's name.
+  const auto outer = std::ranges::find_if(form.fields, [&](const SettingField& one) { return isWithin(field, one); });
+  const std::size_t omitted = outer == form.fields.end() ? 0 : outer->path.size() + 1;
+  const QString words = qt(field.path.substr(omitted)).replace(u'_', u' ').replace(u'.', u' ');
+  label->setText(words.left(1).toUpper() + words.mid(1));
   auto* across = new QHBoxLayout;
-  across->setSpacing(scaledPixels(4));
   auto* down = new QVBoxLayout(line);
-  down->setContentsMargins(0, 0, 0, 0);
-  down->setSpacing(2);
+  down->setContentsMargins(omitted > 0 ? scaledPixels(14) : 0, 0, 2, 0);
+  down->setSpacing(0);
   down->addLayout(across);
+  across->addWidget(label, 1);
+  field.parameter.type == ParameterType::section ? across->addWidget(row.editor) : down->addWidget(row.editor);
   down->addWidget(row.error);
-  across->addWidget(label);
-  across->addWidget(row.editor, 1);
   scroll_->widget()->layout()->addWidget(line);
   row.error->setWordWrap(true);
   row.error->setAccessibleName(tr("Error"));
@@ -165,26 +139,23 @@ void SettingsCard::addRow(const PartForm& form, const SettingField& field) {
   if (choice != nullptr) connect(choice, &QComboBox::activated, this, [enter] { enter(true); });
   if (auto* section = qobject_cast<QCheckBox*>(row.editor))
     connect(section, &QCheckBox::clicked, this, [enter] { enter(true); });
-  if (auto* text = choice != nullptr ? choice->lineEdit() : qobject_cast<QLineEdit*>(row.editor))
+  if (auto* text = lineOfEditor(row.editor))
     connect(text, &QLineEdit::editingFinished, this,
             [enter, text, choice] { enter(choice == nullptr && text->hasFocus()); });
   for (QWidget* part : {row.editor, line}) part->installEventFilter(this);
 
   const auto addSmall = [&](const QString& text, const QString& name, const std::function<void()>& act) {
-    auto* button = new Pill(text, Pill::Style::small, line);
+    auto* button = new Pill(text, text.size() == 1 ? Pill::Style::flat : Pill::Style::small, line);
+    button->setFixedHeight(scaledPixels(22));
     button->setInk(picture::Ink::serving);
     button->setAccessibleName(QStringLiteral("%1 %2").arg(name, qt(field.path)));
     button->setToolTip(button->accessibleName());
     connect(button, &Pill::clicked, this, act);
     across->addWidget(button);
+    return button;
   };
-  if (field.parameter.type == ParameterType::integer)
-    for (const int step : {-1, 1})
-      addSmall(step < 0 ? tr(" − ") : tr(" + "), step < 0 ? tr("Decrease") : tr("Increase"), [this, position, step] {
-        const SettingField& own = rows_[position].field;
-        const auto number = read_integer(own.value.empty() ? own.parameter.default_text : own.value);
-        commit(position, std::to_string(number.value_or(0) + step), false);
-      });
+  row.steppers = {addSmall(tr("−"), tr("Decrease"), [this, position] { step(position, -1); }),
+                  addSmall(tr("+"), tr("Increase"), [this, position] { step(position, 1); })};
   if (canVary(form, field))
     addSmall(tr("Vary"), tr("Vary"),
              [this, position] { emit variationWanted(qt(prefix_ + rows_[position].field.path)); });
@@ -192,13 +163,13 @@ void SettingsCard::addRow(const PartForm& form, const SettingField& field) {
 
 Pill* SettingsCard::addButton(const QString& text) {
   auto* button = new Pill(text, Pill::Style::outlined, this);
-  buttons_->addWidget(button);
+  button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+  buttons_->addWidget(button, buttons_->count() / 2, buttons_->count() % 2);
   return button;
 }
 
 void SettingsCard::open() {
   show();
-  raise();
   refresh();
   if (rows_.empty()) return;
   // A group's name is rarely what is to be changed.
@@ -206,7 +177,7 @@ void SettingsCard::open() {
 }
 
 void SettingsCard::refresh() {
-  const PartForm form = desk_.isActive() ? formOf(desk_.system().root(), part_) : PartForm();
+  const PartForm form = desk_.isOpen() ? formOf(desk_.system().root(), part_) : PartForm();
   if (form.fields.size() != rows_.size() || rows_.empty()) {
     close();
     return;
@@ -236,23 +207,20 @@ bool SettingsCard::isShown(const Row& row) const {
 
 void SettingsCard::arrange() {
   filter_->setVisible(more_->isChecked());
-  const QMargins margins = layout()->contentsMargins();
-  const int wide = std::min(scaledPixels(kCardWidth), around_.bounds.width()),
-            inner = wide - margins.left() - margins.right();
-  int lines = 0;
   for (const Row& row : rows_) {
     row.line->setVisible(isShown(row));
-    if (isShown(row))
-      lines += std::max(row.line->heightForWidth(inner), row.editor->sizeHint().height()) + scaledPixels(4);
+    int start = 0;
+    for (Pill* stepper : row.steppers) stepper->setVisible(!steppedValue(row.field, 1, start).empty());
   }
-  scroll_->setMinimumHeight(1);
-  const int frame = layout()->totalMinimumSize().height();
-  const int high = more_->isChecked() ? around_.bounds.height() : std::min(frame + lines + 2, around_.bounds.height());
-  // Once it is placed, it grows downwards, so that a field stays under the pointer.
-  const bool isPlaced = testAttribute(Qt::WA_Moved);
-  const int top = isPlaced ? y() : around_.subject.center().y() - high / 2;
-  setGeometry(isPlaced ? x() : leftOfCard(around_, wide),
-              std::clamp(top, around_.bounds.top(), around_.bounds.bottom() + 1 - high), wide, high);
+}
+
+void SettingsCard::step(std::size_t position, int direction) {
+  QLineEdit* line = lineOfEditor(rows_[position].editor);
+  SettingField shown = rows_[position].field;
+  shown.value = enteredIn(rows_[position].editor);
+  int at = line == nullptr || line->hasSelectedText() ? 0 : line->cursorPosition();
+  if (const std::string value = steppedValue(shown, direction, at); !value.empty()) commit(position, value, false);
+  if (line != nullptr) line->setCursorPosition(at);
 }
 
 void SettingsCard::commit(std::size_t position, const std::string& entered, bool mayInsist) {
@@ -281,7 +249,7 @@ bool SettingsCard::eventFilter(QObject* watched, QEvent* event) {
       std::ranges::find_if(rows_, [&](const Row& one) { return one.editor == watched || one.line == watched; });
   if (row == rows_.end()) return false;
   if (event->type() == QEvent::FocusIn || event->type() == QEvent::Enter) {
-    const QSizeF room(width() - scaledPixels(34), help_->height());
+    const QSizeF room(std::max(width(), scaledPixels(230)), help_->height());
     help_->setText(linesWithin(settingHelpOf(row->field), help_->font(), room).join(u'\n'));
     help_->setToolTip(settingHelpOf(row->field));
   }
@@ -321,11 +289,6 @@ bool SettingsCard::focusNextPrevChild(bool next) {
     break;
   }
   return true;
-}
-
-void SettingsCard::paintEvent(QPaintEvent* /*event*/) {
-  QPainter painter(this);
-  paintCardFace(painter, QRectF(rect()).adjusted(0.5, 0.5, -kShadow - 0.5, -kShadow - 0.5));
 }
 
 }  // namespace orrery::gui

@@ -1,5 +1,5 @@
 // The card in which the settings of a group, link, fault or expectation are edited. Each value goes into the document
-// as soon as it is entered. The card belongs to the window, so it stays while one run replaces another behind it.
+// as soon as it is entered. The card stands in the palette, so it covers nothing and outlasts each run.
 #pragma once
 
 #include <vector>
@@ -11,7 +11,7 @@
 class QLabel;
 class QLineEdit;
 class QScrollArea;
-class QHBoxLayout;
+class QGridLayout;
 
 namespace orrery::gui {
 
@@ -23,18 +23,11 @@ class Pill;
 class SettingsCard final : public QWidget {
   Q_OBJECT
  public:
-  // In the parent's pixels.
-  struct Surroundings {
-    QRect bounds, subject;
-    std::vector<QRect> related = {};  // where a change shows its effect
-  };
-
-  SettingsCard(EditorDesk& desk, ScenarioPart part, Surroundings around, QWidget* parent);
-
+  SettingsCard(EditorDesk& desk, ScenarioPart part, QWidget* parent);
   ~SettingsCard() override;
 
   const ScenarioPart& part() const { return part_; }
-  // In the last row.
+  // Below the settings.
   Pill* addButton(const QString& text);
   void open();
 
@@ -48,13 +41,13 @@ class SettingsCard final : public QWidget {
   bool eventFilter(QObject* watched, QEvent* event) override;
   bool focusNextPrevChild(bool next) override;
   void closeEvent(QCloseEvent*) override;
-  void paintEvent(QPaintEvent*) override;
 
  private:
   struct Row {
     SettingField field;
     QWidget *line, *editor;
     QLabel* error;
+    std::vector<Pill*> steppers = {};
     std::string refused = {};  // the text that entering the value again applies nevertheless
   };
 
@@ -62,17 +55,17 @@ class SettingsCard final : public QWidget {
   void refresh();
   bool isShown(const Row& row) const;
   void arrange();
+  void step(std::size_t position, int direction);
   void commit(std::size_t position, const std::string& entered, bool mayInsist);
 
   EditorDesk& desk_;
   ScenarioPart part_;
-  Surroundings around_;
   std::string prefix_;
   std::vector<Row> rows_;
   QLabel *title_, *help_;
   QLineEdit* filter_;
   QScrollArea* scroll_;
-  QHBoxLayout* buttons_;
+  QGridLayout* buttons_;
   Pill* more_;
 };
 

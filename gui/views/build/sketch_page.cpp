@@ -39,7 +39,11 @@ ShapeMapping SketchPage::mapping() const { return uniformMapping(stageArea().top
 
 LinkLayer::Scene SketchPage::scene() {
   return {[this] { return std::span<const picture::Shape>(sketch_.shapes); }, [this] { return mapping(); },
-          [this](NodeId node) { return groups_.at(index(node)); }};
+          [this](NodeId node) { return groups_.at(index(node)); },
+          [this](QPointF at) {
+            const QRect area = stageArea();
+            return std::pair((at.x() - area.x()) / area.width(), (at.y() - area.y()) / area.height());
+          }};
 }
 
 void SketchPage::refresh() {

@@ -4,10 +4,12 @@
 
 #include "core/value_text.h"
 #include "editing/breaks.h"
+#include "editing/card_places.h"
 #include "models/qt_text.h"
 #include "models/timeline_edits.h"
 #include "models/variant_edit.h"
 #include "patterns/registry.h"
+#include "presenters/branches.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "views/build/block_palette.h"
@@ -18,7 +20,6 @@
 #include "views/common/command_menu.h"
 #include "views/common/pill.h"
 #include "views/common/settings_dialog.h"
-#include "views/common/timeline.h"
 #include "views/editor/editor_desk.h"
 #include "views/editor/scenario_editor.h"
 #include "views/stage/stage.h"
@@ -32,6 +33,12 @@ using PartType = ScenarioPart::Type;
 
 QString menuText(std::string_view text) { return withoutMnemonic(qt(text)); }
 
+// The stage may still show a group that the text no longer has.
+EditedText withKnownPlaces(const SystemBuilder& system, CardPlaces places) {
+  std::erase_if(places, [&](const auto& place) { return system.kindOf(place.first) == nullptr; });
+  return withPlaces(system.text(), places);
+}
+
 QString nextStepFor(const SystemBuilder& system) {
   const auto has = [&](PartType type) {
     return std::ranges::count(partsOf(system.root()), type, &ScenarioPart::type) > 0;
@@ -39,9 +46,10 @@ QString nextStepFor(const SystemBuilder& system) {
   if (!has(PartType::group)) return StageBuilder::tr("Drag a part onto the stage, or click it.");
   if (!system.errors().empty() || !has(PartType::link))
     return StageBuilder::tr(
-        "Drag from one card to another to connect them. Click a card for its settings, such as its count.");
+        "Drag from a card's dot to another card to connect them. Click a card for its settings, such as its count.");
   if (!has(PartType::fault))
-    return StageBuilder::tr("Click a card or a line for its settings. To break the system, drag a fault onto a node.");
+    return StageBuilder::tr(
+        "Drop a pattern on a line to apply it to that call. To break the system, drag a fault onto a node.");
   if (!has(PartType::expectation))
     return StageBuilder::tr(
         "Drag a line across the chart to state what you expect. A fault's bar can be moved and stretched.");
@@ -59,6 +67,12 @@ StageBuilder::StageBuilder(QWidget& window, QWidget& centre, EditorDesk& desk)
     if (layer() != nullptr) layer()->pointAt(layer()->mapFromGlobal(at));
   });
   connect(&desk_, &EditorDesk::changed, this, &StageBuilder::refresh);
+  connect(&desk_, &EditorDesk::saved, this, [this](const QString& path) {
+    const QFileInfo file(path);
+    const QString done = tr("Saved as %1 in %2").arg(file.fileName(), file.absolutePath());
+    palette_->setNote(tr("✓ %1").arg(done));
+    if (!desk_.isOpen() && room() != nullptr) room_->showDone(done);
+  });
   refresh();
 }
 
@@ -102,6 +116,8 @@ void StageBuilder::makeActions() {
   QAction* keep = add(tr("Keep as a variant…"), tr("Compare the changed settings with their earlier values"), Qt::Key_K,
                       [this] { keepAsVariant(); });
   keep->setIconText(tr("Keep as a variant"));
+  add(tr("Arrange the cards"), tr("Discard the places of dragged and dropped cards"), Qt::Key_L,
+      [this] { take(without_yaml_key(desk_.system().text(), {"show", "places"}), tr("arrange the cards")); });
   const EditorDesk::Actions& tools = desk_.tools();
   palette_ = new BlockPalette({tools.undo, tools.redo, tools.text, tools.save}, kinds, {expect, figure, keep, settings},
                               desk_.drawer(), &centre_);
@@ -118,7 +134,7 @@ void StageBuilder::refresh() {
   if (!desk_.isOpen()) return noted_.clear();
   palette_->setDocument(QFileInfo(desk_.editor()->draft().fileName()).fileName(), desk_.editor()->isModified());
   if (std::exchange(noted_, desk_.system().text()) != desk_.system().text())
-    palette_->setNote(nextStepFor(desk_.system()));
+    palette_->setNote(card() != nullptr ? QString() : nextStepFor(desk_.system()));
 }
 
 LinkLayer* StageBuilder::makeLayer(QWidget& canvas, LinkLayer::Scene scene) {
@@ -126,10 +142,10 @@ LinkLayer* StageBuilder::makeLayer(QWidget& canvas, LinkLayer::Scene scene) {
   connect(made, &LinkLayer::pressed, this, [this] {
     if (card_ != nullptr) card_->close();
   });
-  connect(made, &LinkLayer::clicked, this, [this, made](const LinkLayer::Hit& hit) {
-    openCard(partOf(hit.group, hit.other), made, hit.area, hit.node);
-  });
+  connect(made, &LinkLayer::clicked, this,
+          [this](const LinkLayer::Hit& hit) { openCard(partOf(hit.group, hit.other), hit.node); });
   connect(made, &LinkLayer::linkDrawn, this, &StageBuilder::link);
+  connect(made, &LinkLayer::cardMoved, this, &StageBuilder::moveCard);
   return made;
 }
 
@@ -139,18 +155,20 @@ void StageBuilder::workOn(RunRoom& room) {
   room_ = &room;
   Stage& stage = room.stage();
   const auto groupOf = [&room](NodeId node) { return room.session().file().info().nodes[index(node)].group; };
-  ofRoom_ =
-      makeLayer(stage, {[&stage] { return stage.showsScene() ? stage.shapes() : std::span<const picture::Shape>(); },
-                        [&stage] { return stage.mapping(); }, groupOf});
+  ofRoom_ = makeLayer(
+      stage, {[&stage] { return stage.showsScene() ? stage.shapes() : std::span<const picture::Shape>(); },
+              [&stage] { return stage.mapping(); }, groupOf, [&stage](QPointF at) { return stage.placeAt(at); }});
+  connect(&stage, &Stage::cardMoved, this, &StageBuilder::moveCard);
   connect(&room, &RunRoom::settingsWanted, this, [this, groupOf](const picture::Subject& subject) {
     const std::string group = groupOf(subject.node);
-    openCard(partOf(group, subject.peer == kNoNode ? "" : groupOf(subject.peer)), nullptr, {}, subject.node);
+    openCard(partOf(group, subject.peer == kNoNode ? "" : groupOf(subject.peer)), subject.node);
   });
   timeline_ = new TimelineLayer(room, desk_);
   connect(timeline_, &TimelineLayer::edited, this, &StageBuilder::take);
   connect(timeline_, &TimelineLayer::removalWanted, this, &StageBuilder::remove);
-  connect(timeline_, &TimelineLayer::cardWanted, this,
-          [this](const ScenarioPart& part, QRectF beside) { openCard(part, timeline_, beside); });
+  connect(timeline_, &TimelineLayer::cardWanted, this, [this](const ScenarioPart& part) { openCard(part); });
+  auto* load = new LoadSlider(room, desk_, loads_[{desk_.document(), room.order().variant}]);
+  connect(load, &LoadSlider::edited, this, &StageBuilder::take);
 }
 
 void StageBuilder::refuse(const QString& why) { desk_.isOpen() ? palette_->setNote(why, true) : emit failed(why); }
@@ -172,9 +190,17 @@ void StageBuilder::drop(const Block& block, std::optional<QPoint> onScreen) {
   if (card_ != nullptr) card_->close();
   if (onScreen && palette_->rect().contains(palette_->mapFromGlobal(*onScreen))) return;
   const LinkLayer::Hit hit = onScreen ? layer()->hitAt(layer()->mapFromGlobal(*onScreen)) : LinkLayer::Hit();
-  if (block.type != Block::Type::fault)
-    return take(withBlock(desk_.system(), block, partOf(hit.group, hit.other)),
-                tr("add %1").arg(qt(block.label).toLower()));
+  if (block.type != Block::Type::fault) {
+    const SystemBuilder& system = desk_.system();
+    const ScenarioPart under = partOf(hit.group, hit.other);
+    EditedText edited = withBlock(system, block, under);
+    const std::vector<std::string> groups = system.with(edited.value_or("")).groups();
+    if (const std::size_t first = system.groups().size();
+        onScreen && under.type != PartType::group && groups.size() > first)
+      edited =
+          withKnownPlaces(system.with(*edited), layer()->placesWith(groups[first], layer()->mapFromGlobal(*onScreen)));
+    return take(edited, tr("add %1").arg(qt(block.label).toLower()));
+  }
   if (room() == nullptr) return refuse(tr("Complete the system first: a fault needs a run."));
   if (hit.node != kNoNode) return addFault(block, hit.node);
   QMenu* menu = makeMenu();
@@ -185,6 +211,10 @@ void StageBuilder::drop(const Block& block, std::optional<QPoint> onScreen) {
     if (i < kListedOfGroup || nodes[i - kListedOfGroup].group != nodes[i].group)
       menu->addAction(menuText(nodes[i].name), room_, [this, block, i] { addFault(block, NodeId{i}); });
   popUp(menu);
+}
+
+void StageBuilder::moveCard(const std::string& group, CardPlaces places) {
+  if (desk_.isActive()) take(withKnownPlaces(desk_.system(), std::move(places)), tr("move %1").arg(qt(group)));
 }
 
 // It lasts about a fifth of the run, with the playhead in its middle, so that the stage shows its effect at once.
@@ -244,19 +274,18 @@ void StageBuilder::keepAsVariant() {
   const auto changes = settingDifferences(desk_.baseline(), system.text(), system.variant());
   if (changes.empty())
     return refuse(tr("Change a setting or add a fault first. All variants have the same groups and connections."));
-  const auto isFault = [](const SettingDifference& change) { return change.path.starts_with("faults."); };
-  const auto shown = [](const std::optional<YamlNode>& value) { return value ? flow_text(*value) : "not set"; };
+  const Branches::Series series = room() != nullptr ? room_->branches().seriesOf(room_->branch()) : Branches::Series();
   std::vector<SettingField> fields{
-      {"title", {"title", ParameterType::text, "", "", "Title of the new variant"}, "Changed"}};
-
+      {"title", {"title", ParameterType::text, "", "", "Title of the new variant"}, "Changed", {}, true, "Title"}};
+  constexpr Parameter kChoice{"", ParameterType::section, "none", "",
+                              "On: only the new variant has this change. Off: all variants have it"};
   for (const SettingDifference& change : changes) {
-    const std::string_view help =
-        kept_text("On: only the new variant has this change. Off: all variants have it. It was " +
-                  shown(change.before) + ", and is now " + shown(change.after));
-    // Designs are compared under the same faults.
-    const bool isOwn = !isFault(change) || std::ranges::all_of(changes, isFault);
-    fields.push_back(
-        {change.path, {"", ParameterType::section, "none", "", help}, std::string(isOwn ? kSectionOn : "")});
+    const DifferenceWords words = wordsOf(change, system.root());
+    const bool isLatest =
+        words.part == series.lastPart &&
+        (series.changes.empty() || std::ranges::count(series.changes, words.setting, &DifferenceWords::setting) > 0);
+    fields.push_back({change.path, kChoice, std::string(isLatest || changes.size() == 1 ? kSectionOn : "")});
+    fields.back().label = words.part + ": " + words.setting + " " + words.before + " → " + words.after;
   }
   const auto apply = [this, changes, fields](const std::vector<SettingChange>& answers) -> std::string {
     const auto answerTo = [&](const SettingField& field) {
@@ -277,29 +306,17 @@ void StageBuilder::keepAsVariant() {
   (new SettingsDialog(window_, tr("Which changes make up the new variant?"), fields, apply))->open();
 }
 
-void StageBuilder::openCard(const ScenarioPart& part, const QWidget* within, QRectF beside, NodeId node) {
+void StageBuilder::openCard(const ScenarioPart& part, NodeId node) {
   if (card_ != nullptr) card_->close();
   if (!desk_.isActive() || layer() == nullptr) return;
-  if (within == nullptr) {
-    within = layer();
-    const auto areas = layer()->areas();
-    const auto own = areas.find(part.type == PartType::link ? part.link.from : part.name);
-    beside = own != areas.end() ? own->second : QRectF(0, layer()->height() / 2.0, 1, 1);
-  }
-  // Below the top bar and above the timeline, so that the effect of a change stays in view.
-  const QWidget& page = room() != nullptr ? *room() : *layer()->parentWidget();
-  const int bottom = room() != nullptr ? room_->timeline().mapTo(&page, QPoint()).y() : page.height();
-  const QRect bounds(page.mapTo(&centre_, QPoint(6, scaledPixels(50))),
-                     QSize(std::max(page.width() - 12, 200), std::max(bottom - scaledPixels(56), 200)));
-  SettingsCard::Surroundings around{bounds, beside.toRect().translated(within->mapTo(&centre_, QPoint()))};
-  for (const auto& [group, area] : layer()->areas())
-    if (part.type != PartType::link || group == part.link.from || group == part.link.target())
-      around.related.push_back(area.toRect().translated(layer()->mapTo(&centre_, QPoint())));
-  auto* card = new SettingsCard(desk_, part, std::move(around), &centre_);
+  desk_.open();
+  auto* card = new SettingsCard(desk_, part, palette_);
+  palette_->showCard(*card);
   card_ = card;
   connect(card, &SettingsCard::variationWanted, this, &StageBuilder::variationWanted);
   connect(card, &SettingsCard::closing, this, [this, card] {
     if (card->isAncestorOf(window_.focusWidget()) && layer() != nullptr) layer()->parentWidget()->setFocus();
+    if (desk_.isOpen()) palette_->setNote(nextStepFor(desk_.system()));
   });
   const auto addMenu = [&](const QString& text, const std::function<void(QMenu&)>& fill) {
     Pill* button = card->addButton(text);

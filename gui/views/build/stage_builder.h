@@ -6,6 +6,7 @@
 
 #include "models/blocks.h"
 #include "views/build/link_layer.h"
+#include "views/build/load_slider.h"
 
 class QMenu;
 
@@ -20,7 +21,7 @@ class TimelineLayer;
 class StageBuilder final : public QObject {
   Q_OBJECT
  public:
-  // Its actions are the window's. Cards open as children of `centre`, which contains the pages.
+  // Its actions are the window's. `centre` contains the pages.
   StageBuilder(QWidget& window, QWidget& centre, EditorDesk& desk);
 
   // The window places it.
@@ -48,14 +49,14 @@ class StageBuilder final : public QObject {
   void refuse(const QString& why);
 
   void drop(const Block& block, std::optional<QPoint> onScreen);
+  void moveCard(const std::string& group, CardPlaces places);
   void addFault(const Block& block, NodeId node);
   void addExpectation();
   void link(const std::string& from, const std::string& to, QPoint onScreen);
   void remove(const ScenarioPart& part);
   void keepAsVariant();
   ScenarioPart partOf(const std::string& group, const std::string& other);
-  // `beside` is in the pixels of `within`. By default the card opens beside the part's group.
-  void openCard(const ScenarioPart& part, const QWidget* within = nullptr, QRectF beside = {}, NodeId node = kNoNode);
+  void openCard(const ScenarioPart& part, NodeId node = kNoNode);
 
   QMenu* makeMenu();
   void popUp(QMenu* menu, const QString& ifEmpty = {});
@@ -72,7 +73,8 @@ class StageBuilder final : public QObject {
   QPointer<LinkLayer> ofRoom_, ofSketch_;
   QPointer<TimelineLayer> timeline_;
   QPointer<SettingsCard> card_;
-  std::string noted_;  // the text that the palette's note is about
+  std::map<std::pair<int, QString>, LoadSlider::Memory> loads_;  // by document and variant
+  std::string noted_;                                            // the text that the palette's note is about
 };
 
 }  // namespace orrery::gui

@@ -171,7 +171,7 @@ ClaimBound TimelineLayer::boundOf(const Drag& drag) const {
 void TimelineLayer::finish(const Drag& drag) {
   if (drag.item && drag.grip == Grip::cross) return emit removalWanted(drag.item->part);
   if (!drag.hasMoved) {
-    if (drag.item && desk_.isOpen()) return emit cardWanted(drag.item->part, drag.item->area);
+    if (drag.item && desk_.isOpen()) return emit cardWanted(drag.item->part);
     return room_.timeline().seekAt(drag.from);
   }
   if (drag.item && isFault(*drag.item))
@@ -188,7 +188,7 @@ bool TimelineLayer::eventFilter(QObject* /*watched*/, QEvent* event) {
   if (event->type() == QEvent::Leave && std::exchange(pointed_, std::nullopt)) update();
   if (event->type() == QEvent::ContextMenu) {
     const auto under = dragAt(static_cast<QContextMenuEvent*>(event)->pos());
-    if (under && under->item) emit cardWanted(under->item->part, under->item->area);
+    if (under && under->item) emit cardWanted(under->item->part);
     return under && under->item;
   }
   const auto* mouse = dynamic_cast<QMouseEvent*>(event);

@@ -37,7 +37,7 @@ class TimelineLayer final : public QWidget {
 
  signals:
   void edited(const orrery::EditedText& text, const QString& name);
-  void cardWanted(const orrery::gui::ScenarioPart& part, QRectF beside);
+  void cardWanted(const orrery::gui::ScenarioPart& part);
   void removalWanted(const orrery::gui::ScenarioPart& part);
 
  protected:

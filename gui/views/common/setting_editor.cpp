@@ -54,12 +54,19 @@ QWidget* makeSettingEditor(const SettingField& field) {
 void showInEditor(QWidget* editor, const SettingField& field) {
   const QString value = qt(field.value);
   if (auto* section = qobject_cast<QCheckBox*>(editor)) section->setChecked(!value.isEmpty());
-  if (auto* line = qobject_cast<QLineEdit*>(editor)) line->setText(value);
-  auto* box = qobject_cast<QComboBox*>(editor);
-  if (box == nullptr) return;
-  if (!box->isEditable() && !value.isEmpty() && box->findData(value) < 0) box->addItem(value, value);
-  box->setCurrentIndex(value.isEmpty() && !box->isEditable() ? 0 : box->findData(value));
-  box->setEditText(value);
+  if (auto* box = qobject_cast<QComboBox*>(editor)) {
+    if (!box->isEditable() && !value.isEmpty() && box->findData(value) < 0) box->addItem(value, value);
+    box->setCurrentIndex(value.isEmpty() && !box->isEditable() ? 0 : box->findData(value));
+  }
+  if (QLineEdit* line = lineOfEditor(editor)) {
+    line->setText(value);
+    line->setCursorPosition(0);
+  }
+}
+
+QLineEdit* lineOfEditor(QWidget* editor) {
+  const auto* box = qobject_cast<QComboBox*>(editor);
+  return box != nullptr ? box->lineEdit() : qobject_cast<QLineEdit*>(editor);
 }
 
 std::string enteredIn(const QWidget* editor) {

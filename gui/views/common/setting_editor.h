@@ -7,8 +7,12 @@
 
 #include "editing/setting_field.h"
 
+class QLineEdit;
+
 namespace orrery::gui {
 
+// Null if nothing can be typed in the editor.
+QLineEdit* lineOfEditor(QWidget* editor);
 // It has no parent yet, and the field's path as its object name.
 QWidget* makeSettingEditor(const SettingField& field);
 void showInEditor(QWidget* editor, const SettingField& field);

@@ -12,6 +12,7 @@
 #include "editing/knob_values.h"
 #include "models/qt_text.h"
 #include "models/templates.h"
+#include "models/variant_edit.h"
 #include "presenters/branches.h"
 #include "presenters/explanation.h"
 #include "views/common/actions.h"
@@ -68,14 +69,6 @@ WrittenRun writtenInto(QString source, const RunOrder& order) {
     if (!edited) beside << change;
   }
   return {qt(text), beside};
-}
-
-std::vector<std::string> structureOf(const std::string& text) {
-  std::vector<std::string> structure;
-  for (const ScenarioPart& part : partsOf(treeOf(text, {}).value_or(empty_map())))
-    if (part.type == ScenarioPart::Type::group || part.type == ScenarioPart::Type::link)
-      structure.push_back(part.name + part.link.text());
-  return structure;
 }
 
 // Another seed alone is not worth a question.

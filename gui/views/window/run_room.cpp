@@ -114,8 +114,8 @@ void RunRoom::makeActions() {
   add(whatIfMenu_, tr("Vary over seeds…"), tr("Compare values of a setting over many seeds"),
       {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V)},
       [this] { emit variationWanted(); });
-  compare_ = add(whatIfMenu_, tr("Compare"), tr("Compare the selected branch with its parent run"), {key(Qt::Key_K)},
-                 [this] { branchPanel_->compare(); });
+  compare_ = add(whatIfMenu_, tr("Compare"), tr("Compare this run with the one before the latest series of edits"),
+                 {key(Qt::Key_K)}, [this] { branchPanel_->compare(); });
   add(whatIfMenu_, tr("Save the branch…"), tr("Save the selected branch as a scenario file"),
       {QKeySequence(Qt::CTRL | Qt::Key_B)}, [this] { branchPanel_->save(); });
   RunOrder asRun = order();

@@ -24,6 +24,10 @@ class QMenu;
 class QSplitter;
 class QStackedWidget;
 
+namespace orrery::scene {
+struct Layout;
+}
+
 namespace orrery::gui {
 
 class BranchPanel;
@@ -92,6 +96,7 @@ class RunRoom final : public QWidget {
     std::map<std::string, bool> openGroups = {};
     Drawer drawer = Drawer::none;
     bool isIntroducing = false;
+    std::shared_ptr<scene::Layout> layout = {};
   };
   Sight sight() const;
   void restore(const Sight& sight);
@@ -104,6 +109,7 @@ class RunRoom final : public QWidget {
   void introduce();
   // A button in the row under the stage.
   void addTool(QAction* action);
+  void addTool(QWidget* tool);
   void setPresenting(bool presenting);
   // Hides the sentence, the title and the side columns, so that the pictures speak alone.
   void setNarrationHidden(bool hidden);

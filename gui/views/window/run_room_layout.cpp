@@ -204,7 +204,8 @@ QWidget* RunRoom::makeToolRow() {
   return box;
 }
 
-void RunRoom::addTool(QAction* action) { tools_->addWidget(new Pill(action, Pill::Style::outlined, this)); }
+void RunRoom::addTool(QAction* action) { addTool(new Pill(action, Pill::Style::outlined, this)); }
+void RunRoom::addTool(QWidget* tool) { tools_->addWidget(tool); }
 
 void RunRoom::makeDetails() {
   below_ = new PanelTabs(*session_, Panel::Place::belowStage, rows_);
@@ -345,6 +346,7 @@ RunRoom::Sight RunRoom::sight() const {
   sight.diagram = stage_->diagrams().chosen();
   sight.isNarrationHidden = hideNarration_->isChecked();
   sight.openGroups = stage_->openGroups();
+  sight.layout = stage_->cardLayout();
   return sight;
 }
 
@@ -359,6 +361,7 @@ void RunRoom::restore(const Sight& sight) {
   isIntroducing_ = sight.isIntroducing;
   stage_->showDiagram(sight.diagram);
   stage_->setOpenGroups(sight.openGroups);
+  stage_->setCardLayout(sight.layout);
   keepScrolled(knobs_, sight.knobsScrolled);
   keepScrolled(below_->currentWidget(), sight.panelScrolled);
   if (sight.zoomed) SharedAxis::of(*session_).show(*sight.zoomed);

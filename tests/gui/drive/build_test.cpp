@@ -1,6 +1,8 @@
 // Building, breaking and testing a system in a real window: once by mouse, and once by keyboard.
 
+#include <QCheckBox>
 #include <QLabel>
+#include <QSlider>
 #include <QSpinBox>
 #include <QTemporaryDir>
 
@@ -8,12 +10,14 @@
 #include "gui/run_files.h"
 #include "models/qt_text.h"
 #include "views/build/block_palette.h"
+#include "views/build/load_slider.h"
 #include "views/build/settings_card.h"
 #include "views/build/sketch_page.h"
 #include "views/build/stage_builder.h"
 #include "views/build/timeline_layer.h"
 #include "views/common/timeline.h"
 #include "views/compare/batch_room.h"
+#include "views/compare/compare_room.h"
 #include "views/editor/editor_desk.h"
 #include "views/editor/scenario_editor.h"
 #include "views/window/gallery.h"
@@ -44,8 +48,9 @@ struct Workshop : Laptop {
   }
   static QAbstractButton& button(const QWidget& within, const QString& name) {
     const auto all = within.findChildren<QAbstractButton*>();
-    const auto found = std::ranges::find_if(
-        all, [&](const QAbstractButton* one) { return one->accessibleName() == name || one->text().endsWith(name); });
+    const auto found = std::ranges::find_if(all, [&](const QAbstractButton* one) {
+      return one->isVisible() && (one->accessibleName() == name || one->text().endsWith(name));
+    });
     REQUIRE(found != all.end());
     return **found;
   }
@@ -66,12 +71,13 @@ struct Workshop : Laptop {
     REQUIRE(test::waitUntil([&] { return window.builder().card() != nullptr; }));
     return *window.builder().card();
   }
-  void clickLine(const std::string& from, const std::string& to) {
-    for (int x = 0; x < layer().width(); x += 6)
-      for (int y = 0; y < layer().height(); y += 6)
+  QPoint lineOf(const std::string& from, const std::string& to) {
+    std::vector<QPoint> points;
+    for (int x = 0; x < layer().width(); x += 10)
+      for (int y = 0; y < layer().height(); y += 10)
         if (const LinkLayer::Hit hit = layer().hitAt(QPointF(x, y)); hit.group == from && hit.other == to)
-          return test::click(layer(), {x, y});
-    FAIL("no line");
+          points.emplace_back(x, y);
+    return points.at(points.size() / 2);
   }
   TimelineLayer& timeline() { return *window.room()->findChild<TimelineLayer*>(); }
   Verdict verdict() { return verdict_of(session().file().result().value_or(RunResult())); }
@@ -84,11 +90,73 @@ struct Workshop : Laptop {
   QTemporaryDir folder;
 };
 
+TEST_CASE("a breaker and a failover act after eight mouse actions, and further edits are compared", "[build]") {
+  Workshop shop;
+  BlockPalette& palette = shop.window.builder().palette();
+  Workshop::press(*shop.window.gallery(), "New system");
+  REQUIRE(test::waitUntil([&] { return shop.window.sketch() != nullptr; }));
+  const QPoint place = shop.layer().mapToGlobal(QPoint(430, 330));
+  shop.drop("Client", {130, 330});
+  shop.drop("Service", shop.layer().mapFromGlobal(place));
+  shop.drop("Database", {860, 330});
+  test::picture(shop.window, "dropped");
+  shop.edit([&] { shop.dragLink("client", "service"); });
+  shop.edit([&] { shop.dragLink("service", "database"); });
+  shop.drop("Circuit breaker", shop.lineOf("service", "database"));
+  test::picture(shop.window, "built");
+  const NodeId primary = shop.session().file().find_node("database-1").value_or(kNoNode);
+  shop.drop("Crash", shop.window.room()->stage().placeOf(primary).value_or(QRectF()).center().toPoint());
+  test::picture(shop.window, "both-act");
+  for (const char* event : {"breaker_opened", "standby_promoted"})
+    CHECK(shop.session().file().events_of(RecordKind::event, name_id(event), RecordId{1}, 1).at(0).record.time <
+          shop.session().time());
+
+  const auto standsAt = [&](QPoint at) {
+    return (shop.layer().mapToGlobal(shop.centreOf("service")) - at).manhattanLength() < 24;
+  };
+  CHECK(standsAt(place));
+  const std::string fingerprint = shop.session().file().fingerprint();
+  const QPoint up(0, -80);
+  shop.edit([&] { test::drag(shop.layer(), shop.centreOf("service"), shop.centreOf("service") + up); });
+  CHECK(standsAt(place + up));
+  CHECK(shop.session().file().fingerprint() == fingerprint);
+  shop.edit([&] { Workshop::press(palette, "Undo"); });
+  CHECK(standsAt(place));
+
+  shop.edit([&] { Workshop::press(palette, "Expectation"); });
+  test::click(shop.layer(), shop.centreOf("database"));
+  for (int i = 0; i < 3; ++i) shop.edit([&] { Workshop::press(shop.card(), "Increase failover.after"); });
+  CHECK_THAT(shop.text(), Catch::Contains("after: 3s"));
+  Workshop::press(palette, "Save");
+  shop.checkSavedRun();
+  CHECK(std::ranges::any_of(palette.findChildren<QLabel*>(), [](const QLabel* one) {
+    return one->isVisible() && one->text().contains("Saved as built.yaml");
+  }));
+  test::picture(shop.window, "saved");
+  Workshop::press(*shop.window.room(), "Compare");
+  REQUIRE(test::waitUntil([&] { return shop.window.compareRoom() != nullptr; }));
+  CHECK(shop.window.compareRoom()->comparison().sides()[0].session->file().fingerprint() == fingerprint);
+  test::picture(shop.window, "compared");
+  test::pressKey("Escape");
+  REQUIRE(test::waitUntil([&] { return shop.window.desk().isOpen(); }));
+
+  const QSlider& load = *shop.window.room()->findChild<LoadSlider*>()->findChild<QSlider*>();
+  shop.edit([&] { test::drag(load, {load.width() * 3 / 10, load.height() / 2}, {-20, load.height() / 2}); });
+  CHECK_THAT(shop.text(), Catch::Contains("poisson rate=25/s"));
+  Workshop::press(palette, "Keep as a variant");
+  REQUIRE(test::waitUntil([] { return QApplication::activeModalWidget() != nullptr; }));
+  test::picture(*QApplication::activeModalWidget(), "keep");
+  for (const QCheckBox* box : QApplication::activeModalWidget()->findChildren<QCheckBox*>())
+    CHECK(box->isChecked() == (box->objectName() == "system.client.arrivals"));
+  QApplication::activeModalWidget()->close();
+}
+
 TEST_CASE("a system is built by mouse, fails its expectation, and holds it with a breaker", "[build]") {
   Workshop shop;
   Workshop::press(*shop.window.gallery(), "New system");
   REQUIRE(test::waitUntil([&] { return shop.window.sketch() != nullptr; }));
-  for (const char* block : {"Client", "Proxy", "Service", "Database"}) shop.drop(block, {500, 130});
+  for (const char* block : {"Client", "Proxy", "Service", "Database"})
+    shop.edit([&] { Workshop::press(shop.window.builder().palette(), block); });
   test::picture(shop.window, "sketch");
   const std::string unconnected = shop.text();
   shop.dragLink("service", "client");
@@ -98,7 +166,7 @@ TEST_CASE("a system is built by mouse, fails its expectation, and holds it with 
     shop.edit([&] { shop.dragLink(link.first, link.second); });
   test::click(shop.layer(), shop.centreOf("service"));
   for (int i = 0; i < 2; ++i) shop.edit([&] { Workshop::press(shop.card(), "Increase count"); });
-  CHECK(shop.session().file().info().nodes.size() == 6);
+  CHECK(shop.session().file().info().nodes.size() == 8);
   CHECK(shop.session().time() == Instant::at(5_s));
 
   Workshop::press(shop.card(), "Close");
@@ -120,7 +188,7 @@ TEST_CASE("a system is built by mouse, fails its expectation, and holds it with 
   CHECK(shop.timeline().items().at(1).label.startsWith("✗ fails"));
   test::picture(shop.window, "fails");
 
-  shop.clickLine("proxy", "service");
+  test::click(shop.layer(), shop.lineOf("proxy", "service"));
   shop.edit([&] { Workshop::press(shop.card(), "breaker"); });
   CHECK(shop.verdict() == Verdict::held);
   CHECK(shop.timeline().items().at(1).label.startsWith("✓ holds"));
@@ -193,7 +261,7 @@ TEST_CASE("a system is built, broken, tested and compared by keyboard", "[build]
   shop.edit([&] { enter("count", "2"); });
   shop.edit([&] { enter("service_time", "2"); });
   shop.edit([&] { enter("name", "web"); });
-  CHECK_THAT(shop.text(), Catch::Contains("web: { kind: service, count: 2, service_time: 2ms }"));
+  CHECK_THAT(shop.text(), Catch::Contains("web: { kind: service, workers: 16, count: 2, service_time: 2ms }"));
   shop.edit([] { test::pressKey("ctrl+z"); });
   shop.edit([] { test::pressKey("ctrl+shift+z"); });
 

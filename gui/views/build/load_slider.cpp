@@ -1,0 +1,71 @@
+#include "views/build/load_slider.h"
+
+#include <cmath>
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QSlider>
+
+#include "models/qt_text.h"
+#include "views/common/local_commands.h"
+#include "views/common/pill.h"
+#include "views/editor/editor_desk.h"
+#include "views/editor/scenario_editor.h"
+#include "views/window/run_room.h"
+
+namespace orrery::gui {
+
+constexpr int kStepsPerDoubling = 4;
+
+LoadSlider::LoadSlider(RunRoom& room, EditorDesk& desk, Memory& memory)
+    : desk_(desk), memory_(memory), slider_(new QSlider(Qt::Horizontal, this)), level_(new QLabel(this)) {
+  const std::optional<Scenario>& scenario = room.scenario();
+  const LoadLevel load = scenario ? loadLevelOf(*scenario) : LoadLevel();
+  room.addTool(this);
+  setVisible(load.amount > 0);
+  if (load.amount <= 0) return;
+  if (memory_.usual == 0) memory_.usual = load.amount;
+  const int position = qRound(kStepsPerDoubling * std::log2(load.amount / memory_.usual));
+  slider_->setRange(std::min(position, -2 * kStepsPerDoubling), std::max(position, 5 * kStepsPerDoubling));
+  slider_->setValue(position);
+  slider_->setPageStep(kStepsPerDoubling);
+  slider_->setTracking(false);
+  slider_->setFocusPolicy(Qt::TabFocus);
+  slider_->setAccessibleName(tr("Load"));
+  slider_->setToolTip(tr("Scale the load of all clients"));
+  level_->setText(qt(load.text));
+  auto* row = new QHBoxLayout(this);
+  row->setContentsMargins(scaledPixels(10), 0, 0, 0);
+  row->addWidget(new QLabel(tr("Load"), this));
+  row->addWidget(slider_);
+  row->addWidget(level_);
+  followLook(*this, [this] { slider_->setFixedWidth(scaledPixels(110)); });
+  addLocalCommand(*slider_, tr("Less load"), Qt::Key_Left, [this] { slider_->setValue(slider_->value() - 1); });
+  addLocalCommand(*slider_, tr("More load"), Qt::Key_Right, [this] { slider_->setValue(slider_->value() + 1); });
+  connect(slider_, &QSlider::sliderMoved, this, [this](int to) { std::ignore = textAt(to); });
+  connect(slider_, &QSlider::valueChanged, this, [this](int to) {
+    const EditedText text = textAt(to);
+    memory_.written = qt(text.value_or(""));
+    memory_.hadFocus = slider_->hasFocus();
+    emit edited(text, tr("load %1").arg(level_->text()));
+  });
+  if (std::exchange(memory_.hadFocus, false)) QTimer::singleShot(0, this, [this] { slider_->setFocus(); });
+}
+
+EditedText LoadSlider::textAt(int position) {
+  const auto failure = tl::unexpected(tr("The scenario's text has errors. F8 goes to the first.").toStdString());
+  if (!desk_.isActive() || !desk_.order()) return failure;
+  const ScenarioDraft& draft = desk_.editor()->draft();
+  std::optional<Scenario>& found = memory_.found;
+  if (draft.text() != memory_.written) found = draft.check().scenario;
+  if (!found) return failure;
+  const double wanted = memory_.usual * std::exp2(1.0 * position / kStepsPerDoubling);
+  EditedText text = withLoadScaled(*found, wanted / loadLevelOf(*found).amount);
+  if (!text) return text;
+  const auto scaled = load_scenario_text(scenario_text_as(*text, draft.subject().toStdString()), {found->variant, {}});
+  if (!scaled) return tl::unexpected(scaled.error().front().text);
+  level_->setText(qt(loadLevelOf(*scaled).text));
+  return text;
+}
+
+}  // namespace orrery::gui
