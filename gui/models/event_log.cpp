@@ -93,6 +93,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
   if (role == relationRole) return static_cast<int>(relation);
   const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole || role == Qt::AccessibleTextRole;
   if (!isText && role != toneRole && role != storyRole) return {};
+  if (event > lastSeen_ && isText && index.column() == whatColumn) return tr("not played yet");
   if (event > lastSeen_ && (!isText || index.column() != timeColumn)) return {};
   Row& shown = row(event);
   if (role == toneRole) return static_cast<int>(told(shown).tone);

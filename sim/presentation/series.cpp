@@ -222,22 +222,4 @@ tl::expected<SeriesTable, std::string> readSeries(const std::string& runFile, st
   }
 }
 
-std::vector<PlotColumn> columnsOf(const Series& series, const SeriesTable& table, const TimelineAxis& axis) {
-  std::vector<PlotColumn> columns;
-  const std::size_t first = table.bucketAt(axis.span().from);
-  const std::size_t last = table.bucketAt(axis.span().to());
-  for (std::size_t i = first; i <= last && i < series.values.size(); ++i) {
-    if (!series.values[i]) continue;
-    const double value = *series.values[i];
-    const double x = std::floor(axis.xOf(table.startOf(i)));
-    if (!columns.empty() && columns.back().x == x) {
-      columns.back().least = std::min(columns.back().least, value);
-      columns.back().most = std::max(columns.back().most, value);
-    } else {
-      columns.push_back({x, value, value});
-    }
-  }
-  return columns;
-}
-
 }  // namespace orrery::gui

@@ -74,11 +74,4 @@ using SeriesProgress = std::function<bool(double)>;
 tl::expected<SeriesTable, std::string> readSeries(const std::string& runFile, std::size_t buckets,
                                                   const SeriesProgress& progress);
 
-// The least and the most of a series in each pixel column of an axis: what is drawn of it, whatever its length.
-struct PlotColumn {
-  double x = 0;
-  double least = 0, most = 0;
-};
-std::vector<PlotColumn> columnsOf(const Series& series, const SeriesTable& table, const TimelineAxis& axis);
-
 }  // namespace orrery::gui

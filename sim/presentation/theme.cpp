@@ -9,9 +9,10 @@ namespace orrery::picture {
 namespace {
 
 // Okabe and Ito, "Color Universal Design", 2008. The yellow is darker, so that a thin line shows on white.
-// Their vermilion is replaced by a red that is more vivid than any other colour and is used only for failure.
+// Their vermilion is replaced by a red that is used only for failure.
 constexpr Rgb kOrange = 0xE69F00, kSkyBlue = 0x56B4E9, kGreen = 0x009E73, kYellow = 0xC9B800, kBlue = 0x0072B2,
               kBrown = 0x9C755F, kPurple = 0xCC79A7, kGrey = 0x8A919C, kNearBlack = 0x1F2430, kWhite = 0xFFFFFF;
+constexpr Rgb kDimOrange = 0xCC963A, kDimYellow = 0xB3AC48;  // on a dark ground, the others would outshine the red
 
 template <Rgb... kHues>
 constexpr std::array<Rgb, sizeof...(kHues)> kCycle = {kHues...};
@@ -45,13 +46,15 @@ std::span<const Rgb> hues_of(Ink ink, bool is_dark) {
     case Ink::hairline: return is_dark ? kCycle<0x2B313A> : kCycle<0xE3E5E8>;
     case Ink::surface: return is_dark ? kCycle<0x1B1F26> : kCycle<kWhite>;
     case Ink::serving: return kCycle<kSkyBlue>;
-    case Ink::in_charge: return is_dark ? kCycle<0xCC963A> : kCycle<kOrange>;
-    case Ink::undecided: return is_dark ? kCycle<0xB3AC48> : kCycle<kYellow>;
+    case Ink::in_charge: return is_dark ? kCycle<kDimOrange> : kCycle<kOrange>;
+    case Ink::undecided: return is_dark ? kCycle<kDimYellow> : kCycle<kYellow>;
     case Ink::refusing: return is_dark ? kCycle<0xFF4B36> : kCycle<0xE32D14>;
     case Ink::down: return kCycle<kGrey>;
     case Ink::slow: return kCycle<kPurple>;
     case Ink::good: return kCycle<kGreen>;
-    case Ink::term: return kCycle<kSkyBlue, kOrange, kGreen, kPurple, kYellow, kBlue, kBrown>;
+    case Ink::term:
+      return is_dark ? kCycle<kSkyBlue, kDimOrange, kGreen, kPurple, kDimYellow, kBlue, kBrown>
+                     : kCycle<kSkyBlue, kOrange, kGreen, kPurple, kYellow, kBlue, kBrown>;
     case Ink::owner:
       return kCycle<0x4E79A7, 0xF1B04C, 0x76B7B2, 0xB07AA1, 0x8CD17D, kBrown, 0xA0CBE8, 0xD4A6C8, 0x499894, 0xC9B458,
                     0x7B6FD0, 0x2F4B7C>;

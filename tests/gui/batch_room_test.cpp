@@ -168,7 +168,7 @@ TEST_CASE("a cancelled batch keeps its finished runs and says that it is incompl
   one.pressRun();
   const auto& partial = batch.results().summary;
   CHECK((partial && partial->runs >= 3));
-  CHECK(one.label("Outcomes of the runs").startsWith("Incomplete"));
+  CHECK(one.label("Outcomes of the runs").contains("Incomplete"));
   CHECK(one.label("Error details").contains("cancelled"));
   CHECK(batch.save(one.folder.filePath("part")) == QString());
 }

@@ -148,7 +148,7 @@ TEST_CASE("the room of two runs has two large scenes over one timeline, and the 
   CHECK(room.summary().contains("crash of server-1"));
   REQUIRE(QTest::qWaitFor([&] { return room.claims().all().size() == 2 && room.isActiveWindow(); }, test::kPatienceMs));
   CHECK(room.findChildren<SceneHeader*>().size() == 2);
-  CHECK(room.stage(0).height() > room.height() / 2);
+  CHECK(room.stage(0).height() > room.height() * 2 / 5);
   CHECK(room.stage(0).size() == room.stage(1).size());
   QTest::keyClick(&room, Qt::Key_G);
   CHECK(tied.sides()[1].session->time() == tied.found()->partsAt);

@@ -99,17 +99,6 @@ TEST_CASE("a computation that is stopped comes to nothing") {
   CHECK(table.error().empty());
 }
 
-TEST_CASE("a pixel column has the least and the most of its buckets") {
-  SeriesTable table{.end = Instant::at(8_s), .buckets = 8, .series = {}, .bounds = {}};
-  const Series series{"operations", "", "", MetricUnit::count, {1.0, 5.0, 2.0, std::nullopt, 4.0, 4.0, 9.0, 0.0}, {}};
-  const auto columns = columnsOf(series, table, TimelineAxis({Instant::start(), 8_s}, 2));
-  REQUIRE(columns.size() == 2);
-  CHECK(columns[0].least == 1);
-  CHECK(columns[0].most == 5);
-  CHECK(columns[1].least == 0);
-  CHECK(columns[1].most == 9);
-}
-
 TEST_CASE("the picture of the charts") {
   const auto session = leaderCrash().session();
   ChartsView view(*session, nullptr);

@@ -1,39 +1,27 @@
 #include "views/window/key_help.h"
 
-#include <QAbstractTextDocumentLayout>
 #include <QAction>
-#include <QTextBlock>
-#include <QTextDocument>
-#include <QTextLayout>
-#include <QTextTable>
+#include <QDialog>
+#include <QListWidget>
+#include <QTextBrowser>
 #include <QWidget>
 #include <catch2/catch.hpp>
 
 #include "views/common/local_commands.h"
-#include "views/common/look.h"
 #include "views/window/gallery.h"
 
 namespace orrery::gui {
 namespace {
 
-// Of the first line of a cell, from the top of the document.
-double baselineOf(const QTextDocument& document, const QTextTableCell& cell) {
-  const QTextBlock block = cell.firstCursorPosition().block();
-  return document.documentLayout()->blockBoundingRect(block).top() + block.layout()->lineAt(0).y() +
-         block.layout()->lineAt(0).ascent();
-}
-
-TEST_CASE("a key and what it does stand on one baseline") {
-  QTextDocument document;
-  document.setDefaultFont(Look::instance().words());
-  document.setHtml(
-      keyTable({{"Here", {{"Space", "Start or pause playback"}, {"PgUp, P", "Back to the moment before"}}}}));
-  document.setTextWidth(600);
-  const auto* table = qobject_cast<QTextTable*>(document.rootFrame()->childFrames().value(0));
-  REQUIRE(table != nullptr);
-  REQUIRE(table->rows() == 3);
-  for (const int row : {1, 2})
-    CHECK(baselineOf(document, table->cellAt(row, 0)) == Approx(baselineOf(document, table->cellAt(row, 1))));
+TEST_CASE("help begins with the colours, and shows the keys of one topic at a time") {
+  QWidget window;
+  const auto help = makeKeyHelp(window, {}, {{"Play", {{"Space", "Pause <b>"}}}, {"View", {{"D", "Dark theme"}}}});
+  const auto shows = [&](const char* text) { return help->findChild<QTextBrowser*>()->toPlainText().contains(text); };
+  for (const char* colour : {"Red", "Pink", "Olive", "Orange", "Green", "Blue", "Grey"}) CHECK(shows(colour));
+  CHECK_FALSE(shows("Space"));
+  help->findChild<QListWidget*>()->setCurrentRow(1);
+  CHECK(shows("Pause <b>"));
+  CHECK_FALSE(shows("Dark theme"));
 }
 
 TEST_CASE("the keys of a view in the room are told under its name") {

@@ -63,7 +63,7 @@ TEST_CASE("a failed expectation is seen in the top bar, and explained by a click
     const auto* list = window.findChild<VerdictView*>();
     const QString told =
         list != nullptr && list->isVisible() ? list->findChild<QTextBrowser*>()->toPlainText() : QString();
-    return told.contains("Changed run") && told.contains("leaderless_time of server") &&
+    return told.contains("Changed run") && told.contains("leaderless time of server") &&
            told.contains("✗ not as expected:");
   };
   CHECK(opens([&] { button->click(); }));

@@ -2,7 +2,7 @@
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
-#include <QPlainTextEdit>
+#include <QTextBrowser>
 
 #include "gui/gallery_window.h"
 #include "gui/patience.h"
@@ -77,20 +77,15 @@ TEST_CASE("F1 finds keys and signs, and explains the words of the panels (long)"
   auto* help = shownDialog(one.window);
   REQUIRE(help != nullptr);
   CHECK_FALSE(help->isModal());
-  const auto shows = [&](const char* text) {
-    return std::ranges::any_of(help->findChildren<QLabel*>(),
-                               [&](const QLabel* label) { return label->isVisible() && label->text().contains(text); });
-  };
-  CHECK_FALSE(shows("Step back (when focused)"));
-  CHECK((shows("Close the window") && shows("Moving dot")));
+  const auto shows = [&](const char* text) { return help->findChild<QTextBrowser*>()->toPlainText().contains(text); };
+  CHECK(shows("Moving dot"));
+  CHECK_FALSE(shows("Close the window"));
   help->findChild<QLineEdit*>()->setText("CRASH");
-  CHECK((shows("Crash, pause") && shows("Grey card")));
+  CHECK((shows("Crash, pause") && shows("grey card")));
   CHECK_FALSE((shows("Close the window") || shows("Moving dot")));
-  const auto& meaning = *help->findChild<QPlainTextEdit*>();
   for (const auto& word : {std::pair("term", "at most one leader"), std::pair("success rate", "success_rate")}) {
     help->findChild<QLineEdit*>()->setText(word.first);
-    REQUIRE(QTest::qWaitFor([&] { return meaning.isVisible(); }, test::kPatienceMs));
-    CHECK(meaning.toPlainText().contains(word.second));
+    CHECK(QTest::qWaitFor([&] { return shows(word.second); }, test::kPatienceMs));
   }
 }
 
@@ -125,8 +120,7 @@ TEST_CASE("F1 explains the words under the pointer: of a sentence, of a row and 
     one.press(Qt::Key_F1);
     const std::unique_ptr<QDialog> help(shownDialog(one.window));
     REQUIRE(help != nullptr);
-    const auto& meaning = *help->findChild<QPlainTextEdit*>();
-    return meaning.isVisible() ? meaning.toPlainText().toStdString() : "";
+    return help->findChild<QTextBrowser*>()->toPlainText().section("Colours and symbols", 0, 0).toStdString();
   };
   CHECK(explained(one.window, {-5, -5}).empty());
   CHECK_THAT(explained(*room.findChild<SceneHeader*>(), {9, 9}), Catch::Contains("leader"));

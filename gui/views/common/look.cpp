@@ -2,8 +2,8 @@
 
 #include <QApplication>
 #include <QFileInfo>
+#include <QGridLayout>
 #include <QLabel>
-#include <QLayout>
 #include <QMessageBox>
 #include <QMetaEnum>
 #include <QProxyStyle>
@@ -21,7 +21,13 @@ QColor themed(Ink ink, bool dark, std::int64_t index = 0) { return picture::rgb_
 // Gives a dialog the margins of a card, and its title as a heading.
 void frameDialog(QDialog& dialog) {
   if (dialog.layout() == nullptr || dialog.layout()->menuBar() != nullptr) return;
-  if (auto* box = qobject_cast<QMessageBox*>(&dialog)) box->setIcon(QMessageBox::NoIcon);
+  if (auto* box = qobject_cast<QMessageBox*>(&dialog)) {
+    box->setIcon(QMessageBox::NoIcon);
+    // The text would stay indented. It takes the icon's column as well.
+    auto* grid = qobject_cast<QGridLayout*>(box->layout());
+    auto* text = box->findChild<QLabel*>("qt_msgbox_label");
+    if (grid != nullptr && text != nullptr) grid->addWidget(text, 0, 0, 1, -1);
+  }
   auto* heading = new QLabel(dialog.windowTitle(), &dialog);
   heading->setFont(Look::instance().heading(17));
   heading->setWordWrap(true);

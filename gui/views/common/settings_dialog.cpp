@@ -18,7 +18,7 @@ namespace orrery::gui {
 SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vector<SettingField> fields, Apply apply)
     : QDialog(&parent), fields_(std::move(fields)), apply_(std::move(apply)) {
   constexpr std::size_t kRowsAtOnce = 10;
-  constexpr int kWidth = 600, kHeight = 560, kHelpLines = 4;
+  constexpr int kWidth = 680, kHeight = 560, kHelpLines = 4;
   setAttribute(Qt::WA_DeleteOnClose);
   setWindowTitle(title);
   auto* column = new QVBoxLayout(this);
@@ -43,7 +43,8 @@ SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vecto
   for (const SettingField& field : fields_) {
     QWidget* editor = editors_.emplace_back(makeSettingEditor(field));
     editor->installEventFilter(this);
-    form_->addRow(qt(field.path).replace(u'_', u' ').replace(u'.', tr(" › ")), editor);
+    const QString name = qt(field.path).replace(u'_', u' ').replace(u'.', tr(" › "));
+    form_->addRow(withoutMnemonic(field.label.empty() ? name : qt(field.label)), editor);
   }
   for (QLabel** label : {&help_, &error_}) {
     *label = new QLabel(this);
@@ -51,6 +52,7 @@ SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vecto
     (*label)->setAlignment(Qt::AlignTop);
     column->addWidget(*label);
   }
+  if (!fields_.empty()) help_->setText(tr("Select a setting to see what it does."));
   help_->setForegroundRole(QPalette::PlaceholderText);
   help_->setMinimumHeight(kHelpLines * fontMetrics().lineSpacing());
   QPalette colours = error_->palette();

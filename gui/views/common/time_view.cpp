@@ -227,11 +227,11 @@ void TimeView::paintRuler(QPainter& painter, const TimelineAxis& shown) {
   const int top = rulerHeight();
   painter.save();
   painter.setRenderHint(QPainter::Antialiasing, false);
-  painter.fillRect(0, 0, viewport()->width(), top, look.ground());
+  painter.fillRect(0, 0, viewport()->width(), top, look.panel());
   painter.setPen(look.hairline());
   painter.drawLine(0, top - 1, viewport()->width(), top - 1);
   painter.drawLine(gutterWidth() - 1, 0, gutterWidth() - 1, viewport()->height());
-  painter.setFont(look.figures(11));
+  painter.setFont(look.words(11));
   painter.setClipRect(gutterWidth(), 0, viewport()->width() - gutterWidth(), top);
   for (const TimelineAxis::Tick& tick : shown.ticks(96 * scale())) {
     const double x = gutterWidth() + tick.x;
@@ -278,7 +278,7 @@ void TimeView::paintPlayhead(QPainter& painter, const TimelineAxis& shown) {
       std::min<double>(viewport()->height(), rulerHeight() + axisBottom() - verticalScrollBar()->value());
   painter.fillRect(QRectF(x - wide / 2, 0, wide, bottom), look.ink());
   // On a plate of its own in the ruler: no figure there is run through, and it says where it stands.
-  painter.setFont(look.figures(11));
+  painter.setFont(look.words(11));
   const QString text = timeText(session_.time(), shown.perPixel());
   const double plateWidth = painter.fontMetrics().horizontalAdvance(text) + 10 * scale();
   const double left = std::clamp(x - plateWidth / 2, static_cast<double>(gutterWidth()),

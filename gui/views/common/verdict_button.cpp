@@ -53,7 +53,8 @@ QString expectationsHtml(const ExpectationList& list) {
   const auto add = [&](const ExpectationLine& one, bool showsVerdict) {
     all += QStringLiteral("<p><span style='color:%1; font-weight:%2'>%3</span> %4</p>%5")
                .arg(colourOf(one.verdict).name(), one.verdict ? QStringLiteral("bold") : QStringLiteral("normal"),
-                    showsVerdict ? wordOf(one.verdict) : QString(), htmlOf(qt(one.claim)), remarkHtml(qt(one.figure)));
+                    showsVerdict ? wordOf(one.verdict) : QString(), htmlOf(qt(one.claim).replace(u'_', u' ')),
+                    remarkHtml(qt(one.figure)));
   };
   for (const ExpectationLine& one : list.lines) add(one, true);
   if (list.whole)
@@ -153,7 +154,7 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
   text->setOpenLinks(false);
   text->document()->setDocumentMargin(12);
   text->document()->setDefaultStyleSheet(
-      QStringLiteral("p { margin: 7px 0 0 0 } h4 { margin: 16px 0 0 0 } a { text-decoration: none }"));
+      QStringLiteral("p { margin: 10px 0 0 0 } h4 { margin: 16px 0 0 0 } a { text-decoration: none }"));
   setFocusProxy(text);
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(0, 0, 0, 0);

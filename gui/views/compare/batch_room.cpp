@@ -173,6 +173,7 @@ void BatchRoom::offerVariation(const RunOrder& order, const Scenario& scenario, 
   subject_ = order.scenario;
   form_ = new VariationForm(scenario, root, this);
   column_->insertWidget(0, form_);
+  static_cast<QGridLayout*>(form_->layout())->addWidget(go_, 1, 4, 1, 2);
   start_ = [this, order] { batch_.vary(order, form_->path(), form_->values(), form_->seeds(), form_->options()); };
   connect(form_, &VariationForm::entered, this, [this] {
     if (!batch_.isRunning()) startOrCancel();

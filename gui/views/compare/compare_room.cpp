@@ -106,14 +106,17 @@ QWidget* CompareRoom::makeLead() {
   summary_->setFrameShape(QFrame::NoFrame);
   summary_->setFocusPolicy(Qt::NoFocus);
   summary_->setAccessibleName(tr("Summary of differences"));
-  summary_->document()->setDefaultStyleSheet(QStringLiteral("h3, b { font-weight: 600 } h3, p { margin: 5px 0 }"));
+  summary_->document()->setDefaultStyleSheet(QStringLiteral("h2, b { font-weight: 600 } h2, p { margin: 5px 0 }"));
   charts_ = new ChartsView(*comparison_->sides()[leading_].session, this);
   charts_->compareWith(comparison_->sides()[1 - leading_].session->file().path());
   charts_->hide();
   auto* lead = new QFrame(this);
   lead->setObjectName(QStringLiteral("band"));
-  followLook(*lead, [lead] { lead->setFixedHeight(scaledPixels(144)); });
+  const auto fit = [lead, table] { lead->setFixedHeight(scaledPixels(table->isChecked() ? 216 : 144)); };
+  followLook(*lead, fit);
+  connect(table, &QAction::toggled, lead, fit);
   auto* row = new QHBoxLayout(lead);
+  row->setSpacing(16);
   row->setContentsMargins(20, 8, 10, 6);
   for (QWidget* half : std::initializer_list<QWidget*>{summary_, metrics_, charts_}) row->addWidget(half, 1);
   return lead;
@@ -170,12 +173,12 @@ QString CompareRoom::verdict() const {
   if (QString result = failed == 0 ? outcome() : QString(); !result.isEmpty()) return result;
   const auto lead =
       std::ranges::find_if(metrics, [&](const auto& one) { return failed > 0 || one.isBetter.has_value(); });
-  if (lead == metrics.end()) return tr("<h3>No expectation failed in either run</h3>");
+  if (lead == metrics.end()) return tr("<h2>No expectation failed in either run</h2>");
   const QString finding = failed == 0 ? (*lead->isBetter ? tr("Better on the right") : tr("Worse on the right"))
                           : !lead->hasFailed[0] ? tr("Expectation failed on the right")
                           : !lead->hasFailed[1] ? tr("Expectation failed on the left")
                                                 : tr("Expectation failed in both runs");
-  return tr("<h3 style='color:%1'>%2: %3</h3><p>Left: <b>%4</b> &nbsp; &nbsp; Right: <b>%5</b></p>%6")
+  return tr("<h2 style='color:%1'>%2: %3</h2><p>Left: <b>%4</b> &nbsp; &nbsp; Right: <b>%5</b></p>%6")
       .arg(Look::instance().of(failed > 0 ? Tone::failing : Tone::plain).name(), finding,
            qt(lead->name).replace(u'_', u' ').toHtmlEscaped(), qt(lead->a).toHtmlEscaped(), qt(lead->b).toHtmlEscaped(),
            failed > 1 ? tr("<p>%1 more failed: see Differences.</p>").arg(failed - 1) : QString());

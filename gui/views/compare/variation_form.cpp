@@ -42,7 +42,7 @@ VariationForm::VariationForm(const Scenario& scenario, const YamlNode& root, QWi
   question_->addItem(tr("Find the smallest value that meets a target"), QStringLiteral("smallest"));
   for (const Target& one : targets_) target_->addItem(qt(one.label));
   auto* grid = new QGridLayout(this);
-  grid->setContentsMargins(0, 0, 0, 0);
+  grid->setContentsMargins(0, 0, 0, 8);
   grid->setSpacing(10);
   const auto add = [&](const QString& name, QWidget* field, int row, int column) {
     auto* label = new QLabel(name, this);

@@ -120,7 +120,7 @@ void AddMomentDialog::makeForm(const QString& lessonPath) {
   form->addRow(buttons);
   connect(buttons, &QDialogButtonBox::accepted, this, &AddMomentDialog::accept);
   connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-  resize(qRound(720 * Look::instance().scale()), sizeHint().height());
+  file_->setMinimumWidth(qRound(420 * Look::instance().scale()));
 }
 
 tl::expected<QString, QString> AddMomentDialog::nameScenario() {

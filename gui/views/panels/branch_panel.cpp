@@ -71,7 +71,7 @@ int BranchPanel::other() const {
 }
 
 void BranchPanel::compare() {
-  const int one = current(), other = this->other();
+  const int one = current(), other = one == shown_ ? branches_.seriesOf(one).start : this->other();
   if (!compare_->isEnabled()) return;
   // What it came of stands on the left.
   emit comparisonWanted(std::min(one, other), std::max(one, other));

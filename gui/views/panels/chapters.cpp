@@ -16,7 +16,7 @@ namespace orrery::gui {
 
 ChaptersView::ChaptersView(RunSession& session, QWidget* parent) : QListWidget(parent), session_(session) {
   setAccessibleName(tr("Narration"));
-  setFrameShape(QFrame::NoFrame);
+  setObjectName(QStringLiteral("choices"));
   setWordWrap(true);
   setSpacing(2);
   setResizeMode(QListView::Adjust);
@@ -78,7 +78,6 @@ void ChaptersView::followMoment() {
 LogView::LogView(RunSession& session, QWidget* parent) : QTabWidget(parent) {
   const QString kInFront = QStringLiteral("rooms/log");
   setAccessibleName(tr("Log"));
-  setDocumentMode(true);
   addTab(new ChaptersView(session, this), tr("Story"));
   addTab(new EventLogView(session, this), tr("All events"));
   auto* signs = new QTextBrowser(this);

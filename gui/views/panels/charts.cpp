@@ -1,7 +1,6 @@
 #include "views/panels/charts.h"
 
 #include <QPainter>
-#include <QPainterPath>
 #include <QScrollBar>
 
 #include "models/label_place.h"
@@ -15,7 +14,7 @@ namespace orrery::gui {
 namespace {
 
 // What a bucket costs grows with the events of the run.
-constexpr std::size_t kBuckets = 120, kFewerBuckets = 60;
+constexpr std::size_t kBuckets = 100, kFewerBuckets = 50;
 constexpr std::uint64_t kManyEvents = 500'000;
 
 QString nameOf(const Series& series) {
@@ -126,12 +125,18 @@ void ChartsView::scrollToFirstOf(std::vector<std::string> names) {
   wanted_ = std::move(names);
   if (table_ == nullptr) return;
   for (const std::string& name : wanted_) {
-    const auto bound = std::ranges::find(table_->bounds, name, &ExpectedBound::claim);
-    const auto row = bound != table_->bounds.end()
-                         ? static_cast<std::ptrdiff_t>(bound->series)
-                         : std::ranges::find(table_->series, name, fullNameOf) - table_->series.begin();
-    if (row < std::ssize(table_->series))
-      return verticalScrollBar()->setValue(qRound(static_cast<double>(row) * rowHeight()));
+    const std::vector<Series>& rows = table_->series;
+    auto row = std::ranges::find(rows, name, fullNameOf);
+    if (const auto bound = std::ranges::find(table_->bounds, name, &ExpectedBound::claim);
+        bound != table_->bounds.end()) {
+      row = rows.begin() + static_cast<std::ptrdiff_t>(bound->series);
+      // A run without this expectation has the metric only in its summary, whose rows come first.
+      const auto figure = [](const Series& one) { return std::pair(one.metric, one.statistic); };
+      if (row->of.empty() && !other_.series.empty() && !other_.series[bound->series].whole)
+        row = std::ranges::find(rows, figure(*row), figure);
+    }
+    if (row != rows.end())
+      return verticalScrollBar()->setValue(static_cast<int>(row - rows.begin()) * qRound(rowHeight()));
   }
 }
 
@@ -170,19 +175,12 @@ void ChartsView::paintBounds(QPainter& painter, const TimelineAxis& axis, std::s
     const double from = std::max(0.0, axis.xOf(bound.from));
     const double to = std::min(axis.width(), axis.xOf(bound.to));
     if (to <= 0 || from >= axis.width()) continue;
-    const QColor color = verdictColor(bound.verdict);
-    QColor tint = color;
-    tint.setAlphaF(0.07F);
-    painter.fillRect(QRectF(from, scale_of.plot.top(), to - from, scale_of.plot.height()), tint);
-    painter.setPen(QPen(color, 1.5 * s));
-    painter.drawLine(QPointF(from, scale_of.plot.top() - 2 * s), QPointF(to, scale_of.plot.top() - 2 * s));
-    for (const double x : {from, to})
-      painter.drawLine(QPointF(x, scale_of.plot.top() - 2 * s), QPointF(x, scale_of.plot.top() + 3 * s));
-    if (bound.bound) {
-      painter.setPen(QPen(color, 1.5 * s, Qt::DashLine));
-      const double y = scale_of.yOf(*bound.bound);
-      painter.drawLine(QPointF(from, y), QPointF(to, y));
-    }
+    // Over the expectation's window; at the top if it has no bound on these values.
+    const double y = scale_of.yOf(bound.bound.value_or(scale_of.most));
+    painter.setPen(QPen(verdictColor(bound.verdict), s, Qt::DotLine));
+    painter.drawLine(QPointF(from, y), QPointF(to, y));
+    painter.setPen(QPen(painter.pen().color(), 1.5 * s));
+    for (const double x : {from, to}) painter.drawLine(QPointF(x, y - 4 * s), QPointF(x, y + 4 * s));
   }
 }
 
@@ -206,50 +204,28 @@ void ChartsView::paintFigures(QPainter& painter, const TimelineAxis& axis, std::
     painter.drawText(QPointF(left, scale_of.plot.top() - 6 * s), text);
     taken.push_back({left - 14 * s, left + wide + 14 * s});
   }
-  painter.setFont(look.figures(10));
+  painter.setFont(look.words(11));
   painter.setPen(look.quietInk());
   const QString most = figureOf(table_->series[at], scale_of.most);
   const double wide = painter.fontMetrics().horizontalAdvance(most) + 8 * s;
   const bool isHit = playhead > axis.width() - wide - 4 * s && playhead < axis.width() + 4 * s;
-  const QRectF label((isHit ? playhead - 6 * s : axis.width()) - wide, scale_of.plot.top(), wide, 13 * s);
+  const QRectF label((isHit ? playhead - 6 * s : axis.width()) - wide, scale_of.plot.top() + 3 * s, wide, 13 * s);
   painter.fillRect(label, look.panel());
   painter.drawText(label, Qt::AlignCenter, most);
 }
 
-void ChartsView::paintLine(QPainter& painter, const TimelineAxis& axis, std::size_t at, const Scale& scale_of) const {
-  const Look& look = Look::instance();
-  const Series& series = table_->series[at];
-  const double wide = axis.xOf(Instant::at(table_->bucket())) - axis.xOf(Instant::start());
-  QColor fill = look.of(Tone::serving);
-  fill.setAlphaF(0.16F);
-  painter.save();
-  painter.setRenderHint(QPainter::Antialiasing, false);
-  const std::vector<PlotColumn> columns = columnsOf(series, *table_, axis);
-  const int thick = std::max(1, qRound(2 * scale()));
-  for (std::size_t i = 0; i < columns.size(); ++i) {
-    const PlotColumn& column = columns[i];
-    const int from = qRound(column.x);
-    // Up to the next, so that neighbours neither overlap nor leave a seam.
-    const bool isJoined = i + 1 < columns.size() && columns[i + 1].x <= column.x + wide + 2;
-    const int to = isJoined ? qRound(columns[i + 1].x) : std::max(from + 1, qRound(column.x + wide));
-    const int most = qRound(scale_of.yOf(column.most));
-    const int least = std::max(most + thick, qRound(scale_of.yOf(column.least)));
-    painter.fillRect(from, most, to - from, qRound(scale_of.plot.bottom()) - most, fill);
-    painter.fillRect(from, most - thick / 2, to - from, least - most, look.of(Tone::serving));
-  }
-  painter.restore();
-}
-
-void ChartsView::paintOther(QPainter& painter, const TimelineAxis& axis, std::size_t at, const Scale& scale_of) const {
-  const auto& values = other_.series[at].values;
+QPainterPath ChartsView::lineOf(const SeriesTable& table, std::size_t at, const TimelineAxis& axis,
+                                const Scale& scale_of) {
+  const auto& values = table.series[at].values;
+  const auto left = [&](std::size_t i) { return std::clamp(axis.xOf(table.startOf(i)), 0.0, axis.width()); };
   QPainterPath line;
   for (std::size_t i = 0; i < values.size(); ++i) {
-    if (!values[i]) continue;
-    const QPointF start(axis.xOf(other_.startOf(i)), scale_of.yOf(values[i].value_or(0)));
-    i > 0 && values[i - 1] ? line.lineTo(start) : line.moveTo(start);
-    line.lineTo(axis.xOf(other_.startOf(i + 1)), start.y());
+    if (!values[i] || left(i) == left(i + 1)) continue;
+    const QPointF start(left(i), scale_of.yOf(values[i].value_or(0)));
+    !line.isEmpty() && values[i - 1] ? line.lineTo(start) : line.moveTo(start);
+    line.lineTo(left(i + 1), start.y());
   }
-  painter.strokePath(line, QPen(Look::instance().quietInk(), 1.5 * scale(), Qt::DashLine));
+  return line;
 }
 
 void ChartsView::paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
@@ -266,8 +242,9 @@ void ChartsView::paintContent(QPainter& painter, const TimelineAxis& axis, const
     painter.setPen(look.hairline());
     painter.drawLine(QPointF(0, scale_of.plot.bottom()), QPointF(axis.width(), scale_of.plot.bottom()));
     paintBounds(painter, axis, i, scale_of);
-    paintLine(painter, axis, i, scale_of);
-    if (!other_.series.empty()) paintOther(painter, axis, i, scale_of);
+    if (!other_.series.empty())
+      painter.strokePath(lineOf(other_, i, axis, scale_of), QPen(look.quietInk(), 1.5 * scale(), Qt::DashLine));
+    painter.strokePath(lineOf(*table_, i, axis, scale_of), QPen(look.of(Standing::serving), 2.2 * scale()));
   }
 }
 
@@ -289,7 +266,7 @@ void ChartsView::paintOnTop(QPainter& painter, const TimelineAxis& axis, const Q
   for (std::size_t i = 0; i < table_->series.size(); ++i) {
     const Scale scale_of = scaleOf(i, axis);
     if (scale_of.plot.bottom() < visible.top() || scale_of.plot.top() > visible.bottom()) continue;
-    painter.setFont(look.figures(11));
+    painter.setFont(look.words(11));
     const Series& series = table_->series[i];
     const QString text = figureOf(series, series.values[bucket]);
     const double width = painter.fontMetrics().horizontalAdvance(text) + 8 * s;
@@ -316,8 +293,8 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
     QRectF used;
     painter.drawText(where, Qt::AlignTop | Qt::AlignLeft | Qt::TextWordWrap, nameOf(series), &used);
     painter.setPen(look.quietInk());
-    painter.setFont(look.figures(10.5));
-    QStringList lines{series.of.empty() ? tr("all") : qt(series.of)};
+    painter.setFont(look.words(11));
+    QStringList lines{series.of.empty() ? tr("whole system") : qt(series.of)};
     if (!other_.series.empty())
       lines << "╌╌ " + figureOf(series, other_.series[i].whole) << "━━ " + figureOf(series, series.whole);
     else if (!session().isCovered())

@@ -1,6 +1,8 @@
 // The metrics of the run over time, with the scenario's expectations drawn in.
 #pragma once
 
+#include <QPainterPath>
+
 #include "models/job.h"
 #include "presentation/series.h"
 #include "views/common/time_view.h"
@@ -41,8 +43,8 @@ class ChartsView final : public TimeView {
   void paintBounds(QPainter& painter, const TimelineAxis& axis, std::size_t series, const Scale& scale) const;
   // The figures of the expectations and the top of the scale, out of the playhead's way.
   void paintFigures(QPainter& painter, const TimelineAxis& axis, std::size_t series, const Scale& scale) const;
-  void paintLine(QPainter& painter, const TimelineAxis& axis, std::size_t series, const Scale& scale) const;
-  void paintOther(QPainter& painter, const TimelineAxis& axis, std::size_t series, const Scale& scale) const;
+  static QPainterPath lineOf(const SeriesTable& table, std::size_t series, const TimelineAxis& axis,
+                             const Scale& scale);
   void followRun();
   void compute();
   void showState(const QString& text);

@@ -169,7 +169,7 @@ void LanePainter::paintGutter(QPainter& painter, const QRect& visible, std::opti
                        QFontMetricsF(painter.font()).elidedText(qt(text), elision, where.width()));
       y = where.bottom();
     };
-    QFont font = look.figures(std::clamp(labelHeight - 2, 6.0, 12.0));
+    QFont font = look.words(std::clamp(labelHeight - 2, 6.0, 12.0));
     font.setBold(lane.is_heading);
     painter.setFont(font);
     painter.setPen(look.ink());

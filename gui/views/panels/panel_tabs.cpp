@@ -13,7 +13,6 @@ namespace orrery::gui {
 
 PanelTabs::PanelTabs(RunSession& session, Panel::Place place, QWidget* parent) : QTabWidget(parent), session_(session) {
   setAccessibleName(place == Panel::Place::right ? tr("Panels beside the stage") : tr("Panels under the stage"));
-  setDocumentMode(true);
   setBackgroundRole(QPalette::Base);
   setAutoFillBackground(true);
   setMinimumSize(200, 110);

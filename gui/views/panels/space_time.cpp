@@ -117,7 +117,7 @@ std::optional<double> SpaceTimeView::yOf(NodeId node) const {
 void SpaceTimeView::paintGutter(QPainter& painter, const QRect& visible) {
   const Look& look = Look::instance();
   painter.fillRect(visible, look.panel());
-  painter.setFont(look.figures(12));
+  painter.setFont(look.words(12));
   const double height = rowHeight();
   for (std::size_t row = 0; row < rows_.size(); ++row) {
     const QRectF where(0, static_cast<double>(row) * height, visible.width(), height);

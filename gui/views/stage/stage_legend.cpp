@@ -25,11 +25,16 @@ QString legendHtml(const QString& filter) {
        "A log entry, chunk or partition. Its colour only tells terms or owners apart. Dashed: "
        "uncommitted or in transit. Outlined: not yet read. Crossed out: lost."},
       {good, "①", "Numbered arrows", "A followed request or a causal chain: calls in green, events in pink."}};
+  const QString row =
+      "<tr><th style='color:%1; white-space:pre'>%2</th><td><b style='color:%3'>%4</b> &nbsp; %5</td></tr>";
+  const bool isDark = Look::instance().isDark();
   QString rows;
-  for (const auto& [ink, sample, name, meaning] : entries)
-    if (name.contains(filter, Qt::CaseInsensitive) || meaning.contains(filter, Qt::CaseInsensitive))
-      rows += QStringLiteral("<tr><th style='color:%1; white-space:pre'>%2</th><td><b>%3</b> &nbsp; %4</td></tr>")
-                  .arg(QColor(picture::rgb_of({ink}, Look::instance().isDark())).name(), sample, name, meaning);
+  for (const auto& [ink, sample, name, meaning] : entries) {
+    // A colour's name has the shade that text of that colour has on a card.
+    const QColor ofName = picture::text_rgb_of({.text_colour = {sample == "●" ? ink : text}}, isDark);
+    if ((name + ' ' + meaning).contains(filter, Qt::CaseInsensitive))
+      rows += row.arg(QColor(picture::rgb_of({ink}, isDark)).name(), sample, ofName.name(), name, meaning);
+  }
   return rows.isEmpty() ? rows : QStringLiteral("<table cellspacing=0 cellpadding=7>%1</table>").arg(rows);
 }
 

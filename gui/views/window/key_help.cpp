@@ -63,10 +63,11 @@ QString keyTable(const KeySection& section, const QString& filter) {
 
 // From the layout of `orrery describe`: a line without indentation is a heading, and a deeply indented one continues.
 QString definitionHtml(QString text) {
-  static const QRegularExpression kContinuation("\n {5,}"), kColumnGap(" {2,}");
+  static const QRegularExpression kContinuation("\n {5,}"), kName("^(.+?) {2,}");
   QString html;
   for (const QString& line : text.replace(kContinuation, " ").toHtmlEscaped().split(u'\n', Qt::SkipEmptyParts))
-    html += QString(line.startsWith(u' ') ? "<p>%1</p>" : "<h3>%1</h3>").arg(line.trimmed().replace(kColumnGap, " · "));
+    html += QString(line.startsWith(u' ') ? "<p>%1</p>" : "<h3>%1</h3>")
+                .arg(line.trimmed().replace(kName, "<b>\\1</b> &nbsp; "));
   return html;
 }
 

@@ -5,13 +5,15 @@ import { clamp, countUpTo } from "./support.js";
 const LARGEST_SCENE_SCALE = 1.6, LARGEST_STACK_SCALE = 1.15;
 
 export const SCENE_LEGEND = [
-  "Stacked card: a group; its dots are its nodes.",
+  "Red: failure. Pink: slow or overloaded. Olive: in transition. Orange: a leader or primary. Green: success. Blue: normal work.",
+  "Stacked card: a group; its dots are its nodes, each in the colour of its state.",
   "Grey card: a node that has crashed, has stopped or has not started.",
   "Line: measured traffic; wider with its rate, red if requests fail, dashed if idle.",
   "Moving dot: one message in slow motion; otherwise the direction of traffic.",
   "Switch on a line: a circuit breaker.",
-  "Dashed red wall: a network partition.",
-  "Cell: a log entry, chunk or partition. Dashed: uncommitted or in transit. Outlined: not yet read. Crossed out: lost.",
+  "Dashed red wall: a network partition. Red cross: a cut link. Tinted area: a zone or region.",
+  "Cell: a log entry, chunk or partition, coloured by term or owner.",
+  "Dashed cell: uncommitted or in transit. Outlined: not yet read. Crossed out: lost.",
 ].join("\n");
 
 /**

@@ -79,7 +79,8 @@ TEST_CASE("Page Down leads through both variants to their comparison, and an err
   test::pressKey("Next");
   REQUIRE(test::waitUntil(
       [&] { return laptop.window.compareRoom() != nullptr && laptop.window.compareRoom()->comparison().found(); }));
-  CHECK_THAT(laptop.window.compareRoom()->summary().toStdString(), Catch::Matchers::StartsWith("<b>"));
+  // The result comes first, and the divergence on a later line.
+  CHECK(laptop.window.compareRoom()->summary().contains(u'\n'));
   test::picture(laptop.window, "variants compared");
 }
 

@@ -1,0 +1,88 @@
+#include "views/common/look.h"
+
+#include <cmath>
+#include <fstream>
+
+#include <QLabel>
+#include <QLayout>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QTest>
+
+#include "gui/patience.h"
+#include "gui/run_files.h"
+#include "presentation/theme.h"
+#include "views/compare/compare_room.h"
+#include "views/panels/charts.h"
+
+namespace orrery::gui {
+namespace {
+
+TEST_CASE("only failure is red, and in the dark theme nothing is as vivid") {
+  using enum picture::Ink;
+  const auto chroma = [](const QColor& colour) { return colour.saturation() * colour.value(); };
+  for (const bool isDark : {false, true}) {
+    const QColor red = picture::rgb_of({refusing}, isDark);
+    for (const picture::Ink ink : {serving, in_charge, undecided, down, slow, good, term, owner})
+      for (const picture::Rgb hue : picture::hues_of(ink, isDark)) {
+        const bool isReddish = std::abs(std::remainder(QColor(hue).hue() - red.hue(), 360)) < 25;
+        if (isReddish) CHECK(2 * chroma(hue) < chroma(red));
+        if (isDark) CHECK(chroma(hue) < chroma(red));
+      }
+  }
+}
+
+TEST_CASE("an open dialog has its title as a heading, and follows the theme and the text size") {
+  Look& look = Look::instance();
+  QMessageBox box(QMessageBox::Warning, "<b>Title", "Text", QMessageBox::Save | QMessageBox::Cancel);
+  box.setDefaultButton(QMessageBox::Save);
+  box.show();
+  const auto* heading = qobject_cast<QLabel*>(box.layout()->menuBar());
+  REQUIRE(heading != nullptr);
+  CHECK(heading->text() == "<b>Title");
+  CHECK(heading->textFormat() == Qt::PlainText);
+  for (const bool isChanged : {true, false}) {
+    look.setDark(isChanged);
+    look.setTextScale(isChanged ? 1.5 : 1);
+    QCoreApplication::processEvents();
+    CHECK(box.grab().toImage().pixelColor(5, 5) == look.panel());
+    CHECK(box.defaultButton()->grab().toImage().pixelColor(6, 12) == look.ink());
+    CHECK(heading->palette().color(heading->foregroundRole()) == look.ink());
+    CHECK(box.defaultButton()->font().pixelSize() == look.words().pixelSize());
+  }
+}
+
+TEST_CASE("a comparison leads with the failed expectation and its chart") {
+  const QTemporaryDir folder;
+  const std::string scenario = folder.filePath("shop.yaml").toStdString();
+  std::ofstream(scenario) << R"(orrery: 1
+title: Shop
+run_for: 1s
+system:
+  client: { kind: client, calls: { shop: { timeout: 1s } } }
+  shop: { kind: service }
+)";
+  const test::MadeRun unchecked(scenario);
+  std::ofstream(scenario, std::ios::app) << "expect: [{ metric: success_rate, at_least: 90% }]\n";
+  const test::MadeRun calm(scenario), broken(scenario, {"--set", "system.shop.error_rate=50%"});
+  const auto checkLead = [](const test::MadeRun& left, const test::MadeRun& right, const std::string& lead) {
+    auto comparison = Comparison::open(QString::fromStdString(left.path()), QString::fromStdString(right.path()));
+    REQUIRE(comparison);
+    CompareRoom room(*std::move(comparison), "before", "after");
+    room.resize(1366, 768);
+    room.show();
+    const auto& charts = *room.findChild<ChartsView*>();
+    REQUIRE(QTest::qWaitFor([&] { return charts.isReady(); }, test::kPatienceMs));
+    CHECK_THAT(room.summary().toStdString(), Catch::Matchers::StartsWith(lead + ": success rate"));
+    const int row = charts.verticalScrollBar()->value() / charts.verticalScrollBar()->pageStep();
+    CHECK(charts.textEquivalent().section(u'\n', row, row).startsWith("success rate"));
+  };
+  checkLead(calm, broken, "Expectation failed on the right");
+  checkLead(unchecked, broken, "Expectation failed on the right");
+  checkLead(broken, calm, "Expectation failed on the left");
+  checkLead(broken, broken, "Expectation failed in both runs");
+}
+
+}  // namespace
+}  // namespace orrery::gui
