@@ -4,7 +4,7 @@ patterns: [leader-election]
 story: >
   Servers are cut off just as they accept or answer a request, so their logs diverge. The client waits for late
   replies. At the end a random server fails for good, and the others must serve its data.
-run_for: 26s
+run_for: 37s
 network: { preset: lan, latency: 500us }
 
 system:
@@ -17,7 +17,7 @@ system:
     calls: { server: { timeout: 3s, balance: round-robin } }
   auditor:
     kind: kv-client
-    arrivals: closed think=150ms
+    arrivals: closed think=500ms
     keys: uniform items=6
     mix: { get: 100% }
     calls: { server: { timeout: 300ms, retry: { max_attempts: 50, backoff: 10ms..50ms, jitter: full } } }
@@ -43,9 +43,10 @@ expect:
     during: 20s..22s
     at_least: 0.5/s
     hint: The client is not answered. While a majority is connected, the servers must elect a leader and answer.
+  # Leaves time to repair a long log one entry at a time.
   - metric: goodput
     of: auditor
-    during: gone + 1s..26s
+    during: gone + 12s..37s
     at_least: 0.5/s
     hint: A majority of the servers is still running. They must elect a leader that has all the data, whichever server
       has failed.

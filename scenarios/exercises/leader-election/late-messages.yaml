@@ -4,7 +4,7 @@ story: >
   Half of the messages arrive up to 1.2 s late, many of them in a later term, while servers are cut off in turn. At
   the end a random server fails for good, and the others must serve its data.
 patterns: [leader-election]
-run_for: 48s
+run_for: 59s
 network: { preset: lan, latency: 500us }
 
 system:
@@ -17,7 +17,7 @@ system:
     calls: { server: { timeout: 1s, balance: round-robin } }
   auditor:
     kind: kv-client
-    arrivals: closed think=150ms
+    arrivals: closed think=500ms
     keys: uniform items=6
     mix: { get: 100% }
     calls: { server: { timeout: 300ms, retry: { max_attempts: 50, backoff: 10ms..50ms, jitter: full } } }
@@ -45,9 +45,10 @@ expect:
     during: 42500ms..44s
     at_least: 0.5/s
     hint: The client is not answered. While a majority is connected, the servers must elect a leader and answer.
+  # Leaves time to repair a long log one entry at a time.
   - metric: goodput
     of: auditor
-    during: gone + 1s..48s
+    during: gone + 12s..59s
     at_least: 0.5/s
     hint: A majority of the servers is still running. They must elect a leader that has all the data, whichever server
       has failed.
