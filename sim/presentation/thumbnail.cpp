@@ -79,6 +79,8 @@ void place_miniatures(const SceneGroup& group, const Rect& room, std::map<NodeId
   const Vec2 pitch = is_ring ? Vec2{std::min(44.0, room.width / 3), 25}
                              : Vec2{std::min(58.0, room.width * 0.72 / columns), std::min(36.0, room.height / rows)};
   Vec2 size{std::max(3.0, pitch.x - 3), std::max(3.0, pitch.y - 4)};
+  size.y = std::min(size.y, size.x * 0.85);
+  if (is_ring && count > 5) size = size * 0.72;
   if (group.are_clients) size.x = size.y = std::min({size.x, size.y, 20.0});
   for (int i = 0; i < count; ++i) {
     const double angle = 2 * std::numbers::pi * i / count;
@@ -160,8 +162,10 @@ void draw_miniature_system(Sheet& sheet, const Survey& survey, const Content& co
     for (const SceneGroup* group : groups) {
       double bottom = 0;
       for (const NodeId node : group->nodes) bottom = std::max(bottom, areas[node].bottom());
-      if (groups.size() <= 3 && text_width(group->name, kBody) < room.width)
-        sheet.text({centres[group->name].x, bottom + 8}, {group->name}, kBody, picture::Align::centre);
+      const double middle = centres[group->name].x, length = text_width(group->name, kBody);
+      if (groups.size() > 3 || length > room.width) continue;
+      sheet.box({middle - length / 2, bottom + 2, length, 12}, 3, {Ink::surface});
+      sheet.text({middle, bottom + 8}, {group->name}, kBody, picture::Align::centre);
     }
 }
 
@@ -198,7 +202,7 @@ picture::Diagram thumbnail_of(const std::string& path, const std::function<bool(
   const Content content = reader.at(run_file::FrameReader(*file).at(time));
   Sheet sheet(kThumbnail);
   draw_miniature_system(sheet, survey_of(*reader.scenario()), content);
-  draw_miniature_claim(sheet, reading_at(*claim, time, false), heights, position);
+  draw_miniature_claim(sheet, reading_at(*claim, time), heights, position);
   picture::Diagram diagram = sheet.finish(1);
   diagram.summary = headline_of(reader, content);
   return diagram;

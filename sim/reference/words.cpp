@@ -67,7 +67,7 @@ std::string stem_of(std::string_view word) {
   std::string stem = search_key(word);
   if (stem.size() > 4 && stem.ends_with("ied")) return stem.substr(0, stem.size() - 3) + "y";
   for (const std::string_view ending : {"ing", "ed", "ion", "e"})
-    if (stem.size() > ending.size() + 2 && stem.ends_with(ending)) stem.resize(stem.size() - ending.size());
+    if (stem.size() > ending.size() + 2 && stem.ends_with(ending)) stem.erase(stem.size() - ending.size());
   if (stem.size() > 3 && stem.back() >= 'a' && stem.back() == stem[stem.size() - 2]) stem.pop_back();
   return stem;
 }

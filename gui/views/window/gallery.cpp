@@ -275,8 +275,7 @@ void Gallery::addEntries(const reference::Entries& entries) {
                   title = entry->question.empty() ? QFileInfo(name).fileName() : qt(entry->question);
     const auto* diagram =
         reference::contains(shipped, entry) ? &thumbnails_.try_emplace(name, name).first->second.diagram() : nullptr;
-    addSubject(name, title, qt(entry->summary), diagram)
-        .setToolTip(QStringLiteral("<b>%1</b><p>%2").arg(name.toHtmlEscaped(), qt(entry->details).toHtmlEscaped()));
+    addSubject(name, title, qt(entry->summary), diagram).setToolTip(name);
   }
 }
 

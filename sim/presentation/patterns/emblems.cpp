@@ -68,9 +68,9 @@ std::vector<Emblem> emblems() {
   for (const Point follower : {Point{56, 30}, Point{56, 90}, Point{214, 90}})
     election.line({135, 60}, {follower.x, follower.y}, in_charge).node(follower);
   election.node({135, 60}, in_charge, {50, 32}).node({214, 30}, down);
-  breaker.flow({40, 60}, {113, 60}, serving).line({113, 60}, {151, 34}, refusing).line({157, 60}, {230, 60}, hairline);
+  breaker.flow({40, 60}, {113, 60}, serving).line({113, 60}, {151, 34}, refusing).line({157, 60}, {230, 60}, down);
   breaker.node({40, 60}).node({230, 60}, refusing);
-  ambassador.node({69, 60}, hairline, {112, 52}).flow({44, 60}, {125, 60}, serving);
+  ambassador.node({69, 60}, quiet, {112, 52}).flow({44, 60}, {125, 60}, serving);
   ambassador.flow({125, 60}, {208, 30}, refusing).flow({125, 60}, {208, 90}, serving);
   ambassador.node({44, 60}).node({98, 60}, serving, {34, 28}).node({228, 30}, refusing).node({228, 90});
   sharding.flow({60, 34}, {102, 34}, in_charge, 3).ring();
@@ -79,9 +79,9 @@ std::vector<Emblem> emblems() {
   topic.log(76, 5, good).node({28, 60}).node({238, 30}).node({238, 92}, in_charge);
   views.flow({60, 60}, {160, 28}, good).flow({60, 60}, {160, 92}, serving).flow({196, 42}, {196, 78}, in_charge);
   views.node({40, 60}).node({196, 28}, good, {74, 28}).node({196, 92}, serving, {74, 28});
-  events.log(18, 5, good).log(133, 1, in_charge).flow({160, 60}, {200, 60}, hairline, 3);
+  events.log(18, 5, good).log(133, 1, in_charge).flow({160, 60}, {200, 60}, down, 3);
   events.node({226, 60}, surface, {56, 42}, "70");
-  strangler.flow({58, 60}, {166, 32}, hairline, 3).flow({58, 60}, {166, 88}, good, 8).node({38, 60});
+  strangler.flow({58, 60}, {166, 32}, down, 3).flow({58, 60}, {166, 88}, good, 8).node({38, 60});
   strangler.node({208, 32}, quiet, {86, 42}).node({185, 88}, good, {40, 28}).node({231, 88}, good, {40, 28});
   return {{"leader-election", "Who takes over when the leader dies?", election.finish()},
           {"circuit-breaker", "How do you stop calling a failing service?", breaker.finish()},
