@@ -14,7 +14,7 @@ constexpr int kLines = 3;
 constexpr int kLongestLine = 160;  // characters
 
 QString link(const QString& target, const QString& words) {
-  return QStringLiteral(" &nbsp; <a href='%1'>%2</a>").arg(target, words);
+  return QStringLiteral(" &nbsp; <a href='%1' style='text-decoration:none'>%2</a>").arg(target, words);
 }
 
 }  // namespace

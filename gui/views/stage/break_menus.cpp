@@ -234,6 +234,7 @@ void BreakMenus::addFreely(QMenu& menu, const QString& suggestion) {
     dialog->setLabelText(question);
     dialog->setComboBoxEditable(true);
     dialog->setComboBoxItems(all);
+    dialog->setTextValue(all.first());
     const auto check = [this, dialog, question, at](int answer) {
       const QString text = dialog->textValue();
       if (answer != QDialog::Accepted || text.trimmed().isEmpty()) return dialog->deleteLater();

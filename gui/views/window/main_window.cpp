@@ -138,11 +138,12 @@ void MainWindow::makeMenus() {
         // Unsaved edits may have been kept.
         if (rooms_->currentWidget() == gallery_) gallery_->focusSearch();
       });
-  ofGallery_ << add(file, tr("Open a file…"), tr("Open a scenario, a lesson, a run file, an experiment file or the results of a batch"),
-      {QKeySequence::Open}, [this] {
-        open(QFileDialog::getOpenFileName(
-            this, tr("Open"), {},
-            tr("Scenarios, lessons, runs, experiments and results (*.yaml *.yml *.json *.orrery *.sqlite);;All files (*)")));
+  ofGallery_ << add(
+      file, tr("Open a file…"),
+      tr("Open a scenario, a lesson, a run file, an experiment file or the results of a batch"), {QKeySequence::Open},
+      [this] {
+        open(QFileDialog::getOpenFileName(this, tr("Open"), {},
+                                          tr("Orrery files (*.yaml *.yml *.json *.orrery *.sqlite);;All files (*)")));
       });
   add(file, tr("Open a results folder…"), tr("Open the folder that a batch has written"),
       {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)},
