@@ -1,15 +1,16 @@
 // The names are those of Moodle's mod/assign/classes/downloader.php and Canvas's lib/content_zipper.rb:
 //
-//   Moodle   NAME_ID_assignsubmission_PLUGIN/FILE, or with _ for the slash; older versions write _/
+//   Moodle   NAME_ID_assignsubmission_PLUGIN/FILE, or with _ for the slash; older versions write _/. A group has its
+//            own name and id, and the default group has no id; older versions write GROUP-NAME_ID for each member
 //   Canvas   name_[LATE_]USER_ATTACHMENT_FILE, with anon_ID for name and user if grading is anonymous; a text or a link
-//            ends in _USER_text.html or _USER_link.html
+//            ends in _USER_text.html or _USER_link.html. A group has its own name, and one member as the user
 #include "exercise/download.h"
 
 #include <algorithm>
+#include <cmath>
+#include <cstdlib>
 #include <optional>
 #include <regex>
-
-#include "exercise/package.h"
 
 namespace orrery::exercise {
 
@@ -18,59 +19,104 @@ namespace fs = std::filesystem;
 namespace {
 
 struct Upload {
-  std::string student, id, file;
+  std::string platform, student, id, file;
+  std::string attachment = {};  // its id in Canvas
 
   std::string key() const { return student + (student.empty() || id.empty() ? "" : "_") + id; }
 };
 
 // The download may have been packed again with its folder.
 std::optional<Upload> upload_named(const std::string& name) {
-  static const std::regex kMoodle(R"((?:[^/]+/)??([^/]+?)(?:_(\d+))?_assignsubmission_[a-z]+(?:_?/|_)(.+))");
-  static const std::regex kCanvas(R"((?:[^/]+/)?(?:(?:LATE_)?(anon_[A-Za-z0-9]+)|([^A-Z/]+?)_(?:LATE_)?(\d+)))"
-                                  R"(_(?:\d+_([^/]+)|((?:text|link)\.html)))");
+  static const std::regex kMoodleName(
+      R"((?:[^/]+/)??(?:[^/]+/)??([^/]*?)(?:_(\d+))?_assignsubmission_[a-z]+(?:_?/|_)(.*))");
+  static const std::regex kCanvasName(R"((?:[^/]+/)?(?:(?:LATE_)?(anon_[A-Za-z0-9]{5})|([^A-Z/]*?)_(?:LATE_)?(\d+)))"
+                                      R"(_(?:(\d+)_([^/]+)|((?:text|link)\.html)))");
   std::smatch match;
-  if (std::regex_match(name, match, kMoodle)) return Upload{match[1], match[2], match[3]};
-  if (!std::regex_match(name, match, kCanvas)) return std::nullopt;
-  return Upload{match[2], match.str(1) + match.str(3), match.str(4) + match.str(5)};
+  if (std::regex_match(name, match, kMoodleName)) return Upload{kMoodle, match[1], match[2], match[3]};
+  if (!std::regex_match(name, match, kCanvasName)) return std::nullopt;
+  return Upload{kCanvas, match[2], match.str(1) + match.str(3), match.str(5) + match.str(6), match[4]};
 }
 
-// Finds nothing unless most programs and archives are named as in a download.
-Submissions split_download(const fs::path& source, const Names& names) {
-  std::map<std::string, Submission> students;
-  Submissions split;
-  std::size_t programs = 0;
-  for (const std::string& name : names) {
-    const bool is_program = name.ends_with(".py") || is_archive(name);
-    programs += is_program ? 1 : 0;
-    if (const auto upload = upload_named(name)) {
-      const Submission first{source / upload->key(), source.empty() ? "." : source, {}, upload->student, upload->id};
-      students.try_emplace(upload->key(), first).first->second.members[name] = upload->file;
-    } else if (is_program) {
-      split.strays.push_back(source / name);
-    }
+// "team_1_101_9001_a.py" is from the group team_1, or is the file 9001_a.py of user 1. The attachments of one
+// assignment have similar ids, so an unambiguous name decides. If all names are ambiguous, a small first number is a
+// group's.
+void resolve_numbered_groups(std::map<std::string, Upload>& uploads) {
+  static const std::regex kNumbered(R"((\d+)_(.+))");
+  const auto number = [](const std::string& digits) { return std::strtod(digits.c_str(), nullptr); };
+  double typical = 0;
+  for (const auto& [name, upload] : uploads)
+    if (!std::regex_match(upload.file, kNumbered)) typical = std::max(typical, number(upload.attachment));
+  for (auto& [name, upload] : uploads) {
+    std::smatch match;
+    if (upload.attachment.empty() || upload.student.empty() || !std::regex_match(upload.file, match, kNumbered))
+      continue;
+    const double second = number(upload.attachment), third = number(match[1]);
+    if (typical > 0 ? 10 * std::abs(third - typical) < std::abs(second - typical)
+                    : upload.id.size() < 3 && third > second)
+      upload = Upload{kCanvas, upload.key(), upload.attachment, match[2], match[1]};
   }
-  if (2 * split.strays.size() >= programs) return {};
+}
+
+// Finds nothing unless the package is a download: a student's own files can have names like those of Canvas.
+Submissions split_download(const fs::path& source, const Names& names, const Names& ignored) {
+  std::map<std::string, Upload> uploads;
+  Submissions split;
+  int majority = 0;  // of the programs and archives that belong to a student
+  for (const Names* list : {&names, &ignored})
+    for (const std::string& name : *list) {
+      const auto upload = upload_named(name);
+      if (list == &names && (name.ends_with(".py") || is_archive(name))) majority += upload ? 1 : -1;
+      if (upload)
+        uploads.emplace(name, *upload);
+      else if (!name.ends_with('/'))
+        split.strays.push_back(source / name);
+    }
+  resolve_numbered_groups(uploads);
+  std::map<std::string, Submission> students;
+  for (const auto& [name, upload] : uploads) {
+    const Submission first{source / upload.key(), source.empty() ? "." : source, {}, {}, upload.student, upload.id,
+                           upload.platform};
+    Submission& student = students.try_emplace(upload.key(), first).first->second;
+    if (names.contains(name))
+      student.members[name] = upload.file;
+    else
+      student.ignored.insert(upload.file);
+  }
   for (auto& [key, submission] : students) split.found.push_back(std::move(submission));
-  return split;
+  const bool is_download = majority > 0 || split.strays.empty() ||
+                           std::ranges::count(split.found, std::string(kMoodle), &Submission::platform) > 1;
+  return is_download ? split : Submissions{};
 }
 
 Submissions split_package(const fs::path& package) try {
   std::error_code error;
-  const bool is_package =
-      fs::is_directory(package, error) || (is_archive(package) && fs::is_regular_file(package, error));
-  return is_package ? split_download(package, list_files(package)) : Submissions{};
+  if (!fs::is_directory(package, error) && !(is_archive(package) && fs::is_regular_file(package, error))) return {};
+  Names ignored;
+  const Names names = list_files(package, &ignored);
+  return split_download(package, names, ignored);
 } catch (const PackagingProblem&) {
   return {};
 }
 
-// `download/*` names each file of a student. With one student, the names more likely follow a scheme of the lecturer's.
+// `download/*` names each file or folder of a student. With one student, the names of files more likely follow a scheme
+// of the lecturer's.
 std::vector<Submission> students_in(const fs::path& folder) {
-  Names names;
+  Names files, folders;
   std::error_code error, ignored;
   for (fs::directory_iterator at(folder.empty() ? "." : folder, error), end; at != end; at.increment(error))
-    if (fs::is_regular_file(at->symlink_status(ignored))) names.insert(at->path().filename());
-  std::vector<Submission> students = split_download(folder, names).found;
+    if (at->is_directory(ignored))
+      folders.insert(at->path().filename() / "");
+    else if (fs::is_regular_file(at->symlink_status(ignored)) && !is_system_file(at->path().filename()))
+      files.insert(at->path().filename());
+  std::vector<Submission> students = split_download(folder, files, folders).found;
   return students.size() > 1 ? students : std::vector<Submission>{};
+}
+
+// The student's folder of a Moodle download that the path names or is directly in; otherwise empty.
+fs::path student_folder(const fs::path& path) {
+  for (const fs::path& folder : {path, path.parent_path()})
+    if (const auto upload = upload_named(folder.filename() / ""); upload && upload->file.empty()) return folder;
+  return {};
 }
 
 }  // namespace
@@ -78,12 +124,22 @@ std::vector<Submission> students_in(const fs::path& folder) {
 Submissions find_submissions(const std::vector<std::string>& arguments) {
   Submissions all;
   std::map<fs::path, std::vector<Submission>> students_by_folder;
+  const auto students_beside = [&](const fs::path& path) -> const std::vector<Submission>& {
+    const auto [entry, is_new] = students_by_folder.try_emplace(path.parent_path());
+    if (is_new) entry->second = students_in(path.parent_path());
+    return entry->second;
+  };
   for (const std::string& argument : arguments) {
-    const fs::path folder = fs::path(argument).parent_path(), file = fs::path(argument).filename();
-    if (upload_named(file) && !students_by_folder.contains(folder)) students_by_folder[folder] = students_in(folder);
-    if (const auto students = students_by_folder.find(folder); students != students_by_folder.end()) {
-      const auto owner = std::ranges::find_if(students->second, [&](auto& one) { return one.members.contains(file); });
-      if (owner != students->second.end()) {
+    const fs::path file = fs::path(argument).filename(), folder = student_folder(argument);
+    if (const auto upload = upload_named(folder.filename() / "")) {
+      students_beside(folder);
+      all.found.push_back({argument, argument, {}, {}, upload->student, upload->id, upload->platform});
+      continue;
+    }
+    if (upload_named(file)) {
+      const std::vector<Submission>& students = students_beside(argument);
+      const auto owner = std::ranges::find_if(students, [&](auto& one) { return one.members.contains(file); });
+      if (owner != students.end()) {
         if (std::ranges::count(all.found, owner->name, &Submission::name) == 0) all.found.push_back(*owner);
         continue;
       }
@@ -93,6 +149,10 @@ Submissions find_submissions(const std::vector<std::string>& arguments) {
     all.found.insert(all.found.end(), split.found.begin(), split.found.end());
     all.strays.insert(all.strays.end(), split.strays.begin(), split.strays.end());
   }
+  for (const auto& [folder, students] : students_by_folder)
+    for (const Submission& student : students)
+      if (all.found.size() > 1 && std::ranges::count(all.found, student.student_id, &Submission::student_id) == 0)
+        all.not_given.push_back(student.name);
   return all;
 }
 

@@ -7,7 +7,11 @@
 #include <string>
 #include <vector>
 
+#include "exercise/package.h"
+
 namespace orrery::exercise {
+
+inline constexpr const char *kMoodle = "moodle", *kCanvas = "canvas";
 
 struct Submission {
   std::string name;              // as the user gave it; in a download, "download.zip/STUDENT_ID"
@@ -15,12 +19,17 @@ struct Submission {
 
   // Only in a download:
   std::map<std::string, std::string> members = {};  // by their name in the source, the names that the student gave
-  std::string student = {}, student_id = {};
+  Names ignored = {};                               // the student's other entries, as in list_files()
+  std::string student = {}, student_id = {}, platform = {};
+
+  bool is_whole_source() const { return members.empty() && ignored.empty(); }
 };
 
 struct Submissions {
   std::vector<Submission> found;
-  std::vector<std::string> strays;  // programs and archives in a download that belong to no student
+  std::vector<std::string> strays;  // files in a download that belong to no student
+  // Students beside those that the arguments name. The shell's * skips a name that starts with a dot.
+  std::vector<std::string> not_given;
 };
 
 // What cannot be read becomes a submission too, so that it gets its row.

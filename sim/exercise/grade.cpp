@@ -4,11 +4,13 @@
 
 #include <fmt/format.h>
 
+#include "exercise/wrong_request.h"
 #include "fuzz/shrink.h"
 #include "kit/program_binding.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "text/ascii.h"
+#include "text/safe_text.h"
 
 namespace orrery::exercise {
 
@@ -16,6 +18,70 @@ namespace {
 
 constexpr std::size_t kShrinkBudget = 30;
 constexpr double kRunCpuSeconds = 30;
+
+// Stops at the first seed that does not hold, with the stage itself as the example.
+tl::expected<StageGrade, std::string> run_stage(const Stage& stage, const GradeSettings& settings, bool gives_hints) {
+  const std::uint64_t public_count = stage.seeds.count();
+  const auto& secret = settings.private_seeds;
+  const auto seed_at = [&](std::size_t i) {
+    return i >= public_count && secret ? (*secret)[i - public_count] : stage.seeds[i];
+  };
+  StageGrade graded{&stage};
+  std::string error;
+  const auto body_of = [&](std::size_t i) -> RunBody {
+    return [&, i] {
+      RunRequest request;
+      request.seed = seed_at(i);
+      request.replays_programs = i == 0;
+      request.detail = RunDetail::verdict;
+      return run_naming_requests(stage.scenario, request);
+    };
+  };
+  const auto tell = [&](std::size_t i, tl::expected<RunResult, RunError> result) {
+    if (result && verdict_of(*result) == Verdict::held) return true;
+    graded.seed = seed_at(i);
+    graded.is_private = i >= public_count;
+    if (!result) {
+      if (result.error().kind == RunError::Kind::input) error = result.error().text;
+      graded.verdict = Verdict::undecided;
+      graded.reason = result.error().text;
+      return false;
+    }
+    // A run that is undecided for lack of answers is the same on every machine, so it fails.
+    const auto& failure = result->program_failure;
+    graded.verdict = failure && failure->is_undecided() ? Verdict::undecided : Verdict::failed;
+    graded.reason = failure_reason(*result, gives_hints);
+    if (graded.verdict == Verdict::failed) graded.example = fuzz::Shrunk{.scenario = stage.text, .seed = seed_at(i)};
+    // Each further run of an endless loop would cost seconds.
+    graded.can_shrink = graded.example && (!failure || failure->kind != "endless-loop");
+    return false;
+  };
+  launch_all(public_count + (secret ? secret->count() : 0), settings.jobs, body_of, tell, Telling::in_order,
+             settings.is_cancelled);
+  if (!error.empty()) return tl::unexpected(error);
+  return graded;
+}
+
+// Why a program of the stage is missing; empty if none is.
+std::string packaging_problem(const Stage& stage, const Unpacked& unpacked) {
+  for (const Part& part : stage.parts)
+    if (unpacked.problems.contains(part.file)) return unpacked.problems.at(part.file);
+  return {};
+}
+
+tl::expected<void, std::string> bind_stage(const Stage& stage, const Unpacked& unpacked, const Sandbox& sandbox) {
+  const auto wrap = [&sandbox](const CommandLine& command) { return sandbox.wrap(command); };
+  std::vector<ProgramBinding> bindings;
+  bindings.reserve(stage.parts.size());
+  for (const Part& part : stage.parts) {
+    const std::string& program = unpacked.programs.at(part.file);
+    if (program.ends_with(".py") && !python_interpreter()) return tl::unexpected(python_interpreter().error());
+    bindings.push_back({part.group, sandbox.folder() / program, wrap, true, kRunCpuSeconds});
+  }
+  return bind_programs(std::move(bindings));
+}
+
+}  // namespace
 
 std::string failure_reason(const RunResult& result, bool gives_hints) {
   if (const auto& failure = result.program_failure)
@@ -42,78 +108,6 @@ std::string failure_reason(const RunResult& result, bool gives_hints) {
   return reason.empty() ? "an invariant could not be checked on what the submission did" : reason;
 }
 
-// Stops at the first seed that does not hold, with the stage itself as the example.
-tl::expected<StageGrade, std::string> run_stage(const Stage& stage, const GradeSettings& settings, bool gives_hints,
-                                                bool& can_shrink) {
-  const std::uint64_t public_count = stage.seeds.count();
-  const auto& secret = settings.private_seeds;
-  const auto seed_at = [&](std::size_t i) {
-    return i >= public_count && secret ? (*secret)[i - public_count] : stage.seeds[i];
-  };
-  StageGrade graded{&stage};
-  std::string error;
-  const auto body_of = [&](std::size_t i) -> RunBody {
-    return [&, i] {
-      RunRequest request;
-      request.seed = seed_at(i);
-      request.replays_programs = i == 0;
-      request.detail = RunDetail::verdict;
-      return run_scenario(stage.scenario, request);
-    };
-  };
-  const auto tell = [&](std::size_t i, tl::expected<RunResult, RunError> result) {
-    if (result && verdict_of(*result) == Verdict::held) return true;
-    graded.seed = seed_at(i);
-    graded.is_private = i >= public_count;
-    if (!result) {
-      if (result.error().kind == RunError::Kind::input) error = result.error().text;
-      graded.verdict = Verdict::undecided;
-      graded.reason = result.error().text;
-      return false;
-    }
-    // A run that is undecided for lack of answers is the same on every machine, so it fails.
-    const auto& failure = result->program_failure;
-    graded.verdict = failure && failure->is_undecided() ? Verdict::undecided : Verdict::failed;
-    graded.reason = failure_reason(*result, gives_hints);
-    if (graded.verdict == Verdict::failed) graded.example = fuzz::Shrunk{.scenario = stage.text, .seed = seed_at(i)};
-    // Each further run of an endless loop would cost seconds.
-    can_shrink = !failure || failure->kind != "endless-loop";
-    return false;
-  };
-  launch_all(public_count + (secret ? secret->count() : 0), settings.jobs, body_of, tell);
-  if (!error.empty()) return tl::unexpected(error);
-  return graded;
-}
-
-void shrink_example(fuzz::Shrunk& example, const GradeSettings& settings) {
-  fuzz::ShrinkOptions options;
-  options.seed = example.seed;
-  options.jobs = settings.jobs;
-  options.runs = kShrinkBudget;
-  example = fuzz::shrink(example.scenario, {}, options).value_or(std::nullopt).value_or(example);
-}
-
-// Why a program of the stage is missing; empty if none is.
-std::string packaging_problem(const Stage& stage, const Unpacked& unpacked) {
-  for (const Part& part : stage.parts)
-    if (unpacked.problems.contains(part.file)) return unpacked.problems.at(part.file);
-  return {};
-}
-
-tl::expected<void, std::string> bind_stage(const Stage& stage, const Unpacked& unpacked, const Sandbox& sandbox) {
-  const auto wrap = [&sandbox](const CommandLine& command) { return sandbox.wrap(command); };
-  std::vector<ProgramBinding> bindings;
-  bindings.reserve(stage.parts.size());
-  for (const Part& part : stage.parts) {
-    const std::string& program = unpacked.programs.at(part.file);
-    if (program.ends_with(".py") && !python_interpreter()) return tl::unexpected(python_interpreter().error());
-    bindings.push_back({part.group, sandbox.folder() / program, wrap, true, kRunCpuSeconds});
-  }
-  return bind_programs(std::move(bindings));
-}
-
-}  // namespace
-
 std::int64_t Grade::points() const {
   std::int64_t sum = 0;
   for (const StageGrade& one : stages) sum += one.points();
@@ -137,19 +131,20 @@ bool Grade::is_packaging_problem() const { return std::ranges::any_of(stages, &S
 tl::expected<Grade, std::string> grade(const Exercise& exercise, const Submission& submission, const Sandbox& sandbox,
                                        const GradeSettings& settings) {
   Grade graded{submission, unpack(exercise, submission, sandbox.folder())};
-  std::vector<std::size_t> to_shrink;
+  if (!graded.unpacked.machine_error.empty())
+    return tl::unexpected(fmt::format("orrery grade: {}\n", single_line(graded.unpacked.machine_error)));
+  if (settings.restore && settings.restore(graded)) return graded;
   for (const Stage& stage : exercise.stages) {
     StageGrade one{&stage, Verdict::undecided, true, {}, false, packaging_problem(stage, graded.unpacked)};
     if (one.reason.empty()) {
       if (const auto bound = bind_stage(stage, graded.unpacked, sandbox); !bound)
         return tl::unexpected(fmt::format("orrery grade: {}\n", bound.error()));
-      bool can_shrink = false;
       // A stage's hints are about what it adds to the earlier ones, so they would mislead about a bug that those found.
       const bool gives_hints = std::ranges::count(graded.stages, Verdict::failed, &StageGrade::verdict) == 0;
-      auto ran = run_stage(stage, settings, gives_hints, can_shrink);
+      auto ran = run_stage(stage, settings, gives_hints);
+      if (settings.is_cancelled()) break;
       if (!ran) return tl::unexpected(ran.error());
       one = *std::move(ran);
-      if (can_shrink && settings.shrinks) to_shrink.push_back(graded.stages.size());
     }
     // Without a sandbox, tracebacks name the copy.
     const std::string temporary = sandbox.folder();
@@ -159,11 +154,20 @@ tl::expected<Grade, std::string> grade(const Exercise& exercise, const Submissio
     graded.stages.push_back(std::move(one));
     if (settings.on_stage) settings.on_stage(graded);
   }
-  for (const std::size_t position : to_shrink) {
-    auto& example = graded.stages[position].example;
-    if (example && bind_stage(exercise.stages[position], graded.unpacked, sandbox)) shrink_example(*example, settings);
-  }
   return graded;
+}
+
+void shrink_failure(StageGrade& failed, const Unpacked& unpacked, const Sandbox& sandbox,
+                    const GradeSettings& settings) {
+  if (!failed.example || !bind_stage(*failed.stage, unpacked, sandbox)) return;
+  fuzz::ShrinkOptions options;
+  options.seed = failed.example->seed;
+  options.jobs = settings.jobs;
+  options.runs = kShrinkBudget;
+  options.goes_on = [&](std::size_t) { return !settings.is_cancelled(); };
+  if (auto shrunk = fuzz::shrink(failed.example->scenario, {}, options).value_or(std::nullopt))
+    failed.example = std::move(shrunk);
+  failed.can_shrink = false;
 }
 
 }  // namespace orrery::exercise

@@ -14,9 +14,12 @@
 #include "exercise/sandbox.h"
 #include "exercise/unpack.h"
 #include "fuzz/shrink.h"
-#include "run/verdict.h"
+#include "run/result.h"
 
 namespace orrery::exercise {
+
+// Why a run did not hold. The first line is a summary.
+std::string failure_reason(const RunResult& result, bool gives_hints);
 
 struct StageGrade {
   const Stage* stage = nullptr;
@@ -28,7 +31,8 @@ struct StageGrade {
   bool is_private = false;
   std::string reason = {};  // its first line is a summary
   std::optional<fuzz::Shrunk> example = {};
-  std::filesystem::path example_file = {};  // set by save_grade()
+  bool can_shrink = false;                  // false once the example is shrunk
+  std::filesystem::path example_file = {};  // set by GradeFolder::save()
 
   std::int64_t points() const { return verdict == Verdict::held ? stage->points : 0; }
 };
@@ -48,13 +52,19 @@ struct Grade {
 struct GradeSettings {
   std::optional<experiment::Seeds> private_seeds = {};
   unsigned jobs = 1;
-  bool shrinks = true;
-  std::function<void(const Grade&)> on_stage = {};  // after each stage; failures are shrunk after the last
+  std::function<void(const Grade&)> on_stage = {};  // after each stage
+  // Called after unpacking. If it fills in the stages and returns true, none is run.
+  std::function<bool(Grade&)> restore = {};
+  // Once this holds, grade() returns early, with a grade that means nothing.
+  bool (*is_cancelled)() = [] { return false; };
 };
 
 // The error is the exercise's or the machine's, as text to show with its final newline. The grade refers to the
 // exercise.
 tl::expected<Grade, std::string> grade(const Exercise& exercise, const Submission& submission, const Sandbox& sandbox,
                                        const GradeSettings& settings);
+// The sandbox must still hold the submission.
+void shrink_failure(StageGrade& failed, const Unpacked& unpacked, const Sandbox& sandbox,
+                    const GradeSettings& settings);
 
 }  // namespace orrery::exercise

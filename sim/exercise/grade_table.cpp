@@ -6,9 +6,21 @@
 #include <csv.h>
 
 #include "exercise/grade_report.h"
+#include "exercise/revision.h"
 #include "text/safe_text.h"
 
 namespace orrery::exercise {
+
+std::string cell_in(const GradeRow& row, const std::string& column) {
+  return row.contains(column) ? row.at(column) : "";
+}
+
+std::string csv_line(const std::vector<std::string>& cells) {
+  std::string line;
+  for (const std::string& cell : cells) line += csv_cell(cell) + ',';
+  line.back() = '\n';
+  return line;
+}
 
 GradeRow grade_row(const Grade& graded) {
   const auto points = [](Verdict verdict, std::int64_t sum) {
@@ -17,6 +29,8 @@ GradeRow grade_row(const Grade& graded) {
   GradeRow row{{"submission", graded.submission.name},
                {"student", graded.submission.student},
                {"student_id", graded.submission.student_id},
+               {"platform", graded.submission.platform},
+               {"submission_digest", submission_digest(graded.unpacked)},
                {"note", graded.unpacked.note},
                {"status", status_of(graded)},
                {"points", points(graded.verdict(), graded.points())},
@@ -27,6 +41,16 @@ GradeRow grade_row(const Grade& graded) {
       row["first_failure"] = one.reason.substr(0, one.reason.find('\n'));
   }
   return row;
+}
+
+std::string revision_difference(const GradeRow& row, const GradeRow& other) {
+  if (cell_in(row, "orrery_version").empty()) return "an earlier Orrery, which recorded neither stages nor seeds";
+  std::string text;
+  for (const auto& [column, phrase] : {std::pair{"exercise_digest", "other stages or points"},
+                                       {"seeds_digest", "other seeds"},
+                                       {"orrery_version", "another version of Orrery"}})
+    if (cell_in(row, column) != cell_in(other, column)) text += (text.empty() ? "" : " and ") + std::string(phrase);
+  return text;
 }
 
 std::vector<GradeRow> read_grade_table(std::string_view csv) {
@@ -53,17 +77,18 @@ std::vector<GradeRow> read_grade_table(std::string_view csv) {
 std::string grade_table_text(const Exercise& exercise, const std::vector<GradeRow>& rows) {
   std::vector<std::string> columns{"submission", "status", "points", "points_max"};
   for (const Stage& stage : exercise.stages) columns.push_back("stage_" + stage.id);
-  columns.insert(columns.end(), {"first_failure", "exercise", "program", "results", "student", "student_id", "note"});
+  columns.insert(columns.end(),
+                 {"first_failure", "exercise", "program", "results", "student", "student_id", "note", "platform",
+                  "orrery_version", "exercise_digest", "seeds_digest", "submission_digest", "warning"});
   for (const GradeRow& row : rows)
     for (const auto& [column, cell] : row)
       if (!cell.empty() && std::ranges::count(columns, column) == 0) columns.push_back(column);
-  std::string csv;
-  const auto add_line = [&](const auto& cell_of) {
-    for (const std::string& column : columns) csv += csv_cell(cell_of(column)) + ',';
-    csv.back() = '\n';
-  };
-  add_line([](const std::string& column) { return column; });
-  for (GradeRow row : rows) add_line([&](const std::string& column) { return row[column]; });
+  std::string csv = csv_line(columns);
+  for (const GradeRow& row : rows) {
+    std::vector<std::string> cells = columns;
+    for (std::string& cell : cells) cell = cell_in(row, cell);
+    csv += csv_line(cells);
+  }
   return csv;
 }
 

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "exercise/revision.h"
 #include "experiment/inputs.h"
 #include "kit/program_binding.h"
 #include "output/digest.h"
@@ -65,47 +66,81 @@ void add_mentioned(const fs::path& folder, const fs::path& page, const std::vect
       add_mentioned(folder, name, names, sources);
 }
 
-}  // namespace
-
-tl::expected<Sources, std::string> stage_sources(const Exercise& exercise) {
-  Sources sources{{kExerciseFile, exercise_file(exercise.name)}};
-  for (const Stage& stage : exercise.stages)
-    if (const auto added = add_stage(exercise, stage, sources); !added) return tl::unexpected(added.error());
-  return sources;
-}
-
-tl::expected<HandedOut, std::string> hand_out(const Exercise& exercise, const fs::path& folder) try {
-  Sources sources{{python_library().filename(), python_library()}};
-  for (const Part& part : exercise.parts) {
-    sources[part.file] = exercise.folder / part.skeleton;
-    if (!fs::is_regular_file(sources[part.file]))
-      return tl::unexpected(fmt::format("{} has no {}", exercise.folder.string(), part.skeleton.string()));
-  }
-  const auto stages = stage_sources(exercise);
-  if (!stages) return tl::unexpected(stages.error());
-  sources.insert(stages->begin(), stages->end());
+tl::expected<std::vector<fs::path>, std::string> files_of(const Exercise& exercise) try {
   std::vector<fs::path> names;
   for (const fs::directory_entry& entry :
        fs::recursive_directory_iterator(exercise.folder, fs::directory_options::skip_permission_denied))
     if (entry.is_regular_file()) names.push_back(name_within(entry.path(), exercise.folder));
   std::ranges::sort(names);
-  if (std::ranges::count(names, kTaskFile) > 0) sources[kTaskFile] = exercise.folder / kTaskFile;
-  add_mentioned(exercise.folder, kTaskFile, names, sources);
+  return names;
+} catch (const fs::filesystem_error& error) {
+  return tl::unexpected(fmt::format("cannot read {}: {}", exercise.folder.string(), error.code().message()));
+}
 
+tl::expected<HandedOut, std::string> write_sources(const Exercise& exercise, const Sources& sources,
+                                                   output::OutputFolder& out) {
   HandedOut handed;
-  for (const fs::path& name : names)
+  for (const fs::path& name : files_of(exercise).value_or(std::vector<fs::path>()))
     if (!name.has_parent_path() && !sources.contains(name) &&
         (name.extension() == ".md" || name.extension() == ".yaml"))
       handed.withheld.push_back(name);
-  output::OutputFolder out(folder);
   if (const auto checked = out.check(); !checked) return tl::unexpected(checked.error());
   for (const auto& [name, source] : sources) {
     out.copy(name, source);
     handed.written.push_back(name);
   }
   return out.commit().map([&] { return handed; });
-} catch (const fs::filesystem_error& error) {
-  return tl::unexpected(fmt::format("cannot read {}: {}", exercise.folder.string(), error.code().message()));
+}
+
+}  // namespace
+
+tl::expected<Sources, std::string> stage_sources(const Exercise& exercise) {
+  if (const auto revision = revision_of(exercise); !revision) return tl::unexpected(revision.error());
+  Sources sources{{kExerciseFile, exercise_file(exercise.name)}};
+  for (const Stage& stage : exercise.stages)
+    if (const auto added = add_stage(exercise, stage, sources); !added) return tl::unexpected(added.error());
+  for (const Part& part : exercise.parts)
+    if (std::error_code error; fs::is_regular_file(exercise.folder / part.skeleton, error))
+      sources[part.skeleton] = exercise.folder / part.skeleton;
+  return sources;
+}
+
+tl::expected<Sources, std::string> public_sources(const Exercise& exercise) {
+  auto sources = stage_sources(exercise);
+  const auto names = files_of(exercise);
+  if (!sources || !names) return tl::unexpected(sources ? names.error() : sources.error());
+  if (std::ranges::count(*names, kTaskFile) > 0) sources->emplace(kTaskFile, exercise.folder / kTaskFile);
+  add_mentioned(exercise.folder, kTaskFile, *names, *sources);
+  return sources;
+}
+
+tl::expected<HandedOut, std::string> hand_out(const Exercise& exercise, const fs::path& folder) {
+  const auto published = public_sources(exercise);
+  if (!published) return tl::unexpected(published.error());
+  Sources sources = *published;
+  sources[python_library().filename()] = python_library();
+  for (const Part& part : exercise.parts) {
+    if (!published->contains(part.skeleton))
+      return tl::unexpected(fmt::format("{} has no {}", exercise.folder.string(), part.skeleton.string()));
+    sources.erase(part.skeleton);
+    sources[part.file] = exercise.folder / part.skeleton;
+  }
+  if (frozen_revision(folder))
+    return tl::unexpected(folder.string() + " holds a frozen exercise; choose another folder");
+  output::OutputFolder out(folder);
+  return write_sources(exercise, sources, out);
+}
+
+tl::expected<HandedOut, std::string> freeze(const Exercise& exercise, const fs::path& folder) {
+  const auto revision = revision_of(exercise);
+  if (!revision) return tl::unexpected(revision.error());
+  const Revision frozen = frozen_revision(folder).value_or(*revision);
+  if (frozen.digest != revision->digest)
+    return tl::unexpected(folder.string() + " holds a frozen exercise with other stages; choose another folder");
+  output::OutputFolder out(folder);
+  out.add(kFrozenFile, frozen_file_text(frozen));
+  return public_sources(exercise).and_then(
+      [&](const Sources& sources) { return write_sources(exercise, sources, out); });
 }
 
 }  // namespace orrery::exercise

@@ -11,6 +11,8 @@
 
 #include <fmt/format.h>
 
+#include "text/ascii.h"
+
 namespace orrery::exercise {
 
 namespace fs = std::filesystem;
@@ -21,7 +23,13 @@ constexpr std::size_t kEntriesMax = 200'000, kNameBytesMax = 1'000, kBlockBytes 
 // A tar file has no index, so listing it decompresses all of it.
 constexpr std::int64_t kTarBytesMax = std::int64_t{1} << 30U;
 
+// Such a name starts with the student's, which can start with a dot.
+bool is_from_moodle(const fs::path& part) {
+  return part.native().find("_assignsubmission_") != std::string::npos && !is_system_file(part);
+}
+
 bool is_tool_name(const fs::path& part) {
+  if (is_from_moodle(part)) return false;
   return part.native().starts_with('.') || part == "__pycache__" || part == "__MACOSX" || part == "node_modules" ||
          part == "site-packages" || part == kUnpackedFolder;
 }
@@ -48,10 +56,12 @@ class Utf8Locale {
 PackagingProblem unreadable(const fs::path& package, archive* reader) {
   const char* const reason = archive_error_string(reader);
   return {fmt::format("cannot read {} as a zip or tar archive: {}", package.filename().string(),
-                      reason != nullptr ? reason : "it is damaged")};
+                      reason != nullptr ? reason : "it is damaged"),
+          true};
 }
 
-void for_each_member(const fs::path& package, const std::function<void(const fs::path& name, archive*)>& visit) {
+void for_each_member(const fs::path& package, const std::function<void(const fs::path& name, archive*)>& visit,
+                     Names* others = nullptr) {
   const auto refuse = [&](const std::string& why) {
     throw PackagingProblem{fmt::format("the archive {} {}", package.filename().string(), why)};
   };
@@ -79,6 +89,8 @@ void for_each_member(const fs::path& package, const std::function<void(const fs:
     if (text.size() > kNameBytesMax) refuse(fmt::format("has a name of more than {} bytes", kNameBytesMax));
     std::ranges::replace(text, '\\', '/');
     const fs::path name = fs::path(text).lexically_normal();
+    if (others != nullptr && archive_entry_filetype(entry) != AE_IFREG)
+      others->insert(archive_entry_filetype(entry) == AE_IFDIR ? name / "" : name);
     if (archive_entry_filetype(entry) != AE_IFREG || name.empty()) continue;
     if (name.is_absolute() || *name.begin() == "..") refuse(fmt::format("is unsafe: {} leads out of it", text));
     if (archive_entry_is_encrypted(entry) != 0) refuse("needs a password");
@@ -86,17 +98,21 @@ void for_each_member(const fs::path& package, const std::function<void(const fs:
   }
 }
 
-Names list_archive(const fs::path& package) {
+Names list_archive(const fs::path& package, Names& ignored) {
   Names names, environments;
-  for_each_member(package, [&](const fs::path& name, archive*) {
+  const auto add = [&](const fs::path& name, archive*) {
     fs::path folder;
     for (const fs::path& part : name) {
-      if (is_tool_name(part)) return;
+      if (is_tool_name(part)) {
+        ignored.insert(folder / part);
+        return;
+      }
       if (std::ranges::count(kEnvironmentMarks, part.native()) > 0) environments.insert(folder);
       folder /= part;
     }
     names.insert(name);
-  });
+  };
+  for_each_member(package, add, &ignored);
   // After `python -m venv .`, the solution itself is in an environment.
   std::erase_if(names, [&](const fs::path& name) {
     for (fs::path folder = name.parent_path(); !folder.empty(); folder = folder.parent_path())
@@ -106,27 +122,52 @@ Names list_archive(const fs::path& package) {
   return names;
 }
 
+Names list_folder(const fs::path& package, Names& ignored, fs::directory_options options) {
+  Names names;
+  for (fs::recursive_directory_iterator at(package, options), end; at != end; ++at) {
+    std::error_code error;
+    const auto has = [&](const char* mark) { return fs::exists(at->path() / mark, error); };
+    const fs::path name = at->path().lexically_relative(package);
+    const bool is_folder = fs::is_directory(at->symlink_status());
+    if (is_tool_name(name.filename()) ||
+        (is_folder && !is_from_moodle(name.filename()) && std::ranges::any_of(kEnvironmentMarks, has))) {
+      at.disable_recursion_pending();
+      ignored.insert(name);
+    } else if (fs::is_regular_file(at->symlink_status())) {
+      names.insert(name);
+    } else {
+      ignored.insert(is_folder ? name / "" : name);
+    }
+  }
+  return names;
+}
+
 }  // namespace
 
 bool is_archive(const fs::path& name) {
-  static const Names kEndings{".zip", ".ZIP", ".tar", ".tgz", ".gz", ".bz2", ".xz"};
-  return kEndings.contains(name.extension());
+  static const Names kEndings{".zip", ".tar", ".tgz", ".gz", ".bz2", ".xz"};
+  return kEndings.contains(ascii::lower(name.extension().native()));
 }
 
-Names list_files(const fs::path& package) try {
-  if (!fs::is_directory(package)) return list_archive(package);
-  Names names;
-  for (fs::recursive_directory_iterator at(package), end; at != end; ++at) {
-    const auto has = [&](const char* mark) { return fs::exists(at->path() / mark); };
-    if (is_tool_name(at->path().filename()) ||
-        (fs::is_directory(at->symlink_status()) && std::ranges::any_of(kEnvironmentMarks, has)))
-      at.disable_recursion_pending();
-    else if (fs::is_regular_file(at->symlink_status()))
-      names.insert(at->path().lexically_relative(package));
-  }
+bool is_system_file(const fs::path& name) {
+  return std::ranges::any_of(name, [](const std::string& part) {
+    // "._12_assignsubmission_file" is the student ".".
+    return part == "__MACOSX" || part == ".DS_Store" ||
+           (part.starts_with("._") && part.find("_assignsubmission_") != 2 + ascii::leading_digits(part.substr(2)));
+  });
+}
+
+Names list_files(const fs::path& package, Names* ignored) try {
+  using enum fs::directory_options;
+  Names others;
+  Names names = fs::is_directory(package)
+                    ? list_folder(package, others, ignored != nullptr ? skip_permission_denied : none)
+                    : list_archive(package, others);
+  std::erase_if(others, is_system_file);
+  if (ignored != nullptr) *ignored = std::move(others);
   return names;
 } catch (const fs::filesystem_error& error) {
-  throw PackagingProblem{fmt::format("cannot read {}: {}", error.path1().string(), error.code().message())};
+  throw PackagingProblem{fmt::format("cannot read {}: {}", error.path1().string(), error.code().message()), true};
 }
 
 Files read_files(const fs::path& package, const Names& names, std::size_t& bytes, std::size_t mebibytes_max) {
@@ -146,7 +187,7 @@ Files read_files(const fs::path& package, const Names& names, std::size_t& bytes
     for (const std::string& name : names) {
       std::ifstream file(package / name, std::ios::binary);
       read(name, [&](char* block) { return static_cast<std::size_t>(file.read(block, kBlockBytes).gcount()); });
-      if (!file.eof()) throw PackagingProblem{fmt::format("cannot read {}", (package / name).string())};
+      if (!file.eof()) throw PackagingProblem{fmt::format("cannot read {}", (package / name).string()), true};
     }
   } else if (!names.empty()) {
     for_each_member(package, [&](const fs::path& name, archive* reader) {

@@ -15,14 +15,19 @@ using Names = std::set<std::string>;
 // Thrown by the functions below, for a package that is damaged, unsafe or too large. The text is one line.
 struct PackagingProblem {
   std::string text;
+  bool is_unreadable = false;  // so the grader's disk or download may be at fault
 };
 
 // Where `grade` leaves a submission that it had to unpack. Such a folder is never part of a submission.
 inline constexpr const char* kUnpackedFolder = "unpacked-submission";
 
 bool is_archive(const std::filesystem::path& name);
+// What macOS adds to a folder or an archive.
+bool is_system_file(const std::filesystem::path& name);
 // The regular files, without hidden ones, caches and Python environments. No name is absolute or contains "..".
-Names list_files(const std::filesystem::path& package);
+// `ignored` gets the other entries except system files, and each folder that is searched, with a final slash. With it,
+// a subfolder that cannot be read counts as empty.
+Names list_files(const std::filesystem::path& package, Names* ignored = nullptr);
 // Adds their size to `bytes`, which may not exceed `mebibytes_max`.
 Files read_files(const std::filesystem::path& package, const Names& names, std::size_t& bytes,
                  std::size_t mebibytes_max);

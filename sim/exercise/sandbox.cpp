@@ -66,12 +66,17 @@ Filter make_filter(std::span<const char* const> more_calls) {
   return filter;
 }
 
-bool write_filter(const fs::path& path) {
+// libseccomp hides the reason of a failed write unless it is asked for the system's own codes.
+void write_filter(const fs::path& path) {
   const Filter filter = make_filter({});
   const int file = filter ? open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600) : -1;
-  if (file < 0) return false;
-  const bool is_written = seccomp_export_bpf(filter.get(), file) == 0;
-  return close(file) == 0 && is_written;
+  int error = filter ? errno : ENOTSUP;
+  if (file >= 0) {
+    seccomp_attr_set(filter.get(), SCMP_FLTATR_API_SYSRAWRC, 1);
+    error = -seccomp_export_bpf(filter.get(), file);
+    if (close(file) != 0) error = errno;
+  }
+  if (error != 0) throw fs::filesystem_error("write", path, {error, std::generic_category()});
 }
 
 // The interpreter and its standard library, which can be far apart. A virtual environment that has a copy of the
@@ -142,7 +147,7 @@ tl::expected<Sandbox, std::string> Sandbox::create(bool is_wanted) try {
   if (!is_wanted) return sandbox;
   create_public_folders(sandbox.folder());
   sandbox.filter_ = root->parent_path() / "filter.bpf";
-  if (!write_filter(sandbox.filter_)) return tl::unexpected(std::string("cannot compile the system-call filter"));
+  write_filter(sandbox.filter_);
   if (const auto& python = python_interpreter()) sandbox.python_ = fs::canonical(*python);
   std::vector<fs::path> paths = python_paths(sandbox.python_);
   paths.push_back(sandbox.library_);
@@ -178,9 +183,15 @@ tl::expected<Sandbox, std::string> Sandbox::create(bool is_wanted) try {
 tl::expected<void, std::string> Sandbox::try_out(Kind kind, CommandLine prefix) {
   kind_ = kind;
   prefix_ = std::move(prefix);
+  return check();
+}
+
+tl::expected<void, std::string> Sandbox::check() const {
+  if (std::error_code error; !fs::exists(library_, error)) return tl::unexpected(library_.string() + " is missing");
+  const auto& python = python_interpreter();
   // With the modules that orrery.py loads, so that a broken installation does not count against the students.
   const CommandOutput trial = command_output(
-      wrap(python_.empty() ? CommandLine{"/bin/true"} : CommandLine{python_, "-S", "-B", "-c", "import json, random"}));
+      wrap(!python ? CommandLine{"/bin/true"} : CommandLine{*python, "-S", "-B", "-c", "import json, random"}));
   if (trial.has_succeeded) return {};
   return tl::unexpected(trial.first_line());
 }

@@ -25,6 +25,8 @@ class Sandbox {
   // The submission's files go here. Beside them it sees only the system's libraries and the interpreter.
   std::filesystem::path folder() const { return root_.string() + kSubmissionFolder; }
   CommandLine wrap(const CommandLine& command) const;
+  // Whether it can still start a process. The error is one line.
+  tl::expected<void, std::string> check() const;
   // Why a jail replaces bubblewrap; otherwise empty.
   const std::string& note() const { return note_; }
 

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <cctype>
+#include <cerrno>
+#include <fstream>
 #include <regex>
 
 #include <fmt/format.h>
@@ -11,7 +13,7 @@
 
 #include "exercise/jail.h"
 #include "kit/program_binding.h"
-#include "output/output_file.h"
+#include "output/digest.h"
 #include "output/temporary.h"
 #include "text/safe_text.h"
 
@@ -24,8 +26,10 @@ namespace {
 constexpr std::size_t kProgramMebibytesMax = 32, kArchiveMebibytesMax = 256, kInnerArchivesMax = 8, kGuessesMax = 50;
 
 // Undoes what browsers, Canvas and editors do to the name of a Python file: "raft-1.py", "raft (2).py", "raft.py.txt".
+// After -7, Canvas appends a UUID (make_unique_filename in app/models/attachment.rb).
 std::string plain_name(const std::string& name) {
-  static const std::regex kEnding(R"((-\d{1,2}| ?\(\d+\))*(\.py)+(\.txt)?$)", std::regex::icase);
+  static const std::regex kEnding(R"((-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|-\d{1,2}| ?\(\d+\))*(\.py)+(\.txt)?$)",
+                                  std::regex::icase);
   return std::regex_replace(name, kEnding, ".py");
 }
 
@@ -43,13 +47,23 @@ std::string some_of(const Names& names) {
 
 void write_copy(const fs::path& path, const std::string& content) {
   create_public_folders(path.parent_path());
-  if (const auto written = output::write_file(path, content); !written) throw PackagingProblem{written.error()};
+  std::ofstream file(path, std::ios::binary);
+  if (!(file << content).flush()) throw fs::filesystem_error("write", path, {errno, std::generic_category()});
   fs::permissions(path, kPublicPermissions);
+}
+
+std::string without_spaces(std::string text) {
+  std::erase_if(text, [](unsigned char c) { return std::isspace(c) != 0; });
+  return text;
 }
 
 class Unpacker {
  public:
-  Unpacker(const Exercise& exercise, const fs::path& copy) : exercise_(exercise), copy_(copy) {}
+  Unpacker(const Exercise& exercise, const fs::path& copy) : exercise_(exercise), copy_(copy) {
+    for (const Part& part : exercise.parts)
+      if (const auto text = output::file_content(exercise.folder / part.skeleton))
+        skeletons_.insert(without_spaces(*text));
+  }
 
   Unpacked run(const Submission& submission) && {
     read(submission);
@@ -62,6 +76,13 @@ class Unpacker {
       if (program) result_.programs[part.file] = *program;
       if (program && *program != part.file) notes.push_back(fmt::format("graded {} as {}", *program, part.file));
     }
+    for (const auto& [name, content] : result_.files)
+      for (const auto& [file, program] : result_.programs)
+        if ((name == program || is_named(name, file)) && is_skeleton(name))
+          notes.push_back(name + " is the unchanged skeleton");
+        else if (is_named(name, file) && content != result_.files.at(program))
+          passed_over_.insert(name);
+    if (!passed_over_.empty()) notes.push_back("not graded: " + some_of(passed_over_));
     result_.note = single_line(fmt::format("{}", fmt::join(notes, "; ")));
     return std::move(result_);
   }
@@ -69,12 +90,20 @@ class Unpacker {
  private:
   using Members = std::map<std::string, std::string>;  // as in Submission
 
+  bool is_skeleton(const std::string& name) const {
+    return skeletons_.contains(without_spaces(result_.files.at(name)));
+  }
+
   void read(const Submission& submission) {
     const fs::path& source = submission.source;
     const bool is_folder = fs::is_directory(source);
     if (!is_folder && fs::is_symlink(source)) throw PackagingProblem{source.string() + " is a symbolic link"};
-    if (!is_folder && !fs::is_regular_file(source)) throw PackagingProblem{"there is no file " + source.string()};
-    result_.is_in_place = submission.members.empty() && (is_folder || !is_archive(source));
+    if (!is_folder && !fs::is_regular_file(source)) throw PackagingProblem{"there is no file " + source.string(), true};
+    for (const std::string& name : submission.ignored)
+      if (fs::path(name).has_filename()) others_.insert(name);
+    result_.is_unreadable = submission.members.empty() && !submission.is_whole_source();
+    if (result_.is_unreadable) return;
+    result_.is_in_place = submission.is_whole_source() && (is_folder || !is_archive(source));
     result_.home = is_folder ? source : source.parent_path();
     if (is_folder || is_archive(source)) return collect(source, submission.members, {});
     const std::string name = source.filename();
@@ -101,7 +130,6 @@ class Unpacker {
         modules.insert(member);
       else
         others_.insert(prefix / name);
-      for (const Part& part : exercise_.parts) has_program = has_program || is_named(name, part.file);
     }
     for (auto& [member, content] : read_files(package, modules, program_bytes_, kProgramMebibytesMax)) {
       const std::string& given = members[member];
@@ -112,15 +140,20 @@ class Unpacker {
       if (name != member) result_.is_in_place = false;
       if (!result_.files.emplace(name, std::move(content)).second)
         throw PackagingProblem{"two files are named " + given};
+      for (const Part& part : exercise_.parts)
+        has_program = has_program || (is_named(name, part.file) && !is_skeleton(name));
     }
-    if (has_program) return;
+    if (has_program) {
+      for (const std::string& member : archives) passed_over_.insert(prefix / members[member]);
+      return;
+    }
     inner_archives_ += archives.size();
     if (inner_archives_ > kInnerArchivesMax)
       throw PackagingProblem{fmt::format("the submission has more than {} archives", kInnerArchivesMax)};
     for (const auto& [member, content] : read_files(package, archives, archive_bytes_, kArchiveMebibytesMax)) {
       output::ScratchFolder scratch;
       const auto file = scratch.file(fs::path(members[member]).filename());
-      if (!file) throw PackagingProblem{file.error()};
+      if (!file) throw PackagingProblem{file.error(), true};
       write_copy(*file, content);
       collect(*file, {}, prefix / members[member]);
     }
@@ -145,17 +178,19 @@ class Unpacker {
   // Never chooses between different candidates: the wrong one would cost the student points.
   tl::expected<std::string, std::string> find_program(const std::string& file) const {
     const Files& files = result_.files;
-    Names found, all = others_;
+    Names found, skeletons, all = others_;
     for (const auto& [name, content] : files) {
       all.insert(name);
-      if (name.ends_with(".py") && is_named(name, file)) found.insert(name);
+      if (name.ends_with(".py") && is_named(name, file)) (is_skeleton(name) ? skeletons : found).insert(name);
     }
     for (const std::string& name : found) {
       const std::string folder = fs::path(name).parent_path() / "";
       const bool is_outermost = files.begin()->first.starts_with(folder) && files.rbegin()->first.starts_with(folder);
       if (is_outermost && fs::path(name).filename() == file) return name;
     }
-    if (found.empty() && exercise_.parts.size() == 1) found = main_modules();
+    if (found.empty() && exercise_.parts.size() == 1)
+      for (const std::string& name : main_modules()) (is_skeleton(name) ? skeletons : found).insert(name);
+    if (found.empty() && !skeletons.empty()) return skeletons.contains(file) ? file : *skeletons.begin();
     if (found.empty())
       return tl::unexpected(
           fmt::format("there is no {}; the submission {}", file, all.empty() ? "has no files" : "has " + some_of(all)));
@@ -168,23 +203,30 @@ class Unpacker {
   const Exercise& exercise_;
   const fs::path& copy_;
   Unpacked result_;
-  Names others_;  // files that are not read
+  Names others_;                     // files that are not read
+  Names passed_over_;                // files that may hold another version of a program
+  std::set<std::string> skeletons_;  // their texts, without spaces
   std::size_t program_bytes_ = 0, archive_bytes_ = 0, inner_archives_ = 0;
 };
 
 }  // namespace
 
 Unpacked unpack(const Exercise& exercise, const Submission& submission, const fs::path& copy) {
+  Unpacked refused;
   std::string problem;
   try {
     fs::remove_all(copy);
     return Unpacker(exercise, copy).run(submission);
   } catch (const PackagingProblem& thrown) {
     problem = thrown.text;
+    refused.is_unreadable = thrown.is_unreadable;
   } catch (const fs::filesystem_error& error) {
     problem = fmt::format("cannot unpack {}: {}", error.path1().filename().string(), error.code().message());
+    refused.is_unreadable = true;
+    for (const int code : {ENOSPC, EDQUOT, EFBIG, EROFS, EIO, ENOMEM, EMFILE, ENFILE})
+      if (error.code().value() == code)
+        refused.machine_error = fmt::format("{} cannot be written: {}", error.path1().string(), error.code().message());
   }
-  Unpacked refused;
   for (const Part& part : exercise.parts) refused.problems[part.file] = single_line(problem);
   return refused;
 }

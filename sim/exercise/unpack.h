@@ -17,7 +17,9 @@ struct Unpacked {
   std::map<std::string, std::string> programs = {}, problems = {};
   bool is_in_place = true;          // the files exist under these names,
   std::filesystem::path home = {};  // in this folder
-  std::string note = {};            // names the programs that were not where the task asks for them
+  std::string note = {};            // which files were graded and which were not, unless that is obvious
+  bool is_unreadable = false;       // as in PackagingProblem
+  std::string machine_error = {};   // one line, if this machine could not hold the copy
 };
 
 // Replaces `copy` by a folder with the files, which anyone may read. The copy keeps the submission from other

@@ -50,6 +50,14 @@ fs::path backup_of(const fs::path& file) {
   return backup;
 }
 
+// Without this, a power failure after the rename could leave neither the old content nor the new.
+bool sync_file(const fs::path& path) {
+  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  const bool is_synced = file >= 0 && (::fsync(file) == 0 || errno == EINVAL);
+  if (file >= 0) ::close(file);
+  return is_synced;
+}
+
 }  // namespace
 
 OutputFolder::OutputFolder(fs::path path, ReleasedFiles released) : path_(std::move(path)), released_(released) {}
@@ -136,6 +144,12 @@ void OutputFolder::add(const std::string& name, std::string_view text) {
   append(text);
 }
 
+// The reason is in errno only right after the write that failed.
+void OutputFolder::append(std::string_view text) {
+  file_ << text;
+  if (!file_ && error_.empty()) error_ = unwritable(path_ / open_name_, std::strerror(errno)).value();
+}
+
 void OutputFolder::copy(const std::string& name, const fs::path& source) {
   const fs::path staged = stage(name);
   std::error_code error;
@@ -147,7 +161,7 @@ void OutputFolder::copy(const std::string& name, const fs::path& source) {
 
 void OutputFolder::close_file() {
   if (file_.is_open()) file_.close();
-  if (!file_ && error_.empty()) error_ = unwritable(path_ / open_name_, std::strerror(errno)).value();
+  append({});
 }
 
 void OutputFolder::remove(const std::string& subfolder, const std::function<bool(std::string_view)>& is_outdated) {
@@ -182,6 +196,9 @@ tl::expected<void, std::string> OutputFolder::commit() {
     const std::string digest = file_digest(staged).value_or("");
     // A file that has this content already stays, and stays its owner's.
     if (owner_of(name) > Owner::orrery && file_digest(path_ / name) == digest) continue;
+    if (is_taken(path_ / name) && !manifest(name.parent_path()).contains({name.filename(), digest}) &&
+        !sync_file(staged))
+      return unwritable(path_ / name, std::strerror(errno));
     digests.emplace(name, digest);
     names.push_back(name);
   }

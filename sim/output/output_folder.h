@@ -49,7 +49,7 @@ class OutputFolder {
 
   // Starts the next file; append() continues it.
   void add(const std::string& name, std::string_view text = {});
-  void append(std::string_view text) { file_ << text; }
+  void append(std::string_view text);
   void copy(const std::string& name, const std::filesystem::path& source);
   // At commit(), removes the unedited files of this subfolder that `is_outdated` accepts and that were not added.
   void remove(const std::string& subfolder, const std::function<bool(std::string_view name)>& is_outdated);

@@ -11,10 +11,14 @@
 #include "exercise/grade_report.h"
 #include "exercise/gradescope.h"
 #include "exercise/hand_out.h"
+#include "exercise/revision.h"
 #include "experiment/report/report.h"
 #include "frontend/console.h"
+#include "input/installation.h"
+#include "output/interrupt.h"
 #include "run/launch.h"
 #include "scenario/document/text_file.h"
+#include "text/safe_text.h"
 #include "tools/commands.h"
 #include "tools/named_output.h"
 
@@ -51,6 +55,124 @@ tl::expected<void, std::string> choose_stages(exercise::Exercise& exercise, cons
   return {};
 }
 
+void grade_note(const std::string& text) {
+  std::fflush(stdout);
+  complain("note: " + single_line(text), "grade");
+}
+
+void note_frozen_state(const exercise::Exercise& exercise, const exercise::Revision& revision) {
+  if (revision.frozen_by.empty() && exercise::frozen_revision(exercise.name))
+    grade_note(fmt::format("{0} is the shipped exercise; write ./{0} for your frozen one", exercise.name));
+  if (!revision.frozen_by.empty() && revision.frozen_by != program_version())
+    grade_note(fmt::format("Orrery {} froze this exercise, and this is {}; runs may differ", revision.frozen_by,
+                           program_version()));
+}
+
+// Grades, saves and prints one submission after another.
+struct ClassGrader {
+  const ExerciseOptions& options;
+  const exercise::Exercise& task;
+  const std::vector<exercise::Submission>& submissions;
+  const exercise::Sandbox& sandbox;
+  const exercise::GradeFolder& out;
+  exercise::GradeSettings settings = {};
+  nlohmann::ordered_json grades = nlohmann::ordered_json::array();
+  ExitCode code = ExitCode::held;
+  std::size_t graded_count = 0, kept_count = 0, changed_count = 0;
+
+  bool is_partial() const { return !options.stages.empty(); }
+
+  void show(const std::string& text) const {
+    if (!options.json) print(text);
+    std::fflush(stdout);
+  }
+
+  bool stop(const std::string& error) {
+    code = refuse("grade", error);
+    return false;
+  }
+
+  // False after an error or a signal.
+  bool grade(std::size_t position) {
+    bool is_restored = false;
+    const bool may_restore = submissions.size() > 1 && !options.regrade && !is_partial();
+    settings.restore = [&](exercise::Grade& graded) {
+      return is_restored = may_restore && out.restore(position, graded);
+    };
+    // The last stage comes with the total, which is printed only once it is saved.
+    settings.on_stage = [&](const exercise::Grade& graded) {
+      if (graded.stages.size() < task.stages.size()) show(exercise::progress_text(task, graded));
+    };
+    auto graded = exercise::grade(task, submissions[position], sandbox, settings);
+    if (!graded) code = refuse_text(graded.error());
+    if (!graded || output::is_interrupted()) return false;
+    const std::string name = single_line(graded->submission.name);
+    if (!is_restored && std::ranges::count(graded->stages, Verdict::failed, &exercise::StageGrade::verdict) > 0)
+      if (const auto works = sandbox.check(); !works)
+        return !output::is_interrupted() &&
+               stop(
+                   fmt::format("{} was not graded, because this machine cannot run programs: {}", name, works.error()));
+
+    const std::string kept = is_partial() || is_restored ? "" : out.reason_to_keep(position, *graded, options.regrade);
+    const auto note = kept.empty() ? out.save(position, *graded, is_partial()) : kept;
+    if (!note) return stop(note.error());
+    ++graded_count;
+    show(is_restored
+             ? fmt::format("{}: {} of {} points (already graded)\n", name, graded->points(), graded->points_max())
+             : exercise::progress_text(task, *graded));
+    if (!note->empty()) {
+      grade_note(fmt::format("{}: {}", name, *note));
+      ++(kept.empty() ? changed_count : kept_count);
+    }
+    if (kept.empty() && !shrink(position, *graded)) return false;
+    show(exercise::watch_text(*graded) + "\n");
+    grades.push_back(exercise::grade_json(*graded));
+    grades.back()["submission_digest"] = exercise::submission_digest(graded->unpacked);
+    grades.back()["recorded"] = kept.empty() && !is_partial();
+    for (const exercise::StageGrade& stage : graded->stages) code = worse(code, exit_code(stage.verdict));
+    return true;
+  }
+
+  bool shrink(std::size_t position, exercise::Grade& graded) {
+    for (exercise::StageGrade& one : graded.stages) {
+      if (options.no_shrink || !one.can_shrink) continue;
+      show(fmt::format("  Shrinking the failure of {} (--no-shrink skips this)\n", one.stage->id));
+      exercise::shrink_failure(one, graded.unpacked, sandbox, settings);
+      if (output::is_interrupted()) return false;
+      if (const auto saved = out.save(position, graded, is_partial()); !saved) return stop(saved.error());
+    }
+    return true;
+  }
+
+  ExitCode run(const std::optional<exercise::Worksheet>& worksheet) {
+    bool is_complete = true;
+    for (std::size_t i = 0; is_complete && i < submissions.size(); ++i) is_complete = grade(i);
+    std::vector<std::string> files{"grades.csv"}, notes;
+    if (!is_partial()) notes = out.mixed_revisions();
+    if (submissions.size() > 1 && changed_count + kept_count > 0)
+      notes.push_back(fmt::format("recorded grades that changed: {}; that were kept against a new result: {}",
+                                  changed_count, kept_count));
+    if (!is_complete && !is_partial())
+      notes.push_back(fmt::format("stopped with {} of {} submissions graded and saved; repeat the command to resume",
+                                  graded_count, submissions.size()));
+    if (is_complete && !is_partial()) {
+      const auto written = out.write_gradebooks(worksheet, notes);
+      is_complete = written || stop(written.error());
+      if (written) files.insert(files.end(), written->begin(), written->end());
+    }
+    for (const std::string& note : notes) grade_note(note);
+    if (!is_complete) return code;
+    nlohmann::ordered_json all{{"exercise", task.name}, {"folder", out.path().string()}, {"submissions", grades}};
+    for (const auto& [column, cell] : out.revision()) all[column] = cell;
+    if (options.json) print_json(all);
+    if (is_partial())
+      show("No grade was recorded, because --stage was given.\n");
+    else if (kept_count < graded_count)
+      show(fmt::format("Wrote {} and results.json to {}.\n", fmt::join(files, ", "), out.path().string()));
+    return code;
+  }
+};
+
 }  // namespace
 
 ExitCode exercise_command(const ExerciseOptions& options) {
@@ -66,7 +188,7 @@ ExitCode exercise_command(const ExerciseOptions& options) {
     return ExitCode::held;
   }
   const std::filesystem::path folder = options.folder;
-  const auto handed = exercise::hand_out(*read, folder);
+  const auto handed = options.freeze ? exercise::freeze(*read, folder) : exercise::hand_out(*read, folder);
   if (!handed) return refuse("exercise", handed.error());
   if (!handed->withheld.empty())
     complain(fmt::format("note: not handed out, because neither {} nor a stage refers to it: {}", exercise::kTaskFile,
@@ -74,6 +196,12 @@ ExitCode exercise_command(const ExerciseOptions& options) {
              "exercise");
   const auto word = [&](const std::filesystem::path& name) { return experiment::shell_word((folder / name).string()); };
   print_paragraph(fmt::format("Wrote {} to {}.", fmt::join(handed->written, ", "), options.folder), "");
+  if (options.freeze) {
+    print(
+        fmt::format("\nThis copy is frozen. Use it in place of the exercise's name:\n  orrery grade {} SUBMISSION...\n",
+                    experiment::shell_word((folder.has_parent_path() ? folder : "." / folder).string())));
+    return ExitCode::held;
+  }
   std::vector<std::string> files;
   for (const exercise::Part& part : read->parts)
     if (std::ranges::count(files, word(part.file)) == 0) files.push_back(word(part.file));
@@ -89,8 +217,16 @@ ExitCode grade_command(const ExerciseOptions& options) {
   namespace fs = std::filesystem;
   auto read = exercise::read_exercise(options.exercise);
   if (!read) return refuse_text(read.error());
+  const auto revision = exercise::revision_of(*read);
+  if (!revision) return refuse("grade", revision.error());
+  note_frozen_state(*read, *revision);
   if (const auto chosen = choose_stages(*read, options.stages); !chosen) return refuse("grade", chosen.error());
-  const bool is_partial = !options.stages.empty();
+  std::optional<exercise::Worksheet> worksheet;
+  if (!options.worksheet.empty()) {
+    auto given = exercise::read_worksheet(options.worksheet);
+    if (!given) return refuse("grade", "--worksheet: " + given.error());
+    worksheet = *std::move(given);
+  }
   const auto is_missing = [](const std::string& path) {
     std::error_code error;
     return !fs::exists(fs::symlink_status(path, error));
@@ -104,37 +240,23 @@ ExitCode grade_command(const ExerciseOptions& options) {
   const exercise::Submissions all = exercise::find_submissions(options.submissions);
   const std::vector<exercise::Submission>& submissions = all.found;
   for (const std::string& stray : all.strays)
-    complain(fmt::format("note: not graded, because its name is that of no student: {}", stray), "grade");
+    grade_note("not graded, because its name is that of no student: " + stray);
+  for (const std::string& name : all.not_given) grade_note("not graded, because no argument names it: " + name);
+  if (worksheet &&
+      std::ranges::count(submissions, std::string(exercise::kMoodle), &exercise::Submission::platform) == 0)
+    return refuse("grade", "--worksheet needs submissions from a Moodle download");
   std::vector<std::string> names;
   names.reserve(submissions.size());
   for (const exercise::Submission& submission : submissions) names.push_back(submission.name);
-  const exercise::GradeFolder out(*read, options.folder, names);
-  if (const auto checked = out.check(); !checked && !is_partial) return refuse("grade", checked.error());
-  const auto on_stage = [&](const exercise::Grade& graded) {
-    if (!options.json) print(exercise::progress_text(*read, graded));
-    std::fflush(stdout);
-  };
-  const exercise::GradeSettings settings{experiment::read_seeds(options.private_seeds),
-                                         options.jobs > 0 ? options.jobs : available_processors(), !options.no_shrink,
-                                         on_stage};
-  nlohmann::ordered_json grades = nlohmann::ordered_json::array();
-  ExitCode code = ExitCode::held;
-  for (std::size_t i = 0; i < submissions.size(); ++i) {
-    auto graded = exercise::grade(*read, submissions[i], *sandbox, settings);
-    if (!graded) return refuse_text(graded.error());
-    // Saved after each submission, so an interrupted class keeps what was graded.
-    if (const auto saved = out.save(i, *graded, is_partial); !saved) return refuse("grade", saved.error());
-    if (!options.json) print(fmt::format("{}\n", exercise::watch_text(*graded)));
-    std::fflush(stdout);
-    grades.push_back(exercise::grade_json(*graded));
-    for (const exercise::StageGrade& stage : graded->stages) code = worse(code, exit_code(stage.verdict));
-  }
-  if (options.json)
-    print_json({{"exercise", read->name}, {"folder", out.path().string()}, {"submissions", grades}});
-  else if (is_partial)
-    print("No grade was recorded, because --stage was given.\n");
-  else
-    print(fmt::format("Wrote grades.csv and results.json to {}.\n", out.path().string()));
+  const exercise::GradeSettings settings{.private_seeds = experiment::read_seeds(options.private_seeds),
+                                         .jobs = options.jobs > 0 ? options.jobs : available_processors(),
+                                         .is_cancelled = output::is_interrupted};
+  const exercise::GradeFolder out(*read, options.folder, names,
+                                  {revision->digest, settings.private_seeds, !options.no_sandbox});
+  if (const auto checked = out.check(); !checked && options.stages.empty()) return refuse("grade", checked.error());
+  const output::DeferredSignals signals;
+  const ExitCode code = ClassGrader{options, *read, submissions, *sandbox, out, settings}.run(worksheet);
+  output::raise_deferred_signal();
   return code;
 }
 
@@ -166,6 +288,8 @@ ExitCode describe_exercise(const std::string& what) {
 Validation validate_exercise(const std::string& what) {
   const auto read = exercise::read_exercise(what);
   if (!read) return {what, ExitCode::bad_input, read.error()};
+  if (const auto revision = exercise::revision_of(*read); !revision)
+    return {what, ExitCode::bad_input, fmt::format("{}: error: {}\n", what, revision.error())};
   return {what, ExitCode::held, {}, "stages", read->stages.size()};
 }
 

@@ -1,3 +1,3 @@
-foreach(name grade packaging sandbox)
+foreach(name grade gradebook packaging record sandbox)
   orrery_python_test("grade: ${name}" ${name}_test.py)
 endforeach()

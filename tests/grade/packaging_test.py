@@ -55,6 +55,18 @@ class Packaging(ExerciseTest):
         self.assertEqual([row["points"] for row in rows], ["10"] * 13)
         self.assertEqual(rows[2]["note"], "graded router.py as solution.py")
 
+    @suite.long
+    def test_the_skeleton_gives_way_and_another_version_is_named(self) -> None:
+        self.write("task/skeleton.py", proxy(0))
+        skeleton = {"solution.py": proxy(0).replace("\n", "\r\n")}
+        others = [{"solution (1).py": GOOD}, {"mine.py": GOOD}, {"hw.Zip": zipped({"solution.py": GOOD})}, {},
+                  {"solution.py": HALF, "solution (1).py": GOOD}]
+        rows = self.rows(*(self.write(f"{number}.zip", zipped(skeleton | files))
+                           for number, files in enumerate(others)), codes=(1,))
+        self.assertEqual([row["points"] for row in rows], ["10", "10", "10", "0", "3"])
+        self.assertEqual([row["note"] for row in rows[3:]],
+                         ["solution.py is the unchanged skeleton", "not graded: solution (1).py"])
+
     def test_a_packaging_problem_is_not_a_zero(self):
         problems = {
             "report.pdf": ("%PDF", "there is no solution.py; the submission has report.pdf"),

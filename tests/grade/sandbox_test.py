@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 import suite
-from small_exercise import EXERCISE, ExerciseTest, proxy
+from small_exercise import ExerciseTest, OneStageTest, proxy
 
 
 def forbid_namespaces(test):
@@ -18,11 +18,7 @@ def forbid_namespaces(test):
     test.environment["PATH"] = f"{test.folder / 'bin'}:{test.environment['PATH']}"
 
 
-class Sandbox(ExerciseTest):
-    def setUp(self):
-        super().setUp()
-        self.write("task/exercise.yaml", EXERCISE[:EXERCISE.index("  - { id: crash")])
-
+class Sandbox(OneStageTest):
     @suite.long
     def test_files_network_and_processes_are_out_of_reach(self):
         secret = self.folder / self.write("secret.txt", "reference solution")

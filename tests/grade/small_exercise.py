@@ -22,6 +22,7 @@ stages:
   - { id: calm, title: Answer, scenario: calm.yaml, points: 3, seeds: 1 }
   - { id: crash, title: Fail over, scenario: crash.yaml, points: 7, seeds: 1..2 }
 """
+ONE_STAGE = EXERCISE[:EXERCISE.index("  - { id: crash")]
 
 
 def proxy(backends=2, on_start="pass"):
@@ -61,3 +62,9 @@ class ExerciseTest(ProgramTest):
 
     def results(self, name="."):
         return json.loads((self.folder / "out" / name / "results.json").read_text())
+
+
+class OneStageTest(ExerciseTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.write("task/exercise.yaml", ONE_STAGE)

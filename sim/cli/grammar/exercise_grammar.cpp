@@ -13,6 +13,9 @@ void CommandGrammar::add_exercises() {
   exercise.add_option("name", options.exercise, kWhich);
   exercise.add_option("folder", options.folder,
                       "Where to write it; your own files and edits are never overwritten. Without it, print the task");
+  exercise
+      .add_flag("--freeze", options.freeze, "Write a copy to grade with for a whole term; its stages cannot change")
+      ->needs("folder");
   CLI::Option* gradescope =
       exercise.add_option("--gradescope", options.gradescope, "Write an autograder for Gradescope to this zip file")
           ->type_name("FILE")
@@ -28,6 +31,7 @@ void CommandGrammar::add_exercises() {
       ->needs(gradescope);
   exercise.footer(
       "Examples:\n  orrery exercise\n  orrery exercise circuit-breaker my-breaker\n"
+      "  orrery exercise sharding autumn/sharding --freeze\n"
       "  orrery exercise sharding --gradescope autograder.zip --private-seeds 7001..7020");
 
   CLI::App& grade = add(kGroup, "grade", "Grade solutions of an exercise in a sandbox",
@@ -44,6 +48,11 @@ void CommandGrammar::add_exercises() {
   grade.add_flag("--no-shrink", options.no_shrink, "Do not shrink the scenarios of failed stages");
   grade.add_option("--private-seeds", options.private_seeds, "Seeds to run after the public ones, such as 7001..7020")
       ->type_name("A..B");
+  grade.add_flag("--regrade", options.regrade, "Also run unchanged submissions again, and accept fewer points")
+      ->excludes("--stage");
+  grade.add_option("--worksheet", options.worksheet, "Moodle's grading worksheet, to fill in as moodle.csv")
+      ->type_name("FILE")
+      ->excludes("--stage");
   grade.add_option("-o,--out,--output", options.folder, "Folder for the results (default results/grades/EXERCISE)")
       ->type_name("DIR");
   grade.add_option("--jobs", asked_.jobs_text, "Number of parallel runs (default: one per processor)")->type_name("N");
@@ -53,6 +62,7 @@ void CommandGrammar::add_exercises() {
       "Examples:\n"
       "  orrery grade circuit-breaker my-breaker/solution.py\n"
       "  orrery grade sharding class/* --private-seeds 7001..7020 --out grades\n\n"
+      "Repeat the command to resume an interrupted class.\n"
       "Exit codes: 0 all stages passed, 1 a stage failed, 2 bad input or no sandbox, 4 undecided or a packaging "
       "problem.");
 }
