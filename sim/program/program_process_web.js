@@ -2,8 +2,10 @@
 /* global addToLibrary, Module, UTF8ToString, stringToNewUTF8 */
 /// <reference path="program_process_web.d.ts" />
 addToLibrary({
-  orrery_program_start: (/** @type {number} */ path) => Module.programs.start(UTF8ToString(path)),
-  orrery_program_stop: (/** @type {number} */ id) => Module.programs.stop(id),
+  /** @param {number} path */
+  orrery_program_start: (path) => Module.programs.start(UTF8ToString(path)),
+  /** @param {number} id */
+  orrery_program_stop: (id) => Module.programs.stop(id),
   orrery_program_exchange__deps: ["$UTF8ToString", "$stringToNewUTF8"],
   /** @param {number} id @param {number} line */
   orrery_program_exchange: (id, line) => stringToNewUTF8(Module.programs.exchange(id, UTF8ToString(line))),
