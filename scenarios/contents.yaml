@@ -40,7 +40,7 @@ circuit-breaker/by-hand: Should you force a breaker open for maintenance?
 circuit-breaker/rate-limit: ["How do you stop one client from using all the capacity?", quota tenant abuse greedy 429 API protect fair]
 
 ambassador/first-retry: ["Who retries, so that the application need not?", transient errors]
-ambassador/slow-replica: ["How do you get around one slow replica?", straggler p99 choose timeout]
+ambassador/slow-replica: ["How do you get around one slow replica?", straggler tail choose timeout]
 ambassador/all-slow: ["When is a timeout too short?", choose set aggressive deadline value]
 ambassador/proxy-overhead: ["How much latency does a sidecar add?", service mesh Istio extra hop slower performance cost]
 ambassador/large-message: ["Why does one upload delay all other requests?", file payload download bandwidth]

@@ -52,7 +52,7 @@ TEST_CASE("the start screen fits a laptop, and one click plays a pattern's start
   CHECK(one.played() == "circuit-breaker/first-trip");
 }
 
-TEST_CASE("typing and Return play a scenario about a lost write") {
+TEST_CASE("typing and Return open a scenario about a lost write") {
   StartScreen one;
   one.type("lost write");
   one.press(Qt::Key_Return);

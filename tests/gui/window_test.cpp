@@ -188,6 +188,8 @@ TEST_CASE("a scenario chosen from the gallery is run and watched, and run again 
   REQUIRE(test::comes(one.opened));
   RunRoom* first = one.window.room();
   REQUIRE(first != nullptr);
+  CHECK(first->playback().isPlaying());
+  first->playback().pause();
   while (first->session().isRecording()) QTest::qWait(20);
   first->session().seek(Instant::at(300_ms));
   one.opened.clear();

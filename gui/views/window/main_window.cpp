@@ -19,6 +19,7 @@
 #include "presenters/branches.h"
 #include "presenters/lesson_export.h"
 #include "presenters/program_choices.h"
+#include "reference/starters.h"
 #include "run_file/run_file.h"
 #include "run_file/sqlite.h"
 #include "scenario/loader.h"
@@ -272,7 +273,13 @@ void MainWindow::showGallery(const QString& course) {
   if (!shelf.isEmpty()) gallery_->showShelf(shelf);
   for (QAction* action : ofGallery_) gallery_->topBar().addButton(new Pill(action, Pill::Style::flat, gallery_));
   gallery_->topBar().setMenus(menuBar()->actions());
-  connectLater(gallery_, &Gallery::opened, [this](const QString& subject) { open(subject); });
+  connectLater(gallery_, &Gallery::opened, [this](const QString& subject) {
+    open(subject);
+    // A starter plays at once. Other scenarios need their story first.
+    if (coming_ != nullptr && reference::contains(reference::starters(), subject.toStdString()))
+      connect(
+          this, &MainWindow::roomOpened, coming_.get(), [this] { room_->playback().play(); }, Qt::SingleShotConnection);
+  });
   connect(gallery_, &Gallery::editWanted, this, [this](const QString& subject) {
     desk_->open();
     runScenario(firstOrderOf(subject));
