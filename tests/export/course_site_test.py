@@ -57,7 +57,8 @@ class CourseSite(ProgramTest):
         self.write("site/course/slides.html", "mine")
         self.choose("exercise: exercises/cqrs")
         self.export()
-        self.assertEqual({path.stem for path in self.folder.glob("site/course/*.html")}, {"index", "glossary", "slides"})
+        self.assertEqual({path.stem for path in self.folder.glob("site/course/*.html")},
+                         {"index", "glossary", "slides"})
 
     def test_a_frozen_exercise_comes_before_the_shipped_one(self) -> None:
         self.orrery("exercise", "mine/one/echo", "mine/cqrs", "--freeze")

@@ -72,5 +72,9 @@ test("a student tries a fault and a value in a lecturer's lesson, returns to it,
   await user.page.keyboard.press("End");
   await Promise.all([user.page.waitForNavigation(), user.press("Open the exercise")]);
   await user.sees("body", /which you do not get/);
+  if (ORRERY_ALL) {
+    await user.press("Check");
+    await user.sees("body", /\b0 of 10\b/);
+  }
   assert.deepEqual(user.errors, []);
 });

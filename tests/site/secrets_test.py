@@ -19,7 +19,8 @@ SITE, COURSE = Path(os.environ["ORRERY_SITE"]), ROOT / "tests/site/course"
 EXERCISES = ROOT / "scenarios/exercises"
 SOLUTIONS = [*(path for path in ROOT.glob("tests/exercises/solutions/*.py")
                if (EXERCISES / path.stem.replace("_", "-")).is_dir()),
-             *(ROOT / f"tests/course_project/solution/{name}.py" for name in ("controller", "raft", "router", "server")),
+             *(ROOT / f"tests/course_project/solution/{name}.py"
+               for name in ("controller", "raft", "router", "server")),
              COURSE / "one/echo/solution.py"]
 PRIVATE_SEED = b"918273645"
 BASE64 = re.compile(rb'(?<=[",>=])[\w+/-]{12,}(?==*["<&)])')
@@ -91,8 +92,10 @@ class Secrets(unittest.TestCase):
         planted = SOLUTIONS[0].read_bytes() + PRIVATE_SEED
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         comments = b"".join(b"# " + line + b"\n" for line in planted.splitlines())
-        (folder / "leaky.yaml").write_bytes((ROOT / "scenarios/leader-election/first-election.yaml").read_bytes() + comments)
-        (folder / "course.yaml").write_text("{orrery-course: 1, title: A, units: [{title: B, items: [scenario: leaky.yaml]}]}")
+        scenario = (ROOT / "scenarios/circuit-breaker/first-trip.yaml").read_bytes()
+        (folder / "leaky.yaml").write_bytes(scenario + comments)
+        (folder / "course.yaml").write_text(
+            "{orrery-course: 1, title: A, units: [{title: B, items: [scenario: leaky.yaml]}]}")
         site = self.export(folder / "course.yaml")  # plants it in index.html
         engine = (site / "engine.bin").read_bytes()
         leaky_engine = engine + gzip.compress(planted)

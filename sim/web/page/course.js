@@ -28,8 +28,10 @@ export const course = { title: "", summary: "", isFirst: false, units: [], files
 /** For the file system of each instance of the module. */
 export const courseFiles = Object.fromEntries(Object.entries(course.files).map(([path, data]) => [path, fromBase64(data)]));
 
-// A lesson that shows this page has its own way back.
-if (window.name === "orrery-lesson") element("home").style.display = "none";
+// A lesson that shows this page names its frame, for live.css.
+document.body.dataset.frame = window.name;
+document.body.classList.toggle("course-first", course.isFirst);
+if (course.isFirst) element("home").textContent = "‹ Course";
 
 // Lessons and Python are files beside index.html, which the single file lacks.
 /** @param {CourseItem} item */

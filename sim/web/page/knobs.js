@@ -20,7 +20,7 @@ const load = { usual: new Map(), foundAt: 0, isBusy: false };
 /** @param {import("./types.js").Knob} knob */
 function knobRow({ path, label, help, value, values, position, missing }) {
   const [field] = textField(value, []), turn = (/** @type {string} */ to) => editText({ path, value: to });
-  const row = make("fieldset", "", make("label", "", make("b", "", label), field));
+  const row = make("fieldset", "", make("label", "", make("b", "", ...label.split(".").flatMap((part, i) => i ? [".", make("wbr", ""), part] : [part])), field));
   field.onchange = () => turn(field.value.trim());
   if (position === undefined) {
     const choices = values.map(text => button(text, () => turn(text)));

@@ -1,6 +1,6 @@
 // On a site, opens a scene's run in the live page. That page lies over the lesson, which therefore keeps its state.
 import { element, make, setText } from "../support.js";
-import { lesson, lessonPage, progress } from "./progress.js";
+import { isUnanswered, lesson, lessonPage, progress } from "./progress.js";
 import { screening, setPlaying } from "./scenes.js";
 
 /** @typedef {{scene: import("./types.js").Scene, now: number}} Moment */
@@ -27,8 +27,8 @@ async function liveAddress({ scene, now }) {
 
 /** @param {Moment} moment */
 async function showLive(moment) {
-  const src = await liveAddress(moment);
-  if (liveDialog.open) element("live-page").replaceChildren(Object.assign(make("iframe", ""), { src, name: "orrery-lesson", title: "Your own run" }));
+  const src = await liveAddress(moment), name = isUnanswered(progress.step) ? "orrery-question" : "orrery-lesson";
+  if (liveDialog.open) element("live-page").replaceChildren(Object.assign(make("iframe", ""), { src, name, title: "Your own run" }));
 }
 
 export function openLive() {
