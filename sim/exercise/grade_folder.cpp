@@ -249,7 +249,7 @@ tl::expected<std::string, std::string> GradeFolder::save(std::size_t position, G
   out.lock();
   std::vector<GradeRow> rows = read_rows();
   GradeRow& row = place(position, rows);
-  const std::string note = is_partial ? "" : update_table(out, rows, row, graded);
+  std::string note = is_partial ? "" : update_table(out, rows, row, graded);
 
   std::set<fs::path> folders{subfolder_in(row["results"])};
   if (submissions_.size() == 1) folders.emplace();

@@ -61,7 +61,7 @@ tl::expected<Revision, std::string> revision_of(const Exercise& exercise) {
       text += fmt::format("input {}\n", short_digest(without_returns(output::file_content(input.path).value_or(""))));
   }
   const std::string digest = short_digest(text);
-  const Revision revision = frozen_revision(exercise.folder).value_or(Revision{digest});
+  Revision revision = frozen_revision(exercise.folder).value_or(Revision{digest});
   if (revision.digest == digest) return revision;
   return tl::unexpected(
       fmt::format("the exercise has changed since it was frozen: its digest is {}, which is not the one in {}. Undo "
