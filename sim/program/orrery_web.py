@@ -52,8 +52,9 @@ class Ended(BaseException):
     """Unwinds the stack of a process that has exited."""
 
 
-def unwind(*_: object) -> NoReturn:
-    raise Ended
+def unwind(_frame: FrameType, event: str, _argument: object) -> None:
+    if event == "line":
+        raise Ended
 
 
 def user_frames() -> list[FrameType]:
@@ -139,7 +140,7 @@ class Host:
         sys.settrace(lambda *_: None)
         for frame in user_frames():
             frame.f_trace = unwind
-        unwind()
+        raise Ended
 
     def on_tick(self, number: int, frame: FrameType | None) -> None:
         if not self.answered and self.current:

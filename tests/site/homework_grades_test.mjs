@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, resolve } from "node:path";
 import { test } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import { callInstance } from "../../sim/web/page/call.js";
 import { addFiles } from "../../sim/web/page/module_files.js";
 import { startPython } from "../../sim/web/page/python.js";
@@ -48,6 +49,7 @@ const comparable = ({ stages }) => stages.map(({ id, status, points, seed, reaso
 
 async function compareGrades(exercise, work, folder = resolve("scenarios/exercises", exercise)) {
   const { submit, ask } = await started;
+  await setImmediate();  // lets the runner report the previous test
   submit(work);
   const grade = ask("grade", { exercise });
   assert.deepEqual(comparable(grade), comparable(nativeGrade(folder, folderWith(work))));

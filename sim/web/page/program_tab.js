@@ -25,7 +25,7 @@ function drawPrints() {
   output.past = past;
   const rows = output.prints.slice(first, past + NEARBY_LINES).map(({ time, node, text }) => Object.assign(
     make("button", time > view.now ? "row later" : "row", make("span", "mono quiet", seconds(time)), make("span", "", make("b", "", node), " " + text)),
-    { onclick: () => pauseAt(time) }));
+    { onpointerdown: pause, onclick: () => pauseAt(time) }));
   list.replaceChildren(...rows);
   const latest = rows[past - first - 1];
   latest?.classList.add("now");
