@@ -140,8 +140,10 @@ title: Two regions
 run_for: 4s
 network: { preset: wan }
 system:
-  us-users: { kind: client, on: us-east, arrivals: constant rate=10/s, calls: { us-api: { timeout: 1s } } }
-  eu-users: { kind: client, on: eu-west, arrivals: constant rate=10/s, calls: { eu-api: { timeout: 1s } } }
+  us-users: { kind: client, on: us-east, arrivals: constant rate=10/s, mix: { get: 100% },
+              calls: { us-api: { timeout: 1s } } }
+  eu-users: { kind: client, on: eu-west, arrivals: constant rate=10/s, mix: { get: 100% },
+              calls: { eu-api: { timeout: 1s } } }
   eu-api: { kind: service, on: eu-west, calls: { store: { timeout: 500ms } } }
   us-api: { kind: service, on: us-east, calls: { store: { timeout: 500ms } } }
   store: { kind: raft, count: 3 }
@@ -158,7 +160,10 @@ TEST_CASE("a fault moves no card, and a cut is drawn on its link") {
     run.drawn.keep(calm.drawn.kept());
     CHECK(run.drawn.areas({}) == before);
     const picture::Diagram diagram = run.at(3900);
-    CHECK(shows_text(diagram, "link cut") == fault.starts_with("partition"));
+    const auto is_cut = [](const picture::Shape& one) {
+      return one.subject.name == "store-1 <-> store-2" && one.is_dashed && one.stroke.ink == Ink::refusing;
+    };
+    CHECK(std::ranges::any_of(diagram.shapes, is_cut) == fault.starts_with("partition"));
     const auto is_wall = [](const picture::Shape& one) {
       return one.form == picture::Form::cell && one.is_dashed && one.stroke_width >= 3;
     };

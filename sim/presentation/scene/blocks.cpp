@@ -112,7 +112,7 @@ BlockForm BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const D
   double title = 0;
   for (const Place& place : places)
     title = std::max(title, std::ceil(text_width(place.title, kStrong)) + 2 * kCardPadding);
-  form.card_min = {std::clamp(title, 104.0, 240.0), places.size() > 1 ? 60.0 : 52.0};
+  form.card_min = {std::clamp(title, 120.0, 240.0), places.size() > 1 ? 60.0 : 52.0};
   card.x =
       std::max(std::clamp(wanted(group, places), density.card_width * 0.6, density.card_width), std::min(title, 240.0));
   const bool is_paired = stacks && places.size() > 1 && 2 * title + 3 * kGridGap <= room.x;

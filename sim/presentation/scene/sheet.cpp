@@ -85,8 +85,12 @@ bool Sheet::is_free(const Rect& area) const {
 
 bool Sheet::is_clear(const Rect& area, const Polyline& own) const {
   return std::ranges::none_of(lines_, [&](const auto& one) {
-    return one.first.overlaps(area) && passes_through(one.second, area) && !runs_along(one.second, own) &&
-           !runs_along(own, one.second);
+    const Polyline& other = one.second;
+    if (!one.first.overlaps(area) || !passes_through(other, area)) return false;
+    // Unless `own` was drawn as it is, it is a part of a line or was drawn in parts.
+    const bool is_drawn = std::ranges::count(lines_, own, &std::pair<Rect, Polyline>::second) > 0;
+    return is_drawn ? !runs_along(other, own) || !runs_along(own, other)
+                    : !runs_along(other, own) && !runs_along(own, other);
   });
 }
 
@@ -167,9 +171,13 @@ picture::Diagram Sheet::finish(double scale) {
   for (const Request& request : requests_) place_label(request);
   for (Shape& shape : shapes_) {
     if (shape.form != Form::series || shape.points.empty()) continue;
-    for (const auto& [card, bottom] : shortened_)
-      for (picture::Point* end : {&shape.points.front(), &shape.points.back()})
-        if (Rect{card.x, card.bottom() - 1, card.width, 2}.contains({end->x, end->y})) end->y = bottom;
+    std::vector<picture::Point>& points = shape.points;
+    for (const auto& [card, bottom] : shortened_) {
+      const Rect edge{card.x, card.bottom() - 1, card.width, 2};
+      if (edge.contains({points.front().x, points.front().y}))
+        points.insert(points.begin(), picture::Point{points.front().x, bottom});
+      if (edge.contains({points.back().x, points.back().y})) points.push_back({points.back().x, bottom});
+    }
   }
   for (const Label& one : labels_)
     if (!one.area.grown(26).contains(one.anchor)) line({one.anchor, one.area.centre()}, tinted(one.ink, 0.5), 1);
