@@ -35,7 +35,7 @@ TEST_CASE("only failure is red, and in the dark theme nothing is as vivid") {
 
 TEST_CASE("an open dialog has its title as a heading, and follows the theme and the text size") {
   Look& look = Look::instance();
-  QMessageBox box(QMessageBox::Warning, "<b>Title", "Text", QMessageBox::Save | QMessageBox::Cancel);
+  QMessageBox box(QMessageBox::Warning, "<b>Title", "Text", QMessageBox::Save);
   box.setDefaultButton(QMessageBox::Save);
   box.show();
   const auto* heading = qobject_cast<QLabel*>(box.layout()->menuBar());

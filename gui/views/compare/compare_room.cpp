@@ -41,6 +41,7 @@ CompareRoom::CompareRoom(std::unique_ptr<Comparison> comparison, const QString& 
   scenes->addWidget(divider);
   scenes->addWidget(makeSide(1), 1);
   stage(0).compareWith(stage(1));
+  SharedAxis::of(*leading.session).setMarks(leading.marks.get());
   makeTable();
   const PlaybackActions playback = makePlaybackActions(*this, comparison_->playback());
   actions_ = playback.all() + makeDiagramActions(*this, stage(0));
@@ -207,16 +208,14 @@ void CompareRoom::showFound() {
   if (found->areSame)
     return summary_->setHtml(verdict() + tr("<p>The runs are identical: %1 events.</p>").arg(found->common));
   const auto ending = [](const std::string& parts) {
-    return parts.empty() ? tr("the run has ended") : qt(parts).toHtmlEscaped();
+    return parts.empty() ? tr("the run has ended") : qt(parts).replace(u'_', u' ').toHtmlEscaped();
   };
   // Of variants that differ from the start there is nothing to be told of the moment.
   const QString parting = found->partsAt == Instant::start() ? tr("The runs differ from the start.")
                           : found->a == found->b
                               ? tr("Identical until %1.").arg(qt(to_text(found->partsAt)))
-                              : tr("Identical until %1 (%2 events). Then on the left: %3. On the right: %4.")
-                                    .arg(qt(to_text(found->partsAt, Duration::microseconds(1))))
-                                    .arg(found->common)
-                                    .arg(ending(found->a), ending(found->b));
+                              : tr("Identical until %1. Then on the left: %2. On the right: %3.")
+                                    .arg(qt(to_text(found->partsAt)), ending(found->a), ending(found->b));
   summary_->setHtml(verdict() +
                     QStringLiteral("<p style='color:%1'>%2</p>").arg(Look::instance().quietInk().name(), parting));
   timeline_->setParting(found->partsAt);

@@ -345,7 +345,9 @@ void EventLogView::followMoment() {
     model_.setLastSeen(RecordId{std::numeric_limits<std::uint64_t>::max()});
   // Before the first event it stands at its top.
   if (const int row = std::max(0, model_.rowOf(session_.event())); row < model_.rowCount())
-    table_->scrollTo(model_.index(row, 0), QAbstractItemView::EnsureVisible);
+    table_->scrollTo(model_.index(row, 0), session_.isCovered() && session_.event() >= session_.lastSeen()
+                                               ? QAbstractItemView::PositionAtBottom
+                                               : QAbstractItemView::EnsureVisible);
 }
 
 void EventLogView::markRelated() {

@@ -31,6 +31,7 @@ class EventLogView final : public QWidget {
   void setFilter(const EventFilter& filter);
 
  private:
+  void showEvent(QShowEvent*) override { following_.start(); }
   void makeFilterBar();
   // Those that the run has used so far.
   void fillNames();

@@ -39,7 +39,7 @@ class StateDelegate final : public QStyledItemDelegate {
     if (index.column() == StateModel::valueColumn && !hasTime && tree != nullptr)
       row.setRight(tree->viewport()->rect().right());
     painter->fillRect(row, isSelected && !isSection ? option.palette.color(QPalette::Highlight) : look.panel());
-    QFont font = isSection || index.column() == StateModel::whatColumn ? look.words(12.5) : look.figures(12);
+    QFont font = look.words(12.5);
     QColor ink = index.column() == StateModel::valueColumn ? look.ink() : look.quietInk();
     QRect text = row.adjusted(qRound(4 * s), 0, -qRound(4 * s), 0);
     if (isSection) {
@@ -77,11 +77,11 @@ class StateDelegate final : public QStyledItemDelegate {
 InspectorView::InspectorView(RunSession& session, QWidget* parent) : QWidget(parent), session_(session) {
   setAccessibleName(tr("Inspector"));
   auto* rows = new QVBoxLayout(this);
-  rows->setContentsMargins(0, 0, 0, 0);
+  rows->setContentsMargins(8, 0, 8, 0);
   rows->setSpacing(0);
   auto* head = new QWidget(this);
   auto* line = new QHBoxLayout(head);
-  line->setContentsMargins(8, 8, 8, 0);
+  line->setContentsMargins(4, 8, 4, 0);
   name_ = new QLabel(head);
   system_ = new QToolButton(head);
   system_->setText(tr("Whole system"));
@@ -90,7 +90,7 @@ InspectorView::InspectorView(RunSession& session, QWidget* parent) : QWidget(par
   line->addWidget(name_, 1);
   line->addWidget(system_);
   headline_ = new QLabel(this);
-  headline_->setContentsMargins(8, 2, 8, 4);
+  headline_->setContentsMargins(4, 2, 4, 4);
   headline_->setWordWrap(true);
   rows->addWidget(head);
   rows->addWidget(headline_);
@@ -182,7 +182,7 @@ void InspectorView::refresh() {
 void InspectorView::fitColumns() {
   const Look& look = Look::instance();
   const double s = look.scale();
-  const QFontMetricsF words(look.words(12.5)), figures(look.figures(12));
+  const QFontMetricsF words(look.words(12.5));
   double widest = 0;
   for (int i = 0; i < model_.rowCount(); ++i) {
     const QModelIndex section = model_.index(i, 0);
@@ -192,7 +192,7 @@ void InspectorView::fitColumns() {
   tree_->setColumnWidth(StateModel::whatColumn, qRound(std::clamp(widest + 12 * s, 80 * s, 140 * s)));
   // For the latest of times: a column that follows those it shows would move while the run is played.
   const QString latest = tr("since %1").arg(QString::fromStdString(to_text(session_.end())));
-  tree_->setColumnWidth(StateModel::sinceColumn, qRound(figures.horizontalAdvance(latest) + 9 * s));
+  tree_->setColumnWidth(StateModel::sinceColumn, qRound(words.horizontalAdvance(latest) + 14 * s));
 }
 
 void InspectorView::restyle() {

@@ -49,7 +49,7 @@ class WhyDelegate final : public QStyledItemDelegate {
     const double left = where.left() + 34 * s;
     const double right = where.right() - 8 * s;
     const QRectF head(left, where.top() + 5 * s, right - left, 19 * s);
-    painter->setFont(look.figures(12));
+    painter->setFont(look.words(12));
     painter->setPen(look.quietInk());
     const QString time = index.data(WhyModel::timeRole).toString();
     painter->drawText(head, Qt::AlignVCenter | Qt::AlignLeft, time);

@@ -7,18 +7,20 @@
 
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
+#include "run_file/looks.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {
 
 std::optional<Hop> hopOfMessage(const run_file::RunFile& file, const Record& record) {
   if (record.kind != RecordKind::delivered && record.kind != RecordKind::dropped) return std::nullopt;
+  const auto event = file.event(record.id);
   return Hop{.ends = record.id,
              .from = record.peer,
              .to = record.node,
              .sent = Instant::nanoseconds(record.a),
              .arrives = record.time,
-             .hasFailed = record.kind == RecordKind::dropped,
+             .hasFailed = record.kind == RecordKind::dropped || (event && run_file::is_refusal(*event)),
              .text = std::string(file.name(record.name))};
 }
 

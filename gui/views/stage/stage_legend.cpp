@@ -24,7 +24,8 @@ QString legendHtml(const QString& filter) {
       {owner, "■□", "Cell",
        "A log entry, chunk or partition. Its colour only tells terms or owners apart. Dashed: "
        "uncommitted or in transit. Outlined: not yet read. Crossed out: lost."},
-      {good, "①", "Numbered arrows", "A followed request or a causal chain: calls in green, events in pink."}};
+      {good, "①", "Numbered arrows",
+       "A followed request or a causal chain: calls in green, events in pink, failures in red."}};
   const QString row =
       "<tr><th style='color:%1; white-space:pre'>%2</th><td><b style='color:%3'>%4</b> &nbsp; %5</td></tr>";
   const bool isDark = Look::instance().isDark();

@@ -28,11 +28,7 @@ constexpr int kFirstSearchRuns = 200, kFinderWidth = 460, kFinderLinesMax = 12;
 }  // namespace
 
 FailureFinder::FailureFinder(MainWindow& window, const QString& program)
-    : QDialog(&window),
-      window_(window),
-      search_(program),
-      text_(new QLabel(this)),
-      progress_(new QProgressBar(this)) {
+    : QDialog(&window), window_(window), search_(program), text_(new QLabel(this)), progress_(new QProgressBar(this)) {
   auto* column = new QVBoxLayout(this);
   column->setSizeConstraint(QLayout::SetFixedSize);
   text_->setTextInteractionFlags(Qt::TextSelectableByMouse);
