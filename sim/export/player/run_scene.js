@@ -35,7 +35,7 @@ export function drawHeadline() {
 
 /**
  * @param {{outlines: number[], shapes: import("./types.js").Shape[]}} frame @param {number[]} nodes
- * @param {Partial<import("./types.js").Style>} style
+ * @param {Partial<import("./types.js").Style>} style @returns {import("./types.js").Shape[]}
  */
 const outlinesOf = ({ outlines, shapes }, nodes, style) => shapesOf([...new Set(nodes.map(node => outlines[node]))].filter(index => index >= 0))
   .map(({ points: [[left, top], end], ...shape }) => {

@@ -329,10 +329,7 @@ void draw_links(const Drawing& drawing) {
       // The line of a ring's clients runs between its rows.
       drawing.sheet.label(
           line.is_within && line.note.label.text == "entries" ? slice(way, 1.1 * middle, 2 * middle) : way,
-          line.note.label,
-          !line.is_within   ? 84
-          : line.is_severed ? 168
-                            : 24);
+          line.note.label, line.is_within ? 24 : 84);
     else if (!line.note.label.text.empty())
       drawing.sheet.label(slice(way, middle - 40, middle + 40), line.note.label, 120);
     else if (line.note.breaker == LinkNote::Switch::closed && !drawing.survey.is_large())
