@@ -44,7 +44,7 @@ class Manual(unittest.TestCase):
 
     def test_a_pattern_page_lists_all_its_scenarios(self):
         for folder in (ROOT / "scenarios").iterdir():
-            if folder.name not in ("composed", "experiments", "exercises", "lessons"):
+            if folder.is_dir() and folder.name not in ("composed", "experiments", "exercises", "lessons"):
                 linked = {target for target, _ in links(ROOT / f"docs/patterns/{folder.name}.md")}
                 self.assertFalse(set(folder.glob("*.yaml")) - linked)
 

@@ -9,9 +9,9 @@
 #include "reference/catalog.h"
 #include "reference/help_text.h"
 #include "reference/lookup.h"
-#include "reference/shelves.h"
 #include "reference/preset_tables.h"
 #include "reference/products.h"
+#include "reference/shelves.h"
 #include "scenario/language/short_forms.h"
 #include "services/calls/products.h"
 
