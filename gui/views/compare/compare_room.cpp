@@ -179,10 +179,10 @@ QString CompareRoom::verdict() const {
                           : !lead->hasFailed[0] ? tr("Expectation failed on the right")
                           : !lead->hasFailed[1] ? tr("Expectation failed on the left")
                                                 : tr("Expectation failed in both runs");
-  return tr("<h2 style='color:%1'>%2: %3</h2><p>Left: <b>%4</b> &nbsp; &nbsp; Right: <b>%5</b></p>%6")
+  return tr("<h2 style='color:%1'>%2: %3</h2><p>Left: <b>%4</b> &nbsp; &nbsp; Right: <b>%5</b> &nbsp; &nbsp; %6</p>")
       .arg(Look::instance().of(failed > 0 ? Tone::failing : Tone::plain).name(), finding,
            qt(lead->name).replace(u'_', u' ').toHtmlEscaped(), qt(lead->a).toHtmlEscaped(), qt(lead->b).toHtmlEscaped(),
-           failed > 1 ? tr("<p>%1 more failed: see Differences.</p>").arg(failed - 1) : QString());
+           failed > 1 ? tr("%1 more under Differences").arg(failed - 1) : QString());
 }
 
 QString CompareRoom::outcome() const try {

@@ -259,7 +259,7 @@ void ChartsView::paintMoment(QPainter& painter, const TimelineAxis& axis, const 
 }
 
 void ChartsView::paintOnTop(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
-  if (table_ == nullptr) return;
+  if (table_ == nullptr || !otherPath_.empty()) return;
   const Look& look = Look::instance();
   const double s = scale();
   const std::size_t bucket = table_->bucketAt(session().time());
