@@ -45,8 +45,8 @@ test("check a program, watch it fail, correct it, and hand it in", async t => {
   await user.press("Watch forward");
   await user.sees("#prints", /proxy.* <b>attempt<\/b> 1/);
   await user.sees("#here", /0\.[5-9]/);
-  await user.press('File "solution.py", line 8');
-  await user.sees("#code .cm-lintRange", /reply/);
+  await user.press('File "solution.py", line 5');
+  await user.sees("#code .cm-lintRange", /return/);
 
   const solution = referenceSolution("circuit-breaker")["solution.py"];
   await user.openFile("solution.py", solution);

@@ -123,13 +123,13 @@ addEventListener("ran", () => spare = spare ?? new Engine());
  */
 export function takeEngine(signal) {
   signal.throwIfAborted();
-  const engine = spare ?? new Engine();
+  const engine = spare && !spare.ended ? spare : new Engine();
   spare = undefined;
   signal.addEventListener("abort", () => engine.end());
   return engine;
 }
 
-/** Python takes seconds to start, so the next engine does that in advance. Whoever takes it gets any error. */
+/** Python takes seconds to start, so the next engine does that in advance. */
 export const preparePython = () => (spare = spare ?? new Engine()).startPython().catch(() => {});
 
 /** For quick requests about a text. */

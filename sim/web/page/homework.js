@@ -32,12 +32,11 @@ const scenarioOf = (/** @type {string} */ file) => `exercises/${exercise.name}/$
  */
 export const reasonNode = (name, reason) => make("pre", "reason", ...reason.split(/(File "[^"/<]+", line \d+)/).map((part, index) => {
   const [, file, line] = part.match(/"(.+)", line (\d+)/) ?? [];
-  return index % 2 === 0 ? part : button(part, async () => {
-    if (!isAtHomework()) {
-      location.hash = "exercise=" + name;
-      await new Promise(resolve => addEventListener("homework", resolve, { once: true }));
-    }
-    markLine(file, +line, reason.split("\n")[0]);
+  return index % 2 === 0 ? part : button(part, () => {
+    const mark = () => markLine(file, +line, reason.split("\n")[0]);
+    if (isAtHomework()) return mark();
+    addEventListener("homework", mark, { once: true });
+    location.hash = "exercise=" + name;
   }, "plain");
 }));
 
