@@ -10,7 +10,7 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr double kDotRadius = 8, kLineReach = 14;
+constexpr double kDotRadius = 8, kLineReach = 32;
 
 bool isCard(const picture::Shape& shape) {
   const picture::Subject& subject = shape.subject;
@@ -75,9 +75,11 @@ LinkLayer::Hit LinkLayer::hitAt(QPointF position) const {
     }
   }
   if (!card.group.empty()) return card;
-  // A group's dot and the gaps between its cards belong to it.
+  // A group's dot and the gaps between its cards belong to it, except right on a line.
+  const bool isOnLine = nearest < scaledPixels(kDotRadius) && !targets_;
   for (const auto& [group, area] : areas())
-    if (area.contains(position) || QLineF(dotOf(area), position).length() <= scaledPixels(kDotRadius + 3))
+    if ((area.contains(position) && !isOnLine) ||
+        QLineF(dotOf(area), position).length() <= scaledPixels(kDotRadius + 3))
       return {group, {}, kNoNode, area};
   return line;
 }

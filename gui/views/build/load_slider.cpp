@@ -24,9 +24,10 @@ LoadSlider::LoadSlider(RunRoom& room, EditorDesk& desk, Memory& memory)
   room.addTool(this);
   setVisible(load.amount > 0);
   if (load.amount <= 0) return;
-  if (memory_.usual == 0) memory_.usual = load.amount;
+  // The scale starts anew if another edit has taken the load beyond it.
+  if (load.amount > 33 * memory_.usual || load.amount < memory_.usual / 5) memory_.usual = load.amount;
   const int position = qRound(kStepsPerDoubling * std::log2(load.amount / memory_.usual));
-  slider_->setRange(std::min(position, -2 * kStepsPerDoubling), std::max(position, 5 * kStepsPerDoubling));
+  slider_->setRange(-2 * kStepsPerDoubling, 5 * kStepsPerDoubling);
   slider_->setValue(position);
   slider_->setPageStep(kStepsPerDoubling);
   slider_->setTracking(false);

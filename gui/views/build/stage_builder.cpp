@@ -33,8 +33,10 @@ using PartType = ScenarioPart::Type;
 
 QString menuText(std::string_view text) { return withoutMnemonic(qt(text)); }
 
-// The stage may still show a group that the text no longer has.
-EditedText withKnownPlaces(const SystemBuilder& system, CardPlaces places) {
+EditedText withKnownPlaces(const SystemBuilder& system, RunRoom* room, const std::string& moved, CardPlaces places) {
+  // The stage knows the exact centres of its frames. It may still show a group that the text no longer has.
+  for (const auto& [group, place] : room != nullptr ? room->stage().places() : CardPlaces())
+    if (group != moved) places[group] = place;
   std::erase_if(places, [&](const auto& place) { return system.kindOf(place.first) == nullptr; });
   return withPlaces(system.text(), places);
 }
@@ -145,7 +147,14 @@ LinkLayer* StageBuilder::makeLayer(QWidget& canvas, LinkLayer::Scene scene) {
   connect(made, &LinkLayer::clicked, this,
           [this](const LinkLayer::Hit& hit) { openCard(partOf(hit.group, hit.other), hit.node); });
   connect(made, &LinkLayer::linkDrawn, this, &StageBuilder::link);
-  connect(made, &LinkLayer::cardMoved, this, &StageBuilder::moveCard);
+  connect(made, &LinkLayer::cardMoved, this, [this, made](const std::string& group, CardPlaces places) {
+    // In a run, cards grow and shrink, so their centre is not exactly their place.
+    const auto drawn = made->placesWith({}, {})[group],
+               exact = room() != nullptr ? room_->stage().places()[group] : drawn;
+    places[group].first += exact.first - drawn.first;
+    places[group].second += exact.second - drawn.second;
+    moveCard(group, std::move(places));
+  });
   return made;
 }
 
@@ -195,10 +204,11 @@ void StageBuilder::drop(const Block& block, std::optional<QPoint> onScreen) {
     const ScenarioPart under = partOf(hit.group, hit.other);
     EditedText edited = withBlock(system, block, under);
     const std::vector<std::string> groups = system.with(edited.value_or("")).groups();
-    if (const std::size_t first = system.groups().size();
-        onScreen && under.type != PartType::group && groups.size() > first)
-      edited =
-          withKnownPlaces(system.with(*edited), layer()->placesWith(groups[first], layer()->mapFromGlobal(*onScreen)));
+    const std::size_t first = system.groups().size();
+    // A whole system on an empty stage is arranged automatically.
+    if (onScreen && under.type != PartType::group && groups.size() > first && (first > 0 || groups.size() == 1))
+      edited = withKnownPlaces(system.with(*edited), room(), groups[first],
+                               layer()->placesWith(groups[first], layer()->mapFromGlobal(*onScreen)));
     return take(edited, tr("add %1").arg(qt(block.label).toLower()));
   }
   if (room() == nullptr) return refuse(tr("Complete the system first: a fault needs a run."));
@@ -214,7 +224,8 @@ void StageBuilder::drop(const Block& block, std::optional<QPoint> onScreen) {
 }
 
 void StageBuilder::moveCard(const std::string& group, CardPlaces places) {
-  if (desk_.isActive()) take(withKnownPlaces(desk_.system(), std::move(places)), tr("move %1").arg(qt(group)));
+  if (desk_.isActive())
+    take(withKnownPlaces(desk_.system(), room(), group, std::move(places)), tr("move %1").arg(qt(group)));
 }
 
 // It lasts about a fifth of the run, with the playhead in its middle, so that the stage shows its effect at once.

@@ -76,7 +76,7 @@ struct Workshop : Laptop {
     for (int x = 0; x < layer().width(); x += 10)
       for (int y = 0; y < layer().height(); y += 10)
         if (const LinkLayer::Hit hit = layer().hitAt(QPointF(x, y)); hit.group == from && hit.other == to)
-          points.emplace_back(x, y);
+          points.push_back(hit.area.center().toPoint());
     return points.at(points.size() / 2);
   }
   TimelineLayer& timeline() { return *window.room()->findChild<TimelineLayer*>(); }
@@ -95,26 +95,28 @@ TEST_CASE("a breaker and a failover act after eight mouse actions, and further e
   BlockPalette& palette = shop.window.builder().palette();
   Workshop::press(*shop.window.gallery(), "New system");
   REQUIRE(test::waitUntil([&] { return shop.window.sketch() != nullptr; }));
-  const QPoint place = shop.layer().mapToGlobal(QPoint(430, 330));
+  const QPoint dropped = shop.layer().mapToGlobal(QPoint(430, 330));
   shop.drop("Client", {130, 330});
-  shop.drop("Service", shop.layer().mapFromGlobal(place));
+  shop.drop("Service", shop.layer().mapFromGlobal(dropped));
   shop.drop("Database", {860, 330});
   test::picture(shop.window, "dropped");
   shop.edit([&] { shop.dragLink("client", "service"); });
   shop.edit([&] { shop.dragLink("service", "database"); });
   shop.drop("Circuit breaker", shop.lineOf("service", "database"));
   test::picture(shop.window, "built");
-  const NodeId primary = shop.session().file().find_node("database-1").value_or(kNoNode);
-  shop.drop("Crash", shop.window.room()->stage().placeOf(primary).value_or(QRectF()).center().toPoint());
+  const auto primary = [&] {
+    const NodeId node = shop.session().file().find_node("database-1").value_or(kNoNode);
+    return shop.window.room()->stage().placeOf(node).value_or(QRectF()).center().toPoint();
+  };
+  shop.drop("Crash", primary());
   test::picture(shop.window, "both-act");
   for (const char* event : {"breaker_opened", "standby_promoted"})
     CHECK(shop.session().file().events_of(RecordKind::event, name_id(event), RecordId{1}, 1).at(0).record.time <
           shop.session().time());
 
-  const auto standsAt = [&](QPoint at) {
-    return (shop.layer().mapToGlobal(shop.centreOf("service")) - at).manhattanLength() < 24;
-  };
-  CHECK(standsAt(place));
+  const auto standsAt = [&](QPoint at) { return (shop.centreOf("service") - at).manhattanLength() < 24; };
+  CHECK(shop.layer().areas().at("service").contains(shop.layer().mapFromGlobal(dropped)));
+  const QPoint place = shop.centreOf("service");
   const std::string fingerprint = shop.session().file().fingerprint();
   const QPoint up(0, -80);
   shop.edit([&] { test::drag(shop.layer(), shop.centreOf("service"), shop.centreOf("service") + up); });
@@ -124,7 +126,7 @@ TEST_CASE("a breaker and a failover act after eight mouse actions, and further e
   CHECK(standsAt(place));
 
   shop.edit([&] { Workshop::press(palette, "Expectation"); });
-  test::click(shop.layer(), shop.centreOf("database"));
+  test::click(shop.layer(), primary());
   for (int i = 0; i < 3; ++i) shop.edit([&] { Workshop::press(shop.card(), "Increase failover.after"); });
   CHECK_THAT(shop.text(), Catch::Contains("after: 3s"));
   Workshop::press(palette, "Save");
