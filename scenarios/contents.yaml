@@ -2,7 +2,7 @@
 # A second item has everyday words by which the search also finds the scenario.
 
 leader-election/first-election: ["How do three servers agree on a leader?", vote choose pick consensus basics]
-leader-election/leader-crash: What happens when the leader dies?
+leader-election/leader-crash: ["What happens when the leader dies?", down]
 leader-election/split-votes: ["Why does an election take so long?", tie nobody wins candidates randomized timeout tuning]
 leader-election/majority-partition: ["What if two servers both believe that they lead?", both sides network cut half CAP theorem]
 leader-election/minority-partition: ["Can a few cut-off servers elect their own leader?", isolated odd number quorum size]
@@ -11,7 +11,7 @@ leader-election/one-way-partition: ["What if the leader can send but not receive
 leader-election/slow-disk: ["Does one slow disk delay every write?", fsync storage SSD IO]
 leader-election/overload: ["How does a cluster absorb ten times its load?", peak rush batch flush]
 leader-election/rolling-crashes: ["Can you upgrade a cluster without downtime?", reboot patch]
-leader-election/leadership-transfer: ["How do you take the leader out for maintenance?", step down hand over switchover]
+leader-election/leadership-transfer: ["How do you take the leader out for maintenance?", resign hand over switchover]
 leader-election/config-change-partition: ["What if a new setting reaches only some instances?", config feature flag propagate]
 leader-election/membership-change: ["How do you add or remove a server in a live cluster?", grow shrink resize replace]
 leader-election/snapshot-catch-up: How does a follower catch up once the log is gone?
@@ -22,7 +22,7 @@ leader-election/wan: ["What does it cost to survive a region's outage?", multi-r
 leader-election/hostile: ["Does Raft stay correct when everything goes wrong?", chaos monkey fuzz]
 leader-election/lease-failover: ["How do you run a scheduled job on only one worker?", cron singleton background task]
 leader-election/fencing-token: ["What stops a worker whose lock has expired?", distributed lock holders Redlock]
-leader-election/coordinator-outage: ["How long should a lease last?", TTL expiry ZooKeeper down]
+leader-election/coordinator-outage: ["How long should a lease last?", TTL expiry ZooKeeper]
 leader-election/herd-effect: ["Why does one failover wake every worker?", thundering stampede notifications]
 leader-election/three-algorithms: How do Raft, Bully and a ring election differ?
 leader-election/bully-partition: What if an election needs no majority?

@@ -24,7 +24,8 @@ double interest_of(const Content& content) {
   for (const Card& card : content.nodes)
     if (is_emphasised(card.state.ink)) inks.insert(card.state.ink);
   const bool is_open = std::ranges::count(content.links, LinkNote::Switch::open, &LinkNote::breaker) > 0;
-  return static_cast<double>(ranks.size() + inks.size() + 3 * ranks.count(Condition::Rank::loss)) +
+  return static_cast<double>(ranks.size() + inks.size() + 2 * inks.count(Ink::down) +
+                             3 * ranks.count(Condition::Rank::loss)) +
          (is_open || !content.transfers.empty() || !content.walls.empty() ? 2 : 0);
 }
 
