@@ -35,8 +35,14 @@ YamlNode settingsOf(const YamlNode& root) {
 
 void addDifferences(std::vector<SettingDifference>& found, const YamlNode& root, const std::string& path,
                     const YamlNode* before, const YamlNode* after) {
-  const auto optional = [](const YamlNode* node) {
-    return node == nullptr || node->is_none() ? std::nullopt : std::optional(*node);
+  const auto optional = [&](const YamlNode* node) {
+    // In `acks: none`, the word is a value like any other.
+    const auto isWord = [&] {
+      const auto setting = find_setting(root, path);
+      return setting && setting->parameter != nullptr && setting->parameter->type == ParameterType::choice &&
+             setting->parameter->default_text != "none";
+    };
+    return node == nullptr || (node->is_none() && !isWord()) ? std::nullopt : std::optional(*node);
   };
   SettingDifference whole{path, optional(before), optional(after)};
   if (whole.before.has_value() == whole.after.has_value() && (!whole.after || flow_text(*before) == flow_text(*after)))
@@ -74,8 +80,10 @@ DifferenceWords wordsOf(const SettingDifference& change, const YamlNode& root) {
   const Parameter* declared = setting ? setting->parameter : nullptr;
   const bool isFault = change.path.starts_with(kFaultPrefix);
   const auto shown = [&](std::optional<YamlNode> value) -> std::string {
-    if (declared != nullptr && declared->type == ParameterType::section) return value ? "on" : "off";
+    if (setting && setting->is_optional && declared == nullptr && !isFault) return value ? "on" : "off";
     if (value && isFault) erase(*value, "id");
+    if (value && value->is_map())
+      return qt(flow_text(*value)).remove(QRegularExpression(qt("^. |:| .$"))).toStdString();
     return value ? flow_text(*value) : std::string(declared != nullptr && !isFault ? declared->default_text : "none");
   };
   DifferenceWords words{isFault ? "fault" : "scenario", change.path.substr(isFault ? kFaultPrefix.size() : 0),

@@ -314,7 +314,9 @@ void StageBuilder::keepAsVariant() {
     desk_.edit(*edited, tr("variant %1").arg(qt(title)), qt(variantIdFor(now.text(), title)));
     return {};
   };
-  (new SettingsDialog(window_, tr("Which changes make up the new variant?"), fields, apply))->open();
+  auto* dialog = new SettingsDialog(window_, tr("Which changes make up the new variant?"), fields, apply);
+  dialog->findChild<QWidget*>(qt("title"))->setMinimumWidth(scaledPixels(200));
+  dialog->open();
 }
 
 void StageBuilder::openCard(const ScenarioPart& part, NodeId node) {
