@@ -33,7 +33,7 @@ class Mechanisms(ProgramTest):
 
     def test_a_connect_timeout_is_a_failed_connection(self):
         self.assertIn("connections from api to db failed",
-                      self.mechanism("{ during: 2s..4s, partition: db }", "api.calls.db.connect_timeout=50ms"))
+                      self.mechanism("{ during: 2s..4s, isolate: db }", "api.calls.db.connect_timeout=50ms"))
 
     def test_retries_are_a_storm_only_if_the_overload_outlasts_the_fault(self):
         retry = "api.calls.db.retry={ max_attempts: 4 }"
