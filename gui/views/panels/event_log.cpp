@@ -370,17 +370,8 @@ void EventLogView::markRelated() {
 void EventLogView::restyle() {
   const Look& look = Look::instance();
   const double s = look.scale();
-  table_->setRowHeight(qRound(22 * s));
-  table_->horizontalHeader()->setFont(look.words(11));
-  const QFontMetricsF figures(look.figures(12));
-  // The mark, and the latest of times.
-  const QString latest = QString::fromStdString(to_text(session_.end(), Duration::microseconds(1)));
-  table_->setColumnWidth(EventLogModel::timeColumn,
-                         qRound(std::max(104 * s, figures.horizontalAdvance(latest) + 25 * s)));
-  double widest = 0;
-  for (const auto& node : session_.file().info().nodes)
-    widest = std::max(widest, figures.horizontalAdvance(QString::fromStdString(node.name)));
-  table_->setColumnWidth(EventLogModel::nodeColumn, qRound(std::clamp(widest + 14 * s, 60 * s, 150 * s)));
+  table_->setRowHeight(qRound(38 * s));
+  table_->horizontalHeader()->hide();
   count_->setFont(look.words(11));
   table_->viewport()->update();
 }

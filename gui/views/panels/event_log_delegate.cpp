@@ -1,5 +1,6 @@
 #include "views/panels/event_log_delegate.h"
 
+#include <QAbstractItemView>
 #include <QPainter>
 
 #include "models/event_log.h"
@@ -35,27 +36,27 @@ void EventLogDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     painter->fillRect(QRect(where.left(), where.bottom() - qRound(2 * s) + 1, where.width(), qRound(2 * s)),
                       look.ink());
 
-  QRect text = where.adjusted(qRound(6 * s), 0, -qRound(6 * s), 0);
-  QColor ink = index.column() == EventLogModel::timeColumn ? look.quietInk() : look.ink();
-  QFont font = index.column() == EventLogModel::whatColumn ? look.words(12.5) : look.figures(12);
-  if (index.column() == EventLogModel::timeColumn) {
-    const auto relation = static_cast<EventLogModel::Relation>(index.data(EventLogModel::relationRole).toInt());
-    const QString sign = isCurrent ? QString::fromUtf8("▸") : signOf(relation);
-    painter->setFont(look.words(12));
-    painter->setPen(look.ink());
-    painter->drawText(QRect(where.left(), where.top(), qRound(18 * s), where.height()), Qt::AlignCenter, sign);
-    text.setLeft(where.left() + qRound(18 * s));
-  } else if (index.column() == EventLogModel::whatColumn) {
-    const auto tone = static_cast<Tone>(index.data(EventLogModel::toneRole).toInt());
-    if (isStory || tone != Tone::plain) ink = look.of(tone);
-    if (isStory) font.setWeight(QFont::DemiBold);
-    if (!isStory && tone == Tone::plain) ink = look.quietInk();
-  }
-  if (isSelected && !look.isDark() && ink == look.quietInk()) ink = look.ink();
-  painter->setFont(font);
-  painter->setPen(ink);
-  const QString shown = QFontMetrics(font).elidedText(index.data().toString(), Qt::ElideRight, text.width());
-  painter->drawText(text, Qt::AlignVCenter | Qt::AlignLeft, shown);
+  // The drawer is narrow, so the sentence has a line of its own. Each cell paints its part of the whole row.
+  painter->setClipRect(where);
+  const auto* table = qobject_cast<const QAbstractItemView*>(option.widget);
+  const int width = table != nullptr ? table->viewport()->width() : where.right(), indent = qRound(20 * s);
+  const QRect upper(indent, where.top() + qRound(2 * s), width - indent, qRound(16 * s));
+  const auto write = [&](const QRect& box, const QFont& font, const QColor& ink, const QString& text) {
+    painter->setFont(font);
+    painter->setPen(ink);
+    painter->drawText(box, Qt::AlignVCenter, QFontMetrics(font).elidedText(text, Qt::ElideRight, box.width()));
+  };
+  const auto textOf = [&](int column) { return index.siblingAtColumn(column).data().toString(); };
+  const auto relation = static_cast<EventLogModel::Relation>(index.data(EventLogModel::relationRole).toInt());
+  write(upper.translated(-qRound(16 * s), 0), look.words(11), look.ink(),
+        isCurrent ? QString::fromUtf8("▸") : signOf(relation));
+  write(upper, look.figures(11), isSelected ? look.ink() : look.quietInk(),
+        textOf(EventLogModel::timeColumn) + QStringLiteral("  ") + textOf(EventLogModel::nodeColumn));
+  const auto tone = static_cast<Tone>(index.data(EventLogModel::toneRole).toInt());
+  QFont font = look.words(12.5);
+  if (isStory) font.setWeight(QFont::DemiBold);
+  write(upper.translated(0, upper.height()), font, tone == Tone::plain ? look.ink() : look.of(tone),
+        textOf(EventLogModel::whatColumn));
   painter->restore();
 }
 

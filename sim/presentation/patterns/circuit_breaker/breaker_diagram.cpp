@@ -80,10 +80,10 @@ void BreakerDiagram::draw_path(Canvas& canvas, const Phase& phase, RecordId now)
   const bool is_probing = phase.state == BreakerState::half_open;
   const double y = kCaller.centre().y + 8;
   const Point hinge{290, y}, contact{350, y};
-  const Colour colour{is_open ? Ink::refusing : is_probing ? Ink::undecided : Ink::serving};
+  const Colour colour{is_open ? Ink::refusing : is_probing ? Ink::undecided : Ink::good};
   canvas.line({{kCaller.right(), y}, hinge}, {Ink::serving}, 3);
   canvas.line({hinge, is_open ? Point{340, y - 33} : is_probing ? Point{349, y - 12} : contact}, colour, 4);
-  canvas.arrow({contact, {kTarget.x, y}}, is_open ? Colour{Ink::hairline} : colour, 3).is_dashed = is_probing;
+  canvas.arrow({contact, {kTarget.x, y}}, {is_open ? Ink::hairline : Ink::serving}, 3).is_dashed = is_probing;
   for (const Point end : {hinge, contact}) canvas.marker(end, Symbol::disc, 5, {Ink::text});
 }
 
@@ -91,13 +91,13 @@ void BreakerDiagram::draw_states(Canvas& canvas, const Phase& phase) const {
   constexpr Box kClosed{1, 128, 124, 48}, kOpen{258, 128, 124, 48}, kHalfOpen{515, 128, 124, 48};
   const auto state = [&](const Box& box, BreakerState drawn, Ink ink, std::string meaning) {
     const bool is_current = phase.state == drawn;
-    canvas.cell(box, is_current ? Colour{ink, 0, 0.3} : Colour{}, {is_current ? ink : Ink::hairline}).stroke_width =
-        is_current ? 3 : 1.5;
+    canvas.cell(box, is_current ? Colour{ink, 0, 0.2} : Colour{Ink::surface}, {is_current ? ink : Ink::hairline})
+        .stroke_width = is_current ? 2 : 1;
     const Ink text = is_current ? Ink::text : Ink::quiet;
     canvas.text(box.line(0), std::string(breaker_state_text(drawn)), text, Align::centre).is_bold = true;
     canvas.text(box.line(1), std::move(meaning), text, Align::centre);
   };
-  state(kClosed, BreakerState::closed, Ink::serving, "calls pass");
+  state(kClosed, BreakerState::closed, Ink::good, "calls pass");
   state(kOpen, BreakerState::open, Ink::refusing, "calls rejected");
   state(kHalfOpen, BreakerState::half_open, Ink::undecided, counted(settings_.half_open_calls, "probe call"));
 
@@ -111,7 +111,7 @@ void BreakerDiagram::draw_states(Canvas& canvas, const Phase& phase) const {
        settings_.wait_open_factor > 1 ? "after a wait" : "after " + time_text(Instant::at(settings_.wait_open)));
   rule({{kHalfOpen.x, 164}, {kOpen.right(), 164}}, {kOpen.right(), 167, 133}, fmt::format("≥ {}% fail", percent));
   const double left = kClosed.centre().x, right = kHalfOpen.centre().x;
-  rule({{right, kHalfOpen.bottom()}, {right, 206}, {left, 206}, {left, kClosed.bottom()}}, {left, 185, 200},
+  rule({{right, kHalfOpen.bottom()}, {right, 206}, {left, 206}, {left, kClosed.bottom() + 6}}, {left, 185, 200},
        fmt::format("< {}% of the probes fail", percent));
 }
 
@@ -135,7 +135,7 @@ void BreakerDiagram::draw_window(Canvas& canvas, const Phase& phase, RecordId no
 // Vacant cells fill the row up to `slots`.
 void BreakerDiagram::draw_calls(Canvas& canvas, double y, std::span<const Entry> calls, std::size_t slots) const {
   constexpr std::pair<Ink, const char*> kLooks[] = {
-      {Ink::serving, "✓"}, {Ink::slow, "✓"}, {Ink::refusing, "×"}, {Ink::down, "–"}};  // by Outcome
+      {Ink::good, "✓"}, {Ink::slow, "✓"}, {Ink::refusing, "×"}, {Ink::down, "–"}};  // by Outcome
   for (std::size_t n = 0; n < std::max(slots, calls.size()); ++n) {
     const Box box{1 + 32 * static_cast<double>(n), y, 29, 26};
     if (n >= calls.size()) {

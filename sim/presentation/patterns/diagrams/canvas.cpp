@@ -25,11 +25,14 @@ std::string time_text(Instant time) {
 }
 
 Shape& Canvas::cell(const Box& box, Colour fill, Colour stroke, std::string text) {
+  const double side = std::min(box.width, box.height);
   return diagram_.shapes.emplace_back(Shape{.form = Form::cell,
                                             .points = {{box.x, box.y}, {box.right(), box.bottom()}},
                                             .fill = fill,
                                             .stroke = stroke,
-                                            .size = std::min(box.width, box.height) >= 12 ? 3.0 : 0.0,
+                                            .size = side >= 40   ? 8.0
+                                                    : side >= 12 ? 3.0
+                                                                 : 0.0,
                                             .text = std::move(text),
                                             .text_size = box.height < 17 ? kSmallTextSize : kTextSize});
 }
@@ -86,9 +89,14 @@ void Canvas::card(const Box& box, const Card& card) {
     whole.append(&caption == card.lines.data() ? ": " : ", ").append(caption.text);
   say(whole);
 
-  const Colour fill = card.is_vacant ? Colour{} : Colour{card.colour.ink, card.colour.index, 0.14};
+  // As in the scene, where a grey card is a node that is down.
+  const bool is_plain = card.colour.ink == Ink::quiet;
+  const Colour fill = card.is_vacant ? Colour{}
+                      : is_plain     ? Colour{Ink::surface}
+                                     : Colour{card.colour.ink, card.colour.index, 0.14};
   Shape& frame = cell(box, fill, is_faulty ? Colour{Ink::refusing} : card.colour);
-  frame.stroke_width = is_faulty ? 3 : 1.5;
+  if (is_plain && !is_faulty) frame.stroke.opacity = 0.5;
+  frame.stroke_width = is_faulty ? 2 : 1;
   frame.is_dashed = card.is_vacant;
   frame.subject = card.subject;
   frame.tip = std::move(whole);
