@@ -172,7 +172,7 @@ Step card(std::string title, std::string say, std::vector<std::string> points) {
 }
 
 Step exercise_card(const std::string& name) {
-  return card("Exercise", "Implement the pattern yourself in Python, and test it under crashes and partitions.",
+  return card("Exercise", "Implement the pattern yourself in Python, and test it under faults.",
               {fmt::format("Get the task and a skeleton: orrery exercise {0} my-{0}", name),
                fmt::format("Check your solution: orrery grade {0} my-{0}/solution.py", name),
                "Without an installation: open the exercise on your course's site"});

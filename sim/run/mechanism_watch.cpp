@@ -9,6 +9,7 @@
 #include "run/captions.h"
 #include "run/findings_text.h"
 #include "run/phrase_text.h"
+#include "services/calls/connect_timer.h"
 #include "services/clients/client_events.h"
 #include "services/data/log_capture.h"
 #include "services/database/database_events.h"
@@ -230,7 +231,8 @@ void MechanismWatch::follow_failed_attempt(const Record& next) {
   if (cause == nullptr) return;
   if (cause->kind == RecordKind::timer_fired && cause->name == calls::kTimeout.id())
     return note(kCallTimedOut.id(), next, cause->time - Instant::nanoseconds(cause->a));
-  if (cause->kind == RecordKind::timer_fired && cause->name == name_id("connect")) return note(kCallReset.id(), next);
+  if (cause->kind == RecordKind::timer_fired && cause->name == calls::kConnectTimer.id())
+    return note(kCallReset.id(), next);
   if (system_.group_of(cause->peer) != system_.group_of(next.peer)) return;
   if (cause->kind == RecordKind::reset) note(kCallReset.id(), next);
   // Without a pause, the answer may be that of another call, which made room for the retry.

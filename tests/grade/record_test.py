@@ -18,10 +18,11 @@ GRADE = ("grade", "task", "--no-sandbox", "--jobs=1", "--out=out")
 class RecordTest(OneStageTest):
     def if_exists(self, name: str, action: str, backends: int = 2) -> str:
         """A program that depends on the machine."""
-        return proxy(backends, f"import os, time\nif os.path.exists({str(self.folder / name)!r}): {action}")
+        return proxy(backends, f"import os, signal\nif os.path.exists({str(self.folder / name)!r}): {action}")
 
     def waiting_program(self, name: str, backends: int = 2) -> str:
-        return self.if_exists(name, f"open({str(self.folder / 'waits')!r}, 'w'); time.sleep(60)", backends)
+        wait = "signal.sigtimedwait([signal.SIGUSR2], 60)"  # the library refuses time.sleep
+        return self.if_exists(name, f"open({str(self.folder / 'waits')!r}, 'w'); {wait}", backends)
 
     def signal_when_waiting(self, number: int, *arguments: str) -> str:
         with subprocess.Popen([self.program, *arguments], cwd=self.folder, stdout=subprocess.PIPE, text=True,

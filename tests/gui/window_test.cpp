@@ -65,7 +65,8 @@ TEST_CASE("a long message is a few lines, and makes the window no larger") {
   GalleryWindow one;
   const test::MadeRun run("leader-election/first-election");
   one.window.openRunFile(QString::fromStdString(run.path()));
-  QTest::qWait(1);
+  REQUIRE(one.settles());
+  REQUIRE(QTest::qWaitFor([&] { return one.window.minimumSizeHint().width() > 0; }, 60'000));
   const QSize before = one.window.minimumSizeHint();
   QString why;
   for (int line = 0; line < 60; ++line) why += QString(900, 'x') + "\n";

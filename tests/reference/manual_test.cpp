@@ -20,14 +20,14 @@ TEST_CASE("the table of scenarios on each pattern's page is current") {
   }
 }
 
-TEST_CASE("a table of scenarios keeps the order of its rows, and nothing else") {
+TEST_CASE("a table of scenarios is replaced by one in teaching order") {
   const std::string page = orrery::reference::with_scenario_table(
       "cqrs",
       "# CQRS\n\n## Scenarios\n| [x](../../scenarios/cqrs/rebuild.yaml) | Outdated title |\n"
       "| [x](../../scenarios/cqrs/deleted.yaml) | |\n| [x](../../scenarios/cqrs/checkpoint.yaml) | |\n");
   CHECK(page.starts_with("# CQRS\n\n## Scenarios\n"));
-  CHECK(page.find("[rebuild]") < page.find("[checkpoint]"));
-  CHECK(page.find("[checkpoint]") < page.find("[burst]"));
+  CHECK(page.find("[checkpoint]") < page.find("[rebuild]"));
+  CHECK(page.find("[burst]") < page.find("[checkpoint]"));
   CHECK(page.find("[burst]") != std::string::npos);
   CHECK(page.find("Outdated title") == std::string::npos);
   CHECK(page.find("deleted.yaml") == std::string::npos);

@@ -128,6 +128,8 @@ void LongTable::updateGeometries() {
   setViewportMargins(0, height, 0, 0);
   const QRect inside = viewport()->geometry();
   header.setGeometry(inside.left(), inside.top() - height, inside.width(), height);
+  // A hidden header gets no resize event, but still stretches the last column.
+  if (header.isHidden()) QMetaObject::invokeMethod(&header, "updateGeometries");
   const int shown = rowsInSight();
   verticalScrollBar()->setSingleStep(1);
   verticalScrollBar()->setPageStep(shown);

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "patterns/registry.h"
+#include "services/calls/connect_timer.h"
 #include "services/clients/client_events.h"
 #include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
@@ -15,7 +16,6 @@ namespace {
 using Observed = Observation::Type;
 
 constexpr Name kConnectFailure{"connect_failed"};  // of any caller with a connection pool
-constexpr Name kConnectTimer{"connect"};
 
 bool is_event_among(const Record& record, std::initializer_list<NameId> names) {
   return record.kind == RecordKind::event && std::find(names.begin(), names.end(), record.name) != names.end();
@@ -31,8 +31,8 @@ bool is_connect_timeout(std::span<const run_file::Event> step) {
   const auto has = [&](std::initializer_list<NameId> names) {
     return std::ranges::any_of(step, [&](const run_file::Event& one) { return is_event_among(one.record, names); });
   };
-  return step.front().record.name == kConnectTimer.id() && has({calls::kGaveUp.id(), calls::kRetryAdmitted.id()}) &&
-         !has({kConnectFailure.id()});
+  return step.front().record.name == calls::kConnectTimer.id() &&
+         has({calls::kGaveUp.id(), calls::kRetryAdmitted.id()}) && !has({kConnectFailure.id()});
 }
 
 Ending ending_of_answer(const run_file::Event& answer) {

@@ -5,6 +5,7 @@
 #include "core/check.h"
 #include "services/calls/call_events.h"
 #include "services/calls/caller.h"
+#include "services/calls/connect_timer.h"
 
 namespace orrery {
 
@@ -12,7 +13,6 @@ using namespace calls;
 
 namespace {
 
-constexpr Name kConnectTimer{"connect"};
 // Linux 6.5 repeats a connection request each second at first, then doubles the wait, and finally gives up
 // (ip-sysctl.rst: tcp_syn_linear_timeouts and tcp_syn_retries).
 constexpr int kLinearConnects = 4;
@@ -134,7 +134,7 @@ void Caller::connect(Context& ctx, std::uint32_t slot, Try& one) {
     return transmit(ctx, slot, one);
   }
   const Duration wait = Duration::seconds(1 << std::max(0, one.connects++ - kLinearConnects));
-  one.connect_timer = set_timer(ctx, kConnectTimer, std::min(wait, left), {slot, Wakes::connect});
+  one.connect_timer = set_timer(ctx, calls::kConnectTimer, std::min(wait, left), {slot, Wakes::connect});
 }
 
 void Caller::on_connect_timer(Context& ctx, std::uint32_t slot, TimerId timer) {
