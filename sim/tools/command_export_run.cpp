@@ -53,7 +53,7 @@ RecordedRuns runs_to_export(const ExportOptions& options, bool is_page, output::
 
 // Keeps a page small enough to send by mail.
 void limit_events(std::span<ExportedRun> parts, std::size_t count) {
-  constexpr std::int64_t kMost = 300'000;
+  constexpr std::int64_t kMost = 250'000;
   if (count <= kMost) return;
   for (ExportedRun& part : parts) part.most_events = kMost / std::ssize(parts);
   complain(
