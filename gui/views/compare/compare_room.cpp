@@ -113,7 +113,11 @@ QWidget* CompareRoom::makeLead() {
   charts_->hide();
   auto* lead = new QFrame(this);
   lead->setObjectName(QStringLiteral("band"));
-  const auto fit = [lead, table] { lead->setFixedHeight(scaledPixels(table->isChecked() ? 216 : 144)); };
+  // It takes its full height, unless the window is too low for the scenes.
+  QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+  policy.setVerticalStretch(100);
+  lead->setSizePolicy(policy);
+  const auto fit = [lead, table] { lead->setMaximumHeight(scaledPixels(table->isChecked() ? 216 : 144)); };
   followLook(*lead, fit);
   connect(table, &QAction::toggled, lead, fit);
   auto* row = new QHBoxLayout(lead);
