@@ -164,7 +164,7 @@ test("Why shows the causes of a node's state, and a panel follows the run", asyn
 test("the editor marks errors at their lines and completes keys, and a draft survives a reload and other work", async t => {
   const user = await visit(t, linkTo(SERVICE)), first = await user.ran();
   await user.press("Scenario");
-  await user.page.focus(".cm-content");
+  await user.page.focus("#editor .cm-content");
   await user.withControl("End");
   await user.page.keyboard.type("see");
   await user.sees(".cm-tooltip-autocomplete", /seed:/);
@@ -175,7 +175,7 @@ test("the editor marks errors at their lines and completes keys, and a draft sur
   assert.equal(await user.text("#verdict"), "");
   await user.page.reload();
   await user.sees("#stopped", /Line 9/);
-  await user.page.focus(".cm-content");
+  await user.page.focus("#editor .cm-content");
   await user.withControl("End");
   await user.page.keyboard.press("Backspace");
   await user.page.keyboard.type("7");
