@@ -1,10 +1,8 @@
 #include "experiment/storage/results_folder.h"
 
 #include <fcntl.h>
-#include <sys/statfs.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <optional>
@@ -105,16 +103,6 @@ FolderLock::~FolderLock() {
   if (descriptor_ < 0) return;
   ::unlink(path_.c_str());
   ::close(descriptor_);
-}
-
-bool is_on_network(const fs::path& folder) {
-  // statfs(2) types of NFS, SMB, CIFS, SMB2, Lustre, GPFS, Ceph, BeeGFS, PanFS, AFS, GFS2, OCFS2 and FUSE.
-  constexpr std::uint32_t kShared[] = {0x6969,     0x517b,     0xff534d42, 0xfe534d42, 0x0bd00bd0,
-                                       0x47504653, 0x00c36400, 0x19830326, 0xaad7aaea, 0x5346414f,
-                                       0x01161970, 0x7461636f, 0x65735546};
-  struct statfs status = {};
-  return ::statfs(folder.c_str(), &status) == 0 &&
-         std::ranges::count(kShared, static_cast<std::uint32_t>(status.f_type)) > 0;
 }
 
 }  // namespace orrery::experiment

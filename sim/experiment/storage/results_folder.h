@@ -35,7 +35,4 @@ class FolderLock {
   int descriptor_;
 };
 
-// Whether other machines may open the folder's files, so that SQLite cannot use shared memory there.
-bool is_on_network(const std::filesystem::path& folder);
-
 }  // namespace orrery::experiment

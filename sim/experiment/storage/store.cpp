@@ -8,6 +8,8 @@
 #include "experiment/storage/results_folder.h"
 #include "experiment/storage/stored_levels.h"
 #include "input/installation.h"
+#include "output/interrupt.h"
+#include "run_file/journal_mode.h"
 #include "run_file/output_aliases.h"
 
 namespace orrery::experiment {
@@ -65,10 +67,10 @@ class Store::Impl {
         database_(std::in_place, path_, Database::Mode::create),
         invocation_(std::move(invocation)),
         keys_(level_keys(experiment)) {
+    run_file::wait_for_readers(database(), output::is_interrupted);
     prepare_results(database(), folder);
-    // A write-ahead log needs memory that all readers share, which machines of a cluster do not have.
-    database().execute(
-        fmt::format("PRAGMA journal_mode = {}; PRAGMA synchronous = NORMAL", is_on_network(folder) ? "DELETE" : "WAL"));
+    run_file::choose_journal_mode(database());
+    database().execute("PRAGMA synchronous = NORMAL");
     in_transaction(database(), [&] {
       add_column_aliases(database());
       add_diagnoses_table(database());
@@ -156,7 +158,7 @@ class Store::Impl {
       fs::remove(ordered, error);
       throw;
     }
-    database().execute("PRAGMA wal_checkpoint(TRUNCATE)");
+    database().execute("PRAGMA busy_timeout = 1000; PRAGMA wal_checkpoint(TRUNCATE)");
     database_.reset();
     // A reader of the old file keeps its log alive, which must not be applied to the new one.
     for (const char* suffix : {"-wal", "-shm"}) fs::remove(fs::path(path_) += suffix, error);
