@@ -24,7 +24,7 @@ constexpr std::string_view kFaultPrefix = "faults.", kOriginalId = "original";
 // With its faults as a map by their ids, and without what does not affect the run.
 YamlNode settingsOf(const YamlNode& root) {
   YamlNode settings = empty_map(), faults = empty_map();
-  for (const std::string_view key : {"run_for", "network", "system", "nemesis"})
+  for (const std::string_view key : {"run_for", "warm_up", "network", "system", "nemesis"})
     if (const YamlNode* value = child(root, key)) put(settings, key, *value);
   const std::vector<const YamlNode*> items = items_at(root, "faults");
   for (std::size_t i = 0; i < items.size(); ++i)

@@ -12,6 +12,7 @@
 #include "services/metrics/data_report.h"
 #include "services/metrics/link_metrics.h"
 #include "services/metrics/load_metrics.h"
+#include "services/metrics/operation_metrics.h"
 
 namespace orrery {
 
@@ -38,7 +39,7 @@ Metrics::Metrics(std::size_t node_count, const std::vector<MetricQuery>& queries
 
 Measure& Metrics::measure_for(const MetricQuery& query, std::size_t node_count) {
   const MetricFamily& family = family_of(*query.metric);
-  auto& known = measures_[{&family, query.window.begin, query.window.end, query.nodes, query.link}];
+  auto& known = measures_[{&family, query.window.begin, query.window.end, query.nodes, query.link, query.operation}];
   if (known != nullptr) return *known;
   NodeSet nodes(node_count, query.nodes);
   known = family.make != nullptr ? family.make(std::move(nodes), query.window, family.metrics)
@@ -54,6 +55,7 @@ Measure& Metrics::measure_for(const MetricQuery& query, std::size_t node_count) 
     of_links->select(query.link);
     link_readers_.push_back(of_links);
   }
+  if (auto* of_clients = dynamic_cast<OperationsMeasure*>(&measure)) of_clients->select(query.operation);
   if (measure.reads_faults()) fault_readers_.push_back(&measure);
   return measure;
 }

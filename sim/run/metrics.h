@@ -24,6 +24,7 @@ struct MetricQuery {
   Window window;
   const SystemGraph* system = nullptr;
   std::string link = {};  // for a metric of links; empty: all of them
+  NameId operation = kNoName;  // for a metric of client operations; kNoName: all of them
 };
 
 inline constexpr double kNoticeableShare = 0.01;
@@ -67,8 +68,8 @@ class Metrics final : public Sink {
   void tell_of_fault(const Record& record, const RecordBatch& batch);
   Measure& measure_for(const MetricQuery& query, std::size_t node_count);
 
-  // What the queries of one measure have in common: the family, the window's two ends, the nodes and the link.
-  using Subject = std::tuple<const MetricFamily*, Instant, Instant, std::vector<NodeId>, std::string>;
+  // What the queries of one measure have in common: the family, the window's two ends, nodes, link and operation.
+  using Subject = std::tuple<const MetricFamily*, Instant, Instant, std::vector<NodeId>, std::string, NameId>;
   std::map<Subject, std::unique_ptr<Measure>> measures_;
   std::vector<Question> questions_;
   std::vector<std::vector<Measure*>> load_readers_;  // by node

@@ -84,6 +84,7 @@ struct RunResult {
   std::vector<std::string> unmodelled = {};  // the limits of its presets that the run depends on
   std::vector<ProgramUse> programs = {};
   std::optional<ProgramFailure> program_failure = {};  // also in `invariants`, as kProgramInvariant
+  Duration warm_up = {};
 };
 
 // Lines of the story that a result keeps.

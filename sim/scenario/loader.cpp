@@ -94,7 +94,7 @@ class Loader {
       apply_variant(root, variant, reporter_);
       resolve_aliases(load, root);
       text += variant.variant.id + "\n";
-      for (const std::string_view key : {"run_for", "network", "system", "faults", "nemesis", "expect"})
+      for (const std::string_view key : {"run_for", "warm_up", "network", "system", "faults", "nemesis", "expect"})
         if (const YamlEntry* entry = root.find(key)) text += fmt::format("{}: {}\n", key, flow_text(entry->value));
     }
     return text;

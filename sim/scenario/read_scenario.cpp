@@ -71,6 +71,11 @@ void read_head(LoadContext& load, const Fields& fields, Scenario& out) {
   out.story = fields.value<std::string>("story").value_or("");
   while (!out.story.empty() && out.story.back() == '\n') out.story.pop_back();
   out.run_for = fields.value<Duration>("run_for").value_or(Duration());
+  out.warm_up = fields.value<Duration>("warm_up").value_or(Duration());
+  if (out.run_for > Duration() && out.warm_up >= out.run_for)
+    load.reporter.error(fields.node("warm_up")->place,
+                        fmt::format("warm_up ({}) must be shorter than run_for ({})", duration_text(out.warm_up),
+                                    duration_text(out.run_for)));
   out.seed = static_cast<std::uint64_t>(fields.value<std::int64_t>("seed").value_or(1));
   for (const auto& [pattern, place] : fields.words("patterns")) {
     if (const auto name = read_name(pattern); !name)

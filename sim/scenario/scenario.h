@@ -54,8 +54,9 @@ struct Expectation {
   ExpectationKind kind = ExpectationKind::invariants;
   std::string text;     // as written, on one line, for reports
   std::string subject;  // metric, event or field; the invariant or "all"
-  std::optional<Selector> of;              // for a metric of links, `instance` is the link's name
-  std::optional<WindowExpression> during;  // otherwise the whole run
+  // For a metric of links, `instance` is the link's name. For one of client operations, `role` names an operation.
+  std::optional<Selector> of;
+  std::optional<WindowExpression> during;  // otherwise the run after `warm_up`
   std::optional<InstantExpression> after;  // with `within`
   std::optional<Duration> within;
   std::string statistic;                             // "p99"; empty where the metric is one figure
@@ -67,6 +68,7 @@ struct Expectation {
   int line = 0;           // in the file
   std::string hint = {};  // shown after the figure unless the expectation holds
   std::optional<Place> unchecked_link = {};  // where `of` names a link of a platform file, which only a run can check
+  Duration warm_up = {};                     // the scenario's, if this figure excludes it
 };
 
 // What came of a run in a sentence with figures: texts[0] figures[0] texts[1] ... texts[n].
@@ -110,6 +112,7 @@ struct Scenario {
   std::vector<std::string> patterns;
   std::vector<std::string> terms;  // of the glossary
   Duration run_for;
+  Duration warm_up = {};                                       // see expectations/warm_up.h
   std::uint64_t seed = 1;                                      // of a single run for which the user names none
   std::string variant;                                         // the one applied; empty where there are none
   std::vector<std::pair<std::string, std::string>> overrides;  // what --set changed

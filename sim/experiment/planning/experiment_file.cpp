@@ -56,6 +56,7 @@ class QuestionReader {
     for (const auto& [word, place] : fields_.words("measures")) out_.measures.push_back(word);
     for (const YamlEntry* entry : fields_.entries("set"))
       out_.set.emplace_back(entry->key, override_text(entry->value));
+    read_warm_up();
     read_seeds_key();
     for (const YamlNode* item : fields_.items("vary")) read_factor_item(*item);
     for (const YamlNode* item : fields_.items("published")) read_published(*item);
@@ -75,6 +76,14 @@ class QuestionReader {
       load_.reporter.error(
           fields_.place_of("experiment"),
           fmt::format("this file has format version {}; this program reads version {}", *version, language::kVersion));
+  }
+
+  void read_warm_up() {
+    const auto warm_up = fields_.value<Duration>("warm_up");
+    if (!warm_up) return;
+    if (std::ranges::any_of(out_.set, [](const auto& set) { return set.first == "warm_up"; }))
+      load_.reporter.error(fields_.place_of("warm_up"), "warm_up is also given in 'set'; remove one of them");
+    out_.set.emplace_back("warm_up", duration_text(*warm_up));
   }
 
   void read_seeds_key() {

@@ -191,8 +191,9 @@ constexpr Key kExpectation[] = {
     value("state", text, "", "", "State field that must satisfy the bounds throughout the window"),
     shaped("of", Shape::selector,
            "Nodes to check. any GROUP: at least one node; each GROUP: every node; GROUP: the aggregate. For a metric "
-           "of links, one link, such as office -> cloud"),
-    shaped("during", Shape::window, "Time window to check; by default the whole run"),
+           "of links, one link, such as office -> cloud. OPERATION of GROUP: one operation of clients"),
+    shaped("during", Shape::window,
+           "Time window to check; by default the whole run, or for a metric the part after `warm_up`"),
     shaped("after", Shape::instant, "Start of the period in which the event must occur; requires `within`"),
     value("within", duration, "", "1ns..", "Length of the period in which the event must occur; requires `after`"),
     value("stat", choice, "", "mean|p50|p90|p99|p99.9|min|max",
@@ -233,6 +234,9 @@ constexpr Key kScenario[] = {
     shaped("result", Shape::sentence,
            "Sentence printed after the run; each {METRIC of GROUP} is replaced by the measured value"),
     required_value("run_for", duration, "1ns..2222h", "Length of the run in simulated time"),
+    value("warm_up", duration, "0s", "0s..2222h",
+          "Initial part of the run that every metric without `during` excludes. Invariants, findings and metrics of "
+          "lost, wrong or repeated data still cover it"),
     value("seed", integer, "1", "0..", "Seed that `orrery run`, `shrink` and `gui` use unless --seed names another"),
     shaped("network", Shape::section, "Network topology and link conditions; by default the lan preset", &network),
     required_shaped("system", Shape::section_map, "Groups of nodes, by name", &group),
@@ -259,7 +263,7 @@ constexpr Key kPublished[] = {
 constexpr Key kTarget[] = {
     required_value("metric", text, "", "Metric whose mean over the seeds must be within the bounds"),
     value("of", text, "", "", "Nodes or link to measure; by default all"),
-    value("during", text, "", "", "Time window to measure; by default the whole run"),
+    value("during", text, "", "", "Time window to measure; by default the run after `warm_up`"),
     value("stat", text, "", "", "Statistic of a metric with many samples, such as p99"),
     shaped("at_least", Shape::bound, "Lower bound"),
     shaped("at_most", Shape::bound, "Upper bound"),
@@ -281,6 +285,7 @@ constexpr Key kExperiment[] = {
     shaped("seeds", Shape::seeds,
            "Seeds, such as 1..300 or [1, 5, 10..20]; every level is run once per seed. By default 1..100"),
     value("every", duration, "", "1ns..", "Also plot each measure over time, in windows of this length"),
+    value("warm_up", duration, "", "0s..2222h", "Overrides the scenario's `warm_up` at every level"),
     value("precision", percent, "", "",
           "Stop adding seeds when, at every level, the 95% confidence interval of the first measure is within this "
           "percentage of its mean"),

@@ -22,8 +22,8 @@ namespace {
 
 using language::Shape;
 
-// The parts of a scenario that change what happens in a run; the others only tell or judge it.
-constexpr std::string_view kSettable[] = {"run_for", "network", "system", "faults", "nemesis"};
+// The parts of a scenario that change what happens in a run or its figures; the others only tell or judge it.
+constexpr std::string_view kSettable[] = {"run_for", "warm_up", "network", "system", "faults", "nemesis"};
 
 // A fault by its id, or a step by its position.
 template <class Node>

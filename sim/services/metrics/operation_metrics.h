@@ -10,6 +10,8 @@ class OperationsMeasure final : public Measure {
  public:
   using Measure::Measure;
 
+  // Counts only the operations of this name; kNoName: all.
+  void select(NameId operation) { operation_ = operation; }
   bool reads(RecordKind kind, NameId name) const override;
   void on_record(const Record& record) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
@@ -27,6 +29,7 @@ class OperationsMeasure final : public Measure {
   };
   // What is invoked and not ended, from any time of the run. What was open when its client crashed never ends.
   FlatTable<Open> open_;
+  NameId operation_ = kNoName;
   Count started_{window()}, retries_{window()}, redirects_{window()}, ended_{window()};
   Count partial_{window()};    // of those that succeeded
   Samples latency_{window()};  // one for each that succeeded
