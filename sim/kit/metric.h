@@ -1,6 +1,6 @@
 // Metrics: each is declared once, in the pattern that it is about, with its exact definition and how it is computed.
 // From that come validation, `describe`, the schema and the sink that computes them. All are computed from Records
-// alone. Without a window they cover the whole run, start-up included; with one, [begin, end). `of` narrows them to the
+// alone. Without a window they cover the run after its warm-up; with one, [begin, end). `of` narrows them to the
 // nodes of a group or to one instance.
 #pragma once
 
@@ -101,6 +101,7 @@ struct Metric {
   // A group's figure, or the maximum of its samples, is a finding of this kind if it exceeds `harmless`.
   Harm harm = Harm::none;
   double harmless = 0;
+  bool is_safety = false;  // it counts incorrect behaviour, although its `harm` is not one of data
 };
 
 // Metrics about one thing, computed together.
