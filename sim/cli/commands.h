@@ -71,6 +71,7 @@ struct BatchOptions {
   std::vector<std::string> target = {};  // "{ metric: success_rate, at_least: 99% }"
   std::string find = {};                 // largest or smallest; empty: every level is run
   std::string as = {};                   // the file that the scenario stands for; empty: its own
+  std::vector<std::string> histograms = {};  // "latency of client"
 };
 
 struct ListOptions {

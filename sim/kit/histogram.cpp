@@ -6,11 +6,18 @@
 
 namespace orrery {
 
-std::uint64_t Histogram::middle_of(std::size_t bucket) {
+std::uint64_t Histogram::low_of(std::size_t bucket) {
   if (bucket < 2 * kParts) return bucket;
   const std::uint64_t shift = bucket / kParts - 1;
-  const std::uint64_t low = (bucket - shift * kParts) << shift;
-  return low + (std::uint64_t{1} << shift) / 2;
+  return (bucket - shift * kParts) << shift;
+}
+
+std::vector<HistogramBucket> Histogram::buckets() const {
+  std::vector<HistogramBucket> used;
+  for (std::size_t i = 0; i < buckets_.size(); ++i)
+    if (buckets_[i] > 0)
+      used.push_back({static_cast<std::int64_t>(low_of(i)), static_cast<std::int64_t>(low_of(i + 1) - 1), buckets_[i]});
+  return used;
 }
 
 void Histogram::widen(std::size_t bucket) { buckets_.resize(bucket + 1); }
@@ -44,7 +51,7 @@ std::int64_t Histogram::quantile(Quantile q) const {
   Sum seen = 0;
   std::size_t bucket = 0;
   while ((seen += buckets_[bucket]) < rank) ++bucket;
-  return std::clamp(static_cast<std::int64_t>(middle_of(bucket)), minimum_, maximum_);
+  return std::clamp(static_cast<std::int64_t>((low_of(bucket) + low_of(bucket + 1)) / 2), minimum_, maximum_);
 }
 
 }  // namespace orrery

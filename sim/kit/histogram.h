@@ -21,6 +21,12 @@ struct Quantile {
   std::int64_t denominator;
 };
 
+// The number of samples from `low` to `high`, both included.
+struct HistogramBucket {
+  std::int64_t low = 0, high = 0;
+  std::uint64_t count = 0;
+};
+
 class Histogram {
  public:
   // `value` >= 0.
@@ -44,6 +50,8 @@ class Histogram {
   // The nearest-rank quantile, 0 < q <= 1: exact up to kExactSamples samples, then within 1% (exact below 128, and
   // never outside minimum..maximum). Of an empty histogram: 0.
   std::int64_t quantile(Quantile q) const;
+  // The buckets that have samples, in ascending order. Results databases store their bounds, which must not change.
+  std::vector<HistogramBucket> buckets() const;
 
  private:
   // Parts of a power of two: the middle of a bucket is at most 1/128 away from every value in it.
@@ -56,7 +64,7 @@ class Histogram {
     const int shift = std::bit_width(value) - (kPartBits + 1);
     return static_cast<std::size_t>(shift) * kParts + (value >> shift);
   }
-  static std::uint64_t middle_of(std::size_t bucket);
+  static std::uint64_t low_of(std::size_t bucket);
 
   // Mostly a value is the one before again, as the delays of messages are on a quiet network: its place is known.
   void remember(std::int64_t value) {

@@ -76,6 +76,8 @@ class Measure {
   // A metric of the family in its base unit (ns, bytes, 1, 1/s; a share for percent); nothing where nothing was
   // measured that would give a figure. `statistic` is empty for a metric that is one figure.
   virtual std::optional<double> figure(std::string_view metric, std::string_view statistic) const = 0;
+  // The samples of a metric of MetricForm::histogram. A measure that has such a metric must override this.
+  virtual Histogram histogram(std::string_view /*metric*/) const { return {}; }
 
   // The share of requests that the metric does not count because they failed.
   virtual double left_out(std::string_view /*metric*/) const { return 0; }

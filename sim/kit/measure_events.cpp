@@ -44,4 +44,10 @@ std::optional<double> EventMeasure::figure(std::string_view metric, std::string_
   return counts_[position].total();
 }
 
+Histogram EventMeasure::histogram(std::string_view metric) const {
+  const auto row = std::ranges::find(metrics_, metric, &Metric::name);
+  ORRERY_CHECK(row != metrics_.end() && row->samples.number != nullptr, "a metric that samples an event's number");
+  return samples_[static_cast<std::size_t>(row - metrics_.begin())].summary();
+}
+
 }  // namespace orrery

@@ -19,6 +19,7 @@ class EventMeasure : public Measure {
   bool reads(RecordKind kind, NameId name) const final;
   void on_record(const Record& record) final;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  Histogram histogram(std::string_view metric) const override;
 
  protected:
   // Whether on_event needs the events of this name. It also gets those that the metrics count or sample.

@@ -13,6 +13,7 @@ class TrafficMeasure final : public Measure {
   bool reads_traffic() const override { return true; }
   void on_record(const Record& record) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  Histogram histogram(std::string_view) const override { return delay_.summary(); }
 
  private:
   Count dropped_{window()}, bytes_{window()}, timers_{window()};

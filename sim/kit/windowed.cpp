@@ -4,11 +4,12 @@
 
 namespace orrery {
 
-std::optional<double> Samples::statistic(std::string_view name, std::span<const std::int64_t> provisional) const {
-  if (provisional.empty()) return statistic_of(summary(), name);
+std::optional<double> Samples::statistic(std::string_view name) const { return statistic_of(summary(), name); }
+
+Histogram Samples::with(std::span<const std::int64_t> provisional) const {
   Histogram all = summary();
   for (const std::int64_t sample : provisional) all.add(sample);
-  return statistic_of(all, name);
+  return all;
 }
 
 void Periods::add(Instant from, Instant to) {

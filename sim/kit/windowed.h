@@ -73,8 +73,10 @@ class Samples : public Windowed<Histogram> {
   using Windowed::Windowed;
 
   double count() const { return static_cast<double>(summary().count()); }
-  // One of kMetricStatistics; nothing if there is no sample. `provisional` samples count only in this call.
-  std::optional<double> statistic(std::string_view name, std::span<const std::int64_t> provisional = {}) const;
+  // One of kMetricStatistics; nothing if there is no sample.
+  std::optional<double> statistic(std::string_view name) const;
+  // The summary with further samples, which count only in this call.
+  Histogram with(std::span<const std::int64_t> provisional) const;
 };
 
 // Periods of time, of which the parts inside the window count. They may overlap.

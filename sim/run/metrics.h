@@ -50,6 +50,10 @@ class Metrics final : public Sink {
   std::optional<double> figure(std::size_t query) const;
   // The share of requests that it leaves out because they failed; 0 below kNoticeableShare.
   double left_out(std::size_t query) const;
+  // The samples behind a query that has a statistic.
+  Histogram histogram(std::size_t query) const {
+    return questions_[query].measure->histogram(questions_[query].metric);
+  }
 
  private:
   struct Question {

@@ -220,6 +220,7 @@ OutlineQueries::OutlineQueries(const Scenario& scenario, const Outline& outline,
     told_.push_back(is_ours ? ask(scenario, figure, window_of(figure, instant_of))
                             : Asked{{figure.subject, "", "", {}}, {}});
   }
+  for (const std::size_t figure : outline.histograms) told_[figure].keeps_buckets = true;
   const auto is_final = [](const Expectation& topic) {
     const Metric* metric = find_metric(topic.subject);
     return metric != nullptr && metric->is_final;
@@ -244,6 +245,7 @@ void OutlineQueries::report(RunResult& result, const Metrics& metrics, std::size
     MetricFinding found = asked.what;
     if (asked.query) found.figure = metrics.figure(first_query + *asked.query);
     if (asked.query) found.left_out = metrics.left_out(first_query + *asked.query);
+    if (asked.keeps_buckets && found.figure) found.buckets = metrics.histogram(first_query + *asked.query).buckets();
     return found;
   };
   RunInfo planned;

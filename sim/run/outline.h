@@ -19,6 +19,7 @@ struct Outline {
   Sentence sentence;
   std::vector<Expectation> topics;  // metrics, each once, those of the sentence first; their windows count for nothing
   FaultNames faults = {};
+  std::vector<std::size_t> histograms = {};  // positions of the sentence's figures whose buckets the result keeps
 };
 
 // A figure for prose, in about two digits. A percentage is never rounded to 0% or 100%.
@@ -51,6 +52,7 @@ class OutlineQueries {
   struct Asked {
     MetricFinding what;
     std::optional<std::size_t> query;
+    bool keeps_buckets = false;
   };
   Asked ask(const Scenario& scenario, const Expectation& figure, const Window& window);
 

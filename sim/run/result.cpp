@@ -39,6 +39,7 @@ Json metric_json(const MetricFinding& metric) {
   json["figure"] = figure_json(metric.figure);
   json["text"] = figure_text(declared->unit, metric.figure);
   if (metric.left_out > 0) json["left_out"] = metric.left_out;
+  for (const auto& [low, high, count] : metric.buckets) json["buckets"].push_back({low, high, count});
   return json;
 }
 
@@ -61,6 +62,8 @@ MetricFinding metric_from(const Json& json) {
   if (find_metric(metric.name) == nullptr) throw std::invalid_argument("unknown metric '" + metric.name + "'");
   metric.figure = figure_from(json);
   metric.left_out = json.value("left_out", 0.0);
+  for (const Json& bucket : json.value("buckets", Json::array()))
+    metric.buckets.push_back({bucket.at(0), bucket.at(1), bucket.at(2)});
   return metric;
 }
 

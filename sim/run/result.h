@@ -9,6 +9,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <tl/expected.hpp>
 
+#include "kit/histogram.h"
 #include "kit/program_report.h"
 #include "run/expectations.h"
 #include "run/run_finding.h"
@@ -23,6 +24,7 @@ struct MetricFinding {
   std::string of;                // a group; empty: the whole system
   std::optional<double> figure;  // in the metric's base unit; nothing where nothing was measured
   double left_out = 0;           // as Metrics::left_out
+  std::vector<HistogramBucket> buckets = {};  // only if Outline::histograms asks for them
 };
 
 // A stretch of the run between the beginnings and ends of its faults.

@@ -58,6 +58,7 @@ class EndpointMeasure final : public Measure {
     if (metric == "endpoint_requests") return is_logged_ ? std::optional(attempts_.total()) : std::nullopt;
     return quotient_of(failures_.total(), latency_.count());
   }
+  Histogram histogram(std::string_view) const override { return latency_.summary(); }
 
  private:
   bool is_logged_ = true;

@@ -18,6 +18,7 @@ class BreakersMeasure final : public Measure {
   void on_record(const Record& record) override;
   void on_fault(const Record& record, const FaultVictims& victims) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  Histogram histogram(std::string_view) const override { return time_to_trip_.summary(); }
 
  private:
   struct InForce {

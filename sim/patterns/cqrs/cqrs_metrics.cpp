@@ -194,10 +194,13 @@ void ProjectionMeasure::follow_behind(const Record& record) {
 }
 
 std::optional<double> ProjectionMeasure::figure(std::string_view metric, std::string_view statistic) const {
-  if (metric == "catch_up_time") return catch_up_.statistic(statistic);
-  if (metric == "holes_remembered") return holes_.maximum();
+  return metric == "holes_remembered" ? holes_.maximum() : statistic_of(histogram(metric), statistic);
+}
+
+Histogram ProjectionMeasure::histogram(std::string_view metric) const {
+  if (metric == "catch_up_time") return catch_up_.summary();
   ORRERY_CHECK(metric == "projection_lag", "a metric of projections");
-  return lag_.statistic(statistic, unapplied_);
+  return lag_.with(unapplied_);
 }
 
 void BacklogMeasure::on_record(const Record& record) {

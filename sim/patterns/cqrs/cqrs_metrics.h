@@ -39,6 +39,7 @@ class ProjectionMeasure final : public Measure {
   void on_start(const RunInfo& info) override { commits_.on_start(info); }
   void on_finish() override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  Histogram histogram(std::string_view metric) const override;
 
  private:
   struct Back {

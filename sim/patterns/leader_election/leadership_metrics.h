@@ -16,6 +16,7 @@ class LeadershipMeasure final : public Measure {
   void on_record(const Record& record) override;
   void on_finish() override { count_leaders(end(), 0); }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  Histogram histogram(std::string_view) const override { return election_time_.summary(); }
 
  private:
   void on_role(const Record& record);

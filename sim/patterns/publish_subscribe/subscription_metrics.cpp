@@ -150,12 +150,16 @@ class SubscriptionMeasure final : public Measure {
     if (metric == "lost_messages") return static_cast<double>(account_.lost_count());
     if (metric == "filtered_messages") return static_cast<double>(account_.filtered());
     if (metric == "unowned_time") return static_cast<double>(unowned_.total().nanoseconds());
-    if (metric == "delivery_time") return delivery_time_.statistic(statistic);
-    if (metric == "abandoned_time") return abandoned_time_.statistic(statistic);
-    if (metric == "lag") return lag_.statistic(statistic);
-    if (metric == "lag_time") return lag_time_.statistic(statistic, waiting_);
+    return statistic_of(histogram(metric), statistic);
+  }
+
+  Histogram histogram(std::string_view metric) const override {
+    if (metric == "delivery_time") return delivery_time_.summary();
+    if (metric == "abandoned_time") return abandoned_time_.summary();
+    if (metric == "lag") return lag_.summary();
+    if (metric == "lag_time") return lag_time_.with(waiting_);
     ORRERY_CHECK(metric == "rebalance_time", "a metric of subscriptions");
-    return rebalance_time_.statistic(statistic);
+    return rebalance_time_.summary();
   }
 
  private:

@@ -66,6 +66,7 @@ class ReplicationLagMeasure final : public Measure {
   std::optional<double> figure(std::string_view, std::string_view statistic) const override {
     return lag_.statistic(statistic);
   }
+  Histogram histogram(std::string_view) const override { return lag_.summary(); }
 
  private:
   Samples lag_{window()};

@@ -67,4 +67,11 @@ std::optional<double> LinkMeasure::figure(std::string_view metric, std::string_v
   return metric == "link_utilisation" ? std::min(1.0, utilisation) : delay;
 }
 
+Histogram LinkMeasure::histogram(std::string_view /*metric*/) const {
+  Histogram waits;
+  for (const auto& link : links_)
+    if (link != nullptr) waits.merge(link->waits);
+  return waits;
+}
+
 }  // namespace orrery

@@ -17,6 +17,7 @@ class LinkMeasure final : public Measure {
   void on_start(const RunInfo& info) override;
   void on_load(const LoadSample& sample) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  Histogram histogram(std::string_view metric) const override;
 
  private:
   struct Link {

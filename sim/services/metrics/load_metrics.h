@@ -24,6 +24,7 @@ class LoadMeasure final : public Measure {
   // A backlog says nothing if it consists of events that will never arrive.
   void read(const DataReport& report);
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  Histogram histogram(std::string_view) const override { return latency_; }
   double left_out(std::string_view metric) const override;
 
  private:

@@ -15,6 +15,7 @@ class OperationsMeasure final : public Measure {
   bool reads(RecordKind kind, NameId name) const override;
   void on_record(const Record& record) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  Histogram histogram(std::string_view) const override { return latency_.summary(); }
   double left_out(std::string_view metric) const override {
     return metric == "latency" ? quotient_of(ended_.total() - latency_.count(), ended_.total()).value_or(0) : 0;
   }

@@ -70,9 +70,13 @@ std::optional<double> StalenessMeasure::figure(std::string_view metric, std::str
   if (metric == "stale_reads") return quotient_of(stale_.total(), age_.count());
   if (metric == "reads_gone_back") return quotient_of(gone_back_.total(), age_.count());
   if (metric == "own_writes_missed") return quotient_of(own_missed_.total(), of_own_.total());
-  if (metric == "staleness") return age_.statistic(statistic);
+  return statistic_of(histogram(metric), statistic);
+}
+
+Histogram StalenessMeasure::histogram(std::string_view metric) const {
+  if (metric == "staleness") return age_.summary();
   ORRERY_CHECK(metric == "versions_behind", "a metric of staleness");
-  return versions_.statistic(statistic);
+  return versions_.summary();
 }
 
 }  // namespace orrery

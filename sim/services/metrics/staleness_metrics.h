@@ -18,6 +18,7 @@ class StalenessMeasure final : public Measure {
   // What others were told, or have written, decides what is old.
   bool reads_all_nodes() const override { return true; }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  Histogram histogram(std::string_view metric) const override;
 
  private:
   std::vector<ReadAges> histories_{1};

@@ -83,6 +83,7 @@ class ConfigMeasure final : public Measure {
     if (metric == "stale_config_attempts") return stale_attempts_.total();
     return propagation_.statistic(statistic);
   }
+  Histogram histogram(std::string_view) const override { return propagation_.summary(); }
 
  private:
   struct Instance {
