@@ -58,6 +58,7 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
         list.lines.push_back({Verdict::undecided, one.name, one.doubts.front().text});
     list.whole = {verdict_of(*result), "Overall result",
                   fmt::format("{} events, fingerprint {}", result->records, result->fingerprint.substr(0, 12))};
+    if (result->warm_up > Duration()) list.whole->figure += ". Warm-up: " + warm_up_text({result->warm_up});
     for (const std::string& limit : result->unmodelled) list.whole->figure += ". Caveat for " + limit;
     if (list.whole->verdict == Verdict::held) {
       list.whole->claim += ": " + held_text({&*result, 1});

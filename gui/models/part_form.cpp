@@ -48,7 +48,7 @@ void finishForm(PartForm& form, const YamlNode& root, std::span<const std::strin
 
 PartForm scenarioForm(const YamlNode& root) {
   PartForm form{"Scenario and network"};
-  for (const std::string_view key : {"title", "story", "run_for"})
+  for (const std::string_view key : {"title", "story", "run_for", "warm_up"})
     form.fields.push_back(fieldOf(language::scenario.find(key)->parameter));
   for (const language::Key& key : language::network.keys)
     if (key.shape == language::Shape::value) form.fields.push_back(fieldOf(key.parameter, "network."));

@@ -38,7 +38,7 @@ std::string valueText(MetricUnit unit, double value) {
 bool isLowerBound(const scene::Claim& claim) { return caption_of(*claim.metric).better == Better::higher; }
 
 bool isWholeRun(const scene::Claim& claim, TimeSpan window) {
-  return window.from == Instant::start() && window.to() >= claim.end;
+  return claim.figure.warm_up == Duration() && window.from == Instant::start() && window.to() >= claim.end;
 }
 
 }  // namespace
@@ -127,7 +127,7 @@ bool isAbout(const scene::Claim& claim, const Scenario& scenario, const Expectat
       const auto group = std::ranges::find(scenario.groups, scenario.placements[index(node)].group, &Group::name);
       return !family_of(*claim.metric).concerns(*group->kind);
     });
-    return nodes;
+    return std::pair(nodes, queryOf(scenario, figure).operation);
   };
   return expectation.subject == claim.figure.subject && expectation.statistic == claim.figure.statistic &&
          measured(expectation) == measured(claim.figure);

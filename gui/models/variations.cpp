@@ -111,7 +111,8 @@ std::string conditionOf(const Expectation& expectation) {
 }  // namespace
 
 bool canVary(const PartForm& form, const SettingField& field) {
-  return !(form.prefix.empty() && field.path != "run_for" && !field.path.starts_with("network.")) &&
+  return !(form.prefix.empty() && field.path != "run_for" && field.path != "warm_up" &&
+           !field.path.starts_with("network.")) &&
          field.path != kNameField;
 }
 

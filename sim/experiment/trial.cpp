@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "experiment/analysis/drift.h"
 #include "patterns/registry.h"
 #include "run/bottleneck.h"
 #include "run/metrics.h"
@@ -118,7 +119,7 @@ tl::expected<RunResult, std::string> run_measured(const Scenario& scenario, cons
   std::vector<MetricQuery> all = queries.queries();
   for (MetricQuery& query : load_queries(scenario)) all.push_back(std::move(query));
   Metrics metrics(scenario.placements.size(), all);
-  LinkWatch links;
+  LinkWatch links(scenario.warm_up);
   request.sinks.insert(request.sinks.end(), {&metrics, &links});
   request.keeps_ledger = std::ranges::any_of(queries.queries(), [](const MetricQuery& query) {
     return &family_of(*query.metric) == &data_metrics || &family_of(*query.metric) == &load_metrics;
@@ -137,7 +138,7 @@ RunBody trial_body(const Experiment& experiment, std::size_t level, std::uint64_
   return [&experiment, level, seed, limits] {
     apply(limits);
     const Scenario& scenario = experiment.levels[level].scenario;
-    const Outline outline{scenario.result, {}};
+    const Outline outline{with_halves(experiment, level, seed), {}};
     RunRequest request;
     request.seed = seed;
     request.replays_programs = seed == experiment.seeds[0];
@@ -178,6 +179,7 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
     if (measure.is_quotient) figure = quotient(figure, (told++)->figure);
     trial.figures.push_back(figure);
   }
+  add_drift(trial, experiment, *result);
   return trial;
 }
 

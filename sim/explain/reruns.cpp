@@ -68,6 +68,8 @@ RunBody Reruns::body_of(const Trial& trial, const Scenario& changed) const {
       if (group.kind->has_operations)
         for (const auto& [metric, statistic] : {std::pair("throughput", ""), std::pair("latency", "p99")})
           outline.sentence.figures.push_back(probe_of(metric, statistic, group));
+    for (Expectation& cost : std::span(outline.sentence.figures).subspan(gauges_.size()))
+      cost.warm_up = changed.warm_up;
     RunRequest request;
     request.seed = report_.seed + trial.seed_offset;
     request.outline = &outline;

@@ -150,8 +150,9 @@ Read<Selector> read_term(Words words, std::string_view text) {
 }
 
 std::string term_text(const Selector& term) {
-  if (!term.instance.empty()) return term.instance;
-  if (!term.zone_word.empty()) return term.zone_word + " " + term.zone;
+  const std::string role = term.role.empty() ? "" : term.role + " of ";
+  if (!term.instance.empty()) return role + term.instance;
+  if (!term.zone_word.empty()) return role + term.zone_word + " " + term.zone;
   std::string text;
   switch (term.pick) {
     case Selector::Pick::all: break;
@@ -162,8 +163,7 @@ std::string term_text(const Selector& term) {
     case Selector::Pick::least: text = fmt::format("least {} of ", term.field); break;
     case Selector::Pick::others: text = "others of "; break;
   }
-  if (!term.role.empty()) text += term.role + " of ";
-  text += term.group;
+  text += role + term.group;
   return term.zone.empty() ? text : text + " in " + term.zone;
 }
 

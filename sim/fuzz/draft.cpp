@@ -54,6 +54,7 @@ void pin_expectation(YamlNode& item, const FaultTimes& times) {
 
 ScenarioText Draft::text() const {
   YamlNode whole = root;
+  if (duration_at(whole, "warm_up") >= duration_at(whole, "run_for")) erase(whole, "warm_up");
   put_list(whole, "faults", faults);
   put_list(whole, "expect", expectations);
   ScenarioText out = origin;

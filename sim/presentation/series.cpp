@@ -11,6 +11,7 @@
 #include "run/summary_queries.h"
 #include "run_file/replay.h"
 #include "run_file/sqlite.h"
+#include "scenario/expectations/warm_up.h"
 
 namespace orrery::gui {
 
@@ -44,7 +45,7 @@ std::optional<ExpectedBound> boundOf(const run_file::RunFile& file, const Scenar
   if (!counts || expectation.kind != ExpectationKind::metric || !expectation.than.empty()) return std::nullopt;
   ExpectedBound bound{.claim = FaultNames({&scenario, 1}).claim(claim_text(expectation)),
                       .figure = bounds_text(expectation),
-                      .from = {},
+                      .from = Instant::at(expectation.warm_up),
                       .to = file.info().end};
   if (expectation.during) {
     const auto from = instantOf(file, expectation.during->begin);
@@ -147,7 +148,7 @@ SeriesTable read(const run_file::RunFile& file, const Scenario& scenario, std::s
   std::vector<MetricQuery> queries;
   const auto ask = [&](const Row& row, const std::optional<Window>& window) {
     MetricQuery& query = queries.emplace_back(row.asked.query);
-    if (window) query.window = *window;
+    query.window = window.value_or(Window{Instant::at(warm_up_of(*query.metric, scenario.warm_up))});
   };
   for (const Row& row : rows) {
     ask(row, row.totalOf);

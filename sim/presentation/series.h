@@ -29,7 +29,7 @@ struct Series {
   std::string of;  // a group; empty: the whole system
   MetricUnit unit = MetricUnit::count;
   std::vector<std::optional<double>> values;  // by bucket, in the metric's base unit
-  std::optional<double> whole = {};           // of the whole run
+  std::optional<double> whole = {};           // of the run after its warm-up
   // What a bound on a sum is held against: all since the bound's window began, by the end of each bucket; nothing
   // outside of the window. `whole` is what it comes to.
   bool isRunningTotal = false;

@@ -23,10 +23,28 @@ std::vector<const GroupSpec*> loaded_groups(const Scenario& scenario) {
 
 }  // namespace
 
+LinkWatch::LinkWatch(Duration warm_up) {
+  if (warm_up > Duration()) sampled_.emplace(NodeSet(0, {}), Window{Instant::at(warm_up)});
+}
+
+void LinkWatch::on_start(const RunInfo& info) {
+  links_ = info.links;
+  if (sampled_) sampled_->on_start(info);
+}
+
+void LinkWatch::on_batch(const RecordBatch& batch) {
+  if (!sampled_) return;
+  for (const LoadSample& sample : batch.loads)
+    if (sample.kind >= LoadSample::Kind::link_busy) sampled_->on_load(sample);
+}
+
 void LinkWatch::on_finish(Instant end) {
+  if (sampled_) sampled_->finish(end);
   constexpr double kNotable = 0.5;
   for (std::size_t link = 0; links_ != nullptr && end > Instant() && link < links_->count(); ++link) {
-    const double utilisation = std::min(1.0, links_->totals(link).busy.seconds() / end.since_start().seconds());
+    const double utilisation = sampled_
+                                   ? sampled_->utilisation(link)
+                                   : std::min(1.0, links_->totals(link).busy.seconds() / end.since_start().seconds());
     if (utilisation < kNotable || utilisation <= found.link_utilisation) continue;
     found.link = links_->name(link);
     found.link_utilisation = utilisation;
@@ -37,7 +55,8 @@ std::vector<MetricQuery> load_queries(const Scenario& scenario) {
   std::vector<MetricQuery> queries;
   for (const GroupSpec* group : loaded_groups(scenario))
     for (const std::string_view metric : kLoadMetrics)
-      queries.push_back({find_metric(metric), {}, group->nodes, {}, group->values.system()});
+      queries.push_back(
+          {find_metric(metric), {}, group->nodes, {Instant::at(scenario.warm_up)}, group->values.system()});
   return queries;
 }
 

@@ -9,23 +9,30 @@
 #include "run/result.h"
 #include "run/terminal.h"
 #include "scenario/scenario.h"
+#include "services/metrics/link_metrics.h"
 
 namespace orrery {
 
 inline constexpr double kNearlySaturated = 0.9;  // a utilisation
 
-// Finds the busiest link from the network's totals, which cost nothing for each message.
+// Finds the busiest link from the network's totals, which cost nothing for each message. Only samples can exclude
+// a warm-up.
 class LinkWatch final : public Sink {
  public:
+  explicit LinkWatch(Duration warm_up = {});
+
+  bool wants_loads() const override { return wants_links(); }
+  bool wants_links() const override { return sampled_.has_value(); }
   bool reads_traffic() const override { return false; }
-  void on_start(const RunInfo& info) override { links_ = info.links; }
-  void on_batch(const RecordBatch&) override {}
+  void on_start(const RunInfo& info) override;
+  void on_batch(const RecordBatch& batch) override;
   void on_finish(Instant end) override;
 
   LoadFinding found;  // only the link
 
  private:
   const LinkLoads* links_ = nullptr;
+  std::optional<LinkMeasure> sampled_;
 };
 
 // For load_finding().

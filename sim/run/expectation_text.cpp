@@ -61,6 +61,7 @@ std::string claim_text(const Expectation& expectation) {
   if (expectation.during)
     text += fmt::format(" from {} to {}", in_prose(expectation.during->begin.text()),
                         in_prose(expectation.during->end.text()));
+  if (!expectation.during && expectation.warm_up > Duration()) text += " after the warm-up";
   if (expectation.within) text += fmt::format(" within {}", exact_text(*expectation.within));
   if (expectation.after) text += fmt::format(" after {}", in_prose(expectation.after->text()));
   return text;

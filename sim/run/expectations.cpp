@@ -116,7 +116,7 @@ Window window_of(const Expectation& expectation, const InstantOf& instant_of) {
   }
   if (expectation.during)
     return {.begin = instant_of(expectation.during->begin), .end = instant_of(expectation.during->end)};
-  return {};
+  return {Instant::at(expectation.warm_up)};
 }
 
 MetricQuery query_of(const Scenario& scenario, const Expectation& expectation, const Window& window) {
@@ -124,6 +124,7 @@ MetricQuery query_of(const Scenario& scenario, const Expectation& expectation, c
       find_metric(expectation.subject), expectation.statistic, {}, window, scenario.groups.front().values.system()};
   ORRERY_CHECK(query.metric != nullptr, "a metric that was validated with its scenario");
   if (expectation.of && &family_of(*query.metric) == &link_metrics) query.link = expectation.of->instance;
+  if (expectation.of && !expectation.of->role.empty()) query.operation = name_id(expectation.of->role);
   const std::vector<const Selector*> terms = expectation.of ? expectation.of->terms() : std::vector<const Selector*>();
   for (std::uint32_t i = 0; i < scenario.placements.size(); ++i) {
     const Scenario::Placement& placement = scenario.placements[i];

@@ -8,9 +8,10 @@ namespace {
 
 std::vector<MetricQuery> queries_of_guards(const std::vector<MetricGuard>& guards, const SystemGraph& system) {
   std::vector<MetricQuery> queries;
+  const Window sliding{.begin = {}, .is_sliding = true};
   queries.reserve(guards.size());
   for (const MetricGuard& guard : guards)
-    queries.push_back({guard.metric, guard.statistic, guard.nodes, {.begin = {}, .is_sliding = true}, &system});
+    queries.push_back({guard.metric, guard.statistic, guard.nodes, sliding, &system, {}, guard.operation});
   return queries;
 }
 

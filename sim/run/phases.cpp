@@ -78,15 +78,26 @@ std::vector<Phase> phases_between(const Scenario& scenario, const std::vector<In
   return phases;
 }
 
+// The warm-up is one phase, whatever faults it contains.
+std::vector<Phase> with_warm_up(const Scenario& scenario, std::vector<Phase> phases) {
+  if (scenario.warm_up == Duration()) return phases;
+  const Instant warm = Instant::at(scenario.warm_up);
+  std::erase_if(phases, [&](const Phase& phase) { return phase.window.end <= warm; });
+  if (phases.empty()) phases.push_back({"after the warm-up", {}});
+  phases.front().window.begin = warm;
+  phases.insert(phases.begin(), Phase{"the warm-up", {Instant::start(), warm}});
+  return phases;
+}
+
 }  // namespace
 
 std::vector<Phase> phases_of(const Scenario& scenario, const FaultTimes& times) {
-  return phases_between(scenario, stretches_of(scenario, times, false));
+  return with_warm_up(scenario, phases_between(scenario, stretches_of(scenario, times, false)));
 }
 
 std::vector<Phase> main_phases_of(const Scenario& scenario, const FaultTimes& times) {
   std::vector<Phase> phases = phases_between(scenario, stretches_of(scenario, times, true));
-  if (phases.empty()) phases = phases_of(scenario, times);
+  phases = phases.empty() ? phases_of(scenario, times) : with_warm_up(scenario, std::move(phases));
   if (phases.empty()) phases.push_back({"the whole run", {}});
   return phases;
 }

@@ -97,6 +97,8 @@ std::string verdict_sentence(const RunResult& result) {
   return "";
 }
 
+bool has_warm_up(const RunResult& result) { return result.warm_up > Duration(); }
+
 std::string titled(const Paint& paint, std::string_view title, const std::string& body) {
   return body.empty() ? "" : fmt::format("\n{}\n{}", paint.bold(title), body);
 }
@@ -106,7 +108,8 @@ std::string titled(const Paint& paint, std::string_view title, const std::string
 std::string report_text(const RunResult& result, const Paint& paint, const Page& page) {
   const std::span<const RunResult> alone(&result, 1);
   std::string text = findings_block(alone, true, paint, page);
-  text += titled(paint, "Metrics of the whole run, including start-up", metrics_text(result.metrics));
+  text += titled(paint, has_warm_up(result) ? "Metrics after the warm-up" : "Metrics of the whole run, including start-up",
+                 metrics_text(result.metrics));
   text += titled(paint, "By phase", phases_text(alone, page));
   text += titled(paint, "Breakers", breakers_text(alone, page));
   text += titled(paint, "Expectations", expectations_text(result.expectations, paint, page));
@@ -159,9 +162,10 @@ std::string comparison_text(std::span<const RunResult> results, std::span<const 
   }
   rows.push_back(std::move(verdicts));
   rows.push_back(std::move(fingerprints));
+  const std::string period = std::ranges::any_of(results, has_warm_up) ? "after the warm-up" : "the whole run";
   return titled(paint, "Side by side, by phase", phases_text(results, page)) +
          titled(paint, "Side by side, breakers", breakers_text(results, page)) +
-         titled(paint, "Side by side, the whole run", table_text(rows)) +
+         titled(paint, "Side by side, " + period, table_text(rows)) +
          titled(paint, "Between the variants", expectations_text(comparisons, paint, page));
 }
 

@@ -221,10 +221,19 @@ std::string findings_block(std::span<const RunResult> results, bool lists_all, c
   return text.empty() ? text : "\n" + text;
 }
 
+std::string warm_up_text(const std::set<Duration>& lengths) {
+  if (lengths.empty() || *lengths.rbegin() == Duration()) return {};
+  return fmt::format("figures without a period exclude the first {}{}; invariants, findings and data checks do not",
+                     lengths.size() > 1 ? exact_text(*lengths.begin()) + " to " : "", exact_text(*lengths.rbegin()));
+}
+
 std::string unmodelled_text(std::span<const RunResult> results, const Page& page) {
   std::set<std::string> all;
   for (const RunResult& result : results) all.insert(result.unmodelled.begin(), result.unmodelled.end());
-  std::string text;
+  std::set<Duration> warm_ups;
+  for (const RunResult& result : results) warm_ups.insert(result.warm_up);
+  std::string text = warm_up_text(warm_ups);
+  if (!text.empty()) text = fmt::format("Warm-up      {}\n", hanging(text, 13, page));
   for (const std::string& one : all) text += fmt::format("Caveat       {}\n", hanging(one, 13, page));
   return text;
 }

@@ -1,6 +1,7 @@
 // A run's result in the terminal: findings, the scenario's sentence, a table of figures, and the expectations.
 #pragma once
 
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -59,5 +60,7 @@ std::string topics_text(std::span<const RunResult> results, std::size_t lines_ma
 
 // A line for each limit of a preset that one of the runs depends on.
 std::string unmodelled_text(std::span<const RunResult> results, const Page& page);
+// What the warm-ups of some runs exclude; empty if they have none. unmodelled_text() begins with it.
+std::string warm_up_text(const std::set<Duration>& lengths);
 
 }  // namespace orrery

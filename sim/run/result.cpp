@@ -274,6 +274,7 @@ Json to_json(const RunResult& result) {
       {"data", data_json(result.data)},
       {"load", load_json(result.load)},
       {"story", list_json(result.story, line_json)}};
+  if (result.warm_up > Duration()) json["warm_up_ns"] = result.warm_up.nanoseconds();
   if (!result.run_file_error.empty()) json["run_file_error"] = result.run_file_error;
   if (!result.unmodelled.empty()) json["unmodelled"] = result.unmodelled;
   if (!result.programs.empty()) json["programs"] = list_json(result.programs, program_json);
@@ -292,6 +293,7 @@ tl::expected<RunResult, std::string> result_from_json(const Json& json) {
     result.fingerprint = json.at("fingerprint");
     result.end = Instant::nanoseconds(json.at("end_ns"));
     result.planned_end = Instant::nanoseconds(json.at("planned_end_ns"));
+    result.warm_up = Duration::nanoseconds(json.value("warm_up_ns", std::int64_t{0}));
     result.records = json.at("records");
     result.run_file_error = json.value("run_file_error", "");
     result.metrics = list_from<MetricFinding>(json.at("metrics"), metric_from);

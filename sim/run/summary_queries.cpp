@@ -5,6 +5,7 @@
 
 #include "kit/measure_traffic.h"
 #include "patterns/registry.h"
+#include "scenario/expectations/warm_up.h"
 
 namespace orrery {
 
@@ -58,6 +59,7 @@ std::vector<SummaryQuery> summary_queries(const Scenario& scenario) {
   std::vector<MetricQuery> traffic;
   for (const Metric& metric : traffic_metrics.metrics) ask(traffic, metric, metric.summary, all, {});
   for (MetricQuery& query : traffic) queries.push_back({"", std::move(query)});
+  for (auto& [of, query] : queries) query.window.begin = Instant::at(warm_up_of(*query.metric, scenario.warm_up));
   return queries;
 }
 

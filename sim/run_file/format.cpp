@@ -137,7 +137,7 @@ constexpr Table kTables[] = {
   event INTEGER NOT NULL, -- events.id of its arrival or its loss, which comes later
   PRIMARY KEY (keyframe, event))",
      "WITHOUT ROWID"},
-    {"metrics", "Metric values for the whole run",
+    {"metrics", "Metric values for the run after its warm-up, if any",
      R"(  name TEXT NOT NULL,
   statistic TEXT NOT NULL,
   "of" TEXT NOT NULL, -- a group; empty: the whole system

@@ -135,6 +135,7 @@ Scenario read_scenario(LoadContext& load, const YamlNode& root, const std::strin
   ExpectedOf expected_of{
       references, has_checkers ? &checkers : nullptr,         has_times ? &named : nullptr, {}, variant,
       run_for,    load.reporter.has_errors() ? nullptr : &out};
+  expected_of.warm_up = out.warm_up;
   for (const ReadVariant& one : load.variants != nullptr ? *load.variants : read_variants(load, fields)) {
     expected_of.variants.push_back(one.variant.id);
     out.variants.push_back(one.variant);

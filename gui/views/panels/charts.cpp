@@ -329,7 +329,7 @@ QString ChartsView::textEquivalent() const {
   for (const Series& series : table_->series)
     said += nameOf(series) +
             (series.of.empty() ? QString() : " " + tr("of %1").arg(QString::fromStdString(series.of))) +
-            (series.isRunningTotal ? tr(": now %1, total %2") : tr(": now %1, whole run %2"))
+            (series.isRunningTotal ? tr(": now %1, total %2") : tr(": now %1, overall %2"))
                 .arg(figureOf(series, series.values[bucket]), figureOf(series, series.whole)) +
             "\n";
   for (const ExpectedBound& bound : table_->bounds)

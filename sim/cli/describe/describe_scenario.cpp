@@ -105,6 +105,7 @@ void describe_scenario(const Scenario& scenario, const std::vector<Scenario>& va
   if (!scenario.story.empty()) print("\n" + wrapped(scenario.story, page().width, "  "));
   print(fmt::format("\nFile      {}\nPatterns  {}\nDuration  {}\n", scenario.path, joined(scenario.patterns),
                     exact_text(scenario.run_for)));
+  if (scenario.warm_up > Duration()) print(fmt::format("Warm-up   {}\n", exact_text(scenario.warm_up)));
   if (!scenario.terms.empty()) {
     print("\nTerms (orrery describe TERM)\n");
     print_paragraph(joined(scenario.terms));

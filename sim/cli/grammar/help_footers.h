@@ -81,7 +81,7 @@ inline constexpr const char* kRunExamples =
     "A run that was changed with --set or --until, or in which a check did not hold, ends with figures instead of the "
     "scenario's result sentence.\n"
     "\n"
-    "--metrics covers the whole run, including start-up; an expectation can have its own time window. \"Exercised 9 "
+    "--metrics covers the run after its warm_up, if any; an expectation can have its own time window. \"Exercised 9 "
     "times\" counts the occasions on which an invariant could have been violated.";
 
 inline constexpr const char* kExplainExamples = R"(Examples:

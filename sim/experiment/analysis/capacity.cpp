@@ -186,7 +186,7 @@ std::string caveats_text(const Experiment& experiment, const Summary& summary) {
   if (!text.empty()) text += "The figures there depend on the length of the run.";
   for (const auto& [limit, runs] : summary.unmodelled)
     text += fmt::format("{}Caveat in {} of {} runs, for {}.", text.empty() ? "" : " ", runs, summary.runs, limit);
-  return text;
+  return with_steadiness(std::move(text), experiment, summary.steadiness);
 }
 
 std::string left_out_text(const Experiment& experiment, const Summary& summary, std::size_t measure) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "experiment/analysis/comparison.h"
+#include "experiment/analysis/drift.h"
 #include "experiment/analysis/number_text.h"
 #include "experiment/analysis/statistics.h"
 #include "experiment/experiment.h"
@@ -82,6 +83,7 @@ struct Summary {
   std::vector<std::size_t> held;  // by level: runs in which every expectation and invariant held
   std::vector<BrokenRun> failed;  // the others that came to their end, undecided ones among them; the first few
   std::vector<BrokenRun> broken;  // that did not; all of them
+  std::vector<Steadiness> steadiness = {};  // by level
 };
 inline constexpr std::size_t kFailedRunsKept = 100;
 

@@ -128,7 +128,8 @@ constexpr Metric kOfEventHandlers[] = {
      .unit = MetricUnit::count,
      .help = "Events that a handler group processed out of order, after a newer event of the same stream. Duplicates "
              "are not counted",
-     .caption = {"event~ processed out of order[ by ]", Aggregation::total, Better::zero}},
+     .caption = {"event~ processed out of order[ by ]", Aggregation::total, Better::zero},
+     .is_safety = true},
     {.name = "events_behind",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,

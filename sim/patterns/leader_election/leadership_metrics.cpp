@@ -50,7 +50,8 @@ constexpr Metric kOfLeaders[] = {
      .unit = MetricUnit::duration,
      .help = "Total time during which two or more nodes believe that they are leader. A partitioned or paused leader "
              "counts until it steps down or crashes",
-     .caption = {"total time with several leaders[ in ]", Aggregation::total, Better::zero}},
+     .caption = {"total time with several leaders[ in ]", Aggregation::total, Better::zero},
+     .is_safety = true},
 };
 
 }  // namespace

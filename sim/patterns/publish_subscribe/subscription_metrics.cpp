@@ -39,7 +39,8 @@ constexpr Metric kOfSubscriptions[] = {
              "is that of the publisher, or of the store's commits, whichever relay publishes them. Duplicates are not "
              "counted",
      .summary = "figure",
-     .caption = {"message~ processed out of order[ by ]", Aggregation::total, Better::zero}},
+     .caption = {"message~ processed out of order[ by ]", Aggregation::total, Better::zero},
+     .is_safety = true},
     {.name = "lost_messages",
      .unit = MetricUnit::count,
      .help =

@@ -62,7 +62,8 @@ constexpr Metric kOfFacades[] = {
              "the other",
      .counts = {kHalfWritten},
      .summary = "figure",
-     .caption = {"write~[ by ] reached only one system", Aggregation::total, Better::zero}},
+     .caption = {"write~[ by ] reached only one system", Aggregation::total, Better::zero},
+     .is_safety = true},
 };
 
 constexpr Metric kOfReconcilers[] = {
@@ -73,7 +74,8 @@ constexpr Metric kOfReconcilers[] = {
      .counts = {kDriftFound},
      .summary = "figure",
      .by_phase = "figure",
-     .caption = {"mismatch report~[ by ]", Aggregation::total, Better::zero}},
+     .caption = {"mismatch report~[ by ]", Aggregation::total, Better::zero},
+     .is_safety = true},
 };
 
 constexpr Metric kOfControllers[] = {

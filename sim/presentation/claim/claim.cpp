@@ -18,6 +18,7 @@
 #include "run_file/replay.h"
 #include "run_file/sqlite.h"
 #include "scenario/expectations/read_sentence.h"
+#include "scenario/expectations/warm_up.h"
 
 namespace orrery::scene {
 
@@ -46,18 +47,23 @@ std::vector<NodeId> measured_nodes(const Scenario& scenario, const Expectation& 
   return query.nodes;
 }
 
+bool is_same_scope(const Scenario& scenario, const Expectation& one, const Expectation& other) {
+  return measured_nodes(scenario, one) == measured_nodes(scenario, other) &&
+         gui::queryOf(scenario, one).operation == gui::queryOf(scenario, other).operation;
+}
+
 Claim unmeasured_claim(const run_file::RunFile& file, const Scenario& scenario, const Expectation& figure) {
   Claim claim{.name = scenario.variant,
               .end = file.reached(),
               .variant = scenario.variant,
               .figure = figure,
               .metric = find_metric(figure.subject)};
+  if (!figure.during) claim.figure.warm_up = warm_up_of(*claim.metric, scenario.warm_up);
   for (const Variant& variant : scenario.variants)
     if (variant.id == scenario.variant && !variant.title.empty()) claim.name = variant.title;
   for (const Expectation& told : scenario.result.figures)
     if (claim.foil.empty() && told.variant != scenario.variant) claim.foil = told.variant;
-  if (figure.of && measured_nodes(scenario, figure) != measured_nodes(scenario, figure_named(figure.subject)))
-    claim.scope = figure.of->text();
+  if (figure.of && !is_same_scope(scenario, figure, figure_named(figure.subject))) claim.scope = figure.of->text();
   // The cost of a fault leaves out that of the start-up, such as the first election.
   const Caption caption = caption_of(*claim.metric);
   const bool is_cost = caption.aggregation == Aggregation::total && caption.better == Better::lower;
@@ -113,8 +119,8 @@ Expectation found_figure(const Scenario& scenario, const RunResult& result) {
     Expectation figure = figure_of_group(finding.series, finding.subject);
     // The builder edits the scenario's own bound on the timeline, and writes a new one without a needless group.
     for (const Expectation& one : scenario.expectations)
-      if (is_same_metric(one, figure) && measured_nodes(scenario, one) == measured_nodes(scenario, figure)) return one;
-    if (measured_nodes(scenario, figure) == measured_nodes(scenario, figure_named(finding.series))) figure.of.reset();
+      if (is_same_metric(one, figure) && is_same_scope(scenario, one, figure)) return one;
+    if (is_same_scope(scenario, figure, figure_named(finding.series))) figure.of.reset();
     return figure;
   }
   return claimed_figure(scenario);
@@ -127,8 +133,7 @@ void add_other_harms(Claim& claim, const run_file::RunFile& file, const Scenario
     if (finding.is_minor || finding.series.empty() || !(is_of_client || is_of_data(finding.kind))) continue;
     const Expectation figure = figure_of_group(is_of_client ? "success_rate" : finding.series, finding.subject);
     const auto is_same = [&](const Claim& known) {
-      return is_same_metric(known.figure, figure) &&
-             measured_nodes(scenario, known.figure) == measured_nodes(scenario, figure);
+      return is_same_metric(known.figure, figure) && is_same_scope(scenario, known.figure, figure);
     };
     if (!is_same(claim) && std::ranges::none_of(claim.peers, is_same) && claim.peers.size() < kHarmsMax)
       claim.peers.push_back(unmeasured_claim(file, scenario, figure));
@@ -185,9 +190,7 @@ std::optional<gui::ExpectedBound> bound_of(const Claim& claim, const run_file::R
   const Aggregation aggregation = caption_of(*claim.metric).aggregation;
   std::optional<gui::ExpectedBound> first;
   for (const Expectation& expectation : scenario.expectations) {
-    if (!is_same_metric(expectation, claim.figure) ||
-        measured_nodes(scenario, expectation) != measured_nodes(scenario, claim.figure))
-      continue;
+    if (!is_same_metric(expectation, claim.figure) || !is_same_scope(scenario, expectation, claim.figure)) continue;
     const auto found = gui::boundOf(file, scenario, expectation);
     if (!found) continue;
     gui::ExpectedBound bound = *found;
@@ -382,6 +385,8 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
             picture::Ink::refusing};
   const std::string caption =
       caption_text(*claim.metric, claim.figure.statistic, names_scope ? claim.scope : "", value == 1.0);
+  if (time < claim.begin && claim.begin == Instant::at(claim.figure.warm_up))
+    return {"–", fmt::format("{} (warm-up until {})", caption, text_of(claim.begin))};
   if (!value && claim.is_found && claim.metric->name == "lag_time")
     return {"0", fmt::format("new messages processed{}{}{}", claim.scope.empty() ? "" : " by ", claim.scope, period)};
   if (!value) return {"–", caption + (claim.trailing ? " (no recent sample)" : " (no sample yet)")};

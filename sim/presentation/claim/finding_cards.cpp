@@ -26,7 +26,10 @@ class FindingCards final : public Contributor {
     closing_ = summary_text(result->findings);
     const auto is_rate = [](const MetricFinding& one) { return one.name == "success_rate"; };
     const auto is_flawed = [&](const MetricFinding& one) { return is_rate(one) && one.figure != 1.0; };
-    if (std::ranges::any_of(result->metrics, is_rate) && std::ranges::none_of(result->metrics, is_flawed))
+    const bool failed_in_warm_up = result->warm_up > Duration() &&
+                                   std::ranges::count(result->findings, Harm::failed_requests, &RunFinding::kind) > 0;
+    if (!failed_in_warm_up && std::ranges::any_of(result->metrics, is_rate) &&
+        std::ranges::none_of(result->metrics, is_flawed))
       all_clear_ =
           result->data.acknowledged > 0 ? "No request has failed and no write is lost" : "No request has failed";
     constexpr std::size_t kShort = 250;

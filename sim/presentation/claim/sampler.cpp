@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
 #include "patterns/registry.h"
 #include "presentation/cards/activity.h"
@@ -87,6 +88,7 @@ class TrailingSampler final : public Sink {
   void on_start(const RunInfo& info) override { info_ = info; }
   void on_batch(const RecordBatch& batch) override {
     for (const Record& record : batch.records) {
+      if (is_of_other_operation(record)) continue;
       const bool is_own = nodes_.contains(record.node);
       if (is_own || reads_all_nodes_ || (is_of_operations() && record.kind == RecordKind::fault_began))
         records_.push_back(record);
@@ -107,6 +109,7 @@ class TrailingSampler final : public Sink {
       claim_.trailing.reset();
     else if (is_of_operations() || own_requests_ + other_requests_ >= 40)
       claim_.trailing = window;  // most windows of a few requests would be empty
+    if (!claim_.trailing) claim_.begin = Instant::at(claim_.figure.warm_up);
     // A step can cost as much as the Records that it covers, so a long run gets fewer steps.
     const double share_fed =
         is_of_operations() && claim_.trailing ? window.seconds() / std::max(claim_.end.seconds(), 1e-9) : 0.5;
@@ -117,6 +120,12 @@ class TrailingSampler final : public Sink {
 
  private:
   bool is_of_operations() const { return &family_ == &operation_metrics; }
+
+  bool is_of_other_operation(const Record& record) {
+    if (query_.operation == kNoName || !is_of_operation(record.kind)) return false;
+    if (record.kind != RecordKind::invoked) return other_operations_.erase(record.a) > 0;
+    return record.name != query_.operation && other_operations_.insert(record.a).second;
+  }
 
   // The headline and the lines tell of the same requests, so they must be counted alike.
   bool shares_window() const {
@@ -147,7 +156,7 @@ class TrailingSampler final : public Sink {
     std::vector<double> overdue_counts;
     for (std::size_t i = 0; i < claim_.values.size() && goes_on_(); ++i) {
       const Instant now = claim_.time_of(i);
-      const Instant begin = std::max(Instant::start(), now - claim_.trailing.value_or(now.since_start()));
+      const Instant begin = std::max(claim_.begin, now - claim_.trailing.value_or(now.since_start()));
       const std::size_t last = now == claim_.end ? records_.size() : count_before(records_, now);
       metrics.on_batch({std::span(records_).subspan(fed, last - fed), {}});
       const double overdue = is_of_operations() ? count_overdue(std::span(records_).subspan(fed, last - fed), now) : 0;
@@ -157,6 +166,7 @@ class TrailingSampler final : public Sink {
       claim_.values[i] = metrics.figure(0);
       claim_.left_out[i] = metrics.left_out(0);
       overdue_counts.push_back(overdue);
+      if (now < begin) continue;
       if (overdue > 0) {
         // In a steady flow, the window already has as many ends of overdue requests as there are new ones.
         const bool is_flowing = overdue > count_overdue({}, begin);
@@ -204,6 +214,7 @@ class TrailingSampler final : public Sink {
   RunInfo info_;
   std::vector<Record> records_;
   std::map<const GroupSpec*, RequestWatch> watches_;
+  std::set<std::int64_t> other_operations_;  // those in progress, by number
   std::int64_t faults_ = 0;
   double own_requests_ = 0, other_requests_ = 0;
   std::map<NodeId, std::int64_t> open_;  // by client: its open operations when the window begins
@@ -216,7 +227,9 @@ std::unique_ptr<Sink> make_sampler(Claim& claim, const MetricQuery& query, std::
   if (caption_of(*query.metric).aggregation == Aggregation::trailing && (query.statistic != "max" || claim.is_found) &&
       claim.begin == Instant::start())
     return std::make_unique<TrailingSampler>(claim, query, node_count, like, goes_on);
-  return std::make_unique<RunningSampler>(claim, query, node_count);
+  MetricQuery running = query;
+  if (claim.begin == Instant::start()) running.window.begin = claim.begin = Instant::at(claim.figure.warm_up);
+  return std::make_unique<RunningSampler>(claim, running, node_count);
 }
 
 double round_up(double value) {

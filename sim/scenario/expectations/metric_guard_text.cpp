@@ -8,6 +8,7 @@
 #include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "scenario/diagnostics.h"
+#include "scenario/expectations/measured_operation.h"
 #include "scenario/expectations/read_expectations.h"
 #include "services/metrics/data_report.h"
 #include "services/metrics/fault_delays.h"
@@ -62,8 +63,13 @@ tl::expected<std::vector<NodeId>, std::string> guarded_nodes(const SystemGraph& 
 tl::expected<MetricGuard, std::string> read_metric_guard(const SystemGraph& system, std::string_view text) {
   const std::size_t sign = std::min(text.find_first_of("<>"), text.size());
   const bool is_strict = !text.substr(std::min(sign + 1, text.size())).starts_with('=');
-  const std::vector<std::string_view> subject = words(text.substr(0, sign));
+  std::vector<std::string_view> subject = words(text.substr(0, sign));
   const std::vector<std::string_view> limit = words(text.substr(std::min(sign + (is_strict ? 1 : 2), text.size())));
+  std::string_view operation;
+  if (subject.size() > 4 && subject[subject.size() - 4] == "of") {
+    operation = subject[subject.size() - 3];
+    subject.erase(subject.end() - 4, subject.end() - 2);
+  }
   const std::size_t count = subject.size();
   if (limit.size() != 1 || count < 3 || count > 4 || subject[count - 2] != "of")
     return GuardError(
@@ -73,9 +79,14 @@ tl::expected<MetricGuard, std::string> read_metric_guard(const SystemGraph& syst
   if (!metric) return GuardError(metric.error());
   auto nodes = guarded_nodes(system, subject.back(), **metric);
   if (!nodes) return GuardError(nodes.error());
+  const std::string error =
+      operation.empty() ? "" : operation_error(**metric, *system.group_of(nodes->front()), operation);
+  if (!error.empty()) return GuardError(error);
   const auto bound = read_metric_bound((*metric)->unit, limit.front());
   if (!bound) return GuardError(bound.error().text);
-  return MetricGuard{*metric, std::string(statistic), *std::move(nodes), text[sign] == '<', is_strict, *bound};
+  MetricGuard guard{*metric, std::string(statistic), *std::move(nodes), text[sign] == '<', is_strict, *bound};
+  if (!operation.empty()) guard.operation = name_id(operation);
+  return guard;
 }
 
 }  // namespace

@@ -18,6 +18,7 @@ struct MetricGuard {
   bool is_upper_bound = true;
   bool is_strict = false;
   double bound = 0;  // in the metric's base unit
+  NameId operation = kNoName;
 
   bool holds(double figure) const { return figure == bound ? !is_strict : (figure < bound) == is_upper_bound; }
 };

@@ -11,7 +11,9 @@
 #include "kit/metric.h"
 #include "patterns/aliases.h"
 #include "patterns/registry.h"
+#include "scenario/expectations/measured_operation.h"
 #include "scenario/expectations/multiple.h"
+#include "scenario/expectations/warm_up.h"
 #include "services/metrics/data_report.h"
 #include "services/metrics/fault_delays.h"
 #include "services/metrics/link_metrics.h"
@@ -162,7 +164,10 @@ class ExpectationReader {
     out_.subject = declared_name(NameCategory::metric, out_.subject);
     const Metric* metric = find_metric(out_.subject);
     const bool is_of_links = metric != nullptr && &family_of(*metric) == &link_metrics;
-    is_of_links ? read_link() : read_of(SelectorUse::nodes);
+    if (is_of_links)
+      read_link();
+    else if (metric == nullptr || !read_operation(*metric))
+      read_of(SelectorUse::nodes);
     read_during();
     const bool is_delay =
         metric != nullptr ? &family_of(*metric) == &event_delay_metrics : out_.subject.starts_with(kDelayPrefix);
@@ -185,6 +190,7 @@ class ExpectationReader {
       load_.reporter.error(fields_.place_of("stat"),
                            fmt::format("the metric '{}' is a single value: remove 'stat'", metric->name));
     if (!is_of_links) check_source(*metric);
+    if (!out_.during) out_.warm_up = warm_up_of(*metric, expected_of_.warm_up);
     return metric;
   }
   // Of time_to_EVENT: one of the nodes can record the event.
@@ -310,6 +316,27 @@ class ExpectationReader {
       load_.reporter.error(fields_.place(), "this expectation lacks the key 'of': the nodes to check");
       of_is_wrong_ = true;
     }
+  }
+  // False unless `of` has the form OPERATION of CLIENTS.
+  bool read_operation(const Metric& metric) {
+    constexpr std::string_view kOf = " of ";
+    const YamlNode* of = fields_.node("of");
+    const std::size_t split = of != nullptr && of->is_text() ? of->text.find(kOf) : std::string::npos;
+    if (split == std::string::npos) return false;
+    YamlNode clients = *of;
+    clients.text.erase(0, split + kOf.size());
+    out_.of = references_.selector(clients, SelectorUse::nodes);
+    of_is_wrong_ = !out_.of;
+    if (kinds_meant().empty()) return true;
+    if (!kinds_meant().front()->has_operations) return false;
+    out_.of->role = of->text.substr(0, split);
+    if (expected_of_.sound == nullptr) return true;
+    const SystemGraph& system = system_of(expected_of_.sound->groups.front().values);
+    for (const Selector* term : out_.of->terms()) {
+      const std::string error = operation_error(metric, *system.find(references_.group_of(*term)->name), out_.of->role);
+      if (!error.empty()) load_.reporter.error(of->place, error);
+    }
+    return true;
   }
   void read_link() {
     const YamlNode* of = fields_.node("of");

@@ -22,6 +22,7 @@ struct ExpectedOf {
   std::string variant;  // the one that is read
   Duration run_for;
   const Scenario* sound = nullptr;  // for its network and faults; nullptr if it has errors
+  Duration warm_up = {};
 };
 
 // Reads those that hold for the variant at hand; of the others, only that there is such a variant: what they name may

@@ -51,20 +51,26 @@ void LinkMeasure::on_load(const LoadSample& sample) {
   if (sample.kind == Kind::link_drop && window().contains(sample.time)) ++drops_;
 }
 
+double LinkMeasure::utilisation(std::size_t link) const {
+  const Duration length = window().length(end());
+  if (link >= links_.size() || links_[link] == nullptr || length <= Duration()) return 0;
+  Gauge share = links_[link]->share;
+  share.advance(end());
+  return std::min(1.0, links_[link]->busy.seconds() / length.seconds() + share.mean() / 1e9);
+}
+
 std::optional<double> LinkMeasure::figure(std::string_view metric, std::string_view statistic) const {
   const Duration length = window().length(end());
   if (network_ == nullptr || length <= Duration()) return std::nullopt;
   if (metric == "link_drops") return static_cast<double>(drops_);
-  double utilisation = 0;
+  double busiest = 0;
   std::optional<double> delay;
-  for (const auto& link : links_) {
-    if (link == nullptr) continue;
-    Gauge share = link->share;
-    share.advance(end());
-    utilisation = std::max(utilisation, link->busy.seconds() / length.seconds() + share.mean() / 1e9);
-    if (!statistic.empty()) delay = std::max(delay, statistic_of(link->waits, statistic));
+  for (std::size_t link = 0; link < links_.size(); ++link) {
+    if (links_[link] == nullptr) continue;
+    busiest = std::max(busiest, utilisation(link));
+    if (!statistic.empty()) delay = std::max(delay, statistic_of(links_[link]->waits, statistic));
   }
-  return metric == "link_utilisation" ? std::min(1.0, utilisation) : delay;
+  return metric == "link_utilisation" ? busiest : delay;
 }
 
 Histogram LinkMeasure::histogram(std::string_view /*metric*/) const {

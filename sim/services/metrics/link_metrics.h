@@ -18,6 +18,7 @@ class LinkMeasure final : public Measure {
   void on_load(const LoadSample& sample) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
   Histogram histogram(std::string_view metric) const override;
+  double utilisation(std::size_t link) const;  // by its number in LinkLoads; 0 if it is not selected
 
  private:
   struct Link {

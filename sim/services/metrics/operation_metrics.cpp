@@ -100,6 +100,9 @@ bool OperationsMeasure::reads(RecordKind kind, NameId name) const {
 
 void OperationsMeasure::on_record(const Record& record) {
   if (record.time >= window().end) return;
+  if (operation_ != kNoName &&
+      (record.kind == RecordKind::invoked ? record.name != operation_ : open_.find(operation_key(record)) == nullptr))
+    return;
   switch (record.kind) {
     case RecordKind::invoked:
       open_.set(operation_key(record), {record.time});
