@@ -15,6 +15,7 @@
 #include "scenario/checks/check_links.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/language/call_defaults.h"
 
 namespace orrery::gui {
 
@@ -202,6 +203,8 @@ std::string SystemBuilder::whyNoLink(const std::string& from, const std::string&
 
 // Timeouts shrink along a chain of calls, so that the caller next to a failure notices it first.
 std::string SystemBuilder::startingPolicies(const std::string& caller, const std::string& target) const {
+  if (yaml_at(root_, {std::string(kCallDefaults), "timeout"}) != nullptr)
+    return hasLeader(root_, target) ? "{ balance: leader }" : "{}";
   const NodeKind *from = kindOf(caller), *to = kindOf(target);
   const int timeout = from != nullptr && !from->server ? 500 : to != nullptr && to->caller ? 400 : 250;
   return fmt::format("{{ timeout: {}ms{} }}", timeout, hasLeader(root_, target) ? ", balance: leader" : "");
@@ -271,7 +274,7 @@ std::string SystemBuilder::textOfGroups(const std::string& text, const GroupLink
   YamlNode root = treeOf(text, variant_).value_or(empty_map());
   std::erase_if(root.entries, [](const YamlEntry& entry) {
     return entry.key != "network" && entry.key != "system" && entry.key != "orrery" && entry.key != "title" &&
-           entry.key != "run_for";
+           entry.key != "run_for" && entry.key != kCallDefaults;
   });
   if (YamlEntry* system = root.find("system"))
     std::erase_if(system->value.entries, [&](const YamlEntry& group) { return !wanted.contains(group.key); });
@@ -318,7 +321,9 @@ EditedText SystemBuilder::withSetting(const ScenarioPart& part, const SettingCha
     return withGroupRenamed(source_.text, part.name, change.yaml,
                             [&](const std::string& text) { return errorsOf(text).size(); });
   }
-  const std::string yaml = change.yaml == kSectionOn ? startingSection(root_, part, change.path) : change.yaml;
+  std::string yaml = change.yaml == kSectionOn ? startingSection(root_, part, change.path) : change.yaml;
+  const std::optional<YamlNode> inherited = inherited_policy(root_, form.prefix + change.path);
+  if (yaml.empty() && inherited && inherited->is_map()) yaml = "none";
   return gui::withSetting(source_.text, variant_, form.prefix + change.path, yaml).map([&](std::string text) {
     return completed(std::move(text));
   });

@@ -24,7 +24,7 @@ constexpr std::string_view kFaultPrefix = "faults.", kOriginalId = "original";
 // With its faults as a map by their ids, and without what does not affect the run.
 YamlNode settingsOf(const YamlNode& root) {
   YamlNode settings = empty_map(), faults = empty_map();
-  for (const std::string_view key : {"run_for", "warm_up", "network", "system", "nemesis"})
+  for (const std::string_view key : {"run_for", "warm_up", "network", "call_defaults", "system", "nemesis"})
     if (const YamlNode* value = child(root, key)) put(settings, key, *value);
   const std::vector<const YamlNode*> items = items_at(root, "faults");
   for (std::size_t i = 0; i < items.size(); ++i)
@@ -39,6 +39,7 @@ void addDifferences(std::vector<SettingDifference>& found, const YamlNode& root,
     // In `acks: none`, the word is a value like any other.
     const auto isWord = [&] {
       const auto setting = find_setting(root, path);
+      if (setting && setting->inherited) return true;
       return setting && setting->parameter != nullptr && setting->parameter->type == ParameterType::choice &&
              setting->parameter->default_text != "none";
     };
@@ -80,7 +81,9 @@ DifferenceWords wordsOf(const SettingDifference& change, const YamlNode& root) {
   const Parameter* declared = setting ? setting->parameter : nullptr;
   const bool isFault = change.path.starts_with(kFaultPrefix);
   const auto shown = [&](std::optional<YamlNode> value) -> std::string {
-    if (setting && setting->is_optional && declared == nullptr && !isFault) return value ? "on" : "off";
+    if (!value && setting) value = setting->inherited;
+    if (setting && setting->is_optional && declared == nullptr && !isFault)
+      return value && !value->is_none() ? "on" : "off";
     if (value && isFault) erase(*value, "id");
     if (value && value->is_map())
       return qt(flow_text(*value)).remove(QRegularExpression(qt("^. |:| .$"))).toStdString();
@@ -145,8 +148,8 @@ EditedText withVariant(const std::string& text, const std::string& variant, cons
     const bool hasDefault = setting && !setting->is_optional && setting->parameter != nullptr;
     // Last, so that no earlier entry of the variant overwrites it.
     erase(set, change.path);
-    put(set, change.path,
-        change.after.value_or(text_node(std::string(hasDefault ? setting->parameter->default_text : "none"))));
+    const YamlNode unset = text_node(std::string(hasDefault ? setting->parameter->default_text : "none"));
+    put(set, change.path, change.after.value_or(setting ? setting->inherited.value_or(unset) : unset));
   }
   const auto append = [&](std::string_view id, const std::string& words, const YamlNode& values) {
     YamlNode item = empty_map();

@@ -147,6 +147,7 @@ class Offers {
   // `own`: what a node kind, a verb or a call adds to the section's keys.
   void inSection(const language::Section& section, KeySpan path, const Parameters* own) {
     const bool isFault = &section == &language::fault;
+    if (&section == &language::call) own = &call_policies;
     if (isFault && here_.verb != nullptr) own = here_.verb->options;
     if (path.empty()) {
       for (const language::Key& key : section.keys) offer(key.name(), key.parameter.help);
@@ -168,7 +169,7 @@ class Offers {
     if (rest.empty()) return isCall ? offerGroups() : void();
     if (rest.size() == 1 && here_.isValue) return;
     const NodeKind* kind = key.section == &language::group ? find_node_kind(kinds_[rest.front()]) : nullptr;
-    inSection(*key.section, rest.subspan(1), isCall ? &call_policies : kind != nullptr ? kind->parameters : nullptr);
+    inSection(*key.section, rest.subspan(1), kind != nullptr ? kind->parameters : nullptr);
   }
 
   void offerValuesOf(const language::Key& key) {

@@ -27,7 +27,7 @@ std::string missingPart(const YamlNode& root, const std::vector<std::string>& ke
   std::string path = keys.front();
   for (std::size_t i = 1; i < keys.size(); ++i) {
     const auto part = find_setting(root, path);
-    if (part && part->is_optional && node_at_keys(root, part->keys) == nullptr) return keys[i - 1];
+    if (part && part->is_optional && !part->inherited && node_at_keys(root, part->keys) == nullptr) return keys[i - 1];
     path += "." + keys[i];
   }
   return {};

@@ -31,6 +31,9 @@ struct NodeConfig {
   Distribution disk_sync = {};                    // how long a sync takes, in seconds, beside the bytes that it writes
   double disk_bandwidth = kDefaultDiskBandwidth;  // of small writes, bytes per second
   bool has_service_time = true;  // it applies Context::service_slowness(); otherwise the engine delays its messages
+  // After a late start or a restart, its service times are multiplied by a factor that falls linearly from this to 1.
+  double cold_factor = 1;
+  Duration cold_for = {};
 };
 
 struct WorldConfig {

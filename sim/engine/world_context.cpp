@@ -82,7 +82,14 @@ WorkId WorldContext::start(Work work, double amount) {
   return id;
 }
 
-double WorldContext::service_slowness() const { return slot().extras == nullptr ? 1 : slot().extras->service_slowness; }
+double WorldContext::service_slowness() const {
+  const auto* extras = slot().extras.get();
+  if (extras == nullptr) return 1;
+  const Duration left = extras->cold_until - world_.now();
+  if (left <= Duration()) return extras->service_slowness;
+  const NodeConfig& node = world_.config_.nodes[index(self())];
+  return extras->service_slowness * (1 + (node.cold_factor - 1) * left.seconds() / node.cold_for.seconds());
+}
 
 double WorldContext::outage() const { return slot().extras == nullptr ? 0 : slot().extras->outage; }
 int WorldContext::outage_status() const { return slot().extras == nullptr ? 500 : slot().extras->outage_status; }

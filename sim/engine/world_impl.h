@@ -131,6 +131,7 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
     std::unique_ptr<Disk> disk;
     bool is_disk_condemned = false;
     double service_slowness = 1;
+    Instant cold_until;
     double outage = 0;
     int outage_status = 500;
     double compute_slowness = 1;

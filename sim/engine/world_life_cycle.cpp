@@ -136,6 +136,8 @@ void WorldImpl::restart(NodeId node, bool keep_disk) {
   if (slot.extras != nullptr) slot.extras->is_disk_condemned = false;
   const RecordId fault = cause_;
   if (slot.started) cause_ = emit(RecordKind::restarted, node, Name(), kNoNode, keep_disk ? 1 : 0);
+  if (const Duration cold = config_.nodes[index(node)].cold_for; cold > Duration())
+    extras(node).cold_until = now() + cold;
   network_.on_start(node);
   start_node(node, slot.started);
   if (witness_ != nullptr) witness_->on_restarted(node);

@@ -5,6 +5,7 @@
 #include <concepts>
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -65,8 +66,9 @@ struct CallerRole {
   // It calls through a Caller, with every policy and the events of services/calls/call_events.h. Otherwise it supports
   // only some policies, which `configure` cannot change.
   bool has_all_policies = true;
-  std::string_view target_kind = {};  // as the range of a link setting; empty: any server
-  bool has_steps = false;             // it takes the setting `handles`
+  std::string_view target_kind = {};                // as the range of a link setting; empty: any server
+  bool has_steps = false;                           // it takes the setting `handles`
+  std::span<const std::string_view> policies = {};  // those that it takes from `call_defaults`; empty: all
 };
 
 // It holds data.

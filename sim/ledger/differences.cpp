@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "kit/story_clock.h"
+#include "services/data/machines.h"
 
 namespace orrery::ledger {
 
@@ -43,14 +44,17 @@ class KeyComparison {
             own->last.value, own->newest_value, info);
       return;
     }
-    const Audit::Value wanted = value(*source, 0), found = value(copy, wanted.value_or(0));
+    // Rows that began with different balances agree if they have changed by the same amount.
+    const std::int64_t offset = initial(copy) - initial(*source);
+    const Audit::Value wanted = value(*source, 0), found = value(copy, wanted.value_or(0) + offset);
     if (!wanted || !found || !is_settled(*source) || is_repaired(copy, *source)) return;
     ++book_.accounts[copy].compared;
-    if (*found != *wanted)
+    if (*found != *wanted + offset)
       add(copy, *source, reason(copy, *source).value_or(Anomaly::reordered), *found, *wanted, info);
   }
 
  private:
+  std::int64_t initial(std::uint32_t account) const { return initial_value_of(topology_[account].group->values); }
   const Row* row(std::uint32_t account) const {
     const std::uint32_t* number = copies_.rows().find(account, key_);
     return number != nullptr ? &copies_.rows().all[*number] : nullptr;
@@ -67,7 +71,9 @@ class KeyComparison {
   Audit::Value value(std::uint32_t account, std::int64_t usual) const {
     if (findings_.silent.contains(account)) return std::nullopt;
     if (!is_view(*topology_[account].group->kind))
-      return held(account) == nullptr ? 0 : held(account)->is_ambiguous ? std::nullopt : held(account)->value;
+      return held(account) == nullptr      ? initial(account)
+             : held(account)->is_ambiguous ? std::nullopt
+                                           : held(account)->value;
     if (topology_[account].is_paired) usual = 0;
     Audit::Value shown;
     for (auto [view, end] = findings_.views.equal_range(account); view != end; ++view)

@@ -14,6 +14,7 @@
 #include "patterns/presets.h"
 #include "services/coordination/config_watcher.h"
 #include "services/metrics/fault_delays.h"
+#include "services/server/starting_state.h"
 
 namespace orrery {
 
@@ -42,6 +43,7 @@ std::span<const NodeKind> node_kinds() {
     for (NodeKind& kind : all)
       if (has_all_policies(kind)) config::add_config_watching(kind);
     for (NodeKind& kind : all) add_presets(kind);
+    for (NodeKind& kind : all) add_starting_state(kind);
     return all;
   }();
   return kinds;

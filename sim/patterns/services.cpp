@@ -5,6 +5,7 @@
 #include "kit/pattern.h"
 #include "kit/store_operations.h"
 #include "patterns/sharding/leaderless/quorum_kind.h"
+#include "services/calls/policies.h"
 #include "services/clients/client.h"
 #include "services/clients/request_client.h"
 #include "services/data/key_value.h"
@@ -58,7 +59,8 @@ const std::vector<NodeKind>& kinds() {
        .has_operations = true,
        .caller = CallerRole{.sends = [](const ParameterValues& values,
                                         const Call&) { return workload::operations_in(values.shares("mix")); },
-                            .has_all_policies = false},
+                            .has_all_policies = false,
+                            .policies = kOperationPolicies},
        .main_settings = {"arrivals", "keys", "mix"}},
       {.name = "client",
        .pattern = "services",

@@ -125,7 +125,7 @@ const Pattern& program_pattern() {
        .contradiction = program_contradiction,
        .misfit = program_checks_misfit,
        .server = ServerRole{.is_proxy = true},
-       .caller = CallerRole{.routing = Routing::own_rule, .has_all_policies = false},
+       .caller = CallerRole{.routing = Routing::own_rule, .has_all_policies = false, .policies = kTimeoutOnly},
        .orders = {kProgramOrder.text()},
        .main_settings = {"settings", "checks", "transport", "disk.sync"},
        .make_host = [](const GroupSpec& group, const BoundProgram& bound) -> std::unique_ptr<ProgramHost> {

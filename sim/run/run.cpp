@@ -108,6 +108,10 @@ WorldConfig world_config(const Scenario& scenario, const RunRequest& request, st
     node.kind = group.kind->name;
     node.host = hosts[config.nodes.size() - 1];
     node.has_service_time = group.kind->uses.service_time;
+    if (group.values.has("cold_start")) {
+      node.cold_factor = group.values.number("cold_start.factor");
+      node.cold_for = group.values.duration("cold_start.for");
+    }
     node.make = [&group, guards = monitor.guards_of(group.name), program = programs.of(group.name)] {
       std::unique_ptr<Node> made = program != nullptr ? program->make_node() : group.kind->make(group.values);
       if (guards != nullptr) dynamic_cast<MetricGuardUser&>(*made).use_guards(*guards);

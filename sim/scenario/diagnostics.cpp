@@ -96,6 +96,7 @@ constexpr std::pair<std::string_view, std::string_view> kOtherNames[] = {
     {"seconds", "run_for"},
     {"duration", "run_for"},
     {"services", "system"},
+    {"defaults", "call_defaults"},
     {"latency", "delay"},
     {"min", "at_least"},
     {"minimum", "at_least"},

@@ -11,6 +11,7 @@
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/apply_presets.h"
+#include "scenario/language/call_defaults.h"
 #include "scenario/language/language.h"
 #include "scenario/language/settings.h"
 #include "scenario/library.h"
@@ -94,7 +95,7 @@ class Loader {
       apply_variant(root, variant, reporter_);
       resolve_aliases(load, root);
       text += variant.variant.id + "\n";
-      for (const std::string_view key : {"run_for", "warm_up", "network", "system", "faults", "nemesis", "expect"})
+      for (const std::string_view key : {"run_for", "warm_up", "network", "call_defaults", "system", "faults", "nemesis", "expect"})
         if (const YamlEntry* entry = root.find(key)) text += fmt::format("{}: {}\n", key, flow_text(entry->value));
     }
     return text;
@@ -184,9 +185,16 @@ class Loader {
   Scenario validate_one(YamlNode root, const std::vector<ReadVariant>& variants, const ReadVariant* variant,
                         Reporter& found) {
     LoadContext load{found, text_.directory, !overrides_.empty(), variant != nullptr ? &variants : nullptr};
+    // A change that switches a call's policy off must also hold against a default that a later change adds.
+    const auto is_default = [](const auto& change) { return change.path.starts_with(kCallDefaults); };
+    if (root.find(kCallDefaults) == nullptr &&
+        (std::ranges::any_of(overrides_, is_default) ||
+         (variant != nullptr && std::ranges::any_of(variant->changes, is_default))))
+      put(root, kCallDefaults, empty_map());
     if (variant != nullptr) apply_variant(root, *variant, found);
     for (const Override& one : overrides_) change_setting(root, one, found);
     resolve_aliases(load, root);
+    apply_call_defaults(load, root);
     std::vector<Caveat> caveats = apply_presets(load, root);
     Scenario scenario = read_scenario(load, root, variant != nullptr ? variant->variant.id : "");
     scenario.caveats = std::move(caveats);

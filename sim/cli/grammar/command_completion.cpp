@@ -16,6 +16,7 @@
 #include "reference/words.h"
 #include "run/invariants.h"
 #include "scenario/library.h"
+#include "services/calls/policies.h"
 
 namespace orrery::cli {
 
@@ -94,6 +95,7 @@ std::vector<std::string> settings_of(const Scenario& scenario) {
   for (const Knob& knob : scenario.knobs)
     for (const std::string& value : knob.values) list.push_back(knob.path + "=" + value);
   for (const Fault& fault : scenario.faults) list.push_back("faults." + fault.id + ".at=");
+  for (const Parameter& policy : call_policies) list.push_back(fmt::format("call_defaults.{}=", policy.path));
   for (const Group& group : scenario.groups) {
     list.push_back("system." + group.name + ".count=");
     for (const Parameter& parameter : *group.kind->parameters)
@@ -125,6 +127,7 @@ std::vector<std::string> words_of_setting(const Scenario& scenario, std::string_
     for (const Call& call : group.values.calls())
       offer(fmt::format("system.{}.calls.{}.", group.name, call.target), call.policies.declared());
   }
+  offer("call_defaults.", call_policies);
   for (const Fault& fault : scenario.faults) offer(fmt::format("faults.{}.", fault.id), *fault.verb->options);
   return list;
 }

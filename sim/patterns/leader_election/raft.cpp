@@ -27,7 +27,7 @@ const std::vector<std::string_view> Raft::orders{kTransferLeadership.text(), kAd
 std::unique_ptr<Node> Raft::make(const ParameterValues& values) { return std::make_unique<Raft>(values); }
 
 Raft::Raft(const ParameterValues& values)
-    : Raft(values, make_machine(data_of(values), values.size("bytes_per_key")), true) {}
+    : Raft(values, make_machine(values, values.size("bytes_per_key")), true) {}
 
 Raft::Raft(const ParameterValues& values, std::unique_ptr<StateMachine> machine, bool records_keys)
     : settings_(values),

@@ -42,7 +42,8 @@ const std::vector<NodeKind>& kinds() {
            CallerRole{.routing = Routing::own_rule,
                       .sends = [](const ParameterValues&,
                                   const Call&) { return std::vector<Name>{KeyValueStore::kGet, KeyValueStore::kPut}; },
-                      .has_all_policies = false}}};
+                      .has_all_policies = false,
+                      .policies = RowWriter::kPolicies}}};
   return kinds;
 }
 

@@ -14,7 +14,6 @@ namespace orrery {
 namespace {
 
 constexpr Name kUpdate{"update"};
-constexpr std::string_view kPolicies[] = {"retry", "retry.max_attempts", "retry.backoff", "retry.jitter", "timeout"};
 
 // Without retries: after a failure the writer must read again.
 std::vector<Call> single_attempt(const Call& call) {

@@ -28,6 +28,8 @@ namespace orrery {
 
 class RowWriter final : public Node, private CallOwner {
  public:
+  static constexpr std::string_view kPolicies[] = {"retry", "retry.max_attempts", "retry.backoff", "retry.jitter",
+                                                   "timeout"};
   static const Parameters parameters;  // none: its call's policies say all
   static const std::vector<DomainEvent> events;
   static std::unique_ptr<Node> make(const ParameterValues& values);

@@ -24,6 +24,7 @@
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
 #include "patterns/publish_subscribe/publisher.h"
 #include "patterns/publish_subscribe/subscription_metrics.h"
+#include "services/calls/policies.h"
 #include "services/protocol/health_probe.h"
 
 namespace orrery {
@@ -98,7 +99,7 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = Broker::contradiction,
        .misfit = Broker::misfit,
        .server = ServerRole{},
-       .caller = CallerRole{.routing = Routing::internal, .target_kind = "controller"},
+       .caller = CallerRole{.routing = Routing::internal, .target_kind = "controller", .policies = kTimeoutOnly},
        .source = SourceRole{.make_reader = make_kafka_reader,
                             .make_writer = make_producer_writer,
                             .topics = SourceRole::Topics::declared},

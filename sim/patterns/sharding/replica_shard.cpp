@@ -71,7 +71,7 @@ std::unique_ptr<Node> ReplicaShard::make(const ParameterValues& values) {
 }
 
 ReplicaShard::ReplicaShard(const ParameterValues& values)
-    : ReplicaShard(values, new OwnedStore(make_machine(data_of(values), values.size("bytes_per_key")))) {}
+    : ReplicaShard(values, new OwnedStore(make_machine(values, values.size("bytes_per_key")))) {}
 
 ReplicaShard::ReplicaShard(const ParameterValues& values, OwnedStore* machine)
     : Raft(values, std::unique_ptr<StateMachine>(machine)),

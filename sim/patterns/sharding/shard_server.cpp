@@ -26,7 +26,7 @@ constexpr std::size_t kLogMax = 4096;  // entries; then the log is folded into a
 }  // namespace
 
 ShardServer::ShardServer(const ParameterValues& values)
-    : data_(make_machine(data_of(values), kShardRowSize)),
+    : data_(make_machine(values, kShardRowSize)),
       directory_name_(values.word("directory")),
       replicas_(values.integer("replication_factor")),
       system_(system_of(values)),

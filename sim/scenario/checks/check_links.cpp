@@ -11,6 +11,7 @@
 #include "scenario/checks/check_steps.h"
 #include "scenario/diagnostics.h"
 #include "scenario/expectations/metric_guard_text.h"
+#include "services/data/machines.h"
 
 namespace orrery {
 
@@ -56,6 +57,11 @@ std::string call_error(const GroupSpec& group, const Call& call, const GroupSpec
     if (const auto name = read_name(operation); !name && operation != "take_back")
       return fmt::format("operation: {}", name.error().text);
   }
+  if (call.policies.has("cache") && call.policies.boolean("cache.start_full"))
+    for (const GroupSpec* store : stores_behind(target))
+      if (initial_value_of(store->values) != 0)
+        return fmt::format("start_full: a call's cache does not know the initial_balance of '{}': use a shared-cache",
+                           store->name);
   if (std::string error = consistency_error(kind, call, target); !error.empty()) return error;
   return topic_error("topic", target, topic_of(call));
 }

@@ -14,6 +14,7 @@
 #include "kit/metric.h"
 #include "patterns/presets.h"
 #include "patterns/registry.h"
+#include "scenario/language/call_defaults.h"
 #include "scenario/language/fields.h"
 #include "scenario/language/language.h"
 #include "scenario/language/setting_aliases.h"
@@ -313,6 +314,7 @@ void add_setting_aliases(Json& object, std::string_view scope) {
 Json call_schema() {
   Json schema = object_schema(language::call);
   add_parameters(schema, call_policies);
+  schema.erase("required");  // see schema_text
   return schema;
 }
 
@@ -326,7 +328,6 @@ void add_product_settings(Json& group, const Preset& preset) {
       group["else"]["properties"]["calls"] = group["properties"]["calls"];
       Json call = call_schema();
       add_setting_aliases(call, language::call.name);
-      call.erase("required");
       group["properties"]["calls"] = {{"type", "object"},
                                       {"description", language::group.find("calls")->parameter.help},
                                       {"additionalProperties", or_none(std::move(call))}};
@@ -481,7 +482,16 @@ std::string whole_schema(const language::Section& section, const Json& top, Json
 
 }  // namespace
 
-std::string schema_text() { return whole_schema(language::scenario, top_schema(language::scenario), definitions()); }
+// A call needs a timeout unless the defaults or a preset give it one.
+std::string schema_text() {
+  Json top = top_schema(language::scenario);
+  top["if"]["required"] = {kCallDefaults};
+  top["if"]["properties"][std::string(kCallDefaults)] = {{"type", "object"}, {"required", {"timeout"}}};
+  Json& group = top["else"]["properties"]["system"]["additionalProperties"];
+  group["if"]["required"] = {"like"};
+  group["else"]["properties"]["calls"]["additionalProperties"]["required"] = {"timeout"};
+  return whole_schema(language::scenario, top, definitions());
+}
 
 std::string experiment_schema_text() {
   return whole_schema(language::experiment, top_schema(language::experiment),

@@ -13,6 +13,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/read_faults.h"
 #include "scenario/language/apply_presets.h"
+#include "scenario/language/call_defaults.h"
 #include "scenario/language/language.h"
 #include "scenario/language/setting_argument.h"
 #include "services/calls/policies.h"
@@ -23,7 +24,7 @@ namespace {
 using language::Shape;
 
 // The parts of a scenario that change what happens in a run or its figures; the others only tell or judge it.
-constexpr std::string_view kSettable[] = {"run_for", "warm_up", "network", "system", "faults", "nemesis"};
+constexpr std::string_view kSettable[] = {"run_for", "warm_up", "network", "system", "faults", "nemesis", kCallDefaults};
 
 // A fault by its id, or a step by its position.
 template <class Node>
@@ -98,6 +99,7 @@ class PathWalk {
 
   // keys_[at] is a key of the section; `map` is what the file has of it.
   Result in_section(const language::Section& section, const YamlNode* map, std::size_t at) {
+    if (&section == &language::call) return in_parameters(call_policies, section, at, "a call", "policy", "call");
     const language::Key* key = section.find(keys_[at]);
     if (key == nullptr) {
       std::vector<std::string_view> known;
@@ -136,8 +138,6 @@ class PathWalk {
     }
     if (is_last(at)) return found_value(at, nullptr, true);
     if (key.section == &language::group) return in_group(*node, at + 1);
-    if (key.section == &language::call)
-      return in_parameters(call_policies, language::call, at + 1, "a call", "policy", "call");
     return in_section(*key.section, node, at + 1);
   }
 
@@ -309,7 +309,7 @@ std::optional<YamlNode> with_preset_values(const YamlNode& root, const std::vect
   return expanded;
 }
 
-// The same declaration with the default that a preset gives it. It lives as long as the process.
+// The same declaration with the default that a preset or `call_defaults` gives it. It lives as long as the process.
 const Parameter* with_default(const Parameter& parameter, const std::string& text) {
   static std::mutex mutex;
   static std::map<std::pair<const Parameter*, std::string>, Parameter> made;
@@ -354,6 +354,10 @@ tl::expected<Setting, SettingError> find_setting(const YamlNode& root, std::stri
   auto setting = PathWalk(root, spelling.declared, value).walk();
   if (!setting) return setting;
   const std::optional<YamlNode> expanded = with_preset_values(root, spelling.file_keys);
+  const std::size_t tail = setting->argument.of != nullptr ? setting->argument.path.size() + 1 : 0;
+  setting->inherited = inherited_policy(root, spelling.declared.substr(0, spelling.declared.size() - tail));
+  if (setting->inherited && tail > 0)
+    setting->argument.of = with_default(*setting->argument.of, flow_text(*setting->inherited));
   if (setting->argument.of != nullptr) return find_argument(expanded ? *expanded : root, path, setting->argument);
   if (expanded && setting->parameter != nullptr && node_at_keys(root, spelling.file_keys) == nullptr)
     if (const YamlNode* implied = node_at_keys(*expanded, spelling.file_keys))
@@ -361,6 +365,10 @@ tl::expected<Setting, SettingError> find_setting(const YamlNode& root, std::stri
   setting->keys = spelling.file_keys;
   setting->spelling = spelling;
   if (setting->parameter != nullptr && spelling.given != nullptr) setting->parameter = alias_parameter(*spelling.given);
+  if (setting->inherited && setting->parameter != nullptr) {
+    const std::string text = flow_text(*setting->inherited);
+    setting->parameter = with_default(*setting->parameter, spelling.given ? spelling.given->from_declared(text) : text);
+  }
   return setting;
 }
 
@@ -373,7 +381,9 @@ void apply_setting(YamlNode& root, const Setting& setting, YamlNode value) {
   // The new value belongs to the given spelling, so the file's key takes that spelling.
   const std::string& last = setting.spelling.given_key;
   if (YamlEntry* entry = node->find(setting.keys.back())) entry->key = last;
-  if (setting.is_optional && value.is_none()) {
+  // Without its `none`, the policy of a call would be inherited again.
+  const bool may_inherit = setting.keys.size() > 4 && setting.keys[2] == "calls" && root.find(kCallDefaults) != nullptr;
+  if (setting.is_optional && value.is_none() && !may_inherit) {
     remove(*node, last);
     return;
   }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +23,7 @@ struct Setting {
   bool is_of_unknown_kind = false;       // below a group whose kind is not known: nothing can be said of it
   bool adds_fault = false;               // faults.ID, where the scenario has no fault of this name yet
   PathSpelling spelling;
+  std::optional<YamlNode> inherited = {};  // of a call's policy: what `call_defaults` gives it
   // Set if the path ends in one argument of a value, as `arrivals.rate` does. `keys` then name the whole value.
   struct Argument {
     const Parameter* of = nullptr;

@@ -68,6 +68,7 @@ Caller::Caller(std::uint32_t number, const Call& call, CallOwner& owner)
 void Caller::start(Context& ctx) {
   make_hosts(ctx);
   if (stack_->cache) cache_ = std::make_unique<Answers>(stack_->cache->ttl, stack_->cache->entries_max);
+  if (stack_->cache && stack_->cache->starts_full) cache_->start_full(ctx, {});
   const bool remembers = stack_->fallback && stack_->fallback->answer == FallbackSettings::Answer::cached;
   if (remembers) fallback_ = std::make_unique<Answers>(Duration::max(), stack_->fallback->entries_max);
   if (stack_->retry_budget) budget_.emplace(*stack_->retry_budget);
@@ -130,6 +131,9 @@ void Caller::leave() {
 bool Caller::answer_from_cache(Context& ctx, const CallRequest& request, std::uint64_t ticket) {
   const auto kept = cache_->find(static_cast<std::uint64_t>(request.operation.key), ctx.clock());
   if (!kept || !kept->is_fresh || kept->value.version < request.operation.expected) return false;
+  // An entry from before the run holds a key's value, which is no response to a query of several keys.
+  const Name what = request.operation.what;
+  if (kept->age > ctx.clock().since_start() && is_query(what) && what != client_history::kGet) return false;
   ctx.record(kCacheHit, kNoNode, request.origin.operation, kept->age.nanoseconds(), index(request.origin.client));
   owner_.on_call_end(ctx, ticket, {.is_ok = true, .is_full = true, .result = kept->value});
   return true;

@@ -105,10 +105,6 @@ constexpr Parameter kWeightRows[] = {
      "remaining instances. The value `equal` gives every instance the same weight"},
 };
 
-// What the client of a replicated store carries out.
-constexpr std::string_view kOperationPolicies[] = {"deadline",      "retry",        "retry.max_attempts",
-                                                   "retry.backoff", "retry.jitter", "timeout"};
-
 std::string contradiction_of_times(const ParameterValues& policies) {
   const bool never_in_time = policies.has("deadline") && policies.duration("timeout") > policies.duration("deadline");
   if (never_in_time)

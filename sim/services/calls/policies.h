@@ -18,6 +18,10 @@
 namespace orrery {
 
 extern const Parameters call_policies;
+// What the client of a replicated store carries out.
+inline constexpr std::string_view kOperationPolicies[] = {"deadline",      "retry",        "retry.max_attempts",
+                                                          "retry.backoff", "retry.jitter", "timeout"};
+inline constexpr std::string_view kTimeoutOnly[] = {"timeout"};
 
 // Empty where the policies of a call agree; otherwise what must hold between which.
 std::string contradiction_of_policies(const ParameterValues& policies);

@@ -22,7 +22,7 @@ constexpr Rule kRules[] = {
 Result Accounts::read(const Operation& operation) const {
   const Entity account = entity(operation.key);
   Result result;
-  result.value = account.state.balance;
+  result.value = initial_balance_ + account.state.balance;
   result.version = account.version;
   return result;
 }

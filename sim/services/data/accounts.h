@@ -48,6 +48,7 @@ struct Account {
 
 class Accounts final : public Entities<accounts::Account> {
  public:
+  explicit Accounts(std::int64_t initial_balance = 0) : initial_balance_(initial_balance) {}
   bool is_read(Name operation) const override { return operation == accounts::kGet; }
   // The balance.
   Result read(const Operation& operation) const override;
@@ -57,6 +58,8 @@ class Accounts final : public Entities<accounts::Account> {
 
  private:
   void apply(accounts::Account& account, const StoredEvent& event) override;
+
+  std::int64_t initial_balance_;  // Account::balance is relative to it
 };
 
 }  // namespace orrery

@@ -22,11 +22,20 @@ inline std::string_view data_of(const ParameterValues& values) {
   return values.declared().find("data") == nullptr ? "key-value" : std::string_view(values.word("data"));
 }
 
+// What a key that was never written reads.
+inline std::int64_t initial_value_of(const ParameterValues& values) {
+  return values.has("initial_balance") && data_of(values) == "accounts" ? values.integer("initial_balance") : 0;
+}
+
 // `data` is key-value, accounts or orders.
-inline std::unique_ptr<StateMachine> make_machine(std::string_view data, Bytes bytes_per_key) {
-  if (data == "accounts") return std::make_unique<Accounts>();
+inline std::unique_ptr<StateMachine> make_machine(std::string_view data, Bytes bytes_per_key,
+                                                  std::int64_t initial_balance = 0) {
+  if (data == "accounts") return std::make_unique<Accounts>(initial_balance);
   if (data == "orders") return std::make_unique<Orders>();
   return std::make_unique<KeyValueStore>(bytes_per_key);
+}
+inline std::unique_ptr<StateMachine> make_machine(const ParameterValues& values, Bytes bytes_per_key) {
+  return make_machine(data_of(values), bytes_per_key, initial_value_of(values));
 }
 
 inline std::vector<Name> machine_operations(std::string_view data) {

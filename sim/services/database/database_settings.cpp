@@ -174,6 +174,7 @@ std::string misfit(const GroupSpec& group) {
 Settings::Settings(const ParameterValues& values, std::size_t server_count)
     : servers(server_count),
       data(values.word("data")),
+      initial_balance(initial_value_of(values)),
       data_size(values.has("data_size") ? values.size("data_size") : 0),
       commit(commit_of(values.word("commit"))),
       synchronous_standbys(

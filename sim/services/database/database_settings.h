@@ -32,6 +32,7 @@ struct Settings {
 
   std::size_t servers;
   std::string data;
+  std::int64_t initial_balance;
   Bytes data_size;
   Commit commit;
   std::size_t synchronous_standbys;  // 0 with asynchronous commit

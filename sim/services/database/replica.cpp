@@ -20,7 +20,7 @@ Replica::Replica(const ParameterValues& values, std::size_t servers)
       followers_(followers_of(system_of(values), &spec_of(values))),
       tables_(std::make_unique<Data>(empty_tables())) {}
 
-Data Replica::empty_tables() const { return Data(make_machine(settings.data, kRowSize)); }
+Data Replica::empty_tables() const { return Data(make_machine(settings.data, kRowSize, settings.initial_balance)); }
 
 void Replica::recover(Context& ctx) {
   if (const auto* control = ctx.storage().read<Control>(kControlCell)) control_ = *control;

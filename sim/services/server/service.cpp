@@ -157,10 +157,10 @@ Service::Service(const ParameterValues& values)
   const bool has_data = values_.has("data") && values_.word("data") != "none";
   server_.set_key_rules(KeyRules(values, has_data));
   if (!has_data) return;
-  store_ = std::make_unique<Store>(make_machine(values_.word("data"), kBytesPerKey),
+  store_ = std::make_unique<Store>(make_machine(values_, kBytesPerKey),
                                    Store::FeedRules{values_.word("feed.numbers") == "at-begin",
                                                     values_.boolean("feed.outbox"), values_.duration("feed.delay")});
-  store_->enable_compaction(make_machine(values_.word("data"), kBytesPerKey),
+  store_->enable_compaction(make_machine(values_, kBytesPerKey),
                             followers_of(system_of(values), &spec_of(values)));
   copy_ = std::make_unique<StoreCopy>(*store_, values_.has("data_size") ? values_.size("data_size") : 0);
   operations_ = answers(values_);

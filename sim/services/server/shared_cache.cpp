@@ -6,6 +6,7 @@
 #include "kit/store_operations.h"
 #include "services/calls/call_events.h"
 #include "services/data/journal.h"
+#include "services/data/machines.h"
 #include "services/protocol/health_probe.h"
 
 namespace orrery {
@@ -64,6 +65,8 @@ NodeKind SharedCache::kind() {
       {"capacity", ParameterType::integer, "10000", "1..100000000",
        "Maximum number of entries in each instance. The one that was used least recently is evicted",
        against(harms::kRequests, "<capacity*4>")},
+      {"start_full", ParameterType::boolean, "false", "",
+       "Whether each instance holds the keys 1 to `capacity` when the run starts. It is empty after a restart"},
       {"on_write", ParameterType::choice, "invalidate", "invalidate|update|keep",
        "What happens to a key's entry once the store has taken a write. invalidate: it is removed; update: it gets the "
        "new value (write-through); keep: it stays until its ttl ends",
@@ -106,6 +109,10 @@ SharedCache::SharedCache(const ParameterValues& values)
       entries_(values.duration("ttl"), values.integer("capacity")) {}
 
 void SharedCache::on_start(Context& ctx) {
+  if (values_.boolean("start_full")) {
+    const auto stores = stores_behind(spec_of(values_));
+    entries_.start_full(ctx, {AnswerStatus::ok, stores.empty() ? 0 : initial_value_of(stores.front()->values)});
+  }
   callers_.start(ctx);
   pool_.expose(ctx);
 }

@@ -255,7 +255,7 @@ bool RedisShard::audit(Context& ctx, Audit& audit) {
   if (slots_ && is_master()) audit.ranks(Audit::kOwnPartition, slots_->epoch(), audit.is_running());
   // A replica, also a paused one, will apply the stream that is on its way.
   if (audit.is_running() && slots_ && !is_master() && !syncing_since_) {
-    Data coming(make_machine(data_kind_, 0));
+    Data coming(make_machine(data_settings_, 0));
     coming.join(data_.part().state);
     std::map<std::int64_t, const Written*> by_offset;
     for (const Envelope& envelope : audit.inbound())

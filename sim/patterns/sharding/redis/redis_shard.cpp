@@ -26,7 +26,7 @@ constexpr Duration kMigrateTimeout = Duration::seconds(60);
 
 RedisShard::RedisShard(const ParameterValues& values)
     : ShardServer(values),
-      data_kind_(data_of(values)),
+      data_settings_(values),
       node_timeout_(values.duration("node_timeout")),
       shutdown_timeout_(values.duration("shutdown_timeout")),
       validity_factor_(values.integer("replica_validity_factor")),

@@ -153,7 +153,7 @@ class RedisShard final : public ShardServer {
 
   static constexpr Duration kSyncTimeout = Duration::seconds(60);  // repl-timeout
 
-  const std::string data_kind_;
+  const ParameterValues data_settings_;
   const Duration node_timeout_, shutdown_timeout_;
   std::optional<Duration> cron_;
   const std::int64_t validity_factor_;  // 0: a replica is always eligible

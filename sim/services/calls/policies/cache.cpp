@@ -10,6 +10,8 @@ constexpr Parameter kCacheRows[] = {
     {"cache.ttl", ParameterType::duration, "60s", "1us..24h", "Time to live of a cached response"},
     {"cache.entries", ParameterType::integer, "1000", "1..10000000",
      "Maximum number of cached responses; the least recently used entry is evicted"},
+    {"cache.start_full", ParameterType::boolean, "false", "",
+     "Whether the cache holds the keys 1 to cache.entries when the run starts. It is empty after a restart"},
 };
 constexpr Parameter kFallbackRows[] = {
     {"fallback", ParameterType::section, "none", "",
@@ -27,7 +29,9 @@ constinit const PolicyRows cache_rows = kCacheRows;
 constinit const PolicyRows fallback_rows = kFallbackRows;
 
 CacheSettings::CacheSettings(const ParameterValues& policies)
-    : ttl(policies.duration("cache.ttl")), entries_max(policies.integer("cache.entries")) {}
+    : ttl(policies.duration("cache.ttl")),
+      entries_max(policies.integer("cache.entries")),
+      starts_full(policies.boolean("cache.start_full")) {}
 
 FallbackSettings::FallbackSettings(const ParameterValues& policies)
     : answer(policies.word("fallback.answer") == "static" ? Answer::fixed : Answer::cached),

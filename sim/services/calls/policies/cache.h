@@ -4,9 +4,11 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "core/check.h"
+#include "core/context.h"
 #include "services/calls/policies/rows.h"
 
 namespace orrery {
@@ -17,6 +19,7 @@ extern const PolicyRows fallback_rows;  // fallback.*
 struct CacheSettings {
   Duration ttl = Duration::seconds(60);
   std::int64_t entries_max = 1000;
+  bool starts_full = false;
 
   CacheSettings() = default;
   explicit CacheSettings(const ParameterValues& policies);  // has cache_rows
@@ -47,6 +50,13 @@ class AnswerCache {
     ORRERY_CHECK(entries_max >= 1, "a cache of an entry at least");
   }
 
+  // At the start of the run, fills the cache with the keys from 1 on, the lowest as the most recently used. Their ages
+  // are uniform over the ttl, so that they do not expire together. Later it does nothing.
+  void start_full(Context& ctx, Value value) {
+    if (ctx.clock() != Instant::start()) return;
+    initial_ = {entries_max_, {}, std::move(value), ctx.random(Name("cache-ages")).next()};
+  }
+
   // Also where it is no longer fresh.
   struct Answer {
     Value value;
@@ -55,6 +65,9 @@ class AnswerCache {
   };
   // What is found counts as used.
   std::optional<Answer> find(Key key, Instant now) {
+    if (take_initial(key))
+      put(key, initial_.value,
+          Instant::nanoseconds(-RandomStream(initial_.seed, key).between(1, ttl_.nanoseconds())));
     const auto found = entries_.find(key);
     if (found == entries_.end()) return {};
     use(key, found->second);
@@ -63,12 +76,8 @@ class AnswerCache {
   }
 
   void put(Key key, Value value, Instant now) {
-    const auto known = entries_.find(key);
-    if (known == entries_.end() && entries_.size() == entries_max_) {
-      const auto oldest = keys_by_use_.begin();
-      entries_.erase(oldest->second);
-      keys_by_use_.erase(oldest);
-    }
+    take_initial(key);
+    if (!entries_.contains(key) && std::cmp_equal(size(), entries_max_)) evict();
     Entry& entry = entries_[key];
     entry.value = std::move(value);
     entry.put_at = now;
@@ -76,10 +85,11 @@ class AnswerCache {
   }
 
   void erase(Key key) {
+    take_initial(key);
     if (const auto known = entries_.extract(key)) keys_by_use_.erase(known.mapped().used);
   }
 
-  std::int64_t size() const { return static_cast<std::int64_t>(entries_.size()); }
+  std::int64_t size() const { return static_cast<std::int64_t>(entries_.size() + initial_.last - initial_.taken.size()); }
 
  private:
   struct Entry {
@@ -87,6 +97,19 @@ class AnswerCache {
     Instant put_at;
     std::uint64_t used = 0;  // counts uses of the cache; 0 before the first
   };
+  // The initial entries take no memory until they are used: they are the keys up to `last` that are not `taken`.
+  struct Initial {
+    Key last = 0;
+    std::set<Key> taken;
+    Value value{};
+    std::uint64_t seed = 0;
+  };
+  bool take_initial(Key key) { return key >= 1 && key <= initial_.last && initial_.taken.insert(key).second; }
+  void evict() {
+    while (initial_.last > 0)
+      if (initial_.taken.erase(initial_.last--) == 0) return;
+    erase(keys_by_use_.begin()->second);
+  }
   void use(Key key, Entry& entry) {
     keys_by_use_.erase(entry.used);
     entry.used = ++uses_;
@@ -96,6 +119,7 @@ class AnswerCache {
   Duration ttl_;
   std::size_t entries_max_;
   std::uint64_t uses_ = 0;
+  Initial initial_;
   std::map<Key, Entry> entries_;
   std::map<std::uint64_t, Key> keys_by_use_;  // the least recent first
 };
