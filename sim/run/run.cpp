@@ -315,7 +315,7 @@ class Judgement {
   PhaseQueries phases_;
   OutlineQueries outline_;
   BreakerLog breakers_;
-  LinkWatch links_;
+  LinkWatch links_{scenario_.warm_up};
   std::unique_ptr<FindingWatch> findings_;
   Metrics metrics_;
   std::vector<StoryLine> lines_;
@@ -408,6 +408,7 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   result.overrides = scenario.overrides;
   result.end = end.when;
   result.planned_end = Instant::at(scenario.run_for);
+  result.warm_up = scenario.warm_up;
   result.records = records.count();
   result.fingerprint = fingerprint.text();
   result.unmodelled = unmodelled.texts(result.end);

@@ -383,7 +383,7 @@
   see: [experiment, seed]
 - term: warm-up
   definition: >-
-    The start of a run, before queues and caches reach a steady state. Exclude it by measuring during a later window.
+    The start of a run, before queues and caches reach a steady state. The scenario key warm_up excludes it.
   related: [steady state]
   see: [window]
 - term: gRPC

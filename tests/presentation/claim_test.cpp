@@ -114,6 +114,33 @@ void check_claim_values(const ClaimedRun& run, const Group& group, const Metric&
     CHECK(claim.values[claim.index_at(queries[i].window.end)].value_or(-1) == Approx(expected.figure(i).value_or(-1)));
 }
 
+TEST_CASE("a claim of one operation excludes the warm-up, as the result does") {
+  for (const std::string figure : {"mean latency of put of user", "operations of get of user"}) {
+    ScenarioText source;
+    source.shown_name = source.name = "warm.yaml";
+    source.text = R"(orrery: 1
+title: Warm-up
+run_for: 4s
+warm_up: 1s
+system:
+  user: { kind: client, arrivals: poisson rate=50/s, mix: { get: 70%, put: 30% }, calls: { shop: {} } }
+  shop: { kind: service, service_time: exponential mean=10ms }
+show: { claim: )" +
+                  figure + " }";
+    const ClaimedRun run(load_scenario_text(source, {}).value());
+    MetricQuery query = gui::queryOf(run.scenario, claimed_figure(run.scenario));
+    query.window.begin = Instant::at(1_s);
+    Metrics metrics(2, {query});
+    Sink* const sinks[] = {&metrics};
+    run_file::replay(run.file, sinks, [](RecordId) { return true; });
+    const Claim claim = run.claim();
+    CHECK(claim.values.back().value_or(-1) == metrics.figure(0).value_or(0));
+    CHECK(claim.scope.ends_with("t of user"));
+    CHECK(reading_at(claim, Instant::at(500_ms)).caption.ends_with("(warm-up until 1 s)"));
+    CHECK(reading_at(claim, claim.end).caption.ends_with("(from 1 s on)"));
+  }
+}
+
 TEST_CASE("claim: its values equal the run's metrics over the same windows") {
   std::set<const MetricFamily*> checked;
   for (const char* name : {"circuit-breaker/first-trip", "leader-election/first-election", "ambassador/first-retry",

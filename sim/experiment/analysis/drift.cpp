@@ -138,14 +138,17 @@ std::string with_steadiness(std::string text, const Experiment& experiment, std:
   return text;
 }
 
-void add_steadiness(nlohmann::ordered_json& level, const Experiment& experiment, const Steadiness& steadiness) {
-  level["warm_up_ns"] = steadiness.warm_up.nanoseconds();
-  level["drift"] = nlohmann::ordered_json::array();
-  for (const auto& [measure, change, interval] : steadiness.drifts)
-    level["drift"].push_back({{"measure", experiment.measures[measure].text},
-                              {"change", change},
-                              {"low", interval.low},
-                              {"high", interval.high}});
+void add_steadiness(nlohmann::ordered_json& json, const Experiment& experiment, std::span<const Steadiness> levels) {
+  json["drift"] = nlohmann::ordered_json::array();
+  for (std::size_t level = 0; level < levels.size(); ++level) {
+    json["warm_up_ns"].push_back(levels[level].warm_up.nanoseconds());
+    for (const auto& [measure, change, interval] : levels[level].drifts)
+      json["drift"].push_back({{"level", experiment.levels[level].name},
+                               {"measure", experiment.measures[measure].text},
+                               {"change", change},
+                               {"low", interval.low},
+                               {"high", interval.high}});
+  }
 }
 
 }  // namespace orrery::experiment

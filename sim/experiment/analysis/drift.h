@@ -37,7 +37,7 @@ Steadiness steadiness_of(const Experiment& experiment, const Summary& summary, s
                          std::span<const Diagnosis> diagnoses);
 // Appends sentences about the warm-up and the drifting measures, if there are any.
 std::string with_steadiness(std::string text, const Experiment& experiment, std::span<const Steadiness> levels);
-// Adds `warm_up_ns` and `drift` to the object of a level.
-void add_steadiness(nlohmann::ordered_json& level, const Experiment& experiment, const Steadiness& steadiness);
+// Adds the lists `drift` and `warm_up_ns` to an object.
+void add_steadiness(nlohmann::ordered_json& json, const Experiment& experiment, std::span<const Steadiness> levels);
 
 }  // namespace orrery::experiment

@@ -124,7 +124,8 @@ constexpr Metric kOfJobs[] = {
          "Number of runs that a worker started although another selected worker of its group had started the same run",
      .summary = "figure",
      .caption = {"duplicate job run~[ by ]", Aggregation::total, Better::zero},
-     .harm = Harm::failed_requests}};
+     .harm = Harm::failed_requests,
+     .is_safety = true}};
 
 bool is_candidate_kind(const NodeKind& kind) {
   return std::ranges::count(kind.fields, kFencingToken.id(), &Field::id) > 0;
