@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,6 +13,7 @@
 
 #include "experiment/inputs.h"
 #include "experiment/seeds.h"
+#include "kit/histogram.h"
 #include "kit/metric.h"
 #include "scenario/scenario.h"
 
@@ -29,11 +31,19 @@ struct Level {
   std::string label() const { return name == kDefaultLevel ? "default" : name; }
 };
 
+// The histogram of "latency of client" belongs to the measure "p99 latency of client".
+inline constexpr std::string_view kHistogramPrefix = "p99 ";
+
 struct Measure {
   std::string text;  // "p99 latency of client during 3s..10s"; "requests of database per operations of user"
   MetricUnit unit = MetricUnit::count;
   bool is_quotient = false;  // of two figures that the scenario's sentence asks for, one after the other
   std::string name;          // for people: "time without a leader"; where it has none, its text
+  std::string given_name = {};       // after `as`; may be empty
+  std::string histogram_label = {};  // the histogram's name, or else its text; empty if runs keep no histogram
+
+  const std::string& label() const { return given_name.empty() ? text : given_name; }
+  bool has_histogram() const { return !histogram_label.empty(); }
 };
 
 // A measure over time. Each window is an ordinary measure: Experiment::measures[first + i] covers windows[i].
@@ -128,6 +138,7 @@ struct Trial {
   std::uint64_t records = 0;
   std::vector<std::optional<double>> figures;  // of the measures, in base units; nothing where nothing was measured
   std::vector<Diagnosis> diagnoses = {};
+  std::map<std::size_t, std::vector<HistogramBucket>> histograms = {};  // by measure
 };
 std::string_view outcome_text(Trial::Outcome outcome);
 constexpr bool has_ended(Trial::Outcome outcome) { return outcome <= Trial::Outcome::undecided; }

@@ -138,7 +138,12 @@ RunBody trial_body(const Experiment& experiment, std::size_t level, std::uint64_
   return [&experiment, level, seed, limits] {
     apply(limits);
     const Scenario& scenario = experiment.levels[level].scenario;
-    const Outline outline{with_halves(experiment, level, seed), {}};
+    Outline outline{with_halves(experiment, level, seed), {}};
+    std::size_t figure = 0;
+    for (const Measure& measure : experiment.measures) {
+      if (measure.has_histogram()) outline.histograms.push_back(figure);
+      figure += measure.is_quotient ? 2 : 1;
+    }
     RunRequest request;
     request.seed = seed;
     request.replays_programs = seed == experiment.seeds[0];
@@ -174,6 +179,9 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
   for (const Measure& measure : experiment.measures) {
     if (trial.figures.size() < experiment.scalar_measures())
       diagnose(Diagnosis::kLeftOut, measure.text, told->left_out);
+    if (measure.has_histogram())
+      trial.histograms[trial.figures.size()] =
+          told->figure && !result->program_failure ? told->buckets : std::vector<HistogramBucket>();
     std::optional<double> figure = (told++)->figure;
     if (result->program_failure) figure.reset();  // it would describe only the beginning of the run
     if (measure.is_quotient) figure = quotient(figure, (told++)->figure);

@@ -26,6 +26,7 @@ tl::expected<experiment::Question, std::string> question_of(const BatchOptions& 
   if (!options.baseline.empty() || !options.vary.empty()) question.baseline = options.baseline;
   if (!options.every.empty()) question.every = options.every;
   if (!options.measures.empty()) question.measures = options.measures;
+  if (!options.histograms.empty()) question.histograms = options.histograms;
   if (auto seeds = experiment::read_seeds(options.seeds)) question.seeds = *std::move(seeds);
   // What was published is for the levels that the file has.
   if (!options.measures.empty() || !options.vary.empty()) question.published.clear();
@@ -60,6 +61,7 @@ std::string arguments_text(const BatchOptions& options) {
   for (const std::string& one : options.set) add("--set", one);
   for (const std::string& one : options.vary) add("--vary", one);
   for (const std::string& one : options.measures) add("--measure", one);
+  for (const std::string& one : options.histograms) add("--histogram", one);
   for (const std::string& one : options.target) add("--target", one);
   add("--find", options.find);
   add("--every", options.every);

@@ -42,9 +42,10 @@ std::string terminal_table(const experiment::TextTable& table) {
 
 std::string measure_table(const Experiment& experiment, const Summary& summary, std::size_t measure,
                           const Paint& paint) {
-  return fmt::format("{}\n{}{}", paint.bold(experiment.measures[measure].name),
+  return fmt::format("{}\n{}{}{}", paint.bold(experiment.measures[measure].name),
                      terminal_table(experiment::level_table(experiment, summary, measure, false)),
-                     terminal_table(experiment::effect_table(experiment, summary, measure)));
+                     terminal_table(experiment::effect_table(experiment, summary, measure)),
+                     terminal_table(experiment::percentile_table(experiment, summary, measure)));
 }
 
 std::string published_table(const Experiment& experiment, const Summary& summary, const Paint& paint) {
@@ -113,6 +114,7 @@ std::string batch_text(const Experiment& experiment, const Summary& summary, con
   }
   text += runs_text(experiment, summary, folder);
   if (!experiment.series.empty()) text += fmt::format("Time series  {}\n", (folder / experiment::kSeriesFile).string());
+  if (!summary.histograms.empty()) text += fmt::format("Histograms   {}\n", (folder / experiment::kHistogramsFile).string());
   return text + fmt::format("Report       {}\n", (folder / experiment::kReportFile).string());
 }
 

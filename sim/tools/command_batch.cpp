@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "experiment/analysis/answer_tables.h"
 #include "experiment/analysis/summary.h"
 #include "experiment/batch.h"
 #include "experiment/planning/plan.h"
@@ -70,7 +71,10 @@ Json head_json(const Experiment& experiment) {
   head["runs"] = experiment.levels.size() * experiment.seeds.count();
   for (const experiment::Level& level : experiment.levels) head["levels"].push_back(level.name);
   for (const experiment::Measure& measure : experiment.measures)
-    head["measures"].push_back({{"name", measure.name}, {"unit", base_unit_text(measure.unit)}});
+    head["measures"].push_back({{"name", measure.name},
+                                {"unit", base_unit_text(measure.unit)},
+                                {"measure", measure.text},
+                                {"label", measure.label()}});
   return head;
 }
 
@@ -147,7 +151,9 @@ ExitCode run_and_report(const BatchOptions& options, const std::filesystem::path
       experiment.seeds = seeds;
       const Summary summary = experiment::summarise(experiment, store);
       written = experiment::write_report(folder, experiment, summary, store, "orrery " + arguments_text(options));
-      if (written) store.mark_reported(experiment);
+      const Json answers = experiment::answer_tables(experiment, summary);
+      if (written) store.mark_reported(experiment, answers);
+      if (options.json && !experiment.target.empty()) print_line(answers);
       text = batch_text(experiment, summary, folder, options.quiet, paint);
       code = code_of(experiment, summary);
     };

@@ -3,7 +3,7 @@ orrery_tests(experiment
   LINKS orrery_experiment)
 
 add_library(nfs_flock MODULE nfs_flock.cpp)
-foreach(name capacity links nfs report slurm steady store)
+foreach(name answers capacity histograms links nfs report slurm steady store)
   orrery_python_test("experiment: ${name}" ${name}_test.py
     ENVIRONMENT ORRERY_NFS_FLOCK=$<TARGET_FILE:nfs_flock>)
 endforeach()

@@ -109,6 +109,10 @@ class Manual(unittest.TestCase):
         self.follow("docs/guide/capacity.md")
 
     @suite.long
+    def test_experiments(self):
+        self.follow("docs/guide/experiments.md")
+
+    @suite.long
     def test_exporting(self):
         self.follow("docs/guide/export.md")
 

@@ -223,6 +223,10 @@ void CommandGrammar::add_batch() {
           "Metric to record, such as 'p99 latency of client during 3s..10s as delay', where delay is its report label; "
           "may be repeated (default: the metrics in the scenario's result)",
           "FIGURE");
+  several("--histogram", asked_.batch.histograms,
+          "Keep each run's distribution of a metric, such as 'latency of client', and plot its CDF and tail; "
+          "may be repeated",
+          "METRIC");
   several("--target", asked_.batch.target,
           "Condition that a level must meet, written like an expectation: '{ metric: latency, stat: p99, of: client, "
           "at_most: 200ms }'; may be repeated",
@@ -255,7 +259,8 @@ void CommandGrammar::add_batch() {
       ->type_name("K/N");
   several("--merge", asked_.batch.merge, "Merge the results of parts from this folder; may be repeated", "DIR");
   command.add_flag("--json", asked_.batch.json,
-                   "Print JSON Lines: first the levels and measures, then each run as it finishes");
+                   "Print JSON Lines: first the levels and measures, then each run as it finishes, then the answer to "
+                   "any target");
   command.add_flag("-q,--quiet", asked_.batch.quiet, "Print only the conclusions and failures");
   command.add_option("-o,--out,--output", asked_.batch.out, "Results folder (default results/NAME)")->type_name("DIR");
   command.add_option("--color", asked_.color_text, "Colour: auto (on a terminal), always or never")->type_name("WHEN");

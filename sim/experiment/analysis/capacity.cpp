@@ -15,6 +15,86 @@ namespace orrery::experiment {
 
 namespace {
 
+std::string condition_text(const Experiment& experiment, const Condition& condition) {
+  const Measure& measure = experiment.measures[condition.measure];
+  std::vector<std::string> bounds;
+  if (condition.at_least) bounds.push_back("at least " + mean_text(measure.unit, *condition.at_least));
+  if (condition.at_most) bounds.push_back("at most " + mean_text(measure.unit, *condition.at_most));
+  return fmt::format("{} {}", measure.name, fmt::join(bounds, " and "));
+}
+
+std::string bottleneck_text(const NamedGroup& busiest) {
+  return busiest.group.empty() ? "-" : fmt::format("{}, {:.0f}% utilised", busiest.group, 100 * busiest.mean);
+}
+
+void locate_limit(TargetLimit& limit, const Experiment& experiment, const Summary& summary) {
+  const auto attainment = [&](std::size_t level) { return attainment_of(experiment, summary, level); };
+  const auto meets = [&](std::size_t level) { return attainment(level) >= Attainment::met; };
+  std::vector<std::size_t> levels = limit.levels;
+  limit.is_largest = experiment.find.empty() ? meets(levels.front()) : experiment.find == "largest";
+  if (!limit.is_largest) std::ranges::reverse(levels);
+  const auto first_below = [&](Attainment least) {
+    return std::ranges::find_if(levels, [&](std::size_t level) { return attainment(level) < least; });
+  };
+  const auto missed = first_below(Attainment::met);
+  if (missed == levels.end()) {
+    limit.result = TargetLimit::Result::all_met;
+  } else if (missed == levels.begin()) {
+    limit.result =
+        std::ranges::any_of(levels, meets) ? TargetLimit::Result::start_missed : TargetLimit::Result::none_met;
+  } else {
+    limit.last_met = *(missed - 1);
+    limit.first_missed = *missed;
+    if (const auto unsure = first_below(Attainment::surely_met); unsure != levels.begin()) limit.low = *(unsure - 1);
+    if (const auto sure = first_below(Attainment::missed); sure != levels.end()) limit.high = *sure;
+    if (!limit.is_largest) std::swap(limit.low, limit.high);
+  }
+}
+
+std::string limit_text(const Experiment& experiment, const Summary& summary, const TargetLimit& limit) {
+  const Dimension& factor = experiment.factors[limit.factor];
+  const auto value = [&](std::size_t level) { return factor.values[coordinate_of(experiment, level, limit.factor)]; };
+  const std::string least = value(limit.levels.front()), most = value(limit.levels.back());
+  if (limit.result == TargetLimit::Result::start_missed)
+    return fmt::format("The {} {} misses it, but some other values meet it; see the table.", factor.name,
+                       limit.is_largest ? least : most);
+  if (!limit.last_met || !limit.first_missed)
+    return fmt::format("{} {} that was run from {} to {} meets it.",
+                       limit.result == TargetLimit::Result::all_met ? "Every" : "No", factor.name, least, most);
+  std::string text =
+      fmt::format("The {} {} that meets it is {}; the limit lies between {} and {} (95% interval).",
+                  limit.is_largest ? "largest" : "smallest", factor.name, value(*limit.last_met),
+                  limit.low ? value(*limit.low) : "below " + least, limit.high ? value(*limit.high) : "above " + most);
+  if (const NamedGroup& busiest = summary.bottlenecks[*limit.first_missed]; !busiest.group.empty())
+    text += fmt::format(" {} {}: at {} it is {:.0f}% utilised.", busiest.group,
+                        busiest.mean >= kNearlySaturated ? "saturates first" : "is the busiest resource",
+                        value(*limit.first_missed), 100 * busiest.mean);
+  return text;
+}
+
+std::string limits_text(const Experiment& experiment, const Summary& summary) {
+  constexpr std::size_t kLimitsMax = 8;
+  const std::vector<TargetLimit> limits = limits_of(experiment, summary);
+  if (limits.size() > kLimitsMax) return {};
+  std::string text;
+  for (const TargetLimit& limit : limits)
+    text += (limit.others.empty() ? " " : " With " + limit.others + ": ") + limit_text(experiment, summary, limit);
+  return text;
+}
+
+// "a, b, c and 4 more"
+std::string levels_text(const Experiment& experiment, const std::vector<std::size_t>& levels) {
+  constexpr std::size_t kNamed = 3;
+  if (experiment.levels.size() == 1) return {};
+  std::vector<std::string> names;
+  for (std::size_t at = 0; at < std::min(kNamed, levels.size()); ++at)
+    names.push_back(experiment.levels[levels[at]].label());
+  return fmt::format(" at {}{}", fmt::join(names, "; "),
+                     levels.size() > kNamed ? fmt::format(" and {} more", levels.size() - kNamed) : "");
+}
+
+}  // namespace
+
 // A run without a finite value, such as a latency without any success, misses the target.
 Attainment attainment_of_condition(const Condition& condition, const LevelFigures& figures) {
   if (figures.finite < figures.total() || figures.finite == 0) return Attainment::surely_missed;
@@ -32,115 +112,35 @@ Attainment attainment_of_condition(const Condition& condition, const LevelFigure
   return is_sure ? Attainment::surely_missed : Attainment::missed;
 }
 
-std::string condition_text(const Experiment& experiment, const Condition& condition) {
-  const Measure& measure = experiment.measures[condition.measure];
-  std::vector<std::string> bounds;
-  if (condition.at_least) bounds.push_back("at least " + mean_text(measure.unit, *condition.at_least));
-  if (condition.at_most) bounds.push_back("at most " + mean_text(measure.unit, *condition.at_most));
-  return fmt::format("{} {}", measure.name, fmt::join(bounds, " and "));
-}
-
-std::string bottleneck_text(const NamedGroup& busiest) {
-  return busiest.group.empty() ? "-" : fmt::format("{}, {:.0f}% utilised", busiest.group, 100 * busiest.mean);
-}
-
-// The levels that differ only in one numeric factor, by rising value.
-class Line {
- public:
-  Line(const Experiment& experiment, const Summary& summary, std::size_t factor, std::vector<std::size_t> levels)
-      : experiment_(experiment), summary_(summary), factor_(factor), levels_(std::move(levels)) {}
-
-  std::string text() {
-    const std::string& name = experiment_.factors[factor_].name;
-    const auto meets = [&](std::size_t level) {
-      return attainment_of(experiment_, summary_, level) >= Attainment::met;
-    };
-    const std::string all = fmt::format("from {} to {}", value_at(0), value_at(levels_.size() - 1));
-    if (std::ranges::none_of(levels_, meets)) return fmt::format("No {} that was run {} meets it.", name, all);
-    if (std::ranges::all_of(levels_, meets)) return fmt::format("Every {} that was run {} meets it.", name, all);
-    const bool is_largest = experiment_.find.empty() ? meets(levels_.front()) : experiment_.find == "largest";
-    if (!is_largest) std::ranges::reverse(levels_);
-    const std::size_t missed = first_below(Attainment::met);
-    if (missed == 0)
-      return fmt::format("The {} {} misses it, but some other values meet it; see the table.", name, value_at(0));
-
-    const std::size_t unsure = first_below(Attainment::surely_met), sure = first_below(Attainment::missed);
-    std::string near =
-        unsure > 0 ? value_at(unsure - 1) : fmt::format("{} {}", is_largest ? "below" : "above", value_at(0));
-    std::string far = sure < levels_.size() ? value_at(sure)
-                                            : fmt::format("{} {}", is_largest ? "above" : "below", value_at(sure - 1));
-    if (!is_largest) std::swap(near, far);
-    std::string text = fmt::format("The {} {} that meets it is {}; the limit lies between {} and {} (95% interval).",
-                                   is_largest ? "largest" : "smallest", name, value_at(missed - 1), near, far);
-    if (const NamedGroup& busiest = summary_.bottlenecks[levels_[missed]]; !busiest.group.empty())
-      text += fmt::format(" {} {}: at {} it is {:.0f}% utilised.", busiest.group,
-                          busiest.mean >= kNearlySaturated ? "saturates first" : "is the busiest resource",
-                          value_at(missed), 100 * busiest.mean);
-    return text;
-  }
-
- private:
-  std::string value_at(std::size_t place) const {
-    return experiment_.factors[factor_].values[coordinate_of(experiment_, levels_[place], factor_)];
-  }
-  std::size_t first_below(Attainment least) const {
-    const auto is_below = [&](std::size_t level) { return attainment_of(experiment_, summary_, level) < least; };
-    return static_cast<std::size_t>(std::ranges::find_if(levels_, is_below) - levels_.begin());
-  }
-
-  const Experiment& experiment_;
-  const Summary& summary_;
-  std::size_t factor_;
-  std::vector<std::size_t> levels_;
-};
-
-// Along the first numeric factor, for each combination of the others.
-std::string limits_text(const Experiment& experiment, const Summary& summary) {
-  constexpr std::size_t kLinesMax = 8;
-  for (std::size_t factor = 0; factor < experiment.factors.size(); ++factor) {
-    const auto numeric = numeric_values(experiment.factors[factor].values);
-    if (!numeric || numeric->numbers.size() < 2) continue;
-    std::vector<std::pair<std::string, std::vector<std::size_t>>> lines;
-    for (std::size_t level = 0; level < experiment.levels.size() && lines.size() <= kLinesMax; ++level) {
-      std::string others;
-      for (std::size_t other = 0; other < experiment.factors.size(); ++other)
-        if (const Dimension& one = experiment.factors[other]; other != factor)
-          others += fmt::format("{}{} {}", others.empty() ? " With " : ", ", one.name,
-                                one.values[coordinate_of(experiment, level, other)]);
-      auto line = std::ranges::find(lines, others, [](const auto& known) { return known.first; });
-      (line != lines.end() ? *line : lines.emplace_back(others, 0)).second.push_back(level);
-    }
-    if (lines.size() > kLinesMax) return {};
-    std::string text;
-    for (auto& [others, levels] : lines) {
-      std::ranges::sort(levels, {},
-                        [&](std::size_t level) { return numeric->numbers[coordinate_of(experiment, level, factor)]; });
-      text +=
-          fmt::format("{} {}", others.empty() ? "" : others + ":", Line(experiment, summary, factor, levels).text());
-    }
-    return text;
-  }
-  return {};
-}
-
-// "a, b, c and 4 more"
-std::string levels_text(const Experiment& experiment, const std::vector<std::size_t>& levels) {
-  constexpr std::size_t kNamed = 3;
-  if (experiment.levels.size() == 1) return {};
-  std::vector<std::string> names;
-  for (std::size_t at = 0; at < std::min(kNamed, levels.size()); ++at)
-    names.push_back(experiment.levels[levels[at]].label());
-  return fmt::format(" at {}{}", fmt::join(names, "; "),
-                     levels.size() > kNamed ? fmt::format(" and {} more", levels.size() - kNamed) : "");
-}
-
-}  // namespace
-
 Attainment attainment_of(const Experiment& experiment, const Summary& summary, std::size_t level) {
   Attainment worst = Attainment::surely_met;
   for (const Condition& condition : experiment.target)
     worst = std::min(worst, attainment_of_condition(condition, summary.figures[condition.measure][level]));
   return worst;
+}
+
+std::vector<TargetLimit> limits_of(const Experiment& experiment, const Summary& summary) {
+  std::vector<TargetLimit> limits;
+  for (std::size_t factor = 0; factor < experiment.factors.size() && limits.empty(); ++factor) {
+    const auto numeric = numeric_values(experiment.factors[factor].values);
+    if (!numeric || numeric->numbers.size() < 2) continue;
+    std::map<std::string, std::size_t> positions;
+    for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
+      std::string others;
+      for (std::size_t other = 0; other < experiment.factors.size(); ++other)
+        if (const Dimension& one = experiment.factors[other]; other != factor)
+          others += fmt::format("{}{} {}", others.empty() ? "" : ", ", one.name,
+                                one.values[coordinate_of(experiment, level, other)]);
+      if (positions.try_emplace(others, limits.size()).second) limits.push_back({factor, others});
+      limits[positions[others]].levels.push_back(level);
+    }
+    for (TargetLimit& limit : limits) {
+      std::ranges::sort(limit.levels, {},
+                        [&](std::size_t level) { return numeric->numbers[coordinate_of(experiment, level, factor)]; });
+      locate_limit(limit, experiment, summary);
+    }
+  }
+  return limits;
 }
 
 std::string target_text(const Experiment& experiment, const Summary& summary) {

@@ -12,6 +12,22 @@ namespace orrery::experiment {
 // The means decide. A result is sure if their 95% intervals agree with it.
 enum class Attainment : std::uint8_t { surely_missed, missed, met, surely_met };
 Attainment attainment_of(const Experiment& experiment, const Summary& summary, std::size_t level);
+Attainment attainment_of_condition(const Condition& condition, const LevelFigures& figures);
+
+// Where the target stops being met, among levels that differ only in one numeric factor.
+struct TargetLimit {
+  // start_missed: the value that should meet the target most easily misses it, but others meet it.
+  enum class Result : std::uint8_t { found, all_met, none_met, start_missed };
+  std::size_t factor = 0;
+  std::string others;                    // the values of the other factors: "workers 2, timeout 1s"
+  std::vector<std::size_t> levels = {};  // by rising value
+  Result result = Result::found;
+  bool is_largest = true;
+  // Levels, set only if the limit was found. An end of its 95% interval is missing if it lies beyond the levels.
+  std::optional<std::size_t> last_met = {}, first_missed = {}, low = {}, high = {};
+};
+// Along the first numeric factor, for each combination of the others.
+std::vector<TargetLimit> limits_of(const Experiment& experiment, const Summary& summary);
 
 // The answer to the target, in sentences; empty without one.
 std::string target_text(const Experiment& experiment, const Summary& summary);

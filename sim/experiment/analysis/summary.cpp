@@ -86,15 +86,25 @@ std::set<std::pair<std::size_t, std::size_t>> other_pairs(const std::vector<Leve
   return pairs;
 }
 
-std::vector<LevelFigures> analyse(const std::vector<Sample>& samples, std::size_t baseline, MetricUnit unit) {
+// Counts all pairs even if only some are compared, because the data choose those.
+double pair_count(std::size_t levels) { return static_cast<double>(levels) * static_cast<double>(levels - 1) / 2; }
+
+bool is_varied(const Dimension& factor) { return factor.values.size() > 1; }
+bool has_main_effects(const Experiment& experiment) { return std::ranges::count_if(experiment.factors, is_varied) > 1; }
+
+std::vector<LevelFigures> analyse(const std::vector<Sample>& samples, std::size_t baseline, MetricUnit unit,
+                                  double comparisons) {
   std::vector<LevelFigures> levels;
   levels.reserve(samples.size());
   for (const Sample& sample : samples) levels.push_back(figures_of_level(sample, unit));
-  // Also where only some pairs are compared, because the data choose them.
-  const auto count = static_cast<double>(samples.size());
-  const double alpha = (1 - kConfidence) / std::max(1.0, count * (count - 1) / 2);
+  const double alpha = (1 - kConfidence) / std::max(1.0, comparisons);
   const auto add = [&](std::size_t level, std::size_t other) {
     levels[level].comparisons.emplace_back(compare_levels(samples[level], samples[other], alpha)).other = other;
+    auto& difference = levels[level].comparisons.back().difference;
+    const bool is_of_shares =
+        unit == MetricUnit::percent && std::max(levels[level].most, levels[other].most) <= 1 + 1e-9;
+    if (is_of_shares && difference && difference->interval)
+      difference->interval = {std::max(difference->interval->low, -1.0), std::min(difference->interval->high, 1.0)};
   };
   for (std::size_t level = 0; level < levels.size(); ++level) {
     if (level == baseline) continue;
@@ -107,12 +117,11 @@ std::vector<LevelFigures> analyse(const std::vector<Sample>& samples, std::size_
 
 std::vector<FactorEffect> effects_of(const Experiment& experiment, const std::vector<Sample>& samples,
                                      const std::vector<LevelFigures>& levels, MetricUnit unit) {
-  const auto varies = [](const Dimension& factor) { return factor.values.size() > 1; };
   const auto is_complete = [&](const LevelFigures& level) { return level.finite == experiment.seeds.count(); };
-  if (std::ranges::count_if(experiment.factors, varies) < 2 || !std::ranges::all_of(levels, is_complete)) return {};
+  if (!has_main_effects(experiment) || !std::ranges::all_of(levels, is_complete)) return {};
   std::vector<FactorEffect> effects;
   for (std::size_t factor = 0; factor < experiment.factors.size(); ++factor) {
-    if (!varies(experiment.factors[factor])) continue;
+    if (!is_varied(experiment.factors[factor])) continue;
     std::vector<Sample> means(experiment.factors[factor].values.size(), Sample(samples.front().size()));
     const double weight = static_cast<double>(means.size()) / static_cast<double>(samples.size());
     for (std::size_t level = 0; level < samples.size(); ++level) {
@@ -121,7 +130,7 @@ std::vector<FactorEffect> effects_of(const Experiment& experiment, const std::ve
         mean[i] = {samples[level][i].seed, mean[i].value.value_or(0) + weight * samples[level][i].value.value_or(0)};
     }
     const std::size_t baseline = coordinate_of(experiment, experiment.baseline, factor);
-    effects.push_back({factor, baseline, analyse(means, baseline, unit)});
+    effects.push_back({factor, baseline, analyse(means, baseline, unit, comparison_count(experiment))});
   }
   return effects;
 }
@@ -221,11 +230,18 @@ std::vector<Compared> compare(const Experiment& experiment, const Summary& summa
   return all;
 }
 
+double comparison_count(const Experiment& experiment) {
+  double pairs = pair_count(experiment.levels.size());
+  if (has_main_effects(experiment))
+    for (const Dimension& factor : experiment.factors) pairs += pair_count(factor.values.size());
+  return pairs * static_cast<double>(experiment.scalar_measures());
+}
+
 std::vector<LevelFigures> figures_of(const std::vector<std::vector<SeedFigure>>& levels, std::size_t baseline) {
   std::vector<Sample> samples(levels.size());
   for (std::size_t level = 0; level < levels.size(); ++level)
     for (const SeedFigure& one : levels[level]) samples[level].push_back({one.seed, one.figure});
-  return analyse(samples, baseline, MetricUnit::ratio);
+  return analyse(samples, baseline, MetricUnit::ratio, pair_count(levels.size()));
 }
 
 std::vector<std::size_t> ranked_levels(std::span<const LevelFigures> levels) {
@@ -257,9 +273,12 @@ Summary summarise(const Experiment& experiment, const Store& store) {
     samples.reserve(levels);
     for (std::size_t level = 0; level < levels; ++level)
       samples.push_back(sample_of(store.figures(level, measure, experiment.seeds), ended[level]));
-    std::vector<LevelFigures>& figures = summary.figures.emplace_back(analyse(samples, experiment.baseline, unit));
+    std::vector<LevelFigures>& figures =
+        summary.figures.emplace_back(analyse(samples, experiment.baseline, unit, comparison_count(experiment)));
     for (std::size_t level = 0; level < levels; ++level) figures[level].aborted = aborted[level];
     summary.effects.push_back(effects_of(experiment, samples, figures, unit));
+    for (std::size_t level = 0; level < levels && experiment.measures[measure].has_histogram(); ++level)
+      summary.histograms[measure].push_back(store.histogram(level, measure, experiment.seeds));
   }
   for (std::size_t level = 0; level < levels; ++level) add_diagnoses(summary, experiment, store, level);
   for (const TimeSeries& series : experiment.series) {

@@ -34,7 +34,7 @@ struct LevelFigures {
   Estimate finite_mean = {};
   bool is_constant = false;  // there are several runs, and all have the same finite value
   // Each pair of levels appears at one of its two levels. A comparison with the baseline is the other level's first.
-  // All intervals of one measure hold together with 95% (Bonferroni over all pairs).
+  // The intervals of all differences in a summary hold together with 95% (Bonferroni).
   std::vector<LevelComparison> comparisons = {};
   std::optional<Estimate> difference;  // from the baseline, over the seeds at which both are finite
   std::uint64_t median_seed = 0;       // of the run whose figure is the median
@@ -77,6 +77,7 @@ struct Summary {
   // By scalar measure. Empty with fewer than two factors, or if some run has no finite value.
   std::vector<std::vector<FactorEffect>> effects = {};
   std::vector<std::vector<std::vector<WindowFigures>>> series = {};  // by time series, level and window
+  std::map<std::size_t, std::vector<Histogram>> histograms = {};     // by measure, then by level, over all seeds
   std::vector<NamedGroup> bottlenecks = {}, growing_queues = {};     // by level
   std::map<std::string, std::size_t> unmodelled = {};  // limits of presets, with the runs that depend on each
   std::size_t runs = 0;
@@ -88,6 +89,8 @@ struct Summary {
 inline constexpr std::size_t kFailedRunsKept = 100;
 
 Summary summarise(const Experiment& experiment, const Store& store);
+// The differences that share the error rate: for each measure, all pairs of levels and of each factor's values.
+double comparison_count(const Experiment& experiment);
 // Of one measure, level by level; the figures of each are in the order of their seeds.
 std::vector<LevelFigures> figures_of(const std::vector<std::vector<SeedFigure>>& levels, std::size_t baseline = 0);
 // The levels that have values, from the lowest to the highest: by their share of "never", then by their mean.
@@ -119,6 +122,8 @@ std::string answer_text(const Experiment& experiment, const Summary& summary, st
 using TextTable = std::vector<std::vector<std::string>>;
 TextTable level_table(const Experiment& experiment, const Summary& summary, std::size_t measure, bool has_p99);
 TextTable pair_table(const Experiment& experiment, const Summary& summary, std::size_t measure);
+// The percentiles of the measure's histograms; empty if it has none.
+TextTable percentile_table(const Experiment& experiment, const Summary& summary, std::size_t measure);
 // Empty if the summary has no effects.
 TextTable effect_table(const Experiment& experiment, const Summary& summary, std::size_t measure);
 // "significant", "not detected", "too few runs", "identical" or "constant".

@@ -146,6 +146,21 @@ TextTable pair_table(const Experiment& experiment, const Summary& summary, std::
   return table;
 }
 
+TextTable percentile_table(const Experiment& experiment, const Summary& summary, std::size_t measure) {
+  if (!summary.histograms.contains(measure)) return {};
+  const Measure& own = experiment.measures[measure];
+  TextTable table{{own.histogram_label + ", all runs pooled", "samples", "p50", "p90", "p99", "p99.9", "max"}};
+  for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
+    const Histogram& histogram = summary.histograms.at(measure)[level];
+    table.push_back({experiment.levels[level].label(), std::to_string(histogram.count())});
+    for (const std::string& statistic : std::span(table.front()).subspan(2)) {
+      const auto value = orrery::statistic_of(histogram, statistic);
+      table.back().push_back(value ? mean_text(own.unit, *value) : "-");
+    }
+  }
+  return table;
+}
+
 TextTable effect_table(const Experiment& experiment, const Summary& summary, std::size_t measure) {
   if (measure >= summary.effects.size() || summary.effects[measure].empty()) return {};
   const MetricUnit unit = experiment.measures[measure].unit;

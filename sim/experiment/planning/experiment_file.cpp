@@ -54,6 +54,7 @@ class QuestionReader {
     out_.precision = fields_.value<double>("precision");
     out_.is_judged = fields_.value<bool>("judged").value_or(true);
     for (const auto& [word, place] : fields_.words("measures")) out_.measures.push_back(word);
+    for (const auto& [word, place] : fields_.words("histograms")) out_.histograms.push_back(word);
     for (const YamlEntry* entry : fields_.entries("set"))
       out_.set.emplace_back(entry->key, override_text(entry->value));
     read_warm_up();

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "patterns/aliases.h"
 #include "patterns/registry.h"
 
 namespace orrery::experiment {
@@ -69,6 +70,24 @@ tl::expected<AskedMeasure, std::string> read_measure(std::string text) {
   return measure;
 }
 
+tl::expected<void, std::string> add_histogram(std::vector<AskedMeasure>& asked, std::string text) {
+  const std::string name = take_clause(text, " as ").value_or("");
+  const std::string first_word = text.substr(0, text.find(' '));
+  const Metric* metric = find_metric(declared_name(NameCategory::metric, first_word));
+  if (metric == nullptr || text.find(kQuotientWord) != std::string::npos || text.find(" every ") != std::string::npos)
+    return tl::unexpected(fmt::format(
+        "expected METRIC [of GROUP] [during A..B] [as NAME], such as 'latency of client', found {}", in_quotes(text)));
+  if (metric->form != MetricForm::histogram)
+    return tl::unexpected(first_word + " is a single value; choose a metric with many samples, such as latency");
+  const std::string prefix(kHistogramPrefix);
+  auto measure = std::ranges::find(asked, prefix + text, &AskedMeasure::text);
+  if (measure == asked.end())
+    measure = asked.insert(measure, AskedMeasure{prefix + text, name.empty() ? name : prefix + name});
+  if (!measure->histogram_label.empty()) return tl::unexpected(fmt::format("{} is given twice", in_quotes(text)));
+  measure->histogram_label = name.empty() ? text : name;
+  return {};
+}
+
 std::string figure_request(const Expectation& figure) {
   std::string text = figure.subject;
   if (!figure.statistic.empty()) text = fmt::format("{} {}", figure.statistic, text);
@@ -97,7 +116,7 @@ std::vector<Measure> measures_of(const std::vector<AskedMeasure>& asked, const s
     next += own.size();
     const std::string text = joined_request(own);
     measures.push_back({text, own.size() == 1 ? find_metric(own[0].subject)->unit : MetricUnit::ratio, own.size() == 2,
-                        one.name.empty() ? measure_in_words(text) : one.name});
+                        one.name.empty() ? measure_in_words(text) : one.name, one.name, one.histogram_label});
   }
   return measures;
 }

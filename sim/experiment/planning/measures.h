@@ -17,9 +17,12 @@ struct AskedMeasure {
   std::string text;       // without the last two parts
   std::string name = {};  // may be empty
   std::optional<Duration> every = {};
+  std::string histogram_label = {};
 };
 // The error is a phrase.
 tl::expected<AskedMeasure, std::string> read_measure(std::string text);
+// Reads "METRIC [of GROUP] [during A..B] [as NAME]", and marks or appends the measure that the histogram belongs to.
+tl::expected<void, std::string> add_histogram(std::vector<AskedMeasure>& asked, std::string text);
 tl::expected<Duration, std::string> read_window_length(const std::string& text);
 
 // A figure as a sentence asks for it, without its variant.

@@ -34,11 +34,6 @@ tl::expected<std::vector<std::string>, std::string> own_measures(const ScenarioT
     std::string asked = figure_request(figure);
     if (std::find(measures.begin(), measures.end(), asked) == measures.end()) measures.push_back(std::move(asked));
   }
-  if (measures.empty())
-    return tl::unexpected(
-        fmt::format("orrery batch: {} has no metrics in its result sentence; specify one, such as "
-                    "--measure 'p99 latency of client'\n",
-                    text.name));
   return measures;
 }
 
@@ -236,6 +231,13 @@ class Planner {
     }
     for (const ConditionText& one : question_.target)
       if (std::ranges::count(asked_, one.measure, &AskedMeasure::text) == 0) asked_.push_back({one.measure});
+    for (const std::string& one : question_.histograms)
+      if (const Done added = add_histogram(asked_, one); !added) return refuse("histogram: " + added.error());
+    if (asked_.empty())
+      return tl::unexpected(
+          fmt::format("orrery batch: {} has no metrics in its result sentence; specify one, such as "
+                      "--measure 'p99 latency of client'\n",
+                      text.name));
     return {};
   }
 

@@ -48,6 +48,7 @@ struct Question {
   std::vector<ConditionText> target = {};
   std::string find = {};  // as in Experiment
   std::string as = {};    // the file that `scenario` stands for; empty: its own
+  std::vector<std::string> histograms = {};  // "latency of client as delay"
 };
 
 // The error is the text to show, with its final newline.

@@ -2,10 +2,12 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "experiment/analysis/statistics.h"
+#include "kit/histogram.h"
 #include "kit/metric.h"
 
 namespace orrery::experiment {
@@ -27,6 +29,16 @@ struct SpreadChart {
   std::vector<SpreadCurve> curves;
 };
 std::string svg_of(const SpreadChart& chart);
+
+// A curve for each histogram, over a logarithmic axis.
+struct HistogramChart {
+  std::string title;
+  MetricUnit unit = MetricUnit::count;
+  std::span<const Histogram> histograms;
+  std::vector<std::string> names = {};
+  bool is_tail = false;  // the share above each value, also on a logarithmic axis, instead of the CDF
+};
+std::string svg_of(const HistogramChart& chart);
 
 // A mean over seeds.
 struct ChartMean {

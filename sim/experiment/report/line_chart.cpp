@@ -34,8 +34,9 @@ class LinePlot {
       draw_band(row, 0.2, [](const ChartMean& one) { return one.mean ? one.mean->interval : std::nullopt; });
     }
     for (std::size_t row = 0; row < chart_.rows.size(); ++row) draw_line(row);
-    const double height = chart_.rows.size() > 1 ? draw_legend() : kPlotBottom + svg::kBottom;
-    return svg::document(height, chart_.title, body_);
+    std::vector<std::string> names(chart_.rows.size());
+    std::ranges::transform(chart_.rows, names.begin(), &ChartRow::name);
+    return svg::document_with_legend(kPlotBottom + svg::kBottom, chart_.title, body_, names);
   }
 
  private:
@@ -57,10 +58,7 @@ class LinePlot {
     return x_.at(chart_.positions.empty() ? static_cast<double>(column) : chart_.positions[column]);
   }
   double y_of(double value) const { return y_.at(value / unit_.divisor); }
-  svg::Stroke stroke(std::size_t row) const {
-    if (chart_.rows.size() <= svg::kStrokeCount) return svg::stroke_of(row);
-    return {svg::ramp_color(0.25 + 0.75 * static_cast<double>(row) / static_cast<double>(chart_.rows.size() - 1))};
-  }
+  svg::Stroke stroke(std::size_t row) const { return svg::stroke_of(row, chart_.rows.size()); }
 
   void draw_axes() {
     using namespace svg;
@@ -138,23 +136,6 @@ class LinePlot {
       if (has_dots || is_isolated || one.is_partial) marks += svg::dot(x_of(i), y, own.color, one.is_partial);
     }
     body_ += svg::curve(path, own) + marks;
-  }
-
-  // Below the plot. Of many lines, whose colours are in order, it names a sample. Returns the height of the chart.
-  double draw_legend() {
-    constexpr std::size_t kMaxEntries = 14;
-    const std::size_t count = chart_.rows.size(), entries = std::min(count, kMaxEntries);
-    double x = svg::kLeft, y = kPlotBottom + svg::kBottom + 14;
-    for (std::size_t entry = 0; entry < entries; ++entry) {
-      const std::size_t row = entry * (count - 1) / (entries - 1);
-      const std::string name = svg::fitted(chart_.rows[row].name, kRight - svg::kLeft - 32);
-      const double width = 32 + svg::text_width(name);
-      if (x > svg::kLeft && x + width > kRight) x = svg::kLeft, y += 20;
-      const svg::Stroke own = stroke(row);
-      body_ += svg::line(x, y, x + 26, y, own.color, 1.8, own.dashes) + svg::text_at(x + 32, y + 4, name);
-      x += width + 18;
-    }
-    return y + 20;
   }
 
   const GridChart& chart_;

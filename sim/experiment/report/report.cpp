@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "experiment/analysis/capacity.h"
+#include "experiment/report/hdr_percentiles.h"
 #include "experiment/report/report_charts.h"
 #include "experiment/report/report_csv.h"
 #include "input/installation.h"
@@ -97,7 +98,8 @@ std::string runs_section(const fs::path& folder, const Experiment& experiment, c
     for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
       const LevelFigures& figures = summary.figures[measure][level];
       if (figures.outliers.empty()) continue;
-      const auto& [asked, unit, is_quotient, name] = experiment.measures[measure];
+      const MetricUnit unit = experiment.measures[measure].unit;
+      const std::string& name = experiment.measures[measure].name;
       const Outlier& far = figures.outliers.front();
       html += fmt::format(
           "<details><summary>{}: {} of {} runs. The most extreme is seed {} with {}; the median is seed {} with "
@@ -166,6 +168,7 @@ std::string page(const fs::path& folder, const Experiment& experiment, const Sum
     html += html_table(level_table(experiment, summary, measure, true));
     html += html_table(effect_table(experiment, summary, measure));
     html += pairs_section(experiment, summary, measure);
+    html += html_table(percentile_table(experiment, summary, measure));
   }
   html += published_section(experiment, summary);
   html += runs_section(folder, experiment, summary);
@@ -174,8 +177,8 @@ std::string page(const fs::path& folder, const Experiment& experiment, const Sum
       "A run is determined by its scenario, settings and seed. Intervals are 95% confidence intervals: Student's t for "
       "means, order statistics for quantiles. All levels use the same seeds, so differences are paired by seed. Finite "
       "values are compared with a paired t-test, and the counts of \"never\" and of missing values with exact McNemar "
-      "tests. The tests and intervals of one measure are Bonferroni-corrected for all pairs of levels. A difference "
-      "that "
+      "tests. The tests and intervals of all differences in this report are Bonferroni-corrected together: every "
+      "measure, pair of levels and main effect. A difference that "
       "is not detected may still exist, up to the ends of its interval.",
       " class=\"quiet\"");
   return html + "</main>\n</html>\n";
@@ -199,6 +202,13 @@ tl::expected<void, std::string> write_report(const fs::path& folder, const Exper
       files.add(fmt::format("figure-{}.svg", ++figure), chart.svg);
   files.add(kReportFile, page(folder, experiment, summary, charts, command));
   add_csv_files(files, experiment, summary, store);
+  std::size_t histogram = 0;
+  for (const auto& [measure, levels] : summary.histograms) {
+    ++histogram;
+    for (std::size_t level = 0; level < levels.size(); ++level)
+      files.add(fmt::format("histogram-{}-level-{}.hgrm", histogram, level + 1),
+                hdr_percentiles(levels[level], experiment.measures[measure].unit));
+  }
   return files.commit();
 }
 

@@ -16,8 +16,9 @@ namespace orrery::experiment {
 
 inline constexpr const char* kReportFile = "report.html";
 inline constexpr const char* kSeriesFile = "series.csv";
+inline constexpr const char* kHistogramsFile = "histograms.csv";
 
-// Writes report.html, figure-N.svg and the CSV files into the folder. `command` is the one that
+// Writes report.html, figure-N.svg and the data files into the folder. `command` is the one that
 // does all of it again. The error is one line.
 tl::expected<void, std::string> write_report(const std::filesystem::path& folder, const Experiment& experiment,
                                              const Summary& summary, const Store& store, const std::string& command);

@@ -47,6 +47,7 @@ class ChartChoice {
     add_spread(store);
     for (std::size_t i = 0; i < experiment_.series.size(); ++i)
       if (experiment_.series[i].measure == index_) add_series(experiment_.series[i], summary_.series[i]);
+    if (summary_.histograms.contains(index_)) add_histograms();
     return std::move(charts_);
   }
 
@@ -160,6 +161,18 @@ class ChartChoice {
     add(svg_of(chart), fmt::format("Cumulative distribution: the fraction of runs at or below each value.{}{}{}",
                                    has_never ? " Runs with the value \"never\" keep a curve below 100%." : "",
                                    has_missing ? " Runs without a value are left out." : "", published_key(false)));
+  }
+
+  void add_histograms() {
+    HistogramChart chart{measure_.histogram_label, measure_.unit, summary_.histograms.at(index_)};
+    for (const Level& level : experiment_.levels) chart.names.push_back(level.label());
+    std::string notes = " Values are accurate to 0.8%.";
+    if (std::ranges::any_of(chart.histograms,
+                            [](const Histogram& one) { return one.count() > 0 && one.minimum() == 0; }))
+      notes += " Samples of 0 lie on the left edge.";
+    add(svg_of(chart), "Cumulative distribution (CDF) of the samples of all runs, on a logarithmic axis." + notes);
+    chart.is_tail = true;
+    add(svg_of(chart), "Tail of the same distribution, on logarithmic axes. A curve crosses 1% at its p99." + notes);
   }
 
   void add_series(const TimeSeries& series, const std::vector<std::vector<WindowFigures>>& levels) {

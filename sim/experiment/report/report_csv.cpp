@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 #include <fmt/format.h>
 
+#include "experiment/analysis/answer_tables.h"
 #include "experiment/report/report.h"
 #include "run_file/output_aliases.h"
 #include "text/safe_text.h"
@@ -43,7 +45,7 @@ std::string summary_csv(const Experiment& experiment, const Summary& summary) {
   std::string text = "measure,unit," + csv_head(experiment) +
                      ",runs,mean,mean_low,mean_high,p50,p50_low,p50_high,p90,p90_low,p90_high,p99,min,max,difference,"
                      "difference_low,difference_high,never,missing,aborted,finite_mean,finite_mean_low,"
-                     "finite_mean_high,comparison\n";
+                     "finite_mean_high,comparison,label\n";
   for (std::size_t measure = 0; measure < summary.figures.size(); ++measure)
     for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
       const LevelFigures& figures = summary.figures[measure][level];
@@ -54,10 +56,11 @@ std::string summary_csv(const Experiment& experiment, const Summary& summary) {
                 fmt::format(",{:.6g},{:.6g},{:.6g}", figures.p99.value, figures.least, figures.most);
       else
         text += std::string(12, ',');
-      text += fmt::format("{},{},{},{}{},{}\n", csv_estimate(figures.difference), figures.never, figures.missing,
+      text += fmt::format("{},{},{},{}{},{},{}\n", csv_estimate(figures.difference), figures.never, figures.missing,
                           figures.aborted,
                           csv_estimate(figures.finite > 0 ? std::optional(figures.finite_mean) : std::nullopt),
-                          level == experiment.baseline ? "baseline" : result_text(figures.comparisons.front().result));
+                          level == experiment.baseline ? "baseline" : result_text(figures.comparisons.front().result),
+                          csv_cell(experiment.measures[measure].label()));
     }
   return text;
 }
@@ -77,21 +80,22 @@ std::string published_csv(const Experiment& experiment, const Summary& summary) 
 void add_comparisons_csv(ReportFiles& files, const Experiment& experiment, const Summary& summary) {
   files.add("comparisons.csv",
             "measure,unit,level,other,seeds,finite_seeds,difference,difference_low,difference_high,confidence,"
-            "mean_differs,never_differs,missing_differs,result\n");
+            "mean_differs,never_differs,missing_differs,result,label\n");
   const auto word = [](bool is_true) { return is_true ? "yes" : "no"; };
   for (std::size_t measure = 0; measure < summary.figures.size(); ++measure)
     for (std::size_t level = 0; level < experiment.levels.size(); ++level)
       for (const LevelComparison& one : summary.figures[measure][level].comparisons)
-        files.append(fmt::format("{},{},{},{},{}{},{:.12g},{},{},{},{}\n", csv_measure(experiment.measures[measure]),
+        files.append(fmt::format("{},{},{},{},{}{},{:.12g},{},{},{},{},{}\n", csv_measure(experiment.measures[measure]),
                                  csv_cell(experiment.levels[level].name), csv_cell(experiment.levels[one.other].name),
                                  one.seeds, one.finite_seeds, csv_estimate(one.difference), one.confidence,
                                  word(one.mean_differs && one.result == LevelComparison::Result::significant),
-                                 word(one.never_differs), word(one.missing_differs), result_text(one.result)));
+                                 word(one.never_differs), word(one.missing_differs), result_text(one.result),
+                                 csv_cell(experiment.measures[measure].label())));
 }
 
 void add_series_csv(ReportFiles& files, const Experiment& experiment, const Summary& summary) {
   files.add(kSeriesFile, "measure,unit," + csv_head(experiment) +
-                             ",begin_ns,end_ns,finite,never,missing,mean,mean_low,mean_high,p10,p50,p90\n");
+                             ",begin_ns,end_ns,finite,never,missing,mean,mean_low,mean_high,p10,p50,p90,label\n");
   for (std::size_t i = 0; i < experiment.series.size(); ++i)
     for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
       const TimeSeries& series = experiment.series[i];
@@ -99,13 +103,65 @@ void add_series_csv(ReportFiles& files, const Experiment& experiment, const Summ
           csv_measure(experiment.measures[series.measure]) + "," + csv_level(experiment.levels[level]);
       for (std::size_t k = 0; k < series.windows.size(); ++k) {
         const WindowFigures& one = summary.series[i][level][k];
-        files.append(fmt::format("{},{},{},{},{},{}{}\n", start, series.windows[k].begin.nanoseconds(),
+        files.append(fmt::format("{},{},{},{},{},{}{},{}\n", start, series.windows[k].begin.nanoseconds(),
                                  series.windows[k].end.nanoseconds(), one.finite, one.never, one.missing,
                                  one.finite == 0 ? std::string(6, ',')
                                                  : fmt::format("{},{:.6g},{:.6g},{:.6g}", csv_estimate(one.mean),
-                                                               one.p10, one.median, one.p90)));
+                                                               one.p10, one.median, one.p90),
+                                 csv_cell(experiment.measures[series.measure].label())));
       }
     }
+}
+
+void add_histograms_csv(ReportFiles& files, const Experiment& experiment, const Summary& summary) {
+  files.add(kHistogramsFile, "histogram,label,unit," + csv_head(experiment) + ",low,high,count,cumulative\n");
+  for (const auto& [index, levels] : summary.histograms)
+    for (std::size_t level = 0; level < levels.size(); ++level) {
+      const Measure& measure = experiment.measures[index];
+      const std::string start = fmt::format("{},{},{},{}", csv_cell(measure.text.substr(measure.text.find(' ') + 1)),
+                                            csv_cell(measure.histogram_label), base_unit_text(measure.unit),
+                                            csv_level(experiment.levels[level]));
+      double seen = 0;
+      for (const auto& [low, high, count] : levels[level].buckets()) {
+        seen += static_cast<double>(count);
+        files.append(fmt::format("{},{},{},{},{}\n", start, low, high, count,
+                                 seen / static_cast<double>(levels[level].count())));
+      }
+    }
+}
+
+std::string csv_value(const nlohmann::ordered_json& value) {
+  if (value.is_boolean()) return value.get<bool>() ? "yes" : "no";
+  if (value.is_number()) return fmt::format("{:.12g}", value.get<double>());
+  return value.is_null() ? "" : csv_cell(value.get<std::string>());
+}
+
+void add_answers_csv(ReportFiles& files, const nlohmann::ordered_json& answers) {
+  for (const auto& table : answers.items()) {
+    if (table.value().empty()) continue;
+    std::vector<std::string> cells;
+    for (const auto& cell : table.value().front().items()) cells.push_back(cell.key());
+    files.add(table.key() + ".csv", fmt::format("{}\n", fmt::join(cells, ",")));
+    for (const auto& row : table.value()) {
+      std::transform(row.begin(), row.end(), cells.begin(), csv_value);
+      files.append(fmt::format("{}\n", fmt::join(cells, ",")));
+    }
+  }
+}
+
+// A named measure is repeated under its name, which gets underscores if another column has it.
+std::string label_columns(const Experiment& experiment) {
+  std::set<std::string> taken{"level", "seed", "outcome", "fingerprint"};
+  taken.insert(experiment.paths.begin(), experiment.paths.end());
+  for (const Measure& measure : experiment.measures) taken.insert(measure.text);
+  std::string columns;
+  for (const Measure& measure : experiment.measures) {
+    if (measure.given_name.empty()) continue;
+    std::string name = measure.given_name;
+    while (!taken.insert(name).second) name += '_';
+    columns += "," + csv_cell(name);
+  }
+  return columns;
 }
 
 // A row for each run, one level after the other.
@@ -113,7 +169,7 @@ void add_runs_csv(ReportFiles& files, const Experiment& experiment, const Store&
   CsvAliases aliased("runs.csv");
   std::string line = csv_head(experiment) + ",seed,outcome,fingerprint";
   for (const Measure& measure : experiment.measures) line += "," + csv_cell(measure.text);
-  files.add("runs.csv", aliased(line + "\n"));
+  files.add("runs.csv", aliased(line + label_columns(experiment) + "\n"));
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     std::vector<std::vector<SeedFigure>> figures;
     figures.reserve(experiment.measures.size());
@@ -123,11 +179,14 @@ void add_runs_csv(ReportFiles& files, const Experiment& experiment, const Store&
     const std::string name = csv_level(experiment.levels[level]);
     for (const KeptRun& run : store.runs(level, experiment.seeds)) {
       line = fmt::format("{},{},{},{}", name, run.seed, outcome_text(run.outcome), csv_cell(run.fingerprint));
+      std::string repeated;
       for (std::size_t i = 0; i < figures.size(); ++i) {
         const bool has = at[i] < figures[i].size() && figures[i][at[i]].seed == run.seed;
-        line += has ? fmt::format(",{}", figures[i][at[i]++].figure) : std::string(",");
+        const std::string cell = has ? fmt::format(",{}", figures[i][at[i]++].figure) : std::string(",");
+        line += cell;
+        if (!experiment.measures[i].given_name.empty()) repeated += cell;
       }
-      files.append(aliased(line + "\n"));
+      files.append(aliased(line + repeated + "\n"));
     }
   }
 }
@@ -140,6 +199,8 @@ void add_csv_files(ReportFiles& files, const Experiment& experiment, const Summa
     files.add("published.csv", CsvAliases("published.csv")(published_csv(experiment, summary)));
   if (experiment.levels.size() > 1) add_comparisons_csv(files, experiment, summary);
   if (!experiment.series.empty()) add_series_csv(files, experiment, summary);
+  if (!summary.histograms.empty()) add_histograms_csv(files, experiment, summary);
+  add_answers_csv(files, answer_tables(experiment, summary));
   add_runs_csv(files, experiment, store);
 }
 

@@ -5,6 +5,7 @@
 
 #include <boost/algorithm/string/replace.hpp>
 
+#include "experiment/report/hdr_percentiles.h"
 #include "experiment/report/report.h"
 #include "output/digest.h"
 
@@ -17,16 +18,18 @@ namespace {
 constexpr std::string_view kCommandOnPage = "<pre><code>orrery batch ";
 // Each table of a report, and a part of its header.
 constexpr std::pair<std::string_view, std::string_view> kReportTables[] = {
-    {"summary.csv", "measure,unit,level,"},
-    {"published.csv", "level,figure,published,here,"},
-    {"comparisons.csv", "measure,unit,level,other,"},
-    {kSeriesFile, ",begin_ns,end_ns,finite,"},
+    {"summary.csv", "measure,unit,level,"},           {"published.csv", "level,figure,published,here,"},
+    {"comparisons.csv", "measure,unit,level,other,"}, {kSeriesFile, ",begin_ns,end_ns,finite,"},
+    {kHistogramsFile, ",low,high,count,cumulative"},  {"limits.csv", "path,other_factors,"},
+    {"target.csv", "level,met,within_noise,"},        {"conditions.csv", "level,met,within_noise,"},
     {"runs.csv", ",seed,outcome,fingerprint"}};
 
 bool is_chart_name(std::string_view name) {
   return name.starts_with("figure-") && name.ends_with(".svg") &&
          name.find_first_not_of("0123456789", name.find('-') + 1) == name.rfind('.');
 }
+
+bool is_hdr_name(std::string_view name) { return name.starts_with("histogram-") && name.ends_with(".hgrm"); }
 
 // Reports of version 0.1.0, and copies without hidden files, have no manifest: recognise the page by its command, the
 // charts by their copy on the page, and the tables by their header.
@@ -37,6 +40,10 @@ output::Manifest recognise_report(const fs::path& folder) {
   std::error_code ignored;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, ignored)) {
     const std::string name = entry.path().filename().string();
+    if (is_hdr_name(name)) {
+      const std::string table = output::file_content(entry.path()).value_or("");
+      if (table.ends_with(kHdrEnding)) manifest.emplace(name, output::digest_of(table));
+    }
     if (!is_chart_name(name)) continue;
     const std::string chart = output::file_content(entry.path()).value_or("");
     if (chart.starts_with("<svg xmlns=") && html.find(chart) != std::string::npos)
@@ -53,7 +60,8 @@ output::Manifest recognise_report(const fs::path& folder) {
 
 ReportFiles::ReportFiles(const fs::path& folder) : OutputFolder(folder, {.manifest_of = recognise_report}) {
   remove({}, [](std::string_view name) {
-    return is_chart_name(name) || std::ranges::any_of(kReportTables, [&](auto table) { return table.first == name; });
+    return is_chart_name(name) || is_hdr_name(name) ||
+           std::ranges::any_of(kReportTables, [&](auto table) { return table.first == name; });
   });
 }
 

@@ -21,7 +21,8 @@ std::string dash_attribute(std::string_view dashes) {
 
 }  // namespace
 
-Stroke stroke_of(std::size_t i) {
+Stroke stroke_of(std::size_t i, std::size_t count) {
+  if (count > kStrokeCount) return {ramp_color(0.25 + 0.75 * static_cast<double>(i) / static_cast<double>(count - 1))};
   constexpr std::array<std::pair<const char*, const char*>, kStrokeCount> kStrokes{{{"#0072B2", ""},
                                                                                     {"#D55E00", "7 3"},
                                                                                     {"#009E73", "2 2.5"},
@@ -94,6 +95,25 @@ std::string document(double height, const std::string& title, const std::string&
       "font-family=\"Inter, Helvetica, Arial, sans-serif\" font-size=\"12\" role=\"img\">\n<title>{2}</title>\n"
       "<rect width=\"100%\" height=\"100%\" fill=\"{3}\"/>\n{4}</svg>\n",
       kWidth, height, xml_text(title), kPanel, body);
+}
+
+std::string document_with_legend(double height, const std::string& title, std::string body,
+                                 const std::vector<std::string>& names) {
+  if (names.size() < 2) return document(height, title, body);
+  constexpr std::size_t kMaxEntries = 14;
+  constexpr double kRight = kWidth - 24;
+  const std::size_t entries = std::min(names.size(), kMaxEntries);
+  double x = kLeft, y = height + 14;
+  for (std::size_t entry = 0; entry < entries; ++entry) {
+    const std::size_t row = entry * (names.size() - 1) / (entries - 1);
+    const std::string name = fitted(names[row], kRight - kLeft - 32);
+    const double width = 32 + text_width(name);
+    if (x > kLeft && x + width > kRight) x = kLeft, y += 20;
+    const Stroke own = stroke_of(row, names.size());
+    body += line(x, y, x + 26, y, own.color, 1.8, own.dashes) + text_at(x + 32, y + 4, name);
+    x += width + 18;
+  }
+  return document(y + 20, title, body);
 }
 
 std::string axis_title(const std::string& title, std::string_view unit) {

@@ -20,7 +20,8 @@ struct Stroke {
   std::string_view dashes = {};
 };
 inline constexpr std::size_t kStrokeCount = 7;
-Stroke stroke_of(std::size_t i);
+// More than kStrokeCount lines get colours from light to dark.
+Stroke stroke_of(std::size_t i, std::size_t count = kStrokeCount);
 // A colour from light (0) to dark (1).
 std::string ramp_color(double share);
 
@@ -38,6 +39,9 @@ std::string curve(std::string_view path, const Stroke& stroke);
 std::string dot(double x, double y, std::string_view color, bool is_hollow);
 std::string diamond(double x, double y, std::string_view color, std::string_view fill = kPanel);
 std::string document(double height, const std::string& title, const std::string& body);
+// With the names of several lines below `height`. Of many lines, whose colours are in order, it names a sample.
+std::string document_with_legend(double height, const std::string& title, std::string body,
+                                 const std::vector<std::string>& names);
 
 std::string axis_title(const std::string& title, std::string_view unit);
 std::string tick_text(double number);

@@ -21,6 +21,8 @@ void fields(Measure& measure, const Visit& visit) {
   visit("unit", measure.unit);
   visit("is_quotient", measure.is_quotient);
   visit("name", measure.name);
+  visit("given_name", measure.given_name);
+  visit("histogram_label", measure.histogram_label);
 }
 template <class Visit>
 void fields(Published& published, const Visit& visit) {

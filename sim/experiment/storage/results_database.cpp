@@ -98,8 +98,8 @@ CREATE TABLE batch_levels (        -- the levels of that batch, in its order
 );
 )";
 
-// Optional: a file gets it when a batch adds runs.
-constexpr std::string_view kDiagnosesSchema = R"(
+// Optional: a file gets these when a batch adds runs.
+constexpr std::string_view kOptionalSchema = R"(
 CREATE TABLE IF NOT EXISTS diagnoses ( -- what qualifies the figures of a run
   level INTEGER NOT NULL REFERENCES levels,
   seed INTEGER NOT NULL,
@@ -108,6 +108,26 @@ CREATE TABLE IF NOT EXISTS diagnoses ( -- what qualifies the figures of a run
   value REAL NOT NULL,
   PRIMARY KEY (level, seed, kind, subject)
 ) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS histogram_runs ( -- the runs that kept a histogram, which may be empty
+  measure INTEGER NOT NULL REFERENCES measures, -- the p99 of the same samples
+  level INTEGER NOT NULL REFERENCES levels,
+  seed INTEGER NOT NULL,
+  PRIMARY KEY (measure, level, seed)
+) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS histogram_buckets (
+  measure INTEGER NOT NULL REFERENCES measures,
+  level INTEGER NOT NULL REFERENCES levels,
+  seed INTEGER NOT NULL,
+  low INTEGER NOT NULL,            -- both bounds are included, and are the same in every run
+  high INTEGER NOT NULL,
+  count INTEGER NOT NULL,
+  PRIMARY KEY (measure, level, seed, low)
+) WITHOUT ROWID;
+CREATE VIEW IF NOT EXISTS histograms AS -- one row for each run and bucket, with names resolved
+  SELECT levels.name AS level, seed, substr(measures.name, instr(measures.name, ' ') + 1) AS histogram,
+    histogram_label AS label, unit, low, high, count
+  FROM histogram_buckets JOIN figures USING (measure, level, seed) JOIN measures USING (measure)
+    JOIN levels USING (level);
 )";
 
 // The file's format.
@@ -124,8 +144,7 @@ std::int64_t check_format(Database& database) {
 // Afterwards readers can rely on the order of keys, the types of values and the references between tables.
 void check_contents(Database& database, std::int64_t format) {
   const auto require_table = [&](const char* table) {
-    if (database.number(fmt::format("SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = '{}'", table)) == 0)
-      throw SqliteError::damage(fmt::format("the table {} is missing", table));
+    if (!has_table(database, table)) throw SqliteError::damage(fmt::format("the table {} is missing", table));
   };
   for (const char* table : {"scenarios", "levels", "settings", "measures", "runs", "figures"}) require_table(table);
   if (format > 1)
@@ -162,7 +181,25 @@ Database open_existing(const fs::path& results) {
 
 }  // namespace
 
-void add_diagnoses_table(Database& database) { database.execute(std::string(kDiagnosesSchema)); }
+bool has_table(const Database& database, std::string_view name) {
+  return Statement(database, "SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = ?").bind(1, name).step();
+}
+
+void edit_view(Database& database, std::string_view view, std::string_view part, std::string_view replacement) {
+  std::string sql =
+      database.text(fmt::format("SELECT sql FROM sqlite_master WHERE type = 'view' AND name = '{}'", view));
+  if (const std::size_t at = sql.find(part); at != std::string::npos)
+    database.execute(fmt::format("DROP VIEW {}; {}", view, sql.replace(at, part.size(), replacement)));
+}
+
+void extend_schema(Database& database) {
+  if (database.number("SELECT 1 FROM pragma_table_info('measures') WHERE name = 'histogram_label'") == 0) {
+    database.execute("ALTER TABLE measures ADD given_name TEXT; ALTER TABLE measures ADD histogram_label TEXT");
+    edit_view(database, "results", "outcome, fingerprint",
+              "outcome, fingerprint,\n    coalesce(given_name, measures.name) AS label");
+  }
+  database.execute(std::string(kOptionalSchema));
+}
 
 void prepare_results(Database& database, const fs::path& folder) {
   if (database.number("PRAGMA application_id") == 0 && database.number("SELECT count(*) FROM sqlite_master") == 0) {

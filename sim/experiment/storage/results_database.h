@@ -19,7 +19,11 @@ inline constexpr std::int32_t kVersion = 2;
 
 // Creates the schema in an empty database; checks and migrates any other.
 void prepare_results(Database& database, const std::filesystem::path& folder);
-void add_diagnoses_table(Database& database);
+// Adds the tables, columns and views that files of this format from earlier releases lack.
+void extend_schema(Database& database);
+bool has_table(const Database& database, std::string_view name);
+// Replaces a part of the view's definition, if it has that part.
+void edit_view(Database& database, std::string_view view, std::string_view part, std::string_view replacement);
 
 // A checked database in the current format. The file is not changed: an older format is migrated in a copy.
 struct ResultsReader {

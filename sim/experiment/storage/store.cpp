@@ -1,11 +1,13 @@
 #include "experiment/storage/store.h"
 
+#include <numeric>
 #include <optional>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "experiment/storage/results_folder.h"
+#include "experiment/storage/stored_histograms.h"
 #include "experiment/storage/stored_levels.h"
 #include "input/installation.h"
 #include "output/interrupt.h"
@@ -48,7 +50,7 @@ void for_each_row(Statement& rows, const Seeds& seeds, const Visit& visit) {
 
 std::vector<Diagnosis> read_diagnoses(const Database& database, std::int64_t level, const Seeds& seeds) {
   std::vector<Diagnosis> diagnoses;
-  if (!Statement(database, "SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = 'diagnoses'").step())
+  if (!has_table(database, "diagnoses"))
     return diagnoses;
   Statement rows(database, "SELECT seed, kind, subject, value FROM diagnoses WHERE seed BETWEEN ? AND ? AND level = ?");
   for_each_row(rows.bind(3, level), seeds, [&](std::uint64_t) {
@@ -72,10 +74,13 @@ class Store::Impl {
     run_file::choose_journal_mode(database());
     database().execute("PRAGMA synchronous = NORMAL");
     in_transaction(database(), [&] {
+      extend_schema(database());
       add_column_aliases(database());
-      add_diagnoses_table(database());
       register_levels(experiment);
-      for (const Measure& measure : experiment.measures) measures_.push_back(register_measure(measure));
+      for (const Measure& measure : experiment.measures) {
+ if (measure.has_histogram()) histograms_.push_back(measures_.size());
+measures_.push_back(register_measure(measure));
+}
       if (database().number("SELECT is_reported FROM batch") == 0) describe_batch(experiment, false);
     });
   }
@@ -93,10 +98,15 @@ class Store::Impl {
     for (const std::int64_t measure : measures_)
       for_each_row(rows.bind(3, levels_[level]).bind(4, measure), seeds,
                    [&](std::uint64_t seed) { ++figures[position(seed)]; });
+    for (const std::size_t measure : histograms_) {
+      Statement kept(database(), "SELECT seed FROM histogram_runs WHERE seed BETWEEN ? AND ? AND level = ? AND measure = ?");
+      for_each_row(kept.bind(3, levels_[level]).bind(4, measures_[measure]), seeds,
+                   [&](std::uint64_t seed) { ++figures[position(seed)]; });
+    }
     std::vector<bool> finished(seeds.count());
     Statement runs(database(), "SELECT seed, outcome FROM runs WHERE seed BETWEEN ? AND ? AND level = ?");
     for_each_row(runs.bind(3, levels_[level]), seeds, [&](std::uint64_t seed) {
-      finished[position(seed)] = has_ended(outcome_from(runs.text(1))) ? figures[position(seed)] == measures_.size()
+      finished[position(seed)] = has_ended(outcome_from(runs.text(1))) ? figures[position(seed)] == measures_.size() + histograms_.size()
                                                                        : aborted_.contains({levels_[level], seed});
     });
     return finished;
@@ -107,6 +117,8 @@ class Store::Impl {
       insert_run(trial);
       for (std::size_t i = 0; i < trial.figures.size(); ++i) insert_figure(trial, i, trial.figures[i]);
       insert_diagnoses(trial, trial.diagnoses);
+      for (const auto& [measure, buckets] : trial.histograms)
+        write_histogram(database(), {measures_[measure], levels_[trial.level], trial.seed}, buckets);
     });
   }
 
@@ -139,8 +151,8 @@ class Store::Impl {
     return merged;
   }
 
-  void mark_reported(const Experiment& experiment) {
-    in_transaction(database(), [&] { describe_batch(experiment, true); });
+  void mark_reported(const Experiment& experiment, const nlohmann::ordered_json& answers) {
+    in_transaction(database(), [&] { describe_batch(experiment, true); write_answers(database(), answers); });
   }
 
   // VACUUM writes the rows in the order of their keys, and keeps tables and views that the user has added.
@@ -188,6 +200,14 @@ class Store::Impl {
     for_each_row(rows.bind(3, levels_[level]).bind(4, measures_[measure]), seeds,
                  [&](std::uint64_t seed) { figures.push_back({seed, rows.real(1)}); });
     return figures;
+  }
+
+  Histogram histogram(std::size_t level, std::size_t measure, const Seeds& seeds) {
+    Histogram pooled;
+    for (const SeedFigure& run : figures(level, measure, seeds))
+      if (const auto buckets = read_histogram(database(), {measures_[measure], levels_[level], run.seed}))
+        for (const auto& [low, high, count] : *buckets) pooled.add(std::midpoint(high, low), count);
+    return pooled;
   }
 
   std::vector<Diagnosis> diagnoses(std::size_t level, const Seeds& seeds) {
@@ -238,6 +258,9 @@ class Store::Impl {
         .bind(1, measure.text)
         .bind(2, base_unit_text(measure.unit))
         .run();
+    Statement label(database(), "UPDATE measures SET given_name = coalesce(nullif(?, ''), given_name), "
+                    "histogram_label = coalesce(nullif(?, ''), histogram_label) WHERE name = ?");
+    label.bind(1, measure.given_name).bind(2, measure.histogram_label).bind(3, measure.text).run();
     return measure_number(database(), measure);
   }
 
@@ -320,6 +343,14 @@ class Store::Impl {
           is_complete = false;
         }
       }
+      for (const std::size_t i : histograms_) {
+        const HistogramKey own{measures_[i], levels_[level], trial.seed};
+        if (read_histogram(database(), own)) continue;
+        const auto buckets = read_histogram(part.database, {part.measures[i], part.level, trial.seed});
+        if (buckets) write_histogram(database(), own, *buckets);
+        is_new = is_new || buckets;
+        is_complete = is_complete && buckets;
+      }
       if (is_new) insert_diagnoses(trial, read_diagnoses(part.database, part.level, {trial.seed, trial.seed}));
       ++(!seeds.position_of(trial.seed) ? merged.other_seeds
          : !is_complete                 ? merged.incomplete
@@ -338,6 +369,7 @@ class Store::Impl {
   std::set<std::string> notes_;
   std::set<std::pair<std::int64_t, std::uint64_t>> aborted_;  // level and seed, since the store was opened
   std::vector<std::int64_t> levels_, measures_;  // their numbers in the file, by position in the experiment
+  std::vector<std::size_t> histograms_;  // positions of the measures that have one
 };
 
 tl::expected<Store, std::string> Store::open(const fs::path& folder, const Experiment& experiment,
@@ -363,12 +395,15 @@ Merged Store::merge(const fs::path& folder, const Experiment& experiment, bool t
   if (error.is_disk_full()) throw;
   throw SqliteError(results_error(folder, error), 0);
 }
-void Store::mark_reported(const Experiment& experiment) { impl_->mark_reported(experiment); }
+void Store::mark_reported(const Experiment& experiment, const nlohmann::ordered_json& answers) { impl_->mark_reported(experiment, answers); }
 void Store::conclude() { impl_->conclude(); }
 std::vector<std::string> Store::notes() const { return impl_->notes(); }
 std::vector<KeptRun> Store::runs(std::size_t level, const Seeds& seeds) const { return impl_->runs(level, seeds); }
 std::vector<Diagnosis> Store::diagnoses(std::size_t level, const Seeds& seeds) const {
   return impl_->diagnoses(level, seeds);
+}
+Histogram Store::histogram(std::size_t level, std::size_t measure, const Seeds& seeds) const {
+  return impl_->histogram(level, measure, seeds);
 }
 std::vector<SeedFigure> Store::figures(std::size_t level, std::size_t measure, const Seeds& seeds) const {
   return impl_->figures(level, measure, seeds);

@@ -54,7 +54,7 @@ class Store {
   Store& operator=(Store&&) = delete;
   ~Store();
 
-  // By position in `seeds`: whether the run is stored with all measures, or was aborted since the store was opened.
+  // By position in `seeds`: whether the run is stored with all its data, or was aborted since the store was opened.
   // A run that an earlier batch aborted, for lack of memory for example, is not finished.
   std::vector<bool> finished(std::size_t level, const Seeds& seeds) const;
   // Of a run that is kept already, its figures are put in place.
@@ -62,7 +62,7 @@ class Store {
   // Copies the runs of the same levels from another folder, which is only read. The error names the folder.
   Merged merge(const std::filesystem::path& folder, const Experiment& experiment, bool takes_aborted = false);
   // Records that the folder's report now shows this experiment, so that its level names lead to its runs.
-  void mark_reported(const Experiment& experiment);
+  void mark_reported(const Experiment& experiment, const nlohmann::ordered_json& answers);
   // Puts everything in order. Afterwards nothing can be added.
   void conclude();
 
@@ -73,6 +73,8 @@ class Store {
   std::vector<KeptRun> runs(std::size_t level, const Seeds& seeds) const;
   // Of those that gave one.
   std::vector<SeedFigure> figures(std::size_t level, std::size_t measure, const Seeds& seeds) const;
+  // The samples of all these runs, each at the middle of its bucket.
+  Histogram histogram(std::size_t level, std::size_t measure, const Seeds& seeds) const;
   // Of all these runs together. Results of earlier releases have none.
   std::vector<Diagnosis> diagnoses(std::size_t level, const Seeds& seeds) const;
 

@@ -5,8 +5,10 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "experiment/storage/experiment_json.h"
+#include "experiment/storage/results_database.h"
 #include "experiment/storage/stored_levels.h"
 #include "output/digest.h"
 #include "scenario/library.h"
@@ -50,15 +52,11 @@ bool differ_in_version_only(Database& database, std::int64_t earlier, std::int64
 // The view `results` keeps one row for each name, seed and measure: a run that a later level of the same name has
 // repeated is shown under the name with a suffix.
 void mark_repeated_runs(Database& database) {
-  constexpr std::string_view kName = "levels.name AS level";
-  std::string view = database.text("SELECT sql FROM sqlite_master WHERE type = 'view' AND name = 'results'");
-  const std::size_t at = view.find(kName);
-  if (at == std::string::npos) return;
-  view.replace(at, kName.size(), R"(levels.name || CASE WHEN EXISTS (
+  for (const char* view : {"results", "histograms"})
+    edit_view(database, view, "levels.name AS level", R"(levels.name || CASE WHEN EXISTS (
     SELECT 1 FROM levels AS later JOIN runs AS again USING (level)
     WHERE later.name = levels.name AND later.level > levels.level AND again.seed = figures.seed
   ) THEN ' (#' || levels.level || ')' ELSE '' END AS level)");
-  database.execute("DROP VIEW results; " + view);
 }
 
 // A later level keeps its name against an earlier one, and a level of the batch against both. Levels that differ only
@@ -140,6 +138,28 @@ void write_batch(Database& database, const Experiment& experiment, const std::ve
     names.emplace(levels[i], experiment.levels[i].name);
   }
   rename_levels(database, names);
+}
+
+void write_answers(Database& database, const nlohmann::ordered_json& answers) {
+  for (const auto& table : answers.items()) {
+    database.execute("DROP TABLE IF EXISTS batch_" + table.key());
+    if (table.value().empty()) continue;
+    std::vector<std::string> columns;
+    for (const auto& cell : table.value().front().items()) columns.push_back(cell.key());
+    database.execute(fmt::format("CREATE TABLE batch_{} ({})", table.key(), fmt::join(columns, ", ")));
+    Statement insert(database,
+                     fmt::format("INSERT INTO batch_{} VALUES (:{})", table.key(), fmt::join(columns, ", :")));
+    for (const auto& row : table.value()) {
+      int column = 0;
+      for (const auto& cell : row) {
+        insert.bind_null(++column);
+        if (cell.is_string()) insert.bind(column, cell.get_ref<const std::string&>());
+        if (cell.is_boolean()) insert.bind(column, std::int64_t{cell.get<bool>()});
+        if (cell.is_number()) insert.bind(column, cell.get<double>());
+      }
+      insert.run();
+    }
+  }
 }
 
 std::optional<StoredBatch> read_batch(Database& database) {

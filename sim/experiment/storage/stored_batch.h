@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include <nlohmann/json_fwd.hpp>
+
 #include "experiment/experiment.h"
 #include "run_file/sqlite.h"
 
@@ -32,6 +34,8 @@ struct StoredBatch {
 // they differ only in the version of Orrery.
 void write_batch(Database& database, const Experiment& experiment, const std::vector<std::int64_t>& levels,
                  const Invocation& invocation, bool is_reported);
+// Replaces the table batch_NAME for each table of answer_tables(); one without rows is removed.
+void write_answers(Database& database, const nlohmann::ordered_json& answers);
 // Nothing if no batch was stored.
 std::optional<StoredBatch> read_batch(Database& database);
 // Format 1 has no record of a batch. Takes the levels and seeds of the runs in the folder's runs.csv or, without that,

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "experiment/analysis/answer_tables.h"
 #include "experiment/analysis/summary.h"
 #include "experiment/report/report.h"
 #include "experiment/report/report_files.h"
@@ -111,13 +112,17 @@ tl::expected<void, std::string> save_results(const fs::path& results, const fs::
   const Experiment& experiment = stored->experiment;
   const std::string command =
       stored->command.empty() ? "orrery batch " + shell_word(experiment.levels.front().scenario.name) : stored->command;
-  if (auto written = write_report(folder, experiment, summarise(experiment, stored->store), stored->store, command);
-      !written)
-    return written;
+  const Summary summary = summarise(experiment, stored->store);
+  if (auto written = write_report(folder, experiment, summary, stored->store, command); !written) return written;
   const fs::path staged = folder / ".orrery-new-results";
   fs::remove(staged, error);
   copy_database(ResultsReader(results).database, staged);
-  Database(staged, Database::Mode::create).execute("UPDATE batch SET is_reported = 1");
+  {
+    Database copy(staged, Database::Mode::create);
+    copy.execute("BEGIN; UPDATE batch SET is_reported = 1");
+    write_answers(copy, answer_tables(experiment, summary));
+    copy.execute("COMMIT");
+  }
   fs::rename(staged, folder / kResultsFile, error);
   if (error) return tl::unexpected(fmt::format("{} cannot be written", (folder / kResultsFile).string()));
   return {};

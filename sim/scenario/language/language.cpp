@@ -296,6 +296,8 @@ constexpr Key kExperiment[] = {
         "measures", Shape::words,
         "Values to measure in each run, such as 'p99 latency of client during 3s..10s' or 'requests of database per "
         "operations of client'; append 'as NAME' for a label. By default the values in the scenario's result sentence"),
+    shaped("histograms", Shape::words,
+           "Metrics whose distribution is kept for each run, such as 'latency of client during 3s..10s as delay'"),
     shaped("target", Shape::section_list, "Conditions that a level must meet; the results mark the levels that do",
            &target),
     value("find", choice, "", "largest|smallest",

@@ -1,0 +1,75 @@
+#include "experiment/analysis/answer_tables.h"
+
+#include "experiment/analysis/capacity.h"
+#include "experiment/planning/levels.h"
+#include "experiment/planning/values.h"
+
+namespace orrery::experiment {
+
+namespace {
+
+using Answer = nlohmann::ordered_json;
+
+Answer attainment_row(const Level& level, Attainment attainment) {
+  return {{"level", level.name},
+          {"met", attainment >= Attainment::met},
+          {"within_noise", attainment == Attainment::met || attainment == Attainment::missed}};
+}
+
+Answer with_busiest(Answer row, const NamedGroup& busiest) {
+  row["busiest"] = busiest.group.empty() ? Answer() : Answer(busiest.group);
+  row["utilisation"] = busiest.group.empty() ? Answer() : Answer(busiest.mean);
+  return row;
+}
+
+Answer condition_row(const Level& level, const Condition& condition, const Measure& measure,
+                     const LevelFigures& figures) {
+  Answer row = attainment_row(level, attainment_of_condition(condition, figures));
+  row["measure"] = measure.text;
+  row["label"] = measure.label();
+  row["unit"] = base_unit_text(measure.unit);
+  row["at_least"] = condition.at_least ? Answer(*condition.at_least) : Answer();
+  row["at_most"] = condition.at_most ? Answer(*condition.at_most) : Answer();
+  row["finite_mean"] = figures.finite > 0 ? Answer(figures.finite_mean.value) : Answer();
+  return row;
+}
+
+Answer limit_row(const Experiment& experiment, const Summary& summary, const TargetLimit& limit) {
+  constexpr const char* kResults[] = {"found", "all met", "none met", "start missed"};
+  const Dimension& factor = experiment.factors[limit.factor];
+  const NumericValues values = numeric_values(factor.values).value_or(NumericValues());
+  const auto number = [&](std::optional<std::size_t> level) {
+    return level ? Answer(values.numbers[coordinate_of(experiment, *level, limit.factor)]) : Answer();
+  };
+  const bool has_direction = limit.last_met || !experiment.find.empty();
+  return with_busiest({{"path", factor.path},
+                       {"other_factors", limit.others},
+                       {"find", has_direction ? Answer(limit.is_largest ? "largest" : "smallest") : Answer()},
+                       {"result", kResults[static_cast<std::size_t>(limit.result)]},
+                       {"level", limit.last_met ? Answer(experiment.levels[*limit.last_met].name) : Answer()},
+                       {"value", number(limit.last_met)},
+                       {"limit_low", number(limit.low)},
+                       {"limit_high", number(limit.high)},
+                       {"unit", values.unit}},
+                      limit.first_missed ? summary.bottlenecks[*limit.first_missed] : NamedGroup());
+}
+
+}  // namespace
+
+Answer answer_tables(const Experiment& experiment, const Summary& summary) {
+  Answer tables{{"limits", Answer::array()}, {"target", Answer::array()}, {"conditions", Answer::array()}};
+  if (experiment.target.empty()) return tables;
+  for (const TargetLimit& limit : limits_of(experiment, summary))
+    tables["limits"].push_back(limit_row(experiment, summary, limit));
+  for (std::size_t i = 0; i < experiment.levels.size(); ++i) {
+    const Level& level = experiment.levels[i];
+    tables["target"].push_back(
+        with_busiest(attainment_row(level, attainment_of(experiment, summary, i)), summary.bottlenecks[i]));
+    for (const Condition& one : experiment.target)
+      tables["conditions"].push_back(
+          condition_row(level, one, experiment.measures[one.measure], summary.figures[one.measure][i]));
+  }
+  return tables;
+}
+
+}  // namespace orrery::experiment
