@@ -124,8 +124,8 @@ constexpr ShortForm kDistributions[] = {
      ""},
     {"pareto scale=2ms shape=3", "never below the scale, and P(X > x) = (scale / x)^shape: a heavy tail", ""},
     {"empirical file=delays.csv",
-     "a random value from a table of durations, an access log, or the results of JMeter, k6 or Locust, relative to "
-     "the scenario file; column=NAME chooses a column, and unit=ms the unit of plain numbers",
+     "a random value from a table of durations, an access log, or the results of JMeter, k6, Locust, wrk2 or "
+     "HdrHistogram, relative to the scenario file; column=NAME chooses a column, and unit=ms the unit of plain numbers",
      ""},
     {"{ mixture: [ { weight: 90%, of: 1ms }, { weight: 10%, of: exponential mean=20ms } ] }",
      "a sample from one component, chosen by weight; the weights must add up to 100%", ""},
