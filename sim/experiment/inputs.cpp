@@ -75,7 +75,8 @@ tl::expected<fs::path, std::string> write_copy(output::ScratchFolder& folder, co
   auto path = folder.file(name);
   if (std::error_code ignored; !path || fs::exists(*path, ignored)) return path;
   if (std::ofstream(*path, std::ios::binary) << text << std::flush) return path;
-  return tl::unexpected(fmt::format("{} cannot be written", path->string()));
+  return tl::unexpected(
+      fmt::format("{} cannot be written: {}", path->string(), std::generic_category().message(errno)));
 }
 
 }  // namespace

@@ -62,17 +62,19 @@ tl::expected<OutputFile, std::string> OutputFile::open(const fs::path& path) {
 
 void OutputFile::write(std::string_view text) {
   if (print_ != nullptr) return print_(text);
-  is_whole_ = is_whole_ && std::fwrite(text.data(), 1, text.size(), file_.get()) == text.size();
+  if (error_ == 0 && std::fwrite(text.data(), 1, text.size(), file_.get()) != text.size()) error_ = errno;
 }
 
 tl::expected<void, std::string> OutputFile::finish() {
   if (print_ != nullptr) return {};
   // Without the sync, a power failure after the rename could leave neither the old content nor the new.
-  if (!replaced_.empty()) is_whole_ = is_whole_ && std::fflush(file_.get()) == 0 && ::fsync(::fileno(file_.get())) == 0;
-  is_whole_ = std::fclose(file_.release()) == 0 && is_whole_;
-  if (is_whole_ && (replaced_.empty() || std::rename(staged_.path().c_str(), replaced_.c_str()) == 0)) return {};
-  return tl::unexpected(fmt::format("{} could not be written completely{}", path_.string(),
-                                    replaced_.empty() ? "" : ", and was left unchanged"));
+  if (error_ == 0 && !replaced_.empty() && (std::fflush(file_.get()) != 0 || ::fsync(::fileno(file_.get())) != 0))
+    error_ = errno;
+  if (std::fclose(file_.release()) != 0 && error_ == 0) error_ = errno;
+  if (error_ == 0 && !replaced_.empty() && std::rename(staged_.path().c_str(), replaced_.c_str()) != 0) error_ = errno;
+  if (error_ == 0) return {};
+  return tl::unexpected(fmt::format("{} could not be written completely{}: {}", path_.string(),
+                                    replaced_.empty() ? "" : ", and was left unchanged", std::strerror(error_)));
 }
 
 tl::expected<void, std::string> write_file(const fs::path& path, std::string_view content) {

@@ -35,7 +35,7 @@ class OutputFile {
   std::filesystem::path replaced_;  // the regular file that it leads to; empty if it is written to directly
   Temporary staged_;
   std::unique_ptr<std::FILE, Close> file_;
-  bool is_whole_ = true;
+  int error_ = 0;  // errno of the first failure
 };
 
 tl::expected<void, std::string> write_file(const std::filesystem::path& path, std::string_view content);

@@ -44,7 +44,7 @@ void remove_database(const fs::path& folder) {
 tl::expected<void, std::string> close_written(std::ofstream& file, const fs::path& path) {
   file.close();
   if (file) return {};
-  return tl::unexpected(fmt::format("{} cannot be written", path.string()));
+  return tl::unexpected(fmt::format("{} cannot be written: {}", path.string(), std::generic_category().message(errno)));
 }
 
 // Each part takes a contiguous share, which has a similar number of runs of each level.
