@@ -75,6 +75,9 @@ Json head_json(const Experiment& experiment) {
                                 {"unit", base_unit_text(measure.unit)},
                                 {"measure", measure.text},
                                 {"label", measure.label()}});
+  if (std::ranges::any_of(experiment.levels, [](const auto& level) { return level.scenario.warm_up > Duration(); }))
+    for (const experiment::Level& level : experiment.levels)
+      head["warm_up_ns"].push_back(level.scenario.warm_up.nanoseconds());
   return head;
 }
 

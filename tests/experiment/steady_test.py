@@ -30,7 +30,8 @@ class SteadyTest(BatchTest):
         return self.json("run", *arguments)["runs"][0]
 
     def drift(self, *arguments: str) -> list[dict]:
-        return self.json_lines("batch", "q.yaml", "--seeds", "1..20", "--out", "r", *arguments)[-1]["drift"]
+        self.batch(*arguments, seeds="1..20")
+        return self.csv("r/drift.csv")
 
     def test_figures_of_one_operation_match_the_run_file(self) -> None:
         for seed in range(1, 9):
@@ -63,7 +64,7 @@ class SteadyTest(BatchTest):
         self.assertIn("exclude the first 4 s", self.orrery("run", "q.yaml", "--set", "warm_up=4s").stdout)
         self.write("e.experiment.yaml", "experiment: 1\nscenario: q.yaml\nwarm_up: 4s\nseeds: 1..1\n")
         lines = self.json_lines("batch", "e.experiment.yaml", "--out", "r")
-        self.assertEqual((lines[1]["figures"], lines[-1]["warm_up_ns"]), ([whole - start, start], [4e9]))
+        self.assertEqual((lines[1]["figures"], lines[0]["warm_up_ns"]), ([whole - start, start], [4e9]))
         self.assertIn(b"exclude the first 4 s", self.read("r/report.html"))
 
     def test_the_bottleneck_excludes_the_warm_up(self) -> None:
@@ -108,7 +109,8 @@ faults: [{ at: 1s, partition: db-1 <-> db-2 }, { at: 2s, crash: db-1 }, { at: 3s
         (found,) = self.drift("--vary", "system.user.count=2,10")
         self.assertEqual((found["level"], found["measure"]), ("10", "mean latency of user"))
         # At twice the capacity, a request that ends at time t has waited for t / 2.
-        self.assertAlmostEqual(found["change"], 2.5e9, delta=0.2e9)
+        self.assertAlmostEqual(float(found["change"]), 2.5e9, delta=0.2e9)
+        self.assertEqual(self.sql("r/results.sqlite", "SELECT level FROM batch_drift"), [("10",)])
         self.assertIn(b"Still drifting: mean latency of user", self.read("r/report.html"))
 
     def test_a_fault_is_no_drift_but_its_backlog_is(self) -> None:

@@ -54,10 +54,25 @@ Answer limit_row(const Experiment& experiment, const Summary& summary, const Tar
                       limit.first_missed ? summary.bottlenecks[*limit.first_missed] : NamedGroup());
 }
 
+Answer drift_rows(const Experiment& experiment, const Summary& summary) {
+  Answer rows = Answer::array();
+  for (std::size_t level = 0; level < summary.steadiness.size(); ++level)
+    for (const auto& [measure, change, interval] : summary.steadiness[level].drifts)
+      rows.push_back({{"level", experiment.levels[level].name},
+                      {"measure", experiment.measures[measure].text},
+                      {"label", experiment.measures[measure].label()},
+                      {"unit", base_unit_text(experiment.measures[measure].unit)},
+                      {"change", change},
+                      {"change_low", interval.low},
+                      {"change_high", interval.high}});
+  return rows;
+}
+
 }  // namespace
 
 Answer answer_tables(const Experiment& experiment, const Summary& summary) {
   Answer tables{{"limits", Answer::array()}, {"target", Answer::array()}, {"conditions", Answer::array()}};
+  tables["drift"] = drift_rows(experiment, summary);
   if (experiment.target.empty()) return tables;
   for (const TargetLimit& limit : limits_of(experiment, summary))
     tables["limits"].push_back(limit_row(experiment, summary, limit));

@@ -5,7 +5,6 @@
 #include <set>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "experiment/analysis/summary.h"
 #include "faults/fault_times.h"
@@ -136,19 +135,6 @@ std::string with_steadiness(std::string text, const Experiment& experiment, std:
                     all.size() > kNamed ? fmt::format(", and at {} more", all.size() - kNamed) : ""));
   if (!changes.empty()) say("If the system has a steady state, increase warm_up and run_for to reach it.");
   return text;
-}
-
-void add_steadiness(nlohmann::ordered_json& json, const Experiment& experiment, std::span<const Steadiness> levels) {
-  json["drift"] = nlohmann::ordered_json::array();
-  for (std::size_t level = 0; level < levels.size(); ++level) {
-    json["warm_up_ns"].push_back(levels[level].warm_up.nanoseconds());
-    for (const auto& [measure, change, interval] : levels[level].drifts)
-      json["drift"].push_back({{"level", experiment.levels[level].name},
-                               {"measure", experiment.measures[measure].text},
-                               {"change", change},
-                               {"low", interval.low},
-                               {"high", interval.high}});
-  }
 }
 
 }  // namespace orrery::experiment

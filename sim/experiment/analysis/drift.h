@@ -6,8 +6,6 @@
 #include <string>
 #include <vector>
 
-#include <nlohmann/json_fwd.hpp>
-
 #include "experiment/analysis/statistics.h"
 #include "experiment/experiment.h"
 #include "run/result.h"
@@ -37,7 +35,5 @@ Steadiness steadiness_of(const Experiment& experiment, const Summary& summary, s
                          std::span<const Diagnosis> diagnoses);
 // Appends sentences about the warm-up and the drifting measures, if there are any.
 std::string with_steadiness(std::string text, const Experiment& experiment, std::span<const Steadiness> levels);
-// Adds the lists `drift` and `warm_up_ns` to an object.
-void add_steadiness(nlohmann::ordered_json& json, const Experiment& experiment, std::span<const Steadiness> levels);
 
 }  // namespace orrery::experiment

@@ -18,10 +18,15 @@ namespace {
 constexpr std::string_view kCommandOnPage = "<pre><code>orrery batch ";
 // Each table of a report, and a part of its header.
 constexpr std::pair<std::string_view, std::string_view> kReportTables[] = {
-    {"summary.csv", "measure,unit,level,"},           {"published.csv", "level,figure,published,here,"},
-    {"comparisons.csv", "measure,unit,level,other,"}, {kSeriesFile, ",begin_ns,end_ns,finite,"},
-    {kHistogramsFile, ",low,high,count,cumulative"},  {"limits.csv", "path,other_factors,"},
-    {"target.csv", "level,met,within_noise,"},        {"conditions.csv", "level,met,within_noise,"},
+    {"summary.csv", "measure,unit,level,"},
+    {"published.csv", "level,figure,published,here,"},
+    {"comparisons.csv", "measure,unit,level,other,"},
+    {kSeriesFile, ",begin_ns,end_ns,finite,"},
+    {kHistogramsFile, ",low,high,count,cumulative"},
+    {"limits.csv", "path,other_factors,"},
+    {"target.csv", "level,met,within_noise,"},
+    {"conditions.csv", "level,met,within_noise,"},
+    {"drift.csv", ",change,change_low,"},
     {"runs.csv", ",seed,outcome,fingerprint"}};
 
 bool is_chart_name(std::string_view name) {
