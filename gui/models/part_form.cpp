@@ -9,6 +9,7 @@
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/read_faults.h"
+#include "scenario/language/call_defaults.h"
 #include "scenario/language/language.h"
 #include "scenario/language/settings.h"
 #include "services/calls/policies.h"
@@ -22,13 +23,13 @@ constexpr std::string_view kMainPolicies[] = {"timeout", "retry",       "retry.m
 
 void readValue(const YamlNode& root, const std::string& prefix, SettingField& field) {
   const std::string path = prefix + field.path;
-  // A product's preset changes the defaults.
-  if (const auto setting = find_setting(root, path); setting && setting->parameter != nullptr)
-    field.parameter.default_text = setting->parameter->default_text;
+  // A product's preset and `call_defaults` change the defaults.
+  const auto setting = find_setting(root, path);
+  if (setting && setting->parameter != nullptr) field.parameter.default_text = setting->parameter->default_text;
   field.value = givenValue(root, path).value_or("");
   std::ranges::replace(field.value, '\n', ' ');
   field.value.erase(field.value.find_last_not_of(' ') + 1);
-  if (field.parameter.type == ParameterType::section && !field.value.empty())
+  if (field.parameter.type == ParameterType::section && (!field.value.empty() || (setting && setting->inherited)))
     field.value = field.value == "none" ? "" : kSectionOn;
 }
 
@@ -52,6 +53,7 @@ PartForm scenarioForm(const YamlNode& root) {
     form.fields.push_back(fieldOf(language::scenario.find(key)->parameter));
   for (const language::Key& key : language::network.keys)
     if (key.shape == language::Shape::value) form.fields.push_back(fieldOf(key.parameter, "network."));
+  for (const Parameter& policy : call_policies) form.fields.push_back(fieldOf(policy, "call_defaults."));
   constexpr std::string_view kMain[] = {"title", "run_for", "network.preset", "network.latency"};
   finishForm(form, root, kMain);
   return form;
@@ -164,6 +166,7 @@ bool hasLeader(const YamlNode& root, const std::string& group) {
 // instance of several would not trip a breaker that they share.
 std::string startingSection(const YamlNode& root, const ScenarioPart& part, std::string_view path) {
   if (part.type != ScenarioPart::Type::link || path != "breaker") return std::string(kSectionOn);
+  if (inherited_policy(root, part.link.path() + ".breaker")) return std::string(kSectionOn);
   const bool isSingle = givenValue(root, fmt::format("system.{}.count", part.link.to)).value_or("1") == "1";
   return fmt::format("{{ {}window: {{ calls: 10 }}, wait_open: 1s, half_open_calls: 3 }}",
                      isSingle || hasLeader(root, part.link.to) ? "" : "per: endpoint, ");

@@ -111,6 +111,7 @@ std::string conditionOf(const Expectation& expectation) {
 }  // namespace
 
 bool canVary(const PartForm& form, const SettingField& field) {
+  if (field.path.starts_with("call_defaults.")) return !field.value.empty();
   return !(form.prefix.empty() && field.path != "run_for" && field.path != "warm_up" &&
            !field.path.starts_with("network.")) &&
          field.path != kNameField;

@@ -370,7 +370,11 @@
 - term: cold cache
   definition: >-
     An empty cache, for example after a restart. Every request misses and reaches the backend.
-  see: [cache stampede, call.cache]
+  see: [cache stampede, call.cache, shared-cache.start_full]
+- term: cold start
+  definition: >-
+    The period in which a new instance is slow, because it still compiles code and fills its caches.
+  see: [service.cold_start]
 - term: deduplication
   definition: >-
     Recognising a repeated request or message by its id or sequence number, so that it takes effect only once.
