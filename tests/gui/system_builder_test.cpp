@@ -5,6 +5,7 @@
 #include <catch2/catch.hpp>
 
 #include "models/templates.h"
+#include "models/variant_edit.h"
 #include "patterns/registry.h"
 
 namespace orrery::gui {
@@ -50,6 +51,35 @@ TEST_CASE("a client, an ambassador and a service are connected in either order")
   }
   CHECK(system.errors().empty());
   CHECK_FALSE(system.offers({"web", "", "proxy"}));
+}
+
+TEST_CASE("a call's form shows the default policies, and switches one off") {
+  SystemInTheMaking system;
+  system.add("app", "client");
+  system.add("web", "service");
+  system.take(system.builder().withSetting({ScenarioPart::Type::scenario}, {"call_defaults.timeout", "70ms"}));
+  system.take(system.builder().withSetting({ScenarioPart::Type::scenario}, {"call_defaults.retry", "{}"}));
+  const ScenarioPart call{ScenarioPart::Type::link, {}, {"app", "", "web"}};
+  system.connect(call.link);
+  const auto field = [&](const std::string& path) {
+    const PartForm form = formOf(system.builder().root(), call);
+    return *std::ranges::find(form.fields, path, &SettingField::path);
+  };
+  CHECK(field("timeout").value.empty());
+  CHECK(std::string(field("timeout").parameter.default_text) == "70ms");
+  CHECK(field("retry").value == "{}");
+  const std::string before = system.text;
+  system.take(system.builder().withSetting(call, {"retry", ""}));
+  CHECK(field("retry").value.empty());
+  const std::vector<SettingDifference> changes = settingDifferences(before, system.text, {});
+  REQUIRE(changes.size() == 1);
+  CHECK(wordsOf(changes[0], system.builder().root()).before == "on");
+  CHECK(wordsOf(changes[0], system.builder().root()).after == "off");
+  system.take(withVariant(system.text, {}, "Plain", changes));
+  CHECK(field("retry").value == "{}");
+  system.variant = "plain";
+  CHECK(field("retry").value.empty());
+  CHECK(system.errors().empty());
 }
 
 TEST_CASE("groups that need each other are connected one link at a time") {

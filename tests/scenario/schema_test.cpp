@@ -207,6 +207,13 @@ TEST_CASE("the schema refuses what an editor should underline") {
   }
 }
 
+TEST_CASE("the schema requires a call's timeout unless the defaults have one") {
+  const std::string text = kHead + "system: { user: { kind: client, calls: { web: {} } }, web: { kind: service } }\n";
+  CHECK(is_valid_text(text + "call_defaults: { timeout: 1s, retry: {} }\n"));
+  CHECK(!is_valid_text(text + "call_defaults: { retry: {} }\n"));
+  CHECK(!is_valid_text(text + "call_defaults: { timeout: 1s, rerty: {} }\n"));
+}
+
 TEST_CASE("the schema takes a list of topics and a link to one of them") {
   CHECK(is_valid_text(kHead + "system:\n  news: { kind: broker, topics: [orders, mails] }\n"
                               "  mailer: { kind: consumer, subscribes_to: news/mails }\n"));

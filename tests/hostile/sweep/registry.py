@@ -20,6 +20,7 @@ def scenario_of(groups, faults=()):
 class Registry:
     def __init__(self, program, runner):
         self.definitions = json.loads(subprocess.check_output([program, "schema"]))["$defs"]
+        self.definitions["call"]["required"] = ["timeout"]  # the drawn scenarios have no call_defaults
         self.kinds = [kind for kind in self.named("group-") if kind not in EXCLUDED]
         # A fault can last for a time; an admin command cannot.
         verbs = [verb for verb in self.named("fault-") if "for" not in self.definitions["fault-" + verb]["properties"]
