@@ -64,12 +64,13 @@ RunBody Reruns::body_of(const Trial& trial, const Scenario& changed) const {
   return [this, &trial, &changed] {
     Outline outline;
     outline.sentence.figures = gauges_;
+    // Findings cover the warm-up too.
+    for (Expectation& gauge : outline.sentence.figures)
+      if (!gauge.during && changed.warm_up > Duration()) gauge.during.emplace().end.offset = changed.run_for;
     for (const GroupSpec& group : system().groups())
       if (group.kind->has_operations)
         for (const auto& [metric, statistic] : {std::pair("throughput", ""), std::pair("latency", "p99")})
           outline.sentence.figures.push_back(probe_of(metric, statistic, group));
-    for (Expectation& cost : std::span(outline.sentence.figures).subspan(gauges_.size()))
-      cost.warm_up = changed.warm_up;
     RunRequest request;
     request.seed = report_.seed + trial.seed_offset;
     request.outline = &outline;

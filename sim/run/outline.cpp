@@ -12,6 +12,7 @@
 #include "run/expectations.h"
 #include "run/phases.h"
 #include "run/text_table.h"
+#include "scenario/expectations/warm_up.h"
 
 namespace orrery {
 
@@ -55,6 +56,7 @@ std::optional<Sentence> own_sentence(std::span<const Scenario> scenarios) {
 
 std::string claim_in_words(Expectation figure, const FaultNames& faults) {
   std::replace(figure.subject.begin(), figure.subject.end(), '_', ' ');
+  figure.warm_up = {};  // it can differ between variants
   return faults.claim(claim_text(figure));
 }
 
@@ -215,8 +217,10 @@ OutlineQueries::Asked OutlineQueries::ask(const Scenario& scenario, const Expect
 
 OutlineQueries::OutlineQueries(const Scenario& scenario, const Outline& outline, const FaultTimes& times) {
   const auto instant_of = [&](const InstantExpression& expression) { return times.resolve(expression); };
-  for (const Expectation& figure : outline.sentence.figures) {
+  for (Expectation figure : outline.sentence.figures) {
     const bool is_ours = figure.variant.empty() || figure.variant == scenario.variant;
+    // The outline may have been read from a variant with another warm-up.
+    if (is_ours) figure.warm_up = warm_up_of(*find_metric(figure.subject), scenario.warm_up);
     told_.push_back(is_ours ? ask(scenario, figure, window_of(figure, instant_of))
                             : Asked{{figure.subject, "", "", {}}, {}});
   }

@@ -67,6 +67,12 @@ class SteadyTest(BatchTest):
         self.assertEqual((lines[1]["figures"], lines[0]["warm_up_ns"]), ([whole - start, start], [4e9]))
         self.assertIn(b"exclude the first 4 s", self.read("r/report.html"))
 
+    def test_each_variant_has_its_own_warm_up(self) -> None:
+        self.queue("operations", "operations during 0s..4s",
+                   more="variants: [{ id: warm, set: { warm_up: 4s } }, { id: cold }]")
+        warm, cold = ([told["figure"] for told in run["told"]] for run in self.json("run", "q.yaml")["runs"])
+        self.assertEqual(sum(warm), cold[0])
+
     def test_the_bottleneck_excludes_the_warm_up(self) -> None:
         self.write("q.yaml", OFFICE % ("{link_utilisation}", "constant rate=95/s", "10kB") +
                    "warm_up: 5s\nfaults: [{ at: 0s, crash: user, for: 4s }]")
@@ -78,7 +84,7 @@ title: An early failover
 result: "{data_lost} {commits_lost}"
 run_for: 20s
 system:
-  user: { kind: client, mix: { put: 100% }, arrivals: constant rate=20/s, calls: { db: {} } }
+  user: { kind: client, mix: { put: 100% }, arrivals: constant rate=20/s, calls: { db: { timeout: 1s } } }
   db: { kind: database, count: 2 }
 faults: [{ at: 1s, partition: db-1 <-> db-2 }, { at: 2s, crash: db-1 }, { at: 3s, promote: db-2 }]
 """)

@@ -123,7 +123,7 @@ title: Warm-up
 run_for: 4s
 warm_up: 1s
 system:
-  user: { kind: client, arrivals: poisson rate=50/s, mix: { get: 70%, put: 30% }, calls: { shop: {} } }
+  user: { kind: client, arrivals: poisson rate=50/s, mix: { get: 70%, put: 30% }, calls: { shop: { timeout: 1s } } }
   shop: { kind: service, service_time: exponential mean=10ms }
 show: { claim: )" +
                   figure + " }";
