@@ -56,12 +56,12 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
         list.lines.push_back({Verdict::failed, one.name, one.breaches.front().text});
       else if (one.doubt_count > 0)
         list.lines.push_back({Verdict::undecided, one.name, one.doubts.front().text});
-    list.whole = {verdict_of(*result), "Overall result",
+    list.whole = {verdict_of(*result), "Not every expectation and invariant held.",
                   fmt::format("{} events, fingerprint {}", result->records, result->fingerprint.substr(0, 12))};
     if (result->warm_up > Duration()) list.whole->figure += ". Warm-up: " + warm_up_text({result->warm_up});
     for (const std::string& limit : result->unmodelled) list.whole->figure += ". Caveat for " + limit;
     if (list.whole->verdict == Verdict::held) {
-      list.whole->claim += ": " + held_text({&*result, 1});
+      list.whole->claim = "Overall result: " + held_text({&*result, 1}) + ".";
       list.warning = data_warning(*result);
       list.checksNothing = expects_nothing(*result);
     }

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "patterns/registry.h"
+#include "presentation/event_prose.h"
 #include "run/fault_names.h"
 #include "run/metrics.h"
 #include "run_file/closing.h"
@@ -21,7 +22,8 @@ using run_file::RunFile;
 
 std::string eventSentence(const RunFile& run, const std::optional<run_file::Event>& event) {
   if (!event) return {};
-  const run_file::EventText told = run_file::EventTeller(run).tell(*event);
+  run_file::EventTeller teller(run);
+  const run_file::EventText told = proseOf(run, teller, *event);
   return told.who.empty() || told.who == "fault" ? told.text : told.who + " " + told.text;
 }
 

@@ -34,15 +34,4 @@ Polyline slice(std::span<const Vec2> line, double from, double to) {
   return part;
 }
 
-std::optional<double> Divider::crossing(std::span<const Vec2> line) const {
-  double distance = 0;
-  for (std::size_t i = 1; i < line.size(); ++i) {
-    const double length = norm(line[i] - line[i - 1]);
-    if (isOnRight(line[i - 1]) != isOnRight(line[i]))
-      return distance + length * cross(to - from, from - line[i - 1]) / cross(to - from, line[i] - line[i - 1]);
-    distance += length;
-  }
-  return std::nullopt;
-}
-
 }  // namespace orrery::gui

@@ -3,7 +3,6 @@
 
 #include <cmath>
 #include <numbers>
-#include <optional>
 #include <span>
 #include <vector>
 
@@ -41,8 +40,6 @@ Polyline slice(std::span<const Vec2> line, double from, double to);
 struct Divider {
   Vec2 from, to;
   bool isOnRight(Vec2 point) const { return cross(to - from, point - from) >= 0; }
-  // The distance along the polyline to its first crossing.
-  std::optional<double> crossing(std::span<const Vec2> line) const;
 };
 
 }  // namespace orrery::gui

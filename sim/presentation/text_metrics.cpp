@@ -67,6 +67,9 @@ std::vector<std::string> wrapped_lines(std::string_view text, double width, Font
       if (text_width(text.substr(0, further), font) > width) break;
       end = further;
     }
+    // A figure goes to the next line with its unit.
+    const std::string_view next = text.substr(end, text.find_first_of(" .,;:)", end + 1) - end);
+    if (next == " ms" || next == " s") end = std::min(end, text.rfind(' ', end - 1));
     lines.push_back(elided(text.substr(0, end), width, font));
     text.remove_prefix(std::min(end + 1, text.size()));
   }

@@ -313,6 +313,14 @@ void draw_links(const Drawing& drawing) {
       return router.way(line.from.area, line.to.area, 40);
     return line.is_within ? router.direct_way(line.from.area, line.to.area) : router.way(line.from.area, line.to.area);
   };
+  // A numbered message takes the place of the line that it travels.
+  for (const gui::Hop& hop : drawing.overlay.hops)
+    std::erase_if(lines, [&](const Line& line) {
+      const auto joins = [&](NodeId from, NodeId to) {
+        return std::ranges::count(line.from.nodes, from) > 0 && std::ranges::count(line.to.nodes, to) > 0;
+      };
+      return hop.sent <= drawing.time && (joins(hop.from, hop.to) || joins(hop.to, hop.from));
+    });
   for (const Line& line : lines) draw_line(drawing, line, way_of(line));
   if (!drawing.overlay.hops.empty()) return;
   for (const Line& line : lines)

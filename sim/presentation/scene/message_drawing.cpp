@@ -46,26 +46,39 @@ void draw_hops(const Drawing& drawing) {
     Polyline way;
     std::vector<std::size_t> numbers;
     Ink ink = Ink::good;
+    std::map<bool, const gui::Hop*> latest;  // by whether it goes against the way
   };
-  std::map<std::pair<NodeId, NodeId>, Leg> legs;
+  std::vector<Leg> legs;
   std::size_t number = 0;
   for (const gui::Hop& hop : drawing.overlay.hops) {
     ++number;
     const Polyline way = way_between(drawing.plan, hop.from, hop.to);
     if (way.empty() || hop.sent > drawing.time) continue;
-    Leg& leg = legs[std::minmax(hop.from, hop.to)];
-    leg.way = way;
+    // All messages between two cards share one line.
+    const auto is_near = [](Vec2 one, Vec2 other) { return norm(one - other) < 12; };
+    const auto is_back = [&](const Leg& leg) {
+      return is_near(leg.way.front(), way.back()) && is_near(leg.way.back(), way.front());
+    };
+    const auto known = std::ranges::find_if(legs, [&](const Leg& leg) { return leg.way == way || is_back(leg); });
+    Leg& leg = known != legs.end() ? *known : legs.emplace_back(Leg{way, {}, {}, {}});
     leg.numbers.push_back(number);
     leg.ink = hop.hasFailed ? Ink::refusing : hop.kind == gui::Hop::Kind::event ? Ink::slow : Ink::good;
-    Shape& line = drawing.sheet.line(way, {leg.ink}, 2.5);
-    line.has_arrow = true;
-    line.tip = hop.text;
-    line.event = hop.ends;
-    drawing.sheet.dot(way.front(), 6, {leg.ink}).motion =
-        motion_along(way, hop.sent, hop.arrives, picture::Motion::Outside::vanishes);
+    leg.latest[leg.way != way] = &hop;
   }
-  for (const auto& [ends, leg] : legs)
+  for (const Leg& leg : legs) {
+    for (const auto& [is_back, hop] : leg.latest) {
+      const Polyline way = is_back ? Polyline(leg.way.rbegin(), leg.way.rend()) : leg.way;
+      const double length = polylineLength(way);
+      Shape& line = drawing.sheet.line(slice(way, leg.latest.size() > 1 ? 6 : 0, length), {leg.ink}, 2.5);
+      line.has_arrow = true;
+      line.tip = hop->text;
+      line.event = hop->ends;
+      if (drawing.time < hop->arrives)
+        drawing.sheet.dot(way.front(), 6, {leg.ink}).motion =
+            motion_along(way, hop->sent, hop->arrives, picture::Motion::Outside::vanishes);
+    }
     drawing.sheet.label(leg.way, {fmt::format("{}", fmt::join(leg.numbers, ", ")), leg.ink}, 36);
+  }
 }
 
 }  // namespace

@@ -97,7 +97,7 @@ class BreakerPanel final : public PanelSource {
   }
 
   void add_counts(Lane& lane, const Axis& axis, const std::vector<gui::CallCounts>& counts) const {
-    constexpr Colour kLayers[] = {{Ink::refusing}, {Ink::serving}, {Ink::down}};
+    constexpr Colour kLayers[] = {{Ink::refusing}, {Ink::good}, {Ink::down}};
     lane.legend.insert(lane.legend.end(),
                        {{"rejected", kLayers[2]}, {"succeeded", kLayers[1]}, {"failed", kLayers[0]}});
     std::vector<Column> columns = axis.columns(history_.bucket(), counts.size(), 2);

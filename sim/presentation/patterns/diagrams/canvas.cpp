@@ -108,12 +108,15 @@ void Canvas::card(const Box& box, const Card& card) {
   }
   // The condition has its own line unless that would displace all others.
   const bool has_condition_line = is_faulty && (room > 2 || card.lines.empty());
+  const double spare = box.height - 4 - kLine * static_cast<double>(card.lines.size() + (has_condition_line ? 2 : 1));
+  const double padding = std::clamp(spare / 2, 0.0, 4.0);
+  const Box inner{box.x + padding, box.y + padding, box.width - padding, box.height};
   int next = 0;
-  text(box.line(next++), has_condition_line ? card.title : heading, is_faulty ? Ink::refusing : Ink::text).is_bold =
+  text(inner.line(next++), has_condition_line ? card.title : heading, is_faulty ? Ink::refusing : Ink::text).is_bold =
       true;
-  if (has_condition_line) text(box.line(next++), card.condition, Ink::refusing).is_bold = true;
+  if (has_condition_line) text(inner.line(next++), card.condition, Ink::refusing).is_bold = true;
   for (const Caption& caption : card.lines)
-    if (next < room) text(box.line(next++), caption.text, caption.ink);
+    if (next < room) text(inner.line(next++), caption.text, caption.ink);
 }
 
 void Canvas::say(std::string_view sentence) {

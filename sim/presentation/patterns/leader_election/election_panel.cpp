@@ -76,7 +76,7 @@ class ElectionPanel final : public PanelSource {
       add_roles(lane, axis, node, contest != nullptr);
       if (contest != nullptr) add_candidacy(lane, axis, *contest, node);
       for (const gui::RibbonPiece& piece : gui::piecesBetween(terms_.of(node), axis.from(), axis.to()))
-        if (Shape* shape = axis.add_span(lane, piece.from, piece.to, kLower, {Ink::term, piece.value}))
+        if (Shape* shape = axis.add_span(lane, piece.from, piece.to, kLower, {Ink::term, piece.value, 0.2}))
           shape->text = fmt::format("term {}", piece.value);
       add_outages(lane, axis, outages_.of(node), kUpper);
     }

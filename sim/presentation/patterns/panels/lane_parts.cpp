@@ -4,18 +4,11 @@
 #include <cmath>
 #include <numeric>
 
+#include "presentation/theme.h"
+
 namespace orrery::picture::panels {
 
-Colour colour_of(Standing standing) {
-  switch (standing) {
-    case Standing::serving: return {Ink::serving};
-    case Standing::in_charge: return {Ink::in_charge};
-    case Standing::undecided: return {Ink::undecided};
-    case Standing::refusing: return {Ink::refusing};
-    case Standing::down: break;
-  }
-  return {Ink::down};
-}
+Colour colour_of(Standing standing) { return {ink_of(standing)}; }
 
 std::optional<RecordId> event_or_none(RecordId event) {
   return event == RecordId{} ? std::nullopt : std::optional(event);
@@ -73,19 +66,14 @@ Shape* Axis::add_span(Lane& lane, Instant from, Instant to, Band band, Colour fi
 }
 
 Shape* Axis::add_state(Lane& lane, Instant from, Instant to, Band band, Standing standing, std::string text) const {
-  constexpr double kTexturedWidth = 5;
-  Colour fill = colour_of(standing);
-  if (standing == Standing::serving) fill.opacity = 0.45;
-  Shape* shape = add_span(lane, from, to, band, fill);
-  if (shape == nullptr || pixels_between(from, to) < kTexturedWidth) return shape;
-  if (standing == Standing::refusing) {
-    shape = &lane.shapes.emplace_back(cell_between(x(from), x(to), band, {Ink::text}));
-    shape->is_hatched = true;
-  } else if (standing == Standing::in_charge || standing == Standing::undecided) {
-    shape->stroke = {Ink::text};
-    shape->is_dashed = standing == Standing::undecided;
-    shape->stroke_width = shape->is_dashed ? 1 : 2;
-  }
+  constexpr double kOutlinedWidth = 5;
+  // As on the stage, a closed breaker is green.
+  const Ink ink = standing == Standing::serving && text == "closed" ? Ink::good : ink_of(standing);
+  const bool is_wide = pixels_between(from, to) >= kOutlinedWidth, is_normal = standing == Standing::serving;
+  Shape* shape = add_span(lane, from, to, band, {ink, 0, is_wide || is_normal ? 0.35 : 1});
+  if (shape == nullptr || !is_wide) return shape;
+  if (!is_normal) shape->stroke = {ink};
+  shape->is_dashed = standing == Standing::undecided;
   shape->text = std::move(text);
   return shape;
 }

@@ -53,7 +53,7 @@ class Axis {
   // Adds a cell and returns it. Returns null if the interval is out of view, or so narrow that it was merged into an
   // adjacent cell of the same colour.
   Shape* add_span(Lane& lane, Instant from, Instant to, Band band, Colour fill, bool is_hatched = false) const;
-  // The same for a state, which has a texture as well as a colour.
+  // The same for a state, which has its name and an outline as well as a colour.
   Shape* add_state(Lane& lane, Instant from, Instant to, Band band, Standing standing, std::string text) const;
   // Groups `count` buckets into columns at least `width` pixels wide. Panning does not change the groups.
   std::vector<Column> columns(Duration bucket, std::size_t count, double width = 3) const;

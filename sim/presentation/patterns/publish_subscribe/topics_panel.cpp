@@ -214,8 +214,8 @@ class TopicsPanel final : public PanelSource {
       peak = std::max(peak, column.values[0]);
     }
     lane.legend = {{seen_ < file_.reached() ? "backlog" : fmt::format("peak backlog {}", peak)}};
-    add_stack(lane, columns, std::array{Colour{Ink::undecided, 0, 0.55}}, {5, 32}, std::max(1.0, peak));
-    if (!lane.shapes.empty()) lane.shapes[0].stroke = {Ink::quiet};
+    add_stack(lane, columns, std::array{Colour{Ink::slow, 0, 0.3}}, {5, 32}, std::max(1.0, peak));
+    if (!lane.shapes.empty()) lane.shapes[0].stroke = {Ink::slow};
     return lane;
   }
 

@@ -1,0 +1,59 @@
+#include "presentation/event_prose.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "run/state_text.h"
+
+namespace orrery::gui {
+
+std::string spacedName(std::string_view name) {
+  std::string words(name);
+  std::ranges::replace_if(words, [](char c) { return c == '_' || c == '-'; }, ' ');
+  return words;
+}
+
+namespace {
+
+std::optional<std::string> recordSentence(const run_file::RunFile& file, const Record& record) {
+  const std::string_view name = file.name(record.name);
+  const auto elapsed = [&] { return to_text(record.time - Instant::nanoseconds(record.a)); };
+  switch (record.kind) {
+    case RecordKind::delivered: return fmt::format("receives {} from {}", name, file.node_name(record.peer));
+    case RecordKind::dropped:
+      return fmt::format("never receives {} from {} ({})", name, file.node_name(record.peer),
+                         file.name(static_cast<NameId>(record.c)));
+    case RecordKind::timer_fired: return fmt::format("{} timer fires after {}", spacedName(name), elapsed());
+    case RecordKind::synced: return fmt::format("syncs its disk in {}", elapsed());
+    case RecordKind::state:
+      return fmt::format("{} is now {}", spacedName(name), state_text(file.info(), record.a, ValueType{record.c}));
+    case RecordKind::invoked:
+      return fmt::format("starts operation {}: {}, key {}{}", record.a, name, record.b,
+                         record.c == 0 ? "" : fmt::format(", value {}", record.c));
+    case RecordKind::ok: return fmt::format("completes operation {} with result {}", record.a, record.c);
+    default: return std::nullopt;
+  }
+}
+
+}  // namespace
+
+run_file::EventText proseOf(const run_file::RunFile& file, run_file::EventTeller& teller,
+                            const run_file::Event& event) {
+  run_file::EventText told = teller.tell(event);
+  // The narration and the output of a program keep their words.
+  if (told.weight == Weight::detail &&
+      std::ranges::none_of(file.notes(event.record.id, event.record.id), &run_file::Note::is_output))
+    told.text = recordSentence(file, event.record).value_or(told.text);
+  return told;
+}
+
+std::string messageFieldsOf(const run_file::Event& event) {
+  if (event.record.kind != RecordKind::delivered && event.record.kind != RecordKind::dropped) return {};
+  std::string text;
+  for (const Description fields = event.description(); const auto& [name, value] : fields.items())
+    text += fmt::format("{}{}: {}", text.empty() ? "" : ", ", spacedName(name), value);
+  return text;
+}
+
+}  // namespace orrery::gui
