@@ -1,4 +1,5 @@
-// Sources: nginx's ngx_http_log_module, Apache's mod_log_config, and the default formats of Envoy and Istio.
+// Sources: nginx's ngx_http_log_module, Apache's mod_log_config, the default formats of Envoy and Istio, and
+// section 8.2 of HAProxy's configuration manual.
 #include "input/access_log.h"
 
 #include <algorithm>
@@ -10,6 +11,7 @@
 #include "input/timestamp_text.h"
 #include "text/ascii.h"
 #include "text/decimal.h"
+#include "text/words.h"
 
 namespace orrery {
 namespace {
@@ -123,6 +125,39 @@ std::vector<LogField> read_access_line(std::string_view line) {
   for (const LogToken& token : tokens)
     add(token.key.empty() ? fmt::format("{}{}", kExtraPrefix, ++extras) : std::string(token.key), token.value);
   return fields;
+}
+
+// [TIME] FRONTEND BACKEND/SERVER TR/Tw/Tc/Tr/Ta STATUS BYTES ... "REQUEST". A TCP connection has only Tw/Tc/Tt.
+std::vector<LogField> read_haproxy_line(std::string_view line) {
+  const std::string_view time = bracketed_date(line);
+  if (time.empty()) return {};
+  const std::vector<LogToken> tokens = log_tokens({time.end() + 1, line.end()});
+  if (tokens.size() < 7 || tokens[1].value.find('/') == std::string_view::npos) return {};
+  std::string_view timers = tokens[2].value;
+  const bool is_http = std::ranges::count(timers, '/') == 4;
+  std::vector<LogField> fields{{"time", std::string(time)}, {"server", std::string(tokens[1].value)}};
+  for (const std::string_view name : words(is_http ? "TR Tw Tc Tr Ta" : "Tw Tc Ta")) {
+    const std::string_view timer = timers.substr(0, name == "Ta" ? timers.size() : timers.find('/'));
+    if (timer != "-1" && !is_digits(timer.substr(timer.starts_with('+') ? 1 : 0))) return {};
+    fields.push_back({std::string(name), std::string(timer == "-1" ? "" : timer)});
+    timers.remove_prefix(std::min(timer.size() + 1, timers.size()));
+  }
+  if (is_http) fields.push_back({"status", std::string(tokens[3].value)});
+  const auto is_request = [](const LogToken& token) { return token.is_quoted && token.key.empty(); };
+  if (const auto request = std::ranges::find_if(tokens, is_request); request != tokens.end())
+    fields.push_back({"request", std::string(request->value)});
+  return fields;
+}
+
+std::vector<std::string_view> attempt_durations(std::string_view cell) {
+  std::vector<std::string_view> durations;
+  while (!cell.empty()) {
+    const std::size_t end = std::min({cell.find(", "), cell.find(" : "), cell.size()});
+    if (const std::string_view one = ascii::trimmed(cell.substr(0, end)); !is_missing_value(one))
+      durations.push_back(one);
+    cell.remove_prefix(std::min(end + 2, cell.size()));
+  }
+  return durations;
 }
 
 void ExtraFields::observe(const std::vector<LogField>& fields) {

@@ -1,4 +1,4 @@
-// The lines of nginx's, Apache's and Envoy's access logs.
+// The lines of nginx's, Apache's, Envoy's and HAProxy's access logs.
 #pragma once
 
 #include <string>
@@ -14,6 +14,11 @@ struct LogField {
 // The fields of `... [TIME] "REQUEST" STATUS ...`; none for another line. An appended field has its own name if it is
 // written as key=value, and is otherwise named extra1, extra2 and so on.
 std::vector<LogField> read_access_line(std::string_view line);
+// The fields of HAProxy's `option httplog` or `option tcplog`; none for another line. A timer that did not run is
+// empty.
+std::vector<LogField> read_haproxy_line(std::string_view line);
+// The values in a cell that may be one of nginx's lists, such as "0.1, - : 0.3", without the missing ones.
+std::vector<std::string_view> attempt_durations(std::string_view cell);
 
 // Infers from the values of all lines what the unnamed fields are.
 class ExtraFields {

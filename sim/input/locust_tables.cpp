@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "input/percentiles.h"
+
 namespace orrery {
 namespace {
 
@@ -21,35 +23,17 @@ Read<double> locust_number(const LogTable& log, const TableColumn& column, std::
   return log.table.error(column.lines[row], unexpected("a number from 0 to 4e9", column.cells[row]).text);
 }
 
-struct LocustQuantile {
-  double fraction = 0, seconds = 0;
-};
-
 // Locust reports nothing between the minimum and the median. A quantile halfway brings the mean as near to `mean` as it
 // can, because the mean decides a server's utilisation.
-void fit_mean(std::vector<LocustQuantile>& quantiles, double mean) {
+void fit_mean(std::vector<QuantilePoint>& quantiles, double mean) {
   double missing = mean;
   for (std::size_t i = 1; i < quantiles.size(); ++i)
     missing -=
         (quantiles[i].fraction - quantiles[i - 1].fraction) * (quantiles[i].seconds + quantiles[i - 1].seconds) / 2;
-  const LocustQuantile low = quantiles[0], high = quantiles[1];
+  const QuantilePoint low = quantiles[0], high = quantiles[1];
   if (high.fraction == 0) return;
   const double seconds = (low.seconds + high.seconds) / 2 + 2 * missing / high.fraction;
   quantiles.insert(quantiles.begin() + 1, {high.fraction / 2, std::clamp(seconds, low.seconds, high.seconds)});
-}
-
-std::vector<double> interpolated_samples(const std::vector<LocustQuantile>& quantiles) {
-  constexpr int kSamples = 10000;  // resolves 99.99%
-  std::vector<double> samples;
-  std::size_t above = 1;
-  for (int i = 0; i < kSamples; ++i) {
-    const double fraction = (i + 0.5) / kSamples;
-    while (quantiles[above].fraction < fraction) ++above;
-    const LocustQuantile &low = quantiles[above - 1], &high = quantiles[above];
-    samples.push_back(low.seconds +
-                      (high.seconds - low.seconds) * (fraction - low.fraction) / (high.fraction - low.fraction));
-  }
-  return samples;
 }
 
 }  // namespace
@@ -115,7 +99,8 @@ Read<Trace> read_locust_arrivals(LogTable& log) {
   return trace;
 }
 
-Read<std::vector<double>> read_locust_percentiles(LogTable& log) {
+Read<std::vector<double>> read_locust_percentiles(LogTable& log, std::optional<TimeUnit> unit) {
+  if (unit && unit != find_time_unit("ms")) return log.refuse("its unit is ms: remove unit=");
   std::vector<std::pair<double, std::size_t>> points;  // fraction, column
   for (std::size_t i = 0; i < log.table.headings().size(); ++i) {
     const std::string& heading = log.table.headings()[i].text;
@@ -134,7 +119,7 @@ Read<std::vector<double>> read_locust_percentiles(LogTable& log) {
   if (average) positions.push_back(*average);
   auto columns = log.read(positions);
   if (!columns) return tl::unexpected(columns.error());
-  std::vector<LocustQuantile> quantiles;
+  std::vector<QuantilePoint> quantiles;
   std::optional<double> mean;
   for (TableColumn& column : *columns) {
     if (const auto done = normalize_numbers(log.table, std::array{&column}); !done) return tl::unexpected(done.error());
@@ -150,7 +135,7 @@ Read<std::vector<double>> read_locust_percentiles(LogTable& log) {
   if (mean) fit_mean(quantiles, *mean);
   log.report.input.unit = "ms";
   log.report.input.notes.emplace_back("interpolated between the minimum and the percentiles");
-  return interpolated_samples(quantiles);
+  return interpolated_samples(quantiles, 10000);  // resolves 99.99%
 }
 
 }  // namespace orrery

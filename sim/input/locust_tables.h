@@ -12,6 +12,6 @@ Read<std::vector<bool>> select_locust_totals(LogTable& log);
 // From PREFIX_stats_history.csv: each increase of the request count, spread evenly since the row before.
 Read<Trace> read_locust_arrivals(LogTable& log);
 // From PREFIX_stats.csv: evenly spaced quantiles in seconds, interpolated between the minimum and the percentiles.
-Read<std::vector<double>> read_locust_percentiles(LogTable& log);
+Read<std::vector<double>> read_locust_percentiles(LogTable& log, std::optional<TimeUnit> unit);
 
 }  // namespace orrery

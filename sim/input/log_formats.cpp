@@ -1,13 +1,10 @@
 // The formats of servers and load generators. docs/reference/input-files.md describes them.
 #include <algorithm>
-#include <map>
-#include <set>
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "input/locust_tables.h"
 #include "input/log_table.h"
+#include "input/percentiles.h"
+#include "input/request_rows.h"
 #include "text/words.h"
 
 namespace orrery {
@@ -22,80 +19,12 @@ bool is_written_by_k6(const LogTable& log) {
                              [&](std::string_view prefix) { return cells[column].starts_with(prefix); });
 }
 
-// k6 writes one row for each metric of a request, all with the time at which the request ended (httpext.Trail).
-Read<std::vector<bool>> select_k6_metric(LogTable& log) {
-  const auto columns = log.read_all({"metricname metric", "type"});
-  if (!columns) return tl::unexpected(columns.error());
-  const std::vector<std::string>&names = (*columns)[0].cells, &types = (*columns)[1].cells;
-  const std::set<std::string_view> metrics(names.begin(), names.end());
-  const bool is_samples = log.report.input.use == "samples";
-  for (const std::string_view name : {"http_req_duration", "grpc_req_duration", "http_reqs"})
-    if (log.metric.empty() && metrics.contains(name)) log.metric = name;
-  if (log.metric.empty() && metrics.size() == 1) log.metric = *metrics.begin();
-  if (!metrics.contains(log.metric)) {
-    std::vector<std::string> shown;
-    for (const std::string_view name : metrics)
-      if (shown.size() < 30) shown.push_back(in_quotes(name));
-    return log.refuse(fmt::format("there is no metric {}: choose one of {} with column=",
-                                  in_quotes(log.metric.empty() ? "http_req_duration" : log.metric),
-                                  fmt::join(shown, ", ")));
-  }
-  constexpr std::string_view kCounts =
-      "http_reqs http_req_failed checks vus vus_max iterations dropped_iterations data_sent data_received";
-  if (is_samples && std::ranges::count(words(kCounts), log.metric) > 0)
-    return log.refuse(fmt::format("the metric {} holds counts: durations are in http_req_duration", log.metric));
-  log.has_durations = log.metric.ends_with("_duration");
-  log.report.input.notes.push_back("only the metric " + in_quotes(log.metric));
-  std::vector<bool> selected(names.size());
-  // In JSON, a line of the type Metric declares one.
-  for (std::size_t i = 0; i < names.size(); ++i) selected[i] = names[i] == log.metric && types[i] != "Metric";
-  return selected;
-}
-
-// A transaction row sums up other rows. So does a sample with redirects or embedded resources: its sub-samples follow
-// it, labelled LABEL-0, LABEL-1 and so on (SampleResult, TransactionController).
-Read<std::vector<bool>> select_jmeter_requests(LogTable& log) {
-  enum : std::uint8_t { kLabel, kMessage, kThread, kStart, kElapsed, kDepth, kCount };
-  const auto columns =
-      log.read_all({"label", "responsemessage", "threadname", "timestamp", "elapsed", "depth", "samplecount"});
-  if (!columns) return tl::unexpected(columns.error());
-  const auto text = [&](std::size_t column, std::size_t row) -> const std::string& {
-    return (*columns)[column].cells[row];
-  };
-  const auto number = [&](std::size_t column, std::size_t row) {
-    return is_plain_number(text(column, row)) ? read_number(text(column, row)).value_or(0) : 0;
-  };
-  std::vector<bool> selected(columns->front().cells.size());
-  std::map<std::string_view, double> last_start;  // of each thread
-  std::size_t bare_transactions = 0;
-  for (std::size_t i = 0; i < selected.size(); ++i) {
-    const double start = number(kStart, i);
-    const bool contains_next = i + 1 < selected.size() && text(kThread, i + 1) == text(kThread, i) &&
-                               number(kStart, i + 1) < start + std::max(1.0, number(kElapsed, i));
-    const bool is_parent = (contains_next && text(kLabel, i + 1) == text(kLabel, i) + "-0") ||
-                           (i + 1 < selected.size() && number(kDepth, i + 1) > number(kDepth, i));
-    const bool is_transaction = text(kMessage, i).starts_with("Number of samples in transaction");
-    double& before = last_start[text(kThread, i)];
-    if (is_transaction && !is_parent && !contains_next && before < start && number(kElapsed, i) > 0)
-      ++bare_transactions;
-    before = start;
-    selected[i] = !is_parent && !is_transaction;
-    if (selected[i] && number(kCount, i) > 1)
-      return log.table.error(columns->front().lines[i], "this row sums up several requests: record with mode=Standard");
-  }
-  const auto left_out = static_cast<std::size_t>(std::ranges::count(selected, false));
-  constexpr std::string_view kFix = "to record their requests, turn off 'Generate parent sample' in JMeter";
-  if (left_out == selected.size()) {
-    log.report.warnings.push_back(fmt::format("it has only transactions, so each counts as one request; {}", kFix));
-    return std::vector<bool>();
-  }
-  if (bare_transactions > 0)
-    log.report.warnings.push_back(fmt::format("left out {} with no rows for the requests inside; {}",
-                                              counted_noun(bare_transactions, "transaction"), kFix));
-  if (left_out > 0)
-    log.report.input.notes.push_back(
-        fmt::format("left out {} of transactions and parent samples", counted_noun(left_out, "row")));
-  return selected;
+// Rows are selected only if the user has chosen a column.
+Read<std::vector<bool>> select_percentile_rows(LogTable& log) {
+  constexpr std::string_view kReason = "its rows are percentiles, not samples: remove column=";
+  if (log.format->syntax != LogSyntax::table) return log.refuse(kReason);
+  log.report.warnings.emplace_back(kReason);
+  return {};
 }
 
 std::vector<LogFormat> make_log_formats() {
@@ -117,7 +46,8 @@ std::vector<LogFormat> make_log_formats() {
                         .durations = "duration upstreamservicetime",
                         .size = "bytes_received",
                         .operation = kMethods,
-                        .unit = "ms"};
+                        .unit = "ms",
+                        .select_rows = select_access_requests};
   // nginx logs the end of a request. Apache logs the start, and its durations are whole numbers.
   const LogFormat nginx{
       .name = {},
@@ -127,7 +57,8 @@ std::vector<LogFormat> make_log_formats() {
       .operation = kMethods,
       .unit = "s",
       .needs_fraction = true,
-      .time_is_end = true};
+      .time_is_end = true,
+      .select_rows = select_access_requests};
   const LogFormat k6{.name = {},
                      .time = "timestamp data.time",
                      .durations = "metricvalue data.value",
@@ -144,7 +75,24 @@ std::vector<LogFormat> make_log_formats() {
                          .size = "sentBytes sent",
                          .unit = "ms",
                          .select_rows = select_jmeter_requests};
+  const LogFormat hdr{.name = {},
+                      .select_rows = select_percentile_rows,
+                      .read_samples = read_hdr_percentiles,
+                      .no_arrivals = "it has no times; use it for durations, with empirical file="};
   return {
+      {.name = "HAProxy log",
+       .syntax = haproxy_log,
+       .time = "time",
+       .durations = "Ta TR Tw Tc Tr",
+       .operation = "request",
+       .unit = "ms",
+       .select_rows = select_haproxy_requests},
+      in(hdr, "HdrHistogram percentiles", percentiles, {"value"}),
+      in(hdr, "HdrHistogram CSV", table, {"value percentile totalcount"}),
+      {.name = "wrk or HdrHistogram summary",
+       .syntax = percentiles,
+       .no_arrivals = hdr.no_arrivals,
+       .no_samples = "it has no rows of Value, Percentile and TotalCount; use the whole output of wrk2 --latency"},
       in(envoy, "Envoy access log", access_log, {"start_time response_code"}),
       in(nginx, "nginx or Apache access log", access_log, {""}),
       in(k6, "k6 JSON", json_lines, {"metric type data.time", "metric type data.contains"}),

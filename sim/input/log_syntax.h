@@ -1,4 +1,4 @@
-// Turns logs that are not CSV into tables: access logs, JSON lines and JMeter's XML.
+// Turns logs that are not CSV into tables: access logs, JSON lines, JMeter's XML and printed percentiles.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 
 namespace orrery {
 
-enum class LogSyntax : std::uint8_t { table, access_log, json_lines, xml };
+enum class LogSyntax : std::uint8_t { table, access_log, haproxy_log, json_lines, xml, percentiles };
 
 struct ConvertedLog {
   LogSyntax syntax = LogSyntax::table;

@@ -34,7 +34,7 @@ struct LogFormat {
   Read<std::vector<bool>> (*select_rows)(LogTable&) = nullptr;
   // For a file whose rows are statistics, not requests.
   Read<Trace> (*read_arrivals)(LogTable&) = nullptr;
-  Read<std::vector<double>> (*read_samples)(LogTable&) = nullptr;
+  Read<std::vector<double>> (*read_samples)(LogTable&, std::optional<TimeUnit>) = nullptr;
   // If not empty, the reason why the file has none, and the fix.
   std::string_view no_arrivals = {}, no_samples = {};
 };

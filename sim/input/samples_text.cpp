@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "input/access_log.h"
 #include "input/data_files.h"
 #include "input/log_table.h"
 #include "input/table_file.h"
@@ -106,15 +107,21 @@ Read<TimeUnit> find_samples_unit(LogTable& log, std::size_t position, const Tabl
                   in_quotes(heading.text), in_quotes(column.cells.front())));
 }
 
-// A tool logs no value if a request did not get that far, as to the upstream server.
-void drop_missing_samples(TableColumn& column, InputReport& report) {
+// A row has one duration for each attempt, and none if the request did not get that far, as to the upstream server.
+void split_into_attempts(TableColumn& column, InputReport& report) {
   TableColumn kept;
+  std::size_t missing = 0, retried = 0;
   for (std::size_t i = 0; i < column.cells.size(); ++i) {
-    if (is_missing_value(column.cells[i])) continue;
-    kept.cells.push_back(std::move(column.cells[i]));
-    kept.lines.push_back(column.lines[i]);
+    const std::vector<std::string_view> attempts = attempt_durations(column.cells[i]);
+    missing += attempts.empty() ? 1 : 0;
+    retried += attempts.size() > 1 ? 1 : 0;
+    for (const std::string_view attempt : attempts) kept.cells.emplace_back(attempt);
+    kept.lines.resize(kept.cells.size(), column.lines[i]);
   }
-  if (const std::size_t missing = column.cells.size() - kept.cells.size(); missing > 0)
+  if (retried > 0)
+    report.input.notes.push_back(
+        fmt::format("one sample for each attempt in {} with retries", counted_noun(retried, "row")));
+  if (missing > 0)
     report.warnings.push_back(fmt::format("skipped {} without a duration", counted_noun(missing, "row")));
   column = std::move(kept);
 }
@@ -125,7 +132,7 @@ Read<std::vector<double>> read_samples_column(LogTable& log, std::optional<TimeU
   auto columns = log.read(std::array{*position});
   if (!columns) return tl::unexpected(columns.error());
   TableColumn& column = columns->front();
-  if (!log.is_plain()) drop_missing_samples(column, log.report);
+  if (!log.is_plain()) split_into_attempts(column, log.report);
   if (const auto done = normalize_numbers(log.table, std::array{&column}); !done) return tl::unexpected(done.error());
   const auto unit = find_samples_unit(log, *position, column, given_unit);
   if (!unit) return tl::unexpected(unit.error());
@@ -163,11 +170,9 @@ Read<ReadSamples> parse_samples(const std::string& name, std::string bytes, std:
   const LogFormat& format = *log->format;
   if (column.empty() && !format.no_samples.empty()) return log->refuse(format.no_samples);
   const bool is_reconstructed = column.empty() && format.read_samples != nullptr;
-  if (is_reconstructed && unit && unit != find_time_unit(format.unit))
-    return log->refuse(fmt::format("its unit is {}: remove unit=", format.unit));
   auto samples = log->table.first_row().cells.empty()
                      ? log->table.read({}).map([](const auto&) { return std::vector<double>(); })
-                 : is_reconstructed ? format.read_samples(*log)
+                 : is_reconstructed ? format.read_samples(*log, unit)
                                     : read_samples_column(*log, unit);
   if (!samples) return tl::unexpected(samples.error());
   if (samples->empty()) return tl::unexpected(ValueError{fmt::format("{} contains no values", in_quotes(name))});

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "input/access_log.h"
 #include "input/data_files.h"
 #include "input/log_table.h"
 #include "input/table_file.h"
@@ -268,11 +269,12 @@ class TraceReader {
     if (!unit) return {};
     if (const auto done = normalize_numbers(table_, std::array{&durations}); !done) return done;
     for (std::size_t i = 0; i < durations.cells.size(); ++i) {
-      if (is_missing_value(durations.cells[i])) continue;
-      const auto seconds = read_seconds(durations.cells[i], *unit);
-      if (!seconds || *seconds < 0 || *seconds > 1e8)
-        return table_.error(durations.lines[i], unexpected("the duration of the request", durations.cells[i]).text);
-      trace_.arrivals[i].at -= Duration::from_seconds(*seconds);
+      for (const std::string_view attempt : attempt_durations(durations.cells[i])) {
+        const auto seconds = read_seconds(attempt, *unit);
+        if (!seconds || *seconds < 0 || *seconds > 1e8)
+          return table_.error(durations.lines[i], unexpected("the duration of the request", durations.cells[i]).text);
+        trace_.arrivals[i].at -= Duration::from_seconds(*seconds);
+      }
     }
     log_.report.input.notes.push_back(fmt::format("arrival = logged end - {}", heading.text));
     return {};
