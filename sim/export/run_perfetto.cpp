@@ -152,12 +152,13 @@ class TraceWriter {
     const auto begun = open_.find({record.node, record.a});
     if (begun == open_.end()) return;
     const Record& first = begun->second;
-    // Operations of one client overlap: asynchronous slices, each with an id of its own.
-    for (const auto& [phase, time] : {std::pair{"b", first.time}, std::pair{"e", record.time}})
-      add(fmt::format(
-          R"("ph":"{}","cat":"operation","name":{},"id":{},"pid":1,"tid":{},"ts":{})", phase,
-          json_text(fmt::format("{} {} ({})", file_.name(first.name), first.b, record_kind_text(record.kind))),
-          static_cast<std::uint64_t>(first.id), index(record.node), micros(time)));
+    // Operations of one client overlap, so they are asynchronous slices. Perfetto groups those by name, not by thread.
+    const std::string name = fmt::format("{} {}", file_.node_name(record.node), file_.name(first.name));
+    const std::string slice = fmt::format(R"("cat":"operation","name":{},"id":{},"pid":1,"tid":{})", json_text(name),
+                                          static_cast<std::uint64_t>(first.id), index(record.node));
+    add(fmt::format(R"("ph":"b",{},"ts":{},"args":{{"key":{},"outcome":"{}"}})", slice, micros(first.time), first.b,
+                    record_kind_text(record.kind)));
+    add(fmt::format(R"("ph":"e",{},"ts":{})", slice, micros(record.time)));
     open_.erase(begun);
   }
 

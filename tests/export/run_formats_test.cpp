@@ -124,6 +124,18 @@ TEST_CASE("the trace for Perfetto is JSON whose arrows begin and end") {
   CHECK(phases["b"] > 10);
   CHECK(phases["X"] >= 5);  // each server has had a role
   CHECK(phases["C"] > 0);
+
+  // Perfetto makes a track for each name of an asynchronous slice.
+  std::map<std::string, int> tracks;
+  for (const auto& event : trace.at("traceEvents")) {
+    if (event.at("ph") != "b") continue;
+    const auto name = event.at("name").get<std::string>();
+    ++tracks[name];
+    CHECK(name.starts_with(run.file->node_name(NodeId{event.at("tid").get<std::uint32_t>()})));
+    CHECK(event.at("args").at("key").is_number());
+    CHECK(event.at("args").at("outcome").is_string());
+  }
+  CHECK(tracks.size() <= 3 * 3);  // clients times kinds of operation
 }
 
 namespace {
