@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <filesystem>
+#include <memory>
 #include <string>
 #include <system_error>
 
@@ -13,6 +14,10 @@ namespace orrery::run_file {
 // else holds it for longer than `patience`; any other error means that the file cannot be locked.
 std::error_code lock_for_writing(int descriptor, std::chrono::milliseconds patience);
 std::string lock_error_text(const std::filesystem::path& path, std::error_code error);
+
+// A descriptor for reading that all callers in this process share; null on failure. Closing any descriptor of a file
+// drops the locks that SQLite holds on it for the whole process (fcntl(2)).
+std::shared_ptr<const int> shared_descriptor(const std::filesystem::path& path);
 
 // Whether someone holds the lock through another descriptor.
 bool is_being_written(int descriptor);

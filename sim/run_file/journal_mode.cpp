@@ -39,7 +39,9 @@ bool supports_write_ahead_log(const fs::path& path) {
   } catch (const SqliteError&) {
     is_supported = false;
   }
-  remove_database(probe);
+  std::error_code ignored;
+  remove_journals(probe);
+  fs::remove(probe, ignored);
   return is_supported;
 }
 
@@ -53,23 +55,22 @@ int on_busy(void* is_cancelled, int attempts) {
 
 }  // namespace
 
-void choose_journal_mode(Database& database) {
-  if (!os::has_concurrency()) return;
+bool choose_journal_mode(Database& database) {
+  if (!os::has_concurrency()) return false;
   const fs::path path = sqlite3_db_filename(database.handle(), "main");
+  const bool uses_log = !is_on_network(path) && supports_write_ahead_log(path);
   // Spilling the cache would lock readers out until the commit.
-  database.execute(!is_on_network(path) && supports_write_ahead_log(path)
-                       ? "PRAGMA journal_mode = WAL"
-                       : "PRAGMA journal_mode = DELETE; PRAGMA cache_spill = OFF");
+  database.execute(uses_log ? "PRAGMA journal_mode = WAL" : "PRAGMA journal_mode = DELETE; PRAGMA cache_spill = OFF");
+  return uses_log;
 }
 
 void wait_for_readers(Database& database, bool (*is_cancelled)()) {
   sqlite3_busy_handler(database.handle(), on_busy, reinterpret_cast<void*>(is_cancelled));
 }
 
-void remove_database(const fs::path& path) {
+void remove_journals(const fs::path& path) {
   std::error_code ignored;
-  for (const char* suffix : kJournalSuffixes) fs::remove(fs::path(path) += suffix, ignored);
-  fs::remove(path, ignored);
+  for (const char* suffix : {"-wal", "-shm", "-journal"}) fs::remove(fs::path(path) += suffix, ignored);
 }
 
 }  // namespace orrery::run_file

@@ -1,11 +1,9 @@
 #include "run_file/run_file.h"
 
-#include <fcntl.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <limits>
 
 #include <fmt/format.h>
@@ -21,6 +19,7 @@
 #include "run_file/json_text.h"
 #include "run_file/sqlite.h"
 #include "run_file/statements.h"
+#include "run_file/target_file.h"
 #include "run_file/versions.h"
 #include "text/json.h"
 #include "text/safe_text.h"
@@ -71,15 +70,13 @@ std::string find_fault(const std::string& path) {
   const fs::file_status status = fs::status(path, ignored);
   if (!fs::exists(status)) return fmt::format("{}: no such file", path);
   if (!fs::is_regular_file(status)) return fmt::format("{} is not a file", path);
-  std::ifstream file(path, std::ios::binary);
+  const auto file = shared_descriptor(path);
   if (!file) return fmt::format("{} cannot be read", path);
   constexpr std::string_view kMagic("SQLite format 3\0", 16);
   std::string magic(kMagic.size(), '\0');
-  file.read(magic.data(), static_cast<std::streamsize>(magic.size()));
-  if (file && magic == kMagic) return {};
-  const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  const bool is_young = descriptor >= 0 && fs::file_size(path, ignored) == 0 && is_being_written(descriptor);
-  if (descriptor >= 0) ::close(descriptor);
+  const auto size = ::pread(*file, magic.data(), magic.size(), 0);
+  if (size == std::ssize(kMagic) && magic == kMagic) return {};
+  const bool is_young = size == 0 && is_being_written(*file);
   return fmt::format("{} {}", path, is_young ? kTooYoung : "is not a run file");
 }
 
@@ -106,10 +103,12 @@ std::string Event::details_json() const {
 
 class RunFile::Impl {
  public:
-  explicit Impl(const std::string& path) : path_(path), database_(path, Database::Mode::read) {}
-  ~Impl() {
-    if (lock_ >= 0) ::close(lock_);
-  }
+  // `stored_at` differs from `path` while a run replaces an earlier recording.
+  Impl(const std::string& path, const std::string& stored_at)
+      : path_(path),
+        is_replacement_(stored_at != path),
+        lock_(shared_descriptor(stored_at)),
+        database_(stored_at, Database::Mode::read) {}
 
   // An error, or empty.
   std::string check() {
@@ -119,11 +118,10 @@ class RunFile::Impl {
     if (version > kVersion)
       return fmt::format("{} was written by a newer Orrery (format {}; this one reads up to {})", path_, version,
                          kVersion);
-    return find_truncation(path_, database_);
+    return is_replacement_ ? "" : find_truncation(path_, database_);
   }
 
   void load() {
-    lock_ = ::open(path_.c_str(), O_RDONLY | O_CLOEXEC);
     head_.scenario = meta_text(statements_, "scenario");
     head_.path = meta_text(statements_, "path");
     head_.title = meta_text(statements_, "title");
@@ -168,13 +166,17 @@ class RunFile::Impl {
       completeness_ = Completeness::broken_off;
     else
       completeness_ = is_written ? Completeness::recording : Completeness::cut_off;
+    // Keeping the read lock stops SQLite from looking for journals under the old name, which the next run reuses.
+    if (is_replacement_ && completeness_ != was && database_.text("PRAGMA journal_mode") != "wal")
+      database_.execute("PRAGMA locking_mode = EXCLUSIVE; PRAGMA schema_version");
     return last_ != before || completeness_ != was;
   }
 
   std::string path_;
+  bool is_replacement_;
+  std::shared_ptr<const int> lock_;
   mutable Database database_;
   mutable Statements statements_{database_};
-  int lock_ = -1;
   Head head_;
   RunInfo info_;
   NameTable names_;
@@ -187,7 +189,7 @@ class RunFile::Impl {
 
  private:
   // Whether a writer lives: it holds the lock of the file as long as it does.
-  bool is_locked() const { return lock_ < 0 || is_being_written(lock_); }
+  bool is_locked() const { return !lock_ || is_being_written(*lock_); }
 
   void load_nodes() {
     info_.seed = head_.seed;
@@ -239,17 +241,22 @@ RunFile::~RunFile() = default;
 
 tl::expected<RunFile, std::string> RunFile::open(const std::string& path) {
   if (std::string fault = find_fault(path); !fault.empty()) return tl::unexpected(std::move(fault));
-  try {
-    auto impl = std::make_unique<Impl>(path);
-    if (std::string fault = impl->check(); !fault.empty()) return tl::unexpected(std::move(fault));
-    impl->load();
-    return RunFile(std::move(impl));
-  } catch (const SqliteError& error) {
-    return tl::unexpected(error.is_damage() ? fmt::format("{} is damaged: {}", path, error.what())
-                                            : fmt::format("{} cannot be read: {}", path, error.what()));
-  } catch (const nlohmann::json::exception&) {
-    return tl::unexpected(fmt::format("{} is damaged: its metadata cannot be read", path));
-  }
+  const auto open_at = [&](const std::string& stored_at) -> tl::expected<RunFile, std::string> {
+    try {
+      auto impl = std::make_unique<Impl>(path, stored_at);
+      if (std::string fault = impl->check(); !fault.empty()) return tl::unexpected(std::move(fault));
+      impl->load();
+      return RunFile(std::move(impl));
+    } catch (const SqliteError& error) {
+      return tl::unexpected(error.is_damage() ? fmt::format("{} is damaged: {}", path, error.what())
+                                              : fmt::format("{} cannot be read: {}", path, error.what()));
+    } catch (const nlohmann::json::exception&) {
+      return tl::unexpected(fmt::format("{} is damaged: its metadata cannot be read", path));
+    }
+  };
+  if (const auto partial = shared_descriptor(partial_path(path)); partial && is_being_written(*partial))
+    if (auto file = open_at(partial_path(path))) return file;
+  return open_at(path);
 }
 
 const std::string& RunFile::path() const { return impl_->path_; }

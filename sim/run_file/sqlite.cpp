@@ -30,6 +30,31 @@ void check(int result, sqlite3* handle) {
 // How long one waits for the other's lock: a reader while the writer makes its file one piece at the end of a run.
 constexpr int kPatienceMs = 5000;
 
+// A file in WAL mode needs an index in a shared file beside it. A read-only folder cannot have one, nor a file system
+// without shared mappings.
+bool lacks_log_index(sqlite3* handle, const std::string& file) {
+  const int code = sqlite3_exec(handle, "PRAGMA schema_version", nullptr, nullptr, nullptr) & kPrimaryCode;
+  std::error_code ignored;
+  return (code == SQLITE_READONLY || code == SQLITE_CANTOPEN || code == SQLITE_IOERR || code == SQLITE_PROTOCOL) &&
+         !std::filesystem::exists(file + "-journal", ignored);
+}
+
+// In exclusive locking mode the index is in private memory. A reader needs no locks, because nobody can write without
+// the shared index; a writer leaves WAL mode.
+int open_without_log_index(const std::string& file, Database::Mode mode, sqlite3** handle) {
+  const bool is_reader = mode == Database::Mode::read;
+  std::string uri = "file:";
+  for (const unsigned char byte : file) uri += fmt::format("%{:02x}", byte);
+  if (std::error_code ignored; is_reader)
+    uri += std::filesystem::exists(file + "-wal", ignored) ? "?mode=ro&vfs=unix-none" : "?mode=ro&immutable=1";
+  const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_URI | SQLITE_OPEN_NOMUTEX;
+  if (const int result = sqlite3_open_v2(uri.c_str(), handle, flags, nullptr); result != SQLITE_OK) return result;
+  sqlite3_db_config(*handle, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, is_reader ? 1 : 0, nullptr);
+  std::string sql = "PRAGMA locking_mode = EXCLUSIVE";
+  if (!is_reader) sql += "; PRAGMA journal_mode = DELETE; PRAGMA locking_mode = NORMAL";
+  return sqlite3_exec(*handle, sql.c_str(), nullptr, nullptr, nullptr);
+}
+
 }  // namespace
 
 SqliteError SqliteError::damage(const std::string& text) { return {text, SQLITE_CORRUPT}; }
@@ -41,13 +66,13 @@ Database::Database(const std::string& name, Mode mode) {
   const std::string file = std::filesystem::absolute(name).string();
   const int flags = mode == Mode::read ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE;
   int result = sqlite3_open_v2(file.c_str(), &handle_, flags | SQLITE_OPEN_NOMUTEX, nullptr);
-  // A file that is still written needs its reader to write beside it; any other may be where nothing can be written.
-  if (result == SQLITE_CANTOPEN && mode == Mode::read) {
+  if (result == SQLITE_OK && lacks_log_index(handle_, file)) {
+    const std::string resolved = sqlite3_db_filename(handle_, "main");
     sqlite3_close(handle_);
-    result = sqlite3_open_v2(file.c_str(), &handle_, SQLITE_OPEN_READONLY | SQLITE_OPEN_NOMUTEX, nullptr);
+    result = open_without_log_index(resolved, mode, &handle_);
   }
   if (result != SQLITE_OK) {
-    const SqliteError error(handle_ != nullptr ? sqlite3_errmsg(handle_) : "out of memory", result & kPrimaryCode);
+    const SqliteError error = error_of(handle_, result & kPrimaryCode);
     sqlite3_close(handle_);
     throw error;
   }

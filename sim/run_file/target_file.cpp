@@ -15,6 +15,7 @@
 
 #include "run_file/file_lock.h"
 #include "run_file/format.h"
+#include "run_file/journal_mode.h"
 
 namespace orrery::run_file {
 
@@ -29,17 +30,18 @@ bool is_run_file(int file) {
   return (bytes[0] << 24 | bytes[1] << 16 | bytes[2] << 8 | bytes[3]) == kApplicationId;
 }
 
-// What SQLite keeps beside a file. It goes before the file does: afterwards it may be that of another run's.
-void remove_journals(const fs::path& path) {
-  std::error_code ignored;
-  for (const char* suffix : {"-wal", "-shm", "-journal"}) fs::remove(fs::path(path) += suffix, ignored);
+// SQLite cannot leave WAL mode while a reader has the file open, and other tools cannot open a file in that mode in a
+// read-only folder. With an empty log, the modes differ only in these two bytes (file format, section 1.3.3).
+bool clear_wal_mode(int file) {
+  constexpr off_t kFormatVersionsAt = 18;
+  return ::pwrite(file, "\1\1", 2, kFormatVersionsAt) == 2;
 }
 
 }  // namespace
 
 // Whoever has locked the file that the path names may write it. It is removed only by one who has, and made anew by
 // whoever comes first: then the others find it locked.
-tl::expected<TargetFile, std::string> TargetFile::claim(const fs::path& path) {
+tl::expected<TargetFile, std::string> TargetFile::claim(const fs::path& path, bool keeps_earlier) {
   const auto refuse = [&](std::string_view why) { return tl::unexpected(fmt::format("{}{}", path.string(), why)); };
   std::error_code ignored;
   const fs::path directory = path.has_parent_path() ? path.parent_path() : fs::path(".");
@@ -62,6 +64,11 @@ tl::expected<TargetFile, std::string> TargetFile::claim(const fs::path& path) {
     if (!is_file_at(file, path) || ::fstat(file, &locked) != 0) continue;
     if (locked.st_size > 0 && !is_run_file(file))
       return refuse(" already exists and is not a run file; it was not overwritten");
+    if (locked.st_size > 0 && keeps_earlier) {
+      auto partial = claim(partial_path(path), false);
+      if (partial) partial->earlier_ = std::make_unique<TargetFile>(std::move(claimed));
+      return partial;
+    }
     remove_journals(path);
     if (locked.st_size == 0) {
       claimed.is_kept_ = false;
@@ -72,8 +79,29 @@ tl::expected<TargetFile, std::string> TargetFile::claim(const fs::path& path) {
   }
 }
 
+tl::expected<void, std::string> TargetFile::publish() {
+  is_kept_ = true;
+  std::error_code error;
+  const fs::path log = fs::path(path_) += "-wal";
+  // An open query can keep the last commits in the log.
+  const bool needs_log = fs::exists(log, error) && !(fs::is_empty(log, error) && clear_wal_mode(lock_));
+  if (!is_replacement()) return {};
+  remove_journals(earlier_->path_);
+  fs::rename(path_, earlier_->path_, error);
+  for (const char* suffix : {"-wal", "-shm"})
+    if (!error && needs_log) fs::rename(fs::path(path_) += suffix, fs::path(earlier_->path_) += suffix, error);
+  if (error)
+    return tl::unexpected(fmt::format("{} cannot be replaced: {}; the run is in {}", earlier_->path_.string(),
+                                      error.message(), path_.string()));
+  remove_journals(path_);
+  return {};
+}
+
 TargetFile::TargetFile(TargetFile&& other) noexcept
-    : path_(std::move(other.path_)), lock_(std::exchange(other.lock_, -1)), is_kept_(other.is_kept_) {}
+    : path_(std::move(other.path_)),
+      lock_(std::exchange(other.lock_, -1)),
+      is_kept_(other.is_kept_),
+      earlier_(std::move(other.earlier_)) {}
 
 TargetFile::~TargetFile() {
   if (lock_ < 0) return;

@@ -14,6 +14,7 @@
 #include "run/story.h"
 #include "run_file/background.h"
 #include "run_file/format.h"
+#include "run_file/journal_mode.h"
 #include "run_file/json_text.h"
 #include "run_file/output_aliases.h"
 #include "run_file/portion_rows.h"
@@ -34,7 +35,10 @@ constexpr std::chrono::milliseconds kCommitEvery(100);
 class Writer::Impl {
  public:
   Impl(const std::string& path, TargetFile target, const Scenario& scenario, std::uint64_t seed)
-      : path_(path), target_(std::move(target)), database_(path, Database::Mode::create), scenario_(scenario) {
+      : path_(path),
+        target_(std::move(target)),
+        database_(target_.path(), Database::Mode::create),
+        scenario_(scenario) {
     // From its first page on the file says what it is. The journal begins only when there is something to read.
     database_.execute(
         fmt::format("PRAGMA page_size = 8192; PRAGMA synchronous = OFF; PRAGMA application_id = {}; BEGIN;",
@@ -43,7 +47,9 @@ class Writer::Impl {
     add_column_aliases(database_);
     meta_.emplace(database_, "INSERT OR REPLACE INTO meta VALUES (?,?)");
     write_scenario(seed);
-    database_.execute("COMMIT; PRAGMA journal_mode = WAL; BEGIN");
+    database_.execute("COMMIT");
+    if (!choose_journal_mode(database_)) wait_for_readers(database_);
+    database_.execute("BEGIN");
   }
 
   void start(const RunInfo& info) {
@@ -88,6 +94,8 @@ class Writer::Impl {
       write_meta("fingerprint", std::string_view(result.fingerprint));
       write_meta("result", std::string_view(dump_json(to_json(result))));
       close_as(kComplete);
+      { const Database closed = std::move(database_); }
+      if (const auto published = target_.publish(); !published) error_ = published.error();
     });
     return error_.empty();
   }
@@ -115,7 +123,9 @@ class Writer::Impl {
     try {
       body();
     } catch (const SqliteError& error) {
-      error_ = fmt::format("{}: {}; the file contains the run up to {}", path_, error.what(), to_text(committed_time_));
+      error_ = fmt::format("{}: {}; {}", path_, error.what(),
+                           target_.is_replacement() ? "the earlier recording was kept"
+                                                    : "the file contains the run up to " + to_text(committed_time_));
       give_up();
       if (info_ == nullptr || is_run_over_) return;
       has_cut_run_ = true;
@@ -219,7 +229,7 @@ class Writer::Impl {
     try {
       database_.execute("PRAGMA journal_mode = DELETE");
     } catch (const SqliteError&) {
-      // Somebody reads the file at this moment: the journal goes when the last reader has closed it.
+      // Somebody reads the file at this moment: see TargetFile::publish().
     }
   }
 

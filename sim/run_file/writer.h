@@ -16,7 +16,7 @@ namespace orrery::run_file {
 // When the writer dies, the file holds all that it had committed, and readers see that nobody goes on with it.
 class Writer final : public Sink {
  public:
-  // Makes the file; one that is there already is replaced if it is a run file, and refused otherwise. The scenario must
+  // Makes the file. An existing run file is replaced by conclude(); any other file is refused. The scenario must
   // outlive the writer. The error is one line that names the file. Not to be carried across a fork.
   static tl::expected<std::unique_ptr<Writer>, std::string> create(const std::string& path, const Scenario& scenario,
                                                                    std::uint64_t seed);
