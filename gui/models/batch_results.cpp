@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include "experiment/storage/stored_results.h"
+#include "models/qt_text.h"
+#include "run/fault_names.h"
 
 namespace orrery::gui {
 
@@ -21,7 +23,24 @@ std::vector<experiment::SeedFigure> withMissing(const std::vector<experiment::Ke
   return all;
 }
 
+// "latency during leader-dies..10s" becomes "latency from the crash to 10 s".
+void rewordWindows(experiment::Experiment& experiment) {
+  const FaultNames faults({&experiment.levels.at(0).scenario, 1});
+  for (experiment::Measure& measure : experiment.measures) {
+    std::string& name = measure.name;
+    const std::size_t during = name.find(" during "), dots = name.find("..", during);
+    if (dots == std::string::npos) continue;
+    name = faults.claim(in_prose(name.replace(dots, 2, " to ").replace(during, 8, " from ")));
+  }
+}
+
 }  // namespace
+
+experiment::Experiment withRangesInWords(experiment::Experiment experiment) {
+  for (experiment::Level& level : experiment.levels)
+    if (level.name.find("..") != std::string::npos) level.name = valueInWords(level.name).toStdString();
+  return experiment;
+}
 
 tl::expected<BatchResults, std::string> readResults(const std::filesystem::path& path) try {
   auto stored = experiment::open_results(path);
@@ -29,9 +48,11 @@ tl::expected<BatchResults, std::string> readResults(const std::filesystem::path&
   BatchResults results{std::move(stored->experiment), {}, {}};
   const experiment::Experiment& experiment = results.experiment;
   results.summary = experiment::summarise(experiment, stored->store);
+  rewordWindows(results.experiment);
   results.runs.resize(experiment.scalar_measures());
   for (std::size_t measure = 0; measure < results.runs.size(); ++measure)
-    results.charts.push_back(experiment::charts_of(experiment, *results.summary, stored->store, measure));
+    results.charts.push_back(
+        experiment::charts_of(withRangesInWords(experiment), *results.summary, stored->store, measure));
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     const std::vector<experiment::KeptRun> runs = stored->store.runs(level, experiment.seeds);
     for (std::size_t measure = 0; measure < results.runs.size(); ++measure)

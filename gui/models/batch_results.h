@@ -23,6 +23,9 @@ struct BatchResults {
   std::vector<std::vector<experiment::ReportChart>> charts = {};       // by measure, as in the report
 };
 
+// A copy for display, whose levels read "1 s to 2 s" in place of "1s..2s".
+experiment::Experiment withRangesInWords(experiment::Experiment experiment);
+
 // From a results folder or its database, which stays unchanged. The error is one line.
 tl::expected<BatchResults, std::string> readResults(const std::filesystem::path& path);
 

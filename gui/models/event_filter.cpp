@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "patterns/registry.h"
+#include "presentation/event_prose.h"
 #include "run_file/format.h"
 #include "run_file/sqlite.h"
 
@@ -39,7 +40,8 @@ std::vector<std::int64_t> namesWith(const Database& database, const std::string&
   while (rows.step()) {
     const DomainEvent* event = find_event(NameId{static_cast<std::uint32_t>(rows.number(0))});
     const bool isTold = event != nullptr && lower(event->told).find(needle) != std::string::npos;
-    if (isTold || lower(rows.text(1)).find(needle) != std::string::npos) ids.push_back(rows.number(0));
+    if (isTold || spacedName(lower(rows.text(1))).find(spacedName(needle)) != std::string::npos)
+      ids.push_back(rows.number(0));
   }
   return ids;
 }
@@ -59,7 +61,8 @@ std::string condition(const Database& database, const EventFilter& filter, const
   const std::string names = fmt::format("{}", fmt::join(namesWith(database, needle), ","));
   return sql + fmt::format(
                    " AND (node IN ({0}) OR peer IN ({0}) OR name IN ({1}) OR (kind = {2} AND c = 1 AND a IN ({1})) OR "
-                   "instr(lower(details), ?3) > 0 OR id IN (SELECT event FROM notes WHERE event BETWEEN ?1 AND ?2 AND "
+                   "instr(replace(lower(details), '_', ' '), replace(?3, '_', ' ')) > 0 OR "
+                   "id IN (SELECT event FROM notes WHERE event BETWEEN ?1 AND ?2 AND "
                    "instr(lower(text), ?3) > 0))",
                    nodes, names, run_file::code_of(RecordKind::state));
 }

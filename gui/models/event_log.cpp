@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "models/qt_text.h"
+#include "presentation/event_prose.h"
 #include "run_file/sqlite.h"
 
 namespace orrery::gui {
@@ -72,7 +73,8 @@ EventLogModel::Row& EventLogModel::row(RecordId event) const {
 const run_file::EventText& EventLogModel::told(Row& row) const {
   if (row.told) return *row.told;
   try {
-    row.told = teller_.tell(row.event);
+    row.told = proseOf(file_, teller_, row.event);
+    if (const std::string fields = messageFieldsOf(row.event); !fields.empty()) row.told->text += " (" + fields + ")";
     // In the words of the story, where it speaks of this event.
     const std::vector<run_file::Note> notes = file_.notes(row.event.record.id, row.event.record.id);
     if (!notes.empty() && !notes[0].is_output)
@@ -110,16 +112,6 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
       if (role == Qt::ToolTipRole) text += "\n" + tr("Enter: go to the event. W: show its causes");
       return text;
     }
-    default: return {};
-  }
-}
-
-QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int role) const {
-  if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-  switch (section) {
-    case timeColumn: return tr("Time");
-    case nodeColumn: return tr("Node");
-    case whatColumn: return tr("Event");
     default: return {};
   }
 }

@@ -35,7 +35,6 @@ class EventLogModel final : public QAbstractTableModel {
   int rowCount(const QModelIndex& parent = {}) const override;
   int columnCount(const QModelIndex& parent = {}) const override;
   QVariant data(const QModelIndex& index, int role) const override;
-  QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   RecordId eventAt(int row) const;
   // The row of the event, or of the last one before it that is shown; -1 where there is none.

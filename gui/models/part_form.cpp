@@ -6,6 +6,7 @@
 
 #include "core/value_text.h"
 #include "editing/knob_values.h"
+#include "models/qt_text.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/read_faults.h"
@@ -119,9 +120,14 @@ PartForm expectationForm(const YamlNode& root, const std::string& position) {
     if (const YamlNode* value = child(*expectation, key.name())) field.value = flow_text(*value);
     field.isMain = !field.value.empty() || (key.name() == "during" && child(*expectation, "metric") != nullptr);
     if (field.value.empty() || key.name() == "hint") continue;
-    std::string word(form.title.empty() || key.name() == "stat" ? "" : key.name());
-    std::ranges::replace(word, '_', ' ');
-    form.title += fmt::format("{}{}{}{}", form.title.empty() ? "" : " ", word, word.empty() ? "" : " ", field.value);
+    const std::string value = valueInWords(field.value).toStdString();
+    if (key.name() == "stat")
+      form.title.insert(0, value + " ");
+    else if (form.title.empty())
+      form.title = value == "all" ? "all invariants" : value;
+    else
+      form.title += fmt::format(" {} {}", key.name(), value);
+    std::ranges::replace(form.title, '_', ' ');
   }
   std::ranges::stable_partition(form.fields, [](const SettingField& field) {
     return field.isMain && (field.path.starts_with("at_") || field.path == "is");

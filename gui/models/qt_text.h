@@ -5,6 +5,7 @@
 
 #include <QString>
 
+#include "core/value_text.h"
 #include "presentation/timeline_axis.h"
 
 namespace orrery::gui {
@@ -14,6 +15,11 @@ inline QString qt(std::string_view text) { return QString::fromUtf8(text.data(),
 inline QString timeText(Instant time, Duration perPixel = Duration::milliseconds(1)) {
   return qt(instantText(time, perPixel));
 }
+
+inline QString capitalised(const QString& text) { return text.left(1).toUpper() + text.mid(1); }
+
+// "150ms..300ms" reads "150 ms to 300 ms".
+inline QString valueInWords(std::string_view value) { return qt(in_prose(value)).replace("..", " to "); }
 
 // For a button, a menu or the label of a field, where Qt takes & for the mark of a shortcut.
 inline QString withoutMnemonic(QString text) { return text.replace(u'&', QLatin1String("&&")); }

@@ -3,6 +3,7 @@
 
 #include "models/qt_text.h"
 #include "models/state.h"
+#include "presentation/event_prose.h"
 #include "presentation/marks.h"
 #include "presentation/ribbon.h"
 #include "run/state_text.h"
@@ -125,7 +126,7 @@ StateSection nextOf(const Moment& moment, std::optional<NodeId> node) {
   StateSection section{StateModel::tr("Next event"), {}};
   for (const Event& event : moment.file.events(next(moment.frame.event), node ? kLookAhead : 1)) {
     if (node && event.record.node != *node) continue;
-    const run_file::EventText told = moment.teller.tell(event);
+    const run_file::EventText told = proseOf(moment.file, moment.teller, event);
     const QString text = node ? qt(told.text) : sentenceOf(told.who, told.text);
     section.rows.push_back(
         {StateModel::tr("in %1").arg(textOf(event.record.time - moment.frame.time)), text, {}, event.record.id, false});

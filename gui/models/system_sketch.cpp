@@ -7,6 +7,7 @@
 #include "core/value_text.h"
 #include "editing/knob_values.h"
 #include "presentation/run_scenario.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/read_choices.h"
 
 namespace orrery::gui {
@@ -56,16 +57,23 @@ picture::Diagram sketchOf(const SystemBuilder& system, scene::View view) {
   return cards.empty() ? picture::Diagram{} : scene::outline_of(layout, std::move(cards), view);
 }
 
+bool isBlank(const SystemBuilder& system) {
+  const YamlNode* groups = yaml_at(system.root(), {"system"});
+  return !system.root().entries.empty() && (groups == nullptr || groups->entries.empty()) &&
+         system.errors().size() == 1;
+}
+
 std::string adviceFor(const SystemBuilder& system) {
   const std::vector<std::string> groups = system.groups();
-  if (groups.empty() && !system.root().entries.empty() && system.errors().size() == 1)
-    return "Drag a client and a service onto the stage, or begin with a pattern.";
+  if (isBlank(system)) return "Drag a client and a service onto the stage, or begin with a pattern.";
   for (const std::string& group : groups)
     if (lacksLink(system, group))
       return groups.size() == 1
                  ? fmt::format("{} needs a group to work with. Drag another one onto the stage.", group)
                  : fmt::format("{} needs a connection. Drag from its dot to the group that it uses.", group);
-  return system.errors().empty() ? "Starting the run…" : "The system cannot run yet: " + system.errors().front();
+  if (system.errors().empty()) return "Starting the run…";
+  const std::string& error = system.errors().front();
+  return "The system cannot run yet: " + error.substr(0, error.size() > 100 ? error.find("; ") : error.size());
 }
 
 }  // namespace orrery::gui

@@ -12,5 +12,7 @@ namespace orrery::gui {
 picture::Diagram sketchOf(const SystemBuilder& system, scene::View view);
 // The next step towards a run, in a sentence or two.
 std::string adviceFor(const SystemBuilder& system);
+// Its only error is that it has no group yet.
+bool isBlank(const SystemBuilder& system);
 
 }  // namespace orrery::gui

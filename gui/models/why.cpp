@@ -1,20 +1,26 @@
 #include "models/why.h"
 
+#include "models/qt_text.h"
+#include "presentation/event_prose.h"
+
 namespace orrery::gui {
 
-void WhyModel::show(const run_file::Chain& chain, run_file::EventTeller& teller) {
+void WhyModel::show(const run_file::RunFile& file, const run_file::Chain& chain, run_file::EventTeller& teller) {
   beginResetModel();
   lines_.clear();
+  const auto add = [&](const run_file::Event& event) -> Line& {
+    return lines_.emplace_back(
+        Line{event.record.id, event.record.time, proseOf(file, teller, event), qt(messageFieldsOf(event))});
+  };
   std::optional<Instant> before;
-  for (const run_file::Cause& cause : chain.causes) {
-    for (const run_file::Event& event : cause.meanwhile)
-      lines_.push_back({event.record.id, event.record.time, teller.tell(event), {}, true, false});
-    const Instant time = cause.event.record.time;
-    const QString waited =
-        before && *before < time ? tr("%1 later").arg(QString::fromStdString(to_text(time - *before))) : QString();
-    lines_.push_back(
-        {cause.event.record.id, time, teller.tell(cause.event), waited, false, chain.goes_further_back && !before});
-    before = time;
+  for (int hops = 0; const run_file::Cause& cause : chain.causes) {
+    for (const run_file::Event& event : cause.meanwhile) add(event).isMeanwhile = true;
+    Line& line = add(cause.event);
+    const RecordKind kind = cause.event.record.kind;
+    if (kind == RecordKind::delivered || kind == RecordKind::dropped) line.hop = ++hops;
+    if (before && *before < line.time) line.waited = tr("%1 later").arg(qt(to_text(line.time - *before)));
+    if (chain.goes_further_back && !before) line.told.text += ", after similar events";
+    before = line.time;
   }
   endResetModel();
 }
@@ -27,8 +33,7 @@ QVariant WhyModel::data(const QModelIndex& index, int role) const {
   if (!index.isValid()) return {};
   const Line& line = lines_[static_cast<std::size_t>(index.row())];
   const QString time = QString::fromStdString(to_text(line.time));
-  QString what = QString::fromStdString(line.told.text);
-  if (line.hasMoreBefore) what += tr(", after similar events");
+  QString what = qt(line.told.text);
   switch (role) {
     case Qt::DisplayRole:
     case Qt::AccessibleTextRole:
@@ -39,6 +44,8 @@ QVariant WhyModel::data(const QModelIndex& index, int role) const {
     case timeRole: return time;
     case whoRole: return QString::fromStdString(line.told.who);
     case whatRole: return what;
+    case fieldsRole: return line.fields;
+    case hopRole: return line.hop;
     case toneRole: return static_cast<int>(line.told.tone);
     case meanwhileRole: return line.isMeanwhile;
     case waitedRole: return line.waited;

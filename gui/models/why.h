@@ -18,12 +18,14 @@ class WhyModel final : public QAbstractListModel {
     timeRole,                  // QString
     whoRole,                   // QString
     whatRole,                  // QString
+    fieldsRole,                // QString: of a message
+    hopRole,                   // int: the number of a message on the stage, from 1; otherwise 0
     toneRole,                  // int: Tone
     meanwhileRole,             // bool: it did not cause what follows, but happened while that was waited for
     waitedRole                 // QString: how long after the line above; empty for the first
   };
 
-  void show(const run_file::Chain& chain, run_file::EventTeller& teller);
+  void show(const run_file::RunFile& file, const run_file::Chain& chain, run_file::EventTeller& teller);
 
   int rowCount(const QModelIndex& parent = {}) const override;
   QVariant data(const QModelIndex& index, int role) const override;
@@ -33,9 +35,9 @@ class WhyModel final : public QAbstractListModel {
     RecordId event{};
     Instant time;
     run_file::EventText told;
-    QString waited;
+    QString fields, waited = {};
+    int hop = 0;
     bool isMeanwhile = false;
-    bool hasMoreBefore = false;  // the chain goes further back than it is told
   };
   std::vector<Line> lines_;
 };

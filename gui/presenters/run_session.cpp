@@ -62,6 +62,7 @@ void RunSession::lookAgain() {
   bool further = false;
   if (!guarded([&] { further = file_->refresh(); })) return;
   if (!isRecording()) tail_.stop();
+  if (!isRecording() && seenUntil() >= reached()) setCovered(false);
   if (further) emit grew();
 }
 

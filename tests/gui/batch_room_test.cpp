@@ -78,13 +78,23 @@ QByteArray bytesOfFile(const QString& path) {
   return file.readAll();
 }
 
+TEST_CASE("a measure's window is told in words") {
+  BatchWindow one;
+  one.window.runScenario({"leader-election/leader-crash", 1, {}, {}});
+  REQUIRE(test::comes(one.opened));
+  emit one.window.room()->variationWanted();
+  one.vary("150ms..300ms", 2);
+  one.finish();
+  CHECK_THAT(one.answer().toStdString(), Catch::Contains("from the crash to 10 s"));
+}
+
 TEST_CASE("a varied setting: a click shows that run, Escape keeps the results, and a saved batch opens again") {
   BatchWindow one;
   one.offerVariation();
   one.vary("75ms..150ms, 300ms..600ms", 6);
   one.finish();
   const QString answer = one.answer();
-  CHECK(answer.contains("longer with 300ms..600ms than with 75ms..150ms"));
+  CHECK(answer.contains("longer with 300 ms to 600 ms than with 75 ms to 150 ms"));
   const auto runs = one.page().batch().results().runs[0][1];
   REQUIRE(runs.size() == 6);
   const auto longest =

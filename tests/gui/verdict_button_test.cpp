@@ -63,8 +63,8 @@ TEST_CASE("a failed expectation is seen in the top bar, and explained by a click
     const auto* list = window.findChild<VerdictView*>();
     const QString told =
         list != nullptr && list->isVisible() ? list->findChild<QTextBrowser*>()->toPlainText() : QString();
-    return told.contains("Changed run") && told.contains("leaderless time of server") &&
-           told.contains("✗ not as expected:");
+    return told.contains("Changed run") && told.contains("Leaderless time of server") &&
+           told.section("As expected", 0, 0).contains("Not as expected");
   };
   CHECK(opens([&] { button->click(); }));
   CHECK(opens([&] { QTest::keyClick(&window.room()->stage(), Qt::Key_V); }));

@@ -8,6 +8,7 @@
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
 #include "views/panels/why.h"
+#include "views/stage/scene_pane.h"
 
 namespace orrery::gui {
 
@@ -24,7 +25,7 @@ TEST_CASE("why someone leads is told from the first cause to the event, with the
   WhyModel model;
   QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
   session->askWhy(secondLeader(*session));
-  model.show(session->chain(), session->teller());
+  model.show(session->file(), session->chain(), session->teller());
   REQUIRE(model.rowCount() > 2);
   const QModelIndex last = model.index(model.rowCount() - 1);
   CHECK(last.data(WhyModel::eventRole).toULongLong() == static_cast<qulonglong>(secondLeader(*session)));
@@ -35,6 +36,14 @@ TEST_CASE("why someone leads is told from the first cause to the event, with the
     if (line.data(WhyModel::meanwhileRole).toBool()) saysCrash |= line.data().toString().contains("crashes");
   }
   CHECK(saysCrash);
+  const QModelIndex vote = model.index(model.rowCount() - 2);
+  CHECK(vote.data(WhyModel::whatRole).toString() == "receives RequestVoteReply from server-5");
+  CHECK(vote.data(WhyModel::fieldsRole).toString() == "term: 2, granted: yes");
+  // The stage numbers the same messages.
+  CHECK(vote.data(WhyModel::hopRole).toInt() == std::ranges::count_if(session->chain().causes, [&](const auto& cause) {
+          return hopOfMessage(session->file(), cause.event.record).has_value();
+        }));
+  CHECK(last.data(WhyModel::hopRole).toInt() == 0);
 }
 
 TEST_CASE("a cause that is chosen is where the session goes, and Escape ends the question") {

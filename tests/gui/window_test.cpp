@@ -98,14 +98,14 @@ TEST_CASE("a run that is watched for the first time gives nothing away until it 
   one.press(Qt::Key_V);
   const auto expected = [&] { return one.window.findChild<VerdictView*>()->findChild<QTextBrowser*>()->toPlainText(); };
   CHECK(session.isCovered());
-  CHECK_FALSE(expected().contains("✓ as expected:"));
+  CHECK_FALSE(expected().contains("As expected"));
   session.seek(Instant::at(500_ms));
   CHECK(session.seenUntil() == Instant::at(500_ms));
   session.seek(Instant::at(100_ms));
   CHECK(session.seenUntil() == Instant::at(500_ms));
   QTest::keyClick(&one.window.room()->stage(), Qt::Key_U);
   CHECK_FALSE(session.isCovered());
-  CHECK(expected().contains("✓ as expected:"));
+  CHECK(expected().contains("As expected"));
   // What comes of a run that was seen lies open.
   one.opened.clear();
   one.window.runAgain({"leader-election/first-election", 2, {}, {}});

@@ -113,7 +113,7 @@ void SettingsCard::addRow(const PartForm& form, const SettingField& field) {
   const auto outer = std::ranges::find_if(form.fields, [&](const SettingField& one) { return isWithin(field, one); });
   const std::size_t omitted = outer == form.fields.end() ? 0 : outer->path.size() + 1;
   const QString words = qt(field.path.substr(omitted)).replace(u'_', u' ').replace(u'.', u' ');
-  label->setText(words.left(1).toUpper() + words.mid(1));
+  label->setText(capitalised(words));
   auto* across = new QHBoxLayout;
   auto* down = new QVBoxLayout(line);
   down->setContentsMargins(omitted > 0 ? scaledPixels(14) : 0, 0, 2, 0);

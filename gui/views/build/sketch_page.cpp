@@ -52,6 +52,7 @@ void SketchPage::refresh() {
   const QSizeF size = QSizeF(stageArea().size()) / Look::instance().scale();
   bar_->setTitle(qt(text_at(system.root(), "title")).simplified());
   groups_ = system.groups();
+  isBlank_ = isBlank(system);
   header_ = scene::draw_header(adviceFor(system), {}, {}, std::max(600.0, size.width()));
   sketch_ = sketchOf(system, {size.width(), size.height()});
   update();
@@ -73,6 +74,8 @@ void SketchPage::paintEvent(QPaintEvent* /*event*/) {
   painter.drawText(footer, Qt::AlignCenter,
                    tr("The system runs as soon as it is complete. Its timeline appears here."));
   if (!groups_.empty()) return;
+  if (!isBlank_)
+    return painter.drawText(stageArea(), Qt::AlignCenter, tr("Correct the scenario's text to see its system here."));
   painter.drawText(stageArea(), Qt::AlignCenter, tr("Drop a part here"));
   painter.setPen(QPen(colourOf({picture::Ink::quiet, 0, 0.4}), 1.5, Qt::DashLine));
   painter.drawRoundedRect(stageArea().adjusted(24, 4, -24, 0), 14, 14);

@@ -32,6 +32,7 @@ class SketchPage final : public QWidget, public TextEquivalent {
   EditorDesk& desk_;
   TopBar* bar_;
   std::vector<std::string> groups_;
+  bool isBlank_ = true;
   picture::Diagram header_, sketch_;
 };
 

@@ -136,7 +136,7 @@ void StageBuilder::refresh() {
   if (!desk_.isOpen()) return noted_.clear();
   palette_->setDocument(QFileInfo(desk_.editor()->draft().fileName()).fileName(), desk_.editor()->isModified());
   if (std::exchange(noted_, desk_.system().text()) != desk_.system().text())
-    palette_->setNote(card() != nullptr ? QString() : nextStepFor(desk_.system()));
+    palette_->setNote(card() != nullptr || !desk_.drawer().isHidden() ? QString() : nextStepFor(desk_.system()));
 }
 
 LinkLayer* StageBuilder::makeLayer(QWidget& canvas, LinkLayer::Scene scene) {
@@ -400,10 +400,11 @@ void StageBuilder::fillLinks(QMenu& menu, const std::string& group) {
 
 void StageBuilder::fillParts(QMenu& menu, bool removes) {
   const YamlNode& root = desk_.system().root();
-  for (const ScenarioPart& part : partsOf(root)) {
+  for (PartType previous = PartType::group; const ScenarioPart& part : partsOf(root)) {
     if (removes && part.type == PartType::scenario) continue;
     const PartForm form = formOf(root, part);
     const bool isNamed = part.type == PartType::fault || part.type == PartType::expectation;
+    if (std::exchange(previous, part.type) != part.type && part.type != PartType::link) menu.addSeparator();
     menu.addAction(menuText(isNamed ? form.subtitle + ": " + form.title : form.title), this,
                    [this, part, removes] { removes ? remove(part) : openCard(part); });
   }

@@ -5,7 +5,6 @@
 
 #include "core/value_text.h"
 #include "models/qt_text.h"
-#include "presentation/theme.h"
 #include "run/captions.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
@@ -25,6 +24,21 @@ bool isFault(const TimelineLayer::Item& item) { return item.part.type == Scenari
 // The button that deletes the item under the pointer.
 QPointF crossOf(const TimelineLayer::Item& item) {
   return {item.area.right() - 2, item.area.center().y() - scaledPixels(13)};
+}
+
+// What the timeline's labels cover, and what its curves cover.
+std::pair<QRegion, QRegion> regionsOf(Timeline& timeline) {
+  QRegion labels, curves;
+  const ShapeMapping mapping = timeline.mapping();
+  for (const picture::Shape& shape : timeline.draw().shapes) {
+    if (shape.form == picture::Form::label) labels += boundsOf(shape, mapping).toRect().adjusted(-3, 0, 3, 0);
+    for (std::size_t i = 1; shape.subject.type == "line" && i < shape.points.size(); ++i)
+      curves += QRectF(mapping.toPixels(shape.points[i - 1]), mapping.toPixels(shape.points[i]))
+                    .normalized()
+                    .adjusted(-6, -6, 6, 6)
+                    .toRect();
+  }
+  return {labels, curves};
 }
 
 }  // namespace
@@ -215,16 +229,27 @@ bool TimelineLayer::eventFilter(QObject* /*watched*/, QEvent* event) {
   return drag_.has_value();
 }
 
-void TimelineLayer::paintLabel(QPainter& painter, const QString& text, QPointF above, const QColor& colour) const {
+QRect TimelineLayer::paintLabel(QPainter& painter, const QString& text, QPointF above, const QColor& colour,
+                                const QRegion& taken) const {
   painter.setFont(shapeFont(scaledPixels(12), true));
   QRectF box({}, QSizeF(painter.fontMetrics().horizontalAdvance(text) + 14, scaledPixels(18)));
   box.moveBottomRight(
       {std::clamp(above.x(), std::min<double>(box.width(), width()), static_cast<double>(width())), above.y() - 2});
   if (box.top() < scaledPixels(16)) box.moveTop(above.y() + 3);
+  std::optional<QPoint> shift;
+  const auto cost = [](QPoint by) { return std::abs(by.x()) + 12 * std::abs(by.y()); };
+  const QRect room = rect().adjusted(0, scaledPixels(16), 0, -scaledPixels(36));
+  for (int x = -width() / 16 * 16; x < width() && !taken.isEmpty(); x += 16)
+    for (int y = -48; y <= 48; y += 4)
+      if (const QRect moved = box.toRect().translated(x, y);
+          (!shift || cost({x, y}) < cost(*shift)) && room.contains(moved) && !taken.intersects(moved))
+        shift = QPoint(x, y);
+  box.translate(shift.value_or(QPoint()));
   painter.setPen(colour);
   painter.setBrush(Look::instance().panel());
   painter.drawRoundedRect(box, 5, 5);
   painter.drawText(box, Qt::AlignCenter, text);
+  return box.toRect();
 }
 
 void TimelineLayer::paintEvent(QPaintEvent* /*event*/) {
@@ -237,15 +262,15 @@ void TimelineLayer::paintEvent(QPaintEvent* /*event*/) {
     painter.setPen(QPen(colour, 2));
     for (const double x : {left, right}) painter.drawLine(QPointF(x, y - 5), QPointF(x, y + 5));
   };
+  auto [labels, curves] = desk_.isOpen() ? regionsOf(room_.timeline()) : std::pair<QRegion, QRegion>();
   for (const Item& item : desk_.isOpen() ? items() : std::vector<Item>()) {
     if (isFault(item)) continue;
-    const QColor colour =
-        item.holds ? QColor(picture::readable(picture::rgb_of({picture::Ink::good}, look.isDark()), look.isDark()))
-                   : look.of(Tone::failing);
+    const QColor colour = textColourOf(item.holds ? picture::Ink::good : picture::Ink::refusing);
+    painter.setClipRegion(QRegion(rect()) - labels);
     rule(item.area.left(), item.area.right(), item.area.center().y(), colour);
-    // Clear of the labels of the scale.
-    paintLabel(painter, item.label,
-               {std::min<double>(item.area.right(), width() - scaledPixels(90)), item.area.center().y()}, colour);
+    painter.setClipping(false);
+    curves += item.area.toRect();
+    labels += paintLabel(painter, item.label, {item.area.right(), item.area.center().y()}, colour, labels + curves);
   }
   if (pointed_ && pointed_->item && !drag_) {
     const QPointF cross = crossOf(*pointed_->item);
@@ -264,8 +289,8 @@ void TimelineLayer::paintEvent(QPaintEvent* /*event*/) {
     painter.setBrush(colourOf({picture::Ink::refusing, 0, 0.3}));
     painter.drawRoundedRect(bar, 4, 4);
     const QString length = span.length > Duration() ? tr(", for %1").arg(qt(exact_text(span.length))) : QString();
-    return paintLabel(painter, tr("at %1%2").arg(qt(exact_text(span.from.since_start())), length), bar.topRight(),
-                      look.ink());
+    paintLabel(painter, tr("at %1%2").arg(qt(exact_text(span.from.since_start())), length), bar.topRight(), look.ink());
+    return;
   }
   const ClaimBound bound = boundOf(*drag_);
   const double offset = drag_->item ? drag_->item->offset : 0;

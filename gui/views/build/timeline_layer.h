@@ -60,7 +60,9 @@ class TimelineLayer final : public QWidget {
   void finish(const Drag& drag);
   scene::PlotScale plot() const;
   double xOf(Instant time) const;
-  void paintLabel(QPainter& painter, const QString& text, QPointF above, const QColor& colour) const;
+  // As near as it can be without covering `taken`. Returns its area.
+  QRect paintLabel(QPainter& painter, const QString& text, QPointF above, const QColor& colour,
+                   const QRegion& taken = {}) const;
 
   RunRoom& room_;
   EditorDesk& desk_;

@@ -1,7 +1,6 @@
 #include "views/common/actions.h"
 
 #include <QPainter>
-#include <QPainterPath>
 
 #include "views/common/later.h"
 #include "views/common/look.h"
@@ -14,34 +13,22 @@ constexpr double kIconSide = 20;
 
 void paintIcon(QPainter& painter, TransportIcon icon) {
   const auto triangle = [&](double left, double right) {
-    QPainterPath path(QPointF(left, 4));
-    path.lineTo(right, kIconSide / 2);
-    path.lineTo(left, kIconSide - 4);
-    path.closeSubpath();
-    painter.drawPath(path);
+    painter.drawPolygon(QPolygonF(QList<QPointF>{{left, 4}, {right, kIconSide / 2}, {left, kIconSide - 4}}));
   };
   const auto bar = [&](double left) { painter.drawRect(QRectF(left, 4, 2.5, kIconSide - 8)); };
+  if (icon < TransportIcon::play) painter.setTransform(QTransform(-1, 0, 0, 1, kIconSide, 0), true);  // mirrored
   switch (icon) {
     case TransportIcon::toStart:
-      bar(3);
-      triangle(16, 7);
-      break;
     case TransportIcon::toEnd:
       triangle(4, 13);
       bar(14.5);
       break;
     case TransportIcon::previous:
-      triangle(10, 3);
-      triangle(17, 10);
-      break;
     case TransportIcon::next:
       triangle(3, 10);
       triangle(10, 17);
       break;
     case TransportIcon::stepBack:
-      triangle(11, 4);
-      bar(13.5);
-      break;
     case TransportIcon::step:
       bar(4);
       triangle(9, 16);
@@ -70,15 +57,17 @@ QIcon transportIcon(TransportIcon icon) {
   return QIcon(pixmap);
 }
 
-QString keyText(const QAction& action) {
-  return action.shortcuts().isEmpty() ? QString() : action.shortcuts().first().toString(QKeySequence::NativeText);
+QAction* makeSeparator(QObject& owner) {
+  auto* separator = new QAction(&owner);
+  separator->setSeparator(true);
+  return separator;
 }
 
 QAction* makeAction(QWidget& widget, const QString& text, const QString& tip, const QList<QKeySequence>& keys,
                     std::function<void()> act) {
   auto* action = new QAction(text, &widget);
   action->setShortcuts(keys);
-  const QString key = keyText(*action);
+  const QString key = action->shortcut().toString(QKeySequence::NativeText);
   action->setToolTip(key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key));
   action->setStatusTip(tip);
   widget.addAction(action);

@@ -16,7 +16,6 @@ QIcon transportIcon(TransportIcon icon);
 // Adds the action to the widget: it is heard while the widget is shown. The first key is the one that is told.
 QAction* makeAction(QWidget& widget, const QString& text, const QString& tip, const QList<QKeySequence>& keys,
                     std::function<void()> act);
-// "Space": the key that is told; empty where there is none.
-QString keyText(const QAction& action);
+QAction* makeSeparator(QObject& owner);
 
 }  // namespace orrery::gui

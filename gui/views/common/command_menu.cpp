@@ -24,10 +24,10 @@ bool popUpCommands(QWidget& parent, RunSession& session, const picture::Subject&
   return true;
 }
 
-void popUpMenu(QMenu* menu, QPoint where, qsizetype first) {
+void popUpMenu(QMenu* menu, QPoint where) {
   menu->setAttribute(Qt::WA_DeleteOnClose);
   menu->popup(where);
-  for (QAction* action : menu->actions().mid(first)) {
+  for (QAction* action : menu->actions()) {
     if (action->isSeparator() || !action->isEnabled()) continue;
     // Making a submenu's action active would open the submenu.
     if (action->menu() == nullptr) menu->setActiveAction(action);

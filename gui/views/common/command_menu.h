@@ -28,8 +28,8 @@ bool addCommands(QMenu& menu, RunSession& session, const picture::Subject& subje
 // The same in a menu of their own, at a position on the screen.
 bool popUpCommands(QWidget& parent, RunSession& session, const picture::Subject& subject, QPoint where);
 
-// Shows the menu, which deletes itself when it closes. Return triggers the first enabled action from position `first`.
-void popUpMenu(QMenu* menu, QPoint where, qsizetype first = 0);
+// Shows the menu, which deletes itself when it closes. Return triggers the first enabled action.
+void popUpMenu(QMenu* menu, QPoint where);
 
 // Makes the commands of a session available. It is a child of the session.
 class CommandMenus final : public QObject {

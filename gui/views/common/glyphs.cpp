@@ -2,6 +2,8 @@
 
 #include <cmath>
 
+#include "presentation/theme.h"
+
 namespace orrery::gui {
 
 QColor colorOf(MessageLook message) {
@@ -48,21 +50,6 @@ void drawHead(QPainter& painter, MessageLook message, const QPointF& from, const
   painter.drawPolygon(head);
 }
 
-void drawPiece(QPainter& painter, const QRectF& where, Standing standing, const QColor& fill) {
-  const Look& look = Look::instance();
-  painter.save();
-  painter.setRenderHint(QPainter::Antialiasing, false);
-  painter.fillRect(where, fill);
-  if (standing == Standing::refusing) painter.fillRect(where, QBrush(look.ink(), Qt::BDiagPattern));
-  if (standing == Standing::in_charge || standing == Standing::undecided) {
-    painter.setPen(QPen(look.ink(), standing == Standing::in_charge ? 2 : 1,
-                        standing == Standing::undecided ? Qt::DashLine : Qt::SolidLine));
-    painter.drawLine(where.topLeft(), where.topRight());
-    painter.drawLine(where.bottomLeft(), where.bottomRight());
-  }
-  painter.restore();
-}
-
 void drawOutage(QPainter& painter, const QRectF& where, Outage::Kind kind) {
   const Look& look = Look::instance();
   painter.save();
@@ -85,9 +72,6 @@ QColor bandInk(double share) {
   return ink;
 }
 
-QColor inkOn(const QColor& fill) {
-  const double light = 0.299 * fill.redF() + 0.587 * fill.greenF() + 0.114 * fill.blueF();
-  return light > 0.5 ? QColor("#1F2430") : QColor("#FFFFFF");
-}
+QColor inkOn(const QColor& fill) { return picture::text_on(fill.rgb()); }
 
 }  // namespace orrery::gui

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <QPainter>
-#include <QString>
 
 #include "core/message.h"
 #include "presentation/ribbon.h"
@@ -17,8 +16,6 @@ void drawHead(QPainter& painter, MessageLook message, const QPointF& from, const
 void drawCross(QPainter& painter, const QPointF& at, double size);
 void drawDiamond(QPainter& painter, const QPointF& at, double size);
 
-// A piece of a ribbon: in charge has an edge at both sides, undecided a dashed one, refusing is hatched.
-void drawPiece(QPainter& painter, const QRectF& where, Standing standing, const QColor& fill);
 void drawOutage(QPainter& painter, const QRectF& where, Outage::Kind kind);
 
 // Of a band that gathers what is too dense to be drawn one by one, on a panel; `share` from 0 to 1 of the densest. Seen

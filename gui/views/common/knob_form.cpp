@@ -5,9 +5,9 @@
 
 #include <QComboBox>
 #include <QDoubleSpinBox>
+#include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QLineEdit>
 #include <QSignalBlocker>
 #include <QSlider>
 #include <QVBoxLayout>
@@ -93,7 +93,7 @@ QWidget* KnobForm::makeChoice(const KnobValue& knob) {
   if (values.isEmpty()) values << qt(knob.knob.low) << qt(knob.knob.high);
   // The scenario's value may be none of the choices.
   if (!knob.value.empty() && !values.contains(qt(knob.value))) values.prepend(qt(knob.value));
-  for (const QString& value : values) choice->addItem(qt(in_prose(value.toStdString())), value);
+  for (const QString& value : values) choice->addItem(valueInWords(value.toStdString()), value);
   choice->setCurrentIndex(choice->findData(qt(knob.value)));
   connect(choice, &QComboBox::activated, this,
           [this, choice, path = qt(knob.knob.path)] { turn(path, choice->currentData().toString()); });
@@ -102,8 +102,10 @@ QWidget* KnobForm::makeChoice(const KnobValue& knob) {
 
 QWidget* KnobForm::makeRange(const KnobValue& knob, const KnobScale& scale) {
   auto* box = new QWidget(this);
-  auto* line = new QHBoxLayout(box);
-  line->setContentsMargins(0, 0, 0, 0);
+  auto* line = new QGridLayout(box);
+  line->setContentsMargins(0, 0, 0, 6);
+  line->setHorizontalSpacing(14);
+  line->setVerticalSpacing(0);
   constexpr int kSteps = 1000;
   auto* slider = new QSlider(Qt::Horizontal, box);
   slider->setRange(0, kSteps);
@@ -125,12 +127,12 @@ QWidget* KnobForm::makeRange(const KnobValue& knob, const KnobScale& scale) {
   for (QLabel* end : {low, high}) end->setForegroundRole(QPalette::PlaceholderText);
   followLook(*box, [spin, low, high] {
     for (QLabel* end : {low, high}) end->setFont(Look::instance().words(11));
-    spin->setMinimumWidth(QFontMetrics(Look::instance().words()).horizontalAdvance(QStringLiteral("10000 kbit")) + 30);
+    spin->setFixedWidth(QFontMetrics(Look::instance().words()).horizontalAdvance(QStringLiteral("10000 kbit/s")) + 36);
   });
-  line->addWidget(low);
-  line->addWidget(slider, 1);
-  line->addWidget(high);
-  line->addWidget(spin);
+  line->addWidget(slider, 0, 0, 1, 2);
+  line->addWidget(low, 1, 0);
+  line->addWidget(high, 1, 1, Qt::AlignRight);
+  line->addWidget(spin, 0, 2, 2, 1, Qt::AlignTop);
   const std::optional<double> read = scale.read(knob.value);
   const double present = read.value_or(scale.low());
   spin->setDecimals(scale.decimalsOf(present));

@@ -32,6 +32,7 @@ int clamped(qint64 value) {
 LongTable::LongTable(QWidget* parent) : QTableView(parent) {
   setVerticalHeader(new NoHeader(this));
   verticalHeader()->hide();
+  horizontalHeader()->hide();
   // Where the two headers would meet.
   if (auto* corner = findChild<QAbstractButton*>(QString(), Qt::FindDirectChildrenOnly)) corner->hide();
   setVerticalScrollMode(ScrollPerItem);
@@ -123,13 +124,9 @@ void LongTable::scrollContentsBy(int, int) { viewport()->update(); }
 void LongTable::updateGeometries() {
   if (isFitting_) return;
   isFitting_ = true;
-  QHeaderView& header = *horizontalHeader();
-  const int height = header.isHidden() ? 0 : std::max(header.minimumHeight(), header.sizeHint().height());
-  setViewportMargins(0, height, 0, 0);
-  const QRect inside = viewport()->geometry();
-  header.setGeometry(inside.left(), inside.top() - height, inside.width(), height);
+  horizontalHeader()->resize(viewport()->width(), 0);
   // A hidden header gets no resize event, but still stretches the last column.
-  if (header.isHidden()) QMetaObject::invokeMethod(&header, "updateGeometries");
+  QMetaObject::invokeMethod(horizontalHeader(), "updateGeometries");
   const int shown = rowsInSight();
   verticalScrollBar()->setSingleStep(1);
   verticalScrollBar()->setPageStep(shown);
@@ -184,17 +181,5 @@ QRegion LongTable::visualRegionForSelection(const QItemSelection& selection) con
 }
 
 int LongTable::verticalOffset() const { return -topOf(0); }
-
-int LongTable::sizeHintForColumn(int column) const {
-  QStyleOptionViewItem option;
-  initViewItemOption(&option);
-  int widest = 0;
-  const int first = std::max(0, rowAt(0));
-  for (int row = first; row < std::min(rows(), first + rowsInSight()); ++row) {
-    const QModelIndex index = model()->index(row, column);
-    widest = std::max(widest, itemDelegateForIndex(index)->sizeHint(option, index).width());
-  }
-  return widest;
-}
 
 }  // namespace orrery::gui

@@ -35,7 +35,6 @@ class LongTable final : public QTableView {
   int verticalOffset() const override;
   bool isIndexHidden(const QModelIndex&) const override { return false; }
   int sizeHintForRow(int) const override { return rowHeight_; }
-  int sizeHintForColumn(int column) const override;
 
  private:
   int rows() const { return model() == nullptr ? 0 : model()->rowCount(); }

@@ -1,12 +1,14 @@
 #include "views/common/look.h"
 
 #include <QApplication>
+#include <QDialogButtonBox>
 #include <QFileInfo>
 #include <QGridLayout>
 #include <QLabel>
 #include <QMessageBox>
 #include <QMetaEnum>
 #include <QProxyStyle>
+#include <QTreeView>
 
 #include "presentation/theme.h"
 
@@ -27,6 +29,12 @@ void frameDialog(QDialog& dialog) {
     auto* grid = qobject_cast<QGridLayout*>(box->layout());
     auto* text = box->findChild<QLabel*>("qt_msgbox_label");
     if (grid != nullptr && text != nullptr) grid->addWidget(text, 0, 0, 1, -1);
+  }
+  // Qt aligns the size of a file to the right, against its type.
+  if (auto* files = dialog.findChild<QTreeView*>("treeView")) {
+    for (const int column : {1, 2}) files->hideColumn(column);
+    files->setColumnWidth(0, 480);
+    dialog.findChild<QDialogButtonBox*>()->layout()->setSpacing(10);
   }
   auto* heading = new QLabel(dialog.windowTitle(), &dialog);
   heading->setFont(Look::instance().heading(17));

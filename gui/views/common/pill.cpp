@@ -1,7 +1,6 @@
 #include "views/common/pill.h"
 
 #include "models/qt_text.h"
-#include "presentation/theme.h"
 #include "views/common/look.h"
 #include "views/common/shape_painter.h"
 
@@ -72,8 +71,7 @@ void Pill::paintEvent(QPaintEvent*) {
     return icon().paint(&painter, inside);
   }
   painter.setFont(labelFont());
-  painter.setPen(isFilled ? look.panel()
-                          : QColor(picture::readable(picture::rgb_of({ink_}, look.isDark()), look.isDark())));
+  painter.setPen(isFilled ? look.panel() : textColourOf(ink_));
   painter.drawText(inside, Qt::AlignCenter | Qt::TextShowMnemonic,
                    painter.fontMetrics().elidedText(text(), Qt::ElideRight, inside.width(), Qt::TextShowMnemonic));
 }

@@ -26,27 +26,18 @@ void showIcons(const TransportActions& one, const Playback& playback) {
 }  // namespace
 
 QList<QAction*> PlaybackActions::all() const {
-  return {transport.play,
-          transport.stepBack,
-          transport.step,
-          transport.previousMark,
-          transport.nextMark,
-          playOn,
-          transport.toStart,
-          transport.toEnd,
-          slower,
-          faster,
-          transport.slowMotion};
+  const auto rule = [this] { return makeSeparator(*playOn); };
+  return QList{transport.play, transport.stepBack, transport.step, rule()} +
+         QList{transport.previousMark, transport.nextMark, playOn, transport.toStart, transport.toEnd, rule()} +
+         QList{slower, faster, transport.slowMotion, rule()};
 }
 
 PlaybackActions makePlaybackActions(QWidget& room, Playback& playback, std::function<void()> step) {
   PlaybackActions all;
   TransportActions& one = all.transport;
-  const auto add = [&room](const QString& text, const QString& tip, const QList<Qt::Key>& keys,
+  const auto add = [&room](const QString& text, const QString& tip, const QList<QKeySequence>& keys,
                            std::function<void()> act) {
-    QList<QKeySequence> sequences;
-    for (const Qt::Key key : keys) sequences << QKeySequence(key);
-    return makeAction(room, text, tip, sequences, std::move(act));
+    return makeAction(room, text, tip, keys, std::move(act));
   };
   if (!step) step = [&playback] { playback.stepOn(); };
   one.play = add(tr("Play"), tr("Start or pause playback"), {Qt::Key_Space}, [&playback] { playback.toggle(); });

@@ -79,9 +79,11 @@ std::string enteredIn(const QWidget* editor) {
 
 QString settingHelpOf(const SettingField& field) {
   const Parameter& parameter = field.parameter;
-  QString help = qt(parameter.help).remove(u'`');
+  QString help = capitalised(qt(parameter.help)).remove(u'`');
   if (!help.endsWith(u'.')) help += u'.';
-  if (!parameter.range.empty() && field.choices.empty()) help += QObject::tr(" Allowed: %1.").arg(qt(parameter.range));
+  if (!parameter.range.empty() && field.choices.empty())
+    help += QObject::tr(" Allowed: %1.")
+                .arg(parameter.range.ends_with("..") ? qt(parameter.range) : valueInWords(parameter.range));
   return help;
 }
 

@@ -18,13 +18,14 @@ namespace orrery::gui {
 SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vector<SettingField> fields, Apply apply)
     : QDialog(&parent), fields_(std::move(fields)), apply_(std::move(apply)) {
   constexpr std::size_t kRowsAtOnce = 10;
-  constexpr int kWidth = 680, kHeight = 560, kHelpLines = 4;
+  constexpr int kWidth = 680, kHeight = 560, kHelpLines = 3;
   setAttribute(Qt::WA_DeleteOnClose);
   setWindowTitle(title);
   auto* column = new QVBoxLayout(this);
   auto* rows = new QWidget;
   form_ = new QFormLayout(rows);
   form_->setContentsMargins(0, 0, 0, 0);
+  form_->setHorizontalSpacing(20);
   if (fields_.size() > kRowsAtOnce) {
     auto* search = new QLineEdit(this);
     search->setPlaceholderText(tr("Filter the settings"));
@@ -40,10 +41,14 @@ SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vecto
     column->addWidget(rows);
   }
   editors_.reserve(fields_.size());
+  // The title names what all paths have in common.
+  std::string shared = fields_.empty() ? "" : fields_.front().path;
+  for (const SettingField& field : fields_) shared.erase(std::ranges::mismatch(shared, field.path).in1, shared.end());
   for (const SettingField& field : fields_) {
     QWidget* editor = editors_.emplace_back(makeSettingEditor(field));
     editor->installEventFilter(this);
-    const QString name = qt(field.path).replace(u'_', u' ').replace(u'.', tr(" › "));
+    const QString name =
+        capitalised(qt(field.path.substr(shared.rfind('.') + 1))).replace(u'_', u' ').replace(u'.', tr(": "));
     form_->addRow(withoutMnemonic(field.label.empty() ? name : qt(field.label)), editor);
   }
   for (QLabel** label : {&help_, &error_}) {

@@ -96,7 +96,8 @@ class PlacedShape {
 
   QBrush brush() const {
     if (shape_.fill.ink == Ink::none) return {};
-    return {colourOf(shape_.fill), shape_.is_hatched ? Qt::BDiagPattern : Qt::SolidPattern};
+    if (!shape_.is_hatched) return colourOf(shape_.fill);
+    return {colourOf({shape_.fill.ink, shape_.fill.index, std::min(0.45, shape_.fill.opacity)}), Qt::BDiagPattern};
   }
 
   QFont font() const { return shapeFont(shape_.text_size * mapping_.scale, shape_.is_bold); }
@@ -215,6 +216,10 @@ class PlacedShape {
 }  // namespace
 
 QColor colourOf(picture::Colour colour) { return withOpacity(rgb_of(colour, Look::instance().isDark()), colour); }
+
+QColor textColourOf(picture::Ink ink) {
+  return picture::text_rgb_of({.text_colour = {ink}}, Look::instance().isDark());
+}
 
 ShapeMapping uniformMapping(QPointF origin, double scale, Instant time) {
   return {[=](picture::Point point) { return origin + QPointF(point.x, point.y) * scale; }, scale, {}, time};

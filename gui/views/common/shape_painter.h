@@ -13,6 +13,8 @@ namespace orrery::gui {
 
 // Transparent for Ink::none.
 QColor colourOf(picture::Colour colour);
+// With enough contrast for text.
+QColor textColourOf(picture::Ink ink);
 
 struct ShapeMapping {
   std::function<QPointF(picture::Point)> toPixels;

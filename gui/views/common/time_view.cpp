@@ -65,8 +65,7 @@ TimelineAxis TimeView::axis() const {
 
 double TimeView::besidePlayhead(const TimelineAxis& axis, double width) const {
   const double playhead = axis.xOf(session_.time()), air = 4 * scale();
-  const double end = session_.isCovered() ? std::min(axis.width(), axis.xOf(session_.seenUntil())) : axis.width();
-  const bool isBefore = playhead + air + width > end && playhead - air - width >= 0;
+  const bool isBefore = playhead + air + width > axis.width() && playhead - air - width >= 0;
   return std::max(0.0, std::min(isBefore ? playhead - air - width : playhead + air, axis.width() - width));
 }
 
@@ -199,7 +198,6 @@ void TimeView::drawKept() {
   painter.translate(0, top - scrolled);
   paintGutter(painter, QRect(0, scrolled, gutterWidth(), size.height() - top));
   painter.restore();
-  paintRuler(painter, shown);
   isKept_ = true;
 }
 
@@ -222,6 +220,14 @@ void TimeView::paintFaults(QPainter& painter, const TimelineAxis& shown, const Q
   }
 }
 
+QRectF TimeView::timePlate(const TimelineAxis& shown) const {
+  const double x = gutterWidth() + shown.xOf(session_.time());
+  if (x < gutterWidth() - 1 || x > viewport()->width()) return {};
+  const QFontMetricsF metrics(Look::instance().words(11));
+  const double wide = metrics.horizontalAdvance(timeText(session_.time(), shown.perPixel())) + 10 * scale();
+  return {std::max<double>(gutterWidth(), std::min(x - wide / 2, viewport()->width() - wide)), 1, wide, rulerHeight() - 3.0};
+}
+
 void TimeView::paintRuler(QPainter& painter, const TimelineAxis& shown) {
   const Look& look = Look::instance();
   const int top = rulerHeight();
@@ -233,15 +239,15 @@ void TimeView::paintRuler(QPainter& painter, const TimelineAxis& shown) {
   painter.drawLine(gutterWidth() - 1, 0, gutterWidth() - 1, viewport()->height());
   painter.setFont(look.words(11));
   painter.setClipRect(gutterWidth(), 0, viewport()->width() - gutterWidth(), top);
+  const QRectF plate = timePlate(shown);
   for (const TimelineAxis::Tick& tick : shown.ticks(96 * scale())) {
     const double x = gutterWidth() + tick.x;
     painter.setPen(look.quietInk());
     painter.drawLine(QPointF(x, top - (tick.isMajor ? 8 : 4) * scale()), QPointF(x, top - 1));
     // A text that would be cut off says something else than it means.
-    const bool fits = x + 8 * scale() + painter.fontMetrics().horizontalAdvance(qt(tick.text)) < viewport()->width();
-    if (tick.isMajor && fits)
-      painter.drawText(QRectF(x + 4 * scale(), 0, 96 * scale(), top - 2), Qt::AlignVCenter | Qt::AlignLeft,
-                       qt(tick.text));
+    const QRectF label(x, 0, painter.fontMetrics().horizontalAdvance(qt(tick.text)) + 8 * scale(), top - 2);
+    if (tick.isMajor && label.right() < viewport()->width() && !label.intersects(plate))
+      painter.drawText(label, Qt::AlignCenter, qt(tick.text));
   }
   painter.restore();
 }
@@ -254,24 +260,21 @@ void TimeView::paintCover(QPainter& painter, const TimelineAxis& shown) {
                     bottom - rulerHeight());
   if (area.width() <= 0) return;
   const Look& look = Look::instance();
-  painter.fillRect(area, look.panel());
-  painter.fillRect(area, QBrush(look.hairline(), Qt::BDiagPattern));
+  painter.fillRect(area, look.ground());
   if (isPassive_) return;
   painter.setFont(look.words(12));
   painter.setPen(look.quietInk());
   const QString text = tr("Not played yet. Press Space to play or U to reveal.");
   const QRectF words = painter.fontMetrics().boundingRect(text);
   if (words.width() + 24 * scale() > area.width() || words.height() > area.height()) return;
-  QRectF plate(0, 0, words.width() + 16 * scale(), words.height() + 8 * scale());
-  plate.moveCenter(area.center());
-  plate.moveRight(area.right() - 8 * scale());  // away from the captions at the playhead
-  painter.fillRect(plate, look.panel());
-  painter.drawText(plate, Qt::AlignCenter, text);
+  // Away from the captions at the playhead.
+  painter.drawText(area.adjusted(0, 0, -12 * scale(), -6 * scale()), Qt::AlignRight | Qt::AlignBottom, text);
 }
 
 void TimeView::paintPlayhead(QPainter& painter, const TimelineAxis& shown) {
   const double x = gutterWidth() + shown.xOf(session_.time());
-  if (x < gutterWidth() - 1 || x > viewport()->width()) return;
+  const QRectF plate = timePlate(shown);
+  if (plate.isNull()) return;
   const Look& look = Look::instance();
   const double wide = 2 * scale();
   const double bottom =
@@ -279,16 +282,11 @@ void TimeView::paintPlayhead(QPainter& painter, const TimelineAxis& shown) {
   painter.fillRect(QRectF(x - wide / 2, 0, wide, bottom), look.ink());
   // On a plate of its own in the ruler: no figure there is run through, and it says where it stands.
   painter.setFont(look.words(11));
-  const QString text = timeText(session_.time(), shown.perPixel());
-  const double plateWidth = painter.fontMetrics().horizontalAdvance(text) + 10 * scale();
-  const double left = std::clamp(x - plateWidth / 2, static_cast<double>(gutterWidth()),
-                                 std::max<double>(gutterWidth(), viewport()->width() - plateWidth));
-  const QRectF plate(left, 1, plateWidth, rulerHeight() - 3);
   painter.setPen(Qt::NoPen);
   painter.setBrush(look.ink());
   painter.drawRoundedRect(plate, 3, 3);
   painter.setPen(look.panel());
-  painter.drawText(plate, Qt::AlignCenter, text);
+  painter.drawText(plate, Qt::AlignCenter, timeText(session_.time(), shown.perPixel()));
 }
 
 void TimeView::paintEvent(QPaintEvent*) {
@@ -318,13 +316,14 @@ void TimeView::paintEvent(QPaintEvent*) {
   paintGutterMoment(painter, QRect(0, scrolled, gutterWidth(), visible.height()));
   painter.restore();
   if (session_.isCovered()) paintCover(painter, shown);
+  paintRuler(painter, shown);
   paintPlayhead(painter, shown);
   painter.save();
   painter.setClipRect(gutterWidth(), rulerHeight(), visible.width(), visible.height());
   painter.translate(gutterWidth(), rulerHeight() - scrolled);
   paintOnTop(painter, shown, visible);
   painter.restore();
-  if (hasFocus()) {
+  if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(palette().color(QPalette::Link), 2));
     painter.drawRect(QRectF(viewport()->rect()).adjusted(1, 1, -1, -1));

@@ -92,6 +92,8 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   void addCommands();
   // Of the selected node, or of any where none is selected.
   void selectNeighbour(bool forward);
+  // Where the ruler shows the present time; null if that is out of view.
+  QRectF timePlate(const TimelineAxis& axis) const;
   void paintRuler(QPainter& painter, const TimelineAxis& axis);
   void paintCover(QPainter& painter, const TimelineAxis& axis);
   void paintPlayhead(QPainter& painter, const TimelineAxis& axis);

@@ -12,30 +12,29 @@
 #include "run/findings_text.h"
 #include "run_file/closing.h"
 #include "views/common/look.h"
+#include "views/common/shape_painter.h"
 
 namespace orrery::gui {
 
 namespace {
 
-QColor colourOf(const std::optional<Verdict>& verdict) {
-  const Look& look = Look::instance();
-  if (!verdict) return look.quietInk();
-  switch (*verdict) {
-    case Verdict::held: return look.of(Tone::serving);
-    case Verdict::failed: return look.of(Tone::failing);
-    case Verdict::undecided: return look.of(Tone::undecided);
-  }
-  return look.quietInk();
+struct VerdictStyle {
+  QString sign, heading;
+  picture::Ink ink;
+};
+
+VerdictStyle styleOf(const std::optional<Verdict>& verdict) {
+  if (verdict == Verdict::held) return {"✓", QObject::tr("As expected"), picture::Ink::good};
+  if (verdict == Verdict::failed) return {"✗", QObject::tr("Not as expected"), picture::Ink::refusing};
+  if (verdict) return {"?", QObject::tr("Undecided"), picture::Ink::undecided};
+  return {"○", QObject::tr("Pending until the end of the run"), picture::Ink::quiet};
 }
 
-QString wordOf(const std::optional<Verdict>& verdict) {
-  if (!verdict) return QString::fromUtf8("○ pending:");
-  switch (*verdict) {
-    case Verdict::held: return QString::fromUtf8("✓ as expected:");
-    case Verdict::failed: return QString::fromUtf8("✗ not as expected:");
-    case Verdict::undecided: return QStringLiteral("? undecided:");
-  }
-  return {};
+// The text hangs beside its sign.
+QString itemHtml(const QString& sign, picture::Ink ink, const QString& html) {
+  return QStringLiteral("<table width='100%' cellspacing=0 style='margin-top:8px'><tr>"
+                        "<td width=%1 style='color:%2'><b>%3</b></td><td>%4</td></tr></table>")
+      .arg(QString::number(scaledPixels(22)), textColourOf(ink).name(), sign, html);
 }
 
 // A figure and its unit stay on one line.
@@ -48,18 +47,29 @@ QString remarkHtml(const QString& text, const QColor& ink = Look::instance().qui
   return text.isEmpty() ? text : QStringLiteral("<div style='color:%1'>%2</div>").arg(ink.name(), htmlOf(text));
 }
 
+QString overallHtml(const ExpectationList& list, const QString& caveat) {
+  VerdictStyle style = styleOf(list.whole ? list.whole->verdict : std::nullopt);
+  if (list.checksNothing || !list.warning.empty()) style.ink = list.warning.empty() ? picture::Ink::quiet : picture::Ink::slow;
+  return QStringLiteral("<table width='100%' cellspacing=0 cellpadding=12 bgcolor='%1'><tr><td>"
+                        "<big style='color:%2'><b>%3</b></big><div>%4</div>%5</td></tr></table>")
+      .arg(colourOf({style.ink, 0, 0.12}).name(QColor::HexArgb), textColourOf(style.ink).name(), htmlOf(qt(list.summary())),
+           list.whole ? htmlOf(qt(list.whole->claim)) : QObject::tr("Play to the end, or press U to see the result."),
+           remarkHtml(caveat));
+}
+
 QString expectationsHtml(const ExpectationList& list) {
+  constexpr std::optional<Verdict> kOrder[] = {Verdict::failed, Verdict::undecided, Verdict::held, std::nullopt};
   QString all;
-  const auto add = [&](const ExpectationLine& one, bool showsVerdict) {
-    all += QStringLiteral("<p><span style='color:%1; font-weight:%2'>%3</span> %4</p>%5")
-               .arg(colourOf(one.verdict).name(), one.verdict ? QStringLiteral("bold") : QStringLiteral("normal"),
-                    showsVerdict ? wordOf(one.verdict) : QString(), htmlOf(qt(one.claim).replace(u'_', u' ')),
-                    remarkHtml(qt(one.figure)));
-  };
-  for (const ExpectationLine& one : list.lines) add(one, true);
-  if (list.whole)
-    add(*list.whole, list.whole->verdict != Verdict::held || (!list.checksNothing && list.warning.empty()));
-  return all;
+  for (const std::optional<Verdict>& verdict : kOrder) {
+    const VerdictStyle style = styleOf(verdict);
+    QString items;
+    for (const ExpectationLine& one : list.lines)
+      if (one.verdict == verdict)
+        items += itemHtml(style.sign, style.ink,
+                          htmlOf(capitalised(qt(one.claim).replace(u'_', u' '))) + remarkHtml(qt(one.figure)));
+    if (!items.isEmpty()) all += QStringLiteral("<h4>%1</h4>%2").arg(style.heading, items);
+  }
+  return list.whole ? all + QObject::tr("<h4>This run</h4>") + remarkHtml(qt(list.whole->figure)) : all;
 }
 
 QString explanationHtml(const QJsonArray& explained, qsizetype position) {
@@ -71,10 +81,11 @@ QString explanationHtml(const QJsonArray& explained, qsizetype position) {
       text = QObject::tr("<a href='compare:%1#%2' title='Compare with this run'>%3</a>").arg(position).arg(i).arg(text);
     for (const auto& harm : lines[i][u"adds"].toArray())
       text += remarkHtml(QObject::tr("but %1").arg(harm.toString()), Look::instance().of(Tone::failing));
-    rows += QStringLiteral("<tr><td style='white-space:nowrap'>%1</td><td>%2</td></tr>")
-                .arg(remarkHtml(lines[i][u"label"].toString()), text);
+    if (const QString label = lines[i][u"label"].toString(); !label.isEmpty())
+      rows += QStringLiteral("<p><b>%1</b></p>").arg(htmlOf(capitalised(label)));
+    rows += QStringLiteral("<div style='margin-top:3px'>%1</div>").arg(text);
   }
-  return QStringLiteral("<table cellspacing=5>%1</table>").arg(rows);
+  return rows;
 }
 
 QString findingsHtml(const std::vector<ListedFinding>& findings, const Explainer::State& state) {
@@ -95,11 +106,10 @@ QString findingsHtml(const std::vector<ListedFinding>& findings, const Explainer
     }
     if (begin)
       title = QObject::tr("<a href='seek:%1' title='Go to its beginning'>%2</a>").arg(begin->nanoseconds()).arg(title);
-    all +=
-        QStringLiteral("<p style='font-weight:%1'>%2</p>%3").arg(is_notable(finding) ? 600 : 400).arg(title, details);
+    all += itemHtml("●", is_notable(finding) ? picture::Ink::refusing : picture::Ink::down, title + details);
   }
-  if (!state.report.isEmpty()) all += QStringLiteral("<p>%1</p>").arg(htmlOf(state.report[u"summary"].toString()));
-  return all.isEmpty() ? all : QObject::tr("<h4>Findings</h4>%1<h4>Expectations</h4>").arg(all);
+  if (!state.report.isEmpty()) all += QObject::tr("<h4>Reruns by Explain</h4>") + remarkHtml(state.report[u"summary"].toString());
+  return all.isEmpty() ? all : QObject::tr("<h4>Findings</h4>%1").arg(all);
 }
 
 QWidget* makeExplainBar(Explainer& explainer) {
@@ -154,7 +164,8 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
   text->setOpenLinks(false);
   text->document()->setDocumentMargin(12);
   text->document()->setDefaultStyleSheet(
-      QStringLiteral("p { margin: 10px 0 0 0 } h4 { margin: 16px 0 0 0 } a { text-decoration: none }"));
+      QStringLiteral("p { margin: 10px 0 0 0 } h4 { margin: 18px 0 2px 0 } h4, b { font-weight: 600 }"
+                     " a { text-decoration: none }"));
   setFocusProxy(text);
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(0, 0, 0, 0);
@@ -166,16 +177,16 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
   });
   // The expectations were written for the scenario as it stands, so a changed run may miss them and be better for it.
   const QString caveat =
-      session.file().head().overrides.empty() ? QString() : tr("<p>Changed run: the expectations describe the original.</p>");
+      session.file().head().overrides.empty() ? QString() : tr("Changed run: the expectations describe the original.");
   const auto refresh = [text, explainer, &session, caveat, scenario = run_file::scenario_of(session.file())] {
     const ExpectationList list = expectationsOf(session, scenario);
     const bool isExplained = explainer != nullptr && !session.isCovered();
-    text->setHtml(findingsHtml(list.findings, isExplained ? explainer->state() : Explainer::State()) + caveat +
-                  expectationsHtml(list));
+    text->setHtml(overallHtml(list, caveat) +
+                  findingsHtml(list.findings, isExplained ? explainer->state() : Explainer::State()) + expectationsHtml(list));
   };
   followVerdict(session, *this, refresh);
   if (explainer == nullptr) return;
-  column->insertWidget(0, makeExplainBar(*explainer));
+  column->addWidget(makeExplainBar(*explainer));
   connect(explainer, &Explainer::ended, this, refresh);
 }
 

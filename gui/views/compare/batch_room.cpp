@@ -37,7 +37,7 @@ QLabel* makeSentence(const QString& name, QWidget* parent) {
 }
 
 QString outcomesText(const experiment::Experiment& experiment, const experiment::Summary& summary) {
-  QString html = QObject::tr(", seeds %1.").arg(qt(experiment::seeds_text(experiment.seeds)));
+  QString html = QObject::tr(", seeds %1.").arg(valueInWords(experiment::seeds_text(experiment.seeds)));
   const auto add = [&](const QString& sentence, std::size_t part, std::size_t whole, std::size_t wanted) {
     const QString text = sentence.arg(part).arg(whole), red = Look::instance().of(Tone::failing).name();
     html += part == wanted ? u' ' + text : QStringLiteral(" <b style='color:%1'>%2</b>").arg(red, text);
@@ -248,10 +248,10 @@ void BatchRoom::showResults() {
   for (int i = 0; i < measure_->count(); ++i) shown << measure_->itemText(i);
   if (names != shown) {
     const QSignalBlocker quiet(measure_);
-    const QString chosen = measure_->currentText();
+    const int chosen = names.size() == shown.size() ? measure_->currentIndex() : 0;
     measure_->clear();
     measure_->addItems(names);
-    measure_->setCurrentIndex(std::max(0, measure_->findText(chosen)));
+    measure_->setCurrentIndex(chosen);
   }
   choice_->setVisible(!names.isEmpty());
   showChart();
@@ -260,16 +260,17 @@ void BatchRoom::showResults() {
 // No conclusion is shown while runs arrive: stopping as soon as one looks significant would make it false.
 void BatchRoom::showChart() {
   const BatchResults& results = batch_.results();
+  const experiment::Experiment worded = withRangesInWords(results.experiment);
   plots_->setCharts(measure() < results.charts.size() ? results.charts[measure()]
                                                       : std::vector<experiment::ReportChart>());
   answer_->setText(batch_.isRunning() ? tr("The conclusion follows when the runs have finished.")
-                   : results.summary  ? conclusionOf(results.experiment, *results.summary, measure())
+                   : results.summary  ? conclusionOf(worded, *results.summary, measure())
                                       : tr("Choose a setting and its values. Every value runs with the same seeds."));
   if (results.runs.empty()) return;
   const MetricUnit unit = results.experiment.measures[measure()].unit;
   std::vector<RunsChart::Level> levels(results.experiment.levels.size());
   for (std::size_t i = 0; i < levels.size(); ++i) {
-    levels[i].name = qt(results.experiment.levels[i].label());
+    levels[i].name = qt(worded.levels[i].label());
     levels[i].runs = results.runs[measure()][i];
     if (!results.summary) continue;
     levels[i].figures = results.summary->figures[measure()][i];

@@ -218,7 +218,7 @@ void CompareRoom::showFound() {
   const QString parting = found->partsAt == Instant::start() ? tr("The runs differ from the start.")
                           : found->a == found->b
                               ? tr("Identical until %1.").arg(qt(to_text(found->partsAt)))
-                              : tr("Identical until %1. Then on the left: %2. On the right: %3.")
+                              : tr("Identical until %1. Then on the left: %2.<br>On the right: %3.")
                                     .arg(qt(to_text(found->partsAt)), ending(found->a), ending(found->b));
   summary_->setHtml(verdict() +
                     QStringLiteral("<p style='color:%1'>%2</p>").arg(Look::instance().quietInk().name(), parting));

@@ -109,11 +109,13 @@ void EditorDesk::makeActions() {
     showState();
   });
   tools_.text->setCheckable(true);
+  all_ << makeSeparator(*this);
   for (const Template& one : templates())
     add(tr("New: %1").arg(one.title), tr("Create a scenario with %1").arg(one.title), one.keys,
         [this, &one] { emit newWanted(draftOf(one)); });
   add(tr("New system…"), tr("Create a scenario from an empty system or from a pattern's starter"),
       {QKeySequence(Qt::CTRL | Qt::Key_T)}, [this] { offerStarters(); });
+  all_ << makeSeparator(*this);
   // The document may be gone by the time that a postponed action runs.
   const auto ofDocument = [&](const QString& text, const QString& tip, const QList<QKeySequence>& keys,
                               const std::function<void()>& act) {
@@ -130,6 +132,7 @@ void EditorDesk::makeActions() {
                            {QKeySequence(Qt::CTRL | Qt::Key_S)}, [this] { save(); });
   ofDocument(tr("Save as…"), tr("Save the scenario under another name"),
              {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)}, [this] { saveAs(); });
+  all_ << makeSeparator(*this);
   const auto stepping = [this](void (QPlainTextEdit::*step)()) {
     return [this, step] {
       const QString before = editor()->draft().text();

@@ -49,15 +49,17 @@ NotesWindow::NotesWindow()
       preview_(new QLabel(this)) {
   setWindowTitle(tr("Speaker notes · Orrery"));
   setAttribute(Qt::WA_QuitOnClose, false);
+  setAttribute(Qt::WA_StyledBackground);
   setFocusPolicy(Qt::StrongFocus);
   resize(1100, 620);
   preview_->setAccessibleName(tr("What the class sees"));
   preview_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
   preview_->setAlignment(Qt::AlignCenter);
-  preview_->setFrameShape(QFrame::StyledPanel);
+  preview_->setObjectName(QStringLiteral("card"));
+  preview_->setContentsMargins(6, 6, 6, 6);
   auto* grid = new QGridLayout(this);
   grid->setContentsMargins(20, 10, 20, 16);
-  grid->setHorizontalSpacing(24);
+  grid->setSpacing(18);
   grid->addWidget(status_, 0, 0, 1, 2);
   grid->addWidget(preview_, 1, 0);
   grid->addWidget(next_, 2, 0);

@@ -186,7 +186,14 @@ void showCard(FittedBox& box, const lesson::Step& step, const QString& pointsHea
     bullet->setAlignment(Qt::AlignTop);
     bullet->setWordWrap(false);
     row->addWidget(bullet);
-    row->addWidget(slideLabel(qt(point)), 1);
+    auto* lines = new QVBoxLayout;
+    row->addLayout(lines, 1);
+    const std::size_t colon = point.find(": orrery ");
+    lines->addWidget(slideLabel(qt(point.substr(0, colon))));
+    if (colon == std::string::npos) continue;
+    QLabel* command = slideLabel(qt(point.substr(colon + 2)), Look::instance().of(Tone::serving));
+    command->setFont(QFont(Look::instance().figures().family()));
+    lines->addWidget(command);
   }
   if (!step.table.empty()) addTable(column, step.table);
   column.addStretch(4);

@@ -22,11 +22,16 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
       save_(new Pill(QString(), Pill::Style::outlined, this)) {
   setAccessibleName(tr("Branches"));
   auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(24, 20, 12, 6);
+  column->setContentsMargins(24, 20, 20, 16);
   column->setSpacing(10);
   setBackgroundRole(QPalette::Base);
   setAutoFillBackground(true);
   column->addWidget(title_);
+  auto* hint = new QLabel(tr("Inject a fault, turn a knob or edit the system: each change reruns the scenario as a branch. "
+                             "Double-click a run to watch it."));
+  hint->setWordWrap(true);
+  hint->setForegroundRole(QPalette::PlaceholderText);
+  column->addWidget(hint);
   tree_->setModel(&branches_);
   tree_->setHeaderHidden(true);
   tree_->setObjectName(QStringLiteral("choices"));
@@ -35,12 +40,15 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
   // A name begins with when and ends with whom: neither is to go.
   tree_->setTextElideMode(Qt::ElideMiddle);
   tree_->expandAll();
-  column->addWidget(tree_, 1);
+  tree_->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents);
+  tree_->setMinimumHeight(1);
+  column->addWidget(tree_);
   auto* row = new QHBoxLayout;
   row->addWidget(compare_);
   row->addWidget(save_);
   row->addStretch(1);
   column->addLayout(row);
+  column->addStretch(1);
   compare_->setText(tr("Compare"));
   compare_->setToolTip(
       tr("Compare this run with the one before the latest series of edits, or with the selected branch (K)"));

@@ -10,6 +10,7 @@
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/panels/event_log.h"
+#include "views/panels/why.h"
 #include "views/stage/stage_legend.h"
 
 namespace orrery::gui {
@@ -18,10 +19,9 @@ ChaptersView::ChaptersView(RunSession& session, QWidget* parent) : QListWidget(p
   setAccessibleName(tr("Narration"));
   setObjectName(QStringLiteral("choices"));
   setWordWrap(true);
-  setSpacing(2);
+  setItemDelegate(makeRailDelegate(*this));
   setResizeMode(QListView::Adjust);
   setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
   setToolTip(tr("Click to go to the event; press W to show its causes"));
   const auto goThere = [this] {
     if (currentRow() < 0) return;
@@ -34,10 +34,7 @@ ChaptersView::ChaptersView(RunSession& session, QWidget* parent) : QListWidget(p
   connect(&session_, &RunSession::grew, this, &ChaptersView::readOn);
   connect(&session_, &RunSession::moved, this, &ChaptersView::followMoment);
   connect(&session_, &RunSession::coverChanged, this, &ChaptersView::followMoment);
-  connect(&Look::instance(), &Look::changed, this, [this] {
-    clear();
-    followMoment();
-  });
+  connect(&Look::instance(), &Look::changed, this, &QListView::doItemsLayout);
   readOn();
 }
 
@@ -60,16 +57,17 @@ int ChaptersView::countUpTo(RecordId event) const {
 void ChaptersView::followMoment() {
   // Every row is measured whenever one is added.
   constexpr int kMost = 1000;
-  const Look& look = Look::instance();
   const int seen = std::min(kMost, countUpTo(session_.lastSeen()));
   while (count() > seen) delete takeItem(count() - 1);
   while (count() < seen) {
     const run_file::Note& note = notes_[static_cast<std::size_t>(count())];
     const QString told = sentenceOf(note.who, note.text);
     auto* chapter = new QListWidgetItem(qt(to_text(note.time)) + "   " + told, this);
-    if (count() == kMost) chapter->setText(tr("For the rest, open \"All events\" and select \"Story only\""));
-    chapter->setFont(look.words(12));
-    chapter->setForeground(look.ofSentence(note.tone));
+    chapter->setData(WhyModel::timeRole, qt(to_text(note.time)));
+    chapter->setData(WhyModel::whoRole, qt(note.who));
+    chapter->setData(WhyModel::toneRole, static_cast<int>(note.tone));
+    chapter->setData(WhyModel::whatRole,
+                     count() < kMost ? qt(note.text) : tr("For the rest, open \"All events\" and select \"Story only\""));
   }
   setCurrentRow(std::min(seen, countUpTo(session_.event())) - 1);
   if (currentRow() < 0) scrollToTop();

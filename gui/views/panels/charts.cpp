@@ -8,6 +8,7 @@
 #include "patterns/registry.h"
 #include "run/metrics.h"
 #include "views/common/look.h"
+#include "views/common/shape_painter.h"
 
 namespace orrery::gui {
 
@@ -39,7 +40,7 @@ QString verdictSign(const std::optional<Verdict>& verdict) {
 QColor verdictColor(const std::optional<Verdict>& verdict) {
   const Look& look = Look::instance();
   if (!verdict || *verdict == Verdict::undecided) return look.quietInk();
-  return look.of(*verdict == Verdict::held ? Tone::serving : Tone::failing);
+  return textColourOf(*verdict == Verdict::held ? picture::Ink::good : picture::Ink::refusing);
 }
 
 std::string fullNameOf(const Series& series) {
@@ -204,7 +205,6 @@ void ChartsView::paintFigures(QPainter& painter, const TimelineAxis& axis, std::
     painter.drawText(QPointF(left, scale_of.plot.top() - 6 * s), text);
     taken.push_back({left - 14 * s, left + wide + 14 * s});
   }
-  painter.setFont(look.words(11));
   painter.setPen(look.quietInk());
   const QString most = figureOf(table_->series[at], scale_of.most);
   const double wide = painter.fontMetrics().horizontalAdvance(most) + 8 * s;
@@ -289,17 +289,21 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
                        rowHeight() - 8 * s);
     if (!where.intersects(visible)) continue;
     painter.setFont(look.words(11.5));
-    painter.setPen(look.ink());
-    QRectF used;
-    painter.drawText(where, Qt::AlignTop | Qt::AlignLeft | Qt::TextWordWrap, nameOf(series), &used);
-    painter.setPen(look.quietInk());
+    QRectF rest = where, used;
+    const auto write = [&](const QString& text, const QColor& ink) {
+      painter.setPen(ink);
+      painter.drawText(rest, Qt::TextWordWrap, text, &used);
+      rest.setTop(used.bottom() + s);
+    };
+    write(nameOf(series), look.ink());
     painter.setFont(look.words(11));
-    QStringList lines{series.of.empty() ? tr("whole system") : qt(series.of)};
-    if (!other_.series.empty())
-      lines << "╌╌ " + figureOf(series, other_.series[i].whole) << "━━ " + figureOf(series, series.whole);
-    else if (!session().isCovered())
-      lines << figureOf(series, series.whole);
-    painter.drawText(where.adjusted(0, used.height() + s, 0, 0), Qt::AlignTop | Qt::AlignLeft, lines.join(u'\n'));
+    write(series.of.empty() ? tr("whole system") : qt(series.of), look.quietInk());
+    if (!other_.series.empty()) {
+      write("╌╌ " + figureOf(series, other_.series[i].whole), look.quietInk());
+      write("━━ " + figureOf(series, series.whole), look.of(Tone::serving));
+    } else if (!session().isCovered()) {
+      write(figureOf(series, series.whole), look.quietInk());
+    }
   }
 }
 

@@ -1,6 +1,7 @@
 #include "views/panels/event_log.h"
 
 #include <QAction>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -8,7 +9,6 @@
 #include <QLineEdit>
 #include <QLocale>
 #include <QProgressBar>
-#include <QPushButton>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -93,8 +93,8 @@ EventLogView::EventLogView(RunSession& session, QWidget* parent)
 void EventLogView::makeFilterBar() {
   auto* bar = new QWidget(this);
   auto* lines = new QVBoxLayout(bar);
-  lines->setContentsMargins(6, 6, 6, 6);
-  lines->setSpacing(4);
+  lines->setContentsMargins(10, 8, 10, 8);
+  lines->setSpacing(6);
   text_ = new QLineEdit(bar);
   text_->setPlaceholderText(tr("Search names, values and narration"));
   text_->setClearButtonEnabled(true);
@@ -114,9 +114,7 @@ void EventLogView::makeFilterBar() {
   fillNames();
   name_->setAccessibleName(tr("Name of a message, timer, field or event"));
   name_->setToolTip(hintOf(tr("Filter by name"), tr("Alt+M")));
-  story_ = new QPushButton(bar);
-  story_->setText(tr("Story only"));
-  story_->setCheckable(true);
+  story_ = new QCheckBox(tr("Story only"), bar);
   story_->setToolTip(hintOf(tr("Show only narrated events"), tr("Alt+S")));
   progress_ = new QProgressBar(bar);
   progress_->setRange(0, 1000);
@@ -152,10 +150,7 @@ void EventLogView::makeFilterBar() {
     applyFilter();
     table_->setFocus();
   });
-  connect(story_, &QPushButton::toggled, this, [this](bool isOn) {
-    story_->setText(isOn ? QString::fromUtf8("✓ ") + tr("Story only") : tr("Story only"));
-    applyFilter();
-  });
+  connect(story_, &QCheckBox::toggled, this, &EventLogView::applyFilter);
   connect(cancel_, &QToolButton::clicked, this, [this] {
     search_.cancel();
     showCount();
@@ -175,8 +170,6 @@ void EventLogView::makeTable() {
   table_->setWordWrap(false);
   table_->setTabKeyNavigation(false);
   table_->horizontalHeader()->setStretchLastSection(true);
-  table_->horizontalHeader()->setHighlightSections(false);
-  table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
   layout()->addWidget(table_);
   connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& row) {
     if (isFollowing_ || !row.isValid()) return;
@@ -370,8 +363,7 @@ void EventLogView::markRelated() {
 void EventLogView::restyle() {
   const Look& look = Look::instance();
   const double s = look.scale();
-  table_->setRowHeight(qRound(38 * s));
-  table_->horizontalHeader()->hide();
+  table_->setRowHeight(qRound(42 * s));
   count_->setFont(look.words(11));
   table_->viewport()->update();
 }

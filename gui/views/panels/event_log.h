@@ -12,7 +12,7 @@ class QComboBox;
 class QLabel;
 class QLineEdit;
 class QProgressBar;
-class QPushButton;
+class QCheckBox;
 class QToolButton;
 
 namespace orrery::gui {
@@ -63,7 +63,7 @@ class EventLogView final : public QWidget {
   QComboBox* node_ = nullptr;
   QComboBox* kind_ = nullptr;
   QComboBox* name_ = nullptr;
-  QPushButton* story_ = nullptr;
+  QCheckBox* story_ = nullptr;
   QProgressBar* progress_ = nullptr;
   QToolButton* cancel_ = nullptr;
   QLabel* count_ = nullptr;

@@ -50,13 +50,15 @@ void EventLogDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
   const auto relation = static_cast<EventLogModel::Relation>(index.data(EventLogModel::relationRole).toInt());
   write(upper.translated(-qRound(16 * s), 0), look.words(11), look.ink(),
         isCurrent ? QString::fromUtf8("▸") : signOf(relation));
-  write(upper, look.figures(11), isSelected ? look.ink() : look.quietInk(),
+  write(upper, look.words(11), isSelected ? look.ink() : look.quietInk(),
         textOf(EventLogModel::timeColumn) + QStringLiteral("  ") + textOf(EventLogModel::nodeColumn));
   const auto tone = static_cast<Tone>(index.data(EventLogModel::toneRole).toInt());
   QFont font = look.words(12.5);
   if (isStory) font.setWeight(QFont::DemiBold);
-  write(upper.translated(0, upper.height()), font, tone == Tone::plain ? look.ink() : look.of(tone),
-        textOf(EventLogModel::whatColumn));
+  // Details that do not fit are left to the tooltip.
+  const QString what = textOf(EventLogModel::whatColumn);
+  write(upper.translated(0, upper.height()), font, look.of(tone),
+        QFontMetrics(font).horizontalAdvance(what) > upper.width() ? what.section(" (", 0, 0) : what);
   painter->restore();
 }
 

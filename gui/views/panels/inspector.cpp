@@ -11,6 +11,7 @@
 #include <QVBoxLayout>
 
 #include "run_file/sqlite.h"
+#include "views/common/elided_lines.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"
 
@@ -43,7 +44,7 @@ class StateDelegate final : public QStyledItemDelegate {
     QColor ink = index.column() == StateModel::valueColumn ? look.ink() : look.quietInk();
     QRect text = row.adjusted(qRound(4 * s), 0, -qRound(4 * s), 0);
     if (isSection) {
-      font = look.words(11.5);
+      font = look.words(13);
       font.setWeight(QFont::DemiBold);
       ink = look.ink();
       painter->setPen(look.hairline());
@@ -62,13 +63,14 @@ class StateDelegate final : public QStyledItemDelegate {
     painter->setFont(font);
     painter->setPen(ink);
     painter->drawText(text, Qt::AlignVCenter | Qt::AlignLeft,
-                      QFontMetrics(font).elidedText(index.data().toString(), Qt::ElideRight, text.width()));
+                      linesWithin(index.data().toString(), font, text.size()).join(u'\n'));
     painter->restore();
   }
 
   QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
     const double s = Look::instance().scale();
-    return {10, qRound((index.parent().isValid() ? 21 : 28) * s)};
+    const bool isSentence = index.siblingAtColumn(StateModel::valueColumn).data().toString().size() > 30;
+    return {10, qRound((isSentence ? 40 : index.parent().isValid() ? 24 : 30) * s)};
   }
 };
 
@@ -139,16 +141,13 @@ void InspectorView::makeTree() {
 
 void InspectorView::makeCommands() {
   tree_->setContextMenuPolicy(Qt::ActionsContextMenu);
-  const auto add = [this](const QString& text, const QKeySequence& key, auto run) {
-    addLocalCommand(*tree_, text, key, run);
-  };
-  add(tr("Go to the event that set this value"), QKeySequence(Qt::Key_Return), [this] {
+  addLocalCommand(*tree_, tr("Go to the event that set this value"), QKeySequence(Qt::Key_Return), [this] {
     if (const auto event = eventAt(tree_->currentIndex())) session_.seekEvent(*event);
   });
-  add(tr("Show the causes of this value"), QKeySequence(Qt::Key_W), [this] {
+  addLocalCommand(*tree_, tr("Show the causes of this value"), QKeySequence(Qt::Key_W), [this] {
     if (const auto event = eventAt(tree_->currentIndex())) session_.askWhy(*event);
   });
-  add(tr("Whole system"), QKeySequence(Qt::Key_Backspace), [this] { session_.selectNode(std::nullopt); });
+  addLocalCommand(*tree_, tr("Whole system"), QKeySequence(Qt::Key_Backspace), [this] { session_.selectNode(std::nullopt); });
 }
 
 std::optional<RecordId> InspectorView::eventAt(const QModelIndex& index) const {

@@ -72,7 +72,7 @@ void LanePainter::forVisible(QPainter& painter, const QRect& visible,
 void LanePainter::paintShapes(QPainter& painter, const QRect& visible) const {
   forVisible(painter, visible, [&](std::size_t lane) {
     if (lanes_[lane].is_heading)
-      painter.fillRect(QRectF(0, tops_[lane], visible.width(), 1), Look::instance().quietInk());
+      painter.fillRect(QRectF(0, tops_[lane], visible.width(), 1), Look::instance().hairline());
     gui::paintShapes(painter, lanes_[lane].shapes, mappingOf(lane));
   });
 }
@@ -157,7 +157,7 @@ void LanePainter::paintGutter(QPainter& painter, const QRect& visible, std::opti
     const QRectF area(0, tops_[at], visible.width() - 1, tops_[at + 1] - tops_[at]);
     if (selected == lane.subject.node && lane.subject.type != "stream")
       painter.fillRect(area, QApplication::palette().color(QPalette::Highlight));
-    if (lane.is_heading) painter.fillRect(QRectF(area.topLeft(), QSizeF(area.width(), 1)), look.quietInk());
+    if (lane.is_heading) painter.fillRect(QRectF(area.topLeft(), QSizeF(area.width(), 1)), look.hairline());
     const double labelHeight = lane.label.empty() ? 0 : std::min(kLabelHeight, lane.height);
     const auto entries =
         std::min(lane.legend.size(), static_cast<std::size_t>((lane.height - labelHeight) / kEntryHeight));

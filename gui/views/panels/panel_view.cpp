@@ -214,7 +214,7 @@ void PanelView::showHeader(const std::vector<picture::Headline>& headlines) {
 void PanelView::placeHeader() {
   const int top = viewportMargins().top();
   header_->setGeometry(0, 0, viewport()->width(), top);
-  if (!buttons_.empty()) buttons_.front()->setGeometry(2, top + 1, gutterWidth() - 5, rulerHeight() - 3);
+  if (!buttons_.empty()) buttons_.front()->setGeometry(8, top + 1, gutterWidth() - 17, rulerHeight() - 3);
 }
 
 void PanelView::paintEvent(QPaintEvent* event) {

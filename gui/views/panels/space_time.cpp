@@ -170,7 +170,7 @@ void SpaceTimeView::paintLifeline(QPainter& painter, const TimelineAxis& axis, N
     const double from = x(piece.from);
     const double to = std::min(x(piece.to), end);
     clear(from, to, half + s);
-    drawPiece(painter, QRectF(from, y - half, std::max(1.0, to - from), 2 * half), standing, look.of(standing));
+    painter.fillRect(QRectF(from, y - half, std::max(1.0, to - from), 2 * half), look.of(standing));
   }
   for (const Outage& outage : outages_.of(node)) {
     if (outage.to < axis.span().from || axis.span().to() < outage.from) continue;

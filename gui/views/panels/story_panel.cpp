@@ -73,6 +73,7 @@ KnobPanel::KnobPanel(const run_file::Head& head, const std::vector<Knob>& knobs,
     form->setKnobs(*values);
     connect(form, &KnobForm::turned, this, &KnobPanel::want);
     addParagraph(column, tr("Knobs"), 15, QFont::DemiBold);
+    addParagraph(column, tr("Each change reruns the scenario."), 13)->setForegroundRole(QPalette::PlaceholderText);
     column.addWidget(form);
   }
   addSeed(column);

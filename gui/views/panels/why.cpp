@@ -12,6 +12,8 @@
 #include "run_file/sqlite.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"
+#include "views/common/pill.h"
+#include "views/common/shape_painter.h"
 
 namespace orrery::gui {
 
@@ -33,20 +35,21 @@ class WhyDelegate final : public QStyledItemDelegate {
     painter->setRenderHint(QPainter::Antialiasing);
     painter->fillRect(where,
                       option.state & QStyle::State_Selected ? option.palette.color(QPalette::Highlight) : look.panel());
-    const double x = where.left() + 14 * s;
+    const double x = where.left() + 22 * s;
     const double y = where.top() + 15 * s;
-    painter->setPen(QPen(look.quietInk(), 2 * s));
+    painter->setPen(QPen(look.hairline(), 2 * s));
     painter->drawLine(QPointF(x, isFirst ? y : where.top()), QPointF(x, isLast ? y : where.bottom()));
-    painter->setPen(QPen(look.ink(), 2 * s));
-    painter->setBrush(isLast ? look.ink() : look.panel());
-    if (isMeanwhile) {
-      painter->setPen(QPen(look.of(Tone::failing), 2 * s));
-      painter->drawLine(QPointF(x, y), QPointF(x + 12 * s, y));
-    } else {
-      painter->drawEllipse(QPointF(x, y), 5 * s, 5 * s);
-    }
+    const int hop = index.data(WhyModel::hopRole).toInt();
+    const QColor ink = look.ofSentence(static_cast<Tone>(index.data(WhyModel::toneRole).toInt()));
+    const double radius = (hop > 0 ? 10 : 4) * s;
+    const QRectF disc(x - radius, y - radius, 2 * radius, 2 * radius);
+    painter->setPen(QPen(hop > 0 ? textColourOf(picture::Ink::good) : ink, 1.5 * s));
+    painter->setBrush(hop > 0 || isMeanwhile ? look.panel() : ink);
+    painter->drawEllipse(disc);
+    painter->setFont(shapeFont(11 * s, true));
+    if (hop > 0) painter->drawText(disc, Qt::AlignCenter, QString::number(hop));
 
-    const double left = where.left() + 34 * s;
+    const double left = where.left() + 42 * s;
     const double right = where.right() - 8 * s;
     const QRectF head(left, where.top() + 5 * s, right - left, 19 * s);
     painter->setFont(look.words(12));
@@ -55,38 +58,40 @@ class WhyDelegate final : public QStyledItemDelegate {
     painter->drawText(head, Qt::AlignVCenter | Qt::AlignLeft, time);
     const double timeWidth = painter->fontMetrics().horizontalAdvance(time) + 10 * s;
     painter->setPen(look.ink());
+    painter->setFont(shapeFont(12 * s, true));
     painter->drawText(head.adjusted(timeWidth, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft,
                       index.data(WhyModel::whoRole).toString());
     painter->setFont(look.words(11));
     painter->setPen(look.quietInk());
     painter->drawText(head, Qt::AlignVCenter | Qt::AlignRight,
                       isMeanwhile ? WhyModel::tr("meanwhile") : index.data(WhyModel::waitedRole).toString());
-    const auto tone = static_cast<Tone>(index.data(WhyModel::toneRole).toInt());
-    painter->setFont(textFont(isLast));
-    painter->setPen(look.of(tone));
-    painter->drawText(QRectF(left, head.bottom(), right - left, where.bottom() - head.bottom()),
-                      Qt::AlignTop | Qt::AlignLeft | Qt::TextWordWrap, index.data(WhyModel::whatRole).toString());
+    QRectF text(head.bottomLeft(), QPointF(right, where.bottom())), used;
+    for (const auto& [role, pixels] : kParagraphs) {
+      painter->setFont(look.words(pixels));
+      painter->setPen(role == WhyModel::whatRole ? ink : look.quietInk());
+      painter->drawText(text, Qt::TextWordWrap, index.data(role).toString(), &used);
+      text.setTop(used.bottom() + s);
+    }
     painter->restore();
   }
 
   QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-    const double s = Look::instance().scale();
-    const int width = std::max(80, option.rect.width() - qRound(42 * s));
-    const QFontMetrics metrics(textFont(index.row() + 1 == index.model()->rowCount()));
-    const QRect text =
-        metrics.boundingRect(QRect(0, 0, width, 10'000), Qt::TextWordWrap, index.data(WhyModel::whatRole).toString());
-    return {width, text.height() + qRound(34 * s)};
+    const Look& look = Look::instance();
+    const QRect room(0, 0, std::max(80, option.rect.width() - qRound(50 * look.scale())), 10'000);
+    int height = qRound(33 * look.scale());
+    for (const auto& [role, pixels] : kParagraphs)
+      if (const QString text = index.data(role).toString(); !text.isEmpty())
+        height += QFontMetrics(look.words(pixels)).boundingRect(room, Qt::TextWordWrap, text).height();
+    return {room.width(), height};
   }
 
  private:
-  static QFont textFont(bool isLast) {
-    QFont font = Look::instance().words(13);
-    if (isLast) font.setWeight(QFont::DemiBold);
-    return font;
-  }
+  static constexpr std::pair<int, double> kParagraphs[] = {{WhyModel::whatRole, 13}, {WhyModel::fieldsRole, 11}};
 };
 
 }  // namespace
+
+QAbstractItemDelegate* makeRailDelegate(QListView& list) { return new WhyDelegate(&list); }
 
 WhyView::WhyView(RunSession& session, QWidget* parent) : QWidget(parent), session_(session) {
   setAccessibleName(tr("Why"));
@@ -95,23 +100,22 @@ WhyView::WhyView(RunSession& session, QWidget* parent) : QWidget(parent), sessio
   rows->setSpacing(4);
   auto* head = new QWidget(this);
   auto* line = new QHBoxLayout(head);
-  line->setContentsMargins(8, 8, 8, 0);
+  line->setContentsMargins(12, 8, 12, 0);
   question_ = new QLabel(head);
   question_->setWordWrap(true);
-  clear_ = new QToolButton(head);
-  clear_->setText(tr("Clear"));
+  question_->setTextFormat(Qt::RichText);
+  clear_ = new Pill(tr("Clear"), Pill::Style::outlined, head);
   clear_->setToolTip(hintOf(tr("Clear the causal chain"), QKeySequence(Qt::Key_Escape)));
   line->addWidget(question_, 1);
   line->addWidget(clear_);
   list_ = new QListView(this);
   list_->setModel(&model_);
-  list_->setItemDelegate(new WhyDelegate(list_));
+  list_->setItemDelegate(makeRailDelegate(*list_));
   list_->setAccessibleName(tr("Causal chain, earliest cause first"));
   list_->setFrameShape(QFrame::NoFrame);
   list_->setResizeMode(QListView::Adjust);
   list_->setWordWrap(true);
   list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  list_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
   rows->addWidget(head);
   rows->addWidget(list_, 1);
   rows->addStretch();
@@ -133,16 +137,13 @@ WhyView::WhyView(RunSession& session, QWidget* parent) : QWidget(parent), sessio
 
 void WhyView::makeCommands() {
   list_->setContextMenuPolicy(Qt::ActionsContextMenu);
-  const auto add = [this](const QString& text, const QKeySequence& key, auto run) {
-    addLocalCommand(*list_, text, key, run);
-  };
-  add(tr("Go to this cause"), QKeySequence(Qt::Key_Return), [this] {
+  addLocalCommand(*list_, tr("Go to this cause"), QKeySequence(Qt::Key_Return), [this] {
     if (const auto event = selected()) session_.seekEvent(*event);
   });
-  add(tr("Show the causes of this event"), QKeySequence(Qt::Key_W), [this] {
+  addLocalCommand(*list_, tr("Show the causes of this event"), QKeySequence(Qt::Key_W), [this] {
     if (const auto event = selected()) session_.askWhy(*event);
   });
-  add(tr("Clear the causal chain"), QKeySequence(Qt::Key_Escape), [this] { session_.askWhy(std::nullopt); });
+  addLocalCommand(*list_, tr("Clear the causal chain"), Qt::Key_Escape, [this] { session_.askWhy(std::nullopt); });
 }
 
 std::optional<RecordId> WhyView::selected() const {
@@ -154,7 +155,7 @@ std::optional<RecordId> WhyView::selected() const {
 void WhyView::refresh() {
   isFollowing_ = true;
   try {
-    model_.show(session_.chain(), session_.teller());
+    model_.show(session_.file(), session_.chain(), session_.teller());
   } catch (const SqliteError&) {
     // The session says what is wrong with the file.
   }
@@ -162,13 +163,12 @@ void WhyView::refresh() {
   const int rows = model_.rowCount();
   clear_->setVisible(rows > 0);
   list_->setVisible(rows > 0);
-  if (rows == 0) {
-    question_->setText(tr("Select an event and press W to show its causes."));
-    return;
-  }
-  const QModelIndex last = model_.index(rows - 1);
-  question_->setText(
-      tr("Why? %1 at %2").arg(last.data(WhyModel::whoRole).toString(), last.data(WhyModel::timeRole).toString()));
+  const QString heading = QStringLiteral("<big style='font-weight:600'>%1</big><br>%2");
+  if (rows == 0)
+    return question_->setText(
+        heading.arg(tr("What caused an event?"), tr("Choose “Why?” on a node's card, or select an event and press W.")));
+  const QString time = model_.index(rows - 1).data(WhyModel::timeRole).toString();
+  question_->setText(heading.arg(tr("Causes of the event at %1").arg(time), tr("Messages are numbered as on the stage.")));
   // What was asked about, with what led to it directly.
   list_->scrollToBottom();
 }

@@ -6,11 +6,15 @@
 #include "models/why.h"
 #include "presenters/run_session.h"
 
+class QAbstractItemDelegate;
 class QLabel;
 class QListView;
 class QToolButton;
 
 namespace orrery::gui {
+
+// Paints rows that have the roles of WhyModel as steps on a rail.
+QAbstractItemDelegate* makeRailDelegate(QListView& list);
 
 class WhyView final : public QWidget {
   Q_OBJECT

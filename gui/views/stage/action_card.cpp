@@ -9,6 +9,7 @@
 #include <QLabel>
 #include <QMenu>
 
+#include "views/common/elided_lines.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/shape_painter.h"
@@ -17,6 +18,7 @@ namespace orrery::gui {
 
 namespace {
 
+constexpr int kCardWidth = 300;
 constexpr int kCardGutter = 18, kCardShadow = 4;  // pixels around the card's face
 
 int cardPixels(double pixels) { return qRound(pixels * Look::instance().scale()); }
@@ -43,7 +45,8 @@ class CardButton final : public QAbstractButton {
   }
 
   QSize sizeHint() const override {
-    return {fontMetrics().horizontalAdvance(label()) + 2 * kPadding + 1, cardPixels(hasFace() ? 30 : 24)};
+    return {fontMetrics().horizontalAdvance(label()) + 2 * kPadding + 1,
+            cardPixels(hasFace() ? 30 : 24) + static_cast<int>(lines().size() - 1) * fontMetrics().lineSpacing()};
   }
 
  protected:
@@ -58,8 +61,7 @@ class CardButton final : public QAbstractButton {
     const double inset = hasFocus() ? 1 : 0.5;
     painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), 6, 6);
     painter.setPen(hasFace() ? look.ink() : style_ == plain ? look.quietInk() : look.of(Tone::serving));
-    painter.drawText(rect(), Qt::AlignCenter,
-                     fontMetrics().elidedText(label(), Qt::ElideRight, width() - 2 * kPadding));
+    painter.drawText(rect(), Qt::AlignCenter, lines().join(u'\n'));
   }
 
  private:
@@ -67,6 +69,7 @@ class CardButton final : public QAbstractButton {
 
   bool hasFace() const { return style_ == ActionCard::Style::outlined || style_ == ActionCard::Style::filled; }
   QString label() const { return action_.iconText() + (action_.menu() != nullptr ? QStringLiteral(" ▾") : QString()); }
+  QStringList lines() const { return linesWithin(label(), font(), QSizeF(cardPixels(kCardWidth - 50), 1000)); }
 
   const QAction& action_;
   ActionCard::Style style_;
@@ -133,7 +136,7 @@ void ActionCard::addRow(const QList<QAction*>& row, Style style) {
 
 void ActionCard::showBeside(const QRectF& target, bool takesFocus) {
   ensurePolished();
-  const int wide = cardPixels(300) + 2 * kCardGutter, high = heightForWidth(wide);
+  const int wide = cardPixels(kCardWidth) + 2 * kCardGutter, high = heightForWidth(wide);
   const QRect area(stage_.mapTo(parentWidget(), QPoint()), stage_.size());
   const QRect beside = target.toRect().translated(area.topLeft());
   const bool isRight = area.right() - beside.right() >= std::min(wide, beside.left() - area.left());

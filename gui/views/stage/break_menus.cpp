@@ -3,23 +3,21 @@
 #include <set>
 
 #include <QActionGroup>
-#include <QInputDialog>
 #include <QKeySequence>
-#include <QLabel>
 #include <QMenu>
-#include <QTextDocument>
 
 #include "core/value_text.h"
-#include "faults/fault_example.h"
 #include "editing/admin_commands.h"
 #include "models/qt_text.h"
 #include "patterns/registry.h"
 #include "presentation/run_scenario.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
+#include "run/fault_names.h"
 #include "views/common/actions.h"
 #include "views/common/command_menu.h"
 #include "views/common/look.h"
+#include "views/common/settings_dialog.h"
 #include "views/stage/stage.h"
 
 namespace orrery::gui {
@@ -30,7 +28,7 @@ BreakMenus::BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands
                         {QKeySequence(Qt::Key_A)}, [this] {
                           auto* menu = new QMenu(&room_);
                           commands_.addAll(*menu);
-                          popUpMenu(menu, stage_.mapToGlobal(QPoint(stage_.width() / 2, 0)));
+                          popUpMenu(menu, stage_.mapToGlobal(QPoint(24, stage_.height() - menu->sizeHint().height())));
                         });
   breakNode_ =
       makeAction(room, tr("Inject fault"), tr("Crash, pause, slow or isolate the selected node at the current time"),
@@ -101,7 +99,7 @@ void BreakMenus::fillForNode(ActionCard& card, const picture::Subject& subject) 
   card.addTitle(qt(nameOf(node)), why);
   const scene::Card& shown = stage_.content().nodes[index(node)];
   const QString state = shown.state.text.empty() ? tr("running") : qt(shown.state.text);
-  card.addLine(state.left(1).toUpper() + state.mid(1), Look::instance().ink());
+  card.addLine(capitalised(state), Look::instance().ink());
   QStringList details;
   for (const scene::Part& part : shown.parts)
     if (part.label.text.find(' ') != std::string::npos) details << qt(part.label.text);
@@ -112,7 +110,7 @@ void BreakMenus::fillForNode(ActionCard& card, const picture::Subject& subject) 
 
   QMenu& more = addFaults(card, breaksOf(session_.file(), session_.frame(), node), 4);
   addLinks(more, node);
-  addFreely(more, qt("crash: " + nameOf(node)));
+  addOthers(more, "crash", nameOf(node));
 
   // Those of the chunk or route that was clicked, or else the node's.
   constexpr qsizetype kCommandRows = 3;
@@ -133,7 +131,7 @@ void BreakMenus::fillForLink(ActionCard& card, const picture::Subject& link) {
   const auto shapes = stage_.shapes();
   if (const auto line = std::ranges::find(shapes, link, &picture::Shape::subject); line != shapes.end())
     card.addLine(qt(line->tip), Look::instance().ink());
-  addFreely(addFaults(card, breaksOfLink(from, to), 3), qt("partition: " + from + " <-> " + to));
+  addOthers(addFaults(card, breaksOfLink(from, to), 3), "partition", from + " <-> " + to);
   addLastRow(card, {link.node, link.peer});
 }
 
@@ -213,46 +211,40 @@ void BreakMenus::addLinks(QMenu& menu, NodeId node) {
   for (const std::string& other : others) add(*links->addMenu(qt(other)), breaksOfLink(nameOf(node), other));
 }
 
-// Any fault of the language, as it stands in a scenario file.
-void BreakMenus::addFreely(QMenu& menu, const QString& suggestion) {
+void BreakMenus::addOthers(QMenu& menu, std::string_view likeVerb, const std::string& target) {
   menu.addSeparator();
-  QAction* other = menu.addAction(tr("&Other fault…"));
-  card_->addAction(other);
-  connect(other, &QAction::triggered, this, [this, suggestion, at = now()] {
-    // Every verb for the same nodes or link, to be chosen and changed.
-    const QString whom = suggestion.section(QStringLiteral(": "), 1);
-    const FaultVerb* suggested = find_fault_verb(suggestion.section(QLatin1Char(':'), 0, 0).toStdString());
-    const QString lasting = duration_ ? qt(", for: " + duration_text(*duration_)) : QString();
-    QStringList all{suggestion + lasting};
+  card_->addAction(menu.addAction(tr("&Other fault…"), this, [this, target, like = find_fault_verb(likeVerb)] {
+    auto* verbs = new QMenu(&room_);
     for (const FaultVerb& verb : fault_verbs())
-      if (suggested != nullptr && &verb != suggested && verb.target == suggested->target && !is_admin_command(verb))
-        all << qt(verb.name.text()) + QStringLiteral(": ") + whom + qt(example_options(verb)) +
-                   (verb.lasting ? lasting : QString());
-    const QString question = tr("Fault type, target and options");
-    auto* dialog = new QInputDialog(&room_);
-    dialog->setWindowTitle(tr("Inject a fault at %1").arg(qt(to_text(at))));
-    dialog->setLabelText(question);
-    dialog->setComboBoxEditable(true);
-    dialog->setComboBoxItems(all);
-    dialog->setTextValue(all.first());
-    const auto check = [this, dialog, question, at](int answer) {
-      const QString text = dialog->textValue();
-      if (answer != QDialog::Accepted || text.trimmed().isEmpty()) return dialog->deleteLater();
-      const run_file::RunFile& file = session_.file();
-      const std::string error = errorOfOverrides(file, overridesWith(file, {}, {text.toStdString()}, at));
-      if (error.empty()) {
-        dialog->deleteLater();
-        return emit wanted({{}, text.toStdString(), {text.toStdString()}}, at);
-      }
-      // The dialog comes back with the error, and with the text as it was typed.
-      dialog->setLabelText(
-          Qt::convertFromPlainText(QStringLiteral("✗ %1\n\n%2").arg(qt(error), question), Qt::WhiteSpaceNormal));
-      dialog->findChild<QLabel*>()->setWordWrap(true);
-      dialog->open();
-    };
-    connect(dialog, &QDialog::finished, this, check, Qt::QueuedConnection);
-    dialog->open();
-  });
+      if (verb.target == like->target && !is_admin_command(verb))
+        verbs->addAction(capitalised(qt(noun_of(verb))) + tr("…"), this, [this, &verb, target] { askFault(verb, target); });
+    popUpMenu(verbs, room_.mapToGlobal(card_ != nullptr ? card_->pos() : stage_.pos()));
+  }));
+}
+
+void BreakMenus::askFault(const FaultVerb& verb, const std::string& target) {
+  std::vector<SettingField> fields{fieldOf({verb.name.text(), ParameterType::text, "", "", verb.help})};
+  fields.back().label = "Target";
+  fields.back().value = target;
+  for (const Parameter& option : *verb.options) fields.push_back(fieldOf(option));
+  if (verb.lasting) {
+    fields.push_back(fieldOf({"for", ParameterType::duration, "", "", "If empty, the fault lasts until the run ends"}));
+    fields.back().label = "Duration";
+    if (duration_) fields.back().value = duration_text(*duration_);
+  }
+  const auto inject = [this, fields, at = now()](const std::vector<SettingChange>& changes) {
+    std::string fault;
+    for (const SettingField& field : fields) {
+      const auto change = std::ranges::find(changes, field.path, &SettingChange::path);
+      const std::string& value = change != changes.end() ? change->yaml : field.value;
+      if (!value.empty()) fault += (fault.empty() ? "" : ", ") + field.path + ": " + value;
+    }
+    std::string error = errorOfOverrides(session_.file(), overridesWith(session_.file(), {}, {fault}, at));
+    if (error.empty()) emit wanted({{}, fault, {fault}}, at);
+    return error;
+  };
+  const QString title = tr("%1 at %2").arg(capitalised(qt(noun_of(verb))), qt(to_text(now())));
+  (new SettingsDialog(room_, title, fields, inject))->open();
 }
 
 void BreakMenus::add(QMenu& menu, const std::vector<Break>& all) {

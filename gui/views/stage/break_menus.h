@@ -10,6 +10,7 @@
 #include <QPointer>
 
 #include "editing/breaks.h"
+#include "faults/fault.h"
 #include "presentation/picture.h"
 #include "views/stage/action_card.h"
 
@@ -55,7 +56,9 @@ class BreakMenus final : public QObject {
   void openForLine(const Divider& line, QPoint where);
   void add(QMenu& menu, const std::vector<Break>& all);
   void addLinks(QMenu& menu, NodeId node);
-  void addFreely(QMenu& menu, const QString& suggestion);
+  // Offers every fault that takes the same kind of target as `likeVerb`.
+  void addOthers(QMenu& menu, std::string_view likeVerb, const std::string& target);
+  void askFault(const FaultVerb& verb, const std::string& target);
   std::string nameOf(NodeId node) const;
   Instant now() const;
   Duration lasts() const;

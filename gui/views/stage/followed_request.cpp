@@ -5,7 +5,6 @@
 #include "models/qt_text.h"
 #include "presenters/run_session.h"
 #include "views/common/look.h"
-#include "views/stage/stage_buttons.h"
 
 namespace orrery::gui {
 
@@ -37,22 +36,24 @@ QString FollowedRequest::currentStep() const {
            qt(hop.text));
 }
 
-double FollowedRequest::captionHeight() { return std::round(stageButtonHeight() + 20 * Look::instance().scale()); }
+double FollowedRequest::captionHeight() { return std::round(58 * Look::instance().scale()); }
 
 void FollowedRequest::paintCaption(QPainter& painter, const QRectF& area, double buttons) const {
   const Look& look = Look::instance();
-  painter.fillRect(area, look.panel());
-  painter.fillRect(QRectF(area.topLeft(), QSizeF(area.width(), 1)), look.hairline());
+  painter.setRenderHint(QPainter::Antialiasing);
+  painter.setPen(look.hairline());
+  painter.setBrush(look.panel());
+  painter.drawRoundedRect(area.adjusted(24.5, 3.5, -24.5, -3.5), 10, 10);
   const auto paintLine = [&](const QRectF& line, const QString& text, QFont::Weight weight) {
-    QFont font = look.words(12);
+    QFont font = look.words(13);
     font.setWeight(weight);
     painter.setFont(font);
     painter.setPen(look.ink());
     painter.drawText(line, Qt::AlignVCenter, QFontMetricsF(font).elidedText(text, Qt::ElideRight, line.width()));
   };
-  paintLine(QRectF(area.left() + 8, area.top(), area.width() - buttons - 16, stageButtonHeight()), heading(),
-            QFont::DemiBold);
-  paintLine(area.adjusted(8, stageButtonHeight(), -8, -2), currentStep(), QFont::Normal);
+  const QRectF lower(38, area.center().y(), area.width() - buttons - 46, 19 * look.scale());
+  paintLine(lower.translated(0, -lower.height()), heading(), QFont::DemiBold);
+  paintLine(lower, currentStep(), QFont::Normal);
 }
 
 }  // namespace orrery::gui

@@ -10,16 +10,16 @@ namespace {
 
 // They grow less than the text that an audience reads.
 double stageButtonScale() { return std::max(1.0, Look::instance().scale() * 0.72); }
-QFont stageButtonFont() { return Look::instance().words(12 * stageButtonScale() / Look::instance().scale()); }
+QFont stageButtonFont() { return Look::instance().words(13 * stageButtonScale() / Look::instance().scale()); }
 
 }  // namespace
 
-double stageButtonHeight() { return 24 * stageButtonScale(); }
+double stageButtonHeight() { return 30 * stageButtonScale(); }
 
 void placeButtons(std::vector<StageButton>& buttons, const QRectF& row) {
   const QFontMetricsF metrics(stageButtonFont());
   const auto widthOf = [&](const StageButton& one) {
-    return metrics.horizontalAdvance(one.text) + 16 * stageButtonScale();
+    return metrics.horizontalAdvance(one.text) + 28 * stageButtonScale();
   };
   double total = 0;
   for (const StageButton& one : buttons) total += widthOf(one);
@@ -36,11 +36,11 @@ void paintButtons(QPainter& painter, const std::vector<StageButton>& buttons) {
   painter.setRenderHint(QPainter::Antialiasing);
   painter.setFont(stageButtonFont());
   for (const StageButton& one : buttons) {
-    const QRectF face = one.area.adjusted(2, 2, -2, -2);
+    const QRectF face = one.area.adjusted(2.5, 1.5, -2.5, -1.5);
     painter.setPen(look.hairline());
-    painter.setBrush(one.isOn ? look.hairline() : look.ground());
-    painter.drawRoundedRect(face, 4, 4);
-    painter.setPen(one.isOn ? look.ink() : look.quietInk());
+    painter.setBrush(one.isOn ? look.hairline() : look.panel());
+    painter.drawRoundedRect(face, 7, 7);
+    painter.setPen(look.ink());
     painter.drawText(face, Qt::AlignCenter,
                      QFontMetricsF(painter.font()).elidedText(one.text, Qt::ElideRight, face.width() - 2));
   }

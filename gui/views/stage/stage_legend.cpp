@@ -27,7 +27,7 @@ QString legendHtml(const QString& filter) {
       {good, "①", "Numbered arrows",
        "A followed request or a causal chain: calls in green, events in pink, failures in red."}};
   const QString row =
-      "<tr><th style='color:%1; white-space:pre'>%2</th><td><b style='color:%3'>%4</b> &nbsp; %5</td></tr>";
+      "<tr><th style='color:%1; white-space:pre'>%2</th><td><b style='color:%3'>%4</b></td><td>%5</td></tr>";
   const bool isDark = Look::instance().isDark();
   QString rows;
   for (const auto& [ink, sample, name, meaning] : entries) {

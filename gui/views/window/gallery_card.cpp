@@ -60,9 +60,9 @@ void GalleryCard::paintEvent(QPaintEvent*) {
   const double padding = scaledPixels(kGalleryPadding), line = scaledPixels(kGalleryLine);
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(underMouse() ? look.quietInk() : diagram_ != nullptr ? look.hairline() : QColor(Qt::transparent));
+  painter.setPen(underMouse() ? look.quietInk() : look.hairline());
   if (hasFocus()) painter.setPen(QPen(look.of(Tone::serving), 2));
-  painter.setBrush(diagram_ != nullptr ? look.panel() : wash);
+  painter.setBrush(look.panel());
   const double inset = hasFocus() ? 1 : 0.5;
   painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), 14, 14);
   QRectF area(padding, scaledPixels(14), width() - 2 * padding, pictureHeight(width()) - 12);
@@ -71,7 +71,7 @@ void GalleryCard::paintEvent(QPaintEvent*) {
     painter.setBrush(wash);
     painter.drawRoundedRect(area, 8, 8);
     painter.setPen(look.quietInk());
-    painter.drawText(area, Qt::AlignCenter, tr("No picture yet"));
+    painter.drawText(area, Qt::AlignCenter, tr("Running the scenario…"));
   } else if (diagram_ != nullptr) {
     paintShapes(painter, diagram_->shapes, fittedMapping(*diagram_, area));
   }

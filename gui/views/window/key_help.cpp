@@ -13,6 +13,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QMenu>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QScreen>
@@ -63,7 +64,8 @@ QString keyTable(const KeySection& section, const QString& filter) {
 
 // From the layout of `orrery describe`: a line without indentation is a heading, and a deeply indented one continues.
 QString definitionHtml(QString text) {
-  static const QRegularExpression kContinuation("\n {5,}"), kName("^(.+?) {2,}");
+  static const QRegularExpression kContinuation("\n {5,}"), kName("^(.+?) {2,}"), kCommandHint(R"( \(orrery [^)]*\))");
+  text.remove(kCommandHint).remove(u'`');
   QString html;
   for (const QString& line : text.replace(kContinuation, " ").toHtmlEscaped().split(u'\n', Qt::SkipEmptyParts))
     html += QString(line.startsWith(u' ') ? "<p>%1</p>" : "<h3>%1</h3>")
@@ -105,6 +107,7 @@ QString meaningsHtml(const QString& text) {
 QList<KeyHelp> keysOf(const QWidget& widget, SingleLetters letters) {
   QList<KeyHelp> all;
   for (const QAction* action : widget.actions()) {
+    if (const QMenu* submenu = QMenu::menuInAction(action)) all << keysOf(*submenu, letters);
     QStringList keys;
     for (const QKeySequence& one : action->shortcuts())
       if (letters == SingleLetters::told || !isLetter(one)) keys << one.toString(QKeySequence::NativeText);

@@ -210,7 +210,7 @@ void MainWindow::makeMenus() {
       {QKeySequence(Qt::Key_F1), QKeySequence(Qt::Key_Question)}, [this] { showKeys(); });
   ofGallery_.last()->setIconText(tr("Help"));
   resetRoomMenus();
-  edit.addActions(desk_->actions() + builder_->actions());
+  edit.addActions(desk_->actions() + QList{makeSeparator(*this)} + builder_->actions());
   finder_ = new FailureFinder(*this, program_);
   edit.addAction(finder_->action());
   // A finding has lost the scenario's comments and variants, so it must not replace the document.

@@ -1,6 +1,5 @@
 #include "views/window/run_room.h"
 
-#include <QLabel>
 #include <QMenu>
 #include <QPainter>
 
@@ -26,12 +25,6 @@
 #include "views/window/passage_dialog.h"
 
 namespace orrery::gui {
-
-namespace {
-
-QKeySequence key(int code) { return QKeySequence(code); }
-
-}  // namespace
 
 tl::expected<std::unique_ptr<RunRoom>, QString> RunRoom::open(Branches& branches, int branch) {
   const QString path = branches.path(branch);
@@ -101,7 +94,7 @@ void RunRoom::makeActions() {
     isPresenting_ ? toggleBlank() : playback_->stepOn();
   });
   playMenu_ = playActions_.all();
-  add(playMenu_, tr("Why?"), tr("Show the causes of the selected event, or of the current event"), {key(Qt::Key_W)},
+  add(playMenu_, tr("Why?"), tr("Show the causes of the selected event, or of the current event"), {Qt::Key_W},
       [this] { session_->askWhy(session_->selectedEvent().value_or(eventTold())); });
   next_ = add(playMenu_, tr("Next variant or scenario"),
               tr("At the end of a run, start the next variant or the pattern's next scenario"),
@@ -109,13 +102,13 @@ void RunRoom::makeActions() {
                 if (nextOrder_) emit nextWanted(*nextOrder_);
               });
 
-  add(whatIfMenu_, tr("Run again"), tr("Reload the scenario file and run it with the same seed"), {key(Qt::Key_R)},
+  add(whatIfMenu_, tr("Run again"), tr("Reload the scenario file and run it with the same seed"), {Qt::Key_R},
       [this] { emit runWanted(order()); });
   add(whatIfMenu_, tr("Vary over seeds…"), tr("Compare values of a setting over many seeds"),
       {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V)},
       [this] { emit variationWanted(); });
   compare_ = add(whatIfMenu_, tr("Compare"), tr("Compare this run with the one before the latest series of edits"),
-                 {key(Qt::Key_K)}, [this] { branchPanel_->compare(); });
+                 {Qt::Key_K}, [this] { branchPanel_->compare(); });
   add(whatIfMenu_, tr("Save the branch…"), tr("Save the selected branch as a scenario file"),
       {QKeySequence(Qt::CTRL | Qt::Key_B)}, [this] { branchPanel_->save(); });
   RunOrder asRun = order();
@@ -130,20 +123,23 @@ void RunRoom::makeActions() {
                  });
 
   QAction* cover = add(viewMenu_, tr("Hide future events"), tr("Hide or reveal events that have not been played yet"),
-                       {key(Qt::Key_U)}, [this] { session_->setCovered(!session_->isCovered()); });
+                       {Qt::Key_U}, [this] { session_->setCovered(!session_->isCovered()); });
   connect(session_.get(), &RunSession::coverChanged, this, [this, cover] { cover->setChecked(session_->isCovered()); });
   hideNarration_ = add(viewMenu_, tr("Hide narration"), tr("Hide or show the story, so that the pictures speak alone"),
                        {QKeySequence(Qt::SHIFT | Qt::Key_H)}, [this] { setNarrationHidden(hideNarration_->isChecked()); });
   QAction* hidden = add(viewMenu_, tr("Show hidden items"), tr("Show the nodes and messages that the scenario hides"),
-                        {key(Qt::Key_H)}, [] {});
+                        {Qt::Key_H}, [] {});
   connect(hidden, &QAction::toggled, this, [this](bool isOn) { stage_->setHiddenShown(isOn); });
   for (QAction* toggle : {cover, hideNarration_, hidden}) toggle->setCheckable(true);
-  add(viewMenu_, tr("Fit"), tr("Fit the stage to the window"), {key(Qt::Key_0)}, [this] { stage_->fit(); });
-  add(viewMenu_, tr("Zoom in"), tr("Zoom in on the stage"), {key(Qt::Key_Plus), key(Qt::Key_Equal)},
+  add(viewMenu_, tr("Blank screen"), tr("Blank or restore the screen"), {Qt::Key_B}, [this] { toggleBlank(); });
+  viewMenu_ << makeSeparator(*this);
+  add(viewMenu_, tr("Fit"), tr("Fit the stage to the window"), {Qt::Key_0}, [this] { stage_->fit(); });
+  add(viewMenu_, tr("Zoom in"), tr("Zoom in on the stage"), {Qt::Key_Plus, Qt::Key_Equal},
       [this] { stage_->zoomIn(); });
-  add(viewMenu_, tr("Zoom out"), tr("Zoom out of the stage"), {key(Qt::Key_Minus)}, [this] { stage_->zoomOut(); });
-  add(viewMenu_, tr("Reset layout"), tr("Fold and unfold the groups automatically again"), {key(Qt::Key_L)},
+  add(viewMenu_, tr("Zoom out"), tr("Zoom out of the stage"), {Qt::Key_Minus}, [this] { stage_->zoomOut(); });
+  add(viewMenu_, tr("Reset layout"), tr("Fold and unfold the groups automatically again"), {Qt::Key_L},
       [this] { stage_->setOpenGroups({}); });
+  viewMenu_ << makeSeparator(*this);
   add(viewMenu_, tr("Save image…"), tr("Save the stage as PNG or SVG"), {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)},
       [this] { savePicture(); });
   add(viewMenu_, tr("Record a GIF…"), tr("Save a time range as a GIF; Shift+drag on the timeline selects the range"),
@@ -151,9 +147,9 @@ void RunRoom::makeActions() {
         if (isIntroducing_) showDrawer(Drawer::none);
         filmPassage(*stage_, *session_, *playback_, timeline_->passage(), [this] { return filmPicture(); });
       });
-  verdict_ = add(viewMenu_, tr("Verdict"), tr("Show the run's findings and expectations"), {key(Qt::Key_V)},
-                 [this] { bringToFront(QStringLiteral("verdict")); });
-  add(viewMenu_, tr("Blank screen"), tr("Blank or restore the screen"), {key(Qt::Key_B)}, [this] { toggleBlank(); });
+  viewMenu_ << makeSeparator(*this);
+  verdict_ = makeAction(*this, tr("Verdict"), tr("Show the run's findings and expectations"), {Qt::Key_V},
+                        [this] { bringToFront(QStringLiteral("verdict")); });
   makeAction(*this, tr("Dismiss message"), tr("Dismiss the error or status message"),
              {QKeySequence(Qt::CTRL | Qt::Key_D)}, [this] { failure_->hide(); });
 }

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include <QAbstractScrollArea>
-#include <QLabel>
+#include <QMenu>
 #include <QScrollBar>
 #include <QSettings>
 #include <QSplitter>
@@ -60,6 +60,23 @@ void keepScrolled(QWidget* view, int pixels) {
   const auto keeping = QObject::connect(bar, &QScrollBar::rangeChanged, bar, [bar, pixels] { bar->setValue(pixels); });
   QObject::connect(bar, &QScrollBar::actionTriggered, bar, [keeping] { QObject::disconnect(keeping); });
 }
+
+// Hides the last buttons of its tools where their labels would be cut off. The menu has them too.
+class ToolRow final : public QWidget {
+ public:
+  using QWidget::QWidget;
+
+ protected:
+  bool event(QEvent* event) override {
+    if (event->type() != QEvent::Resize && event->type() != QEvent::LayoutRequest) return QWidget::event(event);
+    const auto tools = findChildren<Pill*>("tool");
+    const auto needs = [this](const Pill* tool) { return tool->sizeHint().width() + layout()->spacing(); };
+    int spare = width() - layout()->sizeHint().width();
+    for (const Pill* tool : tools) spare += tool->isHidden() ? 0 : needs(tool);
+    for (Pill* tool : tools) tool->setVisible((spare -= needs(tool)) >= 0);
+    return true;
+  }
+};
 
 }  // namespace
 
@@ -168,7 +185,7 @@ QWidget* RunRoom::makeStageBox() {
   auto* breaks = new BreakMenus(*session_, *stage_, *commands, *this);
   connect(breaks, &BreakMenus::wanted, this, &RunRoom::breakIt);
   connect(breaks, &BreakMenus::editWanted, this, &RunRoom::settingsWanted);
-  whatIfMenu_ = QList<QAction*>{breaks->operate(), breaks->breakNode(), breaks->cut()} + whatIfMenu_;
+  whatIfMenu_ = QList<QAction*>{breaks->operate(), breaks->breakNode(), breaks->cut(), makeSeparator(*this)} + whatIfMenu_;
   const QList<QAction*> following = makeRequestActions(*this, *stage_);
   playMenu_ << following;
   viewMenu_ << makeDiagramActions(*this, *stage_);
@@ -179,7 +196,7 @@ QWidget* RunRoom::makeStageBox() {
 }
 
 QWidget* RunRoom::makeToolRow() {
-  auto* box = new QWidget(this);
+  auto* box = new ToolRow(this);
   box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   auto* row = new QHBoxLayout(box);
   followLook(*row, [row] { row->setContentsMargins(scaledPixels(24), 3, scaledPixels(24), 8); });
@@ -204,7 +221,12 @@ QWidget* RunRoom::makeToolRow() {
   return box;
 }
 
-void RunRoom::addTool(QAction* action) { addTool(new Pill(action, Pill::Style::outlined, this)); }
+void RunRoom::addTool(QAction* action) {
+  auto* button = new Pill(action, Pill::Style::outlined, this);
+  button->setObjectName("tool");
+  addTool(button);
+}
+
 void RunRoom::addTool(QWidget* tool) { tools_->addWidget(tool); }
 
 void RunRoom::makeDetails() {
@@ -216,7 +238,9 @@ void RunRoom::makeDetails() {
                         {QKeySequence(Qt::SHIFT | Qt::Key_D)},
                         [this] { setDetailsOpen(details_->isChecked(), details_->isChecked()); });
   details_->setCheckable(true);
-  viewMenu_ << drawerActions_ << details_;
+  auto* menu = new QMenu(tr("Drawers and panels"), this);
+  menu->addActions(drawerActions_ + QList{details_, verdict_, makeSeparator(*this)});
+  viewMenu_ << menu->menuAction();
   connect(below_, &PanelTabs::closeWanted, this, [this] { setDetailsOpen(false, !beside_->isHidden()); });
   connect(beside_, &PanelTabs::closeWanted, this, [this] { setDetailsOpen(!below_->isHidden(), false); });
   for (const PanelTabs* tabs : {below_, beside_})
@@ -230,12 +254,12 @@ void RunRoom::makeDetails() {
     if (!session_->chain().causes.empty()) bringToFront(QStringLiteral("why"));
   });
   for (int i = 0; i < std::min(below_->count(), 9); ++i)
-    viewMenu_ << makeAction(*this, below_->tabText(i), tr("Show or hide the %1 panel").arg(below_->tabText(i)),
-                            {QKeySequence(Qt::Key_1 + i)}, [this, id = below_->ids().at(i)] {
-                              const bool opens = below_->shown() != id;
-                              below_->choose(id);
-                              setDetailsOpen(opens, !beside_->isHidden());
-                            });
+    menu->addAction(makeAction(*this, below_->tabText(i), tr("Show or hide the %1 panel").arg(below_->tabText(i)),
+                               {QKeySequence(Qt::Key_1 + i)}, [this, id = below_->ids().at(i)] {
+                                 const bool opens = below_->shown() != id;
+                                 below_->choose(id);
+                                 setDetailsOpen(opens, !beside_->isHidden());
+                               }));
 }
 
 void RunRoom::setDetailsOpen(bool below, bool beside) {
