@@ -52,9 +52,9 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
       list.lines.push_back({one.finding.verdict, one.claim, one.finding.figure});
     // As in the terminal, so that both count the same.
     for (const InvariantFinding& one : result->invariants)
-      if (one.breach_count > 0 && !one.breach_is_expected)
+      if (one.breach_count > 0 && !one.breach_is_expected && !has_expectation_on(*result, one))
         list.lines.push_back({Verdict::failed, one.name, one.breaches.front().text});
-      else if (one.doubt_count > 0)
+      else if (one.doubt_count > 0 && !has_expectation_on(*result, one))
         list.lines.push_back({Verdict::undecided, one.name, one.doubts.front().text});
     list.whole = {verdict_of(*result), "Not every expectation and invariant held.",
                   fmt::format("{} events, fingerprint {}", result->records, result->fingerprint.substr(0, 12))};

@@ -119,7 +119,11 @@ class EntryClosing {
     if (obligation.is_settled()) return Judged{Fate::kept};
     if (obligation.handling && has_copy(obligation.reader)) return Judged{Fate::pending};
     const std::uint32_t place = book_.topology.index_of(obligation.reader);
-    const Record act{obligation.time, obligation.record, {}, RecordKind::event, obligation.reader};
+    const Record act{obligation.time,
+                     obligation.record,
+                     {},
+                     RecordKind::event,
+                     obligation.handling ? obligation.handler : obligation.reader};
     if (obligation.handling == Handling::set_aside) {
       if (has_dead_letter(obligation)) return Judged{Fate::set_aside, {.place = place, .act = act}};
       return Judged{prospect(obligation.reader) == Findings::Prospect::coming ? Fate::pending : Fate::lost,

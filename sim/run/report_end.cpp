@@ -37,6 +37,7 @@ struct Judged {
   std::string claim;
   std::vector<std::string> variants;  // in which it was judged so
   std::vector<std::string> figures;   // of each
+  bool is_detail = false;  // of an expectation in another row
 
   std::string text(std::size_t variant_count) const;
 };
@@ -72,15 +73,16 @@ std::vector<Judged> judged(std::span<const RunResult> results, std::span<const E
     if (row == rows.end()) row = rows.insert(row, {line, verdict, claim, {}, {}});
     row->variants.push_back(variant);
     row->figures.push_back(figure);
+    return row;
   };
   for (const RunResult& result : results) {
     for (const ExpectationFinding& found : result.expectations)
       add(result.variant, found.line, found.finding.verdict, found.claim, found.finding.figure);
     for (const InvariantFinding& invariant : result.invariants) {
       if (invariant.breach_count > 0 && !invariant.breach_is_expected)
-        add(result.variant, kLast, Verdict::failed, invariant.name, breach_text(invariant.breaches.front()));
+        add(result.variant, kLast, Verdict::failed, invariant.name, breach_text(invariant.breaches.front()))->is_detail = has_expectation_on(result, invariant);
       else if (invariant.doubt_count > 0)
-        add(result.variant, kLast, Verdict::undecided, invariant.name, doubt_text(invariant.doubts.front()));
+        add(result.variant, kLast, Verdict::undecided, invariant.name, doubt_text(invariant.doubts.front()))->is_detail = has_expectation_on(result, invariant);
     }
   }
   for (const ExpectationFinding& found : comparisons)
@@ -140,9 +142,10 @@ std::string warnings_text(std::span<const RunResult> results, const Paint& paint
   return count > kShown ? text + fmt::format("  {} more warnings; the story lists them\n", count - kShown) : text;
 }
 
-Finding overall_finding(const std::vector<Judged>& rows, std::span<const RunResult> results) {
+Finding overall_finding(std::vector<Judged> rows, std::span<const RunResult> results) {
   const Verdict verdict = rows.empty() ? Verdict::held : rows.front().verdict;
   if (verdict == Verdict::held) return {verdict, held_text(results)};
+  std::erase_if(rows, [](const Judged& row) { return row.is_detail; });
   const auto count = std::ranges::count(rows, verdict, &Judged::verdict);
   return {verdict, fmt::format("{}: {} of {}", verdict_text(verdict), count, rows.size())};
 }
@@ -181,14 +184,25 @@ std::string finding_with_evidence(const RunFinding& finding, bool tells_mechanis
   return finding.record == RecordId{} ? text : fmt::format("{} (orrery why RUN {})", text, number(finding.record));
 }
 
+std::string claim_of_invariant(std::string_view name) {
+  Expectation expectation;
+  expectation.kind = ExpectationKind::invariants;
+  expectation.subject = name;
+  return claim_text(expectation);
+}
+
 }  // namespace
 
+bool has_expectation_on(const RunResult& result, const InvariantFinding& invariant) {
+  return std::ranges::any_of(result.expectations, [&](const ExpectationFinding& one) {
+    return one.finding.verdict != Verdict::held &&
+           (one.claim == claim_of_invariant("all") || one.claim == claim_of_invariant(invariant.name));
+  });
+}
+
 bool expects_nothing(const RunResult& result) {
-  Expectation all_invariants;
-  all_invariants.kind = ExpectationKind::invariants;
-  all_invariants.subject = "all";
   return result.compared.empty() && std::ranges::all_of(result.expectations, [&](const ExpectationFinding& one) {
-           return result.invariants.empty() && one.claim == claim_text(all_invariants);
+           return result.invariants.empty() && one.claim == claim_of_invariant("all");
          });
 }
 

@@ -22,6 +22,8 @@ bool has_idle_nemesis(const RunResult& result);
 
 // Also true if it expects only that all invariants hold, and the system has none.
 bool expects_nothing(const RunResult& result);
+// Whether an expectation has the outcome of this invariant, which then does not count as a further check.
+bool has_expectation_on(const RunResult& result, const InvariantFinding& invariant);
 
 // The first few notable findings, or else all, after an empty line. Empty if there is none.
 std::string findings_block(std::span<const RunResult> results, bool lists_all, const Paint& paint, const Page& page);

@@ -3,6 +3,8 @@ import json
 import os
 import subprocess
 import unittest
+from pathlib import Path
+from xml.etree import ElementTree
 
 from harness import ProgramTest
 
@@ -31,6 +33,62 @@ class CardsTest(ProgramTest):
         self.orrery("run", file, "--trace", trace, "--until", f"{time + 100}ms", codes=(0, 1, 4))
         scene = json.loads(subprocess.check_output([os.environ["ORRERY_HEADLINES"], trace, str(time)]))
         return {name: "|".join(texts) for name, texts in dict(scene["cards"], said=scene["conditions"]).items()}
+
+    def picture(self, time: int) -> str:
+        """All text in the picture of the latest scene's run, including that of the lines and the timeline."""
+        file = self.folder / "scene.svg"
+        file.unlink(missing_ok=True)
+        self.orrery("export", "run.orrery", "--to", "svg", "--at", f"{time}ms", "-o", file)
+        return " ".join(" ".join(ElementTree.parse(file).getroot().itertext()).split())
+
+    def test_the_share_of_a_line_is_that_of_its_ended_calls(self) -> None:
+        system = """
+  user: { kind: client, arrivals: constant rate=8/s, calls: { api: { timeout: 1s } } }
+  api: { kind: service, count: 16, service_time: 5s }"""
+        self.scene(system, "", 4000)
+        self.assertIn("8/s, all fail", self.picture(4000))
+        self.assertIn("none completed", self.picture(900))
+
+    def test_a_standby_neither_serves_nor_is_promised_the_takeover(self) -> None:
+        system = client("user", "db", "balance: leader, retry: { max_attempts: 2 }")
+        scene = self.scene(system + "\n  db: { kind: database, count: 3 }", "{ at: 1s, crash: db-1 }", 5000)
+        self.assertNotIn("take over", str(scene))
+        self.assertRegex(self.picture(5000), "all (fail or are )?redirected")
+
+    def test_uncommitted_messages_wait_at_their_publisher_and_are_no_lag(self) -> None:
+        scene = self.scene(KAFKA.replace("10/s", "40/s"),
+                           "{ at: 5s, crash: kafka-2 }, { at: 6s, pause: waiter, for: 5s }", 8000)
+        [(waiting,)] = self.sql("run.orrery", "SELECT count(*) FROM operations WHERE began <= 8e9 AND ended IS NULL")
+        self.assertIn(f"{waiting}+ unanswered", scene["source-1"])
+        self.assertNotRegex(scene["reader-1"], r"lag \d\d")
+        picture = self.picture(8000)
+        self.assertRegex(picture, "Requests wait for an answer. kafka-2 is down. waiter is paused.")
+        self.assertIn("all are still waiting", picture)
+
+    def test_one_breaker_does_not_stand_for_its_group(self) -> None:
+        system = client("web", "api", "breaker: {}").replace("client,", "client, count: 2,")
+        scene = self.scene(system + "\n  api: { kind: service }", "{ at: 1s, outage: api }", 7000)
+        self.assertRegex(scene["said"], r"The breaker of web-\d is open")
+        self.assertIn("tripped 1 time", scene["web-2"])
+
+    def test_a_dead_letter_names_the_instance_that_set_it_aside(self) -> None:
+        system = KAFKA.replace("commit_every: 9s", "count: 3, poison_rate: 20%, max_attempts: 1, "
+                                                   "dead_letters_to: kafka/idle")
+        file = self.write("system.yaml", f"orrery: 1\ntitle: Cards\nrun_for: 8s\nsystem:{system}")
+        named = set()
+        for seed in range(1, 5):
+            result = self.json("run", file, "--seed", seed, "--trace", f"{seed}.orrery")["runs"][0]
+            [finding] = [one for one in result["findings"] if one["evidence"] == "data_set_aside"]
+            [(node,)] = self.sql(f"{seed}.orrery", "SELECT n.name FROM events e JOIN nodes n ON n.id = e.node "
+                                                   f"WHERE e.id = {finding['record']}")
+            self.assertIn(f"set aside by {node}", finding["example"])
+            named.add(node)
+        self.assertGreater(len(named), 1)
+
+    def test_an_expected_invariant_counts_once(self) -> None:
+        system = (Path(__file__).parent / "systems" / "rejected-undo.yaml").read_text().split("expect:")[0]
+        file = self.write("system.yaml", system + "expect: [{ invariants: all-or-undone }]")
+        self.assertIn("failed: 1 of 1", self.orrery("run", file, "--until", "15s", codes=(1,)).stdout)
 
     def test_an_absent_broker_is_not_in_sync(self):
         self.assertIn("3 of 3 replicas in sync", self.scene(KAFKA, "", 3100)["kafka"])

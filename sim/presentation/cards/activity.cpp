@@ -37,6 +37,7 @@ void count_observation(Activity& activity, const Observation& one) {
       // A call that was lost before a restart is no failure of the running node.
       if (one.ending != Ending::timeout || Instant::nanoseconds(one.value) >= activity.starts[index(one.peer)])
         link().endings.add(one.ending);
+      if (one.name == name_id("redirected")) ++link().redirected;
       break;
     case late_answer: ++link().late_answers; break;
     case message: link().messages.add(one.ending, one.value); break;
@@ -86,6 +87,7 @@ LinkActivity& LinkActivity::operator+=(const LinkActivity& other) {
   arrived += other.arrived;
   retries += other.retries;
   late_answers += other.late_answers;
+  redirected += other.redirected;
   endings += other.endings;
   messages += other.messages;
   latest = std::max(latest, other.latest);

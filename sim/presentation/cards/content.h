@@ -75,6 +75,8 @@ struct Traffic {
   NodeId from = kNoNode, to = kNoNode;
   double rate = 0;
   double failing = 0;  // the part of `rate` that is lost, times out or is answered with an error
+  // Counts in the window. Shares come from these, since a call can end long after it was sent.
+  std::int64_t ended = 0, failed = 0, redirected = 0, waiting = 0;  // `waiting`: sent while none has ended
 };
 
 // A label on the line between two groups, in place of its rate. Of several for one line, the first is shown.
@@ -111,6 +113,7 @@ struct Flight {
 struct Wall {
   std::vector<NodeId> from, to;
   bool is_both_ways = true;
+  bool is_of_zones = false;
 };
 
 // A short sentence in the present tense that is true at this moment. The headline is made of the most urgent ones.

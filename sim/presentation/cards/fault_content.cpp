@@ -105,7 +105,8 @@ FaultPhrases link_fault_phrases(const run_file::RunFile& file, const gui::FaultS
 }
 
 void add_walls(const gui::FaultSpan& fault, Content& content) {
-  if (fault.verb != kIsolateVerb.id()) return content.walls.push_back({fault.fromSide, fault.toSide, fault.bothWays});
+  if (fault.verb != kIsolateVerb.id())
+    return content.walls.push_back({fault.fromSide, fault.toSide, fault.bothWays, !fault.fromZone.empty()});
   const bool is_inward = fault.fromSide != fault.hit;
   for (const NodeId node : fault.hit) {
     Wall wall{{node}, is_inward ? fault.fromSide : fault.toSide, fault.bothWays};
@@ -200,7 +201,8 @@ void add_faults(const CardInput& input, Content& content) {
     if (fault->cuts && has_sides) add_walls(*fault, content);
     if (!fault->hit.empty()) {
       // A surge concerns the whole system, and yields to a fault of one group.
-      const bool is_surge = input.file.name(fault->verb) == "overload" && input.faults.size() > 1;
+      const bool is_surge =
+          input.file.name(fault->verb) == "overload" && (input.faults.size() > 1 || !input.has_own_claim);
       const bool is_rolling = input.file.name(fault->verb) == "rolling-restart";
       const auto is_up = [&](NodeId node) { return input.state(node).up; };
       if (is_rolling && std::ranges::all_of(fault->hit, is_up))

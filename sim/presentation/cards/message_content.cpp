@@ -7,6 +7,7 @@
 #include "presentation/cards/generic_content.h"
 #include "presentation/cards/phrases.h"
 #include "run_file/looks.h"
+#include "services/calls/call_events.h"
 #include "services/protocol/service_call.h"
 
 namespace orrery::scene {
@@ -74,9 +75,12 @@ void add_traffic(const CardInput& input, Content& content) {
   };
   for (const auto& [ends, link] : input.activity.links) {
     const auto [from, to] = ends;
-    const bool are_calls = link.calls() > link.messages.total() || link.sent + link.arrived > 0;
-    const double rate = input.activity.rate(are_calls ? link.calls() : link.messages.total());
-    if (rate <= 0 || !input.runs(from)) continue;
+    const bool are_calls = link.endings.total() > link.messages.total() || link.sent + link.arrived > 0;
+    const bool records_calls = input.activity.count(calls::kAttempted, {&ends.first, 1}) > 0;
+    const std::int64_t sent = !are_calls                                       ? link.messages.total()
+                              : records_calls && link.arrived <= link.sent + 1 ? link.sent
+                                                                               : link.calls();
+    if (sent + link.endings.total() == 0 || !input.runs(from)) continue;
     // A node that is down fetches no events, and a caller may not have tried it yet.
     if (!input.state(to).up && (link.latest <= input.state(to).since || (!are_calls && link.messages.failed() < 3)))
       continue;
@@ -90,8 +94,14 @@ void add_traffic(const CardInput& input, Content& content) {
       endings.add(Ending::conflict, -declined);
       endings.add(Ending::ok, declined);
     }
-    const double share = is_broken ? 1 : endings.failing();
-    content.traffic.push_back({from, to, rate, share * rate});
+    // That a publisher's message arrives does not complete its request.
+    const NodeActivity& sender = input.activity.nodes[index(from)];
+    const bool is_waiting = are_calls ? endings.total() + link.late_answers == 0
+                                      : is_client && sender.requests > 0 && sender.endings.total() == 0;
+    const double rate = input.activity.rate(sent);
+    content.traffic.push_back({from, to, rate, is_broken ? rate : endings.failing() * rate,
+                               is_waiting ? endings.failed() : endings.total(), endings.failed(), link.redirected,
+                               is_waiting ? sent : 0});
   }
   // A stream holds its messages back until the partition heals, so they have no Records yet.
   std::map<std::pair<NodeId, NodeId>, std::int64_t> held;

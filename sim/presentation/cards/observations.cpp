@@ -128,6 +128,10 @@ std::span<const Observation> ObservationReader::block(std::uint64_t number) {
 }
 
 void ObservationReader::decode(Step step, std::int64_t cancelled_timeouts, std::vector<Observation>& out) {
+  // An attempt that follows a redirect can keep its timer.
+  const auto redirects = [](const run_file::Event& one) {
+    return is_event_among(one.record, {calls::kRedirected.id()});
+  };
   for (std::size_t i = 0; i < step.size(); ++i) {
     const Record& record = step[i].record;
     const auto add = [&](Observed type, NodeId peer, std::int64_t value = 0, Ending ending = Ending::ok) {
@@ -135,7 +139,9 @@ void ObservationReader::decode(Step step, std::int64_t cancelled_timeouts, std::
     };
     switch (record.kind) {
       case RecordKind::delivered:
-      case RecordKind::dropped: decode_message(step[i], cancelled_timeouts > 0, out); break;
+      case RecordKind::dropped:
+        decode_message(step[i], cancelled_timeouts > 0 || std::ranges::any_of(step, redirects), out);
+        break;
       case RecordKind::timer_fired:
         if (record.name == calls::kTimeout.id())
           add(Observed::call_ended, unresponsive_node(step), record.a, Ending::timeout);
@@ -180,7 +186,7 @@ void ObservationReader::decode_message(const run_file::Event& event, bool was_aw
   if (record.name == ServiceAnswer::name.id()) {
     if (!is_lost)
       out.push_back({record.id, record.time, was_awaited ? Observed::call_ended : Observed::late_answer, to, from,
-                     record.a, ending_of_answer(event)});
+                     record.a, ending_of_answer(event), name_id(detail_of(event, "status"))});
     return;
   }
   const MessageType* type = find_message(record.name);

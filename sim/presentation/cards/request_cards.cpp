@@ -34,12 +34,14 @@ std::string_view past_tense(Ending ending) { return kEndingWords[static_cast<std
 // Without a figure, which the link or the claim has. `whose` is " from GROUP" or empty.
 std::string failure_text(const Endings& endings, std::string_view whose = {}) {
   const double share = endings.failing();
+  const Ending reason =
+      share == 1 && endings.of(endings.main_failure()) < endings.total() ? Ending::error : endings.main_failure();
   return fmt::format("{} requests{} {}",
                      share == 1     ? "all"
                      : share > 0.6  ? "most"
                      : share > 0.25 ? "many"
                                     : "some",
-                     whose, failure_verb(endings.main_failure()));
+                     whose, failure_verb(reason));
 }
 
 Text failure_label(const Endings& endings) {
@@ -151,12 +153,23 @@ std::vector<std::int64_t> waiting_requests(const CardInput& input) {
   return waiting;
 }
 
+// A publisher has no timer for each request. Only recent operations are read, so these are lower bounds too.
+void count_open_requests(const CardInput& input, const CardGroup& group, std::vector<std::int64_t>& waiting) {
+  constexpr std::uint64_t kRecordsRead = 20'000;
+  if (std::ranges::any_of(group.nodes, [&](NodeId node) { return waiting[index(node)] > 0; })) return;
+  const RecordId now = input.frame.event, first{std::max(static_cast<std::uint64_t>(now), kRecordsRead) - kRecordsRead};
+  for (const run_file::Operation& one : input.file.operations(first, now))
+    if ((!one.ended || *one.ended > now) && std::ranges::binary_search(group.nodes, one.client))
+      ++waiting[index(one.client)];
+}
+
 // Of many requests, some are too recent to be counted.
-void show_waiting(std::int64_t waiting, Card& card) {
+void show_waiting(const CardInput& input, std::int64_t waiting, Card& card) {
   if (waiting > 0)
-    card.parts.push_back({Part::Type::queue,
-                          {fmt::format("{}{} unanswered", waiting, waiting > 5 ? "+" : ""), Ink::slow},
-                          static_cast<double>(waiting)});
+    card.parts.push_back(
+        {Part::Type::queue,
+         {fmt::format("{}{} unanswered", waiting, waiting > 5 || !input.activity.is_sparse ? "+" : ""), Ink::slow},
+         static_cast<double>(waiting)});
 }
 
 bool has_any_failed(const CardInput& input) {
@@ -174,7 +187,8 @@ void show_outcomes(const CardInput& input, const NodeActivity& activity, std::in
     card.parts.push_back({.label = {phrase::percent(endings.share(degraded)) + " get a fallback", Ink::undecided}});
   if (endings.total() > 0 && endings.of(Ending::ok) == endings.total() && waiting < endings.total() && !is_late)
     card.parts.push_back({.label = {has_any_failed(input) ? "no errors now" : "no errors"}});
-  if (waiting >= endings.total() && (endings.total() == 0 || input.claimed != "latency")) show_waiting(waiting, card);
+  if (waiting >= endings.total() && (endings.total() == 0 || input.claimed != "latency"))
+    show_waiting(input, waiting, card);
   if (activity.latencies.empty() || endings.failing() >= 0.5 || std::ranges::max(activity.latencies) == Duration())
     return;
   card.parts.push_back(input.claimed == "latency" ? latency_chart(activity.latencies)
@@ -335,7 +349,7 @@ void add_server_load(const CardInput& input, Content& content) {
 
 void add_client_requests(const CardInput& input, ActivityReader& reader, Content& content) {
   constexpr std::size_t kCellsShown = 7;
-  const std::vector<std::int64_t> waiting = waiting_requests(input);
+  std::vector<std::int64_t> waiting = waiting_requests(input);
   std::vector<const CardGroup*> spared;
   bool is_any_troubled = false;
   const bool has_several = std::ranges::count_if(input.groups, are_clients) > 1;
@@ -345,6 +359,7 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
     const NodeActivity all = client_activity(input, group.nodes);
     std::string sentence = failing_sentence(all.endings, whose);
     const bool is_late = is_affected(input, group.name, Harm::overdue_requests);
+    if (is_late || all.requests > 2 * all.endings.total() + 5) count_open_requests(input, group, waiting);
     std::int64_t all_waiting = 0;
     for (const NodeId& node : group.nodes) {
       if (!input.runs(node)) continue;
@@ -357,6 +372,11 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
         sentence = failing_sentence(own, " from " + phrase::node(input.file, node));
       if (!input.activity.is_sparse || group.nodes.size() > 1) {
         show_outcomes(input, client_activity(input, {&node, 1}), waiting[index(node)], is_late, card);
+        // The small cards of a large group may show only their state.
+        if (card.state.ink == Ink::serving && waiting[index(node)] > 5 && own.total() == 0) {
+          card.state = card.parts.back().label;
+          card.parts.pop_back();
+        }
         continue;
       }
       if (const auto ends = reader.last_requests(node, input.frame.event, kCellsShown); !ends.empty()) {
@@ -364,7 +384,7 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
         const bool has_just_failed = !sentence.empty() && ends.back().ending >= Ending::timeout;
         sentence = has_just_failed ? fmt::format("The last request{} {}", whose, past_tense(ends.back().ending)) : "";
       }
-      show_waiting(all_waiting, card);
+      show_waiting(input, all_waiting, card);
     }
     if (group.nodes.size() > 1) show_outcomes(input, all, all_waiting, is_late, content.groups[group.name]);
     if (all.endings.total() == 0 && all_waiting > 1) sentence = fmt::format("Requests{} wait for an answer", whose);

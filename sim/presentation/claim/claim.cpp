@@ -379,9 +379,15 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
     period = fmt::format(" (from {} {})", text_of(claim.begin),
                          claim.until < claim.end ? "to " + text_of(claim.until) : "on");
   if (claim.trailing) period = fmt::format(" (last {})", exact_text(*claim.trailing));
+  // A lost message shows only when a later one overtakes it.
+  if (claim.metric->harm == Harm::lost_data && claim.is_found && time < claim.end) period = " (detected so far)";
   if (claim.is_stalled[position])
     return {claim.metric->unit == MetricUnit::percent ? "0%" : "none",
-            fmt::format("of the requests{}{} succeed{}", claim.scope.empty() ? "" : " from ", claim.scope, period),
+            fmt::format("of the requests{}{} {}{}", claim.scope.empty() ? "" : " from ", claim.scope,
+                        claim.overdue[position] == 1 || claim.metric->name == "success_rate"
+                            ? "complete, all are still waiting"
+                            : "succeed",
+                        period),
             picture::Ink::refusing};
   const std::string caption =
       caption_text(*claim.metric, claim.figure.statistic, names_scope ? claim.scope : "", value == 1.0);
@@ -397,7 +403,9 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
   if (failed >= kNotable)
     reading.caption += fmt::format(", but {} fail", short_figure(MetricUnit::percent, failed));
   else if ((overdue >= kNotable && *value > 0) || value != claim.values[position])
-    reading.caption += value != claim.values[position] ? ", counting those still overdue" : ", some are overdue";
+    reading.caption += value == claim.values[position] ? ", some are overdue"
+                       : claim.values[position] == 1.0 ? ", the others are overdue"
+                                                       : ", counting those still overdue";
   reading.caption += period;
   if (reading.ink == picture::Ink::good && claim.is_troubled(time)) reading.ink = picture::Ink::serving;
   if (failed >= kNotable || (overdue >= kNotable && claim.is_found) || (claim.has_failed && time >= claim.end))

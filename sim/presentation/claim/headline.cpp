@@ -1,6 +1,7 @@
 #include "presentation/claim/headline.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 
@@ -74,7 +75,9 @@ class NarrationContributor final : public Contributor {
     constexpr std::size_t kManyKinds = 4;
     const std::span begun(faults_.begin(), std::ranges::upper_bound(faults_, frame.event, {}, &FaultBar::event));
     if (begun.empty()) return;
-    const FaultBar& last = *std::ranges::max_element(begun, {}, &FaultBar::to);
+    const auto faults = marks_.inForce(frame.event);
+    const bool is_in_surge = faults.size() == 1 && faults[0]->verb == name_id("overload");
+    const FaultBar& last = is_in_surge ? begun.back() : *std::ranges::max_element(begun, {}, &FaultBar::to);
     const auto alike = std::ranges::count(begun, last.noun, &FaultBar::noun);
     std::set<std::string_view> nouns;
     for (const FaultBar& fault : begun) nouns.insert(fault.noun);
@@ -126,14 +129,14 @@ class Selection {
   }
 
   // Adds the most relevant one of the rank, unless the headline would then exceed the length.
-  bool take(Rank rank, std::size_t limit, bool (*is_wanted)(const Condition&) = nullptr) {
-    constexpr std::size_t kSentencesMax = 3;
+  bool take(Rank rank, std::size_t limit, const std::function<bool(const Condition&)>& is_wanted = {},
+            std::size_t sentences_max = 3) {
     const auto next = std::ranges::find_if(candidates_, [&](const Condition& one) {
       return one.rank == rank && (is_wanted == nullptr || is_wanted(one)) &&
              std::ranges::count(chosen, one.text, &Condition::text) == 0;
     });
     if (next == candidates_.end()) return false;
-    if (!chosen.empty() && (chosen.size() == kSentencesMax || length + next->text.size() > limit)) return false;
+    if (!chosen.empty() && (chosen.size() >= sentences_max || length + next->text.size() > limit)) return false;
     chosen.push_back(*next);
     length += next->text.size() + 2;
     return true;
@@ -165,16 +168,23 @@ Selection select_conditions(const Scenario* scenario, const Content& content, bo
 
   const bool has_loss = said.take(loss, kLong);
   const bool is_verdict = !has_loss && is_authored && said.take(averted, kLong, is_of_faults);
-  if (!has_loss || !is_authored) said.take(failing, kLong);
+  const auto is_of_client = [&](const Condition& one) {
+    const auto is_it = [&](const Group& group) { return group.name == one.group && group.kind->has_operations; };
+    return scenario != nullptr && std::ranges::any_of(scenario->groups, is_it);
+  };
+  if (is_authored ? !has_loss : !said.take(failing, kLong, is_of_client)) said.take(failing, kLong);
   const bool is_troubled = !said.chosen.empty();
   // Why nothing has gone wrong is not seen in the events.
   if (is_verdict) said.take(averted, kLong, is_of_pattern);
   said.take(fault, is_authored ? said.room() : kLong);
   const bool is_explained = (is_rival || has_loss || figure.subject == "stale_reads") && said.take(choice, kLong);
-  bool has_reaction = (has_loss && is_explained) || said.take(transition, is_explained ? kLong : said.room());
+  bool has_reaction =
+      (has_loss && is_explained) || said.take(transition, is_explained || !is_authored ? kLong : said.room());
   if (is_troubled && !is_explained) has_reaction |= said.take(choice, kLong);
   // On a user's system, the routine of some group would hide whether the whole works.
   if (!is_authored && !is_troubled && !is_rival) said.take(steady, kLong, is_general);
+  // Naming only one of two faults would blame it.
+  if (!is_authored) said.take(fault, kLong + 30, [](const Condition& one) { return one.fact == Fact::fault; }, 4);
   if (!has_reaction && !has_loss && (is_authored || !is_troubled))
     has_reaction = said.take(steady, said.room(), is_of_pattern) ||
                    (!is_troubled && !has_choice && said.take(routine, said.room()));

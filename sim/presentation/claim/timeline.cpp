@@ -123,8 +123,14 @@ class TimelineDrawing {
     if (own.is_found && view_.width >= 600) {
       const bool has_peers = shows_peers && lines.size() > 1;
       const std::string unit = own.metric->unit == MetricUnit::percent ? "% " : "";
-      add_scale_label(unit + caption_text(*own.metric, own.figure.statistic, has_peers ? "" : own.scope, false),
-                      (kTop + bottom_) / 2 + 4);
+      const bool counts_overdue = own.metric->name == "success_rate" &&
+                                  std::ranges::any_of(own.missing, [](double share) { return share > 0; });
+      const char* remark = own.metric->harm == Harm::lost_data ? ", by time of detection"
+                           : counts_overdue                    ? " (the rest fail or wait)"
+                                                               : "";
+      add_scale_label(
+          unit + caption_text(*own.metric, own.figure.statistic, has_peers ? "" : own.scope, false) + remark,
+          (kTop + bottom_) / 2 + 4);
     }
     tag("scale");
     // The labels stand in the order of their lines. A line that has been like this run's lies hidden beneath it.

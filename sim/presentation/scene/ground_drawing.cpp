@@ -139,9 +139,10 @@ void draw_fences(const Drawing& drawing) {
       for (const Place& place : drawing.plan.blocks[i].places)
         (includes_all(smaller_side(wall), place.nodes) ? inside : outside).push_back(place.area);
       const double side = drawing.plan.blocks[i].is_ring ? 8 : 4;
+      const Ink ink = wall.is_of_zones ? Ink::quiet : Ink::refusing;  // the smaller zone may be the healthy one
       for (const Rect& area : enclosures(inside, outside)) {
         Shape& fence = drawing.sheet.box({area.x - side, area.y - 3, area.width + 2 * side, area.height + 3 + side},
-                                         kGroundRadius, tinted(Ink::refusing, 0.12), {Ink::refusing});
+                                         kGroundRadius, tinted(ink, wall.is_of_zones ? 0.02 : 0.12), {ink});
         fence.stroke_width = 3;
         fence.is_dashed = true;
       }

@@ -28,13 +28,20 @@ struct Line {
   bool is_minor = false;                       // control or replication: thin, and without its rate
   bool is_within = false;                      // a group
   bool is_sparse = false, is_claimed = false;  // the latter: the claim states how many of its requests fail
-  bool has_label = true;
-  bool is_severed = false;  // a fault cuts this link, or some of those that it stands for
+  std::optional<Text> label = {};              // in place of its own rate
+  bool is_severed = false;                     // a fault cuts this link, or some of those that it stands for
   std::string receiver = {};
   LinkNote note = {};
+  std::int64_t ended = 0, failed = 0, redirected = 0, waiting = 0;  // as in Traffic
 
   bool touches(NodeId node) const { return node == kNoNode || from.has(node) || to.has(node); }
-  bool is_failing() const { return failing > 0.02 * rate; }
+  // Until a call has failed, it is the share that is sent to unreachable nodes.
+  double failing_share() const {
+    if (rate <= 0) return 0;
+    return failed > 0 ? static_cast<double>(failed) / static_cast<double>(ended) : failing / rate;
+  }
+  bool is_failing() const { return failing_share() > 0.02; }
+  bool is_unserved() const { return !is_sparse && ended == redirected && waiting + redirected >= 5; }
 };
 
 Line measured(const Content& content, const End& from, const End& to) {
@@ -43,18 +50,27 @@ Line measured(const Content& content, const End& from, const End& to) {
     if (!from.has(traffic.from) || !to.has(traffic.to)) continue;
     line.rate += traffic.rate;
     line.failing += traffic.failing;
+    line.ended += traffic.ended;
+    line.failed += traffic.failed;
+    line.redirected += traffic.redirected;
+    line.waiting += traffic.waiting;
   }
   line.is_sparse = content.is_sparse || line.rate < 1.95;
   return line;
 }
 
-Text rate_label(const Line& line) {
+Text rate_label(const Line& line, const std::string& scope = {}) {
   if (line.rate <= 0 || line.is_minor) return {};
-  const double share = std::min(1.0, line.failing / line.rate);
+  const double share = line.failing_share();
   const std::string amount = share == 1 ? "all" : share > 0.6 ? "most" : share > 0.25 ? "many" : "some";
+  const std::string trouble = amount + (line.failed > 0 ? " fail" : " blocked");
   // A window holds too few of such rare requests to give a rate.
-  if (line.is_sparse) return {line.is_failing() ? amount + " fail" : "", Ink::refusing};
-  const std::string rate = phrase::rate(line.rate) + (line.receiver.empty() ? "" : " to " + line.receiver);
+  if (line.is_sparse) return {line.is_failing() ? trouble : "", Ink::refusing};
+  const std::string rate = phrase::rate(line.rate) + (line.receiver.empty() ? scope : " to " + line.receiver);
+  if (line.is_failing() && line.failed == 0) return {fmt::format("{}, {}", rate, trouble), Ink::refusing};
+  if (line.is_unserved()) return {rate + (line.ended > 0 ? ", all redirected" : ", none completed"), Ink::slow};
+  if (line.failed > 0 && line.redirected > 0 && line.failed + line.redirected == line.ended)
+    return {rate + ", all fail or are redirected", Ink::refusing};
   if (!line.is_failing()) return {rate, Ink::serving};
   return {fmt::format("{}, {} fail", rate,
                       line.is_claimed && share < 1 ? amount + " attempts"
@@ -110,7 +126,7 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
   // Where all of many lines fail, one label is enough.
   const bool do_all_fail = lines.size() > 2 && std::ranges::all_of(lines, &Line::is_failing);
   for (Line& line : lines) {
-    line.has_label = !do_all_fail || &line == lines.data();
+    if (do_all_fail) line.label = &line == lines.data() && link.carries_data ? rate_label(whole, " total") : Text{};
     line.is_minor = !link.carries_data || (link.is_background && !line.is_failing());
     line.is_claimed = source.claims_success;
     if (to.places.size() > 1 && line.to.nodes.size() > 1 && &line == lines.data())
@@ -245,10 +261,11 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
   const bool is_noted = line.note.origin != kNoNode;
   const bool is_busy = is_noted || (line.rate > 0 && (!line.is_minor || is_within));
   const bool is_cut = is_walled(drawing.content, line.from.nodes, line.to.nodes);
-  Ink ink = is_cut                           ? Ink::refusing
-            : !is_busy                       ? Ink::quiet
-            : line.failing > 0.1 * line.rate ? Ink::refusing
-                                             : Ink::serving;
+  Ink ink = is_cut                       ? Ink::refusing
+            : !is_busy                   ? Ink::quiet
+            : line.failing_share() > 0.1 ? Ink::refusing
+            : line.is_unserved()         ? Ink::slow
+                                         : Ink::serving;
   if ((is_noted || line.note.label.fact == Fact::saturated) && !is_cut) ink = line.note.label.ink;
   // The path of a request stands out from the other lines.
   const double opacity = ink == Ink::refusing ? 1 : !has_path(drawing.content) ? 0.5 : line.note.step > 0 ? 0.9 : 0.3;
@@ -344,13 +361,14 @@ void draw_links(const Drawing& drawing) {
       drawing.sheet.label(slice(way, middle - 10, middle + 10), {"breaker closed", Ink::good}, 24);
   }
   const auto is_notable = [&](const Line& line) {
-    return !drawing.survey.is_large() || line.is_failing() || group_at(drawing, line.from.nodes[0]).are_clients;
+    return !drawing.survey.is_large() || line.is_failing() || line.is_unserved() ||
+           group_at(drawing, line.from.nodes[0]).are_clients;
   };
   for (const Line& line : lines)
-    if (line.note.label.text.empty() && line.has_label && is_notable(line) &&
-        (line.is_failing() || !has_path(drawing.content)))
-      drawing.sheet.label(way_of(line), rate_label(line),
-                          line.is_failing() || line.note.breaker != LinkNote::Switch::none ? 60 : 0);
+    if (line.note.label.text.empty() && is_notable(line) && (line.is_failing() || !has_path(drawing.content)))
+      drawing.sheet.label(
+          way_of(line), line.label.value_or(rate_label(line)),
+          line.is_failing() || line.is_unserved() || line.note.breaker != LinkNote::Switch::none ? 60 : 0);
 }
 
 }  // namespace orrery::scene

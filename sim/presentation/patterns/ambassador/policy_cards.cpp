@@ -314,11 +314,12 @@ class PolicyCards final : public Contributor {
                 {Part::Type::gauge, {phrase::percent(share) + " hits", share < kCold ? Ink::slow : Ink::quiet}, share});
       if (nodes.size() < now.group.nodes.size()) return;
       const GroupSpec* store = now.group.linked(LinkType::calls);
-      if (share < kCold && store != nullptr && now.frame.state.nodes[index(nodes[0])].since > Instant::start() &&
+      if (share < kCold && store != nullptr &&
+          std::ranges::all_of(
+              nodes, [&](NodeId node) { return now.frame.state.nodes[index(node)].since > Instant::start(); }) &&
           now.activity.between(nodes, store->nodes).endings.of(Ending::timeout) > 0)
-        return now.say(
-            fmt::format("{} restarted empty, and its misses time out before they can refill it", now.group.name),
-            Condition::Rank::fault);
+        return now.say(fmt::format("{} restarted empty, and some calls to refill it time out", now.group.name),
+                       Condition::Rank::fault);
       now.say(fmt::format("{} misses {} of its lookups", now.group.name, phrase::percent(1 - share)),
               share < kCold ? Condition::Rank::transition : Condition::Rank::routine);
     });

@@ -107,12 +107,12 @@ class BreakerCards final : public Contributor {
     return view;
   }
 
-  static Part window_part(const BreakerView& view, const BreakerSettings& settings) {
+  static Part window_part(const BreakerView& view, const BreakerSettings& settings, bool is_of_many) {
     Part part{Part::Type::bar, {view.evidence(), view.ink()}};
     const bool is_probing = view.phase.state == BreakerState::half_open;
     if (is_probing && view.failed + view.late == 0)
       part.label.text = fmt::format("{} of {} answered", view.calls, phrase::count(settings.half_open_calls, "probe"));
-    if (view.is_closed()) part.label.text.insert(0, "breaker: ");
+    if (view.is_closed() || is_of_many) part.label.text.insert(0, is_of_many ? "one breaker: " : "breaker: ");
     if (view.calls > kCellsMax) {
       part.type = Part::Type::gauge;
       part.value = static_cast<double>(std::max(view.failed, view.slow)) / static_cast<double>(view.calls);
@@ -157,7 +157,7 @@ class BreakerCards final : public Contributor {
       case BreakerState::open:
         return fmt::format("is open{}: {}", view.phase.countsProbes ? " again" : "", view.evidence());
       case BreakerState::half_open:
-        return age > kNews ? fmt::format("is stuck half-open, waiting {} for its probes", phrase::duration(age))
+        return age > kNews ? fmt::format("has been half-open for {}, waiting for probes", phrase::duration(age))
                            : "is half-open: a few probes test for recovery";
       case BreakerState::forced_open: return "is forced open by an operator";
       case BreakerState::disabled: return "is disabled and lets every call through";
@@ -232,18 +232,19 @@ class BreakerCards final : public Contributor {
         std::erase_if(card.parts, [](const Part& part) { return part.label.fact == Fact::failing_fast; });
       if (!is_small(input_.system)) return;
       if ((view.calls > 0 || view.phase.countsProbes) && (is_subject || !view.is_closed()))
-        put_first(card, window_part(view, link.settings));
-      if (view.phase.trips > 1)
-        card.parts.push_back(
-            {.label = {fmt::format("{}tripped {} times so far", nodes.size() > 1 ? "one " : "", view.phase.trips),
-                       Ink::refusing}});
+        put_first(card, window_part(view, link.settings, nodes.size() > 1));
+      if (view.phase.trips > (views.size() > 1 ? 0 : 1))
+        card.parts.push_back({.label = {fmt::format("{}tripped {} so far", nodes.size() > 1 ? "one " : "",
+                                                    phrase::count(view.phase.trips, "time")),
+                                        Ink::refusing}});
     });
 
     if (is_idle || (!is_small(input_.system) && worst.is_closed() && !is_proxy(*link.from->kind))) return;
     const auto alike = std::ranges::count(views, worst.position(), &BreakerView::position);
     LinkNote note{link.from->name, link.to->name, {{}, worst.ink()}, worst.position(), endpoint};
-    if (alike < std::ssize(views)) {
-      note.breaker = 10 * alike < std::ssize(views) ? LinkNote::Switch::closed : LinkNote::Switch::half_open;
+    if (alike < std::ssize(views) || (alike > 1 && !worst.is_closed())) {
+      if (alike < std::ssize(views))
+        note.breaker = 10 * alike < std::ssize(views) ? LinkNote::Switch::closed : LinkNote::Switch::half_open;
       note.label.text = fmt::format("{} of {} breakers {}", alike, views.size(), breaker_state_text(worst.phase.state));
     } else if (is_subject || worst.phase.state != BreakerState::closed) {
       note.label.text = switch_text(link, worst, frame);
@@ -275,7 +276,7 @@ class BreakerCards final : public Contributor {
       });
     const auto guards_it = [&](const Guarded& other) { return other.is_declared && other.to == link.to; };
     std::string name = "The breaker";
-    if (alike < std::ssize(views) || (is_past && views.size() > 1))
+    if (views.size() > 1 && !what.empty())
       name += " of " + phrase::node(input_.file, worst.caller);
     else if (std::ranges::count_if(links_, guards_it) > 1)
       name += " of " + link.from->name;

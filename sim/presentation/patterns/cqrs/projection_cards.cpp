@@ -332,7 +332,7 @@ struct ProjectionCards {
       say_capacity(name, behind);
     if (lags(one))
       out.say(is_often_stale() ? Rank::failing : Rank::transition, group,
-              is_often_stale() ? lag + ", so reads are stale" : lag);
+              is_often_stale() ? lag + ", so some reads are stale" : lag);
     if (is_often_stale() && recent(model.reads().own_missed) > 0)
       out.say(Rank::failing, group,
               fmt::format("Some reads miss the client's own write, since {} applies it only later", group.name));

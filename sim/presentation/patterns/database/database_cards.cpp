@@ -99,7 +99,7 @@ std::vector<Part> DatabaseCards::primary_parts(const GroupScene& scene, NodeId n
   if (length > 0)
     parts.push_back(commits_part({"log: " + counted(length, "commit")}, length, ahead, Item::Style::pending));
   if (ahead > kMarkedCells) {
-    parts.push_back({.label = {"the latest are on no standby", Ink::refusing}});
+    parts.push_back({.label = {"no standby has replayed the latest", Ink::refusing}});
     if (scene.is_running(node))
       scene.say(Rank::transition,
                 fmt::format("{} acknowledges commits that no standby has replayed", scene.name(node)));
@@ -138,9 +138,9 @@ void DatabaseCards::describe(const GroupScene& scene) {
     if (node == newest) summary.parts.insert(summary.parts.end(), parts.begin(), parts.end());
     if (const auto timer = timers.find(node);
         timer != timers.end() && !is_primary && scene.reachable(node, primaries) == 0)
-      parts.push_back(scene.countdown(
-          {"may take over in " + phrase::duration(timer->second.due - scene.frame.time), Ink::undecided},
-          timer->second.set_at, timer->second.due));
+      parts.push_back(
+          scene.countdown({"failover timer: " + phrase::duration(timer->second.due - scene.frame.time), Ink::undecided},
+                          timer->second.set_at, timer->second.due));
     if (const std::int64_t lost = value_at(lost_, node, scene.now); lost > 0) {
       const Part part = commits_part({counted(lost, "commit") + " lost", Ink::refusing}, commits(node, scene.now), lost,
                                      Item::Style::lost);
@@ -163,7 +163,7 @@ void DatabaseCards::describe(const GroupScene& scene) {
   if (primaries.size() > 1)
     scene.say(Rank::loss, fmt::format("Split brain: {} each claim to be the primary", scene.names(primaries)));
   else if (primaries.empty() && group_.nodes.size() > 1 && exists(succession_.departure(scene.now)))
-    scene.say(Rank::transition, fmt::format("{} takes no writes until it has a primary again", group_.name));
+    scene.say(Rank::transition, fmt::format("{} has no primary", group_.name));
   else if (!primaries.empty() && exists(promoted))
     scene.say_dated(Rank::steady, succession_.sentence(scene, primaries.front()));
 }

@@ -140,7 +140,7 @@ void RaftSet::add_conditions(bool is_main) const {
     scene_.say(Rank::transition,
                fmt::format("{} hands leadership to {}", scene_.name(foremost_), scene_.name(transfer.peer)));
   if (leaders_.size() > 1 && !scene_.is_running(leaders_.back()))
-    scene_.say(Rank::transition, fmt::format("{} has taken over, but {} will wake up believing that it leads",
+    scene_.say(Rank::transition, fmt::format("{} has taken over, but the paused {} still believes that it leads",
                                              scene_.name(foremost_), scene_.name(leaders_.back())));
   if (is_main) add_aftermath(foremost_);
   const NodeId predecessor = succession_.tenure(foremost_, scene_.now).predecessor;

@@ -171,8 +171,17 @@ struct BrokerCards {
         out.say(Rank::transition, group,
                 fmt::format("{} took over without the last {} of the old leader", out.name(node),
                             counted(lacked, "message")));
-    if (const Part part = replication_part(partitions_at(model, now), group.nodes); part.label.ink != Ink::quiet)
-      out.say(Rank::transition, group, fmt::format("Partitions of {} have only {}", group.name, part.label.text));
+    constexpr std::int64_t kInFlight = 10;
+    std::int64_t uncommitted = 0;
+    for (const std::int32_t one : partitions_at(model, now))
+      uncommitted += std::max<std::int64_t>(0, extent_of(one).end - extent_of(one).watermark);
+    if (const Part part = replication_part(partitions_at(model, now), group.nodes);
+        part.label.ink != Ink::quiet && !model.readers().empty())
+      out.say(Rank::transition, group,
+              uncommitted > kInFlight
+                  ? fmt::format("{} messages at {} wait for every in-sync replica, with only {}", uncommitted,
+                                slot.count > 1 ? group.name + "/" + model.topic() : group.name, part.label.text)
+                  : fmt::format("A partition of {} has only {}", group.name, part.label.text));
   }
 
   void say_alarm() const {

@@ -110,7 +110,7 @@ struct ConsumerCards {
     if (has_offsets) parts = partition_parts(nodes, card);
     if (model.protocol() == TopicModel::Protocol::acknowledgements) parts.push_back(lease_part(nodes));
     if (const Record* failure = poison(nodes))
-      parts.push_back({.label = {fmt::format("a message keeps failing, attempt {}", failure->b), Ink::refusing}});
+      parts.push_back({.label = {fmt::format("a message failed at attempt {}", failure->b), Ink::refusing}});
     // A loss belongs to the group, so an open group shows it once.
     if (const std::int64_t lost = subscription.lost(now); nodes[0] == group.nodes[0])
       parts.push_back(
@@ -175,7 +175,7 @@ struct ConsumerCards {
       out.say(Rank::failing, group,
               has_offsets
                   ? fmt::format("{} keeps retrying a {}, and all behind it wait", out.name(failure->node), failing)
-                  : fmt::format("{} keeps retrying {}s, which take the place of the others", group.name, failing));
+                  : fmt::format("{} keeps retrying {}s", group.name, failing));
     // A stray duplicate is normal with at-least-once delivery.
     if (counts.repeated > 0)
       out.say(counts.repeated > 3 || 100 * counts.repeated > counts.processed ? Rank::failing : Rank::steady, group,
@@ -254,7 +254,7 @@ struct ConsumerCards {
       if (call_cards::arrivals_of(*sender, "burst") != nullptr && out.run.marks.faults().empty())
         trend = " after a burst";
     if (lag > before && before > lag / 2 && model.readers().size() > 1 && reader.filtered.at(now) == 0 &&
-        is_working() && out.run.marks.inForce(now).empty())
+        is_working() && out.run.marks.faults().empty())
       trend = ", since it gets every message and cannot keep pace";
     out.say(Rank::transition, group, fmt::format("{} is {} behind{}", group.name, counted(lag, "message"), trend));
   }

@@ -178,6 +178,8 @@ bool TopicModel::follow_log(const Record& record) {
 }
 
 bool TopicModel::follow_replicas(const Record& record) {
+  if (const auto place = record.name == pubsub::kCommittedTo.id() ? own_place(record.a, 0) : std::nullopt)
+    partitions_[partition_in(*place)].change(record.id).watermark = record.b;
   const bool is_led = record.name == pubsub::kPartitionLed.id();
   const auto place = is_led || record.name == pubsub::kInSyncChanged.id() ? own_place(record.a, 0) : std::nullopt;
   if (!place) return false;
@@ -330,7 +332,8 @@ std::int64_t TopicModel::lag(const Reader& reader, std::int32_t partition, Recor
   if (protocol_ == Protocol::sessions) return reader.queued.at(now);
   const Extent extent = value_at(partitions_, partition, now);
   const Position position = value_at(reader.positions, partition, now);
-  return std::max<std::int64_t>(0, extent.end - std::max(extent.begin, position.next) - position.settled_ahead);
+  return std::max<std::int64_t>(
+      0, std::min(extent.end, extent.watermark) - std::max(extent.begin, position.next) - position.settled_ahead);
 }
 
 std::int64_t TopicModel::lag(const Reader& reader, RecordId now) const {

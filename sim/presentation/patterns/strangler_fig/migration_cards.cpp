@@ -43,6 +43,7 @@ struct RouteView {
   std::string share_text(std::uint32_t part) const {
     return has_few_calls() ? phrase::count(part, "call") : percent_of(part, recent.requests());
   }
+  bool is_troubled() const { return piece.isRollback || in_stage.differed + in_stage.wrong > 0; }
   bool is_backfilling() const { return data.copied > 0 && data.copied < 1; }
 };
 
@@ -84,9 +85,12 @@ class FacadeCards {
     show_facades(routes, frame, content);
     show_legacy(routes, frame, content);
     show_waiting_users(activity, frame, content);
+    // Only one route has its check and its progress shown, preferably one that is in trouble.
+    for (const bool is_urgent : {true, false})
+      for (const RouteView& route : routes)
+        if (route.is_troubled() == is_urgent) show_check(route, frame, content);
     for (const RouteView& route : routes) {
       show_service(route, frame, content);
-      show_check(route, frame, content);
       show_shares(route, activity, content);
       say_harm(route, frame.event, activity, content);
     }
@@ -302,7 +306,7 @@ class FacadeCards {
     if (route.stage() == Stage::shadow)
       return route.in_stage.differed == 0
                  ? fmt::format("{} gets shadow copies, while users stay on {}", name, legacy_.name)
-                 : fmt::format("{} gets shadow copies, and {} of its responses differ", name,
+                 : fmt::format("{} gets shadow copies, and {} of its responses differed so far", name,
                                percent_of(route.in_stage.differed, route.in_stage.compared));
     if (route.stage() == Stage::canary)
       return fmt::format("{} in canary: {} of users get the new service", subject,
@@ -314,7 +318,7 @@ class FacadeCards {
     // The latest change, but of routes that were rolled back together the one that caused it.
     const RouteView& latest = *std::ranges::max_element(routes, {}, [&](const RouteView& route) {
       return std::tuple(!progress_of(route, 1).empty(), route.piece.reason != strangler::Reason::together,
-                        route.piece.from);
+                        route.is_troubled() && !route.piece.isRollback, route.piece.from);
     });
     const auto alike = std::ranges::count_if(routes, [&](const RouteView& route) {
       return route.piece.step == latest.piece.step && route.piece.isRollback == latest.piece.isRollback;
