@@ -114,7 +114,8 @@ std::string batch_text(const Experiment& experiment, const Summary& summary, con
   }
   text += runs_text(experiment, summary, folder);
   if (!experiment.series.empty()) text += fmt::format("Time series  {}\n", (folder / experiment::kSeriesFile).string());
-  if (!summary.histograms.empty()) text += fmt::format("Histograms   {}\n", (folder / experiment::kHistogramsFile).string());
+  if (!summary.histograms.empty())
+    text += fmt::format("Histograms   {}\n", (folder / experiment::kHistogramsFile).string());
   return text + fmt::format("Report       {}\n", (folder / experiment::kReportFile).string());
 }
 

@@ -14,7 +14,7 @@ class Results(ProgramTest):
         self.unpack("results.v1.sqlite", OLD)
         self.measures = [f"--measure={name}" for name, in self.sql(OLD, "SELECT name FROM measures")]
         self.text = self.sql(OLD, "SELECT text FROM scenarios")[0][0]
-        self.stored = self.sql(OLD, "SELECT * FROM results")
+        self.stored = self.sql(OLD, "SELECT *, measure AS label FROM results")
 
     def batch(self, text, *arguments):
         self.write(f"library/{SCENARIO}.yaml", text)
@@ -26,8 +26,8 @@ class Results(ProgramTest):
 
     def released_rows(self):
         return [self.sql(OLD, f"SELECT * FROM {rows}") for rows in (
-            "scenarios WHERE scenario = 1", "measures", "settings WHERE level < 3", "runs WHERE level < 3",
-            "figures WHERE level < 3")]
+            "scenarios WHERE scenario = 1", "(SELECT measure, name, unit FROM measures)", "settings WHERE level < 3",
+            "runs WHERE level < 3", "figures WHERE level < 3")]
 
     def test_a_batch_migrates_the_database_and_repeats_the_runs_of_the_release(self):
         before = self.released_rows()

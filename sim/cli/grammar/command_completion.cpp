@@ -163,8 +163,7 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   if (before == "--color") return {"auto", "always", "never"};
   if (before == "--launcher") return {"slurm"};
   if (before == "--seed" || before == "--seeds" || before == "--jobs" || before == "--until" || before == "--measure" ||
-      before == "--histogram" ||
-      before == "--level" || before == "--cpus-per-task")
+      before == "--histogram" || before == "--level" || before == "--cpus-per-task")
     return {};
   if (before == "--seek" || before == "--size" || before == "--screenshot" || before == "--gif" || before == "--view")
     return {};

@@ -20,6 +20,7 @@ std::string histogram_path(const Histogram& histogram, bool is_tail, const svg::
     seen += static_cast<double>(count);
     const double share = seen / static_cast<double>(histogram.count());
     path += fmt::format("H{:.1f}V{:.1f}", at, y.at(is_tail ? 1 - share : share));
+    if (is_tail && at == x.at(0)) path = fmt::format("M{:.1f} {:.1f}", at, y.at(1 - share));
   }
   return path;
 }
@@ -33,8 +34,9 @@ std::string svg_of(const HistogramChart& chart) {
   double samples = 10;
   for (const Histogram& histogram : chart.histograms) {
     samples = std::max(samples, static_cast<double>(histogram.count()));
+    const std::int64_t start = chart.is_tail ? histogram.quantile({1, 4}) : 0;  // below it, a tail is almost flat
     for (const HistogramBucket& bucket : histogram.buckets())
-      if (bucket.low > 0) extent.add(static_cast<double>(bucket.low));
+      if (bucket.low > 0 && bucket.high >= start) extent.add(static_cast<double>(bucket.low));
   }
   if (extent.low > extent.high) return {};
   const DisplayUnit unit = display_unit(chart.unit, std::sqrt(extent.low * extent.high));

@@ -50,8 +50,7 @@ void for_each_row(Statement& rows, const Seeds& seeds, const Visit& visit) {
 
 std::vector<Diagnosis> read_diagnoses(const Database& database, std::int64_t level, const Seeds& seeds) {
   std::vector<Diagnosis> diagnoses;
-  if (!has_table(database, "diagnoses"))
-    return diagnoses;
+  if (!has_table(database, "diagnoses")) return diagnoses;
   Statement rows(database, "SELECT seed, kind, subject, value FROM diagnoses WHERE seed BETWEEN ? AND ? AND level = ?");
   for_each_row(rows.bind(3, level), seeds, [&](std::uint64_t) {
     diagnoses.push_back({std::string(rows.text(1)), std::string(rows.text(2)), rows.real(3)});
@@ -78,9 +77,9 @@ class Store::Impl {
       add_column_aliases(database());
       register_levels(experiment);
       for (const Measure& measure : experiment.measures) {
- if (measure.has_histogram()) histograms_.push_back(measures_.size());
-measures_.push_back(register_measure(measure));
-}
+        if (measure.has_histogram()) histograms_.push_back(measures_.size());
+        measures_.push_back(register_measure(measure));
+      }
       if (database().number("SELECT is_reported FROM batch") == 0) describe_batch(experiment, false);
     });
   }
@@ -99,15 +98,17 @@ measures_.push_back(register_measure(measure));
       for_each_row(rows.bind(3, levels_[level]).bind(4, measure), seeds,
                    [&](std::uint64_t seed) { ++figures[position(seed)]; });
     for (const std::size_t measure : histograms_) {
-      Statement kept(database(), "SELECT seed FROM histogram_runs WHERE seed BETWEEN ? AND ? AND level = ? AND measure = ?");
+      Statement kept(database(),
+                     "SELECT seed FROM histogram_runs WHERE seed BETWEEN ? AND ? AND level = ? AND measure = ?");
       for_each_row(kept.bind(3, levels_[level]).bind(4, measures_[measure]), seeds,
                    [&](std::uint64_t seed) { ++figures[position(seed)]; });
     }
     std::vector<bool> finished(seeds.count());
     Statement runs(database(), "SELECT seed, outcome FROM runs WHERE seed BETWEEN ? AND ? AND level = ?");
     for_each_row(runs.bind(3, levels_[level]), seeds, [&](std::uint64_t seed) {
-      finished[position(seed)] = has_ended(outcome_from(runs.text(1))) ? figures[position(seed)] == measures_.size() + histograms_.size()
-                                                                       : aborted_.contains({levels_[level], seed});
+      finished[position(seed)] = has_ended(outcome_from(runs.text(1)))
+                                     ? figures[position(seed)] == measures_.size() + histograms_.size()
+                                     : aborted_.contains({levels_[level], seed});
     });
     return finished;
   }
@@ -152,7 +153,10 @@ measures_.push_back(register_measure(measure));
   }
 
   void mark_reported(const Experiment& experiment, const nlohmann::ordered_json& answers) {
-    in_transaction(database(), [&] { describe_batch(experiment, true); write_answers(database(), answers); });
+    in_transaction(database(), [&] {
+      describe_batch(experiment, true);
+      write_answers(database(), answers);
+    });
   }
 
   // VACUUM writes the rows in the order of their keys, and keeps tables and views that the user has added.
@@ -258,7 +262,8 @@ measures_.push_back(register_measure(measure));
         .bind(1, measure.text)
         .bind(2, base_unit_text(measure.unit))
         .run();
-    Statement label(database(), "UPDATE measures SET given_name = coalesce(nullif(?, ''), given_name), "
+    Statement label(database(),
+                    "UPDATE measures SET given_name = coalesce(nullif(?, ''), given_name), "
                     "histogram_label = coalesce(nullif(?, ''), histogram_label) WHERE name = ?");
     label.bind(1, measure.given_name).bind(2, measure.histogram_label).bind(3, measure.text).run();
     return measure_number(database(), measure);
@@ -369,7 +374,7 @@ measures_.push_back(register_measure(measure));
   std::set<std::string> notes_;
   std::set<std::pair<std::int64_t, std::uint64_t>> aborted_;  // level and seed, since the store was opened
   std::vector<std::int64_t> levels_, measures_;  // their numbers in the file, by position in the experiment
-  std::vector<std::size_t> histograms_;  // positions of the measures that have one
+  std::vector<std::size_t> histograms_;          // positions of the measures that have one
 };
 
 tl::expected<Store, std::string> Store::open(const fs::path& folder, const Experiment& experiment,
@@ -395,7 +400,9 @@ Merged Store::merge(const fs::path& folder, const Experiment& experiment, bool t
   if (error.is_disk_full()) throw;
   throw SqliteError(results_error(folder, error), 0);
 }
-void Store::mark_reported(const Experiment& experiment, const nlohmann::ordered_json& answers) { impl_->mark_reported(experiment, answers); }
+void Store::mark_reported(const Experiment& experiment, const nlohmann::ordered_json& answers) {
+  impl_->mark_reported(experiment, answers);
+}
 void Store::conclude() { impl_->conclude(); }
 std::vector<std::string> Store::notes() const { return impl_->notes(); }
 std::vector<KeptRun> Store::runs(std::size_t level, const Seeds& seeds) const { return impl_->runs(level, seeds); }
