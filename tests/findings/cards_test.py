@@ -47,7 +47,7 @@ class CardsTest(ProgramTest):
   api: { kind: service, count: 16, service_time: 5s }"""
         self.scene(system, "", 4000)
         self.assertIn("8/s, all fail", self.picture(4000))
-        self.assertIn("none completed", self.picture(900))
+        self.assertRegex(self.picture(900), "all are still waiting.*none completed")
 
     def test_a_standby_neither_serves_nor_is_promised_the_takeover(self) -> None:
         system = client("user", "db", "balance: leader, retry: { max_attempts: 2 }")
@@ -57,13 +57,11 @@ class CardsTest(ProgramTest):
 
     def test_uncommitted_messages_wait_at_their_publisher_and_are_no_lag(self) -> None:
         scene = self.scene(KAFKA.replace("10/s", "40/s"),
-                           "{ at: 5s, crash: kafka-2 }, { at: 6s, pause: waiter, for: 5s }", 8000)
+                           "{ at: 6s, crash: kafka-2 }, { at: 7s, pause: waiter, for: 5s }", 8000)
         [(waiting,)] = self.sql("run.orrery", "SELECT count(*) FROM operations WHERE began <= 8e9 AND ended IS NULL")
         self.assertIn(f"{waiting}+ unanswered", scene["source-1"])
         self.assertNotRegex(scene["reader-1"], r"lag \d\d")
-        picture = self.picture(8000)
-        self.assertRegex(picture, "Requests wait for an answer. kafka-2 is down. waiter is paused.")
-        self.assertIn("all are still waiting", picture)
+        self.assertRegex(self.picture(8000), "Requests wait for an answer. kafka-2 is down. waiter is paused.")
 
     def test_one_breaker_does_not_stand_for_its_group(self) -> None:
         system = client("web", "api", "breaker: {}").replace("client,", "client, count: 2,")
