@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "patterns/registry.h"
 #include "presenters/run_session.h"
 #include "run/expectation_text.h"
 #include "run/fault_names.h"
@@ -70,7 +71,12 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
       if (one.variant.empty() || one.variant == session.file().head().variant)
         list.lines.push_back({std::nullopt, claim_text(one), bounds_text(one)});
   }
-  for (auto& line : list.lines) line.claim = faults.claim(line.claim);
+  for (auto& line : list.lines) {
+    line.claim = faults.claim(line.claim);
+    // An event happens at a node, whereas a metric is of it.
+    if (const std::size_t of = line.claim.find(" of "); of != std::string::npos && find_event(name_id(line.claim.substr(0, of))) != nullptr && find_metric(line.claim.substr(0, of)) == nullptr)
+      line.claim = fmt::format("event “{}” at {}", line.claim.substr(0, of), line.claim.substr(of + 4));
+  }
   return list;
 }
 

@@ -44,7 +44,7 @@ QVariant WhyModel::data(const QModelIndex& index, int role) const {
     case timeRole: return time;
     case whoRole: return QString::fromStdString(line.told.who);
     case whatRole: return what;
-    case fieldsRole: return line.fields;
+    case fieldsRole: return QString(line.fields).replace(": ", ":\u00a0");
     case hopRole: return line.hop;
     case toneRole: return static_cast<int>(line.told.tone);
     case meanwhileRole: return line.isMeanwhile;

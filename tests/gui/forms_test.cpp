@@ -72,7 +72,7 @@ TEST_CASE("a narrow stage hides tools instead of cutting off their labels") {
   const auto tools = one.window.room()->findChildren<Pill*>("tool");
   const auto isCut = [](const Pill* tool) { return tool->isVisible() && tool->width() < tool->sizeHint().width(); };
   for (const bool isWide : {false, true}) {
-    one.window.resize(isWide ? 1600 : 900, 700);
+    one.window.resize(isWide ? 1600 : 760, 700);
     CHECK(QTest::qWaitFor([&] { return tools.back()->isVisible() == isWide && std::ranges::none_of(tools, isCut); },
                           test::kPatienceMs));
   }

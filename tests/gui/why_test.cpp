@@ -38,7 +38,7 @@ TEST_CASE("why someone leads is told from the first cause to the event, with the
   CHECK(saysCrash);
   const QModelIndex vote = model.index(model.rowCount() - 2);
   CHECK(vote.data(WhyModel::whatRole).toString() == "receives RequestVoteReply from server-5");
-  CHECK(vote.data(WhyModel::fieldsRole).toString() == "term: 2, granted: yes");
+  CHECK(vote.data(WhyModel::fieldsRole).toString().simplified() == "term: 2, granted: yes");
   // The stage numbers the same messages.
   CHECK(vote.data(WhyModel::hopRole).toInt() == std::ranges::count_if(session->chain().causes, [&](const auto& cause) {
           return hopOfMessage(session->file(), cause.event.record).has_value();

@@ -8,6 +8,8 @@
 
 namespace orrery::gui {
 
+// A figure and its unit stay on one line.
+QString typeset(QString text);
 // Broken between words; the last line ends with an ellipsis where there is more.
 QStringList linesWithin(const QString& text, const QFont& font, QSizeF room);
 

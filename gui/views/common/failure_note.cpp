@@ -17,6 +17,11 @@ QString link(const QString& target, const QString& words) {
   return QStringLiteral(" &nbsp; <a href='%1' style='text-decoration:none'>%2</a>").arg(target, words);
 }
 
+QString noteHtml(const QString& text, const QString& links = {}) {
+  return QStringLiteral("<table width='100%'><tr><td>%1</td><td align=right valign=middle><nobr>%2</nobr></td></tr></table>")
+      .arg(text, links + link(QStringLiteral("close"), QObject::tr("Close (Ctrl+D)")));
+}
+
 }  // namespace
 
 FailureNote::FailureNote(QWidget* parent) : QLabel(parent) {
@@ -48,7 +53,7 @@ void FailureNote::restyle() {
 void FailureNote::tellDone(const QString& what) {
   hasFailed_ = false;
   restyle();
-  setText(QStringLiteral("✓ ") + what.toHtmlEscaped() + link(QStringLiteral("close"), tr("Close (Ctrl+D)")));
+  setText(noteHtml(QStringLiteral("✓ ") + what.toHtmlEscaped()));
   show();
 }
 
@@ -64,9 +69,8 @@ void FailureNote::tell(const QString& why, const QString& mend, const QString& h
     const QString part = line.size() > kLongestLine ? line.left(kLongestLine) + QString::fromUtf8("…") : line;
     shown += QStringLiteral("<br>") + part.toHtmlEscaped();
   }
-  setText(QStringLiteral("<b>%1</b>").arg(heading) + (mend.isEmpty() ? QString() : link(QStringLiteral("mend"), mend)) +
-          (isCut ? link(QStringLiteral("all"), tr("Show all")) : QString()) +
-          link(QStringLiteral("close"), tr("Close (Ctrl+D)")) + shown);
+  setText(noteHtml(QStringLiteral("<b>%1</b>").arg(heading) + shown,
+                   (mend.isEmpty() ? QString() : link("mend", mend)) + (isCut ? link("all", tr("Show all")) : QString())));
   show();
 }
 

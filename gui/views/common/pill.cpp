@@ -62,7 +62,9 @@ void Pill::paintEvent(QPaintEvent*) {
   painter.setPen(isOutlined && !isFilled ? QPen(look.hairline()) : QPen(Qt::NoPen));
   if (hasFocus()) painter.setPen(QPen(look.of(Tone::serving), 2));
   if (isOutlined) painter.setBrush(look.panel());
-  if (isChecked() || isDown() || underMouse()) painter.setBrush(isFilled ? look.ink() : look.hairline());
+  // Qt sends no leave event while the button's menu is open.
+  const bool isHovered = underMouse() && rect().contains(mapFromGlobal(QCursor::pos()));
+  if (isChecked() || isDown() || isHovered) painter.setBrush(isFilled ? look.ink() : look.hairline());
   const double inset = hasFocus() ? 1 : 0.5;
   painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), scaledPixels(7), scaledPixels(7));
   const QRect inside = rect().adjusted(padding(), 0, -padding(), 0);

@@ -18,7 +18,7 @@ namespace orrery::gui {
 SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vector<SettingField> fields, Apply apply)
     : QDialog(&parent), fields_(std::move(fields)), apply_(std::move(apply)) {
   constexpr std::size_t kRowsAtOnce = 10;
-  constexpr int kWidth = 680, kHeight = 560, kHelpLines = 3;
+  constexpr int kWidth = 680, kHeight = 544, kHelpLines = 3;
   setAttribute(Qt::WA_DeleteOnClose);
   setWindowTitle(title);
   auto* column = new QVBoxLayout(this);

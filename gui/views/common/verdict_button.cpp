@@ -3,7 +3,6 @@
 #include <QBoxLayout>
 #include <QJsonArray>
 #include <QProgressBar>
-#include <QRegularExpression>
 #include <QTextBrowser>
 
 #include "models/qt_text.h"
@@ -11,6 +10,7 @@
 #include "presenters/run_session.h"
 #include "run/findings_text.h"
 #include "run_file/closing.h"
+#include "views/common/elided_lines.h"
 #include "views/common/look.h"
 #include "views/common/shape_painter.h"
 
@@ -37,11 +37,7 @@ QString itemHtml(const QString& sign, picture::Ink ink, const QString& html) {
       .arg(QString::number(scaledPixels(22)), textColourOf(ink).name(), sign, html);
 }
 
-// A figure and its unit stay on one line.
-QString htmlOf(QString text) {
-  static const QRegularExpression kFigure(QStringLiteral("(\\d) (?=(?:ns|us|ms|s|min|h|kB|MB)\\b)"));
-  return text.replace(kFigure, QStringLiteral("\\1\u00a0")).toHtmlEscaped();
-}
+QString htmlOf(const QString& text) { return typeset(text).toHtmlEscaped(); }
 
 QString remarkHtml(const QString& text, const QColor& ink = Look::instance().quietInk()) {
   return text.isEmpty() ? text : QStringLiteral("<div style='color:%1'>%2</div>").arg(ink.name(), htmlOf(text));
@@ -57,10 +53,9 @@ QString overallHtml(const ExpectationList& list, const QString& caveat) {
            remarkHtml(caveat));
 }
 
-QString expectationsHtml(const ExpectationList& list) {
-  constexpr std::optional<Verdict> kOrder[] = {Verdict::failed, Verdict::undecided, Verdict::held, std::nullopt};
+QString expectationsHtml(const ExpectationList& list, std::initializer_list<std::optional<Verdict>> verdicts) {
   QString all;
-  for (const std::optional<Verdict>& verdict : kOrder) {
+  for (const std::optional<Verdict>& verdict : verdicts) {
     const VerdictStyle style = styleOf(verdict);
     QString items;
     for (const ExpectationLine& one : list.lines)
@@ -69,7 +64,7 @@ QString expectationsHtml(const ExpectationList& list) {
                           htmlOf(capitalised(qt(one.claim).replace(u'_', u' '))) + remarkHtml(qt(one.figure)));
     if (!items.isEmpty()) all += QStringLiteral("<h4>%1</h4>%2").arg(style.heading, items);
   }
-  return list.whole ? all + QObject::tr("<h4>This run</h4>") + remarkHtml(qt(list.whole->figure)) : all;
+  return all;
 }
 
 QString explanationHtml(const QJsonArray& explained, qsizetype position) {
@@ -104,8 +99,10 @@ QString findingsHtml(const std::vector<ListedFinding>& findings, const Explainer
       details = isSame ? QString() : remarkHtml(QObject::tr("In the rerun, %1").arg(one[u"text"].toString()));
       details += explanationHtml(explained, i);
     }
+    title.replace(u'_', u' ');
     if (begin)
-      title = QObject::tr("<a href='seek:%1' title='Go to its beginning'>%2</a>").arg(begin->nanoseconds()).arg(title);
+      title = QObject::tr("<a href='seek:%1' title='Go to its beginning'><span style='color:%2'>%3.</span> Show</a>")
+                  .arg(QString::number(begin->nanoseconds()), Look::instance().ink().name(), title);
     all += itemHtml("●", is_notable(finding) ? picture::Ink::refusing : picture::Ink::down, title + details);
   }
   if (!state.report.isEmpty()) all += QObject::tr("<h4>Reruns by Explain</h4>") + remarkHtml(state.report[u"summary"].toString());
@@ -161,6 +158,7 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
   auto* text = new QTextBrowser(this);
   text->setAccessibleName(tr("Findings and expectations"));
   text->setFrameShape(QFrame::NoFrame);
+  text->setObjectName(QStringLiteral("band"));
   text->setOpenLinks(false);
   text->document()->setDocumentMargin(12);
   text->document()->setDefaultStyleSheet(
@@ -181,8 +179,10 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
   const auto refresh = [text, explainer, &session, caveat, scenario = run_file::scenario_of(session.file())] {
     const ExpectationList list = expectationsOf(session, scenario);
     const bool isExplained = explainer != nullptr && !session.isCovered();
-    text->setHtml(overallHtml(list, caveat) +
-                  findingsHtml(list.findings, isExplained ? explainer->state() : Explainer::State()) + expectationsHtml(list));
+    text->setHtml(overallHtml(list, caveat) + expectationsHtml(list, {Verdict::failed, Verdict::undecided}) +
+                  findingsHtml(list.findings, isExplained ? explainer->state() : Explainer::State()) +
+                  expectationsHtml(list, {Verdict::held, std::nullopt}) +
+                  (list.whole ? tr("<h4>This run</h4>") + remarkHtml(qt(list.whole->figure)) : QString()));
   };
   followVerdict(session, *this, refresh);
   if (explainer == nullptr) return;

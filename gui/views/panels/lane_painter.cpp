@@ -141,7 +141,9 @@ void LanePainter::paintCaptions(QPainter& painter, const QRect& visible, std::sp
     if (lane >= captions.size() || captions[lane].empty() || height < 8) return;
     painter.setFont(look.words(std::min(11.0, height)));
     const QFontMetricsF metrics(painter.font());
-    const QString text = metrics.elidedText(qt(captions[lane]), Qt::ElideRight, width_ - 6 * s);
+    QString text = qt(captions[lane]);
+    if (metrics.horizontalAdvance(text) > width_ - 6 * s) text = text.section("; ", 0, 0);
+    text = metrics.elidedText(text, Qt::ElideRight, width_ - 6 * s);
     const double width = metrics.horizontalAdvance(text);
     const double top = tops_[lane] + (lanes_[lane].caption_y - height / 2) * s;
     drawOnPlate(painter, QRectF(leftOf(width + 6 * s) + 3 * s, top, width, height * s), text, look.ink(), 1);

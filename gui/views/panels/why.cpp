@@ -10,6 +10,7 @@
 #include <QVBoxLayout>
 
 #include "run_file/sqlite.h"
+#include "views/common/elided_lines.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
@@ -64,12 +65,12 @@ class WhyDelegate final : public QStyledItemDelegate {
     painter->setFont(look.words(11));
     painter->setPen(look.quietInk());
     painter->drawText(head, Qt::AlignVCenter | Qt::AlignRight,
-                      isMeanwhile ? WhyModel::tr("meanwhile") : index.data(WhyModel::waitedRole).toString());
+                      isMeanwhile ? WhyModel::tr("meanwhile") : typeset(index.data(WhyModel::waitedRole).toString()));
     QRectF text(head.bottomLeft(), QPointF(right, where.bottom())), used;
     for (const auto& [role, pixels] : kParagraphs) {
       painter->setFont(look.words(pixels));
       painter->setPen(role == WhyModel::whatRole ? ink : look.quietInk());
-      painter->drawText(text, Qt::TextWordWrap, index.data(role).toString(), &used);
+      painter->drawText(text, Qt::TextWordWrap, typeset(index.data(role).toString()), &used);
       text.setTop(used.bottom() + s);
     }
     painter->restore();
@@ -80,7 +81,7 @@ class WhyDelegate final : public QStyledItemDelegate {
     const QRect room(0, 0, std::max(80, option.rect.width() - qRound(50 * look.scale())), 10'000);
     int height = qRound(33 * look.scale());
     for (const auto& [role, pixels] : kParagraphs)
-      if (const QString text = index.data(role).toString(); !text.isEmpty())
+      if (const QString text = typeset(index.data(role).toString()); !text.isEmpty())
         height += QFontMetrics(look.words(pixels)).boundingRect(room, Qt::TextWordWrap, text).height();
     return {room.width(), height};
   }

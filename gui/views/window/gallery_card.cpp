@@ -71,7 +71,7 @@ void GalleryCard::paintEvent(QPaintEvent*) {
     painter.setBrush(wash);
     painter.drawRoundedRect(area, 8, 8);
     painter.setPen(look.quietInk());
-    painter.drawText(area, Qt::AlignCenter, tr("Running the scenario…"));
+    painter.drawText(area, Qt::AlignCenter, tr("No picture yet"));
   } else if (diagram_ != nullptr) {
     paintShapes(painter, diagram_->shapes, fittedMapping(*diagram_, area));
   }

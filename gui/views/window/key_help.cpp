@@ -64,12 +64,13 @@ QString keyTable(const KeySection& section, const QString& filter) {
 
 // From the layout of `orrery describe`: a line without indentation is a heading, and a deeply indented one continues.
 QString definitionHtml(QString text) {
-  static const QRegularExpression kContinuation("\n {5,}"), kName("^(.+?) {2,}"), kCommandHint(R"( \(orrery [^)]*\))");
+  static const QRegularExpression kContinuation("\n {5,}"), kName("^(.+?) {2,}(.*)"), kCommandHint(R"( \(orrery [^)]*\))");
+  const QString row = "<table width='100%'><tr><td width='32%'><b>\\1</b></td><td>\\2</td></tr></table>";
   text.remove(kCommandHint).remove(u'`');
   QString html;
   for (const QString& line : text.replace(kContinuation, " ").toHtmlEscaped().split(u'\n', Qt::SkipEmptyParts))
-    html += QString(line.startsWith(u' ') ? "<p>%1</p>" : "<h3>%1</h3>")
-                .arg(line.trimmed().replace(kName, "<b>\\1</b> &nbsp; "));
+    html += QString(line.trimmed().contains(kName) ? "%1" : line.startsWith(u' ') ? "<p>%1</p>" : "<h3>%1</h3>")
+                .arg(line.trimmed().replace(kName, row));
   return html;
 }
 

@@ -205,6 +205,7 @@ QWidget* RunRoom::makeToolRow() {
   row->addLayout(tools_);
   status_ = new ElidedLabel(box);
   status_->setAccessibleName(tr("Status"));
+  status_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
   status_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
   status_->setForegroundRole(QPalette::PlaceholderText);
   row->addWidget(status_, 1);

@@ -52,7 +52,7 @@ void draw_hops(const Drawing& drawing) {
   std::size_t number = 0;
   for (const gui::Hop& hop : drawing.overlay.hops) {
     ++number;
-    const Polyline way = way_between(drawing.plan, hop.from, hop.to);
+    const Polyline way = way_between(drawing.plan, hop.from, hop.to, 80);
     if (way.empty() || hop.sent > drawing.time) continue;
     // All messages between two cards share one line.
     const auto is_near = [](Vec2 one, Vec2 other) { return norm(one - other) < 12; };

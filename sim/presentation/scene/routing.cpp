@@ -93,6 +93,11 @@ Polyline Router::search(const Rect& from, const Rect& to, double length_min) con
     Polyline way = curve({{to.x - 30, y}, kRight}, port(near_end, y < to.y ? kUp : kDown));
     way.insert(way.begin(), port(from, kRight).at);
     consider(way, 60);
+  } else if (across > 120 && y > to.bottom()) {
+    const double lane = to.bottom() + 16;
+    consider(
+        through_lane(port(from, kRight), {from.right() + 80, lane}, {to.x, lane}, {{to.x + 30, to.bottom()}, kDown}),
+        120);
   }
   for (const Rect& card : cards_) {
     if (across > 120)

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "presentation/text_metrics.h"
+
 namespace orrery::picture::diagrams {
 
 Box row_of(const Box& area, std::size_t n, std::size_t count, double height_max, double gap) {
@@ -106,8 +108,9 @@ void Canvas::card(const Box& box, const Card& card) {
     text({box.x + 3, box.y, box.width - 6, box.height}, heading, is_faulty ? Ink::refusing : Ink::text);
     return;
   }
-  // The condition has its own line unless that would displace all others.
-  const bool has_condition_line = is_faulty && (room > 2 || card.lines.empty());
+  // A condition that does not fit beside the title has its own line, unless that would displace all others.
+  const bool has_condition_line =
+      is_faulty && text_width(heading, {kTextSize, true}) > box.width - 20 && (room > 2 || card.lines.empty());
   const double spare = box.height - 4 - kLine * static_cast<double>(card.lines.size() + (has_condition_line ? 2 : 1));
   const double padding = std::clamp(spare / 2, 0.0, 4.0);
   const Box inner{box.x + padding, box.y + padding, box.width - padding, box.height};

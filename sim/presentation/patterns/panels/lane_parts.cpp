@@ -74,6 +74,7 @@ Shape* Axis::add_state(Lane& lane, Instant from, Instant to, Band band, Standing
   if (shape == nullptr || !is_wide) return shape;
   if (!is_normal) shape->stroke = {ink};
   shape->is_dashed = standing == Standing::undecided;
+  std::ranges::replace(text, '_', '-');
   shape->text = std::move(text);
   return shape;
 }
