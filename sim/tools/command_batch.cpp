@@ -92,8 +92,30 @@ Json trial_json(const Experiment& experiment, const Trial& trial) {
   return json;
 }
 
+// Scripts read each line after the first as a run, so the last run's line carries the answer to a target.
+class RunLines {
+ public:
+  explicit RunLines(const Experiment& experiment) : experiment_(experiment) {}
+
+  void add(const Trial& trial) {
+    flush();
+    held_ = trial_json(experiment_, trial);
+    if (experiment_.target.empty()) flush();
+  }
+  void add_answer(const Json& tables) {
+    if (!held_.is_null()) held_["answer"] = tables;
+  }
+  void flush() {
+    if (!held_.is_null()) print_line(std::exchange(held_, nullptr));
+  }
+
+ private:
+  const Experiment& experiment_;
+  Json held_;
+};
+
 // What earlier batches have finished is told like the rest.
-void print_kept(const Experiment& experiment, const experiment::Store& store) {
+void print_kept(const Experiment& experiment, const experiment::Store& store, RunLines& lines) {
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     const std::vector<bool> finished = store.finished(level, experiment.seeds);
     std::vector<std::map<std::uint64_t, double>> figures;
@@ -111,7 +133,7 @@ void print_kept(const Experiment& experiment, const experiment::Store& store) {
         const auto figure = of_measure.find(run.seed);
         trial.figures.push_back(figure == of_measure.end() ? std::nullopt : std::optional(figure->second));
       }
-      print_line(trial_json(experiment, trial));
+      lines.add(trial);
     }
   }
 }
@@ -129,6 +151,8 @@ experiment::Execution local_execution(const BatchOptions& options) {
 // Runs what the store lacks and, unless this is a part, reports. The exit code does not depend on the output format.
 ExitCode run_and_report(const BatchOptions& options, const std::filesystem::path& folder, Experiment& experiment,
                         experiment::Store& store, const Paint& paint) {
+  RunLines runs(experiment);
+  if (options.json) print_kept(experiment, store, runs);
   ProgressLine line;
   experiment::Execution execution = local_execution(options);
   if (!options.launcher.empty())
@@ -139,7 +163,7 @@ ExitCode run_and_report(const BatchOptions& options, const std::filesystem::path
                                       experiment, store, seeds);
     };
   execution.tell = [&](const Progress& progress, const Trial* last) {
-    if (options.json && last != nullptr) print_line(trial_json(experiment, *last));
+    if (options.json && last != nullptr) runs.add(*last);
     if (!options.json && progress.total > 0)
       line.tell([&](double seconds) { return progress_text(progress, seconds); });
     return true;
@@ -156,11 +180,12 @@ ExitCode run_and_report(const BatchOptions& options, const std::filesystem::path
       written = experiment::write_report(folder, experiment, summary, store, "orrery " + arguments_text(options));
       const Json answers = experiment::answer_tables(experiment, summary);
       if (written) store.mark_reported(experiment, answers);
-      if (options.json && !experiment.target.empty()) print_line(answers);
+      runs.add_answer(answers);
       text = batch_text(experiment, summary, folder, options.quiet, paint);
       code = code_of(experiment, summary);
     };
   const auto ended = experiment::run_batch(experiment, store, execution);
+  runs.flush();
   line.clear();
   if (!ended) return refuse("batch", ended.error());
   if (!written) return refuse("batch", written.error() + "; the runs are saved");
@@ -236,7 +261,6 @@ ExitCode run_experiment(const BatchOptions& options, Experiment& experiment) try
   for (const std::string& note : experiment.notes) complain("note: " + note, "batch");
   for (const std::string& note : store->notes()) complain("note: " + note, "batch");
   merge_parts(options, experiment, *store);
-  if (options.json) print_kept(experiment, *store);
   return run_and_report(options, folder, experiment, *store, paint);
 } catch (const SqliteError& error) {
   return refuse("batch", error.what());

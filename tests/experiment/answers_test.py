@@ -17,7 +17,9 @@ def target(bounds: str) -> str:
 class Answers(BatchTest):
     def answers(self, *arguments: str) -> dict:
         """The last line of the JSON, after checking that SQL and CSV agree with it."""
-        last = self.json_lines("batch", "q.yaml", "--seeds=1..3", "--jobs=1", "--out=r", *arguments)[-1]
+        _, *runs = self.json_lines("batch", "q.yaml", "--seeds=1..3", "--jobs=1", "--out=r", *arguments)
+        self.assertTrue(all("seed" in run for run in runs))
+        last = runs[-1]["answer"]
         for name in ("limits", "target", "conditions"):
             self.assertEqual(self.sql(DATABASE, f"SELECT * FROM batch_{name}"),
                              [tuple(row.values()) for row in last[name]])
