@@ -76,15 +76,17 @@ void add_values(const Inquiry& inquiry, const Scope& scope, const Parameter& set
   const std::string now = scope.value(setting.path);
   const bool is_blamed = is_own && inquiry.finding.blamed == scope.group->name &&
                          inquiry.finding.setting == fmt::format("{}: {}", setting.path, now);
+  const std::string path = written_path(scope, setting, source),
+                    name = is_own ? path.substr(scope.path.size() + 1) : std::string(setting.path);
   for (const std::string_view safer : parts_between(setting.effects.safer, "|")) {
     const std::string value = resolved(std::string(safer), scope);
     // A section that the user has configured is not replaced.
     if (value.empty() || (is_section ? scope.values.has(setting.path) != (value == "none") : value == now)) continue;
     const std::string change = value == "none" ? fmt::format("no {}", setting.path)
                                : is_section    ? fmt::format("adding {}", setting.path)
-                                               : fmt::format("{} {} (now {})", setting.path, value, now);
+                                               : fmt::format("{} {} (now {})", name, value, now);
     all.push_back({is_blamed ? Candidate::Promise::blamed : scope.promise,
-                   {{written_path(scope, setting, source), value}},
+                   {{path, value}},
                    fmt::format("{} {}", change, scope.place)});
   }
 }

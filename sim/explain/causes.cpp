@@ -13,6 +13,7 @@ namespace {
 
 using Faults = std::vector<const Fault*>;  // the nemesis is one fault, without a verb
 constexpr std::size_t kFaultsNamed = 3;
+constexpr std::string_view kWorsening = " made it worse";
 
 std::string fault_label(const Fault& fault) {
   if (fault.verb == nullptr) return "the random faults of the nemesis";
@@ -70,11 +71,14 @@ class CauseSearch {
       if (amount <= std::min(nearly_gone, kReduced * inquiry_.amount)) needed.push_back(fault);
       if (amount < inquiry_.amount) contributing.push_back(fault);
     }
-    for (const Fault* fault : needed) blame({fault}, needed.size() > 1 ? ", only together with the other cause" : "");
+    // Where one removal ends the harm, a fault whose removal leaves some only made it worse.
+    const auto leaves_some = [&](const Fault* fault) { return amount_without({fault}) > 0; };
+    if (inquiry_.finding.total > 0 && !std::ranges::all_of(needed, leaves_some)) std::erase_if(needed, leaves_some);
+    for (const Fault* fault : needed) blame({fault}, needed.size() > 1 ? ", together with the other cause" : "");
     for (const Fault* fault : contributing)
       if (!needed.empty() && std::ranges::count(needed, fault) == 0 && inquiry_.finding.total > 0 &&
           inquiry_.amount - amount_without({fault}) >= std::max(20.0, (1 - kReduced) * inquiry_.amount))
-        blame({fault}, ", which made it worse");
+        blame({fault}, kWorsening);
     if (!needed.empty()) return;
 
     // Several faults do the harm independently. Put back each one that does none.
@@ -124,9 +128,9 @@ class CauseSearch {
     if (faults.size() > kFaultsNamed) labels.push_back(fmt::format("{} more", faults.size() - kFaultsNamed));
     const double share = (amount_without(faults) - normal_) / (inquiry_.amount - normal_);
     const std::string text = fmt::format("{}{}{}. Without {}",
-                                         share <= (inquiry_.gauge ? kNearlyGone : 0) ? ""
-                                         : share < 0.25                              ? "mainly "
-                                                                                     : "partly ",
+                                         share <= (inquiry_.gauge ? kNearlyGone : 0) || remark == kWorsening ? ""
+                                         : share < 0.25                                                      ? "mainly "
+                                                        : "partly ",
                                          fmt::join(labels, " and "), remark,
                                          faults.size() > 1 || faults.front()->verb == nullptr ? "them" : "it");
     inquiry_.lines.emplace_back(rerun_line(Line::Type::cause, text, inquiry_, without(faults), reruns_)).faults = ids;

@@ -1,6 +1,7 @@
 #include "explain/explain.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
@@ -88,6 +89,19 @@ std::vector<Overrides> causes_of(const Inquiry& inquiry) {
   return causes;
 }
 
+// Faults that were survived, then the fallbacks and rollbacks with their causes. They need no remedy.
+void add_absorbed(Report& report, Reruns& reruns) {
+  bool is_told = false;
+  for (const RunFinding& finding : reruns.result()->findings | std::views::reverse) {
+    if (!is_absorbed(finding)) continue;
+    Inquiry inquiry = inquiry_into(finding, reruns);
+    if (finding.amount > 0) find_causes(inquiry, reruns);
+    if (!finding.mechanism.empty() && !std::exchange(is_told, true))
+      inquiry.lines.push_back({Line::Type::how, mechanism_text(finding)});
+    report.findings.push_back({finding, inquiry.text, inquiry.lines});
+  }
+}
+
 std::string closing_text(const Report& report, const Request& request, bool is_undecided, bool has_minor) {
   std::string text = fmt::format("{} run{}.", report.runs, report.runs == 1 ? "" : "s");
   if (report.findings.empty())
@@ -115,7 +129,7 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
   if (!variants) return tl::unexpected(RunError{RunError::Kind::input, variants.error().str()});
   Report report{text.name, request.load.variant, request.seed.value_or(variants->front().seed)};
   bool is_undecided = false;
-  std::vector<std::string> absorbed;
+  std::vector<std::string> minor;
   for (const Scenario& scenario : *variants) {
     Reruns reruns(parsed, scenario, request, report);
     reruns.run({Trial()});
@@ -132,22 +146,27 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
       inquiry.is_secondary |= inquiry.follows.has_value();
       if (!request.seeks_remedies || finding.kind == Harm::missed_expectation) continue;
       if (!finding.mechanism.empty()) inquiry.lines.push_back({Line::Type::how, mechanism_text(finding)});
+      if (!finding.risk.empty() && !finding.setting.empty())
+        inquiry.lines.push_back(
+            {Line::Type::how, fmt::format("{} {} ({})", finding.blamed, finding.risk, finding.setting)});
       if (!finding.example.empty()) inquiry.lines.push_back({Line::Type::how, "the first case: " + finding.example});
     }
     if (request.seeks_remedies) find_remedies(inquiries, reruns);
+    report.findings.assign(inquiries.begin(), inquiries.end());
+    if (result != nullptr && (!inquiries.empty() || variants->size() == 1)) {
+      add_absorbed(report, reruns);
+      for (const RunFinding& one : result->findings)
+        if ((one.is_minor && one.kind == Harm::failed_requests) ||
+            (inquiries.empty() && one.kind != Harm::high_latency && !is_absorbed(one) && one.part <= 1))
+          minor.push_back(finding_text(one));
+    }
     if (const auto& error = reruns.error()) return tl::unexpected(*error);
     is_undecided = is_undecided || result == nullptr || verdict_of(*result) == Verdict::undecided;
-    report.findings.assign(inquiries.begin(), inquiries.end());
-    if (result != nullptr && (!inquiries.empty() || variants->size() == 1))
-      for (const RunFinding& one : result->findings)
-        if (is_absorbed(one) || (one.is_minor && one.kind == Harm::failed_requests) ||
-            (inquiries.empty() && one.kind != Harm::high_latency))
-          absorbed.push_back(finding_text(one));
     if (!inquiries.empty()) report.variant = scenario.variant;
     if (!inquiries.empty() || report.is_cut_short) break;
   }
-  report.summary = closing_text(report, request, is_undecided, !absorbed.empty());
-  if (!absorbed.empty()) report.summary += fmt::format(" Also: {}.", fmt::join(absorbed, "; "));
+  report.summary = closing_text(report, request, is_undecided, !minor.empty());
+  if (!minor.empty()) report.summary += fmt::format(" Also: {}.", fmt::join(minor, "; "));
   return report;
 }
 

@@ -53,6 +53,8 @@ Price price_of(const RunResult& changed, const Reruns& reruns) {
                             short_figure(metric.unit, now)),
                 short_figure(metric.unit, before));
   }
+  for (const std::string& caveat : changed.unmodelled)
+    if (std::ranges::count(original.unmodelled, caveat) == 0) price.add(Harm::mechanism, caveat);
   if (verdict_of(changed) == Verdict::undecided && verdict_of(original) != Verdict::undecided)
     price.add(Harm::missed_expectation, "the run's verdict is undecided");
   return price;
@@ -71,7 +73,13 @@ class RemedySearch {
   }
 
   std::vector<Trial> pairs() {
-    const std::vector<Candidate> helpful = best(kPairsMax + 1);
+    std::vector<Candidate> helpful = best(kPairsMax + 1);
+    // A guarantee about data often takes two settings, of which neither helps alone.
+    for (const Candidate& one : candidates_)
+      if (is_of_data(inquiry_.finding.kind) && helpful.size() <= kPairsMax &&
+          one.promise <= Candidate::Promise::at_focus && reruns_.result({one.overrides}) != nullptr &&
+          std::ranges::count(helpful, one.text, &Candidate::text) == 0)
+        helpful.push_back(one);
     std::vector<Trial> trials;
     for (std::size_t i = 1; i < helpful.size() && share_with(helpful[0]) > kNearlyGone; ++i) {
       const auto &first = helpful[0].overrides[0], &second = helpful[i].overrides[0];
@@ -110,9 +118,10 @@ class RemedySearch {
           amount_in(inquiry_, result) >= inquiry_.amount)
         lines.push_back(rerun_line(Line::Type::no_help, candidate.text, inquiry_, candidate.overrides, reruns_));
     }
-    if (std::ranges::count(lines, Line::Type::helps, &Line::type) == 0)
-      lines.push_back(
-          {Line::Type::note, fmt::format("no remedy found; {} change{} tried", tried, tried == 1 ? "" : "s")});
+    if (std::ranges::count(lines, Line::Type::helps, &Line::type) > 0) return;
+    for (const Candidate& unreliable : best(1)) lines.emplace_back(remedy_line(unreliable)).type = Line::Type::note;
+    lines.push_back(
+        {Line::Type::note, fmt::format("no remedy found; {} change{} tried", tried, tried == 1 ? "" : "s")});
   }
 
  private:

@@ -95,9 +95,15 @@ std::vector<MetricQuery> undated_queries(const std::vector<SummaryQuery>& all) {
 }
 
 // A metric that agrees with the ledger shows the same over time.
-void add_metric_finding(const MetricFinding& figure, const SummaryQuery& asked, std::vector<RunFinding>& findings) {
+void add_metric_finding(const MetricFinding& figure, const SummaryQuery& asked, std::span<const SummaryQuery> all,
+                        std::vector<RunFinding>& findings) {
   const Metric& metric = *asked.query.metric;
   const double amount = figure.figure.value_or(0);
+  // A consumer's queue includes what its source has not yet received. Its lag tells the same without those.
+  if (metric.name == "max_queue_length" && std::ranges::any_of(all, [&](const SummaryQuery& other) {
+        return other.of == asked.of && other.query.metric->name == "lag_time";
+      }))
+    return;
   if (amount <= metric.harmless || !std::isfinite(amount)) return;
   const auto known = std::ranges::find_if(
       findings, [&](const RunFinding& one) { return one.kind == metric.harm && one.subject == figure.of; });
@@ -350,7 +356,7 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
 }
 
 // Those during and just after which no finding has an episode.
-void FindingWatch::add_survived_faults(std::vector<RunFinding>& findings) const {
+void FindingWatch::add_survived_faults(std::vector<RunFinding>& findings, Instant end) const {
   std::set<std::string> survived, harmful;
   for (const Strike& strike : strikes_) {
     const auto overlaps = [&](const Episode& one) {
@@ -363,9 +369,35 @@ void FindingWatch::add_survived_faults(std::vector<RunFinding>& findings) const 
     (has_harm || strike.end == strike.began.time ? harmful : survived).insert(label_of(strike.began));
   }
   for (const std::string& label : harmful) survived.erase(label);
-  if (!survived.empty() && survived.size() <= 3 && !clients_.empty())
-    findings.push_back(
-        {.kind = Harm::mechanism, .occasion = fmt::to_string(fmt::join(survived, " or ")), .is_minor = true});
+  if (survived.empty() || survived.size() > 3 || clients_.empty()) return;
+  RunFinding& survival = findings.emplace_back(
+      RunFinding{.kind = Harm::mechanism, .occasion = fmt::to_string(fmt::join(survived, " or ")), .is_minor = true});
+  for (const Strike& strike : strikes_) {
+    if (survived.erase(label_of(strike.began)) == 0) continue;
+    const GroupSpec* hit = system_.group_of(strike.began.peer);
+    const auto is_near = [&](const GroupSpec* group, const GroupSpec* target) {
+      return group == hit || target == hit ||
+             (target == nullptr && std::ranges::count(group->links, hit, &Link::to) > 0);
+    };
+    for (const std::string& clause :
+         mechanisms_.mechanism({survival, strike.began.time, std::min(end, strike.end), Instant::max(), is_near}, end))
+      if (std::ranges::count(survival.mechanism, clause) == 0) survival.mechanism.push_back(clause);
+  }
+}
+
+// An episode that outlasts its first fault also names the later one with which it ends.
+void FindingWatch::add_later_occasion(Episode& episode) const {
+  const Strike* later = nullptr;
+  for (const Strike& strike : strikes_) {
+    const Duration outlasting = episode.last - strike.end;
+    if (std::ranges::count(episode.faults, info_.names->text(strike.began.name)) > 0) {
+      if (outlasting < kEpisodeGap * 2) return;
+    } else if (strike.began.time > episode.begin && strike.began.time < episode.last && outlasting < kEpisodeGap &&
+               strike.end - episode.last < kAftermath) {
+      later = &strike;
+    }
+  }
+  if (later != nullptr && episode.faults.size() == 1) episode.occasion += " and then " + label_of(later->began);
 }
 
 std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std::vector<MetricFinding>& figures) {
@@ -374,7 +406,7 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
     if (group.kind->has_operations)
       std::ranges::move(client_of_[index(group.nodes.front())]->finish(group.name, result.end, *info_.names),
                         std::back_inserter(findings));
-  for (std::size_t i = 0; i < figures.size(); ++i) add_metric_finding(figures[i], queries_[i], findings);
+  for (std::size_t i = 0; i < figures.size(); ++i) add_metric_finding(figures[i], queries_[i], queries_, findings);
   // A long queue usually shows as late requests or a lag. It leads only where nothing else tells of it.
   for (RunFinding& queue : findings)
     if (queue.evidence == "max_queue_length")
@@ -383,7 +415,7 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
             return &other != &queue && other.kind == Harm::backlog && other.subject == queue.subject;
           });
   const Instant started =
-      std::min(Instant::at(Duration::seconds(8)), strikes_.empty() ? result.end : strikes_[0].began.time);
+      std::min(Instant::at(Duration::seconds(10)), strikes_.empty() ? result.end : strikes_[0].began.time);
   for (RunFinding& finding : findings) metric_episodes_.date(finding, started);
   std::erase_if(findings, [](const RunFinding& one) { return one.resolution > Duration() && one.amount == 0; });
   for (RunFinding& jobs : findings)
@@ -403,8 +435,10 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
     findings[i].part = findings[i - 1].part + 1;
   }
   for (RunFinding& finding : findings)
-    if (is_notable(finding)) add_mechanism(finding, findings, result.end);
-  add_survived_faults(findings);
+    if (is_notable(finding) || is_absorbed(finding)) add_mechanism(finding, findings, result.end);
+  for (RunFinding& finding : findings)
+    if (finding.total > 0 && finding.episodes.size() == 1) add_later_occasion(finding.episodes.front());
+  add_survived_faults(findings, result.end);
   std::ranges::stable_sort(findings, {}, [&](const RunFinding& one) {
     // What the faults did comes before what happens anyway.
     const bool is_routine =

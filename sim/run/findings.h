@@ -43,7 +43,8 @@ class FindingWatch final : public Sink {
   std::vector<RunFinding> split(RunFinding whole) const;
   void mark_minor_requests(RunFinding& finding, std::span<const RunFinding> all) const;
   void add_mechanism(RunFinding& finding, std::span<const RunFinding> all, Instant end) const;
-  void add_survived_faults(std::vector<RunFinding>& findings) const;
+  void add_survived_faults(std::vector<RunFinding>& findings, Instant end) const;
+  void add_later_occasion(Episode& episode) const;
 
   const std::vector<Fault>& faults_;
   const Duration step_;  // of profiles; whole seconds

@@ -114,6 +114,8 @@ std::string harm_text(const RunFinding& finding) {
   if (const Metric* metric = metric_of_amount(finding);
       metric != nullptr && metric->unit != MetricUnit::count && metric->unit != MetricUnit::percent)
     return fmt::format("the {} {} {}", label_text(finding), finding.is_ongoing ? "is" : "was", amount_text(finding));
+  if (finding.evidence == "fallback_rate")
+    return fmt::format("{} of all requests from {} got a fallback", amount_text(finding), finding.subject);
   // The totals of other harms include unfinished requests, and would give the same client a second total.
   const bool has_total =
       finding.kind == Harm::failed_requests && finding.total > 0 && finding.amount > 1 && finding.part == 0;
@@ -162,7 +164,7 @@ std::string summary_text(std::span<const RunFinding> findings) {
   const auto room = [&](std::size_t limit) { return limit - std::min(limit, summary.size()); };
   const auto add = [&](const std::string& text) { summary += " " + as_sentence(text); };
   if (has_mechanism)
-    summary += ". How: " + (main->risk.empty() ? mechanism_text(*main, room(kLengthMax)) : main->mechanism[0]);
+    summary += ". How: " + (main->risk.empty() ? mechanism_text(*main, room(kLengthMax + 40)) : main->mechanism[0]);
   summary = as_sentence(summary);
   if (!main->risk.empty() || (!has_mechanism && !main->saturated.empty()))
     add(suspicion_text(*main));
@@ -181,7 +183,9 @@ std::string summary_text(std::span<const RunFinding> findings) {
     if (!is_absorbed(one) && !one.is_declined && (one.part > 0 || one.occasion != main->occasion))
       text += occasion_text(one).empty() ? extent_text(one) : occasion_text(one);
     const bool is_severe = one.kind <= Harm::failed_requests, is_first = told.insert(one.kind).second;
-    const bool fits = text.size() < room(kLengthMax + (is_severe || one.is_same_harm(*main) ? 60 : 0));
+    const bool has_other_fault = is_notable(one) && !one.occasion.empty() && one.occasion != main->occasion;
+    const bool fits =
+        text.size() < room(kLengthMax + (is_severe || one.is_same_harm(*main) || has_other_fault ? 60 : 0));
     if (is_rest || (is_severe ? is_first || fits : fits && (is_first || one.kind == main->kind))) add(text);
   }
   return summary;

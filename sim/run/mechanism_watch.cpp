@@ -28,6 +28,9 @@ constexpr Name kCalledDown{"called-down"}, kCalledPaused{"called-paused"}, kCall
 
 bool is_absence(const Clue& clue) { return clue.event == kCalledDown || clue.event == kCalledPaused; }
 
+// It only tells how a fault was survived.
+bool is_protection(const Clue& clue) { return clue.explains == harms::of(Harm::mechanism); }
+
 std::vector<Clue> service_clues() {
   using namespace harms;
   using enum Clue::Stage;
@@ -64,6 +67,9 @@ std::vector<Clue> service_clues() {
       {calls::kBulkheadRefused, reaction, kFailures, "the bulkhead of {group} was full"},
       {calls::kRateLimitRefused, reaction, kFailures, "the rate limit of {group} rejected calls"},
       {calls::kLimitRefused, reaction, kFailures, "{group} reached its limit of connections or requests"},
+      {calls::kHostEjected, reaction, of(Harm::mechanism), "{nodes} ejected {peers}"},
+      {calls::kHedged, reaction, of(Harm::mechanism), "{group} hedged its calls to {target}"},
+      {calls::kPartAnswered, reaction, of(Harm::mechanism), "{group} went on with a fallback"},
       {client::kRetried, reaction, kStalls | kRepeats,
        "[{group} retried its calls to {repeater}][retries by {group} added load on {overloaded}]"
        "[ even after the fault ({storm})]"},
@@ -98,7 +104,8 @@ MechanismWatch::MechanismWatch(const Scenario& scenario, const SystemGraph& syst
       if (event.told.find("{op}") != std::string_view::npos) reasons.insert(event.id());
   for (const Clue& clue : clues_) {
     positions_.set(static_cast<std::uint64_t>(clue.event.id()), is_reason_.size());
-    is_reason_.push_back(reasons.contains(clue.event.id()) && clue.event.id() != client::kRetried.id());
+    is_reason_.push_back(reasons.contains(clue.event.id()) && clue.event.id() != client::kRetried.id() &&
+                         !is_protection(clue));
   }
 }
 
@@ -285,7 +292,7 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
     return of == nullptr ? "" : of->nodes.size() == 1 ? of->name : info_.nodes[index(node)].name;
   };
   const bool adds_load =
-      overloaded != nullptr && overloaded != group &&
+      overloaded != nullptr && overloaded != group && !is_absorbed(question.finding) &&
       find_reach(target != nullptr && clue.stage == Clue::reaction ? *target : *group, *overloaded) != nullptr;
   const bool is_late = record.time - question.begin > std::max(kEpisodeGap * 2, question.end - record.time);
   const std::map<std::string_view, std::string> gaps{
@@ -304,7 +311,9 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
                       : short_figure(MetricUnit::duration, static_cast<double>(record.c))},
       {"time", when_text(record.time)},
       {"when", (is_late ? "only at " : "at ") + when_text(record.time)},
-      {"repeater", question.finding.kind == Harm::repeated_data && target != nullptr ? target->name : ""},
+      {"repeater", (question.finding.kind == Harm::repeated_data || is_absorbed(question.finding)) && target != nullptr
+                       ? target->name
+                       : ""},
       {"level", level_text(*group, target)},
       {"overloaded", adds_load ? overloaded->name : ""},
       {"storm", adds_load && record.time > question.calm ? "a retry storm" : ""}};
@@ -342,7 +351,8 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
   const bool is_per_request = clue.stage == Clue::failure || clue.stage == Clue::reaction;
   Tally sum{steps[is_per_request ? steps.size() / 2 : 0].sample, 0};
   for (const Tally& step : steps) sum.add(step, clue);
-  if (clue.stage == Clue::overload || clue.stage == Clue::recovery || clue.event == life_cycle::kLinkSaturated)
+  if (clue.stage == Clue::overload || clue.stage == Clue::recovery || clue.event == life_cycle::kLinkSaturated ||
+      (is_protection(clue) && clue.stage == Clue::origin))
     return sum;
   const double inside = (question.end - question.begin).seconds(), outside = run_end.seconds() - inside;
   const bool is_usual = static_cast<double>(sum.count) * outside < 2 * static_cast<double>(all - sum.count) * inside;
@@ -380,7 +390,7 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
   std::set<const GroupSpec*> places, absent, callers;
   for (const auto& [clue, tally] : main_reasons(question)) {
     clauses.push_back(clause(*clue, tally, question, nullptr));
-    if (const auto count = static_cast<double>(tally.count); count < 0.95 * finding.amount)
+    if (const auto count = static_cast<double>(tally.count); count < 0.9 * finding.amount)
       clauses.back() +=
           fmt::format(" (at least {} request{})", short_figure(MetricUnit::count, count), count == 1 ? "" : "s");
     const GroupSpec *group = system_.group_of(tally.sample.node), *place = system_.group_of(tally.sample.peer);
@@ -402,18 +412,20 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
     return places.contains(group) || (callers.contains(group) && places.contains(target));
   };
 
+  const unsigned sought = harms::of(finding.kind) | (is_absorbed(finding) ? harms::kFailures : 0);
   std::map<Clue::Stage, Found> stages;
   for (const auto& [source, steps] : tallies_) {
     const auto& [position, group, target] = source;
     const Clue& clue = clues_[position];
     // A controller acts on the path from outside.
     const bool is_control = clue.stage == Clue::recovery && target != nullptr && !group->kind->server;
-    if ((clue.explains & harms::of(finding.kind)) == 0 || !question.is_on_path(is_control ? target : group, target) ||
+    if ((clue.explains & sought) == 0 || !question.is_on_path(is_control ? target : group, target) ||
         (finding.total > 0 && is_reason_[position]) || (!clauses.empty() && !is_in_place(clue, group, target)))
       continue;
     if (const auto sum = unusual(clue, steps, question, run_end)) stages[clue.stage].emplace_back(&clue, *sum);
   }
   if (finding.kind == Harm::lost_data && stages.contains(Clue::origin)) stages.erase(Clue::failure);
+  if (finding.evidence == "data_set_aside") stages.erase(Clue::recovery);  // none brings those events back
   for (const Clue::Stage stage : {Clue::overload, Clue::failure, Clue::reaction})
     std::ranges::stable_sort(stages[stage], {}, [&](const auto& one) {
       return std::pair(system_.group_of(one.second.sample.node)->reach.size(), -one.second.count);
@@ -425,7 +437,7 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
       const std::string text = clause(*clue, tally, question, overloaded);
       if (text.empty() || (clue->event == kNodeBack && clauses.size() > (callers.empty() ? 0U : 1U))) continue;
       clauses.push_back(text);
-      break;
+      if (stage != Clue::reaction || !is_absorbed(finding)) break;
     }
   return clauses;
 }

@@ -62,6 +62,20 @@ class Explain(ProgramTest):
         scenario = with_faults(FIRST, "{ id: second, at: 1s, crash: api-2, for: 1s }")
         self.assertEqual(self.causes(scenario, *RETRY), [(["first"], 0), (["second"], 0)])
 
+    def test_a_surge_only_makes_the_harm_of_a_crash_worse(self):
+        scenario = with_faults("{ id: more, at: 1s, overload: user, factor: 30, for: 1s }", FIRST)
+        crash, surge = lines(self.explain(scenario, "--causes-only", "--set", "system.api.workers=9")["findings"][0],
+                             "cause")
+        self.assertRegex(crash["text"], "^the crash of api-1 at 1 s. Without it: none")
+        self.assertRegex(surge["text"], "^the surge .* made it worse. Without it: 20 ")
+
+    def test_two_settings_that_protect_data_only_together(self):
+        finding = self.explain("""{ orrery: 1, title: Offline, run_for: 20s, system: { hub: { kind: mqtt-broker },
+            meter: { kind: mqtt-client, connects_to: hub, topic: a, arrivals: constant rate=5/s },
+            screen: { kind: mqtt-client, connects_to: hub, filter: a, qos: 0, keep_alive: 2s } },
+            faults: [{ during: 2s..9s, isolate: screen }] }""")["findings"][0]
+        self.assertRegex(lines(finding, "helps")[0]["text"], "^qos 2 .* session_expiry 1h .*: none")
+
     def test_faults_that_each_suffice(self):
         scenario = with_faults(FIRST, "{ at: 1s, crash: idle }", "{ id: second, at: 1s, outage: api-1, for: 1s }")
         self.assertEqual(self.causes(scenario), [(["first", "second"], 0)])

@@ -94,6 +94,16 @@ class Mechanisms(ProgramTest):
         survived = self.findings(CRASH + ", { at: 3s, pause: idle, for: 1s }, { at: 9s, crash: idle, for: 1s }")[-1]
         self.assertEqual(survived["text"], "no request failed during the crash of idle")
 
+    def test_how_a_fault_was_survived(self):
+        retried = self.findings("{ at: 2s, outage: db-1, for: 2s }", "db.service_time=1ms",
+                                "api.calls.db.retry={ max_attempts: 5, backoff: 0ms..0ms }")[-1]
+        self.assertEqual(retried["mechanism"], ["db-1 returned errors", "api retried its calls to db"])
+
+    def test_an_episode_names_the_later_fault_that_prolongs_it(self):
+        self.assertRegex(self.findings(CRASH + ", { at: 3s, outage: db-2, for: 5s }")[0]["text"],
+                         "following the crash of db-1 and then the outage of db-2$")
+        self.assertRegex(self.findings(CRASH + ", { at: 3s, crash: idle, for: 1s }")[0]["text"], "crash of db-1$")
+
     def test_the_lag_before_a_consumer_group_has_formed_does_not_count(self):
         system = SYSTEM + """  bus: { kind: broker }
   shop: { kind: publisher, publishes_to: bus, arrivals: constant rate=10/s }

@@ -286,7 +286,10 @@ std::vector<Clue> publish_subscribe_clues() {
           {kDeadLettered, Clue::reaction, harms::kBacklog | kLoss, "{group} gave up on messages after {b} attempt{s}",
            [](const Record& letter) { return letter.b > 0; }},
           {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}"},
-          {kPartitionLed, Clue::recovery, kStalls, "{node} took over as a partition's leader {when}"}};
+          {kClientConnected, Clue::recovery, kStalls | kLoss, "{peer} opened a new connection at {time}",
+           [](const Record& connected) { return connected.time.seconds() > 1; }},
+          {kPartitionLed, Clue::recovery, kStalls,
+           "{node} took over partitions {when}[ (a silent broker stays leader and in sync for its {=session})]"}};
 }
 
 }  // namespace

@@ -188,7 +188,9 @@ constexpr FaultVerb kOrders[] = {
 std::vector<Clue> strangler_fig_clues() {
   using namespace harms;
   return {{kHalfWritten, Clue::origin, kLoss, "dual writes of {group} reached only one of the two systems"},
-          {kRolledBack, Clue::recovery, kRequests | harms::kWrong, "{group} rolled {target} back {when}"}};
+          {kCopied, Clue::origin, harms::of(Harm::mechanism), "{target} got shadow requests, whose answers no user sees"},
+          {kRolledBack, Clue::recovery, kRequests | harms::kWrong,
+           "{group} rolled {target} back {when}[ because of its {b||errors|latency|differing responses}]"}};
 }
 
 }  // namespace

@@ -38,9 +38,14 @@ class FindingCards final : public Contributor {
         std::ranges::none_of(result->findings, is_severe))
       closing_ += " " + all_clear_ + ".";
     if (!closing_.empty() || has_own_claim(input_.scenario)) return;
-    for (const RunFinding& finding : result->findings | std::views::reverse)
-      if (finding.kind == Harm::mechanism && result->findings.back().subject.empty())
-        closing_ += (closing_.empty() ? "" : " ") + sentence_case(input_.file, harm_text(finding)) + ".";
+    if (result->findings.empty() || !is_absorbed(result->findings.back()) || !result->findings.back().subject.empty())
+      return;
+    for (const RunFinding& finding : result->findings | std::views::reverse) {
+      if (finding.kind != Harm::mechanism || (closing_.size() > kShort / 2 && !is_absorbed(finding))) continue;
+      closing_ += (closing_.empty() ? "" : " ") + sentence_case(input_.file, harm_text(finding)) + ".";
+      if (finding.subject.empty() && !finding.mechanism.empty())
+        closing_ += " Meanwhile, " + mechanism_text(finding, kShort - 30) + ".";
+    }
   }
 
   void add(const run_file::Frame& frame, Content& content) override {

@@ -33,7 +33,7 @@ struct FailurePolicy {
       "0..1000000",
       "Maximum attempts to process a message that fails, because it is poison or a call fails, before `on_failure` "
       "applies. With 0, the consumer retries forever, which blocks later messages (Spring Kafka: 10)",
-      against(harms::kLoss | harms::kBacklog, "0|3")};
+      against(harms::kLoss | harms::kBacklog, "0|3|<max_attempts*30>")};
   static constexpr Parameter kRetryBackoff{
       "retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
       "Minimum and maximum delay (backoff) before the consumer retries a message whose processing failed"};
