@@ -259,8 +259,8 @@ void CommandGrammar::add_batch() {
       ->type_name("K/N");
   several("--merge", asked_.batch.merge, "Merge the results of parts from this folder; may be repeated", "DIR");
   command.add_flag("--json", asked_.batch.json,
-                   "Print JSON Lines: first the levels and measures, then each run as it finishes, then the answer to "
-                   "any target");
+                   "Print JSON Lines: first the levels and measures, then each run as it finishes; the last has the "
+                   "answer to any target");
   command.add_flag("-q,--quiet", asked_.batch.quiet, "Print only the conclusions and failures");
   command.add_option("-o,--out,--output", asked_.batch.out, "Results folder (default results/NAME)")->type_name("DIR");
   command.add_option("--color", asked_.color_text, "Colour: auto (on a terminal), always or never")->type_name("WHEN");
