@@ -62,7 +62,7 @@ SettingsCard::SettingsCard(EditorDesk& desk, ScenarioPart part, QWidget* parent)
   scroll_->widget()->setBackgroundRole(QPalette::Base);
   auto* lines = new QVBoxLayout(scroll_->widget());
   lines->setContentsMargins(0, 0, 0, 0);
-  lines->setSpacing(scaledPixels(4));
+  lines->setSpacing(scaledPixels(10));
   const PartForm form = formOf(desk_.system().root(), part_);
   for (const SettingField& field : form.fields) addRow(form, field);
   lines->addStretch();
@@ -86,6 +86,7 @@ SettingsCard::SettingsCard(EditorDesk& desk, ScenarioPart part, QWidget* parent)
   column->addWidget(scroll_, 1);
   column->addWidget(help_);
   column->addLayout(buttons_);
+  column->addStretch();
   setTabOrder(rows_.empty() ? filter_ : rows_.back().editor, more_);
   connect(&desk_, &EditorDesk::changed, this, &SettingsCard::refresh);
   connect(&Look::instance(), &Look::changed, this, &QWidget::close);
@@ -120,7 +121,11 @@ void SettingsCard::addRow(const PartForm& form, const SettingField& field) {
   down->setSpacing(0);
   down->addLayout(across);
   across->addWidget(label, 1);
-  field.parameter.type == ParameterType::section ? across->addWidget(row.editor) : down->addWidget(row.editor);
+  auto* entry = new QHBoxLayout;
+  for (QHBoxLayout* layout : {across, entry}) layout->setSpacing(scaledPixels(3));
+  down->addLayout(entry);
+  field.parameter.type == ParameterType::section ? across->insertWidget(0, row.editor)
+                                                 : entry->addWidget(row.editor, 1);
   down->addWidget(row.error);
   scroll_->widget()->layout()->addWidget(line);
   row.error->setWordWrap(true);
@@ -145,13 +150,14 @@ void SettingsCard::addRow(const PartForm& form, const SettingField& field) {
   for (QWidget* part : {row.editor, line}) part->installEventFilter(this);
 
   const auto addSmall = [&](const QString& text, const QString& name, const std::function<void()>& act) {
-    auto* button = new Pill(text, text.size() == 1 ? Pill::Style::flat : Pill::Style::small, line);
-    button->setFixedHeight(scaledPixels(22));
+    const bool isStepper = text.size() == 1;
+    auto* button = new Pill(text, isStepper ? Pill::Style::outlined : Pill::Style::small, line);
+    button->setFixedHeight(scaledPixels(24));
     button->setInk(picture::Ink::serving);
     button->setAccessibleName(QStringLiteral("%1 %2").arg(name, qt(field.path)));
     button->setToolTip(button->accessibleName());
     connect(button, &Pill::clicked, this, act);
-    across->addWidget(button);
+    (isStepper ? entry : across)->addWidget(button);
     return button;
   };
   row.steppers = {addSmall(tr("−"), tr("Decrease"), [this, position] { step(position, -1); }),
@@ -212,6 +218,10 @@ void SettingsCard::arrange() {
     int start = 0;
     for (Pill* stepper : row.steppers) stepper->setVisible(!steppedValue(row.field, 1, start).empty());
   }
+  // The help follows a short form directly. An error wraps, so its height is not known yet.
+  const bool hasError = std::ranges::any_of(rows_, [](const Row& row) { return !row.error->isHidden(); });
+  scroll_->setMaximumHeight(hasError || more_->isChecked() ? QWIDGETSIZE_MAX
+                                                           : scroll_->widget()->sizeHint().height() + scaledPixels(12));
 }
 
 void SettingsCard::step(std::size_t position, int direction) {

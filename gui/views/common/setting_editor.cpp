@@ -17,7 +17,7 @@ QString defaultHintOf(const Parameter& parameter) {
 }
 
 QWidget* editorFor(const SettingField& field) {
-  if (field.parameter.type == ParameterType::section) return new QCheckBox(QObject::tr("on"));
+  if (field.parameter.type == ParameterType::section) return new QCheckBox;
   if (field.choices.empty()) {
     auto* line = new QLineEdit;
     line->setPlaceholderText(defaultHintOf(field.parameter));

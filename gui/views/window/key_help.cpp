@@ -10,6 +10,7 @@
 #include <QDialogButtonBox>
 #include <QGridLayout>
 #include <QHelpEvent>
+#include <QGuiApplication>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -65,12 +66,19 @@ QString keyTable(const KeySection& section, const QString& filter) {
 // From the layout of `orrery describe`: a line without indentation is a heading, and a deeply indented one continues.
 QString definitionHtml(QString text) {
   static const QRegularExpression kContinuation("\n {5,}"), kName("^(.+?) {2,}(.*)"), kCommandHint(R"( \(orrery [^)]*\))");
-  const QString row = "<table width='100%'><tr><td width='32%'><b>\\1</b></td><td>\\2</td></tr></table>";
-  text.remove(kCommandHint).remove(u'`');
+  static const QRegularExpression kWrap(R"((?<=.{80})\n  (?!.*  |\w+:))"), kLabel(R"(^(\w+:) )");
+  const QString quiet = QStringLiteral("<span style='color:%1'>\\1</span>")
+                            .arg(QGuiApplication::palette().color(QPalette::PlaceholderText).name());
+  text.replace(kWrap, " ").replace(kContinuation, " ").remove(kCommandHint).remove(u'`');
   QString html;
-  for (const QString& line : text.replace(kContinuation, " ").toHtmlEscaped().split(u'\n', Qt::SkipEmptyParts))
-    html += QString(line.trimmed().contains(kName) ? "%1" : line.startsWith(u' ') ? "<p>%1</p>" : "<h3>%1</h3>")
-                .arg(line.trimmed().replace(kName, row));
+  for (const QString& line : text.toHtmlEscaped().split(u'\n', Qt::SkipEmptyParts)) {
+    // A scenario's title says more than its path.
+    const bool isPath = kName.match(line.trimmed()).captured(1).contains(u'/');
+    const QString row = isPath ? "<b>\\2</b><br>" + quiet : QString("<b>\\1</b><br>\\2");
+    html += line.startsWith(u' ') ? "<p>" + line.trimmed().replace(kName, row).replace(kLabel, quiet + " ") + "</p>"
+            : html.isEmpty()      ? "<h2>" + line + "</h2>"
+                                  : "<h3 style='margin-top:26px'>" + line + "</h3>";
+  }
   return html;
 }
 
@@ -158,7 +166,7 @@ std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, co
   auto* page = new QTextBrowser(dialog.get());
   page->setFrameShape(QFrame::NoFrame);
   page->setAccessibleName(QObject::tr("Help"));
-  page->document()->setDefaultStyleSheet(QStringLiteral("h3, b { font-weight: 600 } p { margin: 3px 0 }"));
+  page->document()->setDefaultStyleSheet(QStringLiteral("h2, h3, b { font-weight: 600 } p { margin: 10px 0 }"));
   const auto fill = [=, pointedAt = meaningsHtml(textPointedAt(window))] {
     const QString filter = search->text().trimmed();
     QString html = filter.isEmpty() && topics->currentRow() == 0 ? pointedAt : QString();

@@ -17,9 +17,9 @@ using Fate = TopicModel::Fate;
 using Reader = TopicModel::Reader;
 
 constexpr Box kPublishers{1, kTop, 456, 24};
-constexpr Box kTopic{1, kTop + 42, 456, kBottom - kTop - 64};
-constexpr Box kSubscriptions{492, kTop, 147, kBottom - kTop - 22};
-constexpr double kCellsLeft = 90, kCellPitch = 30, kDeadLetterHeight = 30;
+constexpr Box kTopic{1, kTop + 42, 456, kBottom - kTop - 67};
+constexpr Box kSubscriptions{492, kTopic.y, 147, kTopic.height};
+constexpr double kCellsLeft = 102, kCellPitch = 30, kDeadLetterHeight = 30;
 constexpr std::int64_t kCells = 11;
 constexpr std::size_t kPartitionRowsMax = 12, kSubscriptionsMax = 8;
 
@@ -75,12 +75,15 @@ TopicDiagram::TopicDiagram(const DiagramInput& input, const GroupSpec& broker, s
 void TopicDiagram::draw(Canvas& canvas, RecordId now) const {
   canvas.title(fmt::format("Publish-subscribe: each {} gets its own copy of the messages",
                            has_offsets_ ? "consumer group" : "subscription"));
-  canvas.card(kPublishers,
-              {.title = fmt::format("{} published by {}", counted(model_.published(now), "message"),
-                                    publishers_.empty() ? "nobody" : fmt::format("{}", fmt::join(publishers_, ", "))),
-               .condition = condition_of(publisher_nodes_, now),
-               .subject = {.node = publisher_nodes_.empty() ? kNoNode : publisher_nodes_.front()}});
-  canvas.arrow({{kTopic.centre().x, kPublishers.bottom()}, {kTopic.centre().x, kTopic.y}}, {Ink::quiet}, 4);
+  const std::string absence = condition_of(publisher_nodes_, now);
+  const std::string published =
+      fmt::format("{} published by {}{}", counted(model_.published(now), "message"),
+                  publishers_.empty() ? "nobody" : fmt::format("{}", fmt::join(publishers_, ", ")),
+                  absence.empty() ? "" : " (" + absence + ")");
+  canvas.text(kPublishers, published, absence.empty() ? Ink::text : Ink::refusing, Align::centre).subject.node =
+      publisher_nodes_.empty() ? kNoNode : publisher_nodes_.front();
+  canvas.say(published);
+  canvas.arrow({{kTopic.centre().x, kPublishers.bottom()}, {kTopic.centre().x, kTopic.y - 2}}, {Ink::serving}, 2);
 
   Box topic = kTopic;
   if (!dead_letter_topics_.empty() || !model_.dead_letters().until(now).empty()) {
@@ -88,8 +91,8 @@ void TopicDiagram::draw(Canvas& canvas, RecordId now) const {
     draw_dead_letters(canvas, {topic.x, topic.bottom() + 6, topic.width, kDeadLetterHeight}, now);
   }
   const std::string condition = condition_of(broker_.nodes, now);
-  Shape& frame = canvas.cell(topic, {}, {condition.empty() ? Ink::quiet : Ink::refusing});
-  frame.stroke_width = condition.empty() ? 1.5 : 3;
+  Shape& frame = canvas.cell(topic, {Ink::surface}, {condition.empty() ? Ink::hairline : Ink::refusing});
+  frame.stroke_width = condition.empty() ? 1 : 2;
   frame.subject.node = broker_.nodes.front();
   draw_partitions(canvas, topic, now);
   draw_subscriptions(canvas, topic, now);
@@ -111,8 +114,11 @@ void TopicDiagram::draw_partitions(Canvas& canvas, const Box& area, RecordId now
     heading += fmt::format(": {} of {} partitions", kPartitionRowsMax, partitions.size());
     partitions.resize(kPartitionRowsMax);
   }
-  canvas.statement(area.line(0), heading, condition.empty() ? Ink::text : Ink::refusing).is_bold = true;
-  const Box rows{area.x + 3, area.y + kLine + 6, area.width - 6, area.height - kLine - 12};
+  canvas
+      .statement({area.x + 10, area.y + 6, area.width - 20, kLine}, heading,
+                 condition.empty() ? Ink::text : Ink::refusing)
+      .is_bold = true;
+  const Box rows{area.x + 10, area.y + kLine + 6, area.width - 20, area.height - kLine - 12};
   const double height = 44 + 24 * static_cast<double>(shown_readers());
   for (std::size_t n = 0; n < partitions.size(); ++n)
     draw_partition(canvas, row_of(rows, n, partitions.size(), height, partitions.size() <= 3 ? 14 : 3), partitions[n],
@@ -134,7 +140,7 @@ void TopicDiagram::draw_partition(Canvas& canvas, const Box& row, std::int32_t p
     const std::int64_t offset = first + n;
     const bool is_stored = extent.begin <= offset && offset < extent.end;
     Shape& shape = canvas.cell({kCellsLeft + kCellPitch * static_cast<double>(n), row.y, kCellPitch - 2, cells - 1},
-                               is_stored ? tint(Ink::quiet) : Colour{}, {is_stored ? Ink::quiet : Ink::hairline});
+                               is_stored ? tint(Ink::serving) : Colour{}, {is_stored ? Ink::none : Ink::hairline});
     if (!is_stored) continue;
     if (cells >= 13) shape.text = offset < 1000 ? std::to_string(offset) : fmt::format("…{:02}", offset % 100);
     if (offset >= 100) shape.text_size = kSmallTextSize;
@@ -166,7 +172,7 @@ void TopicDiagram::draw_strip(Canvas& canvas, const Box& strip, std::size_t read
                                          : Colour{Ink::refusing});
   }
   const double size = std::clamp(strip.height / 2 - 1, 3.0, 8.0), x = x_of(position.next) + 1;
-  Shape& marker = canvas.line({{x, y - size}, {x + 1.6 * size, y}, {x, y + size}}, {Ink::text}, 1);
+  Shape& marker = canvas.line({{x, y - size}, {x + 1.6 * size, y}, {x, y + size}}, colour_of_reader(reader), 1);
   marker.fill = colour_of_reader(reader);
   marker.subject = {"consumer-group", one.group->name, one.nodes.front()};
   marker.tip = fmt::format("{} is at offset {} of partition {}", one.name, position.next, partition);
@@ -187,7 +193,6 @@ void TopicDiagram::draw_subscriptions(Canvas& canvas, const Box& topic, RecordId
     Card card{.title = reader.name,
               .condition = condition_of(reader.nodes, now),
               .lines = {{waiting, lag > 1 ? Ink::refusing : Ink::text}},
-              .colour = colour_of_reader(n),
               .subject = {"consumer-group", reader.group->name, reader.nodes.front()}};
     if (box.height < 2 * kLine + 2) card.title += fmt::format(": lag {}", lag);
     const SubscriptionModel& group = model_.subscriptions()[reader.subscription];
@@ -200,8 +205,12 @@ void TopicDiagram::draw_subscriptions(Canvas& canvas, const Box& topic, RecordId
     if (counts.repeated > 0) card.lines.push_back({fmt::format("{} repeated", counts.repeated), Ink::refusing});
     if (group.is_rebalancing(now)) card.lines.push_back({"rebalancing"});
     if (reader.nodes.size() > 1) card.lines.push_back({counted(std::ssize(reader.nodes), "consumer"), Ink::quiet});
-    canvas.card(box, card);
-    canvas.arrow({topic.right_middle(), box.left_middle()}, colour_of_reader(n), 3).is_dashed =
+    const double y = box.centre().y;
+    const double height =
+        std::min(box.height, kLine * static_cast<double>(card.lines.size() + (card.condition.empty() ? 1 : 2)) +
+                                 (card.condition.empty() ? 12 : 2));
+    canvas.card({box.x, y - height / 2, box.width, height}, card);
+    canvas.arrow({{topic.right(), std::min(y, topic.bottom() - 8)}, {box.x - 3, y}}, colour_of_reader(n), 2).is_dashed =
         card.condition == "down";
   }
 }
@@ -226,8 +235,8 @@ void TopicDiagram::draw_dead_letters(Canvas& canvas, const Box& box, RecordId no
   }
   for (const std::size_t reader : senders) {
     const Box from = box_of(reader);
-    canvas.arrow({{from.x, from.bottom() - 6},
-                  {from.x - 12, from.bottom() - 6},
+    canvas.arrow({{from.x, from.centre().y + 10},
+                  {from.x - 12, from.centre().y + 10},
                   {from.x - 12, box.centre().y},
                   box.right_middle()},
                  {Ink::refusing});

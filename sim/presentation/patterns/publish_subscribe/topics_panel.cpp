@@ -54,6 +54,9 @@ class TopicsPanel final : public PanelSource {
     std::vector<Lane> all = way_lanes(axis, viewport);
     backlogs_.clear();
     std::string topic;
+    double scale = 1;  // shared, so that the backlogs can be compared
+    for (const Row& row : rows_)
+      for (const Column& column : backlog_columns(row, axis)) scale = std::max(scale, column.values[0]);
     for (const Row& row : rows_) {
       const Subscription& one = *row.subscription;
       if (std::exchange(topic, row.heading) != row.heading) {
@@ -64,7 +67,7 @@ class TopicsPanel final : public PanelSource {
       }
       backlogs_[all.size()] = &row;
       const auto first = std::ssize(all);
-      all.push_back(backlog_lane(row, axis));
+      all.push_back(backlog_lane(row, axis, scale));
       for (const What what : problems_of(one)) all.push_back(problem_lane(one, what, axis));
       if (!one.rebalances().empty()) all.push_back(rebalance_lane(one, axis));
       for (const auto& [partition, pieces] : one.owners()) all.push_back(owner_lane(one, partition, pieces, axis));
@@ -204,17 +207,22 @@ class TopicsPanel final : public PanelSource {
     return {fmt::format("{}\nClick to trace message {}", text, message), first_events_.at(message)};
   }
 
-  Lane backlog_lane(const Row& row, const Axis& axis) const {
-    Lane lane{.label = row.subscription->group().name, .height = 38, .caption_y = 11};
+  std::vector<Column> backlog_columns(const Row& row, const Axis& axis) const {
     std::vector<Column> columns = axis.columns(samples_.interval(), SamplePoints::kCount, 2);
-    double peak = 0;
-    for (Column& column : columns) {
+    for (Column& column : columns)
       for (std::size_t i = column.first; i < column.end; ++i)
         column.values[0] = std::max(column.values[0], static_cast<double>(row.backlog(samples_.at(i))));
-      peak = std::max(peak, column.values[0]);
-    }
+    return columns;
+  }
+
+  Lane backlog_lane(const Row& row, const Axis& axis, double scale) const {
+    Lane lane{.label = row.subscription->group().name, .height = 34, .caption_y = 11};
+    lane.is_heading = true;
+    const std::vector<Column> columns = backlog_columns(row, axis);
+    double peak = 0;
+    for (const Column& column : columns) peak = std::max(peak, column.values[0]);
     lane.legend = {{seen_ < file_.reached() ? "backlog" : fmt::format("peak backlog {}", peak)}};
-    add_stack(lane, columns, std::array{Colour{Ink::slow, 0, 0.3}}, {5, 32}, std::max(1.0, peak));
+    add_stack(lane, columns, std::array{Colour{Ink::slow, 0, 0.3}}, {4, 29}, scale);
     if (!lane.shapes.empty()) lane.shapes[0].stroke = {Ink::slow};
     return lane;
   }
