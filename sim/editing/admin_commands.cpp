@@ -197,7 +197,11 @@ class CommandFinder {
           if ((!isOfSubject && call.target != name) || policy.type == ParameterType::section ||
               is_fixed_policy(policy.path))
             continue;
-          command.asks.push_back(fieldOf(policy, fmt::format("calls.{}.", call.target)));
+          SettingField& field = command.asks.emplace_back(fieldOf(policy, fmt::format("calls.{}.", call.target)));
+          // An empty field changes nothing, so its hint is the scenario's value.
+          field.isMain = call.policies.has(policy.path) && !call.policies.text(policy.path).empty() &&
+                         call.policies.text(policy.path) != policy.default_text;
+          if (field.isMain) field.parameter.default_text = kept_text(call.policies.text(policy.path));
         }
       return;
     }

@@ -79,6 +79,10 @@ class CauseSearch {
       if (!needed.empty() && std::ranges::count(needed, fault) == 0 && inquiry_.finding.total > 0 &&
           inquiry_.amount - amount_without({fault}) >= std::max(20.0, (1 - kReduced) * inquiry_.amount))
         blame({fault}, kWorsening);
+    for (const Fault* fault : all_)
+      if (!needed.empty() && all_.size() <= kFaultsNamed && inquiry_.finding.part == 0 &&
+          amount_without({fault}) == inquiry_.amount && reruns_.result({without({fault})}) != nullptr)
+        inquiry_.lines.push_back({Line::Type::note, "it is the same without " + fault_label(*fault)});
     if (!needed.empty()) return;
 
     // Several faults do the harm independently. Put back each one that does none.

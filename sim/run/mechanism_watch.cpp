@@ -78,6 +78,16 @@ std::vector<Clue> service_clues() {
       {kNodeBack, recovery, kStalls | kStale | kRepeats, "{node} was unavailable until {time}"}};
 }
 
+bool ignores_failures(const GroupSpec& group, const GroupSpec* target) {
+  bool ignores = false;
+  for (const Link& link : group.links)
+    for (const steps::Handler& handler : group.handlers)
+      steps::for_each_call(handler, [&](const steps::Step& step, std::int64_t /*times*/, bool /*is_certain*/) {
+        ignores |= step.on_failure.ignores && link.to == target && link.call == &group.values.calls()[step.call];
+      });
+  return ignores;
+}
+
 // The consistency level of the group's calls, which decides how many replicas they wait for.
 std::string level_text(const GroupSpec& group, const GroupSpec* target) {
   for (const Link& link : group.links)
@@ -439,6 +449,13 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
       clauses.push_back(text);
       if (stage != Clue::reaction || !is_absorbed(finding)) break;
     }
+  std::set<std::string> omissions;
+  for (const auto& [stage, found] : stages)
+    for (const auto& [clue, tally] : found)
+      if (const GroupSpec *group = system_.group_of(tally.sample.node), *target = system_.group_of(tally.sample.peer);
+          is_absorbed(finding) && (stage == Clue::failure || is_absence(*clue)) && ignores_failures(*group, target))
+        omissions.insert(fmt::format("{} went on without {} (on_failure: ignore)", group->name, target->name));
+  clauses.insert(clauses.end(), omissions.begin(), omissions.end());
   return clauses;
 }
 

@@ -99,6 +99,10 @@ class Mechanisms(ProgramTest):
                                 "api.calls.db.retry={ max_attempts: 5, backoff: 0ms..0ms }")[-1]
         self.assertEqual(retried["mechanism"], ["db-1 returned errors", "api retried its calls to db"])
 
+    def test_a_failure_that_a_handler_ignores(self):
+        ignored = self.findings(CRASH, "api.handles={ other: { steps: [{ call: db, on_failure: ignore }] } }")
+        self.assertIn("api went on without db (on_failure: ignore)", str(ignored))
+
     def test_an_episode_names_the_later_fault_that_prolongs_it(self):
         self.assertRegex(self.findings(CRASH + ", { at: 3s, outage: db-2, for: 5s }")[0]["text"],
                          "following the crash of db-1 and then the outage of db-2$")

@@ -95,6 +95,12 @@ class CardsTest(ProgramTest):
             self.assertIn("2 of 3 replicas reachable", scene["kafka"])
             self.assertNotIn("3 of 3", str(scene))
 
+    def test_a_broker_without_replicas_copies_nothing(self):
+        system = KAFKA.replace("partitions: 3, replication_factor: 3", "partitions: 1, replication_factor: 1")
+        scene = str(self.scene(system, "", 3000))
+        self.assertIn("leads no partition", scene)
+        self.assertNotIn("copying", scene)
+
     def test_one_topic_does_not_stand_for_the_broker(self):
         scene = self.scene(KAFKA, "", 3000)
         self.assertRegex(scene["kafka"], r"^2 topics\|topic raw \(1 of 2\).*topic idle \(2 of 2\)")

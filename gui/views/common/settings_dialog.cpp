@@ -40,17 +40,7 @@ SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vecto
   } else {
     column->addWidget(rows);
   }
-  editors_.reserve(fields_.size());
-  // The title names what all paths have in common.
-  std::string shared = fields_.empty() ? "" : fields_.front().path;
-  for (const SettingField& field : fields_) shared.erase(std::ranges::mismatch(shared, field.path).in1, shared.end());
-  for (const SettingField& field : fields_) {
-    QWidget* editor = editors_.emplace_back(makeSettingEditor(field));
-    editor->installEventFilter(this);
-    const QString name =
-        capitalised(qt(field.path.substr(shared.rfind('.') + 1))).replace(u'_', u' ').replace(u'.', tr(": "));
-    form_->addRow(withoutMnemonic(field.label.empty() ? name : qt(field.label)), editor);
-  }
+  addRows(fields_.size() > kRowsAtOnce);
   for (QLabel** label : {&help_, &error_}) {
     *label = new QLabel(this);
     (*label)->setWordWrap(true);
@@ -77,10 +67,51 @@ SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vecto
 
 QString SettingsDialog::error() const { return error_->text(); }
 
+// A long form has sections, and begins with the main settings.
+void SettingsDialog::addRows(bool hasSections) {
+  // The title names what all paths have in common.
+  std::string shared = fields_.empty() ? "" : fields_.front().path;
+  for (const SettingField& field : fields_) shared.erase(std::ranges::mismatch(shared, field.path).in1, shared.end());
+  const auto nameOf = [&](const SettingField& field) {
+    return qt(field.path.substr(shared.rfind('.') + 1)).replace(u'_', u' ');
+  };
+  const auto sectionOf = [&](const SettingField& field) {
+    return hasSections && nameOf(field).contains(u'.') ? nameOf(field).section(u'.', 0, 0) : QString();
+  };
+  if (hasSections)
+    std::ranges::stable_sort(fields_, {}, [&](const SettingField& field) {
+      return std::pair(!field.isMain, sectionOf(field).toStdString());
+    });
+  QLabel* heading = nullptr;
+  for (const SettingField& field : fields_) {
+    const QString section = sectionOf(field), title = capitalised(section.isEmpty() ? tr("general") : section) +
+                                                      (field.isMain ? QString() : tr(": other settings"));
+    if (hasSections && (heading == nullptr || heading->text() != title)) {
+      heading = new QLabel(title);
+      heading->setTextFormat(Qt::PlainText);
+      heading->setStyleSheet(QStringLiteral("font-weight: 600"));
+      heading->setContentsMargins(0, 10, 0, 0);
+      form_->addRow(heading);
+    }
+    QWidget* editor = editors_.emplace_back(makeSettingEditor(field));
+    editor->installEventFilter(this);
+    const QString name = capitalised(nameOf(field).section(u'.', section.isEmpty() ? 0 : 1)).replace(u'.', u' ');
+    form_->addRow(withoutMnemonic(field.label.empty() ? name : qt(field.label)), editor);
+  }
+}
+
 void SettingsDialog::filter(const QString& words) {
-  for (std::size_t i = 0; i < fields_.size(); ++i)
-    form_->setRowVisible(editors_[i],
-                         qt(fields_[i].path).contains(words.trimmed().replace(u' ', u'_'), Qt::CaseInsensitive));
+  bool hasMatch = false;  // in the section
+  for (int row = form_->rowCount() - 1; row >= 0; --row) {
+    const bool isHeading = form_->itemAt(row, QFormLayout::SpanningRole) != nullptr;
+    const bool isShown = isHeading ? hasMatch
+                                   : form_->itemAt(row, QFormLayout::FieldRole)
+                                         ->widget()
+                                         ->objectName()
+                                         .contains(words.trimmed().replace(u' ', u'_'), Qt::CaseInsensitive);
+    form_->setRowVisible(row, isShown);
+    hasMatch = !isHeading && (hasMatch || isShown);
+  }
 }
 
 bool SettingsDialog::eventFilter(QObject* watched, QEvent* event) {

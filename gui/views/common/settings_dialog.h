@@ -29,6 +29,7 @@ class SettingsDialog final : public QDialog {
   bool eventFilter(QObject* watched, QEvent* event) override;
 
  private:
+  void addRows(bool hasSections);
   void filter(const QString& words);
 
   std::vector<SettingField> fields_;

@@ -18,6 +18,7 @@ namespace {
 // Nothing for an empty text.
 void addNotesSection(QVBoxLayout& column, const QString& heading, const QString& text) {
   if (text.trimmed().isEmpty()) return;
+  if (column.count() > 0) column.addSpacing(24);
   column.addWidget(slideLabel(heading, Look::instance().of(Tone::serving), true));
   column.addWidget(slideLabel(text.trimmed()));
 }
@@ -44,8 +45,8 @@ QString stepName(const lesson::Step& step) {
 
 NotesWindow::NotesWindow()
     : status_(new FittedBox(26, tr("Position and time"), this)),
-      notes_(new FittedBox(28, tr("Speaker notes"), this)),
-      next_(new FittedBox(23, tr("Next step"), this)),
+      notes_(new FittedBox(23, tr("Speaker notes"), this)),
+      next_(new FittedBox(20, tr("Next step"), this)),
       preview_(new QLabel(this)) {
   setWindowTitle(tr("Speaker notes · Orrery"));
   setAttribute(Qt::WA_QuitOnClose, false);
@@ -60,11 +61,12 @@ NotesWindow::NotesWindow()
   auto* grid = new QGridLayout(this);
   grid->setContentsMargins(20, 10, 20, 16);
   grid->setSpacing(18);
+  grid->setHorizontalSpacing(36);
   grid->addWidget(status_, 0, 0, 1, 2);
   grid->addWidget(preview_, 1, 0);
   grid->addWidget(next_, 2, 0);
   grid->addWidget(notes_, 1, 1, 2, 1);
-  for (const auto& [row, stretch] : {std::pair(0, 1), {1, 6}, {2, 5}}) grid->setRowStretch(row, stretch);
+  for (const auto& [row, stretch] : {std::pair(0, 1), {1, 6}, {2, 4}}) grid->setRowStretch(row, stretch);
   for (const int column : {0, 1}) grid->setColumnStretch(column, 1);
   clock_.start();
   connect(&ticking_, &QTimer::timeout, this, &NotesWindow::showStatus);
@@ -103,7 +105,8 @@ void NotesWindow::refresh() {
     QStringList lines{qt(coming.say), qt(coming.question.text)};
     for (const std::string& point : coming.points) lines << QStringLiteral("• ") + qt(point);
     lines.removeAll(QString());
-    next.addWidget(slideLabel(tr("Next: %1").arg(stepName(coming)), Look::instance().of(Tone::serving), true));
+    next.addWidget(slideLabel(tr("Next"), Look::instance().of(Tone::serving), true));
+    next.addWidget(slideLabel(stepName(coming), {}, true));
     next.addWidget(slideLabel(lines.join(u'\n')));
   }
   next.addStretch(1);
@@ -118,10 +121,15 @@ void NotesWindow::showStatus() {
   const qint64 seconds = clock_.elapsed() / 1000;
   QString time = QStringLiteral("%1:%2").arg(seconds / 60).arg(seconds % 60, 2, 10, QLatin1Char('0'));
   if (whole.minutes > 0) time = tr("%1 of %2 minutes").arg(time).arg(whole.minutes);
-  status_->setText(tr("Step %1 of %2 · %3 · seed %4 · %5")
-                       .arg(QString::number(script_->index() + 1), QString::number(whole.steps.size()), time,
-                            QString::number(whole.seed), qt(script_->step().title)),
-                   {}, true);
+  QLabel* position = slideLabel(
+      tr("Step %1 of %2 · %3 · seed %4").arg(script_->index() + 1).arg(whole.steps.size()).arg(time).arg(whole.seed),
+      palette().color(QPalette::PlaceholderText));
+  position->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+  auto* line = new QHBoxLayout;
+  status_->begin().addLayout(line);
+  line->addWidget(slideLabel(qt(script_->step().title), {}, true), 1);
+  line->addWidget(position, 1);
+  status_->finish();
 }
 
 void NotesWindow::showPreview() {

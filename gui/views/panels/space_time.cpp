@@ -185,31 +185,36 @@ void SpaceTimeView::paintLifeline(QPainter& painter, const TimelineAxis& axis, N
 
 void SpaceTimeView::paintDensity(QPainter& painter, const TimelineAxis& axis, const Density& density) const {
   const double wide = axis.width() / static_cast<double>(density.columns);
+  constexpr std::size_t kSmoothed = 6;  // columns
   const double half = rowHeight() * 0.42;
   painter.save();
-  painter.setRenderHint(QPainter::Antialiasing, false);
+  painter.setRenderHint(QPainter::Antialiasing);
+  painter.setPen(Qt::NoPen);
+  painter.setBrush(bandInk(0.3));
   // What a row's nodes have together, against the densest row.
   std::vector<double> sums(rows_.size() * density.columns, 0);
   double most = 0;
   for (std::size_t row = 0; row < rows_.size(); ++row)
     for (std::size_t column = 0; column < density.columns; ++column) {
       double& sum = sums[row * density.columns + column];
+      // Each column is a small sample, so it is averaged with those before it.
       for (const NodeId node : rows_[row].nodes)
-        sum += static_cast<double>(density.share[index(node) * density.columns + column]);
+        for (std::size_t near = column - std::min(column, kSmoothed); near <= column; ++near)
+          sum += static_cast<double>(density.share[index(node) * density.columns + near]);
       most = std::max(most, sum);
     }
   for (std::size_t row = 0; row < rows_.size(); ++row) {
     const double y = (static_cast<double>(row) + 0.5) * rowHeight();
-    for (std::size_t column = 0; column < density.columns; ++column) {
-      const double sum = sums[row * density.columns + column];
-      if (sum <= 0) continue;
-      // By its root, so that a single burst leaves the rest to be seen. The height tells as much as the tint.
-      const double shown = std::sqrt(sum / most);
-      const int from = qRound(static_cast<double>(column) * wide);
-      const int to = qRound(static_cast<double>(column + 1) * wide);
-      const int high = qRound(half * (0.15 + 0.85 * shown));
-      painter.fillRect(from, qRound(y) - high, std::max(1, to - from), 2 * high, bandInk(shown));
+    QPolygonF band;
+    for (std::size_t column = 0; column < density.columns && most > 0; ++column) {
+      // By its root, so that a single burst leaves the rest to be seen.
+      // The average must not outlast the events, as of a node that has crashed.
+      const bool isOver = sums[row * density.columns + std::min(column + kSmoothed, density.columns - 1)] == 0;
+      const double high = isOver ? 0 : half * std::sqrt(sums[row * density.columns + column] / most);
+      band.prepend({static_cast<double>(column) * wide, y - high});
+      band.append({static_cast<double>(column) * wide, y + high});
     }
+    painter.drawPolygon(band);
   }
   painter.restore();
 }

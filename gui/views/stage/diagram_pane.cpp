@@ -52,7 +52,8 @@ std::string DiagramPane::idFor(NodeId node) {
 }
 
 ShapeMapping DiagramPane::mapping() {
-  return fittedMapping(diagram(), QRectF({}, size_).adjusted(6, stageButtonHeight(), -6, -2), session_.time());
+  return fittedMapping(diagram(), QRectF({}, size_).adjusted(6, stageButtonHeight(), -6, -size_.height() / 20),
+                       session_.time());
 }
 
 void DiagramPane::paint(QPainter& painter) {

@@ -230,7 +230,7 @@ void mark_if_cut(const Drawing& drawing, Line& line) {
         return is_fence(drawing, wall, group_at(drawing, node)) && drawing.plan.place_of(node)->nodes.size() == 1;
       };
       const bool is_shown = shows_wall(senders[0]) || shows_wall(receivers[0]);
-      line.is_severed |= !is_shown || line.is_failing();
+      line.is_severed |= !is_shown;
       if (is_shown || !line.note.label.text.empty() || (is_whole && wall.is_both_ways && line.is_failing())) continue;
       line.note.label = {
           is_whole && wall.is_both_ways

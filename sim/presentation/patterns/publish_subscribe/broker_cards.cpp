@@ -95,6 +95,9 @@ struct BrokerCards {
       card.state = {slot.count == 1 ? counted(model.published(now), "message") : counted(slot.count, "topic")};
     else if (slot.count == 1 && card.state.ink == Ink::in_charge)
       card.state = led.empty() ? Text{"replaced leader", Ink::undecided} : Text{"leader"};
+    else if (group.values.integer("replication_factor") == 1 && card.state.ink != Ink::in_charge &&
+             out.frame.state.nodes[index(nodes[0])].up)
+      card.state = {"leads no partition"};
 
     std::int64_t lacked = 0, truncated = 0, deleted = 0;
     for (const NodeId node : nodes) {

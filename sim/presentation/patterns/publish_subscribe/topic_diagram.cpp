@@ -96,10 +96,12 @@ void TopicDiagram::draw(Canvas& canvas, RecordId now) const {
   frame.subject.node = broker_.nodes.front();
   draw_partitions(canvas, topic, now);
   draw_subscriptions(canvas, topic, now);
-  canvas.text({0, kBottom - kLine, kWidth},
-              has_offsets_ ? "Numbers are offsets. Coloured: processed. ▶ next to read. Red: skipped or dead letter"
-                           : "Numbered messages. Coloured: delivered. ▶ next to deliver. Red: dropped or dead letter",
-              Ink::quiet);
+  canvas
+      .text({0, kBottom - kLine, kWidth},
+            has_offsets_ ? "Numbers are offsets. Coloured: processed. ▶ next to read. Red: skipped or dead letter"
+                         : "Numbered messages. Coloured: delivered. ▶ next to deliver. Red: dropped or dead letter",
+            Ink::quiet)
+      .text_size = kSmallTextSize;
 }
 
 void TopicDiagram::draw_partitions(Canvas& canvas, const Box& area, RecordId now) const {
@@ -206,9 +208,7 @@ void TopicDiagram::draw_subscriptions(Canvas& canvas, const Box& topic, RecordId
     if (group.is_rebalancing(now)) card.lines.push_back({"rebalancing"});
     if (reader.nodes.size() > 1) card.lines.push_back({counted(std::ssize(reader.nodes), "consumer"), Ink::quiet});
     const double y = box.centre().y;
-    const double height =
-        std::min(box.height, kLine * static_cast<double>(card.lines.size() + (card.condition.empty() ? 1 : 2)) +
-                                 (card.condition.empty() ? 12 : 2));
+    const double height = std::min(box.height, kLine * static_cast<double>(card.lines.size() + 2) + 2);
     canvas.card({box.x, y - height / 2, box.width, height}, card);
     canvas.arrow({{topic.right(), std::min(y, topic.bottom() - 8)}, {box.x - 3, y}}, colour_of_reader(n), 2).is_dashed =
         card.condition == "down";
