@@ -15,6 +15,7 @@
 #include "reference/words.h"
 #include "scenario/language/short_forms.h"
 #include "services/calls/policies.h"
+#include "services/server/starting_state.h"
 
 namespace orrery::reference {
 
@@ -95,7 +96,8 @@ class CatalogBuilder {
     if (fault.options != nullptr) add_settings(*fault.options, fault.name.text(), pattern);
   }
 
-  void add_kind(const NodeKind& kind) {
+  void add_kind(NodeKind kind) {
+    add_starting_state(kind);
     add(Category::kind, kind.name, kind.help, kind.pattern);
     add_settings(*kind.parameters, kind.name, kind.pattern);
     for (const Parameter& setting : *find_node_kind(kind.name)->parameters)

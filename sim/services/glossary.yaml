@@ -374,7 +374,7 @@
 - term: cold start
   definition: >-
     The period in which a new instance is slow, because it still compiles code and fills its caches.
-  see: [service.cold_start.factor]
+  see: [service.cold_start]
 - term: deduplication
   definition: >-
     Recognising a repeated request or message by its id or sequence number, so that it takes effect only once.

@@ -1,8 +1,8 @@
 """The conclusions of a batch and the names of its measures, in JSON, CSV and SQL."""
 import math
 import statistics
+import unittest
 
-import suite
 from batch_harness import BatchTest
 
 DATABASE = "r/results.sqlite"
@@ -78,4 +78,4 @@ class Answers(BatchTest):
 
 
 if __name__ == "__main__":
-    suite.main()
+    unittest.main()

@@ -2,8 +2,8 @@
 import math
 import os
 import re
+import unittest
 
-import suite
 from batch_harness import QUEUE, TESTS, BatchTest
 
 DATABASE = "r/results.sqlite"
@@ -98,4 +98,4 @@ class Histograms(BatchTest):
 
 
 if __name__ == "__main__":
-    suite.main()
+    unittest.main()

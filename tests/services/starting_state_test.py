@@ -2,9 +2,9 @@
 import json
 import math
 import random
+import unittest
 from typing import Any
 
-import suite
 from harness import ProgramTest
 
 Map = dict[str, Any]
@@ -82,4 +82,4 @@ class StartingState(ProgramTest):
 
 
 if __name__ == "__main__":
-    suite.main()
+    unittest.main()

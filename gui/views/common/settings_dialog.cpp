@@ -95,7 +95,7 @@ void SettingsDialog::addRows(bool hasSections) {
     }
     QWidget* editor = editors_.emplace_back(makeSettingEditor(field));
     editor->installEventFilter(this);
-    const QString name = capitalised(nameOf(field).section(u'.', section.isEmpty() ? 0 : 1)).replace(u'.', u' ');
+    const QString name = capitalised(nameOf(field).section(u'.', section.isEmpty() ? 0 : 1)).replace(u'.', tr(": "));
     form_->addRow(withoutMnemonic(field.label.empty() ? name : qt(field.label)), editor);
   }
 }
