@@ -7,6 +7,7 @@
 
 #include "editing/knob_values.h"
 #include "input/input_report.h"
+#include "kit/setting_condition.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/setting_argument.h"
 #include "services/clients/arrivals.h"
@@ -17,7 +18,8 @@ namespace {
 const Parameter* arrivalsOf(const Group& group) {
   const Parameters& all = *group.kind->parameters;
   const auto found = std::ranges::find(all, &arrival_forms, &Parameter::forms);
-  return found == all.end() ? nullptr : &*found;
+  return found != all.end() && setting_has_effect(*system_of(group.values).find(group.name), found->path) ? &*found
+                                                                                                          : nullptr;
 }
 
 std::string perSecondText(double rate) {
@@ -37,6 +39,8 @@ LoadLevel loadLevelOf(const Scenario& scenario) {
   double rate = 0;
   std::int64_t users = 0;
   bool varies = false;
+  // Neither a surge nor a trace is part of the amount.
+  bool is_base = std::ranges::any_of(scenario.faults, [](const Fault& one) { return one.verb->name == "overload"; });
   for (const Group& group : scenario.groups) {
     const Parameter* arrivals = arrivalsOf(group);
     if (arrivals == nullptr) continue;
@@ -44,13 +48,14 @@ LoadLevel loadLevelOf(const Scenario& scenario) {
     double peak = 0;
     for (const Parameter& argument : arguments->declared())
       if (argument.type == ParameterType::rate) peak = std::max(peak, arguments->number(argument.path));
-    rate += group.count * peak;
+    rate += group.count * peak * (form == "sessions" ? arguments->number("requests") : 1);
     if (form == "closed") users += group.count * arguments->integer("outstanding");
     varies |= form == "burst" || form == "ramp";
+    is_base |= form == "trace";
   }
   if (rate == 0) return {static_cast<double>(users), counted_noun(users, "user")};
-  return {rate,
-          (varies ? "up to " : "") + perSecondText(rate) + (users > 0 ? " and " + counted_noun(users, "user") : "")};
+  return {rate, (varies ? "up to " : "") + perSecondText(rate) +
+                    (users > 0 ? " and " + counted_noun(users, "user") : "") + (is_base ? " (base)" : "")};
 }
 
 EditedText withLoadScaled(const Scenario& scenario, double factor) {

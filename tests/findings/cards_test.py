@@ -67,7 +67,69 @@ class CardsTest(ProgramTest):
         system = client("web", "api", "breaker: {}").replace("client,", "client, count: 2,")
         scene = self.scene(system + "\n  api: { kind: service }", "{ at: 1s, outage: api }", 7000)
         self.assertRegex(scene["said"], r"The breaker of web-\d is open")
-        self.assertIn("tripped 1 time", scene["web-2"])
+        self.assertIn("1 trip", scene["web-2"])
+        self.assertIn("2 trips", scene["web"])
+
+    def test_trips_and_reopenings_are_counted_across_restarts(self) -> None:
+        system = client("web", "api", "breaker: { wait_open: 1s }") + "\n  api: { kind: service }"
+        scene = self.scene(system, "{ at: 1s, outage: api }, { at: 8s, kill: web, for: 1s }", 18000)
+        [(count,)] = self.sql("run.orrery", "SELECT count(*) FROM log WHERE name = 'breaker_reopened'")
+        self.assertIn(f"2 trips, {count} reopenings", scene["web-1"])
+
+    def test_an_ignored_failure_and_a_retried_call_are_named(self) -> None:
+        system = client("user", "api") + """
+  api: { kind: service, calls: { fraud: { timeout: 50ms }, db: { timeout: 50ms, retry: { max_attempts: 4 } } },
+         handles: { put: { steps: [{ call: fraud, on_failure: ignore }, db] } } }
+  fraud: { kind: service }
+  db: { kind: service }"""
+        self.assertIn("api carries on without fraud", self.scene(system, "{ at: 1s, outage: fraud }", 3000)["said"])
+        scene = self.scene(system, "{ at: 1s, outage: db, rate: 30% }", 3000)
+        self.assertNotIn("carries on", scene["said"])
+        self.assertRegex(scene["api-1"], r"retries \d+/s \(db\)")
+
+    def test_retries_multiply_the_load_by_no_more_than_the_attempts(self) -> None:
+        system = client("web", "api", "retry: { max_attempts: 2 }") + "\n  api: { kind: service }"
+        faults = "{ at: 1s, pause: api, for: 9s }, { at: 1s, overload: web, factor: 9, for: 1s }"
+        scene = self.scene(system, faults, 3000)
+        self.assertIn("the load on api by 2.0", scene["said"])
+
+    def test_messages_from_before_a_group_began_are_counted(self) -> None:
+        self.assertNotIn("skipped", self.scene(KAFKA, "", 6050)["reader-1"])
+        card = self.scene(KAFKA.replace("earliest", "latest"), "", 6050)["reader-1"]
+        [(sent,)] = self.sql("run.orrery", "SELECT count(*) FROM operations WHERE began < 6.05e9")
+        [(read,)] = self.sql("run.orrery", "SELECT count(*) FROM log WHERE name = 'message_begun' AND seconds < 6.05")
+        self.assertIn(f"|{sent - read} skipped at start", card)
+
+    def test_a_fault_is_said_of_the_nodes_that_feel_it(self) -> None:
+        system = client("web", "api").replace("client,", "client, count: 2,") + "\n  api: { kind: service, count: 2 }"
+        faults = "{ at: 1s, outage: api }, { at: 1s, overload: web-2, factor: 2 }, { at: 2s, crash: api-1 }"
+        self.assertRegex(self.scene(system, faults, 3000)["said"], r"The load from web-2 is.*\|api-2 returns errors")
+
+    def test_a_split_brain_needs_two_running_leaders(self) -> None:
+        for verb, text in (("pause", "peer-2 leads, but the paused peer-3"), ("isolate", "Split brain")):
+            scene = self.scene("\n  peer: { kind: bully, count: 3 }", f"{{ at: 3s, {verb}: peer-3, for: 9s }}", 9000)
+            self.assertIn(text, scene["said"])
+
+    def test_a_partition_of_zones_cuts_no_local_calls(self) -> None:
+        system = client("user", "db", "consistency: LOCAL_QUORUM").replace("client,", "client, on: east,") + """
+  db: { kind: quorum-store, like: cassandra, count: 24, on: [east, west], replication: [east=3, west=3] }
+network: { zones: { east: {}, west: {} }, links: [{ between: east <-> west, latency: 9ms, bandwidth: 1Gbit/s }] }"""
+        scene = self.scene(system, "{ at: 1s, partition: zone east <-> zone west }", 2500)
+        self.assertIn("partitioned (12 and 12)", scene["db"])
+        picture = self.picture(2500)
+        self.assertIn("consistency LOCAL_QUORUM", picture)
+        self.assertNotIn("partly cut", picture)
+
+    def test_the_rollout_shows_the_dated_check_of_the_failing_route(self) -> None:
+        system = client("user", "facade") + """
+  facade: { kind: facade, calls: { old: { timeout: 1s }, quotes: { timeout: 1s }, claims: { timeout: 1s } } }
+  old: { kind: service }
+  quotes: { kind: service }
+  claims: { kind: service }
+  rollout: { kind: migration, plan: "50%, 60%, 70%, primary", max_concurrent: 2, interval: 4s }"""
+        scene = self.scene(system, "{ at: 9s, outage: claims }", 11000)
+        self.assertIn("check of /claims at 8 s", scene["rollout-1"])
+        self.assertIn("of /claims, all fail", self.picture(11000))
 
     def test_a_dead_letter_names_the_instance_that_set_it_aside(self) -> None:
         system = KAFKA.replace("commit_every: 9s", "count: 3, poison_rate: 20%, max_attempts: 1, "
@@ -100,6 +162,9 @@ class CardsTest(ProgramTest):
         scene = str(self.scene(system, "", 3000))
         self.assertIn("leads no partition", scene)
         self.assertNotIn("copying", scene)
+        crash = "{ at: 3s, crash: kafka-1, for: 1s, disk: lose }"
+        self.assertIn("kafka-1 has the only replica of 1 partition", self.scene(system, crash, 3500)["said"])
+        self.assertRegex(self.scene(system, crash, 15000)["said"], r"kafka-1 restarted without \d+ messages")
 
     def test_one_topic_does_not_stand_for_the_broker(self):
         scene = self.scene(KAFKA, "", 3000)

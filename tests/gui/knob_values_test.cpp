@@ -3,6 +3,7 @@
 #include <catch2/catch.hpp>
 
 #include "editing/knob_scale.h"
+#include "editing/load_level.h"
 #include "scenario/library.h"
 #include "scenario/loader.h"
 #include "support/suite.h"
@@ -34,6 +35,21 @@ std::string changed(const std::string& path, const std::string& value, const std
                     const std::string& text = kKnobText) {
   const auto edited = withSetting(text, variant, path, value);
   return edited ? *edited : "error: " + edited.error();
+}
+
+TEST_CASE("the load counts the operations of clients that send any") {
+  const auto scenario = load_scenario_text({R"(orrery: 1
+run_for: 10s
+system:
+  broker: { kind: mqtt-broker }
+  sensor: { kind: mqtt-client, count: 12, connects_to: broker, topic: power, arrivals: poisson rate=2/s }
+  screen: { kind: mqtt-client, connects_to: broker, filter: power }
+  user: { kind: client, arrivals: sessions rate=2/s requests=5 think=1s, calls: { api: { timeout: 1s } } }
+  api: { kind: service }
+faults: [{ at: 1s, overload: user, factor: 2 }]
+)", "load.yaml", "load", ""});
+  REQUIRE(scenario);
+  CHECK(loadLevelOf(*scenario).text == "34/s (base)");
 }
 
 // The one line that the change made another, or added.

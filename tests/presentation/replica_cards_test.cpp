@@ -169,7 +169,7 @@ TEST_CASE("replica cards: a paused leader's lease expires, and its write is acce
     ReplicaRun run("leader-election/fencing-token", {{"system.worker.election.fencing", is_fenced ? "true" : "false"}});
     run.seek(8'000);
     CHECK_THAT(run.card(run.events("leadership_acquired").front().node), Contains("expired"));
-    CHECK_THAT(run.conditions(), Contains("Split brain"));
+    CHECK_THAT(run.conditions(), Contains("leads, but the paused"));
     CHECK_THAT(run.card("database-1"), !Contains("stale"));
     run.after(run.file().last());
     CHECK_THAT(run.card("database-1"),

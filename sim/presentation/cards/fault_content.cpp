@@ -43,10 +43,14 @@ FaultPhrases node_fault_phrases(const run_file::RunFile& file, const gui::FaultS
               {fmt::format("{} {}", what == "cpu" ? "CPU" : what, label), Ink::slow}};
     return {fmt::format("{} {} {}", who, is, how), {label, Ink::slow}};
   }
-  if (verb == "overload")
-    return {fmt::format("The load from {} is {} times the usual", file.info().nodes[index(fault.hit[0])].group,
-                        fault.option("factor")),
+  if (verb == "overload") {
+    const auto& nodes = file.info().nodes;
+    const std::string& group = nodes[index(fault.hit[0])].group;
+    const bool is_group = nodes[index(fault.hit.back())].group == group &&
+                          std::ranges::count(nodes, group, &RunInfo::NodeInfo::group) == std::ssize(fault.hit);
+    return {fmt::format("The load from {} is {} times the usual", is_group ? group : who, fault.option("factor")),
             {fmt::format("{}× load", fault.option("factor")), Ink::slow}};
+  }
   if (verb == "outage")
     return {fmt::format("{} return{} errors{}", who, s,
                         fault.option("rate") != "100%" ? fmt::format(" for {} of calls", fault.option("rate")) : ""),
@@ -185,14 +189,15 @@ void add_faults(const CardInput& input, Content& content) {
       std::erase_if(nodes,
                     [&](NodeId node) { return why_stopped(input, node) != why || in_down_zones.contains(node); });
       if (nodes.empty()) continue;
+      const auto is_wiped = [&](NodeId node) { return has_lost_disk(input, node); };
       const bool is_rolling =
-          why == "down" && std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
+          why == "down" && nodes.size() == 1 && std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
             return input.file.name(fault->verb) == "rolling-restart" && std::ranges::count(fault->hit, nodes[0]) > 0;
           });
       say(fmt::format("{} {} {}", phrase::nodes(input.file, nodes), nodes.size() == 1 ? "is" : "are",
-                      is_rolling                       ? "down in a rolling restart"
-                      : has_lost_disk(input, nodes[0]) ? "down, with all data on disk lost"
-                                                       : why),
+                      is_rolling                             ? "down in a rolling restart"
+                      : std::ranges::all_of(nodes, is_wiped) ? "down, with all data on disk lost"
+                                                             : why),
           nodes[0]);
     }
   // The latest fault is the likeliest cause of what happens now.
@@ -205,13 +210,16 @@ void add_faults(const CardInput& input, Content& content) {
           input.file.name(fault->verb) == "overload" && (input.faults.size() > 1 || !input.has_own_claim);
       const bool is_rolling = input.file.name(fault->verb) == "rolling-restart";
       const auto is_up = [&](NodeId node) { return input.state(node).up; };
-      if (is_rolling && std::ranges::all_of(fault->hit, is_up))
+      // A node that is down is neither slow nor returns errors.
+      gui::FaultSpan felt = *fault;
+      std::erase_if(felt.hit, [&](NodeId node) { return !is_up(node); });
+      if (is_rolling && felt.hit == fault->hit)
         say(fmt::format(
                 "A rolling restart of {} has replaced {}, one at a time", phrase::nodes(input.file, fault->hit),
                 std::ranges::count_if(fault->hit, [&](NodeId node) { return input.state(node).since > fault->from; })),
             fault->hit[0]);
-      else
-        say(node_fault_phrases(input.file, *fault).sentence, is_surge ? kNoNode : fault->hit[0]);
+      else if (!felt.hit.empty())
+        say(node_fault_phrases(input.file, felt).sentence, is_surge ? kNoNode : fault->hit[0]);
     } else if (has_sides) {
       const FaultPhrases phrases = link_fault_phrases(input.file, *fault);
       say(phrases.sentence, fault->toSide[0]);
@@ -230,8 +238,9 @@ void mark_saturated_links(const CardInput& input, const LinkChanges& links, Cont
     if (last.name != life_cycle::kLinkSaturated.id() || index(std::max(last.node, last.peer)) >= nodes.size()) continue;
     const std::string &from = nodes[index(last.node)].group, &to = nodes[index(last.peer)].group;
     // It follows from an active fault, or else is itself the cause of what happens.
-    content.conditions.push_back({input.faults.empty() ? Condition::Rank::fault : Condition::Rank::transition,
-                                  fmt::format("The link {} is saturated", name), from, false, Fact::saturated});
+    content.conditions.insert(input.has_own_claim ? content.conditions.end() : content.conditions.begin(),
+                              {input.faults.empty() ? Condition::Rank::fault : Condition::Rank::transition,
+                               fmt::format("The link {} is saturated", name), from, false, Fact::saturated});
     if (!input.runs(last.node) || !input.runs(last.peer)) continue;
     // Within a group the last note of a line is shown, between groups the first.
     content.links.insert(
@@ -263,11 +272,13 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
   for (const Wall& wall : content.walls)
     for (const CardGroup& group : input.groups) {
       const auto is_within = [&](NodeId node) { return group.nodes.front() <= node && node <= group.nodes.back(); };
-      if (wall.from.size() != 1 || wall.to.size() != 1 || !is_within(wall.from[0]) || !is_within(wall.to[0])) continue;
+      const auto from = std::ranges::count_if(wall.from, is_within), to = std::ranges::count_if(wall.to, is_within);
+      if (from == 0 || to == 0 || (wall.from.size() + wall.to.size() > 2 && !wall.is_of_zones)) continue;
       std::vector<Part>& parts = content.groups[group.name].parts;
-      parts.insert(parts.begin(), {.label = {fmt::format("link cut ({} to {})", input.file.node_name(wall.from[0]),
-                                                         input.file.node_name(wall.to[0])),
-                                             Ink::refusing}});
+      const std::string text = wall.is_of_zones ? fmt::format("partitioned ({} and {})", from, to)
+                                                : fmt::format("link cut ({} to {})", input.file.node_name(wall.from[0]),
+                                                              input.file.node_name(wall.to[0]));
+      parts.insert(parts.begin(), {.label = {text, Ink::refusing}});
     }
   for (const CardGroup& group : input.groups) {
     std::map<std::pair<Ink, std::string_view>, std::size_t> counts;

@@ -14,6 +14,9 @@ namespace orrery::scene {
 
 namespace {
 
+constexpr Name kPreVoteReply{"PreVoteReply"};
+constexpr Name kAcknowledgements[] = {Name{"AppendEntriesReply"}, Name{"InstallSnapshotReply"}};
+
 Text flight_name(const run_file::RunFile& file, const run_file::Event& end, MessageLook look) {
   if (end.record.name == ServiceCall::name.id()) {
     const std::string_view attempt = detail_of(end, "attempt");
@@ -30,13 +33,13 @@ Text flight_name(const run_file::RunFile& file, const run_file::Event& end, Mess
   const std::string name = phrase::spaced(file.name(end.record.name));
   const std::string_view granted = detail_of(end, "granted");
   if (look == MessageLook::vote_reply && !granted.empty())
-    return {fmt::format("{}: {}", name.starts_with("pre ") ? "pre-vote" : "vote", granted),
+    return {fmt::format("{}: {}", end.record.name == kPreVoteReply.id() ? "pre-vote" : "vote", granted),
             granted == "yes" ? Ink::good : Ink::refusing};
   if (look == MessageLook::vote || look == MessageLook::vote_reply) return {name, Ink::undecided};
   if (run_file::is_refusal(end)) return {"rejected", Ink::refusing};
-  if (name.ends_with(" reply")) return {"ack"};
+  if (std::ranges::count(kAcknowledgements, end.record.name, &Name::id) > 0) return {"ack"};
   if (look != MessageLook::keep_alive) return {name, Ink::serving};
-  return {name.ends_with("beat") || detail_of(end, "entries") == "0" ? "heartbeat" : name};
+  return {detail_of(end, "entries") == "0" ? "heartbeat" : name};
 }
 
 Flight flight_of(const run_file::RunFile& file, const run_file::MessageUnderWay& message,

@@ -17,6 +17,8 @@ std::string percent(double share) {
   return fmt::format("{:.0f}%", 100 * share);
 }
 
+std::string amount(double share) { return share >= 1 ? "all" : share > 0.6 ? "most" : share > 0.25 ? "many" : "some"; }
+
 std::string duration(Duration length) {
   const double seconds = std::max(0.0, length.seconds());
   const bool is_long = seconds >= 0.9995;

@@ -12,6 +12,7 @@ namespace orrery::scene::phrase {
 std::string rate(double per_second);  // "0.5/s", "80/s", "1.2k/s"
 // "0.4%", "37%". Only none is "0%", and only all is "100%".
 std::string percent(double share);
+std::string amount(double share);                               // "some", "many", "most", "all"
 std::string duration(Duration length);                          // "40 ms", "1.2 s"
 std::string count(std::int64_t number, std::string_view noun);  // "1 request", "2 requests"
 // "shop" for the only node of its group, else "shop-2".

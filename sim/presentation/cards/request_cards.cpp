@@ -36,12 +36,7 @@ std::string failure_text(const Endings& endings, std::string_view whose = {}) {
   const double share = endings.failing();
   const Ending reason =
       share == 1 && endings.of(endings.main_failure()) < endings.total() ? Ending::error : endings.main_failure();
-  return fmt::format("{} requests{} {}",
-                     share == 1     ? "all"
-                     : share > 0.6  ? "most"
-                     : share > 0.25 ? "many"
-                                    : "some",
-                     whose, failure_verb(reason));
+  return fmt::format("{} requests{} {}", phrase::amount(share), whose, failure_verb(reason));
 }
 
 Text failure_label(const Endings& endings) {
@@ -63,7 +58,9 @@ ServerLoad server_load(const CardInput& input, const CardGroup& group, std::span
   for (const NodeId node : nodes) {
     if (!input.runs(node)) continue;
     const NodeActivity& activity = input.activity.nodes[index(node)];
-    load.incoming += activity.incoming;
+    LinkActivity incoming = activity.incoming;
+    if (input.state(node).since > input.activity.from) incoming.endings = {};  // they may predate its restart
+    load.incoming += incoming;
     if (const auto* queue = input.state(node).field(service::kQueueLength.id())) load.waiting += queue->value;
     if (const auto* busy = input.state(node).field(service::kBusyWorkers.id())) {
       load.workers += group.workers;
@@ -74,13 +71,13 @@ ServerLoad server_load(const CardInput& input, const CardGroup& group, std::span
   return load;
 }
 
-// Under steady traffic it shows the mean, because the present number changes with every frame.
+// Under steady traffic it shows the utilisation, because the present number changes with every frame.
 Part workers_part(const ServerLoad& load, bool is_sparse) {
   const bool is_exact = is_sparse || load.is_overloaded() || (load.waiting > 0 && load.workers >= 4);
   const double busy = is_exact ? static_cast<double>(load.busy) : load.busy_mean;
   const double share = busy / static_cast<double>(load.workers);
   std::string text = fmt::format("{:.0f} of {} busy", busy, phrase::count(load.workers, "worker"));
-  if (!is_exact && (busy < 1 || load.workers < 4)) text = phrase::percent(share) + " busy";
+  if (!is_exact) text = phrase::percent(share) + " busy";
   return {Part::Type::gauge, {text, share > 0.95 && load.waiting > 0 ? Ink::slow : Ink::quiet}, share};
 }
 
@@ -414,9 +411,11 @@ void add_steady_state(const CardInput& input, Content& content) {
       input.groups, [&](const CardGroup& group) { return is_affected(input, group.name, Harm::overdue_requests); });
   std::string text;
   if (all.endings.total() > 0 && !is_troubled) {
+    const double degraded = all.endings.share(all.endings.of(Ending::fallback));
     text = all.endings.failing() > kNotableFailures          ? "Some recent requests failed"
            : is_late                                         ? "Some requests take much longer than usual"
            : all.requests > 3 * all.endings.total() / 2 + 20 ? "Requests are sent faster than they are answered"
+           : degraded > kNotableFailures                     ? phrase::amount(degraded) + " requests get a fallback"
            : all.endings.failed() > 0                        ? "Nearly all requests succeed"
            : has_any_failed(input)                           ? "Requests succeed now"
                                                              : "Requests succeed";

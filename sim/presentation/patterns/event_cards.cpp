@@ -81,6 +81,12 @@ bool CardWriter::is_up(Nodes nodes) const {
   return std::ranges::any_of(nodes, [&](NodeId node) { return frame.state.nodes[index(node)].up; });
 }
 
+bool CardWriter::is_disk_stalled(const GroupSpec& store) const {
+  return std::ranges::any_of(run.marks.inForce(now), [&](const gui::FaultSpan* fault) {
+    return fault->verb == name_id("stall") && std::ranges::includes(fault->hit, store.nodes);
+  });
+}
+
 std::int64_t CardWriter::value(const Field& field, Nodes nodes) const {
   std::int64_t sum = 0;
   for (const NodeId node : nodes)

@@ -31,6 +31,8 @@ struct CardWriter {
   RecordId earlier = {};  // events after this one are recent
 
   bool is_recent(const Record* record) const { return record != nullptr && record->id > earlier; }
+  // Its latest writes are not durable, so no reader can have them yet.
+  bool is_disk_stalled(const GroupSpec& store) const;
   bool is_up(Nodes nodes) const;  // any of them
   // The sum over those nodes that show the field.
   std::int64_t value(const Field& field, Nodes nodes) const;

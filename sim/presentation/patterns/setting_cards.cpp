@@ -72,6 +72,7 @@ class SettingCards final : public Contributor {
       }
       add_choice(own);
       add_bursts(own);
+      if (!has_own_claim(input.scenario) && own.choice.empty()) add_guarantees(own);
       for (const bool is_compared : {true, false})
         for (const Knob& knob : input.scenario.knobs)
           if (is_varied(knob.path) == is_compared && knob.path != own.chosen_path) add_knob(own, knob, is_compared);
@@ -118,6 +119,14 @@ class SettingCards final : public Contributor {
     if (const ParameterValues* burst = arrivals_of(*own.group, "burst"))
       own.lines.push_back(fmt::format("sends a burst of {} every {}", burst->integer("size"),
                                       phrase::duration(burst->duration("every"))));
+  }
+
+  // These decide which of two similar groups a partition harms.
+  static void add_guarantees(Settings& own) {
+    for (const SettingScope& scope : scopes_of(*own.group))
+      for (const std::string_view key : {"consistency", "write_consistency", "qos"})
+        if (scope.values.declared().find(key) != nullptr && scope.value(key) != "none")
+          own.lines.push_back(fmt::format("{} {}", phrase::spaced(key), scope.value(key)));
   }
 
   void add_choice(Settings& own) const {

@@ -116,6 +116,17 @@ void draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, con
   sheet.take(line);
 }
 
+// A wall between neighbouring cards marks neither side, since either may be the healthy one.
+void draw_border(Sheet& sheet, const std::vector<Rect>& inside, const std::vector<Rect>& outside) {
+  for (const Rect& one : inside)
+    for (const Rect& other : outside) {
+      if (!one.grown(24).overlaps(other) || (one.x != other.x && one.y != other.y)) continue;
+      const Vec2 middle = united(one, other).centre();
+      const Vec2 half = one.y == other.y ? Vec2{0, one.height / 2} : Vec2{one.width / 2, 0};
+      sheet.line({middle - half, middle + half}, {Ink::refusing}, 4).is_dashed = true;
+    }
+}
+
 }  // namespace
 
 bool is_walled(const Content& content, std::span<const NodeId> from, std::span<const NodeId> to) {
@@ -128,7 +139,7 @@ bool is_walled(const Content& content, std::span<const NodeId> from, std::span<c
 bool is_fence(const Drawing& drawing, const Wall& wall, const SceneGroup& group) {
   const bool concerns_all = wall.from.size() + wall.to.size() == drawing.content.nodes.size();
   return members_on(smaller_side(wall), group) > 0 &&
-         (divides(wall, group) || (concerns_all && drawing.survey.groups.size() > 2));
+         (divides(wall, group) || (concerns_all && !wall.is_of_zones && drawing.survey.groups.size() > 2));
 }
 
 void draw_fences(const Drawing& drawing) {
@@ -138,11 +149,14 @@ void draw_fences(const Drawing& drawing) {
       std::vector<Rect> inside, outside;
       for (const Place& place : drawing.plan.blocks[i].places)
         (includes_all(smaller_side(wall), place.nodes) ? inside : outside).push_back(place.area);
+      if (wall.is_of_zones && !drawing.plan.blocks[i].is_ring) {
+        draw_border(drawing.sheet, inside, outside);
+        continue;
+      }
       const double side = drawing.plan.blocks[i].is_ring ? 8 : 4;
-      const Ink ink = wall.is_of_zones ? Ink::quiet : Ink::refusing;  // the smaller zone may be the healthy one
       for (const Rect& area : enclosures(inside, outside)) {
         Shape& fence = drawing.sheet.box({area.x - side, area.y - 3, area.width + 2 * side, area.height + 3 + side},
-                                         kGroundRadius, tinted(ink, wall.is_of_zones ? 0.02 : 0.12), {ink});
+                                         kGroundRadius, tinted(Ink::refusing, 0.12), {Ink::refusing});
         fence.stroke_width = 3;
         fence.is_dashed = true;
       }

@@ -62,7 +62,7 @@ Line measured(const Content& content, const End& from, const End& to) {
 Text rate_label(const Line& line, const std::string& scope = {}) {
   if (line.rate <= 0 || line.is_minor) return {};
   const double share = line.failing_share();
-  const std::string amount = share == 1 ? "all" : share > 0.6 ? "most" : share > 0.25 ? "many" : "some";
+  const std::string amount = phrase::amount(share);
   const std::string trouble = amount + (line.failed > 0 ? " fail" : " blocked");
   // A window holds too few of such rare requests to give a rate.
   if (line.is_sparse) return {line.is_failing() ? trouble : "", Ink::refusing};
@@ -85,7 +85,7 @@ std::string sole_receiver(const Content& content, const Line& line, const SceneG
   for (const Traffic& traffic : content.traffic)
     if (line.from.has(traffic.from) && line.to.has(traffic.to)) rates[traffic.to] += traffic.rate;
   for (const auto& [node, rate] : rates)
-    if (rate > 0.9 * line.rate) return group.name_of(node);
+    if (rate > 0.97 * line.rate) return group.name_of(node);
   return {};
 }
 
@@ -142,7 +142,8 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
         line.note.breaker = LinkNote::Switch::half_open;
       if (!line.note.label.text.empty() || note->label.text.empty()) continue;
       line.note.label = note->label;
-      if (is_partial) line.note.label.text.insert(0, target.name_of(note->endpoint) + ": ");
+      if (is_partial && note->label.fact != Fact::saturated)
+        line.note.label.text.insert(0, target.name_of(note->endpoint) + ": ");
     }
   }
   return lines;
@@ -226,6 +227,13 @@ void mark_if_cut(const Drawing& drawing, Line& line) {
                                                                      : selector_of(drawing, {{}, nodes});
       };
       const bool is_whole = senders.size() == from.nodes.size() && receivers.size() == to.nodes.size();
+      const auto is_stopped = [&](const Traffic& one) {
+        return line.from.has(one.from) && line.to.has(one.to) &&
+               (is_walled(drawing.content, {&one.from, 1}, {&one.to, 1}) ||
+                is_walled(drawing.content, {&one.to, 1}, {&one.from, 1}));
+      };
+      // Its calls stay within their zone.
+      if (wall.is_of_zones && !is_whole && std::ranges::none_of(drawing.content.traffic, is_stopped)) continue;
       const auto shows_wall = [&](NodeId node) {
         return is_fence(drawing, wall, group_at(drawing, node)) && drawing.plan.place_of(node)->nodes.size() == 1;
       };
@@ -352,9 +360,10 @@ void draw_links(const Drawing& drawing) {
       continue;
     if (line.note.breaker == LinkNote::Switch::none)
       // The line of a ring's clients runs between its rows.
-      drawing.sheet.label(
-          line.is_within && line.note.label.text == "entries" ? slice(way, 1.1 * middle, 2 * middle) : way,
-          line.note.label, line.is_within ? 24 : 84);
+      drawing.sheet.label(line.is_within && line.note.label.ink == Ink::in_charge && drawing.survey.groups.size() > 1
+                              ? slice(way, 1.1 * middle, 2 * middle)
+                              : way,
+                          line.note.label, line.is_within ? 24 : 84);
     else if (!line.note.label.text.empty())
       drawing.sheet.label(slice(way, middle - 40, middle + 40), line.note.label, 120);
     else if (line.note.breaker == LinkNote::Switch::closed && !drawing.survey.is_large())

@@ -80,7 +80,10 @@ NodeKind mqtt_client_kind() {
                                    }},
       .main_settings = {"connects_to", "topic", "filter", "qos", "retain", "session_expiry"},
       .follows = kMqttClientFollows,
-      .conditions = {{"will_delay", "announces"}, {"will_delay", "session_expiry"}},
+      .conditions = {{"will_delay", "announces"},
+                     {"will_delay", "session_expiry"},
+                     {"arrivals", "topic"},
+                     {"arrivals", "announces: false"}},
       .risks = {
           {LossCause::gone, 10, "", "qos", "0", "not delivered", "uses at-most-once delivery", true},
           {LossCause::gone, 130, Risk::kCrash, "session_expiry", "0ms", "missed after a crash",

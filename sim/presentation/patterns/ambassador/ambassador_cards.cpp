@@ -56,15 +56,21 @@ class AmbassadorCards final : public Contributor {
       const Text state{std::string(span.text()), Ink::refusing};
       content.nodes[index(span.caller)].state = state;
       if (!said.emplace(span.state, group.name).second) continue;
-      if (group.nodes.size() > 1) content.groups[group.name].state = state;
+      const bool is_of_all = std::ranges::all_of(group.nodes, [&](NodeId node) {
+        return std::ranges::any_of(spans,
+                                   [&](const auto& one) { return one.caller == node && one.state == span.state; });
+      });
+      const std::string& name = is_of_all ? group.name : phrase::node(input_.file, span.caller);
+      if (group.nodes.size() > 1)
+        content.groups[group.name].state = {(is_of_all ? "" : name + ": ") + state.text, state.ink};
       if (span.state == gui::ProxyState::panic)
         content.conditions.push_back(
-            {Condition::Rank::transition, group.name + " panics and uses unhealthy hosts too", group.name});
+            {Condition::Rank::transition, name + " panics and uses unhealthy hosts too", group.name});
       else
         content.conditions.push_back(
             {Condition::Rank::fault,
-             fmt::format("The certificate of {} expired at {}: open connections work on, but new handshakes fail",
-                         group.name, phrase::duration(span.from.since_start())),
+             fmt::format("The certificate of {} expired at {}: open connections work on, but new handshakes fail", name,
+                         phrase::duration(span.from.since_start())),
              group.name, true});
     }
   }
@@ -149,7 +155,7 @@ class AmbassadorCards final : public Contributor {
           {Condition::Rank::steady, group.name + " reuses its open connections, without a handshake", group.name});
     else if (input_.marks.faults().empty())
       content.conditions.push_back({Condition::Rank::steady,
-                                    fmt::format("{} adds {} to each request", group.name, overhead(group.nodes)),
+                                    fmt::format("{} adds {} to the average request", group.name, overhead(group.nodes)),
                                     group.name});
   }
 

@@ -55,6 +55,14 @@ double ratio_of(std::int64_t part, std::int64_t whole) {
   return static_cast<double>(part) / static_cast<double>(std::max<std::int64_t>(1, whole));
 }
 
+// Attempts per call. A window also holds the retries of earlier calls, so their ratio can exceed the policy's limit.
+double retry_factor(const RunInput& input, const Link& link, const LinkActivity& calls) {
+  const double factor = ratio_of(calls.sent, calls.sent - calls.retries);
+  const bool may_change = std::ranges::count(input.marks.faults(), name_id("configure"), &gui::FaultSpan::verb) > 0;
+  if (may_change || link.call == nullptr || !link.call->policies.has("retry.max_attempts")) return factor;
+  return std::min(factor, static_cast<double>(link.call->policies.integer("retry.max_attempts")));
+}
+
 class PolicyCards final : public Contributor {
  public:
   explicit PolicyCards(const RunInput& input)
@@ -86,6 +94,7 @@ class PolicyCards final : public Contributor {
       const Moment moment{group, frame, activity, content};
       show_update(moment);
       show_compensations(moment);
+      if (!has_own_claim(input_.scenario)) show_ignored_failures(moment);
       const bool has_budget =
           std::ranges::any_of(group.values.calls(), [](const Call& call) { return call.policies.has("retry_budget"); });
       for (const RateSign& sign : kRateSigns)
@@ -238,7 +247,8 @@ class PolicyCards final : public Contributor {
     const auto count = [&](std::span<const NodeId> nodes) {
       std::int64_t late = 0;
       for (const NodeId node : nodes)  // a stray late answer does not describe a node
-        if (const auto& calls = now.activity.nodes[index(node)].incoming; 10 * calls.late_answers >= calls.arrived)
+        if (const auto& calls = now.activity.nodes[index(node)].incoming;
+            10 * calls.late_answers >= calls.arrived && calls.endings.of(Ending::timeout) > 0)
           late += calls.late_answers;
       return late;
     };
@@ -314,11 +324,13 @@ class PolicyCards final : public Contributor {
                 {Part::Type::gauge, {phrase::percent(share) + " hits", share < kCold ? Ink::slow : Ink::quiet}, share});
       if (nodes.size() < now.group.nodes.size()) return;
       const GroupSpec* store = now.group.linked(LinkType::calls);
-      if (share < kCold && store != nullptr &&
-          std::ranges::all_of(
-              nodes, [&](NodeId node) { return now.frame.state.nodes[index(node)].since > Instant::start(); }) &&
-          now.activity.between(nodes, store->nodes).endings.of(Ending::timeout) > 0)
-        return now.say(fmt::format("{} restarted empty, and some calls to refill it time out", now.group.name),
+      const Endings refills = store == nullptr ? Endings() : now.activity.between(nodes, store->nodes).endings;
+      if (share < kCold && refills.of(Ending::timeout) > 0 && std::ranges::all_of(nodes, [&](NodeId node) {
+            return now.frame.state.nodes[index(node)].since > Instant::start();
+          }))
+        return now.say(fmt::format("{} restarted empty, and {} calls to refill it {}", now.group.name,
+                                   phrase::amount(refills.failing()),
+                                   refills.of(Ending::timeout) == refills.failed() ? "time out" : "fail"),
                        Condition::Rank::fault);
       now.say(fmt::format("{} misses {} of its lookups", now.group.name, phrase::percent(1 - share)),
               share < kCold ? Condition::Rank::transition : Condition::Rank::routine);
@@ -361,6 +373,24 @@ class PolicyCards final : public Contributor {
     }
   }
 
+  // Clients see a success, so nothing else says which step their requests lack.
+  static void show_ignored_failures(const Moment& now) {
+    std::map<std::size_t, bool> is_needed;  // by link
+    for (const steps::Handler& handler : now.group.handlers)
+      steps::for_each_call(handler,
+                           [&](const steps::Step& call, auto...) { is_needed[call.call] |= !call.on_failure.ignores; });
+    const auto occurs = [&](Name event) { return now.activity.count(event, now.group.nodes) > 0; };
+    for (const auto& [link, needed] : is_needed) {
+      const GroupSpec& target = *now.group.links[link].to;
+      const bool is_open = std::ranges::any_of(now.content.links, [&](const LinkNote& note) {
+        return note.from == now.group.name && note.to == target.name && note.breaker > LinkNote::Switch::closed;
+      });
+      const bool fails = now.activity.between(now.group.nodes, target.nodes).endings.failing() > 0.25;
+      if (!needed && ((is_open && occurs(calls::kBreakerRefused)) || (fails && occurs(calls::kGaveUp))))
+        now.say(fmt::format("{} carries on without {}", now.group.name, target.name), Condition::Rank::failing);
+    }
+  }
+
   std::string load_text(const GroupSpec& from, const GroupSpec& to) const {
     const bool has_others = input_.system.linked_to(to, LinkType::calls).size() > 1;
     return fmt::format("the load{} on {}", has_others ? " from " + from.name : "", to.name);
@@ -371,9 +401,9 @@ class PolicyCards final : public Contributor {
     if (all.calls() == 0) return;
     const ParameterValues& policies = link.call->policies;
     if (all.retries > (now.activity.is_sparse ? 5 : 2)) {
-      now.show(now.group, "retries {}", Ink::undecided,
-               [&](auto nodes) { return now.activity.between(nodes, link.to->nodes).retries; });
-      const double factor = ratio_of(all.sent, all.sent - all.retries);
+      now.show(now.group, now.group.values.calls().size() > 1 ? "retries {} (" + link.to->name + ")" : "retries {}",
+               Ink::undecided, [&](auto nodes) { return now.activity.between(nodes, link.to->nodes).retries; });
+      const double factor = retry_factor(input_, link, all);
       // Retries at a replicated store search for its leader, which the store's own condition explains.
       const bool is_news = replication_of(*link.to->kind) == StoreRole::Replication::none &&
                            now.activity.count(calls::kAttempted, now.group.nodes) > 0;
@@ -381,8 +411,7 @@ class PolicyCards final : public Contributor {
         now.say(fmt::format("Retries multiply {} by {:.1f}", load_text(now.group, *link.to), factor),
                 Condition::Rank::transition, Fact::retry_load);
       else if (is_news)
-        now.say(fmt::format("{} retries the calls that {}", now.group.name,
-                            all.endings.main_failure() == Ending::timeout ? "time out" : "fail"));
+        now.say(fmt::format("{} retries calls to {}", now.group.name, link.to->name));
     }
     if (reconfiguration_of(input_, now.group, now.frame.event) != nullptr) return;
     if (const std::int64_t times = policies.has("times") ? policies.integer("times") : 1; times > 1) {
@@ -404,8 +433,10 @@ class PolicyCards final : public Contributor {
       if (!origin.kind->has_operations) continue;
       double factor = 1;
       std::int64_t layers = 0;
-      const GroupSpec* last = &origin;
+      const GroupSpec *last = &origin, *loaded = last;
       for (std::size_t depth = 0; depth < input_.system.groups().size() && !last->links.empty(); ++depth) {
+        // The calls of a shared layer may be those of another origin.
+        if (input_.system.linked_to(*last, LinkType::calls).size() > 1) break;
         const auto calls_on = [&](const Link& one) { return activity.between(last->nodes, one.to->nodes); };
         const Link& busiest =
             *std::ranges::max_element(last->links, {}, [&](const Link& one) { return calls_on(one).sent; });
@@ -413,14 +444,15 @@ class PolicyCards final : public Contributor {
         if (link.sent == 0 || (link.retries == 0 && last->links.size() > 1)) break;
         last = busiest.to;
         if (20 * link.retries <= link.sent || link.retries == link.sent) continue;
-        factor *= ratio_of(link.sent, link.sent - link.retries);
+        factor *= retry_factor(input_, busiest, link);
+        loaded = last;
         ++layers;
       }
       if (layers < 2 || factor < 2) continue;
       std::erase_if(content.conditions, [](const Condition& one) { return one.fact == Fact::retry_load; });
       content.conditions.insert(content.conditions.begin(), {Condition::Rank::transition,
                                                              fmt::format("Retries in {} layers multiply {} by {:.0f}",
-                                                                         layers, load_text(origin, *last), factor),
+                                                                         layers, load_text(origin, *loaded), factor),
                                                              origin.name});
     }
   }

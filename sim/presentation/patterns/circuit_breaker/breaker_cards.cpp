@@ -17,6 +17,7 @@ namespace {
 struct BreakerView {
   NodeId caller = kNoNode;
   gui::BreakerPhase phase = {};
+  std::int64_t trips = 0, reopenings = 0;
   std::span<const gui::BreakerLog::Calls::Entry> window = {};
   std::int64_t calls = 0, failed = 0, slow = 0, late = 0;
   RecordId opened{};  // the latest opening, if it is among the last few changes
@@ -84,7 +85,7 @@ class BreakerCards final : public Contributor {
     const bool is_shared = settings.per == BreakerPer::caller && !history_.log(caller, kNoNode).recorded.is_empty();
     const gui::BreakerLog& log =
         history_.log(caller, is_shared || endpoint != kNoNode ? endpoint : link.to->nodes.front());
-    BreakerView view{caller, log.phases.at(now)};
+    BreakerView view{caller, log.phases.at(now), log.trips.at(now), log.reopenings.at(now)};
     for (const auto& [event, phase] : log.phases.last(3, now))
       if (phase.state == BreakerState::open) view.opened = event;
     const Record& change = view.phase.change;
@@ -107,12 +108,12 @@ class BreakerCards final : public Contributor {
     return view;
   }
 
-  static Part window_part(const BreakerView& view, const BreakerSettings& settings, bool is_of_many) {
+  static Part window_part(const BreakerView& view, const BreakerSettings& settings, const std::string& prefix) {
     Part part{Part::Type::bar, {view.evidence(), view.ink()}};
     const bool is_probing = view.phase.state == BreakerState::half_open;
     if (is_probing && view.failed + view.late == 0)
       part.label.text = fmt::format("{} of {} answered", view.calls, phrase::count(settings.half_open_calls, "probe"));
-    if (view.is_closed() || is_of_many) part.label.text.insert(0, is_of_many ? "one breaker: " : "breaker: ");
+    part.label.text.insert(0, prefix.empty() && view.is_closed() ? "breaker: " : prefix);
     if (view.calls > kCellsMax) {
       part.type = Part::Type::gauge;
       part.value = static_cast<double>(std::max(view.failed, view.slow)) / static_cast<double>(view.calls);
@@ -167,7 +168,8 @@ class BreakerCards final : public Contributor {
     if (view.phase.change.name == calls::kBreakerClosed.id() && age < kNews)
       return "has closed again: enough probes succeeded";
     if (view.failed + view.slow == 0) return {};
-    const bool is_below = view.slow == 0 && !reaches(view.failed, view.calls, settings.failure_rate);
+    const bool is_below =
+        !settings.window_time && view.slow == 0 && !reaches(view.failed, view.calls, settings.failure_rate);
     return "is still closed: " + view.evidence() +
            (is_below ? ", below its threshold of " + phrase::percent(settings.failure_rate) : "");
   }
@@ -220,6 +222,11 @@ class BreakerCards final : public Contributor {
     const bool is_idle = !is_small(input_.system) && activity.count(calls::kAttempted, link.from->nodes) +
                                                              activity.count(calls::kBreakerRefused, link.from->nodes) ==
                                                          0;
+    const std::string& target = endpoint == kNoNode ? link.to->name : phrase::node(input_.file, endpoint);
+    const auto is_own = [&](const Guarded& other) { return other.is_declared && other.from == link.from; };
+    const bool is_only =
+        endpoint == kNoNode && (link.settings.per == BreakerPer::caller || std::ranges::count_if(links_, is_own) < 2);
+    const std::string prefix = is_only ? "" : target + ": ";
     for_each_card(*link.from, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
       const BreakerView& view =
           nodes.size() > 1 ? worst : *std::ranges::lower_bound(views, nodes[0], {}, &BreakerView::caller);
@@ -232,11 +239,16 @@ class BreakerCards final : public Contributor {
         std::erase_if(card.parts, [](const Part& part) { return part.label.fact == Fact::failing_fast; });
       if (!is_small(input_.system)) return;
       if ((view.calls > 0 || view.phase.countsProbes) && (is_subject || !view.is_closed()))
-        put_first(card, window_part(view, link.settings, nodes.size() > 1));
-      if (view.phase.trips > (views.size() > 1 ? 0 : 1))
-        card.parts.push_back({.label = {fmt::format("{}tripped {} so far", nodes.size() > 1 ? "one " : "",
-                                                    phrase::count(view.phase.trips, "time")),
-                                        Ink::refusing}});
+        put_first(card, window_part(view, link.settings, (nodes.size() > 1 ? "one breaker: " : "") + prefix));
+      std::int64_t trips = 0, reopenings = 0;
+      for (const NodeId node : nodes) {
+        const BreakerView own = view_of(link, node, endpoint, frame.event);
+        trips += own.trips;
+        reopenings += own.reopenings;
+      }
+      const std::string again = reopenings > 0 ? ", " + phrase::count(reopenings, "reopening") : " so far";
+      if (trips > (views.size() > 1 ? 0 : 1))
+        card.parts.push_back({.label = {prefix + phrase::count(trips, "trip") + again, Ink::refusing}});
     });
 
     if (is_idle || (!is_small(input_.system) && worst.is_closed() && !is_proxy(*link.from->kind))) return;
@@ -258,9 +270,9 @@ class BreakerCards final : public Contributor {
                  ? what + ", so not even a probe gets through"
                  : fmt::format("is {}, so calls get a fallback, except for a few probes",
                                phrase::spaced(breaker_state_text(worst.phase.state)));
-    if (worst.phase.trips > 2 && !what.empty() && input_.marks.faults().empty())
-      what = fmt::format("has tripped {} times{}, and {}", worst.phase.trips,
-                         error_rate_of(*link.to) > 0 ? " by chance" : "", what);
+    if (worst.trips > 2 && !what.empty() && input_.marks.faults().empty())
+      what = fmt::format("has tripped {} times{}, and {}", worst.trips, error_rate_of(*link.to) > 0 ? " by chance" : "",
+                         what);
     const bool is_past = what.empty() && worst.opened != RecordId{};
     if (is_past) {
       const BreakerView then = view_of(link, worst.caller, endpoint, worst.opened);
@@ -282,7 +294,7 @@ class BreakerCards final : public Contributor {
       name += " of " + link.from->name;
     if (!is_subject || std::ranges::count(links_, true, &Guarded::is_declared) > 1 ||
         link.from->values.calls().size() > 1)
-      name += " on " + (endpoint == kNoNode ? link.to->name : phrase::node(input_.file, endpoint));
+      name += " on " + target;
     if (std::ranges::any_of(content.conditions, [&](const Condition& one) {
           return one.fact == Fact::breaker && one.group == link.to->name && one.rank != Condition::Rank::steady;
         }))

@@ -72,14 +72,14 @@ void BreakerHistory::change(const Event& event) {
   const auto found = std::find_if(std::begin(kChanges), std::end(kChanges),
                                   [&](const Change& one) { return one.event.id() == record.name; });
   if (found == std::end(kChanges)) return;
-  BreakerPhase& phase = logs_[{record.node, record.peer}].phases.change(record.id);
-  const std::int64_t trips = phase.trips + (found->to == BreakerState::open && !phase.countsProbes ? 1 : 0);
+  BreakerLog& breaker = logs_[{record.node, record.peer}];
+  BreakerPhase& phase = breaker.phases.change(record.id);
+  if (found->to == BreakerState::open) (phase.countsProbes ? breaker.reopenings : breaker.trips).add(record.id);
   // An open breaker keeps the window that opened it.
   if (found->to == BreakerState::open)
     phase = {found->to, record, phase.windowBegan, phase.countsProbes, phase.countsProbes ? phase.reopenings + 1 : 0};
   else
     phase = {found->to, record, record.id, found->to == BreakerState::half_open, phase.reopenings};
-  phase.trips = trips;
   BreakerLane& lane = laneOf(record);
   if (lane.pieces.back().to == Instant::max()) lane.pieces.back().to = record.time;
   BreakerPiece& piece = lane.pieces.emplace_back();

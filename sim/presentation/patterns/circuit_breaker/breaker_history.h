@@ -47,7 +47,6 @@ struct BreakerPhase {
   RecordId windowBegan{};
   bool countsProbes = false;    // the window is that of the latest half-open period
   std::int64_t reopenings = 0;  // since it was closed
-  std::int64_t trips = 0;       // from closed to open, so far
 };
 
 // One breaker, call by call.
@@ -57,6 +56,7 @@ struct BreakerLog {
   Calls recorded;  // those that it let through
   Calls calls;     // those and the rejected ones
   picture::diagrams::Tally failures, rejections;
+  picture::diagrams::Tally trips, reopenings;  // from closed and from half-open to open, across restarts
 
   // The last calls of its present window, oldest first.
   std::span<const Calls::Entry> window(std::int64_t size, RecordId now) const;

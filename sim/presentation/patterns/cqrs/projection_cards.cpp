@@ -28,10 +28,13 @@ struct ProjectionCards {
 
   std::string source_name() const { return model.sources().size() == 1 ? model.sources()[0]->name : "its sources"; }
 
+  bool awaits_disk() const { return out.is_disk_stalled(*group.linked(LinkType::reads)); }
+
   // It is behind by more than a quarter of the recent writes.
   bool lags(const Follower& one) const {
     const std::int64_t behind = model.behind(one, now);
-    return 4 * behind > model.changes(now) - model.changes(out.earlier) && (has_one_key || behind > kCellsMax);
+    return !awaits_disk() && 4 * behind > model.changes(now) - model.changes(out.earlier) &&
+           (has_one_key || behind > kCellsMax);
   }
 
   // The incident, if the follower has applied nothing since.
@@ -106,6 +109,7 @@ struct ProjectionCards {
   Text lag_state(const Follower& one) const {
     const std::int64_t behind = model.behind(one, now);
     if (one.progress.at(now).missed > 0) return {"incomplete", Ink::refusing};
+    if (behind > 0 && awaits_disk()) return {"source stalled"};
     if (behind > 0) return {fmt::format("{} behind", behind), lags(one) ? Ink::slow : Ink::quiet};
     return {"caught up"};
   }
@@ -133,7 +137,7 @@ struct ProjectionCards {
           {Part::Type::gauge,
            {fmt::format("rebuilding a second view, {} of {}", *rebuilt, model.written(now)), Ink::undecided},
            static_cast<double>(*rebuilt) / std::max(1.0, static_cast<double>(model.written(now)))});
-    else if (model.recorded().count(cqrs::kRebuildEnded, nodes, now) > 0)
+    else if (out.is_up(nodes) && model.recorded().count(cqrs::kRebuildEnded, nodes, now) >= std::ssize(nodes))
       parts.push_back({.label = {"serves the rebuilt view", Ink::good}});
     const Text applied{counted(progress.held, "change") +
                        (nodes.size() < one.nodes.size() ? " applied by the group" : " applied")};
@@ -144,7 +148,8 @@ struct ProjectionCards {
     else
       parts.push_back(changes_around(progress.next, one, applied));
     if (const std::int64_t behind = model.behind(one, now); lags(one) && !has_one_key && out.is_up(nodes))
-      parts.push_back({Part::Type::queue, {fmt::format("{} behind", behind), Ink::slow}, static_cast<double>(behind)});
+      parts.push_back(
+          {Part::Type::queue, {fmt::format("{} to apply", behind), Ink::slow}, static_cast<double>(behind)});
     if (has_one_key && nodes.size() == 1 && poison_of(one) == nullptr) parts.push_back(batch_progress(nodes[0]));
     parts.push_back(count_part(progress.repeated, "", "applied again", Ink::refusing));
     parts.push_back(count_part(progress.late, "", "applied out of order", Ink::refusing));
@@ -345,7 +350,7 @@ struct ProjectionCards {
     if (const Record* rebuilt = model.recorded().find_latest(cqrs::kRebuildEnded, group.nodes, now))
       out.say(Rank::steady, group, out.name(rebuilt->node) + " has switched to its rebuilt view");
     const std::int64_t reads = recent(model.reads().all), from_views = recent(model.reads().from_views);
-    if (reads > 0 && from_views == 0 && out.is_up(group.nodes))
+    if (reads > 0 && from_views == 0 && out.is_up(group.nodes) && has_own_claim(out.run.scenario))
       out.say(
           Rank::transition, group,
           fmt::format("{} answers the reads as well as the writes, and {} answers none", source_name(), group.name));

@@ -123,6 +123,7 @@ Part DatabaseCards::standby_part(const GroupScene& scene, NodeId node) const {
   const bool is_current = exists(lag) && scene.is_running(node) && scene.reachable(node, {&lag.node, 1}) > 0;
   Text label{is_current ? "log: up to date" : "log"};
   if (lag.b > 0) label = {counted(lag.b, "log record") + " behind", lag.b > kMarkedCells ? Ink::undecided : Ink::quiet};
+  if (lag.b > 0 && !scene.is_running(lag.node)) label.text += " at " + time_text(lag.time);
   return commits_part(std::move(label), commits(group_.nodes, scene.now), lag.b);
 }
 
@@ -161,7 +162,7 @@ void DatabaseCards::describe(const GroupScene& scene) {
   }
   scene.set_summary(group_, std::move(summary));
   if (primaries.size() > 1)
-    scene.say(Rank::loss, fmt::format("Split brain: {} each claim to be the primary", scene.names(primaries)));
+    Succession::say_rivals(scene, primaries, "each claim to be the primary");
   else if (primaries.empty() && group_.nodes.size() > 1 && exists(succession_.departure(scene.now)))
     scene.say(Rank::transition, fmt::format("{} has no primary", group_.name));
   else if (!primaries.empty() && exists(promoted))

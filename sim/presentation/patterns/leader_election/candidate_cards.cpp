@@ -94,11 +94,14 @@ void CandidateCards::describe(const GroupScene& scene) {
     if (leaders.empty()) add_vacancy(scene, queue);
   }
   if (leaders.size() > 1) {
-    scene.say(Rank::loss, fmt::format("Split brain: {} believe that they lead", scene.names(leaders)));
+    Succession::say_rivals(scene, leaders, "believe that they lead");
     for (const NodeId node : leaders)
       scene.card(node).parts.push_back({.label = {fmt::format("one of {} leaders", leaders.size()), Ink::refusing}});
   }
   if (leaders.size() != 1) return;
+  if (const gui::LeaseRenewal* lease = candidacies_.renewalAt(leaders[0], scene.frame.time);
+      !scene.is_running(leaders[0]) && lease != nullptr && lease->expires > scene.frame.time)
+    return scene.say(Rank::transition, "No standby can take over during the lease of " + scene.name(leaders[0]));
   if (!scene.is_running(leaders[0])) return scene.say(Rank::transition, succession_.sentence(scene, leaders[0]));
   // A split brain that is over within a few messages is how Bully hands over.
   const auto later = std::ranges::upper_bound(contest->splitBrains, scene.frame.time, {}, &gui::Contest::Overlap::to);
@@ -106,7 +109,7 @@ void CandidateCards::describe(const GroupScene& scene) {
       later == contest->splitBrains.begin() ? gui::Contest::Overlap{} : *std::prev(later);
   if (split.to - split.from > Duration::milliseconds(100) &&
       split.to >= succession_.tenure(leaders[0], scene.now).since)
-    scene.say_dated(Rank::steady, fmt::format("{} leads alone, after {} of split brain", scene.name(leaders[0]),
+    scene.say_dated(Rank::steady, fmt::format("{} leads alone, after {} with a second leader", scene.name(leaders[0]),
                                               phrase::duration(split.to - split.from)));
   else if (const Succession::Tenure tenure = succession_.tenure(leaders[0], scene.now);
            coordinator_ == nullptr && tenure.predecessor != kNoNode &&

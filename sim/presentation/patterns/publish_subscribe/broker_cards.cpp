@@ -19,7 +19,9 @@ struct BrokerCards {
   const GroupSpec& group = model.broker();
   const RecordId now = out.now;
   const TopicSlot slot = slot_of(group, model.topic());
+  const replicas::GroupScene scene{out.run.file, group, out.frame, out.content};
 
+  bool is_replicated() const { return group.values.integer("replication_factor") > 1; }
   TopicModel::Extent extent_of(std::int32_t partition) const { return model.partitions().at(partition).at(now); }
   const Record* latest(Name event) const { return model.recorded().find_latest(event, group.nodes, now); }
 
@@ -61,7 +63,6 @@ struct BrokerCards {
 
   // The controller lists a replica as in sync for some time after its broker has failed or been cut off.
   Part replication_part(std::span<const std::int32_t> partitions, Nodes brokers) const {
-    const replicas::GroupScene scene{out.run.file, group, out.frame, out.content};
     const std::int64_t replicas = group.values.integer("replication_factor");
     std::int64_t in_sync = replicas, reached = 0;
     for (const NodeId node : brokers)
@@ -84,7 +85,7 @@ struct BrokerCards {
         if ((risk.event == pubsub::kPartitionLed.text() || risk.when == Risk::When::on_the_way) &&
             one->values.has(risk.setting) && one->values.text(risk.setting) == risk.value)
           return true;
-    return group.values.integer("replication_factor") == 1;
+    return !is_replicated();
   }
 
   Parts kafka_parts(Nodes nodes, Card& card) const {
@@ -95,8 +96,7 @@ struct BrokerCards {
       card.state = {slot.count == 1 ? counted(model.published(now), "message") : counted(slot.count, "topic")};
     else if (slot.count == 1 && card.state.ink == Ink::in_charge)
       card.state = led.empty() ? Text{"replaced leader", Ink::undecided} : Text{"leader"};
-    else if (group.values.integer("replication_factor") == 1 && card.state.ink != Ink::in_charge &&
-             out.frame.state.nodes[index(nodes[0])].up)
+    else if (!is_replicated() && card.state.ink != Ink::in_charge && out.frame.state.nodes[index(nodes[0])].up)
       card.state = {"leads no partition"};
 
     std::int64_t lacked = 0, truncated = 0, deleted = 0;
@@ -111,7 +111,9 @@ struct BrokerCards {
       parts.push_back(
           {.label = {fmt::format("topic {} ({} of {})", model.topic(), slot.index + 1, slot.count), Ink::text}});
     if (lacked > 0 && can_lose_in_election())
-      parts.push_back({.label = {"elected without " + counted(lacked, "message"), Ink::refusing}});
+      parts.push_back(
+          {.label = {(is_replicated() ? "elected without " : "restarted without ") + counted(lacked, "message"),
+                     Ink::refusing}});
     if (const std::int64_t stranded = model.stranded(nodes[0], now) - truncated; !is_whole && stranded > 0)
       parts.push_back(
           log_part({fmt::format("has {} the new leader lacks", stranded), Ink::refusing}, stranded,
@@ -152,12 +154,14 @@ struct BrokerCards {
     for (const TopicModel::Reader& reader :
          std::span(model.readers()).first(std::min(kRowsMax, model.readers().size()))) {
       const std::int64_t backlog = model.lag(reader, now);
-      rows.items.push_back(
-          {.text = reader.name,
-           .colour = {is_notable_lag(out, model, backlog) ? Ink::slow : Ink::serving},
-           .share = static_cast<double>(backlog) / scale,
-           .note = has_sessions ? fmt::format("{} undelivered", backlog) : fmt::format("backlog {}", backlog),
-           .subject = {"consumer-group", reader.group->name, reader.nodes.front()}});
+      rows.items.push_back({.text = reader.name,
+                            .colour = {is_notable_lag(out, model, backlog) ? Ink::slow : Ink::serving},
+                            .share = static_cast<double>(backlog) / scale,
+                            .note = !has_sessions ? fmt::format("backlog {}", backlog)
+                                    : backlog == 0 && scene.reachable(nodes[0], reader.nodes) == 0
+                                        ? "unreachable"
+                                        : fmt::format("{} undelivered", backlog),
+                            .subject = {"consumer-group", reader.group->name, reader.nodes.front()}});
     }
     if (model.readers().size() > kRowsMax)
       rows.label.text = fmt::format("{} of {} {}", kRowsMax, model.readers().size(), rows.label.text);
@@ -169,11 +173,19 @@ struct BrokerCards {
   }
 
   void say_replication() const {
-    for (const NodeId node : group.nodes)
+    for (const NodeId node : group.nodes) {
+      const auto led =
+          std::ranges::count(partitions_at(model, now), node, [&](auto one) { return extent_of(one).leader; });
+      if (!is_replicated() && group.nodes.size() > 1 && led > 0 && !scene.is_running(node))
+        out.say(Rank::transition, group,
+                fmt::format("{} has the only replica of {}{}", out.name(node), counted(led, "partition"),
+                            slot.count > 1 ? " of " + model.topic() : ""));
       if (const std::int64_t lacked = model.lacked(node, now); lacked > 0 && can_lose_in_election())
         out.say(Rank::transition, group,
-                fmt::format("{} took over without the last {} of the old leader", out.name(node),
-                            counted(lacked, "message")));
+                fmt::format(fmt::runtime(is_replicated() ? "{} took over without the last {} of the old leader"
+                                                         : "{} restarted without {}, which had no other replica"),
+                            out.name(node), counted(lacked, "message")));
+    }
     constexpr std::int64_t kInFlight = 10;
     std::int64_t uncommitted = 0;
     for (const std::int32_t one : partitions_at(model, now))

@@ -100,6 +100,17 @@ struct ConsumerCards {
             static_cast<double>(leased)};
   }
 
+  // Messages before the offsets at which the group began are neither processed nor part of its lag.
+  std::int64_t before_start(const TopicModel::Reader& reader) const {
+    std::int64_t sum = 0;
+    for (const auto& [partition, positions] : reader.positions) {
+      const auto known = positions.until(now);
+      const auto first = std::ranges::find_if(known, [](const auto& one) { return one.value.has_started; });
+      if (first != known.end()) sum += first->value.next;
+    }
+    return sum;
+  }
+
   Parts parts_of(Nodes nodes, Card& card) const {
     for (const Field& load : {pubsub::kLag, pubsub::kHeld, cqrs::kBehind}) out.hide(load, card);
     const TopicModel::Reader& reader = model.reader_at(nodes[0]);
@@ -121,6 +132,8 @@ struct ConsumerCards {
     parts.push_back(count_part(count(pubsub::kDeadLettered, nodes), "", keeps_letters ? "dead-lettered" : "discarded",
                                Ink::undecided));
     parts.push_back(count_part(counts.processed, "", "processed"));
+    if (has_offsets && nodes[0] == group.nodes[0])
+      parts.push_back(count_part(before_start(reader), "", "skipped at start"));
     parts.push_back(count_part(reader.filtered.at(now), "", "filtered out"));
     parts.push_back(count_part(count(pubsub::kTransactionAborted, nodes), "transaction", "aborted"));
     return parts;
@@ -232,7 +245,7 @@ struct ConsumerCards {
     for (const std::int32_t partition : partitions) {
       const NodeId owner = subscription.owner_of(partition, now);
       if (const std::int64_t own = model.lag(reader, partition, now);
-          group.nodes.size() > 1 && owner != kNoNode && 5 * own > 4 * lag)
+          group.nodes.size() > 1 && partitions.size() > 1 && owner != kNoNode && 5 * own > 4 * lag)
         return out.say(Rank::transition, group,
                        fmt::format("{} wait in partition {}, which gets {}% of all and only {} may read",
                                    counted(own, "message"), partition,
@@ -286,7 +299,9 @@ void say_fan_out(const CardWriter& out, const TopicModel& model) {
   std::vector<std::string_view> names;
   const TopicModel::Reader* last = nullptr;
   for (const TopicModel::Reader& reader : model.readers()) {
-    if (!call_cards::any_runs(out.frame, reader.nodes) || reader.processed.at(out.now) == 0 ||
+    if (!call_cards::any_runs(out.frame, reader.nodes) ||
+        reader.processed.at(out.now) ==
+            (out.run.marks.inForce(out.now).empty() ? 0 : reader.processed.at(out.earlier)) ||
         is_notable_lag(out, model, model.lag(reader, out.now)))
       continue;
     names.emplace_back(reader.name);

@@ -27,6 +27,14 @@ std::string Succession::sentence(const GroupScene& scene, NodeId leader) const {
   return text;
 }
 
+void Succession::say_rivals(const GroupScene& scene, NodeSpan leaders, std::string_view claim) {
+  std::vector<NodeId> running, paused;
+  for (const NodeId node : leaders) (scene.is_running(node) ? running : paused).push_back(node);
+  if (running.size() > 1) return scene.say(Rank::loss, fmt::format("Split brain: {} {}", scene.names(running), claim));
+  scene.say(Rank::transition, fmt::format("{} leads, but the paused {} still believes that it does",
+                                          scene.names(running), scene.name(paused[0])));
+}
+
 Card Succession::summary(const GroupScene& scene, NodeSpan leaders) const {
   if (leaders.empty()) return {{"no leader", Ink::undecided}};
   if (leaders.size() > 1) return {{fmt::format("{} leaders", leaders.size()), Ink::refusing}};

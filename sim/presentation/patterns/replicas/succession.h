@@ -26,6 +26,8 @@ class Succession {
   std::string sentence(const GroupScene& scene, NodeId leader) const;
   // The card of a folded group: its leader and the latest failover, or that it has no leader or several.
   Card summary(const GroupScene& scene, NodeSpan leaders) const;
+  // Of several leaders. It is a split brain only while two of them run.
+  static void say_rivals(const GroupScene& scene, NodeSpan leaders, std::string_view claim);
 
  private:
   std::set<NodeId> leaders_;

@@ -99,7 +99,8 @@ void add_holdings(const ShardScene& scene) {
                    word == "spare" ? Part{.label = {"holds no data"}} : holding_part(scene, shard, most));
       if (!has_log) scene.set_state(node, {std::string(word), is_changing ? Ink::undecided : Ink::quiet});
     }
-    const bool is_down = std::ranges::none_of(model.nodes_of(shard), [&](NodeId node) { return scene.state(node).up; });
+    const bool is_down =
+        std::ranges::none_of(model.nodes_of(shard), [&](NodeId node) { return scene.is_running(node); });
     // A stalled migration has its own sentence.
     if (is_down && std::ranges::count(scene.chunks, model.node_of(shard), &Chunk::target) == 0 && !model.is_quorum &&
         scene.held[shard].now > 0 && scene.frame.time > Instant())

@@ -3,6 +3,7 @@
 
 #include "patterns/strangler_fig/guards.h"
 #include "patterns/strangler_fig/strangler_events.h"
+#include "patterns/strangler_fig/strangler_messages.h"
 #include "presentation/patterns/call_cards.h"
 #include "presentation/patterns/strangler_fig/route_history.h"
 
@@ -43,7 +44,7 @@ struct RouteView {
   std::string share_text(std::uint32_t part) const {
     return has_few_calls() ? phrase::count(part, "call") : percent_of(part, recent.requests());
   }
-  bool is_troubled() const { return piece.isRollback || in_stage.differed + in_stage.wrong > 0; }
+  bool is_troubled() const { return piece.isRollback || in_stage.differed + in_stage.wrong + in_stage.failed > 0; }
   bool is_backfilling() const { return data.copied > 0 && data.copied < 1; }
 };
 
@@ -73,8 +74,9 @@ class FacadeCards {
     for (RouteView& route : routes)
       if (route.data.differing <= in_transit) route.data.differing = 0;
     // The controller repeats the routes at every interval.
-    for (Flight& flight : content.flights)
-      if (flight.name.text == "route news" || flight.name.text == "route report") flight.is_hidden = true;
+    for (const run_file::MessageUnderWay& message : frame.messages)
+      if (message.name == strangler::RouteNews::name.id() || message.name == strangler::RouteReport::name.id())
+        for (Flight& flight : content.flights) flight.is_hidden |= flight.ends == message.ends;
     // The controller's own words, such as "held" or "finished", would compete with the routes' stages.
     for (const GroupSpec& group : input_.system.groups())
       if (group.kind->name == "migration")
@@ -86,9 +88,9 @@ class FacadeCards {
     show_legacy(routes, frame, content);
     show_waiting_users(activity, frame, content);
     // Only one route has its check and its progress shown, preferably one that is in trouble.
-    for (const bool is_urgent : {true, false})
-      for (const RouteView& route : routes)
-        if (route.is_troubled() == is_urgent) show_check(route, frame, content);
+    for (const RouteView& route : routes)
+      if (route.is_troubled() || std::ranges::none_of(routes, &RouteView::is_troubled))
+        show_check(route, frame, content);
     for (const RouteView& route : routes) {
       show_service(route, frame, content);
       show_shares(route, activity, content);
@@ -219,12 +221,14 @@ class FacadeCards {
     const auto checks = route.lane.checks.last(kChecksShown, frame.event);
     if (checks.empty() || (route.stage() >= Stage::primary && !route.piece.isRollback)) return;
     const Record& last = checks.back().value;
+    if (last.a == 0 && last.id < route.piece.event) return;  // an operator has set the stage since
     if ((!is_small(input_.system) || route.piece.isRollback) && last.a != 2) return;
     if (!runs(frame, last.node) || content.nodes[index(last.node)].parts.size() > 1) return;
     Part part{Part::Type::log};
     for (const auto& [event, check] : checks) {
       const auto& [verdict, ink] = kVerdicts[std::clamp<std::int64_t>(check.a, 0, 2)];
-      part.label.text = fmt::format("check of /{}: {}", route.lane.name, verdict);
+      part.label.text =
+          fmt::format("check of /{} at {}: {}", route.lane.name, phrase::duration(check.time.since_start()), verdict);
       part.items.push_back({.text = check.a == 0   ? "?"
                                     : check.a == 1 ? "✓"
                                                    : "✗",
@@ -233,7 +237,7 @@ class FacadeCards {
                             .tip = fmt::format("{} on {}", verdict, phrase::count(check.c, "response"))});
     }
     content.nodes[index(last.node)].parts.push_back(std::move(part));
-    if (checks.size() == kChecksShown &&
+    if (checks.size() == kChecksShown && history_.lanes().size() == 1 &&
         std::ranges::all_of(checks, [](const auto& check) { return check.value.a == 0; }))
       say(content, Condition::Rank::transition,
           last.b == static_cast<std::int64_t>(strangler::Reason::coverage)
@@ -258,8 +262,8 @@ class FacadeCards {
     if (route.stage() == Stage::shadow) note(route.service, "copies", Ink::undecided);
     // The configured share is one of users.
     const bool is_sampled = route.stage() == Stage::canary && !route.has_few_calls();
-    if (share > 0)
-      note(route.service, route.share_text(route.recent.toNew) + (is_sampled ? " of calls" : ""), Ink::good);
+    const std::string whole = !is_only ? " of /" + route.lane.name : is_sampled ? " of calls" : "";
+    if (share > 0) note(route.service, route.share_text(route.recent.toNew) + whole, Ink::good);
     if (share < 1 && is_only) note(legacy_, route.share_text(route.recent.toOld), Ink::in_charge);
     if (share == 0 && route.stage() == Stage::legacy)
       std::erase_if(content.traffic, [&](const Traffic& one) {
@@ -321,6 +325,8 @@ class FacadeCards {
                         route.is_troubled() && !route.piece.isRollback, route.piece.from);
     });
     const auto alike = std::ranges::count_if(routes, [&](const RouteView& route) {
+      if (latest.piece.isRollback && &route != &latest && route.piece.reason != strangler::Reason::together)
+        return false;
       return route.piece.step == latest.piece.step && route.piece.isRollback == latest.piece.isRollback;
     });
     std::string progress = progress_of(latest, alike);
