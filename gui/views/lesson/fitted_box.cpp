@@ -16,8 +16,9 @@ double slideScale(const QWidget& widget) {
   return std::min(size.width() / 1366, size.height() / 768) * Look::instance().textScale();
 }
 
-QLabel* slideLabel(const QString& text, const QColor& colour, bool isBold) {
+QLabel* slideLabel(const QString& text, const QColor& colour, bool isBold, double size) {
   auto* label = new QLabel;
+  label->setProperty("relativeSize", size);
   label->setTextFormat(Qt::PlainText);
   label->setText(text);
   label->setWordWrap(true);
@@ -32,6 +33,13 @@ QLabel* slideLabel(const QString& text, const QColor& colour, bool isBold) {
     label->setFont(font);
   }
   return label;
+}
+
+QVBoxLayout& addSlideCard(QVBoxLayout& column) {
+  auto* card = new QFrame;
+  card->setObjectName(QStringLiteral("card"));
+  column.addWidget(card);
+  return *new QVBoxLayout(card);
 }
 
 FittedBox::FittedBox(double pixels, const QString& name, QWidget* parent) : QScrollArea(parent), pixels_(pixels) {
@@ -57,6 +65,7 @@ void FittedBox::finish() {
   // Later: one of its buttons may be the caller.
   if (QWidget* old = takeWidget()) old->deleteLater();
   setWidget(std::exchange(pending_, nullptr));
+  for (QWidget* layer : {viewport(), widget()}) layer->setAutoFillBackground(false);
   fit();
   if (QWidget* same = name.isEmpty() ? nullptr : widget()->findChild<QWidget*>(name); same != nullptr) same->setFocus();
 }
@@ -80,6 +89,16 @@ void FittedBox::fit() {
   for (int pixels = std::max(kLeastPixels, qRound(pixels_ * slideScale(*this))); pixels >= kLeastPixels; --pixels) {
     font.setPixelSize(pixels);
     widget()->setFont(font);
+    for (QLabel* label : widget()->findChildren<QLabel*>()) {
+      QFont own = label->font();
+      own.setPixelSize(std::max(kLeastPixels, qRound(pixels * label->property("relativeSize").toDouble())));
+      label->setFont(own);
+    }
+    for (const QFrame* card : widget()->findChildren<QFrame*>("card")) {
+      card->layout()->setContentsMargins(pixels, pixels * 3 / 4, pixels, pixels * 3 / 4);
+      card->layout()->setSpacing(pixels / 2);
+      card->layout()->activate();
+    }
     column.setSpacing(pixels / 2);
     column.invalidate();
     column.activate();

@@ -10,8 +10,10 @@ namespace orrery::gui {
 
 // Pixels per pixel of a 1366x768 screen, times the user's text size.
 double slideScale(const QWidget& widget);
-// Plain text that wraps, in the size of its box.
-QLabel* slideLabel(const QString& text, const QColor& colour = {}, bool isBold = false);
+// Plain text that wraps, in `size` times the type of its box.
+QLabel* slideLabel(const QString& text, const QColor& colour = {}, bool isBold = false, double size = 1);
+// Adds a card to the column, and returns the card's own column.
+QVBoxLayout& addSlideCard(QVBoxLayout& column);
 
 // Scrolls only if the smallest type does not fit.
 class FittedBox : public QScrollArea {

@@ -4,7 +4,7 @@
 
 #include <QMouseEvent>
 #include <QPainter>
-#include <QToolButton>
+#include <QPushButton>
 
 #include "presenters/lesson_script.h"
 #include "views/common/look.h"
@@ -15,25 +15,24 @@ namespace orrery::gui {
 LessonFooter::LessonFooter(LessonScript& script, QWidget* parent)
     : QWidget(parent),
       script_(script),
-      back_(new QToolButton(this)),
-      steps_(new QToolButton(this)),
-      explore_(new QToolButton(this)),
-      next_(new QToolButton(this)) {
+      back_(new QPushButton(this)),
+      steps_(new QPushButton(this)),
+      explore_(new QPushButton(this)),
+      next_(new QPushButton(this)) {
   setAccessibleName(tr("Progress"));
-  for (QToolButton* button : {back_, steps_, explore_, next_}) {
-    button->setAutoRaise(true);
-    button->setFocusPolicy(Qt::TabFocus);
-  }
+  for (QPushButton* button : {back_, steps_, explore_, next_}) button->setFocusPolicy(Qt::TabFocus);
+  steps_->setFlat(true);
+  next_->setDefault(true);
   back_->setText(tr("‹ Back"));
   back_->setToolTip(tr("Go back (Page Up)"));
   steps_->setToolTip(tr("Go to a step (G)"));
   explore_->setText(tr("Explore"));
   explore_->setToolTip(tr("Leave the script, to inspect this run or break something (X)"));
   next_->setToolTip(tr("Go on (Page Down)"));
-  connect(back_, &QToolButton::clicked, &script_, &LessonScript::back);
-  connect(steps_, &QToolButton::clicked, this, &LessonFooter::stepsWanted);
-  connect(explore_, &QToolButton::clicked, this, &LessonFooter::exploreWanted);
-  connect(next_, &QToolButton::clicked, &script_, &LessonScript::next);
+  connect(back_, &QPushButton::clicked, &script_, &LessonScript::back);
+  connect(steps_, &QPushButton::clicked, this, &LessonFooter::stepsWanted);
+  connect(explore_, &QPushButton::clicked, this, &LessonFooter::exploreWanted);
+  connect(next_, &QPushButton::clicked, &script_, &LessonScript::next);
 }
 
 void LessonFooter::refresh(bool isPaused) {
@@ -56,30 +55,36 @@ void LessonFooter::resizeEvent(QResizeEvent*) { arrange(); }
 
 void LessonFooter::arrange() {
   QFont small = Look::instance().words();
-  small.setPixelSize(std::max(10, height() / 2));
+  small.setPixelSize(std::max(10, height() * 2 / 7));
   setFont(small);
-  const int unit = small.pixelSize();
-  back_->setGeometry(0, 0, 5 * unit, height());
-  next_->setGeometry(width() - 11 * unit, 0, 11 * unit, height());
-  explore_->setGeometry(next_->x() - 5 * unit, 0, 5 * unit, height());
-  steps_->setGeometry(explore_->x() - 6 * unit, 0, 6 * unit, height());
-  bar_ = QRectF(6 * unit, height() * 0.4, steps_->x() - 7 * unit, height() * 0.2);
+  const int unit = small.pixelSize(), top = height() / 6 + 1, high = height() - 2 * top + 1;
+  back_->setGeometry(2 * unit, top, 6 * unit, high);
+  next_->setGeometry(width() - 14 * unit, top, 12 * unit, high);
+  explore_->setGeometry(next_->x() - 15 * unit / 2, top, 7 * unit, high);
+  steps_->setGeometry(explore_->x() - 7 * unit, top, 13 * unit / 2, high);
+  bar_ = QRectF(10 * unit, height() * 0.45, steps_->x() - 10 * unit, height() * 0.12);
   update();
 }
 
-// One segment for each step. Those of questions and tasks are taller.
+// One segment for each step. Those of questions and tasks have a dot.
 void LessonFooter::paintEvent(QPaintEvent*) {
   const Look& look = Look::instance();
   const std::vector<lesson::Step>& steps = script_.lesson().steps;
   const double wide = bar_.width() / static_cast<double>(steps.size());
   QPainter painter(this);
+  painter.fillRect(rect(), look.panel());
+  painter.fillRect(0, 0, width(), 1, look.hairline());
+  painter.setRenderHint(QPainter::Antialiasing);
+  painter.setPen(Qt::NoPen);
   for (std::size_t i = 0; i < steps.size(); ++i) {
-    const bool isActive = steps[i].type == lesson::StepType::ask || steps[i].type == lesson::StepType::attempt;
-    const double extra = isActive ? bar_.height() / 2 : 0;
-    painter.fillRect(
-        QRectF(bar_.left() + wide * static_cast<double>(i), bar_.top() - extra, wide - std::min(3.0, wide / 4),
-               bar_.height() + 2 * extra),
-        i <= script_.index() ? look.of(Standing::serving).darker(i == script_.index() ? 170 : 100) : look.hairline());
+    const double high = bar_.height();
+    const QRectF segment(bar_.left() + wide * static_cast<double>(i), bar_.top(), wide - std::min(4.0, wide / 4), high);
+    painter.setBrush(i == script_.index()  ? look.ink()
+                     : i < script_.index() ? look.of(Standing::serving)
+                                           : look.hairline());
+    painter.drawRoundedRect(segment, high / 2, high / 2);
+    if (steps[i].type == lesson::StepType::ask || steps[i].type == lesson::StepType::attempt)
+      painter.drawEllipse(segment.center(), high, high);
   }
 }
 

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-class QToolButton;
+class QPushButton;
 
 namespace orrery::gui {
 
@@ -28,7 +28,7 @@ class LessonFooter final : public QWidget {
   void arrange();
 
   LessonScript& script_;
-  QToolButton *back_, *steps_, *explore_, *next_;
+  QPushButton *back_, *steps_, *explore_, *next_;
   QRectF bar_;
 };
 

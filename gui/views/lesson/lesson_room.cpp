@@ -10,9 +10,12 @@
 #include <QMenu>
 #include <QScreen>
 
+#include "lesson/catalog.h"
 #include "models/qt_text.h"
+#include "presentation/patterns/emblems.h"
 #include "views/common/actions.h"
 #include "views/common/look.h"
+#include "views/common/shape_painter.h"
 #include "views/lesson/fitted_box.h"
 #include "views/lesson/lesson_footer.h"
 #include "views/lesson/notes_window.h"
@@ -27,6 +30,11 @@ bool isInteractive(const lesson::Step& step) {
   return step.type == lesson::StepType::ask || step.type == lesson::StepType::attempt;
 }
 
+// A table of three columns needs the whole width.
+bool hasTitlePane(const lesson::Step& step) {
+  return step.type == lesson::StepType::card && (step.table.empty() ? !step.points.empty() : step.table[0].size() < 3);
+}
+
 }  // namespace
 
 LessonRoom::LessonRoom(std::unique_ptr<LessonExport> prepared, QWidget* parent)
@@ -34,10 +42,10 @@ LessonRoom::LessonRoom(std::unique_ptr<LessonExport> prepared, QWidget* parent)
       prepared_(std::move(prepared)),
       script_(prepared_->lesson()),
       deck_(new SceneDeck(*prepared_, script_, this)),
-      heading_(new FittedBox(32, tr("Heading"), this)),
-      card_(new FittedBox(31, tr("Card"), this)),
-      side_(new FittedBox(23, tr("Question or task"), this)),
-      narration_(new FittedBox(27, tr("Narration"), this)),
+      heading_(new FittedBox(30, tr("Heading"), this)),
+      card_(new FittedBox(25, tr("Card"), this)),
+      side_(new FittedBox(22, tr("Question or task"), this)),
+      narration_(new FittedBox(24, tr("Narration"), this)),
       footer_(new LessonFooter(script_, this)),
       blank_(new QWidget(this)) {
   setAccessibleName(tr("Lesson"));
@@ -46,6 +54,9 @@ LessonRoom::LessonRoom(std::unique_ptr<LessonExport> prepared, QWidget* parent)
   blank_->setPalette(QPalette(Qt::black, Qt::black));
   blank_->setAutoFillBackground(true);
   blank_->hide();
+  for (const auto& entry : lesson::find_lessons(script_.lesson().name))
+    for (const picture::Emblem& one : picture::emblems())
+      if (entry.pattern == one.pattern) emblem_ = one.picture;
   makeActions();
   connect(&script_, &LessonScript::changed, this, [this] {
     blank_->hide();
@@ -194,15 +205,20 @@ void LessonRoom::refresh() {
   side_->setVisible(isInteractive(step));
   deck_->setVisible(!script_.scenes().empty());
   arrange();
-  heading_->setText(qt(step.title), {}, true);
+  hasTitlePane(step) ? showTitle(*heading_, script_) : heading_->setText(qt(step.title), {}, true);
   narration_->setText(said);
-  if (isCard) showCard(*card_, step, script_.index() == 0 ? tr("Learning goals") : QString());
+  if (isCard)
+    showCard(*card_, step, hasTitlePane(step) ? QString() : said,
+             script_.index() == 0 ? tr("Learning goals") : QString());
   if (step.type == lesson::StepType::ask) showQuestion(*side_, script_);
   if (step.type == lesson::StepType::attempt) showTask(*side_, script_);
   footer_->refresh(deck_->isPaused());
-  setAccessibleDescription(
-      QStringList{qt(step.title), isCard ? card_->text() : said, isInteractive(step) ? side_->text() : QString()}.join(
-          u'\n'));
+  setAccessibleDescription(QStringList{qt(step.title),
+                                       hasTitlePane(step) ? said + u'\n' + card_->text()
+                                       : isCard           ? card_->text()
+                                                          : said,
+                                       isInteractive(step) ? side_->text() : QString()}
+                               .join(u'\n'));
 }
 
 void LessonRoom::resizeEvent(QResizeEvent*) {
@@ -210,26 +226,45 @@ void LessonRoom::resizeEvent(QResizeEvent*) {
   emit resized();
 }
 
+void LessonRoom::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  painter.setPen(Look::instance().hairline());
+  painter.setBrush(Look::instance().panel());
+  if (!pane_.isNull()) painter.drawRect(pane_.adjusted(-1, -1, 0, 0));
+  if (!emblemArea_.isNull()) paintShapes(painter, emblem_.shapes, fittedMapping(emblem_, emblemArea_));
+}
+
 void LessonRoom::arrange() {
   const auto scaled = [scale = slideScale(*this)](int pixels) { return qRound(pixels * scale); };
+  const int bottom = height() - std::max(38, scaled(52));
   blank_->setGeometry(rect());
-  QRect area = rect().adjusted(scaled(28), scaled(10), -scaled(28), 0);
-  const auto takeBottom = [&area](int high) {
-    area.setHeight(area.height() - high);
-    return QRect(area.left(), area.bottom() + 1, area.width(), high);
-  };
-  heading_->setGeometry(area.left(), area.top(), area.width(), scaled(44));
-  area.setTop(area.top() + scaled(46));
-  footer_->setGeometry(takeBottom(std::max(22, scaled(30))));
-  card_->setGeometry(area.adjusted(scaled(40), 0, -scaled(40), -scaled(10)));
-  narration_->setGeometry(takeBottom(std::min(scaled(104), area.height() / 3)));
-  takeBottom(scaled(4));
-  if (isInteractive(script_.step())) {
-    const int wide = script_.scenes().empty() ? area.width() * 2 / 3 : std::min(scaled(390), area.width() * 2 / 5);
-    const int left = script_.scenes().empty() ? (width() - wide) / 2 : area.right() + 1 - wide;
-    side_->setGeometry(left, area.top(), wide, area.height());
-    area.setWidth(area.width() - wide - scaled(24));
+  footer_->setGeometry(0, bottom, width(), height() - bottom);
+  pane_ = emblemArea_ = {};
+  update();
+  if (hasTitlePane(script_.step())) {
+    const QMargins margins = QMargins(2, 1, 2, 1) * scaled(24);
+    pane_ = QRect(0, 0, width() * 37 / 100, bottom);
+    QRect title = pane_ - margins;
+    if (!emblem_.shapes.empty()) {
+      emblemArea_ = QRect(title.left(), bottom * 58 / 100, title.width(), bottom * 30 / 100);
+      title.setCoords(title.left(), bottom / 10, title.right(), emblemArea_.top());
+    }
+    heading_->setGeometry(title);
+    return card_->setGeometry(QRect(pane_.width(), 0, width() - pane_.width(), bottom) - margins);
   }
+  QRect area = QRect(0, 0, width(), bottom).adjusted(scaled(28), scaled(14), -scaled(28), -scaled(4));
+  if (isInteractive(script_.step())) {
+    const int wide = script_.scenes().empty() ? width() * 3 / 5 : std::min(scaled(410), width() * 2 / 5);
+    pane_ = QRect(width() - wide, 0, wide, bottom);
+    side_->setGeometry(pane_ - QMargins(7, 6, 7, 4) * scaled(4));
+    area.setWidth(area.width() - wide);
+  }
+  heading_->setGeometry(area.left(), area.top(), area.width(), scaled(42));
+  area.setTop(area.top() + scaled(42));
+  card_->setGeometry(area.adjusted(0, 0, 0, -scaled(16)));
+  const int pictures = script_.scenes().empty() ? 0 : area.height() - std::min(scaled(88), area.height() / 3);
+  narration_->setGeometry(area.adjusted(0, pictures, 0, 0));
+  if (pictures > 0) area.setHeight(pictures);
   deck_->setGeometry(area);
 }
 

@@ -5,6 +5,7 @@
 
 #include <QWidget>
 
+#include "presentation/picture.h"
 #include "presenters/lesson_export.h"
 #include "presenters/lesson_script.h"
 
@@ -48,6 +49,7 @@ class LessonRoom final : public QWidget {
   void failed(const QString& why);
 
  protected:
+  void paintEvent(QPaintEvent*) override;
   void resizeEvent(QResizeEvent*) override;
   void keyPressEvent(QKeyEvent* event) override;
   void hideEvent(QHideEvent*) override;
@@ -67,6 +69,8 @@ class LessonRoom final : public QWidget {
   FittedBox *heading_, *card_, *side_, *narration_;
   LessonFooter* footer_;
   QWidget* blank_;
+  picture::Diagram emblem_;  // of the lesson's pattern; may be empty
+  QRect pane_, emblemArea_;  // the pane is behind a card's title, a question or a task
   std::unique_ptr<NotesWindow> notes_;
   QList<QAction*> playActions_, whatIfActions_, viewActions_;
 };

@@ -18,9 +18,10 @@ namespace {
 // Nothing for an empty text.
 void addNotesSection(QVBoxLayout& column, const QString& heading, const QString& text) {
   if (text.trimmed().isEmpty()) return;
-  if (column.count() > 0) column.addSpacing(24);
-  column.addWidget(slideLabel(heading, Look::instance().of(Tone::serving), true));
-  column.addWidget(slideLabel(text.trimmed()));
+  QVBoxLayout& card = addSlideCard(column);
+  card.addWidget(slideLabel(heading, Look::instance().of(Tone::serving), true, 0.75));
+  card.addWidget(slideLabel(text.trimmed()));
+  card.addStretch(1);
 }
 
 QString solutionText(const lesson::Task& task, const lesson::Attempt& attempt) {
@@ -46,7 +47,7 @@ QString stepName(const lesson::Step& step) {
 NotesWindow::NotesWindow()
     : status_(new FittedBox(26, tr("Position and time"), this)),
       notes_(new FittedBox(23, tr("Speaker notes"), this)),
-      next_(new FittedBox(20, tr("Next step"), this)),
+      next_(new FittedBox(23, tr("Next step"), this)),
       preview_(new QLabel(this)) {
   setWindowTitle(tr("Speaker notes · Orrery"));
   setAttribute(Qt::WA_QuitOnClose, false);
@@ -59,15 +60,14 @@ NotesWindow::NotesWindow()
   preview_->setObjectName(QStringLiteral("card"));
   preview_->setContentsMargins(6, 6, 6, 6);
   auto* grid = new QGridLayout(this);
-  grid->setContentsMargins(20, 10, 20, 16);
-  grid->setSpacing(18);
-  grid->setHorizontalSpacing(36);
+  grid->setContentsMargins(24, 10, 24, 24);
+  grid->setSpacing(12);
   grid->addWidget(status_, 0, 0, 1, 2);
   grid->addWidget(preview_, 1, 0);
   grid->addWidget(next_, 2, 0);
   grid->addWidget(notes_, 1, 1, 2, 1);
-  for (const auto& [row, stretch] : {std::pair(0, 1), {1, 6}, {2, 4}}) grid->setRowStretch(row, stretch);
-  for (const int column : {0, 1}) grid->setColumnStretch(column, 1);
+  for (const auto& [row, stretch] : {std::pair(0, 1), {1, 8}, {2, 3}}) grid->setRowStretch(row, stretch);
+  for (const int column : {0, 1}) grid->setColumnStretch(column, column == 0 ? 8 : 5);
   clock_.start();
   connect(&ticking_, &QTimer::timeout, this, &NotesWindow::showStatus);
   ticking_.start(1000);
@@ -95,7 +95,6 @@ void NotesWindow::refresh() {
   if (step.type == lesson::StepType::attempt)
     addNotesSection(notes, tr("Solution"), solutionText(step.task, script_->solution()));
   addNotesSection(notes, tr("Explanation"), qt(step.explanation));
-  notes.addStretch(1);
   notes_->finish();
   QVBoxLayout& next = next_->begin();
   if (script_->isLast()) {
@@ -105,11 +104,9 @@ void NotesWindow::refresh() {
     QStringList lines{qt(coming.say), qt(coming.question.text)};
     for (const std::string& point : coming.points) lines << QStringLiteral("• ") + qt(point);
     lines.removeAll(QString());
-    next.addWidget(slideLabel(tr("Next"), Look::instance().of(Tone::serving), true));
-    next.addWidget(slideLabel(stepName(coming), {}, true));
-    next.addWidget(slideLabel(lines.join(u'\n')));
+    addNotesSection(next, tr("Next · %1").arg(stepName(coming)),
+                    lines.isEmpty() ? qt(coming.title) : lines.join(u'\n'));
   }
-  next.addStretch(1);
   next_->finish();
   showStatus();
   previewing_.start(50);
@@ -123,7 +120,7 @@ void NotesWindow::showStatus() {
   if (whole.minutes > 0) time = tr("%1 of %2 minutes").arg(time).arg(whole.minutes);
   QLabel* position = slideLabel(
       tr("Step %1 of %2 · %3 · seed %4").arg(script_->index() + 1).arg(whole.steps.size()).arg(time).arg(whole.seed),
-      palette().color(QPalette::PlaceholderText));
+      palette().color(QPalette::PlaceholderText), false, 0.7);
   position->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
   auto* line = new QHBoxLayout;
   status_->begin().addLayout(line);

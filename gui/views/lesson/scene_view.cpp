@@ -27,7 +27,7 @@ SceneView::SceneView(LessonExport& prepared, std::shared_ptr<LessonRun> run, con
       isCompared_(isCompared),
       pace_(run_->paceOf(scene)),
       canvas_(new SceneCanvas(run_, scene, this)),
-      figures_(new FittedBox(23, tr("Figures"), this)) {
+      figures_(new FittedBox(20, tr("Figures"), this)) {
   hide();
   setAccessibleName(title_.isEmpty() ? tr("Run") : title_);
   if (!scene.panel.empty()) makePanel(prepared.scratchPath());
@@ -56,6 +56,7 @@ void SceneView::makePanel(const QString& path) {
   SharedAxis::of(*panelSession_).setMarks(panelMarks_.get());
   panel_ = new PanelView(*panelSession_, *kind, this);
   panel_->makePassive();
+  panel_->setGutterWidth(124);
 }
 
 bool SceneView::isReady() const { return panel_ == nullptr || panel_->isReady(); }
@@ -122,11 +123,11 @@ void SceneView::arrange() {
   if (!scene_.diagram.empty() && area.width() > 2 * area.height()) {
     const int left = area.width() * 45 / 100;
     canvas_->setGeometry(0, area.top(), left, area.height());
-    panel_->setGeometry(area.adjusted(left + gap, 0, 0, 0));
+    panel_->setGeometry(area.adjusted(left + gap, gap, -gap, -gap));
   } else {
-    const int top = area.height() * (scene_.diagram.empty() ? 56 : 50) / 100;
+    const int top = area.height() * (scene_.diagram.empty() ? 54 : 48) / 100;
     canvas_->setGeometry(0, area.top(), area.width(), top);
-    panel_->setGeometry(area.adjusted(0, top + gap, 0, 0));
+    panel_->setGeometry(area.adjusted(gap, top + gap, -gap, -gap));
   }
 }
 
@@ -134,22 +135,27 @@ void SceneView::paintEvent(QPaintEvent*) {
   const Look& look = Look::instance();
   const double scale = slideScale(*this);
   QPainter painter(this);
-  QFont font = look.figures();
+  painter.setRenderHint(QPainter::Antialiasing);
+  painter.setPen(look.hairline());
+  painter.setBrush(look.panel());
+  if (panel_ != nullptr)
+    painter.drawRoundedRect(QRectF(panel_->geometry()) + (QMarginsF() + qRound(6 * scale) + 0.5), 12, 12);
+  QFont font = look.words();
   font.setPixelSize(std::max(9, qRound(16 * scale)));
   painter.setFont(font);
   painter.setPen(look.quietInk());
   const QString time = timeText(session().time());
   painter.drawText(caption_, Qt::AlignRight | Qt::AlignVCenter, time);
-  const int room = width() - painter.fontMetrics().horizontalAdvance(time + QLatin1String("  "));
-  font = look.words();
-  font.setPixelSize(std::max(9, qRound((isCompared_ ? 22 : 17) * scale)));
+  const int room = width() - painter.fontMetrics().horizontalAdvance(time + QLatin1String("    "));
+  font.setPixelSize(std::max(9, qRound((isCompared_ ? 22 : 16) * scale)));
   if (isCompared_) {
     font.setWeight(QFont::DemiBold);
     painter.fillRect(0, caption_.bottom(), width(), 1, look.quietInk());
     painter.setPen(look.ink());
   }
   painter.setFont(font);
-  painter.drawText(caption_, Qt::AlignLeft | Qt::AlignVCenter,
+  painter.drawText(QRect(0, 0, room, caption_.height()),
+                   (isCompared_ ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter,
                    painter.fontMetrics().elidedText(title_, Qt::ElideRight, room));
 }
 

@@ -63,24 +63,23 @@ class SlideButton final : public QAbstractButton {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const QColor edge = isMarked || (underMouse() && isEnabled()) ? accent
-                        : isEnabled()                             ? look.quietInk()
+                        : isEnabled()                             ? palette().color(QPalette::Dark)
                                                                   : look.hairline();
-    painter.setPen(hasFocus() ? QPen(look.ink(), 3, Qt::DotLine) : QPen(edge, isMarked ? 3 : 1));
+    painter.setPen(hasFocus() ? QPen(look.ink(), 3, Qt::DotLine) : QPen(edge, isMarked ? 2 : 1));
     painter.setBrush(isMarked ? tint : look.panel());
     painter.drawRoundedRect(QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5), padding(), padding());
     painter.setPen(isEnabled() || isMarked ? look.ink() : look.quietInk());
     painter.drawText(rect().adjusted(textLeft(), 0, -padding(), 0),
                      Qt::TextWordWrap | Qt::AlignVCenter | (sign_.isEmpty() ? Qt::AlignHCenter : Qt::AlignLeft),
                      label_);
-    // A key is framed, so that it is not read as part of a numeric choice.
     const double side = fontMetrics().height();
     const QRectF key(padding(), (height() - side) / 2, side, side);
     if (sign_.isEmpty()) return;
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(isMarked ? accent : look.hairline());
-    painter.drawRoundedRect(key, side / 4, side / 4);
+    painter.setPen(QPen(edge, 1.5));
+    painter.setBrush(isMarked ? accent : look.panel());
+    painter.drawEllipse(key.adjusted(2, 2, -2, -2));
     QFont small = font();
-    small.setPixelSize(std::max(8, font().pixelSize() * 3 / 4));
+    small.setPixelSize(std::max(8, font().pixelSize() * 2 / 3));
     painter.setFont(small);
     painter.setPen(isMarked ? look.panel() : look.quietInk());
     painter.drawText(key, Qt::AlignCenter, sign_);
@@ -116,18 +115,18 @@ void addTable(QVBoxLayout& column, const std::vector<std::vector<std::string>>& 
   for (const std::vector<std::string>& cells : rows) {
     int at = 0;
     for (const std::string& cell : cells) {
-      QLabel* label = slideLabel(qt(cell), {}, row == 0);
+      QLabel* label = slideLabel(qt(cell), row == 0 ? Look::instance().of(Tone::serving) : QColor(),
+                                 row == 0 || at == 0, row == 0 ? 0.75 : 0.9);
       label->setAlignment(Qt::AlignLeft | Qt::AlignTop);
       grid->addWidget(label, row, at);
       grid->setColumnStretch(at, std::max(grid->columnStretch(at), static_cast<int>(cell.size()) + 10));
       ++at;
     }
+    if (&cells == &rows.back()) break;
     auto* rule = new QWidget;
-    QPalette colours;
-    colours.setColor(QPalette::Window, row == 0 ? Look::instance().quietInk() : Look::instance().hairline());
-    rule->setPalette(colours);
+    rule->setBackgroundRole(QPalette::Mid);
     rule->setAutoFillBackground(true);
-    rule->setFixedHeight(2);
+    rule->setFixedHeight(1);
     grid->addWidget(rule, row + 1, 0, 1, -1);
     row += 2;
   }
@@ -143,7 +142,8 @@ void addControl(QVBoxLayout& column, LessonScript& script, std::size_t index) {
     })->setSelected(current != 0);
     return;
   }
-  column.addWidget(slideLabel(QObject::tr("%1 (key %2)").arg(qt(control.label), key)));
+  column.addWidget(
+      slideLabel(QObject::tr("%1 (key %2)").arg(qt(control.label), key), Look::instance().quietInk(), false, 0.8));
   constexpr std::size_t kCharactersInRow = 30, kCharactersOfFrame = 3;
   QHBoxLayout* row = nullptr;
   std::size_t used = 0;
@@ -171,32 +171,45 @@ QString answerText(const lesson::Question& question) {
   return right.isEmpty() ? QObject::tr("none of these") : right.join(QLatin1String("; "));
 }
 
-void showCard(FittedBox& box, const lesson::Step& step, const QString& pointsHeading) {
+void showTitle(FittedBox& box, const LessonScript& script) {
+  const lesson::Lesson& whole = script.lesson();
+  const QString context = script.index() > 0  ? qt(whole.title)
+                          : whole.minutes > 0 ? QObject::tr("Lesson · %1 minutes").arg(whole.minutes)
+                                              : QObject::tr("Lesson");
   QVBoxLayout& column = box.begin();
-  column.addStretch(2);
-  if (!step.say.empty()) {
-    column.addWidget(slideLabel(qt(step.say)));
-    column.addStretch(1);
-  }
-  if (!step.points.empty() && !pointsHeading.isEmpty()) column.addWidget(slideLabel(pointsHeading, {}, true));
+  column.addStretch(1);
+  column.addWidget(slideLabel(context, Look::instance().of(Tone::serving), true, 0.6));
+  column.addWidget(slideLabel(qt(script.step().title), {}, true, 1.4));
+  column.addWidget(slideLabel(qt(script.step().say), Look::instance().quietInk(), false, 0.78));
+  column.addStretch(1);
+  box.finish();
+}
+
+void showCard(FittedBox& box, const lesson::Step& step, const QString& introduction, const QString& pointsHeading) {
+  const Look& look = Look::instance();
+  QVBoxLayout& column = box.begin();
+  column.addStretch(1);
+  if (!introduction.isEmpty()) column.addWidget(slideLabel(introduction));
+  if (!step.points.empty() && !pointsHeading.isEmpty())
+    column.addWidget(slideLabel(pointsHeading, look.quietInk(), true, 0.75));
+  int number = 0;
   for (const std::string& point : step.points) {
+    QVBoxLayout& card = addSlideCard(column);
     auto* row = new QHBoxLayout;
-    column.addLayout(row);
-    QLabel* bullet = slideLabel(QString(QChar(0x2022)), Look::instance().of(Tone::serving), true);
-    bullet->setAlignment(Qt::AlignTop);
-    bullet->setWordWrap(false);
-    row->addWidget(bullet);
-    auto* lines = new QVBoxLayout;
-    row->addLayout(lines, 1);
+    card.addLayout(row);
+    QLabel* ordinal = slideLabel(QStringLiteral("%1 ").arg(++number), look.of(Tone::serving), true);
+    ordinal->setAlignment(Qt::AlignTop);
+    row->addWidget(ordinal, 1);
     const std::size_t colon = point.find(": orrery ");
-    lines->addWidget(slideLabel(qt(point.substr(0, colon))));
+    row->addWidget(slideLabel(qt(point.substr(0, colon))), 24);
     if (colon == std::string::npos) continue;
-    QLabel* command = slideLabel(qt(point.substr(colon + 2)), Look::instance().of(Tone::serving));
-    command->setFont(QFont(Look::instance().figures().family()));
-    lines->addWidget(command);
+    QLabel* command = slideLabel(qt(point.substr(colon + 2)), {}, false, 0.68);
+    command->setObjectName(QStringLiteral("command"));
+    command->setFont(QFont(look.figures().family()));
+    card.addWidget(command);
   }
-  if (!step.table.empty()) addTable(column, step.table);
-  column.addStretch(4);
+  if (!step.table.empty()) addTable(addSlideCard(column), step.table);
+  column.addStretch(1);
   box.finish();
 }
 
@@ -212,13 +225,18 @@ void showQuestion(FittedBox& box, LessonScript& script) {
   const bool arePaired = question.choices.size() > 6 &&
                          std::ranges::all_of(question.choices, [](const auto& one) { return one.text.size() <= 12; });
   QHBoxLayout* row = nullptr;
+  // The number of a key would be read as part of a numeric choice.
+  const bool hasNumbers =
+      std::ranges::any_of(question.choices, [](const auto& one) { return one.text.find_first_of("0123456789") == 0; });
   QStringList feedback;
   for (std::size_t i = 0; i < question.choices.size(); ++i) {
     const lesson::Choice& choice = question.choices[i];
     const bool isChosen = script.chosen().contains(i), isMarked = isJudged && (isChosen || choice.is_right);
     const QString key = QString::number(i + 1);
     if (!arePaired || i % 2 == 0) column.addLayout(row = new QHBoxLayout);
-    const QString sign = !isMarked ? key : QString(QChar(choice.is_right ? 0x2713 : 0x2717));
+    const QString sign = isMarked     ? QString(QChar(choice.is_right ? 0x2713 : 0x2717))
+                         : hasNumbers ? QStringLiteral(" ")
+                                      : key;
     SlideButton* button =
         addSlideButton(*row, script, "choice-" + key, sign, qt(choice.text), [&script, i] { script.choose(i); });
     row->setStretchFactor(button, 1);
@@ -249,12 +267,13 @@ void showTask(FittedBox& box, LessonScript& script) {
   QVBoxLayout& column = box.begin();
   column.addWidget(slideLabel(QObject::tr("Try it"), {}, true));
   for (std::size_t i = 0; i < task.controls.size(); ++i) addControl(column, script, i);
+  column.addSpacing(12);
   if (script.isPlaying())
-    column.addWidget(slideLabel(QObject::tr("Running…"), Look::instance().quietInk(), true));
+    column.addWidget(slideLabel(QObject::tr("Running…"), Look::instance().quietInk(), true, 0.85));
   else if (script.isOpen())
-    column.addWidget(slideLabel(QObject::tr("✗ The goal is not met yet."), wrongInk(), true));
+    column.addWidget(slideLabel(QObject::tr("✗ The goal is not met yet."), wrongInk(), true, 0.85));
   else
-    column.addWidget(slideLabel(QObject::tr("✓ The goal is met."), rightInk(), true));
+    column.addWidget(slideLabel(QObject::tr("✓ The goal is met."), rightInk(), true, 0.85));
   if (script.isHintShown())
     column.addWidget(slideLabel(QObject::tr("Hint: %1").arg(qt(task.hint))));
   else if (!task.hint.empty() && (script.isOpen() || script.isPlaying()))

@@ -10,8 +10,10 @@ namespace orrery::gui {
 class FittedBox;
 class LessonScript;
 
+// A card's title and its introduction, to stand beside its points.
+void showTitle(FittedBox& box, const LessonScript& script);
 // The step's points and table.
-void showCard(FittedBox& box, const lesson::Step& step, const QString& pointsHeading);
+void showCard(FittedBox& box, const lesson::Step& step, const QString& introduction, const QString& pointsHeading);
 // The choices, and after the answer which are right, with their feedback.
 void showQuestion(FittedBox& box, LessonScript& script);
 // The controls, whether the goal is met, and the hint.
