@@ -62,7 +62,8 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
     if (result->warm_up > Duration()) list.whole->figure += ". Warm-up: " + warm_up_text({result->warm_up});
     for (const std::string& limit : result->unmodelled) list.whole->figure += ". Caveat for " + limit;
     if (list.whole->verdict == Verdict::held) {
-      list.whole->claim = "Overall result: " + held_text({&*result, 1}) + ".";
+      const std::string held = held_text({&*result, 1});
+      list.whole->claim = held == "all held" ? "The run went as the scenario expects." : "Overall result: " + held + ".";
       list.warning = data_warning(*result);
       list.checksNothing = expects_nothing(*result);
     }

@@ -220,9 +220,9 @@ StateSection faultsOf(const Moment& moment) {
   std::sort(faults.begin(), faults.end(), [](const Event& a, const Event& b) { return a.record.id < b.record.id; });
   std::vector<StateRow> rows;
   for (const Event& event : faults)
-    rows.push_back({sinceText(event.record.time),
+    rows.push_back({StateModel::tr("fault"),
                     QString::fromStdString(moment.teller.tell(event).text),
-                    {},
+                    sinceText(event.record.time),
                     event.record.id,
                     event.record.time == moment.frame.time});
   addLimited(section, std::move(rows));

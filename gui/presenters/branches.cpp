@@ -166,7 +166,7 @@ QVariant Branches::data(const QModelIndex& index, int role) const {
   const Branch& branch = one(number);
   switch (role) {
     case Qt::DisplayRole: {
-      QString text = branch.name;
+      QString text = branch.parent ? branch.name : capitalised(branch.name);
       if (!branch.parent && !warning(number).isEmpty()) text += tr(" · not reproduced");
       if (branch.at) text = tr("%1: %2").arg(QString::fromStdString(to_text(*branch.at)), text);
       switch (branch.progress) {

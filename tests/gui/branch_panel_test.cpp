@@ -29,7 +29,7 @@ TEST_CASE("names of branches keep both ends where they are cut, and the tool tip
   CHECK(branches.indexOf(1).data(Qt::ToolTipRole).toString().contains(kLong));
 }
 
-TEST_CASE("a branch with a long name does not widen its drawer (long)") {
+TEST_CASE("a branch with a long name does not widen its drawer, which a button closes (long)") {
   QSettings().clear();
   Branches branches(ORRERY_PROGRAM);
   const auto placeWith = [&](const QString& name) {
@@ -40,7 +40,13 @@ TEST_CASE("a branch with a long name does not widen its drawer (long)") {
     (*room)->show();
     (*room)->showDrawer(RunRoom::Drawer::branches);
     QTest::qWait(1);
-    return (*room)->findChild<BranchPanel*>()->size();
+    const auto* panel = (*room)->findChild<BranchPanel*>();
+    const QSize size = panel->size();
+    auto* closer = qobject_cast<QAbstractButton*>(panel->parentWidget()->childAt(size.width() - 28, 28));
+    REQUIRE(closer != nullptr);
+    closer->click();
+    CHECK_FALSE(panel->isVisible());
+    return size;
   };
   const QSize alone = placeWith("as it was"), withBranch = placeWith(kLong);
   CHECK(withBranch.width() == alone.width());

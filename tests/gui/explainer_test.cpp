@@ -66,7 +66,7 @@ TEST_CASE("a finding leads to its beginning, and a remedy to the comparison with
   room.bringToFront("stage");
   REQUIRE(test::comes(ended));
   room.bringToFront("verdict");
-  CHECK_THAT(one.list().toPlainText().toStdString(), Catch::Contains("Cause\nthe slowdown of web"));
+  CHECK_THAT(one.list().toPlainText().toStdString(), Catch::Contains("CAUSE\nThe slowdown of web"));
   CHECK_FALSE(one.list().toPlainText().contains("In the rerun"));
 
   QSignalSpy compared(&one.window, &MainWindow::compareOpened);

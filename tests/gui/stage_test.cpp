@@ -341,8 +341,8 @@ TEST_CASE("a diagram replaces the scene on request, is told in words, and is ope
   on.click(middle);
   CHECK(on.session->selectedNode().value_or(kNoNode) == subject);
 
-  // The last button returns to the scene.
-  on.click({1320, 12});
+  // The first button returns to the scene.
+  on.click({60, 12});
   CHECK_FALSE(pane.isShown());
 }
 

@@ -115,6 +115,7 @@ TEST_CASE("the shop has a panel for each of its patterns, whose size is bounded 
 TEST_CASE("the states and election panels name roles, terms, votes and logs") {
   PanelRun run("states", "leader-election/leader-crash", {"--until", "4s"});
   CHECK_THAT(run.summary(3_s), Contains("server-4: leader since 2.1") && Contains("server-2: down"));
+  CHECK_THAT(texts_of(run.lanes()), Contains("starts an election for term 2"));
   run.open("election");
   CHECK_THAT(run.summary(3_s), Contains("server-4: leader, term 2; log up to "));
   CHECK_THAT(texts_of(run.lanes()), Contains("server-1 votes for server-4 in term 2"));
@@ -143,6 +144,13 @@ TEST_CASE("the election panel's headline names the leaders") {
     CHECK(run.at(3500_ms).headlines.at(0).text == "Split brain, 2 leaders: server-2, server-5");
     CHECK_THAT(run.summary(3500_ms), Contains("server-1: follower; leader: server-2"));
   }
+}
+
+TEST_CASE("the topics panel has no row or button for what has not happened") {
+  PanelRun run("topics", "publish-subscribe/first-fan-out");
+  run.viewport.seen = Instant::at(3_s);
+  CHECK(run.lanes().size() == 6);
+  CHECK(run.source->actions(run.frame(3_s)).at(0).button.empty());
 }
 
 TEST_CASE("the breaker panel says why a breaker opened") {

@@ -159,6 +159,7 @@ void TimeView::invalidate() {
 void TimeView::updateScrollRange() {
   const int room = viewport()->height() - rulerHeight();
   verticalScrollBar()->setRange(0, std::max(0, contentHeight() - room));
+  verticalScrollBar()->setEnabled(contentHeight() > room);
   verticalScrollBar()->setPageStep(std::max(1, room));
   verticalScrollBar()->setSingleStep(qRound(24 * scale()));
 }
@@ -206,7 +207,7 @@ void TimeView::paintFaults(QPainter& painter, const TimelineAxis& shown, const Q
   if (axis_.marks() == nullptr) return;
   QColor tint = Look::instance().of(Standing::refusing);
   QColor edge = tint;
-  tint.setAlphaF(0.07F);
+  tint.setAlphaF(0.045F);
   edge.setAlphaF(0.5F);
   const double bottom = std::min(area.bottom(), axisBottom());
   for (const FaultSpan& fault : axis_.marks()->faults()) {
@@ -242,8 +243,9 @@ void TimeView::paintRuler(QPainter& painter, const TimelineAxis& shown) {
   const QRectF plate = timePlate(shown);
   for (const TimelineAxis::Tick& tick : shown.ticks(96 * scale())) {
     const double x = gutterWidth() + tick.x;
+    painter.setPen(look.hairline());
+    painter.drawLine(QPointF(x, top - (tick.isMajor ? 16 : 4) * scale()), QPointF(x, top - 1));
     painter.setPen(look.quietInk());
-    painter.drawLine(QPointF(x, top - (tick.isMajor ? 8 : 4) * scale()), QPointF(x, top - 1));
     // A text that would be cut off says something else than it means.
     const QRectF label(x, 0, painter.fontMetrics().horizontalAdvance(qt(tick.text)) + 8 * scale(), top - 2);
     if (tick.isMajor && label.right() < viewport()->width() && !label.intersects(plate))
@@ -260,7 +262,7 @@ void TimeView::paintCover(QPainter& painter, const TimelineAxis& shown) {
                     bottom - rulerHeight());
   if (area.width() <= 0) return;
   const Look& look = Look::instance();
-  painter.fillRect(area, look.ground());
+  painter.fillRect(area, look.panel());
   if (isPassive_) return;
   painter.setFont(look.words(12));
   painter.setPen(look.quietInk());
@@ -279,7 +281,7 @@ void TimeView::paintPlayhead(QPainter& painter, const TimelineAxis& shown) {
   const double wide = 2 * scale();
   const double bottom =
       std::min<double>(viewport()->height(), rulerHeight() + axisBottom() - verticalScrollBar()->value());
-  painter.fillRect(QRectF(x - wide / 2, 0, wide, bottom), look.ink());
+  painter.fillRect(QRectF(x - wide / 2, 4, wide, bottom - 4), look.ink());
   // On a plate of its own in the ruler: no figure there is run through, and it says where it stands.
   painter.setFont(look.words(11));
   painter.setPen(Qt::NoPen);

@@ -1,9 +1,12 @@
 #include "views/common/verdict_button.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QBoxLayout>
 #include <QJsonArray>
 #include <QProgressBar>
+#include <QScrollBar>
 #include <QTextBrowser>
+#include <QTextFrame>
 
 #include "models/qt_text.h"
 #include "presenters/explainer.h"
@@ -30,11 +33,45 @@ VerdictStyle styleOf(const std::optional<Verdict>& verdict) {
   return {"○", QObject::tr("Pending until the end of the run"), picture::Ink::quiet};
 }
 
+// Rich text has no rounded corners, so this paints a card behind each table, in the table's border colour.
+class CardBrowser final : public QTextBrowser {
+ public:
+  using QTextBrowser::QTextBrowser;
+  static constexpr QPoint kPadding{12, 9};
+
+ protected:
+  void paintEvent(QPaintEvent* event) override {
+    QPainter painter(viewport());
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Look::instance().hairline());
+    painter.translate(0.5, 0.5 - verticalScrollBar()->value());
+    for (QTextFrame* table : document()->rootFrame()->childFrames()) {
+      // Qt misplaces the bounds of a padded table, so its first paragraph gives the corner.
+      const QAbstractTextDocumentLayout& laid = *document()->documentLayout();
+      const QRectF bounds(laid.blockBoundingRect(table->firstCursorPosition().block()).topLeft() - kPadding, laid.frameBoundingRect(table).size());
+      painter.setBrush(table->frameFormat().borderBrush());
+      painter.drawRoundedRect(bounds.adjusted(0, 0, -1, -1 - table->frameFormat().topMargin()), 10, 10);
+    }
+    painter.end();
+    QTextBrowser::paintEvent(event);
+  }
+};
+
+QString cardHtml(const QString& cells, const QColor& face = Look::instance().ground()) {
+  return QStringLiteral("<table width='100%' cellspacing=0 style='margin-top:6px; border-color:%1'><tr>%2</tr></table>")
+      .arg(face.name(QColor::HexArgb), cells);
+}
+
 // The text hangs beside its sign.
 QString itemHtml(const QString& sign, picture::Ink ink, const QString& html) {
-  return QStringLiteral("<table width='100%' cellspacing=0 style='margin-top:8px'><tr>"
-                        "<td width=%1 style='color:%2'><b>%3</b></td><td>%4</td></tr></table>")
-      .arg(QString::number(scaledPixels(22)), textColourOf(ink).name(), sign, html);
+  return cardHtml(QStringLiteral("<td width=%1 style='color:%2; padding-right:0'><b>%3</b></td><td style='padding-left:0'>%4</td>")
+      .arg(QString::number(scaledPixels(32)), textColourOf(ink).name(), sign, html));
+}
+
+// The whole text is the link, but only the action looks like one.
+QString linkHtml(const QString& target, const QString& html, const QString& action) {
+  return QStringLiteral("<a href='%1'><span style='color:%2'>%3.</span> <b>%4&nbsp;›</b></a>")
+      .arg(target, Look::instance().ink().name(), html, action);
 }
 
 QString htmlOf(const QString& text) { return typeset(text).toHtmlEscaped(); }
@@ -46,11 +83,10 @@ QString remarkHtml(const QString& text, const QColor& ink = Look::instance().qui
 QString overallHtml(const ExpectationList& list, const QString& caveat) {
   VerdictStyle style = styleOf(list.whole ? list.whole->verdict : std::nullopt);
   if (list.checksNothing || !list.warning.empty()) style.ink = list.warning.empty() ? picture::Ink::quiet : picture::Ink::slow;
-  return QStringLiteral("<table width='100%' cellspacing=0 cellpadding=12 bgcolor='%1'><tr><td>"
-                        "<big style='color:%2'><b>%3</b></big><div>%4</div>%5</td></tr></table>")
-      .arg(colourOf({style.ink, 0, 0.12}).name(QColor::HexArgb), textColourOf(style.ink).name(), htmlOf(qt(list.summary())),
+  return cardHtml(QStringLiteral("<td><big style='color:%1'><b>%2</b></big><div>%3</div>%4</td>")
+      .arg(textColourOf(style.ink).name(), htmlOf(qt(list.summary())),
            list.whole ? htmlOf(qt(list.whole->claim)) : QObject::tr("Play to the end, or press U to see the result."),
-           remarkHtml(caveat));
+           remarkHtml(caveat)), colourOf({style.ink, 0, 0.12}));
 }
 
 QString expectationsHtml(const ExpectationList& list, std::initializer_list<std::optional<Verdict>> verdicts) {
@@ -71,13 +107,17 @@ QString explanationHtml(const QJsonArray& explained, qsizetype position) {
   QString rows;
   const QJsonArray lines = explained[position][u"lines"].toArray();
   for (qsizetype i = 0; i < lines.size(); ++i) {
-    QString text = htmlOf(lines[i][u"text"].toString());
+    QString text = lines[i][u"text"].toString();
+    // The steps of a mechanism begin with the names of nodes, which keep their case.
+    text = lines[i][u"label"] == QLatin1String("how") ? "<ul><li>" + htmlOf(text.replace("; ", "\n")).replace("\n", "<li>") + "</ul>"
+                                                      : htmlOf(capitalised(text));
     if (!lines[i][u"overrides"].toArray().isEmpty())
-      text = QObject::tr("<a href='compare:%1#%2' title='Compare with this run'>%3</a>").arg(position).arg(i).arg(text);
+      text = linkHtml(QStringLiteral("compare:%1#%2").arg(position).arg(i), text, QObject::tr("Compare"));
     for (const auto& harm : lines[i][u"adds"].toArray())
       text += remarkHtml(QObject::tr("but %1").arg(harm.toString()), Look::instance().of(Tone::failing));
     if (const QString label = lines[i][u"label"].toString(); !label.isEmpty())
-      rows += QStringLiteral("<p><b>%1</b></p>").arg(htmlOf(capitalised(label)));
+      rows += QStringLiteral("<p style='color:%1; font-size:%2px'>%3</p>")
+                  .arg(Look::instance().quietInk().name(), QString::number(scaledPixels(11)), htmlOf(label.toUpper()));
     rows += QStringLiteral("<div style='margin-top:3px'>%1</div>").arg(text);
   }
   return rows;
@@ -87,7 +127,7 @@ QString findingsHtml(const std::vector<ListedFinding>& findings, const Explainer
   const QJsonArray explained = state.report[u"findings"].toArray();
   QString all = remarkHtml(state.error, Look::instance().of(Tone::failing));
   for (const auto& [finding, text, suspicion, begin] : findings) {
-    QString title = htmlOf(qt(text)), details = remarkHtml(qt(suspicion));
+    QString title = htmlOf(qt(text)), details = remarkHtml(qt(suspicion)), explanation;
     for (qsizetype i = 0; i < explained.size(); ++i) {
       const QJsonValue one = explained[i];
       if (one[u"kind"] != qt(kHarmNames[static_cast<int>(finding.kind)]) || one[u"subject"] != qt(finding.subject) ||
@@ -97,38 +137,40 @@ QString findingsHtml(const std::vector<ListedFinding>& findings, const Explainer
       const bool isSame = one[u"amount"].toDouble() == finding.amount;
       if (isSame) title = htmlOf(one[u"text"].toString());
       details = isSame ? QString() : remarkHtml(QObject::tr("In the rerun, %1").arg(one[u"text"].toString()));
-      details += explanationHtml(explained, i);
+      explanation = explanationHtml(explained, i);
+    }
+    if (finding.kind == Harm::missed_expectation) {
+      if (explanation.isEmpty()) continue;  // it is listed above
+      title = QObject::tr("Missed expectation: “%1”").arg(htmlOf(qt(finding.evidence)));
     }
     title.replace(u'_', u' ');
-    if (begin)
-      title = QObject::tr("<a href='seek:%1' title='Go to its beginning'><span style='color:%2'>%3.</span> Show</a>")
-                  .arg(QString::number(begin->nanoseconds()), Look::instance().ink().name(), title);
-    all += itemHtml("●", is_notable(finding) ? picture::Ink::refusing : picture::Ink::down, title + details);
+    if (!explanation.isEmpty()) title = "<b>" + title + "</b>";
+    if (begin) title = linkHtml(QStringLiteral("seek:%1").arg(begin->nanoseconds()), title, QObject::tr("Show"));
+    all += itemHtml("●", is_notable(finding) ? picture::Ink::refusing : picture::Ink::down, title + details + explanation);
   }
-  if (!state.report.isEmpty()) all += QObject::tr("<h4>Reruns by Explain</h4>") + remarkHtml(state.report[u"summary"].toString());
+  // The minor findings, with which the summary ends, have their own cards.
+  if (const QString summary = state.report[u"summary"].toString().section(" Also: ", 0, 0); !summary.isEmpty())
+    all.prepend(remarkHtml(summary[0].isDigit() ? QObject::tr("Explained by comparing %1").arg(summary) : summary));
   return all.isEmpty() ? all : QObject::tr("<h4>Findings</h4>%1").arg(all);
 }
 
-QWidget* makeExplainBar(Explainer& explainer) {
-  auto* bar = new QWidget;
+QWidget* makeExplainBar(Explainer& explainer, QWidget* parent) {
+  auto* bar = new QWidget(parent);
   auto* row = new QHBoxLayout(bar);
   auto* progress = new QProgressBar(bar);
   progress->setAccessibleName(QObject::tr("Progress of Explain"));
   progress->setFormat(QObject::tr("%v of %m runs"));
-  auto* button = new Pill(QString(), Pill::Style::outlined, bar);
+  auto* button = new Pill(QObject::tr("Cancel"), Pill::Style::outlined, bar);
   row->addWidget(button, 0, Qt::AlignLeft);
   row->addWidget(progress, 1);
-  const auto refresh = [&explainer, bar, progress, button] {
-    button->setText(explainer.isRunning() ? QObject::tr("Cancel") : QObject::tr("Explain"));
-    progress->setVisible(explainer.isRunning());
+  const auto refresh = [&explainer, bar, progress] {
+    bar->setVisible(explainer.isRunning());
     progress->setMaximum(explainer.state().runsPlanned);
     progress->setValue(explainer.state().runsDone);
-    if (!explainer.state().report.isEmpty()) bar->hide();
   };
   for (const auto changed : {&Explainer::progressed, &Explainer::ended})
     QObject::connect(&explainer, changed, bar, refresh);
-  QObject::connect(button, &Pill::clicked, &explainer,
-                   [&explainer] { explainer.isRunning() ? explainer.cancel() : explainer.start(); });
+  QObject::connect(button, &Pill::clicked, &explainer, &Explainer::cancel);
   refresh();
   return bar;
 }
@@ -155,15 +197,16 @@ VerdictButton::VerdictButton(RunSession& session, const std::optional<Scenario>&
 VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent) {
   setAccessibleName(tr("Verdict"));
   auto* explainer = session.findChild<Explainer*>();  // a lesson has none
-  auto* text = new QTextBrowser(this);
+  auto* text = new CardBrowser(this);
   text->setAccessibleName(tr("Findings and expectations"));
   text->setFrameShape(QFrame::NoFrame);
-  text->setObjectName(QStringLiteral("band"));
+  text->document()->setIndentWidth(14);
   text->setOpenLinks(false);
   text->document()->setDocumentMargin(12);
   text->document()->setDefaultStyleSheet(
-      QStringLiteral("p { margin: 10px 0 0 0 } h4 { margin: 18px 0 2px 0 } h4, b { font-weight: 600 }"
-                     " a { text-decoration: none }"));
+      QStringLiteral("p { margin: 12px 0 0 0 } h4 { margin: 16px 0 2px 0; font-size: large } h4, p, b { font-weight: 600 }"
+                     " td { padding: %1px %2px } ul { margin: 0 } li { margin-top: 3px } a { text-decoration: none }")
+          .arg(CardBrowser::kPadding.y()).arg(CardBrowser::kPadding.x()));
   setFocusProxy(text);
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(0, 0, 0, 0);
@@ -186,7 +229,7 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
   };
   followVerdict(session, *this, refresh);
   if (explainer == nullptr) return;
-  column->addWidget(makeExplainBar(*explainer));
+  column->addWidget(makeExplainBar(*explainer, this));
   connect(explainer, &Explainer::ended, this, refresh);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <QSettings>
+#include <QTabBar>
 #include <QTextBrowser>
 
 #include "models/qt_text.h"
@@ -76,6 +77,7 @@ void ChaptersView::followMoment() {
 LogView::LogView(RunSession& session, QWidget* parent) : QTabWidget(parent) {
   const QString kInFront = QStringLiteral("rooms/log");
   setAccessibleName(tr("Log"));
+  tabBar()->setObjectName(QStringLiteral("segments"));
   addTab(new ChaptersView(session, this), tr("Story"));
   addTab(new EventLogView(session, this), tr("All events"));
   auto* signs = new QTextBrowser(this);

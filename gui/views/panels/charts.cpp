@@ -1,5 +1,7 @@
 #include "views/panels/charts.h"
 
+#include <cmath>
+
 #include <QPainter>
 #include <QScrollBar>
 
@@ -148,7 +150,9 @@ void ChartsView::showState(const QString& text) {
 }
 
 double ChartsView::rowHeight() const {
-  return otherPath_.empty() ? 74 * scale() : viewport()->height() - rulerHeight();
+  const int room = std::max(1, viewport()->height() - rulerHeight());
+  // Whole rows fill the view.
+  return otherPath_.empty() ? std::floor(room / std::max(1.0, std::floor(room / (70 * scale())))) : room;
 }
 
 int ChartsView::contentHeight() const {
@@ -242,9 +246,9 @@ void ChartsView::paintContent(QPainter& painter, const TimelineAxis& axis, const
     painter.setPen(look.hairline());
     painter.drawLine(QPointF(0, scale_of.plot.bottom()), QPointF(axis.width(), scale_of.plot.bottom()));
     paintBounds(painter, axis, i, scale_of);
-    if (!other_.series.empty())
-      painter.strokePath(lineOf(other_, i, axis, scale_of), QPen(look.quietInk(), 1.5 * scale(), Qt::DashLine));
     painter.strokePath(lineOf(*table_, i, axis, scale_of), QPen(look.of(Standing::serving), 2.2 * scale()));
+    if (!other_.series.empty())
+      painter.strokePath(lineOf(other_, i, axis, scale_of), QPen(look.ink(), 1.2 * scale(), Qt::DashLine));
   }
 }
 
@@ -271,7 +275,8 @@ void ChartsView::paintOnTop(QPainter& painter, const TimelineAxis& axis, const Q
     const QString text = figureOf(series, series.values[bucket]);
     const double width = painter.fontMetrics().horizontalAdvance(text) + 8 * s;
     const double x = besidePlayhead(axis, width);
-    const QRectF where(x, scale_of.plot.bottom() - 18 * s, width, 16 * s);
+    const double y = scale_of.yOf(series.values[bucket].value_or(0));
+    const QRectF where(x, y < scale_of.plot.center().y() ? y + 3 * s : y - 19 * s, width, 16 * s);
     painter.fillRect(where, look.panel());
     painter.setPen(look.ink());
     painter.drawText(where, Qt::AlignCenter, text);
@@ -285,24 +290,24 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
   const double s = scale();
   for (std::size_t i = 0; i < table_->series.size(); ++i) {
     const Series& series = table_->series[i];
-    const QRectF where(8 * s, static_cast<double>(i) * rowHeight() + 4 * s, visible.width() - 14 * s,
+    const QRectF where(12 * s, static_cast<double>(i) * rowHeight() + 8 * s, visible.width() - 16 * s,
                        rowHeight() - 8 * s);
     if (!where.intersects(visible)) continue;
-    painter.setFont(look.words(11.5));
+    painter.setFont(shapeFont(12 * s, true));
     QRectF rest = where, used;
     const auto write = [&](const QString& text, const QColor& ink) {
       painter.setPen(ink);
       painter.drawText(rest, Qt::TextWordWrap, text, &used);
       rest.setTop(used.bottom() + s);
     };
-    write(nameOf(series), look.ink());
+    write(capitalised(nameOf(series)), look.ink());
     painter.setFont(look.words(11));
     write(series.of.empty() ? tr("whole system") : qt(series.of), look.quietInk());
     if (!other_.series.empty()) {
       write("╌╌ " + figureOf(series, other_.series[i].whole), look.quietInk());
       write("━━ " + figureOf(series, series.whole), look.of(Tone::serving));
     } else if (!session().isCovered()) {
-      write(figureOf(series, series.whole), look.quietInk());
+      write((series.isRunningTotal ? tr("reaches %1") : tr("%1 overall")).arg(figureOf(series, series.whole)), look.quietInk());
     }
   }
 }

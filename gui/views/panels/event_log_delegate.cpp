@@ -31,16 +31,14 @@ void EventLogDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
   const bool isCurrent = index.data(EventLogModel::currentRole).toBool();
   const bool isStory = index.data(EventLogModel::storyRole).toBool();
   painter->save();
-  painter->fillRect(where, isSelected ? option.palette.color(QPalette::Highlight) : look.panel());
-  if (isCurrent)
-    painter->fillRect(QRect(where.left(), where.bottom() - qRound(2 * s) + 1, where.width(), qRound(2 * s)),
-                      look.ink());
+  painter->fillRect(where, isSelected ? option.palette.color(QPalette::Highlight) : isCurrent ? look.hairline() : look.panel());
+  painter->fillRect(where.left(), where.bottom(), where.width(), 1, look.hairline());
 
   // The drawer is narrow, so the sentence has a line of its own. Each cell paints its part of the whole row.
   painter->setClipRect(where);
   const auto* table = qobject_cast<const QAbstractItemView*>(option.widget);
   const int width = table != nullptr ? table->viewport()->width() : where.right(), indent = qRound(20 * s);
-  const QRect upper(indent, where.top() + qRound(2 * s), width - indent, qRound(16 * s));
+  const QRect upper(indent, where.top() + qRound(4 * s), width - indent, qRound(16 * s));
   const auto write = [&](const QRect& box, const QFont& font, const QColor& ink, const QString& text) {
     painter->setFont(font);
     painter->setPen(ink);
@@ -51,7 +49,7 @@ void EventLogDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
   write(upper.translated(-qRound(16 * s), 0), look.words(11), look.ink(),
         isCurrent ? QString::fromUtf8("▸") : signOf(relation));
   write(upper, look.words(11), isSelected ? look.ink() : look.quietInk(),
-        textOf(EventLogModel::timeColumn) + QStringLiteral("  ") + textOf(EventLogModel::nodeColumn));
+        textOf(EventLogModel::timeColumn) + QStringLiteral("   ") + textOf(EventLogModel::nodeColumn));
   const auto tone = static_cast<Tone>(index.data(EventLogModel::toneRole).toInt());
   QFont font = look.words(12.5);
   if (isStory) font.setWeight(QFont::DemiBold);

@@ -47,6 +47,7 @@ class StateDelegate final : public QStyledItemDelegate {
       font = look.words(13);
       font.setWeight(QFont::DemiBold);
       ink = look.ink();
+      text.setTop(text.top() + qRound(14 * s));
       painter->setPen(look.hairline());
       painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
     }
@@ -58,19 +59,18 @@ class StateDelegate final : public QStyledItemDelegate {
                         look.of(Standing::in_charge));
       text.setLeft(text.left() + qRound(4 * s));
     }
-    if (index.data(StateModel::eventRole).isValid() && index.column() == StateModel::sinceColumn)
-      ink = option.palette.color(QPalette::Link);
     painter->setFont(font);
     painter->setPen(ink);
-    painter->drawText(text, Qt::AlignVCenter | Qt::AlignLeft,
+    painter->drawText(text, Qt::AlignVCenter | (index.column() == StateModel::sinceColumn ? Qt::AlignRight : Qt::AlignLeft),
                       linesWithin(index.data().toString(), font, text.size()).join(u'\n'));
     painter->restore();
   }
 
   QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
     const double s = Look::instance().scale();
-    const bool isSentence = index.siblingAtColumn(StateModel::valueColumn).data().toString().size() > 30;
-    return {10, qRound((isSentence ? 40 : index.parent().isValid() ? 24 : 30) * s)};
+    const bool hasTime = !index.siblingAtColumn(StateModel::sinceColumn).data().toString().isEmpty();
+    const bool isSentence = index.siblingAtColumn(StateModel::valueColumn).data().toString().size() > (hasTime ? 20 : 30);
+    return {10, qRound((isSentence ? 44 : index.parent().isValid() ? 28 : 42) * s)};
   }
 };
 
@@ -83,7 +83,7 @@ InspectorView::InspectorView(RunSession& session, QWidget* parent) : QWidget(par
   rows->setSpacing(0);
   auto* head = new QWidget(this);
   auto* line = new QHBoxLayout(head);
-  line->setContentsMargins(4, 8, 4, 0);
+  line->setContentsMargins(4, 14, 4, 0);
   name_ = new QLabel(head);
   system_ = new QToolButton(head);
   system_->setText(tr("Whole system"));
@@ -94,6 +94,7 @@ InspectorView::InspectorView(RunSession& session, QWidget* parent) : QWidget(par
   headline_ = new QLabel(this);
   headline_->setContentsMargins(4, 2, 4, 4);
   headline_->setWordWrap(true);
+  headline_->setForegroundRole(QPalette::PlaceholderText);
   rows->addWidget(head);
   rows->addWidget(headline_);
   makeTree();

@@ -21,6 +21,10 @@ void drawOnPlate(QPainter& painter, const QRectF& where, const QString& text, co
   painter.drawText(where, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextDontClip, text);
 }
 
+bool isVerticalLine(const picture::Shape& shape) {
+  return shape.form == picture::Form::series && shape.points.size() == 2 && shape.points[0].x == shape.points[1].x;
+}
+
 }  // namespace
 
 void LanePainter::setLanes(std::vector<picture::Lane> lanes, double top, ToPixels xOf, double width) {
@@ -34,6 +38,7 @@ void LanePainter::setLanes(std::vector<picture::Lane> lanes, double top, ToPixel
     std::vector<picture::Shape>& texts = texts_.emplace_back();
     for (picture::Shape& shape : lane.shapes) {
       if (shape.text.empty() || shape.form == picture::Form::marker) continue;
+      if (shape.form == picture::Form::cell) shape.size = std::max(shape.size, 3.0);
       texts.push_back(shape);
       shape.text.clear();
     }
@@ -91,13 +96,13 @@ void LanePainter::paintOutlines(QPainter& painter, const QRect& visible,
 void LanePainter::paintTexts(QPainter& painter, const QRect& visible, double seen,
                              std::optional<double> playhead) const {
   const Look& look = Look::instance();
-  const double padding = 3 * look.scale();
+  const double padding = 5 * look.scale();
   forVisible(painter, visible, [&](std::size_t lane) {
     const ShapeMapping mapping = mappingOf(lane);
     std::vector<Stretch> taken;
     if (playhead) taken.push_back({*playhead - padding, *playhead + padding});
     for (const picture::Shape& shape : lanes_[lane].shapes)
-      if (shape.form == picture::Form::marker && !texts_[lane].empty()) {
+      if ((shape.form == picture::Form::marker || isVerticalLine(shape)) && !texts_[lane].empty()) {
         const QRectF bounds = boundsOf(shape, mapping);
         taken.push_back({bounds.left() - padding, bounds.right() + padding});
       }
@@ -106,7 +111,7 @@ void LanePainter::paintTexts(QPainter& painter, const QRect& visible, double see
       const bool isLabel = shape.form == picture::Form::label;
       const Stretch room = isLabel ? Stretch{padding, width_}
                                    : Stretch{std::max(0.0, first.x()) + padding, std::min({last.x(), width_, seen})};
-      if (first.x() > seen + 4 * padding || room.to - room.from < 2 * padding) continue;
+      if (first.x() > seen + 12 * look.scale() || room.to - room.from < padding) continue;
       QFont font = look.words(shape.text_size);
       if (shape.is_bold) font.setWeight(QFont::DemiBold);
       painter.setFont(font);
@@ -139,7 +144,7 @@ void LanePainter::paintCaptions(QPainter& painter, const QRect& visible, std::sp
   forVisible(painter, visible, [&](std::size_t lane) {
     const double height = std::min(14.0, lanes_[lane].height);
     if (lane >= captions.size() || captions[lane].empty() || height < 8) return;
-    painter.setFont(look.words(std::min(11.0, height)));
+    painter.setFont(look.words(std::min(12.0, height)));
     const QFontMetricsF metrics(painter.font());
     QString text = qt(captions[lane]);
     if (metrics.horizontalAdvance(text) > width_ - 6 * s) text = text.section("; ", 0, 0);
@@ -153,7 +158,7 @@ void LanePainter::paintCaptions(QPainter& painter, const QRect& visible, std::sp
 void LanePainter::paintGutter(QPainter& painter, const QRect& visible, std::optional<NodeId> selected) const {
   constexpr double kLabelHeight = 18, kEntryHeight = 13;
   const Look& look = Look::instance();
-  const double s = look.scale();
+  const double s = look.scale(), inset = visible.width() / 14.0;
   forVisible(painter, visible, [&](std::size_t at) {
     const picture::Lane& lane = lanes_[at];
     const QRectF area(0, tops_[at], visible.width() - 1, tops_[at + 1] - tops_[at]);
@@ -164,7 +169,7 @@ void LanePainter::paintGutter(QPainter& painter, const QRect& visible, std::opti
     const auto entries =
         std::min(lane.legend.size(), static_cast<std::size_t>((lane.height - labelHeight) / kEntryHeight));
     const double spare = lane.height - labelHeight - kEntryHeight * static_cast<double>(entries);
-    double y = area.top() + std::min(spare / 2, entries == 0 && !lane.is_heading ? spare : 3.0) * s;
+    double y = area.top() + std::min(spare / 2, entries == 0 && !lane.is_heading ? spare : 5.0) * s;
     const auto write = [&](double left, double height, const std::string& text, Qt::TextElideMode elision) {
       const QRectF where(left, y, area.right() - left, height * s);
       painter.drawText(where, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextDontClip,
@@ -172,16 +177,17 @@ void LanePainter::paintGutter(QPainter& painter, const QRect& visible, std::opti
       y = where.bottom();
     };
     QFont font = look.words(std::clamp(labelHeight - 2, 6.0, 12.0));
-    font.setBold(lane.is_heading);
+    font.setWeight(lane.is_heading ? QFont::DemiBold : QFont::Medium);
     painter.setFont(font);
     painter.setPen(look.ink());
-    write(8 * s, labelHeight, labelHeight < 7 ? "" : lane.label, Qt::ElideMiddle);
-    painter.setFont(look.words(10));
+    write(inset, labelHeight, labelHeight < 7 ? "" : lane.label, Qt::ElideMiddle);
+    painter.setFont(look.words(11));
     painter.setPen(look.quietInk());
     for (const picture::LegendEntry& entry : std::span(lane.legend).first(entries)) {
-      painter.fillRect(QRectF(8 * s, y + 2 * s, 9 * s, 9 * s),
+      painter.fillRect(QRectF(inset, y + 2 * s, 9 * s, 9 * s),
                        QBrush(colourOf(entry.colour), entry.is_hatched ? Qt::BDiagPattern : Qt::SolidPattern));
-      write((entry.colour.ink == picture::Ink::none ? 8 : 21) * s, kEntryHeight, entry.text, Qt::ElideRight);
+      write(inset + (entry.colour.ink == picture::Ink::none ? 0 : 14) * s, kEntryHeight, entry.text, Qt::ElideRight);
+      y += std::min(5.0, spare / 2 / static_cast<double>(entries)) * s;
     }
   });
 }

@@ -9,13 +9,13 @@
 #include <QMenu>
 #include <QScopedValueRollback>
 #include <QScrollBar>
-#include <QToolButton>
 
 #include "models/qt_text.h"
 #include "views/common/command_menu.h"
 #include "views/common/elided_label.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"
+#include "views/common/pill.h"
 
 namespace orrery::gui {
 
@@ -35,7 +35,7 @@ PanelView::PanelView(RunSession& session, const picture::PanelKind& kind, QWidge
   header_->hide();
   auto* row = new QHBoxLayout(header_);
   auto* lines = new QVBoxLayout;
-  row->setContentsMargins(8, 1, 2, 1);
+  row->setContentsMargins(12, 1, 2, 1);
   row->addLayout(lines, 1);
   lines->setSpacing(0);
   for (ElidedLabel* line : headlines_) lines->addWidget(line);
@@ -172,7 +172,8 @@ void PanelView::showButtons() {
   for (const picture::PanelAction& action : all) {
     if (action.button.empty() || !shown.insert(action.button).second) continue;
     if (buttons_.size() < shown.size()) {
-      auto* added = new QToolButton(buttons_.empty() ? static_cast<QWidget*>(this) : header_);
+      auto* added = new Pill(QString(), Pill::Style::small, buttons_.empty() ? static_cast<QWidget*>(this) : header_);
+      added->setInk(picture::Ink::serving);
       added->setFocusPolicy(Qt::NoFocus);
       if (!buttons_.empty()) header_->layout()->addWidget(added);
       connect(added, &QToolButton::clicked, this, [this, added] { pressButton(*added); });
@@ -180,7 +181,6 @@ void PanelView::showButtons() {
     }
     QToolButton& button = *buttons_[shown.size() - 1];
     button.setText(withoutMnemonic(qt(action.button)));
-    button.setFont(Look::instance().words(11));
     const bool hasMenu = std::ranges::count(all, action.button, &picture::PanelAction::button) > 1;
     button.setToolTip(hasMenu           ? QString()
                       : action.key == 0 ? qt(action.label)
@@ -202,8 +202,8 @@ void PanelView::showHeader(const std::vector<picture::Headline>& headlines) {
   }
   const bool isAlert = std::ranges::any_of(headlines, &picture::Headline::is_alert);
   QPalette colours = palette();
-  colours.setColor(QPalette::Window, isAlert ? look.of(Standing::refusing).darker(125) : look.panel());
-  colours.setColor(QPalette::WindowText, isAlert ? QColor(Qt::white) : look.ink());
+  colours.setColor(QPalette::Window, isAlert ? look.tint(Tone::failing) : look.panel());
+  colours.setColor(QPalette::WindowText, isAlert ? look.of(Tone::failing) : look.ink());
   if (header_->palette() != colours) header_->setPalette(colours);
   header_->setVisible(!headlines.empty());
   const int height = headlines.empty() ? 0 : qRound((headlines.size() == 1 ? 23 : 35) * scale());
@@ -214,7 +214,9 @@ void PanelView::showHeader(const std::vector<picture::Headline>& headlines) {
 void PanelView::placeHeader() {
   const int top = viewportMargins().top();
   header_->setGeometry(0, 0, viewport()->width(), top);
-  if (!buttons_.empty()) buttons_.front()->setGeometry(8, top + 1, gutterWidth() - 17, rulerHeight() - 3);
+  if (!buttons_.empty())
+    buttons_.front()->setGeometry(7, top + 1, std::min(gutterWidth() - 9, buttons_.front()->sizeHint().width()),
+                                  rulerHeight() - 3);
 }
 
 void PanelView::paintEvent(QPaintEvent* event) {

@@ -93,7 +93,7 @@ void SpaceTimeView::rebuildRows() {
 double SpaceTimeView::rowHeight() const {
   const double room = viewport()->height() - rulerHeight() - stripHeight();
   const double each = rows_.empty() ? room : room / static_cast<double>(rows_.size());
-  return std::clamp(each, 22 * scale(), 76 * scale());
+  return std::clamp(each, 19 * scale(), 76 * scale());
 }
 
 double SpaceTimeView::stripHeight() const { return 20 * scale(); }
@@ -127,7 +127,7 @@ void SpaceTimeView::paintGutter(QPainter& painter, const QRect& visible) {
     const bool isSelected = selected && std::find(nodes.begin(), nodes.end(), *selected) != nodes.end();
     if (isSelected) painter.fillRect(where.adjusted(0, 1, 0, -1), palette().color(QPalette::Highlight));
     painter.setPen(look.ink());
-    painter.drawText(where.adjusted(10 * scale(), 0, -6 * scale(), 0), Qt::AlignVCenter | Qt::AlignLeft,
+    painter.drawText(where.adjusted(12 * scale(), 0, -6 * scale(), 0), Qt::AlignVCenter | Qt::AlignLeft,
                      rows_[row].name);
   }
   const QRectF strip(0, axisBottom(), visible.width(), stripHeight());
@@ -190,7 +190,7 @@ void SpaceTimeView::paintDensity(QPainter& painter, const TimelineAxis& axis, co
   painter.save();
   painter.setRenderHint(QPainter::Antialiasing);
   painter.setPen(Qt::NoPen);
-  painter.setBrush(bandInk(0.3));
+  painter.setBrush(bandInk(0.18));
   // What a row's nodes have together, against the densest row.
   std::vector<double> sums(rows_.size() * density.columns, 0);
   double most = 0;
@@ -329,7 +329,7 @@ void SpaceTimeView::paintMoment(QPainter& painter, const TimelineAxis& axis, con
   painter.setFont(look.words(11));
   painter.setPen(look.quietInk());
   const QString told = model_.between(axis.span()).isGathered
-                           ? tr("band height shows the event rate; press + to zoom in to single messages")
+                           ? tr("The height of a band shows the event rate. Press + to zoom in to single messages.")
                            : tr("filled: request; hollow: response; diamond: vote; small: heartbeat; barred: rejected "
                                 "or failed; cross: lost");
   const QRectF text = strip.adjusted(6 * scale(), 0, -6 * scale(), 0);

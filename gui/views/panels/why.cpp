@@ -101,7 +101,7 @@ WhyView::WhyView(RunSession& session, QWidget* parent) : QWidget(parent), sessio
   rows->setSpacing(4);
   auto* head = new QWidget(this);
   auto* line = new QHBoxLayout(head);
-  line->setContentsMargins(12, 8, 12, 0);
+  line->setContentsMargins(12, 10, 12, 8);
   question_ = new QLabel(head);
   question_->setWordWrap(true);
   question_->setTextFormat(Qt::RichText);

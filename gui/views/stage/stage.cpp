@@ -265,14 +265,15 @@ void Stage::makeButtons() {
     placeButtons(buttons_, QRectF(0, caption_.center().y() - stageButtonHeight() / 2, width() - 34, stageButtonHeight()));
   }
   if (!diagrams_.isShown()) return;
-  std::vector<StageButton> tabs;
+  std::vector<StageButton> tabs{
+      {tr("‹ Back to the scene"), tr("Show the whole system (Shift+I)"), [this] { showDiagram(DiagramPane::kNone); }}};
   if (diagrams_.offered().size() > 1)
     for (const auto& one : diagrams_.offered())
       tabs.push_back({qt(one.title), tr("Show the diagram: %1 (I)").arg(qt(one.title)),
                       [this, id = one.id] { showDiagram(id); }, one.id == diagrams_.chosen()});
-  tabs.push_back(
-      {tr("Back to the scene"), tr("Show the whole system (Shift+I)"), [this] { showDiagram(DiagramPane::kNone); }});
   placeButtons(tabs, QRectF(22, 1, width() - 44, stageButtonHeight()));
+  const double indent = tabs.front().area.left() - 22;
+  for (StageButton& tab : tabs) tab.area.translate(-indent, 0);
   buttons_.insert(buttons_.end(), tabs.begin(), tabs.end());
 }
 

@@ -78,6 +78,24 @@ class ToolRow final : public QWidget {
   }
 };
 
+// Keeps a close button in the corner of whichever drawer is open.
+class DrawerStack final : public QStackedWidget {
+ public:
+  explicit DrawerStack(const std::function<void()>& dismiss) : closer_(new Pill(tr("×"), Pill::Style::flat, this)) {
+    closer_->setAccessibleName(tr("Close the drawer"));
+    connect(closer_, &Pill::clicked, this, dismiss);
+    connect(this, &QStackedWidget::currentChanged, closer_, &QWidget::raise);
+  }
+
+ protected:
+  void resizeEvent(QResizeEvent*) override {
+    closer_->setGeometry({QPoint(width() - closer_->sizeHint().width() - 14, 15), closer_->sizeHint()});
+  }
+
+ private:
+  Pill* closer_;
+};
+
 }  // namespace
 
 void RunRoom::makeFrame() {
@@ -139,7 +157,7 @@ void RunRoom::makeTopBar() {
 }
 
 void RunRoom::makeDrawers() {
-  drawers_ = new QStackedWidget(columns_);
+  drawers_ = new DrawerStack([this] { showDrawer(Drawer::none); });
   drawers_->hide();
   columns_->addWidget(drawers_);
   const auto add = [this](QWidget* page, const QString& text, const QString& tip, Qt::Key letter) {

@@ -78,17 +78,18 @@ class HeaderDrawing {
     constexpr double kGap = 28, kValueRoom = 110;
     for (auto figure = figures.rbegin(); figure != figures.rend(); ++figure) {
       const bool is_own = figure + 1 == figures.rend();
-      const picture::Font value{is_own ? 28.0 : 23.0, true}, name{small.size, is_own};
-      add_text(figure->reading.value, {right, is_own ? 39.0 : 41.0}, value, figure->reading.ink, picture::Align::right)
+      const picture::Font value{figures.size() == 1 ? 28.0 : 23.0, true}, name{small.size, is_own};
+      add_text(figure->reading.value, {right, figures.size() == 1 ? 39.0 : 42.0}, value, figure->reading.ink,
+               picture::Align::right)
           .tip = help;
       if (figures.size() > 1)
-        add_text(figure->name, {right, 12}, name, is_own ? Ink::text : Ink::quiet, picture::Align::right);
+        add_text(figure->name, {right, 19}, name, is_own ? Ink::text : Ink::quiet, picture::Align::right);
       // A least width keeps the headline from being wrapped again whenever the value changes.
       right -= kGap + std::max({is_own ? kValueRoom : 0, figures.size() > 1 ? text_width(figure->name, name) : 0,
                                 text_width(figure->reading.value, value)});
       if (!is_own)
         diagram.shapes.push_back({.form = picture::Form::series,
-                                  .points = {{right + kGap / 2, 8}, {right + kGap / 2, 52}},
+                                  .points = {{right + kGap / 2, 13}, {right + kGap / 2, 52}},
                                   .stroke = {Ink::hairline}});
     }
     return right;
@@ -135,6 +136,7 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
   if (figures.size() > 1 && figures.front().name == reading.caption) caption.clear();
   const double beside_figures = header.add_figures(figures, width - kInset, small, help) - kInset;
   const double beside_caption = width - 3 * kInset - text_width(caption, small);
+  const double beside_both = std::min(beside_figures, beside_caption);
   if (!figures.empty())
     header.add_text(caption, {width - kInset, kLastLine}, small, Ink::quiet, picture::Align::right).tip = help;
   const std::string rival = fmt::format("{}: {}", extras.rival, extras.rival_text);
@@ -160,18 +162,20 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
                                                     text_width(headline.substr(0, stop), {15.5}) < beside_figures) {
     const std::string rest = headline.substr(stop + 2);
     const bool is_short = text_width(rest, {14.5}) < beside_figures;
-    header.add_wrapped(headline.substr(0, stop + 1), {kInset, is_short ? 22.0 : 16.0}, beside_figures, 25, 20,
+    header.add_wrapped(headline.substr(0, stop + 1), {kInset, is_short ? 25.0 : 22.0}, beside_figures, 25, 20,
                        Ink::text);
-    header.add_wrapped(rest, {kInset, 48}, is_short ? beside_figures : std::min(beside_figures, beside_caption),
+    header.add_wrapped(rest, {kInset, is_short ? 48.0 : 55.0}, is_short ? beside_figures : beside_both,
                        is_short ? 22 : 38, 16, Ink::text);
   } else if (text_width(headline, {has_rival ? 16.5 : 19.5}) <= beside_figures)
     header.add_wrapped(headline, {kInset, middle}, beside_figures, 28, 21, Ink::text);
   else if (has_rival)
     header.add_wrapped(headline, {kInset, middle - 2}, beside_figures, 46, 17, Ink::text, 16);
+  else if (picture::wrapped_lines(headline, 0.98 * beside_both, {17}).size() <= 2)
+    header.add_wrapped(headline, {kInset, middle + 8}, beside_both, 50, 20, Ink::text);
   else if (picture::wrapped_lines(headline, 0.98 * beside_figures, {15}).size() <= 2)
-    header.add_wrapped(headline, {kInset, middle - 5}, beside_figures, 50, 20, Ink::text);
+    header.add_wrapped(headline, {kInset, middle - 2}, beside_figures, 50, 17, Ink::text);
   else
-    header.add_wrapped(headline, {kInset, middle}, std::min(beside_figures, beside_caption), 64, 16, Ink::text);
+    header.add_wrapped(headline, {kInset, middle + 6}, beside_both, 64, 16, Ink::text);
   return header.diagram;
 }
 

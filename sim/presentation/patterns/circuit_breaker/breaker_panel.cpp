@@ -25,17 +25,19 @@ class BreakerPanel final : public PanelSource {
 
   std::vector<Lane> lanes(const Viewport& viewport) override {
     const Axis axis(viewport, file_);
+    const double height =
+        std::clamp(viewport.height / std::max(1.0, static_cast<double>(history_.lanes().size())), 88.0, 150.0);
     std::vector<Lane> all;
     for (const gui::BreakerLane& breaker : history_.lanes()) {
       // Rejections name no breaker, so calls are counted by node.
       const bool has_counts = all.empty() || all.back().subject.node != breaker.node;
-      Lane& lane = all.emplace_back(node_lane(file_, breaker.node, has_counts ? 94 : 46));
-      lane.caption_y = 34;
+      Lane& lane = all.emplace_back(node_lane(file_, breaker.node, has_counts ? height : 50));
+      lane.caption_y = 39;
       lane.legend = {{breaker.on.empty() ? "on all targets" : fmt::format("on {}", breaker.on)}};
       for (const gui::BreakerPiece& piece : breaker.pieces) {
         const Standing standing = calls::kBreakerStates[static_cast<std::size_t>(piece.state)].standing;
         const std::string word(breaker_state_text(piece.state));
-        if (Shape* shape = axis.add_state(lane, piece.from, piece.to, {4, 20}, standing, word)) {
+        if (Shape* shape = axis.add_state(lane, piece.from, piece.to, {6, 22}, standing, word)) {
           shape->tip = describe(piece);
           shape->event = event_or_none(piece.event);
         }
@@ -107,7 +109,7 @@ class BreakerPanel final : public PanelSource {
         column.values[1] += counts[i].heard - counts[i].failed;
         column.values[2] += counts[i].refused;
       }
-    add_stack(lane, columns, kLayers, {44, 44});
+    add_stack(lane, columns, kLayers, {50, lane.height - 56});
   }
 
   const run_file::RunFile& file_;

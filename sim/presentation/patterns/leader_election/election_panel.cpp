@@ -76,7 +76,7 @@ class ElectionPanel final : public PanelSource {
       add_roles(lane, axis, node, contest != nullptr);
       if (contest != nullptr) add_candidacy(lane, axis, *contest, node);
       for (const gui::RibbonPiece& piece : gui::piecesBetween(terms_.of(node), axis.from(), axis.to()))
-        if (Shape* shape = axis.add_span(lane, piece.from, piece.to, kLower, {Ink::term, piece.value, 0.2}))
+        if (Shape* shape = axis.add_span(lane, piece.from, piece.to, kLower, {Ink::term, piece.value, 0.13}))
           shape->text = fmt::format("term {}", piece.value);
       add_outages(lane, axis, outages_.of(node), kUpper);
     }
@@ -132,8 +132,8 @@ class ElectionPanel final : public PanelSource {
   }
 
  private:
-  static constexpr double kHeight = 38;
-  static constexpr Band kUpper{3, 18}, kLower{23, 13};
+  static constexpr double kHeight = 35.5;
+  static constexpr Band kUpper{3, 16}, kLower{19.5, 13};
 
   struct Row {
     NodeId node = kNoNode;
@@ -244,7 +244,7 @@ class ElectionPanel final : public PanelSource {
       if (top != bottom && bottom - top <= kLongestLine)
         for (std::size_t row = top; row <= bottom; ++row)
           lanes[row].shapes.push_back(
-              line_through({{x, row == top ? y : 0}, {x, row == bottom ? y : kHeight}}, {Ink::text}));
+              line_through({{x, row == top ? y : 0}, {x, row == bottom ? y : kHeight}}, {Ink::quiet}));
       Shape& diamond = lanes[voter].shapes.emplace_back(marker_at({x, y}, Symbol::diamond, 5, {Ink::term, vote.a}));
       diamond.stroke = {Ink::text};
       diamond.tip =

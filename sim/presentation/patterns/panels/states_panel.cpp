@@ -1,12 +1,12 @@
-// A ribbon for each field of a node that takes words, with the counts of the node's story events below it.
+// A ribbon for each field of a node that takes words, with a dot for each of the node's story events.
 #include <algorithm>
-#include <numeric>
 
 #include <fmt/format.h>
 
 #include "presentation/patterns/panels/outage_spans.h"
 #include "presentation/patterns/panels/panel_kinds.h"
 #include "presentation/story_events.h"
+#include "presentation/theme.h"
 #include "run_file/event_text.h"
 #include "run_file/looks.h"
 
@@ -41,20 +41,11 @@ class StatesPanel final : public PanelSource {
   }
 
   std::vector<Lane> lanes(const Viewport& viewport) override {
-    constexpr Band kRibbon{3, 18}, kBars{23, 14};
-    constexpr Colour kLayers[] = {{Ink::serving}, {Ink::in_charge}, {Ink::undecided}, {Ink::refusing}, {Ink::down}};
     const Axis axis(viewport, file_);
-    bar_ = Duration::nanoseconds(std::max<std::int64_t>(1, static_cast<std::int64_t>(6e9 * axis.pixel())));
-    std::vector<std::vector<Column>> counts;
-    counts.reserve(rows_.size());
-    double most = 0;
-    for (const Row& row : rows_)
-      for (const Column& column : counts.emplace_back(event_counts(row, axis)))
-        most = std::max(most, std::accumulate(column.values.begin(), column.values.end(), 0.0));
     std::vector<Lane> all;
     all.reserve(rows_.size());
     for (const Row& row : rows_) {
-      Lane& lane = all.emplace_back(node_lane(file_, row.node, 40));
+      Lane& lane = all.emplace_back(node_lane(file_, row.node, 35));
       std::string field(fields_[row.field].text());
       std::ranges::replace(field, '_', ' ');
       lane.legend = {{field}};
@@ -66,7 +57,7 @@ class StatesPanel final : public PanelSource {
         }
       }
       add_outages(lane, axis, outages_.of(row.node), kRibbon);
-      add_stack(lane, counts[all.size() - 1], kLayers, kBars, most);
+      if (row.has_events) add_events(lane, axis, row.node);
     }
     return all;
   }
@@ -82,18 +73,6 @@ class StatesPanel final : public PanelSource {
     return text;
   }
 
-  Probe probe(std::size_t lane, Instant time) override {
-    if (lane >= rows_.size() || !rows_[lane].has_events) return {};
-    const std::vector<gui::StoryEvent>& events = events_.of(rows_[lane].node);
-    const Instant bar = Instant::at(bar_ * (time.since_start() / bar_));
-    const auto first = std::ranges::lower_bound(events, bar, {}, &gui::StoryEvent::time);
-    if (first == events.end() || first->time - bar >= bar_) return {};
-    const auto event = file_.event(first->event);
-    if (!event) return {};
-    const run_file::EventText told = teller_.tell(*event);
-    return {fmt::format("{}  {} {}", gui::instantText(first->time), told.who, told.text), first->event};
-  }
-
  private:
   struct Row {
     NodeId node = kNoNode;
@@ -101,31 +80,22 @@ class StatesPanel final : public PanelSource {
     bool has_events = false;  // events name no field, so they are in the node's first row
   };
 
-  // An event has the colour of the state that it leads to.
-  static std::size_t layer_of(Tone tone) {
-    switch (tone) {
-      case Tone::in_charge: return 1;
-      case Tone::undecided: return 2;
-      case Tone::failing:
-      case Tone::fault: return 3;
-      case Tone::down:
-      case Tone::paused: return 4;
-      default: return 0;
-    }
-  }
+  static constexpr Band kRibbon{6, 23};
 
-  std::vector<Column> event_counts(const Row& row, const Axis& axis) const {
-    std::vector<Column> columns;
-    if (!row.has_events) return columns;
-    for (const gui::StoryEvent& event : events_.of(row.node)) {
-      if (!axis.meets(event.time, event.time)) continue;
-      const auto bar = static_cast<std::size_t>(event.time.since_start() / bar_);
-      const Instant from = Instant::at(bar_ * static_cast<std::int64_t>(bar));
-      if (columns.empty() || columns.back().first != bar)
-        columns.push_back({bar, bar + 1, axis.x(from), axis.x(from + bar_)});
-      ++columns.back().values[layer_of(event.declared->tone)];
+  // A dot that would cover the previous one is omitted.
+  void add_events(Lane& lane, const Axis& axis, NodeId node) {
+    double free = 0;
+    for (const gui::StoryEvent& event : events_.of(node)) {
+      const double x = axis.x(event.time);
+      if (!axis.meets(event.time, event.time) || x < free) continue;
+      free = x + 10 * axis.pixel();
+      Shape& dot =
+          lane.shapes.emplace_back(marker_at({x, kRibbon.middle()}, Symbol::disc, 4, {ink_of(event.declared->tone)}));
+      dot.stroke = {Ink::text};
+      dot.event = event.event;
+      if (const auto stored = file_.event(event.event))
+        dot.tip = fmt::format("{}: {}", gui::instantText(event.time), teller_.tell(*stored).text);
     }
-    return columns;
   }
 
   const std::vector<gui::RibbonPiece>& pieces_of(const Row& row) const { return ribbons_[row.field].of(row.node); }
@@ -142,7 +112,6 @@ class StatesPanel final : public PanelSource {
   gui::StoryEvents events_;
   run_file::EventTeller teller_;
   std::vector<Row> rows_;
-  Duration bar_ = Duration::seconds(1);  // the width of a bar in the latest lanes
 };
 
 }  // namespace

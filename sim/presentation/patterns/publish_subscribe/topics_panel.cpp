@@ -59,17 +59,18 @@ class TopicsPanel final : public PanelSource {
       for (const Column& column : backlog_columns(row, axis)) scale = std::max(scale, column.values[0]);
     for (const Row& row : rows_) {
       const Subscription& one = *row.subscription;
-      if (std::exchange(topic, row.heading) != row.heading) {
-        Lane& heading = all.emplace_back(Lane{.label = "topic", .height = 17, .is_heading = true});
-        heading.subject.name = row.topic->broker().name;
-        heading.shapes = {label_at({axis.x(axis.from()), 9}, topic)};
-        heading.shapes[0].is_bold = true;
-      }
+      if (std::exchange(topic, row.heading) != row.heading && rows_.front().heading != rows_.back().heading)
+        all.push_back(
+            {.label = topic, .height = kRow, .subject = {.name = row.topic->broker().name}, .is_heading = true});
       backlogs_[all.size()] = &row;
       const auto first = std::ssize(all);
       all.push_back(backlog_lane(row, axis, scale));
       for (const What what : problems_of(one)) all.push_back(problem_lane(one, what, axis));
-      if (!one.rebalances().empty()) all.push_back(rebalance_lane(one, axis));
+      // Every group rebalances briefly when it starts.
+      const auto is_notable = [&](const auto& span) {
+        return span.from <= seen_ && seconds_of(span.to) > 20 * axis.pixel();
+      };
+      if (std::ranges::any_of(one.rebalances(), is_notable)) all.push_back(rebalance_lane(one, axis));
       for (const auto& [partition, pieces] : one.owners()) all.push_back(owner_lane(one, partition, pieces, axis));
       for (auto lane = all.begin() + first; lane != all.end(); ++lane)
         lane->subject = {"consumer-group", one.group().name};
@@ -135,7 +136,9 @@ class TopicsPanel final : public PanelSource {
 
   std::vector<PanelAction> actions(const run_file::Frame& /*frame*/) override {
     const auto trace = [this](std::int64_t) { return PanelAction::Effect{.select = next_problem()}; };
-    return {{"Trace the next message that had a delivery problem", trace, 'M', "Next problem"}};
+    const bool has_any =
+        std::ranges::any_of(rows_, [&](const Row& row) { return !problems_of(*row.subscription).empty(); });
+    return {{"Trace the next message that had a delivery problem", trace, 'M', has_any ? "Next problem" : ""}};
   }
 
  private:
@@ -148,7 +151,7 @@ class TopicsPanel final : public PanelSource {
     const Subscription* subscription;
     std::int64_t backlog(RecordId now) const { return topic->lag(*subscription, now); }
   };
-  static constexpr double kRow = 15;
+  static constexpr double kRow = 22;
 
   static const char* word_of(What what) {
     switch (what) {
@@ -216,13 +219,13 @@ class TopicsPanel final : public PanelSource {
   }
 
   Lane backlog_lane(const Row& row, const Axis& axis, double scale) const {
-    Lane lane{.label = row.subscription->group().name, .height = 34, .caption_y = 11};
+    Lane lane{.label = row.subscription->group().name, .height = 44, .caption_y = 29};
     lane.is_heading = true;
     const std::vector<Column> columns = backlog_columns(row, axis);
     double peak = 0;
     for (const Column& column : columns) peak = std::max(peak, column.values[0]);
     lane.legend = {{seen_ < file_.reached() ? "backlog" : fmt::format("peak backlog {}", peak)}};
-    add_stack(lane, columns, std::array{Colour{Ink::slow, 0, 0.3}}, {4, 29}, scale);
+    add_stack(lane, columns, std::array{Colour{Ink::slow, 0, 0.3}}, {7, 32}, scale);
     if (!lane.shapes.empty()) lane.shapes[0].stroke = {Ink::slow};
     return lane;
   }
@@ -268,8 +271,9 @@ class TopicsPanel final : public PanelSource {
     const auto first = std::ranges::find(nodes, one.group().name, &RunInfo::NodeInfo::group) - nodes.begin();
     for (const Subscription::Span& piece : pieces) {
       const bool is_owned = piece.owner != kNoNode;
-      const Colour fill = is_owned ? Colour{Ink::term, index(piece.owner) - first, 0.55} : Colour{Ink::refusing};
-      Shape* shape = axis.add_span(lane, piece.from, piece.to, {1, kRow - 2}, fill, !is_owned);
+      const Colour fill =
+          is_owned ? Colour{Ink::term, index(piece.owner) - first, 0.55} : Colour{Ink::refusing, 0, 0.2};
+      Shape* shape = axis.add_span(lane, piece.from, piece.to, {1, kRow - 4}, fill);
       if (shape == nullptr) continue;
       shape->text = owner_text(piece);
       shape->tip = fmt::format("{}: {} since {}", name, shape->text, gui::instantText(piece.from));
@@ -299,7 +303,7 @@ class TopicsPanel final : public PanelSource {
   std::vector<Lane> way_lanes(const Axis& axis, const Viewport& viewport) {
     std::vector<Lane> all;
     for (const gui::Leg& leg : way()) {
-      Lane& lane = all.emplace_back(node_lane(file_, leg.node, 16));
+      Lane& lane = all.emplace_back(node_lane(file_, leg.node, 18));
       const double left = axis.x(leg.from), right = axis.x(leg.to), gap = 7 * axis.pixel();
       const bool is_step = leg.from == leg.to;
       Colour fill = colour_of(leg.standing);
