@@ -48,6 +48,9 @@ class CauseSearch {
   void run() {
     if (reruns_.result({without(all_)}) == nullptr)
       return inquiry_.lines.push_back({Line::Type::note, "no cause found: no run without the faults was completed"});
+    if (!is_measured(inquiry_, *reruns_.result({without(all_)})))
+      return inquiry_.lines.push_back(
+          {Line::Type::note, "no cause found: the run without the faults cannot measure it"});
     const double rest = amount_without(all_);
     if (rest > kReduced * inquiry_.amount) return blame_load_or_design();
     if (is_normal(rest)) normal_ = rest;
@@ -82,7 +85,7 @@ class CauseSearch {
     for (const Fault* fault : all_)
       if (!needed.empty() && all_.size() <= kFaultsNamed && inquiry_.finding.part == 0 &&
           amount_without({fault}) == inquiry_.amount && reruns_.result({without({fault})}) != nullptr)
-        inquiry_.lines.push_back({Line::Type::note, "it is the same without " + fault_label(*fault)});
+        acquit(*fault);
     if (!needed.empty()) return;
 
     // Several faults do the harm independently. Put back each one that does none.
@@ -94,6 +97,20 @@ class CauseSearch {
     blame(removed);
     for (const Fault* fault : removed)
       if (removed.size() > 1 && amount_without({fault}) <= kReduced * inquiry_.amount) blame({fault});
+  }
+
+  // What happens only with faults that make no difference is no part of the mechanism.
+  std::vector<std::string> shared_mechanism(const Faults& removed) {
+    if (removed.empty()) return inquiry_.finding.mechanism;
+    const RunFinding same = whole_harm(inquiry_.finding, reruns_.result({without(removed)})->findings);
+    std::vector<std::string> shared = inquiry_.finding.mechanism;
+    std::erase_if(shared, [&](const std::string& clause) { return std::ranges::count(same.mechanism, clause) == 0; });
+    return shared;
+  }
+
+  void acquit(const Fault& fault) {
+    inquiry_.lines.push_back({Line::Type::note, "it is the same without " + fault_label(fault)});
+    if (auto shared = shared_mechanism({&fault}); !shared.empty()) inquiry_.finding.mechanism = std::move(shared);
   }
 
   // Makes the run. A fault that remains may then have no target, such as the restart of a node that has not crashed.
@@ -161,6 +178,7 @@ class CauseSearch {
     if (is_load) {
       add(Line::Type::cause, "the load. At half the request rate", halved);
     } else {
+      inquiry_.finding.mechanism = shared_mechanism(all_);
       const bool is_less = amount_without(all_) < inquiry_.amount;
       inquiry_.lines.push_back({Line::Type::cause, fmt::format("the design or the load: {} happens without any fault",
                                                                is_less ? "most of it" : "it")});

@@ -74,8 +74,9 @@ void add_gauges(std::vector<Inquiry>& inquiries, Reruns& reruns) {
     if (!is_latency && !is_lag) continue;
     WindowExpression& window = gauges.back().during.emplace();
     window.begin.offset = (is_lag ? finding.from : finding.largest_episode()->begin).since_start();
-    window.end.offset =
-        std::min(is_lag ? finding.until : finding.largest_episode()->last, reruns.result()->end).since_start();
+    // The window must include the last instant, at which a message that still waits is counted.
+    const Instant after_end = reruns.result()->end + Duration::nanoseconds(1);
+    window.end.offset = std::min(is_lag ? finding.until : finding.largest_episode()->last, after_end).since_start();
   }
   reruns.measure(std::move(gauges));
   if (reruns.result() == nullptr) inquiries.clear();
@@ -86,6 +87,7 @@ std::vector<Overrides> causes_of(const Inquiry& inquiry) {
   std::vector<Overrides> causes;
   for (const Line& line : inquiry.lines)
     if (line.type == Line::Type::cause && !line.overrides.empty()) causes.push_back(line.overrides);
+  std::ranges::sort(causes);
   return causes;
 }
 
@@ -96,9 +98,24 @@ void add_absorbed(Report& report, Reruns& reruns) {
     if (!is_absorbed(finding)) continue;
     Inquiry inquiry = inquiry_into(finding, reruns);
     if (finding.amount > 0) find_causes(inquiry, reruns);
-    if (!finding.mechanism.empty() && !std::exchange(is_told, true))
-      inquiry.lines.push_back({Line::Type::how, mechanism_text(finding)});
+    if (!inquiry.finding.mechanism.empty() && !std::exchange(is_told, true))
+      inquiry.lines.push_back({Line::Type::how, mechanism_text(inquiry.finding)});
     report.findings.push_back({finding, inquiry.text, inquiry.lines});
+  }
+}
+
+// A failure does not tell a client that nothing was written.
+void note_applied_writes(std::vector<Inquiry>& inquiries, const RunResult& result) {
+  constexpr std::int64_t kInFlight = 5;  // so many may just await their answer when the run ends
+  for (const DataAccount& account : result.data.accounts) {
+    const auto failures = std::ranges::find_if(inquiries, [&](const Inquiry& one) {
+      return one.finding.kind == Harm::failed_requests && one.finding.total > 0 && !one.finding.is_declined &&
+             std::ranges::count(one.path, account.group, &GroupSpec::name) > 0;
+    });
+    if (failures != inquiries.end() && account.role == "store" && account.unacknowledged > kInFlight)
+      failures->lines.push_back(
+          {Line::Type::note, fmt::format("in the whole run, {} applied at least {} writes whose sender saw no success",
+                                         account.group, account.unacknowledged)});
   }
 }
 
@@ -151,6 +168,7 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
             {Line::Type::how, fmt::format("{} {} ({})", finding.blamed, finding.risk, finding.setting)});
       if (!finding.example.empty()) inquiry.lines.push_back({Line::Type::how, "the first case: " + finding.example});
     }
+    if (request.seeks_remedies && result != nullptr) note_applied_writes(inquiries, *result);
     if (request.seeks_remedies) find_remedies(inquiries, reruns);
     report.findings.assign(inquiries.begin(), inquiries.end());
     if (result != nullptr && (!inquiries.empty() || variants->size() == 1)) {

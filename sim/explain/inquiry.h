@@ -19,6 +19,7 @@ struct Inquiry : Explained {
 
 // Of the harm, in the finding's period. Without a result, or if the run cannot decide the check, it is unchanged.
 double amount_in(const Inquiry& inquiry, const RunResult* result);
+bool is_measured(const Inquiry& inquiry, const RunResult& result);
 // A line that ends with the harm's figure in a rerun, which must have a result.
 Line rerun_line(Line::Type type, const std::string& text, const Inquiry& inquiry, const Overrides& overrides,
                 const Reruns& reruns);

@@ -36,7 +36,7 @@ Price price_of(const RunResult& changed, const Reruns& reruns) {
     const RunFinding found = whole_harm(part, changed.findings), known = whole_harm(part, original.findings);
     if (!is_notable(found) && found.kind != Harm::missed_expectation && found.evidence != "fallback_rate") continue;
     // Requests that used to fail after a wait may now only wait.
-    if (known.amount == 0 || (found.kind == Harm::overdue_requests && known.is_minor && found.longest > known.longest))
+    if (known.amount == 0 || (found.kind == Harm::overdue_requests && known.is_minor))
       price.add(found.kind, harm_text(found));
     else if (found.amount > (found.kind < Harm::failed_requests ? 1 : kWorse) * known.amount)
       price.add(found.kind, harm_text(found), amount_text(known));
@@ -119,9 +119,13 @@ class RemedySearch {
         lines.push_back(rerun_line(Line::Type::no_help, candidate.text, inquiry_, candidate.overrides, reruns_));
     }
     if (std::ranges::count(lines, Line::Type::helps, &Line::type) > 0) return;
-    for (const Candidate& unreliable : best(1)) lines.emplace_back(remedy_line(unreliable)).type = Line::Type::note;
-    lines.push_back(
-        {Line::Type::note, fmt::format("no remedy found; {} change{} tried", tried, tried == 1 ? "" : "s")});
+    for (Candidate& unreliable : best(1)) {
+      unreliable.text.insert(0, "unreliable: ");
+      lines.emplace_back(remedy_line(unreliable)).type = Line::Type::note;
+    }
+    lines.push_back({Line::Type::note, tried == 0 ? "no remedy found; no setting was tried"
+                                                  : fmt::format("no remedy found among {} change{} of settings", tried,
+                                                                tried == 1 ? "" : "s")});
   }
 
  private:

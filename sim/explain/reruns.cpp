@@ -38,13 +38,18 @@ std::string outcome_text(const Inquiry& inquiry, const RunResult& result) {
     return fmt::format("{}, {}", verdict_text(check.verdict), check.figure);
   }
   const double amount = amount_in(inquiry, &result);
-  if (inquiry.gauge ? !result.told[*inquiry.gauge].figure
-                    : amount > 0 && whole_harm(finding, result.findings).amount == 0)
-    return "not measured";
+  if (!is_measured(inquiry, result)) return "not measured";
   const bool is_count = finding.kind == Harm::violation || !finding.profile.empty();
   const MetricUnit unit = is_count ? MetricUnit::count : find_metric(finding.evidence)->unit;
   const std::string now = short_figure(unit, amount), before = short_figure(unit, inquiry.amount);
-  std::string text = amount == 0 ? "none" : now == before ? "still " + now : now + " instead of " + before;
+  const std::string fate = finding.kind == Harm::lost_data                              ? " lost"
+                           : finding.kind == Harm::repeated_data                        ? " repeated"
+                           : finding.kind == Harm::overdue_requests                     ? " overdue"
+                           : finding.kind == Harm::failed_requests && finding.total > 0 ? " failed"
+                                                                                        : "";
+  std::string text = amount == 0     ? "none" + fate
+                     : now == before ? "still " + now + fate
+                                     : now + fate + " instead of " + before;
   if (finding.kind == Harm::high_latency) return text + " (p90 latency in this period)";
   return finding.covers(Instant::start()) && finding.covers(result.end) ? text : text + " in this period";
 }
@@ -145,6 +150,11 @@ double amount_in(const Inquiry& inquiry, const RunResult* result) {
   const bool is_unknown =
       same != result->invariants.end() ? is_open(*same) : std::ranges::any_of(result->invariants, is_open);
   return is_unknown ? finding.amount : 0;
+}
+
+bool is_measured(const Inquiry& inquiry, const RunResult& result) {
+  if (inquiry.gauge) return result.told[*inquiry.gauge].figure.has_value();
+  return amount_in(inquiry, &result) == 0 || whole_harm(inquiry.finding, result.findings).amount > 0;
 }
 
 Line rerun_line(Line::Type type, const std::string& text, const Inquiry& inquiry, const Overrides& overrides,

@@ -7,15 +7,12 @@
 #include <fmt/format.h>
 
 #include "patterns/registry.h"
-#include "run/fault_names.h"
 #include "run/findings_text.h"
 #include "scenario/expectations/read_sentence.h"
 
 namespace orrery {
 
 namespace {
-
-constexpr Duration kAftermath = Duration::seconds(3);  // in which a fault that is over can still begin a harm
 
 RunFinding incident_finding(Harm kind, const DataAccount& account, std::string metric, const DataIncident& first) {
   RunFinding finding{kind, account.group, std::move(metric)};
@@ -77,8 +74,16 @@ std::vector<SummaryQuery> harm_queries(const SystemGraph& system, bool keeps_his
             !(family->is_of_callers && group.values.calls().empty()))
           queries.push_back(
               {group.name, {&metric, metric.form == MetricForm::histogram ? "max" : "", group.nodes, {}, &system}});
+  std::set<std::string> with_lag;
+  for (const SummaryQuery& asked : queries)
+    if (asked.query.metric->harm == Harm::backlog && asked.query.metric->unit == MetricUnit::duration)
+      with_lag.insert(asked.of);
   std::erase_if(queries, [&](const SummaryQuery& asked) {
     const Harm harm = asked.query.metric->harm;
+    // A long queue shows better as late requests or as a lag.
+    if (harm == Harm::backlog && asked.query.metric->unit == MetricUnit::count &&
+        (system.find(asked.of)->kind->server || with_lag.contains(asked.of)))
+      return true;
     return !keeps_history && (harm >= Harm::stale_reads || is_in_ledger(asked));
   });
   return queries;
@@ -95,15 +100,9 @@ std::vector<MetricQuery> undated_queries(const std::vector<SummaryQuery>& all) {
 }
 
 // A metric that agrees with the ledger shows the same over time.
-void add_metric_finding(const MetricFinding& figure, const SummaryQuery& asked, std::span<const SummaryQuery> all,
-                        std::vector<RunFinding>& findings) {
+void add_metric_finding(const MetricFinding& figure, const SummaryQuery& asked, std::vector<RunFinding>& findings) {
   const Metric& metric = *asked.query.metric;
   const double amount = figure.figure.value_or(0);
-  // A consumer's queue includes what its source has not yet received. Its lag tells the same without those.
-  if (metric.name == "max_queue_length" && std::ranges::any_of(all, [&](const SummaryQuery& other) {
-        return other.of == asked.of && other.query.metric->name == "lag_time";
-      }))
-    return;
   if (amount <= metric.harmless || !std::isfinite(amount)) return;
   const auto known = std::ranges::find_if(
       findings, [&](const RunFinding& one) { return one.kind == metric.harm && one.subject == figure.of; });
@@ -120,11 +119,6 @@ void add_metric_finding(const MetricFinding& figure, const SummaryQuery& asked, 
                       .amount = amount,
                       .series = has_time_series(metric) ? figure.name : "",
                       .is_minor = is_minor});
-}
-
-void add_dependencies(const GroupSpec& group, std::set<const GroupSpec*>& groups) {
-  if (!groups.insert(&group).second) return;
-  for (const Link& link : group.links) add_dependencies(*link.to, groups);
 }
 
 }  // namespace
@@ -156,12 +150,12 @@ std::vector<RunFinding> verdict_findings(const RunResult& result) {
 }
 
 FindingWatch::FindingWatch(const Scenario& scenario, bool keeps_history)
-    : faults_(scenario.faults),
-      step_(Duration::seconds(1 + scenario.run_for / Duration::seconds(120))),
+    : step_(Duration::seconds(1 + scenario.run_for / Duration::seconds(120))),
       system_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values)),
       queries_(harm_queries(system_, keeps_history)),
       metric_episodes_(scenario.placements.size(), undated_queries(queries_), scenario.run_for),
-      mechanisms_(scenario, system_, info_) {
+      mechanisms_(scenario, system_, info_),
+      occasions_(scenario.faults, system_, info_) {
   for (const GroupSpec& group : system_.groups())
     client_of_.insert(client_of_.end(), group.nodes.size(),
                       group.kind->has_operations ? &clients_.emplace_back() : nullptr);
@@ -180,76 +174,21 @@ void FindingWatch::on_batch(const RecordBatch& batch) {
     }
     mechanisms_.follow(record);
     if (record.kind == RecordKind::event || record.kind == RecordKind::state) continue;
-    if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended)
-      follow_fault(record);
-    else if (index(record.node) < client_of_.size() && client_of_[index(record.node)] != nullptr)
+    if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended) {
+      for (RequestWatch& client : clients_) client.follow(record);
+      occasions_.follow(record);
+    } else if (index(record.node) < client_of_.size() && client_of_[index(record.node)] != nullptr) {
       client_of_[index(record.node)]->follow(record,
                                              record.kind == RecordKind::failed && mechanisms_.is_declined(record));
-  }
-}
-
-void FindingWatch::follow_fault(const Record& record) {
-  for (RequestWatch& client : clients_) client.follow(record);
-  const FaultVerb* verb = find_fault_verb(info_.names->text(static_cast<NameId>(record.a)));
-  if (verb == nullptr || record.peer == kNoNode) return;
-  if (record.kind == RecordKind::fault_began)
-    return strikes_.push_back({record, verb->lasting || verb->takes != nullptr ? Instant::max() : record.time});
-  const auto ended = std::find_if(strikes_.rbegin(), strikes_.rend(), [&](const Strike& one) {
-    return one.began.name == record.name && one.end == Instant::max();
-  });
-  if (ended != strikes_.rend()) ended->end = record.time;
-}
-
-std::string FindingWatch::label_of(const Record& began) const {
-  const FaultVerb& verb = *find_fault_verb(info_.names->text(static_cast<NameId>(began.a)));
-  constexpr std::size_t kTargetMax = 46;  // characters
-  const auto fault = std::ranges::find(info_.faults, info_.names->text(began.name), &RunInfo::FaultInfo::id);
-  if (const auto given = std::ranges::find(faults_, info_.names->text(began.name), &Fault::id);
-      given != faults_.end() && given->set.size() == 1)
-    return fmt::format("the change of {} to {}", given->set[0].path, given->set[0].text);
-  std::string written = fault != info_.faults.end() ? fault->link + fault->target : "";
-  if (written.size() > kTargetMax) written.clear();
-  if (written.starts_with(fmt::format("{} ", began.b)) && verb.target != FaultTarget::link) written += " nodes";
-  if (verb.told.empty() || (verb.target == FaultTarget::link && written.empty())) return "the " + noun_of(verb);
-  const GroupSpec& group = *system_.group_of(began.peer);
-  std::string whom = group.nodes.size() == 1 ? group.name : info_.nodes[index(began.peer)].name;
-  if (began.b > 1 || verb.target == FaultTarget::link)
-    whom = written.empty() ? fmt::format("{} nodes", began.b) : written;
-  return fmt::format("the {} {}", verb.told.text(), whom);
-}
-
-// Requests depend on the groups that their client reaches, and on the load of others. Data can depend on any group.
-void FindingWatch::add_occasions(RunFinding& finding, const RunResult& result) const {
-  constexpr double kSaturated = 0.9;
-  std::set<const GroupSpec*> groups;
-  if (finding.total > 0) add_dependencies(*system_.find(finding.subject), groups);
-  const auto describe = [&](Episode& episode, Duration delay, Duration age_max = Duration::max()) {
-    std::vector<std::string> labels;
-    for (const auto& [began, end] : strikes_) {
-      const GroupSpec* hit = system_.group_of(began.peer);
-      const bool is_near = groups.empty() || began.b > 1 || groups.contains(hit) || hit->kind->has_operations;
-      if (!is_near || episode.begin - began.time > age_max || began.time + finding.resolution / 2 > episode.begin ||
-          episode.begin - end > delay)
-        continue;
-      const std::string id(info_.names->text(began.name)), label = label_of(began);
-      if (std::ranges::count(episode.faults, id) == 0) episode.faults.push_back(id);
-      if (std::ranges::count(labels, label) == 0) labels.push_back(label);
     }
-    episode.occasion = labels.size() > 2 ? "several faults" : fmt::to_string(fmt::join(labels, " and "));
-  };
-  for (Episode& episode : finding.episodes) {
-    if (episode.amount >= 10)  // a sudden wave points to the latest fault
-      describe(episode, Duration(),
-               kEpisodeGap + (finding.kind == Harm::failed_requests ? finding.longest : Duration()));
-    for (const Duration delay : {Duration(), kAftermath + finding.longest})
-      if (episode.faults.empty()) describe(episode, delay);
-    if (episode.faults.empty() && groups.empty()) describe(episode, Duration::max());
   }
-  Episode whole{result.end, result.end};
-  if (finding.episodes.empty()) describe(whole, Duration::max());
-  finding.occasion = (finding.episodes.empty() ? &whole : finding.largest_episode())->occasion;
+}
+
+void FindingWatch::add_suspects(RunFinding& finding, const RunResult& result) const {
+  constexpr double kSaturated = 0.9;
+  occasions_.add_to(finding, result.end);
   if (result.load.utilisation >= kSaturated &&
-      (groups.contains(system_.find(result.load.busiest)) ||
+      ((finding.total > 0 && path_of(finding, system_).contains(system_.find(result.load.busiest))) ||
        (finding.kind == Harm::backlog && finding.subject == result.load.busiest)))
     finding.saturated = result.load.busiest;
 }
@@ -269,9 +208,8 @@ std::vector<RunFinding> FindingWatch::split(RunFinding whole) const {
   std::set<std::string> known;
   for (const Episode& episode : whole.episodes) {
     Instant cut = Instant::max();
-    for (const Strike& strike : strikes_)
-      if (const std::string id(info_.names->text(strike.began.name));
-          std::ranges::count(episode.faults, id) > 0 && known.insert(id).second)
+    for (const Strike& strike : strikes())
+      if (std::ranges::count(episode.faults, strike.id) > 0 && known.insert(strike.id).second)
         cut = std::min(cut, step_of(strike.began.time));
     if (RunFinding& last = parts.back(); !last.episodes.empty()) {
       cut = std::max(cut, step_of(last.episodes.back().last) + step_);
@@ -299,7 +237,7 @@ std::vector<RunFinding> FindingWatch::split(RunFinding whole) const {
 void FindingWatch::mark_minor_requests(RunFinding& finding, std::span<const RunFinding> all) const {
   const auto total = static_cast<double>(finding.total);
   // A few requests usually suffer before the first leader is elected.
-  const Instant started = strikes_.empty() ? Instant::at(kEpisodeGap) : strikes_[0].began.time;
+  const Instant started = strikes().empty() ? Instant::at(kEpisodeGap) : strikes()[0].began.time;
   finding.is_minor = is_of_start_up(finding) && 20 * finding.amount < total && finding.episodes.back().last < started;
   if (finding.kind != Harm::overdue_requests) return;
   double late = 0;
@@ -318,14 +256,7 @@ void FindingWatch::mark_minor_requests(RunFinding& finding, std::span<const RunF
 void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding> all, Instant end) const {
   const GroupSpec* subject = system_.find(finding.subject);
   if (subject == nullptr) return;
-  std::set<const GroupSpec*> path;
-  add_dependencies(*subject, path);
-  for (const GroupSpec* group : finding.total == 0 ? std::set(path) : std::set<const GroupSpec*>())
-    for (const GroupSpec* publisher : system_.publishers_to(*group))
-      if (!publisher->kind->has_operations) add_dependencies(*publisher, path);
-  for (const GroupSpec& caller : system_.groups())
-    if (finding.kind == Harm::repeated_data && caller.kind->consumer && find_reach(caller, *subject) != nullptr)
-      add_dependencies(caller, path);
+  const std::set<const GroupSpec*> path = path_of(finding, system_);
   const auto is_on_path = [&](const GroupSpec* group, const GroupSpec* target) {
     // Callers and their brokers repeat effects. Otherwise, what a shared server does for others is beside the point.
     if (finding.kind == Harm::repeated_data && target != nullptr && find_reach(*target, *subject) != nullptr)
@@ -334,7 +265,7 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
            (path.contains(group) && (target == nullptr || group == subject || path.contains(target)));
   };
   MechanismWatch::Question question{finding, Instant::start(), end, Instant::max(), is_on_path};
-  if (!strikes_.empty()) question.calm = std::min(end, std::ranges::max(strikes_, {}, &Strike::end).end) + kAftermath;
+  if (!strikes().empty()) question.calm = std::min(end, std::ranges::max(strikes(), {}, &Strike::end).end) + kAftermath;
   if (const Episode* main = is_scattered(finding) ? &finding.episodes.front() : finding.largest_episode()) {
     // A request is harmed while it waits. Other harms can show much later.
     const Duration lead = finding.total == 0                      ? kAftermath * 2
@@ -342,11 +273,12 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
                                                                   : Duration();
     question.begin = std::max(question.begin, main->begin - finding.resolution - lead - kEpisodeGap / 5);
     question.onset = main->begin;
-    if (!main->faults.empty()) question.begin = std::max(question.begin, strikes_.front().began.time);
+    if (finding.total == 0) question.bystanders = occasions_.bystanders(*main);
+    if (!main->faults.empty()) question.begin = std::max(question.begin, strikes().front().began.time);
     if (main->amount > 0 || finding.resolution > Duration()) question.end = main->last;
     if (is_scattered(finding)) question.end = finding.episodes.back().last;
-  } else if (!strikes_.empty()) {
-    question.begin = strikes_.front().began.time;
+  } else if (!strikes().empty()) {
+    question.begin = strikes().front().began.time;
   }
   finding.mechanism = mechanisms_.mechanism(question, end);
   for (const RunFinding& lag : all)
@@ -358,7 +290,7 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
 // Those during and just after which no finding has an episode.
 void FindingWatch::add_survived_faults(std::vector<RunFinding>& findings, Instant end) const {
   std::set<std::string> survived, harmful;
-  for (const Strike& strike : strikes_) {
+  for (const Strike& strike : strikes()) {
     const auto overlaps = [&](const Episode& one) {
       return one.last >= strike.began.time && one.begin - strike.end <= kAftermath;
     };
@@ -366,14 +298,14 @@ void FindingWatch::add_survived_faults(std::vector<RunFinding>& findings, Instan
       return (is_notable(one) || one.kind == Harm::failed_requests) &&
              (one.episodes.empty() || is_of_data(one.kind) || std::ranges::any_of(one.episodes, overlaps));
     });
-    (has_harm || strike.end == strike.began.time ? harmful : survived).insert(label_of(strike.began));
+    (has_harm || strike.end == strike.began.time ? harmful : survived).insert(strike.label);
   }
   for (const std::string& label : harmful) survived.erase(label);
   if (survived.empty() || survived.size() > 3 || clients_.empty()) return;
   RunFinding& survival = findings.emplace_back(
       RunFinding{.kind = Harm::mechanism, .occasion = fmt::to_string(fmt::join(survived, " or ")), .is_minor = true});
-  for (const Strike& strike : strikes_) {
-    if (survived.erase(label_of(strike.began)) == 0) continue;
+  for (const Strike& strike : strikes()) {
+    if (survived.erase(strike.label) == 0) continue;
     const GroupSpec* hit = system_.group_of(strike.began.peer);
     const auto is_near = [&](const GroupSpec* group, const GroupSpec* target) {
       return group == hit || target == hit ||
@@ -385,47 +317,30 @@ void FindingWatch::add_survived_faults(std::vector<RunFinding>& findings, Instan
   }
 }
 
-// An episode that outlasts its first fault also names the later one with which it ends.
-void FindingWatch::add_later_occasion(Episode& episode) const {
-  const Strike* later = nullptr;
-  for (const Strike& strike : strikes_) {
-    const Duration outlasting = episode.last - strike.end;
-    if (std::ranges::count(episode.faults, info_.names->text(strike.began.name)) > 0) {
-      if (outlasting < kEpisodeGap * 2) return;
-    } else if (strike.began.time > episode.begin && strike.began.time < episode.last && outlasting < kEpisodeGap &&
-               strike.end - episode.last < kAftermath) {
-      later = &strike;
-    }
-  }
-  if (later != nullptr && episode.faults.size() == 1) episode.occasion += " and then " + label_of(later->began);
-}
-
 std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std::vector<MetricFinding>& figures) {
   std::vector<RunFinding> findings = verdict_findings(result);
   for (const GroupSpec& group : system_.groups())
     if (group.kind->has_operations)
       std::ranges::move(client_of_[index(group.nodes.front())]->finish(group.name, result.end, *info_.names),
                         std::back_inserter(findings));
-  for (std::size_t i = 0; i < figures.size(); ++i) add_metric_finding(figures[i], queries_[i], queries_, findings);
-  // A long queue usually shows as late requests or a lag. It leads only where nothing else tells of it.
-  for (RunFinding& queue : findings)
-    if (queue.evidence == "max_queue_length")
-      queue.is_minor =
-          system_.find(queue.subject)->kind->server || std::ranges::any_of(findings, [&](const RunFinding& other) {
-            return &other != &queue && other.kind == Harm::backlog && other.subject == queue.subject;
-          });
+  for (std::size_t i = 0; i < figures.size(); ++i) add_metric_finding(figures[i], queries_[i], findings);
   const Instant started =
-      std::min(Instant::at(Duration::seconds(10)), strikes_.empty() ? result.end : strikes_[0].began.time);
+      std::min(Instant::at(Duration::seconds(10)), strikes().empty() ? result.end : strikes()[0].began.time);
   for (RunFinding& finding : findings) metric_episodes_.date(finding, started);
   std::erase_if(findings, [](const RunFinding& one) { return one.resolution > Duration() && one.amount == 0; });
   for (RunFinding& jobs : findings)
     if (jobs.kind == Harm::failed_requests && jobs.total == 0 && !jobs.episodes.empty())
       jobs.is_minor |= jobs.episodes.back().last < std::min(started, Instant::at(kAftermath));
-  for (const auto& [group, rate] : result.load.growing)
-    findings.push_back(
-        {.kind = Harm::backlog, .subject = group, .evidence = "queue_growth", .amount = rate, .is_ongoing = true});
+  for (const auto& [group, rate] : result.load.growing) {
+    RunFinding growth{
+        .kind = Harm::backlog, .subject = group, .evidence = "queue_growth", .amount = rate, .is_ongoing = true};
+    growth.is_minor = std::ranges::any_of(findings, [&](const RunFinding& one) {
+      return one.kind == Harm::backlog && one.subject == growth.subject && one.is_ongoing;
+    });
+    findings.push_back(growth);
+  }
   for (RunFinding& whole : std::exchange(findings, {})) {
-    if (whole.kind < Harm::missed_expectation) add_occasions(whole, result);
+    if (whole.kind < Harm::missed_expectation) add_suspects(whole, result);
     std::ranges::move(split(whole), std::back_inserter(findings));
   }
   for (std::size_t i = 0; i < findings.size(); ++i) {
@@ -434,15 +349,14 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
     findings[i - 1].part = std::max(1, findings[i - 1].part);
     findings[i].part = findings[i - 1].part + 1;
   }
+  for (RunFinding& finding : findings) occasions_.add_later(finding);
   for (RunFinding& finding : findings)
     if (is_notable(finding) || is_absorbed(finding)) add_mechanism(finding, findings, result.end);
-  for (RunFinding& finding : findings)
-    if (finding.total > 0 && finding.episodes.size() == 1) add_later_occasion(finding.episodes.front());
   add_survived_faults(findings, result.end);
   std::ranges::stable_sort(findings, {}, [&](const RunFinding& one) {
     // What the faults did comes before what happens anyway.
     const bool is_routine =
-        !strikes_.empty() && ((one.is_declined && one.episodes[0].faults.empty()) || is_of_start_up(one));
+        !strikes().empty() && ((one.is_declined && one.episodes[0].faults.empty()) || is_of_start_up(one));
     return std::tuple(one.is_minor, is_routine ? Harm::high_latency : one.kind,
                       is_of_requests(one.kind) || one.kind == Harm::stale_reads ? -one.amount : 0);
   });

@@ -7,6 +7,7 @@
 
 #include "run/mechanism_watch.h"
 #include "run/metric_episodes.h"
+#include "run/occasions.h"
 #include "run/request_watch.h"
 #include "run/summary_queries.h"
 
@@ -31,31 +32,25 @@ class FindingWatch final : public Sink {
   std::vector<RunFinding> finish(const RunResult& result, const std::vector<MetricFinding>& figures);
 
  private:
-  struct Strike {
-    Record began;
-    Instant end;
-  };
+  using Strike = Occasions::Strike;
 
-  void follow_fault(const Record& record);
+  const std::vector<Strike>& strikes() const { return occasions_.strikes(); }
   Instant step_of(Instant time) const { return time - time.since_start() % step_; }
-  std::string label_of(const Record& began) const;
-  void add_occasions(RunFinding& finding, const RunResult& result) const;
+  void add_suspects(RunFinding& finding, const RunResult& result) const;
   std::vector<RunFinding> split(RunFinding whole) const;
   void mark_minor_requests(RunFinding& finding, std::span<const RunFinding> all) const;
   void add_mechanism(RunFinding& finding, std::span<const RunFinding> all, Instant end) const;
   void add_survived_faults(std::vector<RunFinding>& findings, Instant end) const;
-  void add_later_occasion(Episode& episode) const;
 
-  const std::vector<Fault>& faults_;
   const Duration step_;  // of profiles; whole seconds
   const SystemGraph& system_;
   RunInfo info_;
   std::vector<SummaryQuery> queries_;
   MetricEpisodes metric_episodes_;
   MechanismWatch mechanisms_;
+  Occasions occasions_;
   std::deque<RequestWatch> clients_;
   std::vector<RequestWatch*> client_of_;  // by node; nullptr if it is no client
-  std::vector<Strike> strikes_;
 };
 
 }  // namespace orrery

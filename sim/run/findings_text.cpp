@@ -31,6 +31,16 @@ std::string fate_text(const RunFinding& requests) {
 
 bool is_survival(const RunFinding& finding) { return finding.kind == Harm::mechanism && finding.subject.empty(); }
 
+// The totals of other harms include unfinished requests, and would give the same client a second total.
+bool tells_total(const RunFinding& finding) {
+  return finding.kind == Harm::failed_requests && finding.total > 0 && finding.amount > 1 && finding.part == 0;
+}
+
+// Rounded up, so that the period includes its last case.
+std::string end_text(Instant time) {
+  return when_text(time + Duration::milliseconds(time.seconds() < 1 ? 10 : 100) - Duration::nanoseconds(1));
+}
+
 std::string extent_text(const RunFinding& finding) {
   const Episode* main = finding.largest_episode();
   if (main == nullptr) return finding.is_ongoing ? " when the run ends" : "";
@@ -38,18 +48,23 @@ std::string extent_text(const RunFinding& finding) {
   if (finding.resolution > Duration() && !is_scattered(finding))
     return fmt::format(fmt::runtime(finding.episodes.size() > 1 && finding.kind != Harm::backlog
                                         ? "; the longest episode was from {} to {}"
-                                        : ", between {} and {}"),
+                                    : finding.kind == Harm::stale_reads ? ", all between {} and {}"
+                                                                        : ", between {} and {}"),
                        when_text(std::max(Instant::start(), main->begin - finding.resolution)),
                        reaches_end ? "the end" : when_text(main->last));
   if (is_scattered(finding))
     return fmt::format(", on and off from {} to {}",
                        when_text(std::max(Instant::start(), finding.episodes.front().begin - finding.resolution)),
-                       when_text(finding.episodes.back().last));
-  const std::string from = when_text(main->begin), to = when_text(main->last);
+                       end_text(finding.episodes.back().last));
+  const std::string from = when_text(main->begin);
   if (main->amount == 0) return (finding.amount > 1 ? ", first at " : " at ") + from;
-  const std::string part = finding.episodes.size() > 1 ? fmt::format(", {} of them", grouped_count(main->amount)) : "";
+  // The total is that of the run, not that of the period.
+  const std::string part = finding.episodes.size() > 1 ? fmt::format(", {} of them", grouped_count(main->amount))
+                           : tells_total(finding)      ? ", all"
+                                                       : "";
   if (reaches_end) return fmt::format("{} from {} to the end", part, from);
-  return from == to ? fmt::format("{} at {}", part, from) : fmt::format("{} from {} to {}", part, from, to);
+  if (from == when_text(main->last)) return fmt::format("{} at {}", part, from);
+  return fmt::format("{} between {} and {}", part, from, end_text(main->last));
 }
 
 // It states only the order of events. Whether the fault is the cause takes a rerun.
@@ -97,32 +112,32 @@ std::string amount_text(const RunFinding& finding) {
 
 std::string label_text(const RunFinding& finding) {
   const bool is_one = finding.amount == 1;
+  // Only consumers have this finding, and their queue begins at the writer.
+  if (finding.evidence == "max_queue_length")
+    return fmt::format("events in transit or queued for {}, at the peak", finding.subject);
   if (const Metric* metric = metric_of_amount(finding))
     return caption_text(*metric, metric->form == MetricForm::histogram ? "max" : "", finding.subject, is_one) +
-           (finding.usual > Duration() ? " after start-up" : "");
+           (finding.usual > Duration()            ? " after start-up"
+            : metric->unit == MetricUnit::percent ? " (whole run)"
+                                                  : "");
   if (finding.kind == Harm::violation) return fmt::format("violation{} of {}", is_one ? "" : "s", finding.evidence);
   if (finding.kind == Harm::missed_expectation) return "expectation missed: " + finding.evidence;
   return fmt::format("request{} from {} {}", is_one ? "" : "s", finding.subject, fate_text(finding));
 }
 
 std::string harm_text(const RunFinding& finding) {
-  if (finding.evidence == "max_queue_length")
-    return fmt::format("the queue of {} peaked at {}", finding.subject, amount_text(finding));
   if (is_survival(finding)) return "no request failed during " + finding.occasion;
   if (finding.kind == Harm::missed_expectation)
     return fmt::format("the expectation on {} was missed: {}", finding.evidence, finding.example);
   if (const Metric* metric = metric_of_amount(finding);
       metric != nullptr && metric->unit != MetricUnit::count && metric->unit != MetricUnit::percent)
-    return fmt::format("the {} {} {}", label_text(finding), finding.is_ongoing ? "is" : "was", amount_text(finding));
+    return fmt::format("the {} {} {}", label_text(finding), metric->unit == MetricUnit::rate ? "is about" : "was",
+                       amount_text(finding));
   if (finding.evidence == "fallback_rate")
     return fmt::format("{} of all requests from {} got a fallback", amount_text(finding), finding.subject);
-  // The totals of other harms include unfinished requests, and would give the same client a second total.
-  const bool has_total =
-      finding.kind == Harm::failed_requests && finding.total > 0 && finding.amount > 1 && finding.part == 0;
-  const std::string share = has_total ? " of " + grouped_count(finding.total) : "";
+  const std::string share = tells_total(finding) ? " of " + grouped_count(finding.total) : "";
   const std::string text = fmt::format("{}{} {}", amount_text(finding), share, label_text(finding));
-  if (!finding.operation.empty() && finding.amount > 1)
-    return fmt::format("{} (all of them \"{}\")", text, finding.operation);
+  if (!finding.operation.empty() && finding.amount > 1) return fmt::format("{} (only \"{}\")", text, finding.operation);
   return finding.usual == Duration() ? text
                                      : fmt::format("{} ({}{} instead of {})", text, finding.amount > 1 ? "up to " : "",
                                                    short_duration(finding.longest), short_duration(finding.usual));
@@ -172,6 +187,7 @@ std::string summary_text(std::span<const RunFinding> findings) {
     add("the first: " + main->example);
   // Each kind of damage or failure is told, and so is the rest of a total.
   std::set<Harm> told{main->kind};
+  bool has_more = false;
   for (const RunFinding& one : findings) {
     const bool is_rest = one.is_same_harm(*main) && one.total > 0;
     const bool is_echo =
@@ -186,7 +202,8 @@ std::string summary_text(std::span<const RunFinding> findings) {
     const bool has_other_fault = is_notable(one) && !one.occasion.empty() && one.occasion != main->occasion;
     const bool fits =
         text.size() < room(kLengthMax + (is_severe || one.is_same_harm(*main) || has_other_fault ? 60 : 0));
-    if (is_rest || (is_severe ? is_first || fits : fits && (is_first || one.kind == main->kind))) add(text);
+    if (is_rest || (is_severe ? is_first || fits : fits && (is_first || one.kind == main->kind)))
+      add(is_rest || std::exchange(has_more, true) ? text : "also: " + text);
   }
   return summary;
 }

@@ -349,13 +349,13 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
       clue.stage == Clue::recovery ? std::max(question.begin, question.onset - kEpisodeGap) : question.begin;
   std::erase_if(steps, [&](const Tally& one) { return one.sample.time < begin || one.sample.time > end; });
   const bool is_of_requests = question.finding.total > 0;
-  // A recovery must end the harm, and a failure must begin before most of it is over.
+  // A recovery must end the harm, and a failure or an overload must begin before most of it is over.
   if (is_of_requests && clue.stage == Clue::recovery)
     std::erase_if(steps, [&](const Tally& one) {
       return question.end - one.sample.time > std::max(kEpisodeGap * 2, (one.sample.time - begin) / 2);
     });
   if (steps.empty()) return std::nullopt;
-  if (is_of_requests && clue.stage == Clue::failure &&
+  if (is_of_requests && (clue.stage == Clue::failure || clue.stage == Clue::overload) &&
       steps[0].begin > question.end - (question.end - std::max(begin, question.onset)) / 4)
     return std::nullopt;
   const bool is_per_request = clue.stage == Clue::failure || clue.stage == Clue::reaction;
@@ -403,6 +403,8 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
     if (const auto count = static_cast<double>(tally.count); count < 0.9 * finding.amount)
       clauses.back() +=
           fmt::format(" (at least {} request{})", short_figure(MetricUnit::count, count), count == 1 ? "" : "s");
+    // A short text must not part a rejection from the failure that it reacts to.
+    if (clue->stage == Clue::reaction && clauses.size() == 2) clauses = {clauses[0] + "; " + clauses[1]};
     const GroupSpec *group = system_.group_of(tally.sample.node), *place = system_.group_of(tally.sample.peer);
     if (place == nullptr || find_reach(*group, *place) == nullptr) place = group;
     callers.insert(group);
@@ -427,6 +429,9 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
   for (const auto& [source, steps] : tallies_) {
     const auto& [position, group, target] = source;
     const Clue& clue = clues_[position];
+    if (group->name != finding.subject ? question.bystanders.contains(group) || question.bystanders.contains(target)
+                                       : clue.stage != Clue::recovery && question.bystanders.contains(target))
+      continue;
     // A controller acts on the path from outside.
     const bool is_control = clue.stage == Clue::recovery && target != nullptr && !group->kind->server;
     if ((clue.explains & sought) == 0 || !question.is_on_path(is_control ? target : group, target) ||
@@ -440,13 +445,20 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
     std::ranges::stable_sort(stages[stage], {}, [&](const auto& one) {
       return std::pair(system_.group_of(one.second.sample.node)->reach.size(), -one.second.count);
     });
+  std::ranges::stable_sort(stages[Clue::origin], {},
+                           [](const auto& one) { return std::pair(one.first, -one.second.count); });
   const Found& queues = stages[Clue::overload];
   const GroupSpec* overloaded = queues.empty() ? nullptr : system_.group_of(queues[0].second.sample.node);
+  const std::size_t reason_count = clauses.size();
   for (const auto& [stage, found] : stages)
     for (const auto& [clue, tally] : found) {
       const std::string text = clause(*clue, tally, question, overloaded);
       if (text.empty() || (clue->event == kNodeBack && clauses.size() > (callers.empty() ? 0U : 1U))) continue;
-      clauses.push_back(text);
+      // A short text keeps the last clause, which must not be an overload without its origin.
+      if (overloaded != nullptr && stage != Clue::recovery && reason_count > 0 && clauses.size() > reason_count)
+        clauses.back() += "; " + text;
+      else
+        clauses.push_back(text);
       if (stage != Clue::reaction || !is_absorbed(finding)) break;
     }
   std::set<std::string> omissions;

@@ -25,7 +25,8 @@ class MechanismWatch {
     Instant begin, end;
     Instant calm;  // when the last fault had worn off
     std::function<bool(const GroupSpec* group, const GroupSpec* target)> is_on_path;
-    Instant onset = {};  // of the harm itself, which can be later than `begin`
+    Instant onset = {};                          // of the harm itself, which can be later than `begin`
+    std::set<const GroupSpec*> bystanders = {};  // their trouble did not begin the harm
   };
 
   MechanismWatch(const Scenario& scenario, const SystemGraph& system, const RunInfo& info);

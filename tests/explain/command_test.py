@@ -118,7 +118,7 @@ class Explain(ProgramTest):
     def test_a_remedy_that_turns_failures_into_waits_says_so(self):
         finding = self.explain(with_faults(FIRST))["findings"][0]
         retry = next(line for line in lines(finding, "helps") if ".retry=" in line["option"])
-        self.assertIn("none (better at 3 of 3 seeds)", retry["text"])
+        self.assertIn("none failed (better at 3 of 3 seeds)", retry["text"])
         self.assertIn("overdue", retry["adds"][0])
 
     def test_the_printed_command_repeats_a_run_of_the_harmed_variant(self):

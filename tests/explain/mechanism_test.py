@@ -1,4 +1,5 @@
 """The mechanisms of findings, on small systems whose failures are known."""
+import re
 import unittest
 from pathlib import Path
 
@@ -14,6 +15,10 @@ system:
   other: { kind: client, arrivals: constant rate=40/s, calls: { aside: { timeout: 100ms } } }
   aside: { kind: service }
   idle: { kind: service }
+"""
+WITH_BROKER = SYSTEM + """  bus: { kind: broker }
+  shop: { kind: publisher, publishes_to: bus, arrivals: constant rate=10/s }
+  sink: { kind: consumer, subscribes_to: bus, start_from: earliest }
 """
 CRASH = "{ at: 2s, crash: db-1, for: 2s }"
 
@@ -108,13 +113,35 @@ class Mechanisms(ProgramTest):
                          "following the crash of db-1 and then the outage of db-2$")
         self.assertRegex(self.findings(CRASH + ", { at: 3s, crash: idle, for: 1s }")[0]["text"], "crash of db-1$")
 
-    def test_the_lag_before_a_consumer_group_has_formed_does_not_count(self):
-        system = SYSTEM + """  bus: { kind: broker }
-  shop: { kind: publisher, publishes_to: bus, arrivals: constant rate=10/s }
-  sink: { kind: consumer, subscribes_to: bus, start_from: earliest }
+    def test_a_lag_follows_only_faults_on_its_path(self):
+        faults = "{ at: 8s, crash: db, for: 9s }, { at: 9s, pause: sink, for: 3s }"
+        lag = next(one for one in self.findings(faults, system=WITH_BROKER) if one["evidence"] == "lag_time")
+        self.assertEqual(lag["occasion"], "the pause of sink")
+
+    def test_a_fault_that_has_just_ended_is_not_hidden_by_a_lasting_one(self):
+        faults = "{ at: 2s, slow: db, factor: 1.1, for: 15s }, { at: 9s, crash: api, for: 1s }"
+        self.assertEqual(self.findings(faults)[0]["occasion"], "the crash of api")
+
+    def test_a_period_includes_its_last_failure(self):
+        found = self.findings(CRASH)[0]
+        end = float(re.search(r"all between \S+ s and (\S+) s", found["text"])[1])
+        self.assertTrue(0 <= end - found["episodes"][0]["last_ns"] / 1e9 < 0.1, found)
+
+    def test_a_queue_grows_at_the_rate_of_the_end(self):
+        # The server manages 100 requests a second. A surge that ends at 28 s is no part of the last rate.
+        system = """orrery: 1
+title: Overload
+run_for: 40s
+system:
+  user: { kind: client, arrivals: constant rate=120/s, calls: { api: { timeout: 60s } } }
+  api: { kind: service, workers: 1, service_time: 10ms }
 """
-        self.assertNotIn("lag_time", [one["evidence"] for one in self.findings("", system=system)])
-        self.assertRegex(self.findings("{ at: 9s, pause: sink, for: 1500ms }", system=system)[0]["text"],
+        found = self.findings("{ during: 20s..28s, overload: user, factor: 2 }", system=system)
+        self.assertAlmostEqual(next(one["amount"] for one in found if one["evidence"] == "queue_growth"), 20, delta=1)
+
+    def test_the_lag_before_a_consumer_group_has_formed_does_not_count(self):
+        self.assertNotIn("lag_time", [one["evidence"] for one in self.findings("", system=WITH_BROKER)])
+        self.assertRegex(self.findings("{ at: 9s, pause: sink, for: 1500ms }", system=WITH_BROKER)[0]["text"],
                          r"lag of sink after start-up was 1\.\d+ s.*following the pause")
 
 

@@ -68,7 +68,7 @@ class HeadlinesTest(ProgramTest):
     def test_a_failed_run_ends_red_with_its_harm_duration_and_occasion(self):
         middle, end = self.watch("checkout", 15000, END)
         self.assertIn("ide effects repeated by psp", middle["headline"])
-        self.assertRegex(end["headline"], r"^50 side effects repeated by psp from .* following the slowdown of psp\. .*"
+        self.assertRegex(end["headline"], r"^50 side effects repeated by psp between .* following the slowdown of psp\. .*"
                                           r"\d+ of [\d,]+ requests from web failed")
         self.assertTrue(all(figure["red"] for figure in end["figures"]))
 
@@ -110,7 +110,7 @@ class HeadlinesTest(ProgramTest):
         bad, repaired = self.watch("bad-config", 6000, 11000)
         self.assertIn("All requests fail, following the change of calls.maps.timeout to 5ms", bad["headline"])
         self.assertIn("(last 1 s)", bad["caption"])
-        self.assertNotRegex(str(repaired["cards"]), "open|probes")
+        self.assertNotRegex(str(repaired["cards"]), r"\bopen|probes")
 
     def test_a_long_run_says_which_findings_it_omits(self):
         file = self.write("long.yaml", """{ orrery: 1, title: Long, run_for: 901s, system: { db: { kind: database },

@@ -185,11 +185,11 @@ std::vector<Clue> leader_election_clues() {
   return {{raft::kQuorumLost, Clue::origin, kStalls, "the leader {node} lost its quorum at {time}"},
           {raft::kCampaignTimedOut, Clue::origin, kStalls, "an election in {group} found no majority"},
           {election::kLeaseEnded, Clue::failure, kStalls | kWrong,
-           "[{peer} held its lease until it {b||expired} at {time}]"},
+           "[{peer} held its lease until it {b||expired} at {time} ({=election.lease_duration})]"},
           {election::kLeadershipLost, Clue::failure, kStalls,
            "[{node} {b|could not renew its lease|outlived its lease|was fenced off}]"},
           {election::kLeadershipAcquired, Clue::recovery, kStalls,
-           "{node} acquired the lease {when}[ ({=election.lease_duration})]"},
+           "{node} acquired the lease {when}"},
           {election::kBecameLeader, Clue::recovery, kStalls, "{node} was elected leader {when}"}};
 }
 

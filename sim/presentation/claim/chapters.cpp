@@ -94,9 +94,10 @@ std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks
     if (span.option("disk") == "lose") told = (bar.noun = "disk loss") + " of";
     const bool is_zone = !span.hitZone.empty() && hit.size() == span.hit.size();
     // The endpoint is not the node that gets the command.
-    bar.label = hit.empty() || bar.noun.ends_with("endpoint")
-                    ? bar.noun
-                    : fmt::format("{} {}", told, is_zone ? span.hitZone : victims_name(file, hit));
+    bar.label =
+        hit.empty() || (verb != nullptr && verb->options != nullptr && verb->options->find("endpoint") != nullptr)
+            ? bar.noun
+            : fmt::format("{} {}", told, is_zone ? span.hitZone : victims_name(file, hit));
   }
   return bars;
 }

@@ -115,7 +115,11 @@ Expectation found_figure(const Scenario& scenario, const RunResult& result) {
     if (one.kind == ExpectationKind::metric && has_time_series(*find_metric(one.subject)) && is_missed(one, result))
       return one;
   for (const RunFinding& finding : result.findings) {
-    if (!is_notable(finding) || finding.series.empty()) continue;
+    // A success rate would hide that many answers are substitutes.
+    const bool is_degraded = is_absorbed(finding) && !finding.series.empty() &&
+                             find_metric(finding.series)->unit == MetricUnit::percent &&
+                             finding.amount >= kNoticeableShare;
+    if (!(is_notable(finding) || is_degraded) || finding.series.empty()) continue;
     Expectation figure = figure_of_group(finding.series, finding.subject);
     // The builder edits the scenario's own bound on the timeline, and writes a new one without a needless group.
     for (const Expectation& one : scenario.expectations)

@@ -126,6 +126,9 @@ std::vector<Reading> harm_readings(const Claim& claim, Instant time) {
   if (worst != nullptr && (worst != &claim || !readings.empty()) &&
       (claim.metric->name != "latency" || worst->scope != claim.scope || lowest < 0.9))
     readings.push_back(reading_at(*worst, time));
+  // The worst client may send only a few requests.
+  if (worst != &claim && claim.metric->name == "success_rate" && ClaimAt{claim, time}.value().value_or(1) < 0.9)
+    readings.insert(readings.end() - 1, reading_at(claim, time));
   return readings;
 }
 

@@ -26,12 +26,14 @@ class FindingCards final : public Contributor {
     closing_ = summary_text(result->findings);
     const auto is_rate = [](const MetricFinding& one) { return one.name == "success_rate"; };
     const auto is_flawed = [&](const MetricFinding& one) { return is_rate(one) && one.figure != 1.0; };
+    const auto is_in_doubt = [](const DataAccount& one) { return one.set_aside + one.unknown + one.lost > 0; };
     const bool failed_in_warm_up = result->warm_up > Duration() &&
                                    std::ranges::count(result->findings, Harm::failed_requests, &RunFinding::kind) > 0;
     if (!failed_in_warm_up && std::ranges::any_of(result->metrics, is_rate) &&
         std::ranges::none_of(result->metrics, is_flawed))
-      all_clear_ =
-          result->data.acknowledged > 0 ? "No request has failed and no write is lost" : "No request has failed";
+      all_clear_ = result->data.acknowledged > 0 && std::ranges::none_of(result->data.accounts, is_in_doubt)
+                       ? "No request has failed and no write is lost"
+                       : "No request has failed";
     constexpr std::size_t kShort = 250;
     const auto is_severe = [](const RunFinding& one) { return one.kind <= Harm::failed_requests; };
     if (!closing_.empty() && closing_.size() < kShort && !all_clear_.empty() &&
@@ -98,7 +100,7 @@ class FindingCards final : public Contributor {
     else if (finding.kind == Harm::failed_requests)
       content.conditions.push_back({Rank::failing, label_text(finding)});
     else if (finding.kind == Harm::backlog)
-      content.conditions.push_back({Rank::failing, finding.subject + " is more than a second behind"});
+      content.conditions.push_back({Rank::failing, finding.subject + " has fallen behind"});
   }
 
   // A name of one word is the standard term, and says more than the example.

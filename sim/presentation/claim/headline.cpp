@@ -103,13 +103,18 @@ class NarrationContributor final : public Contributor {
 };
 
 // How much each group has to do with the point of the scenario.
-std::map<std::string, int> relevance_by_group(const Scenario& scenario, const Expectation& figure) {
+std::map<std::string, int> relevance_by_group(const Scenario& scenario, const Expectation& figure,
+                                              std::span<const RunFinding> findings) {
   std::map<std::string, int> relevance;
   const auto group_of = [](const Selector& nodes) {
     return nodes.instance.empty() ? nodes.group : std::string(group_of_instance(nodes.instance));
   };
+  const Episode* main = findings.empty() || has_own_claim(scenario) ? nullptr : findings.front().largest_episode();
   for (const Fault& fault : scenario.faults)
-    if (const auto* target = std::get_if<Selector>(&fault.target)) relevance[group_of(*target)] = 1;
+    if (const auto* target = std::get_if<Selector>(&fault.target)) {
+      int& score = relevance[group_of(*target)];
+      score = std::max(score, main != nullptr && std::ranges::count(main->faults, fault.id) > 0 ? 5 : 1);
+    }
   for (const Group& group : scenario.groups)
     if (!scenario.patterns.empty() && group.kind->pattern == scenario.patterns.front()) relevance[group.name] += 3;
   if (figure.of) relevance[group_of(*figure.of)] += 2;
@@ -156,15 +161,17 @@ bool is_general(const Condition& one) { return one.group.empty(); }
 bool is_of_pattern(const Condition& one) { return !is_general(one) && !is_narrated(one) && !is_of_faults(one); }
 
 // The effect, its cause and the pattern's reaction come before a second sentence of any rank.
-Selection select_conditions(const Scenario* scenario, const Content& content, bool is_rival) {
+Selection select_conditions(const ContentReader& reader, const Content& content, bool is_rival) {
   using enum Condition::Rank;
+  const Scenario* scenario = reader.scenario();
   constexpr std::size_t kShort = Selection::kShort, kLong = Selection::kLong;
   const Expectation figure = scenario != nullptr ? claimed_figure(*scenario) : Expectation();
   const bool is_authored = scenario != nullptr && has_own_claim(*scenario);
   const bool is_about_requests = !is_authored || figure.subject == "success_rate";
   const bool has_choice = std::ranges::count(content.conditions, choice, &Condition::rank) > 0;
-  Selection said(content.conditions,
-                 scenario != nullptr ? relevance_by_group(*scenario, figure) : std::map<std::string, int>());
+  Selection said(content.conditions, scenario != nullptr
+                                         ? relevance_by_group(*scenario, figure, reader.marks().findings())
+                                         : std::map<std::string, int>());
 
   const bool has_loss = said.take(loss, kLong);
   const bool is_verdict = !has_loss && is_authored && said.take(averted, kLong, is_of_faults);
@@ -177,14 +184,15 @@ Selection select_conditions(const Scenario* scenario, const Content& content, bo
   // Why nothing has gone wrong is not seen in the events.
   if (is_verdict) said.take(averted, kLong, is_of_pattern);
   said.take(fault, is_authored ? said.room() : kLong);
-  const bool is_explained = (is_rival || has_loss || figure.subject == "stale_reads") && said.take(choice, kLong);
-  bool has_reaction =
-      (has_loss && is_explained) || said.take(transition, is_explained || !is_authored ? kLong : said.room());
-  if (is_troubled && !is_explained) has_reaction |= said.take(choice, kLong);
-  // On a user's system, the routine of some group would hide whether the whole works.
-  if (!is_authored && !is_troubled && !is_rival) said.take(steady, kLong, is_general);
   // Naming only one of two faults would blame it.
   if (!is_authored) said.take(fault, kLong + 30, [](const Condition& one) { return one.fact == Fact::fault; }, 4);
+  const bool is_explained = (is_rival || has_loss || figure.subject == "stale_reads") && said.take(choice, kLong);
+  bool has_reaction =
+      (has_loss && is_explained) ||
+      said.take(transition, is_explained || !is_authored ? kLong : said.room(), {}, is_authored ? 3 : 4);
+  if (is_troubled && !is_explained) has_reaction |= said.take(choice, kLong);
+  // On a user's system, the routine of some group would hide whether the whole works.
+  if (!is_authored && !is_troubled && !is_rival) said.take(steady, kLong, is_general, 4);
   if (!has_reaction && !has_loss && (is_authored || !is_troubled))
     has_reaction = said.take(steady, said.room(), is_of_pattern) ||
                    (!is_troubled && !has_choice && said.take(routine, said.room()));
@@ -206,7 +214,7 @@ Selection select_conditions(const Scenario* scenario, const Content& content, bo
 }
 
 std::string compose(const ContentReader& reader, const Content& content, bool is_rival) {
-  Selection said = select_conditions(reader.scenario(), content, is_rival);
+  Selection said = select_conditions(reader, content, is_rival);
   if (said.chosen.empty()) return is_rival ? "" : "No fault is active.";
   Condition& first = said.chosen.front();
   const auto past = std::ranges::find_if(content.conditions, [](const Condition& one) {
@@ -214,12 +222,7 @@ std::string compose(const ContentReader& reader, const Content& content, bool is
   });
   if (past != content.conditions.end() && !is_rival && !first.is_dated && first.rank != Condition::Rank::choice &&
       said.length + past->text.size() <= Selection::kLong + 10) {
-    std::string after = past->text;
-    for (const RunInfo::NodeInfo& node : reader.file().info().nodes)
-      if (const std::string whose = " of " + node.name;
-          after.ends_with(whose) && first.text.starts_with(node.name + " "))
-        after.resize(after.size() - whose.size());
-    first.text = fmt::format("{}, {}", after, phrase::uncapitalised(first.text));
+    first.text = fmt::format("{}, {}", past->text, phrase::uncapitalised(first.text));
   }
   std::string headline;
   for (const Condition& condition : said.chosen)

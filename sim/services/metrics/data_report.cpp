@@ -43,7 +43,8 @@ constexpr Metric kOfData[] = {
                 "write~[ to ] failed and ignored"),
     data_metric("data_refused", "Processed events for which a consumer's calls ended with a refusal"),
     data_metric("data_unacknowledged",
-                "Writes that a store applied or a consumer processed, although their sender saw no success"),
+                "Writes that a store applied or a consumer processed, although their sender saw no success. "
+                "A leaderless store counts only those that reached their consistency level"),
     data_metric("sagas_done", "Sagas (handlers that compensate) that succeeded with all their steps in effect"),
     data_metric("sagas_undone", "Sagas that did not succeed and left none of their steps in effect"),
     data_metric("sagas_broken", "Sagas that ended neither done nor undone", "saga~[ of ] left half done"),

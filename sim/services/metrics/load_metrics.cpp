@@ -23,7 +23,8 @@ constexpr Metric kOfLoad[] = {
     {.name = "mean_queue_length",
      .unit = MetricUnit::ratio,
      .help = "Mean number of requests that wait for a worker, over all instances. A kind without workers counts the "
-             "requests in progress, and a consumer the events that it has not finished",
+             "requests in progress, and a consumer the events that it has not finished, from the time that they are "
+             "written",
      .summary = "figure"},
     {.name = "max_queue_length",
      .unit = MetricUnit::count,
@@ -135,7 +136,12 @@ double LoadMeasure::growth_in_last(std::size_t span) const {
   const double growth = means.back() - means.front();
   const bool is_steady = std::ranges::adjacent_find(means, std::greater_equal()) == means.end() &&
                          static_cast<double>(queue_.value()) >= means[2];
-  return is_steady && growth > std::max(kLeastGrowth, 2 * std::sqrt(arrivals)) ? growth / (3 * length * 1e-9) : 0;
+  const double chance = std::sqrt(arrivals), latest = means[3] - means[2];
+  if (!is_steady || growth <= std::max(kLeastGrowth, 2 * chance)) return 0;
+  // If the growth has changed by more than chance, only its last part describes the end.
+  if (static_cast<double>(queue_.value()) < means[3] - chance) return 0;
+  if (std::abs(latest - growth / 3) <= chance) return growth / (3 * length * 1e-9);
+  return latest > chance / 2 ? latest / (length * 1e-9) : 0;
 }
 
 std::optional<double> LoadMeasure::figure(std::string_view metric, std::string_view statistic) const {
