@@ -18,6 +18,10 @@ inline QString timeText(Instant time, Duration perPixel = Duration::milliseconds
 
 inline QString capitalised(const QString& text) { return text.left(1).toUpper() + text.mid(1); }
 
+inline QString firstSentence(const QString& text) {
+  return text.section(". ", 0, 0, QString::SectionIncludeTrailingSep).trimmed();
+}
+
 // "150ms..300ms" reads "150 ms to 300 ms".
 inline QString valueInWords(std::string_view value) { return qt(in_prose(value)).replace("..", " to "); }
 

@@ -6,6 +6,7 @@
 
 #include "core/value_text.h"
 #include "editing/knob_values.h"
+#include "models/qt_text.h"
 #include "presentation/run_scenario.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/read_choices.h"
@@ -73,7 +74,8 @@ std::string adviceFor(const SystemBuilder& system) {
                  : fmt::format("{} needs a connection. Drag from its dot to the group that it uses.", group);
   if (system.errors().empty()) return "Starting the run…";
   const std::string& error = system.errors().front();
-  return "The system cannot run yet: " + error.substr(0, error.size() > 100 ? error.find("; ") : error.size());
+  const QString reason = capitalised(qt(error.substr(0, error.size() > 100 ? error.find("; ") : error.size())));
+  return "The system cannot run yet. " + reason.toStdString() + (reason.endsWith(u'?') ? "" : ".");
 }
 
 }  // namespace orrery::gui

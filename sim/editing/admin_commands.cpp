@@ -201,7 +201,9 @@ class CommandFinder {
           // An empty field changes nothing, so its hint is the scenario's value.
           field.isMain = call.policies.has(policy.path) && !call.policies.text(policy.path).empty() &&
                          call.policies.text(policy.path) != policy.default_text;
-          if (field.isMain) field.parameter.default_text = kept_text(call.policies.text(policy.path));
+          if (!field.isMain) continue;
+          field.parameter.default_text = kept_text(call.policies.text(policy.path));
+          field.origin = "from the scenario";
         }
       return;
     }

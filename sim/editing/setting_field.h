@@ -16,6 +16,7 @@ struct SettingField {
   std::vector<std::string> choices = {};  // closed, except of a form such as arrivals
   bool isMain = true;                     // otherwise it is under "More"
   std::string label = {};                 // shown in place of the path
+  std::string_view origin = "default";    // of the value that applies while none is given
 };
 
 // A value that the user entered, in YAML that is valid in block and in flow style. Empty: back to the default.

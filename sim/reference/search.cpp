@@ -247,6 +247,10 @@ ScenarioSearch search_scenarios(std::string_view query) {
                     entry->summary, has_equivalent ? " In Orrery: " + entry->see.front() + "." : "");
   }
   if (hits.empty() || meanings.empty()) found.terms = nearest_terms(used, hits.empty() ? scenarios : hits);
+  if (hits.empty())
+    std::ranges::stable_partition(found.terms, [spelt = correct_spelling(query, scenarios)](const Entry* term) {
+      return spelt.find(term->name) != std::string::npos;
+    });
   found.terms.resize(std::min(found.terms.size(), kMostTerms));
   return found;
 }

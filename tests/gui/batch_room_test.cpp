@@ -10,6 +10,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSpinBox>
+#include <QTextDocumentFragment>
 #include <QToolTip>
 
 #include "gui/gallery_window.h"
@@ -30,7 +31,7 @@ struct BatchWindow : GalleryWindow {
       if (one->accessibleName() == name && !one->isHidden()) return one->text();
     return {};
   }
-  QString answer() { return label("Summary of results"); }
+  QString answer() { return QTextDocumentFragment::fromHtml(label("Summary of results")).toPlainText().simplified(); }
   void offerVariation() {
     window.runScenario({"leader-election/first-election", 1, {}, {"run_for=1s"}});
     REQUIRE(test::comes(opened));
@@ -94,7 +95,7 @@ TEST_CASE("a varied setting: a click shows that run, Escape keeps the results, a
   one.vary("75ms..150ms, 300ms..600ms", 6);
   one.finish();
   const QString answer = one.answer();
-  CHECK(answer.contains("longer with 300 ms to 600 ms than with 75 ms to 150 ms"));
+  CHECK(answer.contains("longer with election timeout 300 ms to 600 ms than with election timeout 75 ms to 150 ms"));
   const auto runs = one.page().batch().results().runs[0][1];
   REQUIRE(runs.size() == 6);
   const auto longest =

@@ -2,11 +2,14 @@
 
 #include <QAction>
 #include <QDialog>
+#include <QLineEdit>
 #include <QListWidget>
+#include <QTest>
 #include <QTextBrowser>
 #include <QWidget>
 #include <catch2/catch.hpp>
 
+#include "gui/patience.h"
 #include "views/common/local_commands.h"
 #include "views/window/gallery.h"
 
@@ -22,6 +25,22 @@ TEST_CASE("help begins with the colours, and shows the keys of one topic at a ti
   help->findChild<QListWidget*>()->setCurrentRow(1);
   CHECK(shows("Pause <b>"));
   CHECK_FALSE(shows("Dark theme"));
+}
+
+TEST_CASE("a term in the help links to related terms and to scenarios") {
+  QWidget window;
+  QString opened;
+  const auto help = makeKeyHelp(window, ORRERY_PROGRAM, {}, [&](const QString& scenario) { opened = scenario; });
+  auto* page = help->findChild<QTextBrowser*>();
+  const auto follow = [&](const QString& link) {
+    help->findChild<QLineEdit*>()->setText("split brain");
+    REQUIRE(QTest::qWaitFor([&] { return page->toHtml().contains(link); }, test::kPatienceMs));
+    emit page->anchorClicked(QUrl(link));
+  };
+  follow("term:stale leader");
+  CHECK(help->findChild<QLineEdit*>()->text() == "stale leader");
+  follow("run:leader-election/fencing-token");
+  CHECK(QTest::qWaitFor([&] { return opened == "leader-election/fencing-token"; }, test::kPatienceMs));
 }
 
 TEST_CASE("the keys of a view in the room are told under its name") {

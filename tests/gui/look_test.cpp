@@ -53,6 +53,21 @@ TEST_CASE("an open dialog has its title as a heading, and follows the theme and 
   }
 }
 
+TEST_CASE("a dialog dims its window only while it is open, and shows all of a long message") {
+  QWidget window;
+  window.show();
+  const auto lightness = [&] { return window.grab().toImage().pixelColor(5, 5).lightness(); };
+  const int before = lightness();
+  QMessageBox box(QMessageBox::NoIcon, "Title", QString("A long text. ").repeated(30), QMessageBox::Ok, &window);
+  box.open();
+  CHECK(lightness() < before);
+  const auto* text = box.findChild<QLabel*>("qt_msgbox_label");
+  CHECK(text->wordWrap());
+  CHECK(text->height() >= text->heightForWidth(text->width()));
+  box.accept();
+  CHECK(lightness() == before);
+}
+
 TEST_CASE("a comparison leads with the failed expectation and its chart") {
   const QTemporaryDir folder;
   const std::string scenario = folder.filePath("shop.yaml").toStdString();

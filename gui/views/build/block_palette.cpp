@@ -101,6 +101,7 @@ BlockPalette::BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds
   setAccessibleName(tr("Palette"));
   auto* tools = new QHBoxLayout;
   tools->setSpacing(0);
+  tools->setContentsMargins(0, 6, 0, 10);
   for (QAction* action : ofDocument) tools->addWidget(new Pill(action, Pill::Style::flat, this));
   tools->addStretch();
   auto* tiles = new QWidget;
@@ -108,9 +109,9 @@ BlockPalette::BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds
   sections->setContentsMargins(0, 0, 0, 0);
   sections->setSpacing(4);
   for (const auto& [type, title, ink] :
-       {std::tuple(Block::Type::group, tr("Drag onto the stage"), Ink::serving),
-        std::tuple(Block::Type::pattern, tr("Drag onto a line, or the stage"), Ink::good),
-        std::tuple(Block::Type::fault, tr("Drag onto a node"), Ink::refusing)}) {
+       {std::tuple(Block::Type::group, tr("Parts: drag onto the stage"), Ink::serving),
+        std::tuple(Block::Type::pattern, tr("Patterns: drag onto a line or the stage"), Ink::good),
+        std::tuple(Block::Type::fault, tr("Faults: drag onto a node"), Ink::refusing)}) {
     QGridLayout& grid = addSection(*sections, title);
     for (const Block& block : paletteBlocks()) {
       if (block.type != type) continue;
@@ -122,7 +123,7 @@ BlockPalette::BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds
     }
     if (type == Block::Type::group) addActionTile(moreKinds, grid);
   }
-  QGridLayout& tests = addSection(*sections, tr("Test"));
+  QGridLayout& tests = addSection(*sections, tr("Test and compare"));
   for (QAction* action : ofTests) addActionTile(action, tests);
   sections->addStretch();
 
@@ -134,8 +135,7 @@ BlockPalette::BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds
   note_->setTextFormat(Qt::PlainText);
   note_->setWordWrap(true);
   note_->setAccessibleName(tr("Next step"));
-  note_->setAutoFillBackground(true);
-  note_->setMargin(8);
+  note_->setObjectName(QStringLiteral("note"));
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(12, 0, 12, 12);
   column->setSpacing(2);
@@ -165,8 +165,9 @@ QGridLayout& BlockPalette::addSection(QVBoxLayout& column, const QString& title)
 
 void BlockPalette::followText() {
   const bool showsText = !text_.isHidden(), showedText = std::exchange(showsText_, showsText);
+  if (showsText && !showedText) setNote({});
   tiles_->setVisible(!showsText && !showsCard_);
-  setMinimumWidth(scaledPixels(258));
+  setMinimumWidth(scaledPixels(272));
   setMaximumWidth(showsText ? QWIDGETSIZE_MAX : minimumWidth());
   const int wide = showsText ? std::min(scaledPixels(760), window()->width() * 2 / 5) : minimumWidth();
   if (auto* columns = qobject_cast<QSplitter*>(parentWidget()); columns != nullptr && !(showsText && showedText))
@@ -191,15 +192,15 @@ void BlockPalette::setDocument(const QString& name, bool isModified) {
 void BlockPalette::setNote(const QString& note, bool isError) {
   note_->setText(note);
   note_->setVisible(!note.isEmpty());
-  QPalette colours = palette();
-  colours.setColor(QPalette::Window, colourOf({isError ? Ink::refusing : Ink::serving, 0, 0.12}));
-  note_->setPalette(colours);
+  const QColor tint = colourOf({isError ? Ink::refusing : Ink::serving, 0, 0.12});
+  note_->setStyleSheet(QStringLiteral("background: %1").arg(tint.name(QColor::HexArgb)));
 }
 
 void BlockPalette::paintEvent(QPaintEvent* /*event*/) {
   QPainter painter(this);
   painter.fillRect(rect(), Look::instance().panel());
-  painter.fillRect(width() - 1, 0, 1, height(), Look::instance().hairline());
+  for (const int y : {scaledPixels(46) - 1, layout()->itemAt(1)->geometry().bottom() - 3})
+    painter.fillRect(0, y, width(), 1, Look::instance().hairline());
 }
 
 }  // namespace orrery::gui

@@ -18,6 +18,11 @@ bool isCard(const picture::Shape& shape) {
          (subject.type.empty() || subject.type == "folded-group" || subject.type == "open-group");
 }
 
+bool joinsGroups(const LinkLayer::Scene& scene, const picture::Shape& shape) {
+  return shape.subject.type == "link" && shape.points.size() > 1 &&
+         scene.groupOf(shape.subject.node) != scene.groupOf(shape.subject.peer);
+}
+
 QPointF nearestOn(QPointF from, QPointF to, QPointF position) {
   const double length = std::max(1e-9, QPointF::dotProduct(to - from, to - from));
   return from + (to - from) * std::clamp(QPointF::dotProduct(position - from, to - from) / length, 0.0, 1.0);
@@ -40,7 +45,16 @@ LinkLayer::LinkLayer(QWidget& canvas, Scene scene, EditorDesk& desk)
   follow();
 }
 
-QPointF LinkLayer::dotOf(const QRectF& area) const { return {area.right() + 1, area.center().y()}; }
+// On the right edge, where a line leaves it if one does.
+QPointF LinkLayer::dotOf(const QRectF& area) const {
+  const QRectF edge(area.right() - kDotRadius, area.top(), 2 * kDotRadius, area.height());
+  for (const picture::Shape& shape : scene_.shapes()) {
+    if (!joinsGroups(scene_, shape)) continue;
+    const QPointF start = scene_.mapping().toPixels(shape.points.front());
+    if (edge.contains(start)) return {area.right() + 1, start.y()};
+  }
+  return {area.right() + 1, area.center().y()};
+}
 
 std::map<std::string, QRectF> LinkLayer::areas() const {
   std::map<std::string, QRectF> areas;
@@ -65,10 +79,10 @@ LinkLayer::Hit LinkLayer::hitAt(QPointF position) const {
     const picture::Subject& subject = shape.subject;
     if (isCard(shape) && boundsOf(shape, mapping).contains(position))
       card = {scene_.groupOf(subject.node), {}, subject.node, boundsOf(shape, mapping)};
-    for (std::size_t i = 1; subject.type == "link" && i < shape.points.size(); ++i) {
+    if (!joinsGroups(scene_, shape)) continue;
+    for (std::size_t i = 1; i < shape.points.size(); ++i) {
       const QPointF on = nearestOn(mapping.toPixels(shape.points[i - 1]), mapping.toPixels(shape.points[i]), position);
-      if (QLineF(on, position).length() >= nearest || scene_.groupOf(subject.node) == scene_.groupOf(subject.peer))
-        continue;
+      if (QLineF(on, position).length() >= nearest) continue;
       nearest = QLineF(on, position).length();
       line = {scene_.groupOf(subject.node), scene_.groupOf(subject.peer), kNoNode,
               QRectF(on, on).adjusted(-5, -5, 5, 5)};
@@ -144,6 +158,16 @@ void LinkLayer::paintEvent(QPaintEvent* /*event*/) {
     painter.setBrush(Qt::NoBrush);
     painter.drawRoundedRect(area.adjusted(-4, -4, 4, 4), 12, 12);
   };
+  const std::set<std::string> edited = scene_.edited();
+  painter.setPen(QPen(colourOf({picture::Ink::serving, 0, 0.35}), scaledPixels(14), Qt::SolidLine, Qt::FlatCap));
+  for (const picture::Shape& shape : scene_.shapes()) {
+    if (!joinsGroups(scene_, shape) ||
+        edited != std::set{scene_.groupOf(shape.subject.node), scene_.groupOf(shape.subject.peer)})
+      continue;
+    QPolygonF line;
+    for (const auto& point : shape.points) line << scene_.mapping().toPixels(point);
+    painter.drawPolyline(line);
+  }
   const bool isLinking =
       grabbed_ && targets_ &&
       (holdsDot_ || (!pointed_.group.empty() && pointed_.other.empty() && pointed_.group != grabbed_->group));
@@ -159,6 +183,7 @@ void LinkLayer::paintEvent(QPaintEvent* /*event*/) {
         painter.fillRect(area.adjusted(-6, -6, 6, 6), colourOf({picture::Ink::ground, 0, 0.65}));
       continue;
     }
+    if (edited.contains(group)) outline(area, {picture::Ink::serving}, 2);
     if (!desk_.system().canConnect(group)) continue;
     const QPointF dot = dotOf(area);
     const double radius = scaledPixels(kDotRadius), arm = radius * 0.45;

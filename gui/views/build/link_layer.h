@@ -24,6 +24,8 @@ class LinkLayer final : public QWidget {
     std::function<ShapeMapping()> mapping;
     std::function<std::string(NodeId)> groupOf;
     std::function<CardPlaces::mapped_type(QPointF)> placeAt;
+    // The group whose settings are open, or the two groups of such a link.
+    std::function<std::set<std::string>()> edited = {};
   };
   // Positions and areas are in the pixels of the canvas.
   struct Hit {

@@ -4,16 +4,18 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QCoreApplication>
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
+#include <QRegularExpression>
 #include <QScrollArea>
 
+#include "core/form.h"
 #include "models/qt_text.h"
 #include "models/variations.h"
 #include "views/common/elided_label.h"
-#include "views/common/elided_lines.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/setting_editor.h"
@@ -24,7 +26,16 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr int kHelpLines = 5;
+// The summary of a chosen form, such as a load-balancing algorithm, is the meaning of that form.
+QString rowHelp(const SettingField& field, bool isFull) {
+  static const QRegularExpression kAside(R"( \([^)]*\))");
+  QString help = isFull ? settingHelpOf(field) : firstSentence(settingHelpOf(field).remove(kAside));
+  if (field.parameter.forms != nullptr)
+    for (const Form& form : field.parameter.forms->list)
+      if (form.name == field.value.substr(0, field.value.find(' ')))
+        return (isFull ? help + u'\n' : QString()) + capitalised(qt(form.help)).section(". ", 0, 0).remove(u'`') + u'.';
+  return help;
+}
 
 bool isWithin(const SettingField& field, const SettingField& section) {
   return section.parameter.type == ParameterType::section && field.path.starts_with(section.path + ".");
@@ -37,11 +48,10 @@ SettingsCard::SettingsCard(EditorDesk& desk, ScenarioPart part, QWidget* parent)
       desk_(desk),
       part_(std::move(part)),
       title_(new QLabel(this)),
-      help_(new QLabel(this)),
       filter_(new QLineEdit(this)),
       scroll_(new QScrollArea(this)),
       buttons_(new QGridLayout),
-      more_(addButton(tr("More"))) {
+      more_(addButton(tr("More settings"))) {
   setAttribute(Qt::WA_DeleteOnClose);
   title_->setTextFormat(Qt::PlainText);
   title_->setWordWrap(true);
@@ -62,15 +72,10 @@ SettingsCard::SettingsCard(EditorDesk& desk, ScenarioPart part, QWidget* parent)
   scroll_->widget()->setBackgroundRole(QPalette::Base);
   auto* lines = new QVBoxLayout(scroll_->widget());
   lines->setContentsMargins(0, 0, 0, 0);
-  lines->setSpacing(scaledPixels(10));
+  lines->setSpacing(scaledPixels(16));
   const PartForm form = formOf(desk_.system().root(), part_);
   for (const SettingField& field : form.fields) addRow(form, field);
   lines->addStretch();
-  help_->setForegroundRole(QPalette::PlaceholderText);
-  help_->setFont(Look::instance().words(12));
-  help_->setAlignment(Qt::AlignTop);
-  help_->setFixedHeight(kHelpLines * help_->fontMetrics().lineSpacing() + 2);
-  help_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   more_->setCheckable(true);
   more_->setToolTip(tr("Show or hide all other settings"));
   connect(more_, &Pill::toggled, this, [this](bool isOn) {
@@ -78,15 +83,14 @@ SettingsCard::SettingsCard(EditorDesk& desk, ScenarioPart part, QWidget* parent)
     arrange();
     if (isOn) filter_->setFocus();
   });
-  buttons_->setSpacing(3);
+  buttons_->setSpacing(6);
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(0, scaledPixels(8), 0, 0);
+  column->setSpacing(scaledPixels(10));
   column->addLayout(head);
   column->addWidget(filter_);
   column->addWidget(scroll_, 1);
-  column->addWidget(help_);
   column->addLayout(buttons_);
-  column->addStretch();
   setTabOrder(rows_.empty() ? filter_ : rows_.back().editor, more_);
   connect(&desk_, &EditorDesk::changed, this, &SettingsCard::refresh);
   connect(&Look::instance(), &Look::changed, this, &QWidget::close);
@@ -108,17 +112,18 @@ void SettingsCard::closeEvent(QCloseEvent* /*event*/) {
 void SettingsCard::addRow(const PartForm& form, const SettingField& field) {
   const std::size_t position = rows_.size();
   auto* line = new QWidget(scroll_->widget());
-  Row& row = rows_.emplace_back(Row{field, line, makeSettingEditor(field), new QLabel(line)});
+  Row& row = rows_.emplace_back(Row{field, line, makeSettingEditor(field), new QLabel(line), new QLabel(line)});
   auto* label = new ElidedLabel(line);
   // A setting stands indented below its section, without the section's name.
   const auto outer = std::ranges::find_if(form.fields, [&](const SettingField& one) { return isWithin(field, one); });
   const std::size_t omitted = outer == form.fields.end() ? 0 : outer->path.size() + 1;
   const QString words = qt(field.path.substr(omitted)).replace(u'_', u' ').replace(u'.', u' ');
   label->setText(capitalised(words));
+  label->setFont(Look::instance().heading(13));
   auto* across = new QHBoxLayout;
   auto* down = new QVBoxLayout(line);
   down->setContentsMargins(omitted > 0 ? scaledPixels(14) : 0, 0, 2, 0);
-  down->setSpacing(0);
+  down->setSpacing(3);
   down->addLayout(across);
   across->addWidget(label, 1);
   auto* entry = new QHBoxLayout;
@@ -127,6 +132,12 @@ void SettingsCard::addRow(const PartForm& form, const SettingField& field) {
   field.parameter.type == ParameterType::section ? across->insertWidget(0, row.editor)
                                                  : entry->addWidget(row.editor, 1);
   down->addWidget(row.error);
+  down->addWidget(row.help);
+  row.help->setWordWrap(true);
+  row.help->setMinimumWidth(1);
+  row.help->setForegroundRole(QPalette::PlaceholderText);
+  row.help->setFont(Look::instance().words(12));
+  row.help->setToolTip(settingHelpOf(field));
   scroll_->widget()->layout()->addWidget(line);
   row.error->setWordWrap(true);
   row.error->setAccessibleName(tr("Error"));
@@ -147,12 +158,12 @@ void SettingsCard::addRow(const PartForm& form, const SettingField& field) {
   if (auto* text = lineOfEditor(row.editor))
     connect(text, &QLineEdit::editingFinished, this,
             [enter, text, choice] { enter(choice == nullptr && text->hasFocus()); });
-  for (QWidget* part : {row.editor, line}) part->installEventFilter(this);
+  row.editor->installEventFilter(this);
 
   const auto addSmall = [&](const QString& text, const QString& name, const std::function<void()>& act) {
     const bool isStepper = text.size() == 1;
     auto* button = new Pill(text, isStepper ? Pill::Style::outlined : Pill::Style::small, line);
-    button->setFixedHeight(scaledPixels(24));
+    button->setFixedHeight(scaledPixels(isStepper ? 28 : 20));
     button->setInk(picture::Ink::serving);
     button->setAccessibleName(QStringLiteral("%1 %2").arg(name, qt(field.path)));
     button->setToolTip(button->accessibleName());
@@ -163,7 +174,7 @@ void SettingsCard::addRow(const PartForm& form, const SettingField& field) {
   row.steppers = {addSmall(tr("−"), tr("Decrease"), [this, position] { step(position, -1); }),
                   addSmall(tr("+"), tr("Increase"), [this, position] { step(position, 1); })};
   if (canVary(form, field))
-    addSmall(tr("Vary"), tr("Vary"),
+    addSmall(tr("Vary…"), tr("Vary"),
              [this, position] { emit variationWanted(qt(prefix_ + rows_[position].field.path)); });
 }
 
@@ -215,13 +226,10 @@ void SettingsCard::arrange() {
   filter_->setVisible(more_->isChecked());
   for (const Row& row : rows_) {
     row.line->setVisible(isShown(row));
+    row.help->setText(rowHelp(row.field, row.editor == explained_));
     int start = 0;
     for (Pill* stepper : row.steppers) stepper->setVisible(!steppedValue(row.field, 1, start).empty());
   }
-  // The help follows a short form directly. An error wraps, so its height is not known yet.
-  const bool hasError = std::ranges::any_of(rows_, [](const Row& row) { return !row.error->isHidden(); });
-  scroll_->setMaximumHeight(hasError || more_->isChecked() ? QWIDGETSIZE_MAX
-                                                           : scroll_->widget()->sizeHint().height() + scaledPixels(12));
 }
 
 void SettingsCard::step(std::size_t position, int direction) {
@@ -255,19 +263,13 @@ void SettingsCard::commit(std::size_t position, const std::string& entered, bool
 }
 
 bool SettingsCard::eventFilter(QObject* watched, QEvent* event) {
-  const auto row =
-      std::ranges::find_if(rows_, [&](const Row& one) { return one.editor == watched || one.line == watched; });
+  const auto row = std::ranges::find(rows_, watched, &Row::editor);
   if (row == rows_.end()) return false;
-  if (event->type() == QEvent::FocusIn || event->type() == QEvent::Enter) {
-    const QSizeF room(std::max(width(), scaledPixels(230)), help_->height());
-    help_->setText(linesWithin(settingHelpOf(row->field), help_->font(), room).join(u'\n'));
-    help_->setToolTip(settingHelpOf(row->field));
-  }
   // The wheel scrolls the card. Undo is the document's, unless something has been typed.
   const bool isUndo = event->type() == QEvent::ShortcutOverride && enteredIn(row->editor) == row->field.value &&
                       static_cast<QKeyEvent*>(event)->keyCombination().key() == Qt::Key_Z &&
                       static_cast<QKeyEvent*>(event)->modifiers().testFlag(Qt::ControlModifier);
-  if (!isUndo && (event->type() != QEvent::Wheel || watched != row->editor)) return false;
+  if (!isUndo && event->type() != QEvent::Wheel) return false;
   event->ignore();
   return true;
 }
@@ -295,6 +297,10 @@ bool SettingsCard::focusNextPrevChild(bool next) {
     if (!isAncestorOf(at) || !at->isVisible() || (at->focusPolicy() & Qt::TabFocus) == 0 || at->focusProxy() != nullptr)
       continue;
     at->setFocus(Qt::TabFocusReason);
+    // Only for the keyboard: rows must not move under the pointer, which has the tool tip.
+    explained_ = at;
+    arrange();
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     scroll_->ensureWidgetVisible(at);
     break;
   }

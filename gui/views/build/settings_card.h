@@ -46,7 +46,7 @@ class SettingsCard final : public QWidget {
   struct Row {
     SettingField field;
     QWidget *line, *editor;
-    QLabel* error;
+    QLabel *error, *help;
     std::vector<Pill*> steppers = {};
     std::string refused = {};  // the text that entering the value again applies nevertheless
   };
@@ -62,7 +62,8 @@ class SettingsCard final : public QWidget {
   ScenarioPart part_;
   std::string prefix_;
   std::vector<Row> rows_;
-  QLabel *title_, *help_;
+  QWidget* explained_ = nullptr;  // the editor whose help is shown in full
+  QLabel* title_;
   QLineEdit* filter_;
   QScrollArea* scroll_;
   QGridLayout* buttons_;

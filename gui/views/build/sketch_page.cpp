@@ -3,7 +3,9 @@
 #include "models/qt_text.h"
 #include "models/system_sketch.h"
 #include "presentation/claim/framing.h"
+#include "presentation/patterns/emblems.h"
 #include "scenario/document/yaml_nodes.h"
+#include "views/common/empty_state.h"
 #include "views/common/look.h"
 #include "views/common/top_bar.h"
 #include "views/editor/editor_desk.h"
@@ -50,7 +52,8 @@ void SketchPage::refresh() {
   if (!desk_.isActive() || isHidden()) return;
   const SystemBuilder& system = desk_.system();
   const QSizeF size = QSizeF(stageArea().size()) / Look::instance().scale();
-  bar_->setTitle(qt(text_at(system.root(), "title")).simplified());
+  const QString title = qt(text_at(system.root(), "title")).simplified();
+  bar_->setTitle(title.isEmpty() ? tr("Draft scenario") : title);
   groups_ = system.groups();
   isBlank_ = isBlank(system);
   header_ = scene::draw_header(adviceFor(system), {}, {}, std::max(600.0, size.width()));
@@ -65,20 +68,22 @@ void SketchPage::paintEvent(QPaintEvent* /*event*/) {
   QPainter painter(this);
   paintShapes(painter, header_.shapes, uniformMapping(QPointF(0, bar_->height()), look.scale()));
   paintShapes(painter, sketch_.shapes, mapping());
-  const QRect footer(0, height() - scaledPixels(kFooterHeight), width(), scaledPixels(kFooterHeight));
-  painter.fillRect(footer, look.panel());
-  painter.fillRect(0, footer.top(), width(), 1, look.hairline());
   painter.setRenderHint(QPainter::Antialiasing);
-  painter.setFont(look.words(14));
-  painter.setPen(look.quietInk());
-  painter.drawText(footer, Qt::AlignCenter,
-                   tr("The system runs as soon as it is complete. Its timeline appears here."));
-  if (!groups_.empty()) return;
-  if (!isBlank_)
-    return painter.drawText(stageArea(), Qt::AlignCenter, tr("Correct the scenario's text to see its system here."));
-  painter.drawText(stageArea(), Qt::AlignCenter, tr("Drop a part here"));
-  painter.setPen(QPen(colourOf({picture::Ink::quiet, 0, 0.4}), 1.5, Qt::DashLine));
-  painter.drawRoundedRect(stageArea().adjusted(24, 4, -24, 0), 14, 14);
+  const int top = groups_.empty() ? stageArea().top() : height() - scaledPixels(kFooterHeight);
+  const QRect card = rect().adjusted(24, top, -24, -24);
+  painter.setPen(isBlank_ ? QPen(colourOf({picture::Ink::quiet, 0, 0.4}), 1.5, Qt::DashLine) : QPen(look.hairline()));
+  painter.setBrush(look.panel());
+  painter.drawRoundedRect(card, 14, 14);
+  if (!groups_.empty())
+    return paintEmptyState(painter, card, tr("No timeline yet"),
+                           tr("The system runs as soon as it is complete and has no errors."));
+  paintEmptyState(painter, card, isBlank_ ? tr("Drop a part here") : tr("The scenario's text has an error"),
+                  isBlank_ ? tr("Connect two parts, and the system runs at once.")
+                           : tr("Press F8 to go to the marked line. Correct it to see the system here."));
+  if (!isBlank_) return;
+  static const picture::Diagram example = picture::emblems().front().picture;
+  paintShapes(painter, example.shapes,
+              fittedMapping(example, QRectF(card.center() - QPoint(130, 160), QSize(260, 120))));
 }
 
 }  // namespace orrery::gui

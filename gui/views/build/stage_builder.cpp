@@ -45,7 +45,7 @@ QString nextStepFor(const SystemBuilder& system) {
   const auto has = [&](PartType type) {
     return std::ranges::count(partsOf(system.root()), type, &ScenarioPart::type) > 0;
   };
-  if (!has(PartType::group)) return StageBuilder::tr("Drag a part onto the stage, or click it.");
+  if (!has(PartType::group)) return StageBuilder::tr("Drag a part onto the stage, or click the part to add it.");
   if (!system.errors().empty() || !has(PartType::link))
     return StageBuilder::tr(
         "Drag from a card's dot to another card to connect them. Click a card for its settings, such as its count.");
@@ -140,6 +140,10 @@ void StageBuilder::refresh() {
 }
 
 LinkLayer* StageBuilder::makeLayer(QWidget& canvas, LinkLayer::Scene scene) {
+  scene.edited = [this] {
+    const ScenarioPart part = card() != nullptr ? card()->part() : ScenarioPart();
+    return part.type == PartType::group ? std::set{part.name} : std::set{part.link.from, part.link.target()};
+  };
   auto* made = new LinkLayer(canvas, std::move(scene), desk_);
   connect(made, &LinkLayer::pressed, this, [this] {
     if (card_ != nullptr) card_->close();
@@ -214,7 +218,7 @@ void StageBuilder::drop(const Block& block, std::optional<QPoint> onScreen) {
   if (room() == nullptr) return refuse(tr("Complete the system first: a fault needs a run."));
   if (hit.node != kNoNode) return addFault(block, hit.node);
   QMenu* menu = makeMenu();
-  menu->addSection(tr("Which node?"));
+  addHeading(*menu, tr("Which node?"));
   const auto& nodes = room_->session().file().info().nodes;
   constexpr std::uint32_t kListedOfGroup = 5;
   for (std::uint32_t i = 0; i < nodes.size(); ++i)
@@ -329,6 +333,7 @@ void StageBuilder::openCard(const ScenarioPart& part, NodeId node) {
   connect(card, &SettingsCard::variationWanted, this, &StageBuilder::variationWanted);
   connect(card, &SettingsCard::closing, this, [this, card] {
     if (card->isAncestorOf(window_.focusWidget()) && layer() != nullptr) layer()->parentWidget()->setFocus();
+    if (layer() != nullptr) layer()->update();
     if (desk_.isOpen()) palette_->setNote(nextStepFor(desk_.system()));
   });
   const auto addMenu = [&](const QString& text, const std::function<void(QMenu&)>& fill) {
@@ -372,6 +377,7 @@ void StageBuilder::popUp(QMenu* menu, const QString& ifEmpty) {
 }
 
 void StageBuilder::fillKinds(QMenu& menu) {
+  addHeading(menu, tr("Add a group"));
   const auto add = [this](QMenu& list, const QString& text, const Block& block) {
     list.setToolTipsVisible(true);
     list.addAction(text, this, [this, block] { drop(block, std::nullopt); })->setToolTip(qt(block.help));
@@ -400,14 +406,17 @@ void StageBuilder::fillLinks(QMenu& menu, const std::string& group) {
 
 void StageBuilder::fillParts(QMenu& menu, bool removes) {
   const YamlNode& root = desk_.system().root();
-  for (PartType previous = PartType::group; const ScenarioPart& part : partsOf(root)) {
-    if (removes && part.type == PartType::scenario) continue;
-    const PartForm form = formOf(root, part);
-    const bool isNamed = part.type == PartType::fault || part.type == PartType::expectation;
-    if (std::exchange(previous, part.type) != part.type && part.type != PartType::link) menu.addSeparator();
-    menu.addAction(menuText(isNamed ? form.subtitle + ": " + form.title : form.title), this,
-                   [this, part, removes] { removes ? remove(part) : openCard(part); });
-  }
+  for (const auto& [type, noun] : {std::pair(PartType::group, tr("a group")),
+                                   {PartType::link, tr("a link")},
+                                   {PartType::fault, tr("a fault")},
+                                   {PartType::expectation, tr("an expectation")},
+                                   {PartType::scenario, tr("the whole run")}})
+    for (bool isFirst = true; const ScenarioPart& part : partsOf(root)) {
+      if (part.type != type || (removes && type == PartType::scenario)) continue;
+      if (std::exchange(isFirst, false)) addHeading(menu, (removes ? tr("Remove %1") : tr("Settings of %1")).arg(noun));
+      menu.addAction(menuText(formOf(root, part).title), this,
+                     [this, part, removes] { removes ? remove(part) : openCard(part); });
+    }
 }
 
 void StageBuilder::fillFigures(QMenu& menu) {

@@ -6,6 +6,7 @@
 #include "editing/breaks.h"
 #include "models/qt_text.h"
 #include "presenters/run_session.h"
+#include "views/common/look.h"
 #include "views/common/settings_dialog.h"
 
 namespace orrery::gui {
@@ -22,6 +23,13 @@ bool popUpCommands(QWidget& parent, RunSession& session, const picture::Subject&
   if (!addCommands(*menu, session, subject)) return false;
   popUpMenu(menu.release(), where);
   return true;
+}
+
+void addHeading(QMenu& menu, const QString& text) {
+  if (!menu.isEmpty()) menu.addSeparator();
+  QAction* heading = menu.addAction(withoutMnemonic(text));
+  heading->setFont(Look::instance().heading(12));
+  heading->setEnabled(false);
 }
 
 void popUpMenu(QMenu* menu, QPoint where) {

@@ -30,6 +30,8 @@ bool popUpCommands(QWidget& parent, RunSession& session, const picture::Subject&
 
 // Shows the menu, which deletes itself when it closes. Return triggers the first enabled action.
 void popUpMenu(QMenu* menu, QPoint where);
+// Begins a section. A style sheet hides the text of QMenu::addSection().
+void addHeading(QMenu& menu, const QString& text);
 
 // Makes the commands of a session available. It is a child of the session.
 class CommandMenus final : public QObject {

@@ -1,6 +1,7 @@
 #include "views/common/failure_note.h"
 
 #include <QDialog>
+#include <QDialogButtonBox>
 #include <QPlainTextEdit>
 #include <QVBoxLayout>
 
@@ -28,8 +29,6 @@ FailureNote::FailureNote(QWidget* parent) : QLabel(parent) {
   setWordWrap(true);
   setTextFormat(Qt::RichText);
   setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::LinksAccessibleByMouse);
-  setContentsMargins(24, 10, 24, 10);
-  setAutoFillBackground(true);
   setAccessibleName(tr("Error details"));
   connect(this, &QLabel::linkActivated, this, [this](const QString& target) {
     if (target == QLatin1String("all")) return showAll();
@@ -43,11 +42,8 @@ FailureNote::FailureNote(QWidget* parent) : QLabel(parent) {
 }
 
 void FailureNote::restyle() {
-  const Look& look = Look::instance();
-  QPalette colours = palette();
-  colours.setColor(QPalette::Window, hasFailed_ ? look.tint(Tone::failing) : look.panel());
-  colours.setColor(QPalette::WindowText, look.ink());
-  setPalette(colours);
+  const QColor tint = Look::instance().tint(hasFailed_ ? Tone::failing : Tone::serving);
+  setStyleSheet(QStringLiteral("orrery--gui--FailureNote { background: %1 }").arg(tint.name()));
 }
 
 void FailureNote::tellDone(const QString& what) {
@@ -83,6 +79,9 @@ void FailureNote::showAll() {
   text->setReadOnly(true);
   text->setFont(Look::instance().figures());
   column->addWidget(text);
+  auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
+  connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+  column->addWidget(buttons);
   dialog->resize(window()->size() * 2 / 3);
   dialog->show();
 }

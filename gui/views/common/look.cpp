@@ -1,16 +1,13 @@
 #include "views/common/look.h"
 
 #include <QApplication>
-#include <QDialogButtonBox>
 #include <QFileInfo>
-#include <QGridLayout>
 #include <QLabel>
-#include <QMessageBox>
 #include <QMetaEnum>
 #include <QProxyStyle>
-#include <QTreeView>
 
 #include "presentation/theme.h"
+#include "views/common/popup_frame.h"
 
 namespace orrery::gui {
 
@@ -20,32 +17,6 @@ using picture::Ink;
 
 QColor themed(Ink ink, bool dark, std::int64_t index = 0) { return picture::rgb_of({ink, index}, dark); }
 
-// Gives a dialog the margins of a card, and its title as a heading.
-void frameDialog(QDialog& dialog) {
-  if (dialog.layout() == nullptr || dialog.layout()->menuBar() != nullptr) return;
-  if (auto* box = qobject_cast<QMessageBox*>(&dialog)) {
-    box->setIcon(QMessageBox::NoIcon);
-    // The text would stay indented. It takes the icon's column as well.
-    auto* grid = qobject_cast<QGridLayout*>(box->layout());
-    auto* text = box->findChild<QLabel*>("qt_msgbox_label");
-    if (grid != nullptr && text != nullptr) grid->addWidget(text, 0, 0, 1, -1);
-  }
-  // Qt aligns the size of a file to the right, against its type.
-  if (auto* files = dialog.findChild<QTreeView*>("treeView")) {
-    for (const int column : {1, 2}) files->hideColumn(column);
-    files->setColumnWidth(0, 480);
-    dialog.findChild<QDialogButtonBox*>()->layout()->setSpacing(10);
-  }
-  auto* heading = new QLabel(dialog.windowTitle(), &dialog);
-  heading->setFont(Look::instance().heading(17));
-  heading->setWordWrap(true);
-  heading->setContentsMargins(24, 20, 24, 0);
-  QObject::connect(&dialog, &QWidget::windowTitleChanged, heading, &QLabel::setText);
-  dialog.layout()->setMenuBar(heading);
-  dialog.layout()->setContentsMargins(24, 14, 24, 20);
-  dialog.layout()->setSpacing(10);
-}
-
 // What a style sheet cannot declare.
 class BaseStyle final : public QProxyStyle {
  public:
@@ -54,7 +25,7 @@ class BaseStyle final : public QProxyStyle {
   using QProxyStyle::polish;
   void polish(QWidget* widget) override {
     QProxyStyle::polish(widget);
-    if (auto* dialog = qobject_cast<QDialog*>(widget)) frameDialog(*dialog);
+    framePopup(*widget);
     // Qt takes any text that looks like HTML for markup. Labels, tool tips and message boxes show titles and file
     // names, so they are plain text unless they ask for Qt::RichText and escape what they insert.
     auto* label = qobject_cast<QLabel*>(widget);

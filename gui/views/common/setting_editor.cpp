@@ -6,34 +6,36 @@
 #include <QLineEdit>
 
 #include "models/qt_text.h"
+#include "views/common/elided_lines.h"
 
 namespace orrery::gui {
 
 namespace {
 
-QString defaultHintOf(const Parameter& parameter) {
+QString defaultHintOf(const SettingField& field) {
+  const Parameter& parameter = field.parameter;
   if (parameter.default_text.empty()) return qt(parameter.type == ParameterType::text ? "" : expected_text(parameter));
-  return QObject::tr("%1 (default)").arg(qt(parameter.default_text));
+  return QObject::tr("%1 (%2)").arg(qt(parameter.default_text), qt(field.origin));
 }
 
 QWidget* editorFor(const SettingField& field) {
   if (field.parameter.type == ParameterType::section) return new QCheckBox;
   if (field.choices.empty()) {
     auto* line = new QLineEdit;
-    line->setPlaceholderText(defaultHintOf(field.parameter));
+    line->setPlaceholderText(defaultHintOf(field));
     return line;
   }
   auto* box = new QComboBox;
   box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
   box->setEditable(field.parameter.forms != nullptr);
   if (!box->isEditable())
-    box->addItem(field.parameter.default_text.empty() ? QString() : defaultHintOf(field.parameter), QString());
+    box->addItem(field.parameter.default_text.empty() ? QString() : defaultHintOf(field), QString());
   for (const std::string& choice : field.choices) box->addItem(qt(choice), qt(choice));
   box->view()->setMinimumWidth(box->view()->sizeHintForColumn(0) + 24);
   if (box->isEditable()) {
     box->setInsertPolicy(QComboBox::NoInsert);
     box->setCompleter(nullptr);
-    box->lineEdit()->setPlaceholderText(defaultHintOf(field.parameter));
+    box->lineEdit()->setPlaceholderText(defaultHintOf(field));
   }
   // The wheel scrolls the form instead of changing the value under the pointer.
   box->setFocusPolicy(Qt::StrongFocus);
@@ -84,7 +86,7 @@ QString settingHelpOf(const SettingField& field) {
   if (!parameter.range.empty() && field.choices.empty())
     help += QObject::tr(" Allowed: %1.")
                 .arg(parameter.range.ends_with("..") ? qt(parameter.range) : valueInWords(parameter.range));
-  return help;
+  return typeset(help);
 }
 
 }  // namespace orrery::gui

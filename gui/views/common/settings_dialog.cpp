@@ -7,6 +7,7 @@
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QScrollArea>
 
 #include "models/qt_text.h"
@@ -18,7 +19,7 @@ namespace orrery::gui {
 SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vector<SettingField> fields, Apply apply)
     : QDialog(&parent), fields_(std::move(fields)), apply_(std::move(apply)) {
   constexpr std::size_t kRowsAtOnce = 10;
-  constexpr int kWidth = 680, kHeight = 544, kHelpLines = 3;
+  constexpr int kWidth = 680, kHeight = 600, kHelpLines = 2;
   setAttribute(Qt::WA_DeleteOnClose);
   setWindowTitle(title);
   auto* column = new QVBoxLayout(this);
@@ -56,6 +57,7 @@ SettingsDialog::SettingsDialog(QWidget& parent, const QString& title, std::vecto
   error_->setAccessibleName(tr("Error"));
   error_->hide();
   auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
+  buttons->button(QDialogButtonBox::Ok)->setText(tr("Apply"));
   connect(buttons, &QDialogButtonBox::accepted, this, &SettingsDialog::accept);
   connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
   column->addWidget(buttons);
@@ -84,8 +86,8 @@ void SettingsDialog::addRows(bool hasSections) {
     });
   QLabel* heading = nullptr;
   for (const SettingField& field : fields_) {
-    const QString section = sectionOf(field), title = capitalised(section.isEmpty() ? tr("general") : section) +
-                                                      (field.isMain ? QString() : tr(": other settings"));
+    const QString section = sectionOf(field), topic = section.isEmpty() ? tr("general") : section;
+    const QString title = field.isMain ? capitalised(topic) : tr("More %1 settings").arg(topic);
     if (hasSections && (heading == nullptr || heading->text() != title)) {
       heading = new QLabel(title);
       heading->setTextFormat(Qt::PlainText);

@@ -9,11 +9,13 @@
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QScrollArea>
+#include <QRegularExpression>
+#include <QTabBar>
 
 #include "experiment/analysis/capacity.h"
 #include "models/qt_text.h"
 #include "views/common/actions.h"
+#include "views/common/elided_lines.h"
 #include "views/common/failure_note.h"
 #include "views/common/look.h"
 #include "views/compare/report_plots.h"
@@ -57,13 +59,21 @@ QString outcomesText(const experiment::Experiment& experiment, const experiment:
 }
 
 // A target's answer comes first, as in the report.
-QString conclusionOf(const experiment::Experiment& experiment, const experiment::Summary& summary,
-                     std::size_t measure) {
+QString conclusionOf(experiment::Experiment experiment, const experiment::Summary& summary, std::size_t measure) {
+  // A bare range would read like a result.
+  for (experiment::Level& level : experiment.levels)
+    if (experiment.factors.size() == 1 && qt(level.name).contains(QRegularExpression("^\\d.* to \\d")))
+      level.name.insert(0, qt(experiment.factors[0].name).section(u'.', -1).replace(u'_', u' ').toStdString() + " ");
   QStringList parts{qt(experiment.target.empty() ? experiment::answer_text(experiment, summary, measure)
                                                  : experiment::target_text(experiment, summary)),
                     qt(experiment::caveats_text(experiment, summary)),
                     qt(experiment::left_out_text(experiment, summary, measure))};
-  return parts.join(u' ').trimmed();
+  if (parts.first().endsWith(parts.last())) parts.removeLast();
+  const QString text = parts.join(u' ').trimmed().toHtmlEscaped(), lead = firstSentence(text);
+  return typeset(lead).replace(QRegularExpression(R"(\((\d[^()]*)\))"), "(<b>\\1</b>)") +
+         QStringLiteral("<div style='font-size:%1px; margin-top:6px'>%2</div>")
+             .arg(scaledPixels(14))
+             .arg(text.mid(lead.size()));
 }
 
 QString rowText(MetricUnit unit, const experiment::LevelFigures& figures) {
@@ -88,12 +98,12 @@ BatchRoom::BatchRoom(const QString& program, QWidget* parent)
       save_(new Pill(tr("Save…"), Pill::Style::flat, this)),
       progress_(new QProgressBar(this)),
       note_(new FailureNote(this)),
-      choice_(new QWidget(this)),
+      caption_(makeSentence(tr("Caption"), this)),
       measure_(new QComboBox(this)),
       answer_(makeSentence(tr("Summary of results"), this)),
       outcomes_(makeSentence(tr("Outcomes of the runs"), this)),
       chart_(new RunsChart(this)),
-      plots_(new ReportPlots(this)) {
+      plots_(new ReportPlots(*chart_, this)) {
   setAccessibleName(tr("Batch results"));
   questions_.folder = [this](const QString& suggested) {
     return QFileDialog::getSaveFileName(this, tr("Save the batch in a new folder"), suggested);
@@ -110,34 +120,24 @@ BatchRoom::BatchRoom(const QString& program, QWidget* parent)
   measure_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
   measure_->setMinimumContentsLength(40);
   progress_->setFormat(tr("%v of %m runs"));
-  auto* hint = new ElidedLabel(this);
-  hint->setText(tr("Click a point to watch its run. Shift+click compares it with the median run."));
+  answer_->setTextFormat(Qt::RichText);
   outcomes_->setTextFormat(Qt::RichText);
   outcomes_->setForegroundRole(QPalette::PlaceholderText);
-  hint->setForegroundRole(QPalette::PlaceholderText);
-  auto* scroll = new QScrollArea(this);
-  scroll->setWidgetResizable(true);
-  scroll->setFrameShape(QFrame::NoFrame);
-  scroll->setFocusPolicy(Qt::NoFocus);
-  scroll->setWidget(new QWidget);
-  scroll->setBackgroundRole(QPalette::Base);
-  auto* results = new QVBoxLayout(scroll->widget());
-  results->setContentsMargins(0, 0, 0, 0);
-  results->addWidget(chart_, 1);
-  results->addWidget(plots_);
+  caption_->setForegroundRole(QPalette::PlaceholderText);
+  caption_->setAlignment(Qt::AlignHCenter);
   setFocusProxy(chart_);
 
   auto* head = new QHBoxLayout;
   head->addWidget(answer_, 1);
+  head->addStretch();
   head->addWidget(go_, 0, Qt::AlignTop);
-  auto* choice = new QHBoxLayout(choice_);
-  choice->setSpacing(14);
-  choice->addWidget(measure_);
-  choice->addWidget(hint, 1);
   auto* card = new QFrame(this);
   card->setObjectName(QStringLiteral("card"));
-  (new QVBoxLayout(card))->addWidget(choice_);
-  card->layout()->addWidget(scroll);
+  auto* grid = new QGridLayout(card);
+  grid->setContentsMargins(16, 12, 16, 14);
+  grid->addWidget(plots_, 0, 0);
+  grid->addWidget(measure_, 0, 0, Qt::AlignTop | Qt::AlignRight);
+  grid->addWidget(caption_, 1, 0);
   column_->setContentsMargins(24, 16, 24, 20);
   column_->setSpacing(12);
   column_->addLayout(head);
@@ -161,9 +161,11 @@ BatchRoom::BatchRoom(const QString& program, QWidget* parent)
     if (!why.isEmpty()) note_->tell(why, {}, tr("✗ The batch did not finish"));
   });
   connect(chart_, &RunsChart::chosen, this, &BatchRoom::choose);
-  connect(chart_, &RunsChart::reached, scroll, [scroll](QPoint at) { scroll->ensureVisible(at.x(), at.y()); });
+  connect(plots_, &QTabWidget::currentChanged, caption_, [this] { caption_->setText(plots_->caption()); });
+  caption_->setText(plots_->caption());
   followLook(*this, [this] {
     answer_->setFont(Look::instance().words(18));
+    answer_->setMaximumWidth(scaledPixels(940));
     showResults();
   });
 }
@@ -241,7 +243,8 @@ void BatchRoom::showResults() {
   progress_->setVisible(isRunning);
   progress_->setRange(0, results.summary ? 0 : static_cast<int>(batch_.total()));
   progress_->setValue(static_cast<int>(batch_.done()));
-  outcomes_->setText(QFileInfo(QDir::cleanPath(subject_)).fileName().toHtmlEscaped() +
+  outcomes_->setText((origin_ ? tr("Scenario ") : QString()) +
+                     QFileInfo(QDir::cleanPath(subject_)).fileName().toHtmlEscaped() +
                      (results.summary ? outcomesText(experiment, *results.summary) : QString()));
   QStringList names, shown;
   for (std::size_t i = 0; i < results.runs.size(); ++i) names << qt(experiment.measures[i].name);
@@ -253,7 +256,8 @@ void BatchRoom::showResults() {
     measure_->addItems(names);
     measure_->setCurrentIndex(chosen);
   }
-  choice_->setVisible(!names.isEmpty());
+  for (QWidget* part : std::initializer_list<QWidget*>{measure_, caption_, plots_->tabBar()})
+    part->setVisible(!names.isEmpty());
   showChart();
 }
 

@@ -81,7 +81,7 @@ class BatchRoom final : public QWidget {
   Pill* save_;
   QProgressBar* progress_;
   FailureNote* note_;
-  QWidget* choice_;
+  QLabel* caption_;
   QComboBox* measure_;
   QLabel* answer_;
   QLabel* outcomes_;

@@ -8,6 +8,7 @@
 #include <QTextBrowser>
 
 #include "models/qt_text.h"
+#include "run/metrics.h"
 #include "run_file/closing.h"
 #include "views/common/actions.h"
 #include "views/common/look.h"
@@ -62,6 +63,7 @@ CompareRoom::CompareRoom(std::unique_ptr<Comparison> comparison, const QString& 
   connect(&comparison_->playback(), &Playback::askedBeyondEnd, this, &CompareRoom::left);
   connect(comparison_.get(), &Comparison::compared, this, &CompareRoom::showFound);
   connect(comparison_.get(), &Comparison::failed, summary_, &QTextBrowser::setPlainText);
+  connect(&claims_, &Claims::changed, this, &CompareRoom::showFound);
   followLook(*this, [this] { showFound(); });
 }
 
@@ -111,6 +113,7 @@ QWidget* CompareRoom::makeLead() {
   charts_ = new ChartsView(*comparison_->sides()[leading_].session, this);
   charts_->compareWith(comparison_->sides()[1 - leading_].session->file().path());
   charts_->hide();
+  charts_->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   auto* lead = new QFrame(this);
   lead->setObjectName(QStringLiteral("band"));
   // It takes its full height, unless the window is too low for the scenes.
@@ -135,9 +138,11 @@ void CompareRoom::makeTable() {
   metrics_->setShowGrid(false);
   metrics_->verticalHeader()->hide();
   metrics_->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-  metrics_->setHorizontalHeaderLabels({tr("Select a row for its chart"), tr("Left"), tr("Right"), QString()});
+  metrics_->setHorizontalHeaderLabels(
+      {tr("Whole run (select a row for its chart)"), tr("Left"), tr("Right"), QString()});
   QHeaderView& header = *metrics_->horizontalHeader();
-  header.setSectionResizeMode(QHeaderView::Stretch);
+  header.setDefaultSectionSize(scaledPixels(130));
+  header.setSectionResizeMode(0, QHeaderView::Stretch);
   header.setSectionResizeMode(3, QHeaderView::ResizeToContents);
   header.setDefaultAlignment(Qt::AlignLeft);
   metrics_->setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -167,7 +172,7 @@ void CompareRoom::fillMetrics(const RunsCompared& found) {
     }
     names.push_back(metric.name);
   }
-  charts_->scrollToFirstOf(std::move(names));
+  if (charts_->isHidden()) charts_->scrollToFirstOf(std::move(names));
   charts_->show();
 }
 
@@ -183,10 +188,22 @@ QString CompareRoom::verdict() const {
                           : !lead->hasFailed[0] ? tr("Expectation failed on the right")
                           : !lead->hasFailed[1] ? tr("Expectation failed on the left")
                                                 : tr("Expectation failed in both runs");
-  return tr("<h2 style='color:%1'>%2: %3</h2><p>Left: <b>%4</b> &nbsp; &nbsp; Right: <b>%5</b> &nbsp; &nbsp; %6</p>")
+  const auto row = [](const QString& period, const std::string& a, const std::string& b) {
+    return tr("<p>%1: <b>%2</b> on the left, <b>%3</b> on the right</p>")
+        .arg(period, qt(a).toHtmlEscaped(), qt(b).toHtmlEscaped());
+  };
+  QString rows = row(failed > 0 ? tr("Measured") : tr("Over the whole run"), lead->a, lead->b);
+  if (failed > 1) rows += tr("<p>%1 more under Differences</p>").arg(failed - 1);
+  // The scenes may show the same metric for a shorter period.
+  const scene::Claim *a = claims_.at(leading_), *b = claims_.at(1 - leading_);
+  if (failed == 0 && a != nullptr && b != nullptr && !a->values.empty() && !b->values.empty() && !a->trailing &&
+      a->scope.empty() && a->begin > Instant::start() && a->begin == b->begin && a->until >= a->end &&
+      qt(lead->name).section(u' ', 0, 0) == qt(a->metric->name))
+    rows.prepend(row(tr("From %1 on").arg(valueInWords(duration_text(a->begin.since_start()))),
+                     figure_text(a->metric->unit, a->values.back()), figure_text(b->metric->unit, b->values.back())));
+  return tr("<h2 style='color:%1'>%2: %3</h2>%4")
       .arg(Look::instance().of(failed > 0 ? Tone::failing : Tone::plain).name(), finding,
-           qt(lead->name).replace(u'_', u' ').toHtmlEscaped(), qt(lead->a).toHtmlEscaped(), qt(lead->b).toHtmlEscaped(),
-           failed > 1 ? tr("%1 more under Differences").arg(failed - 1) : QString());
+           qt(lead->name).replace(u'_', u' ').toHtmlEscaped(), rows);
 }
 
 QString CompareRoom::outcome() const try {
@@ -215,11 +232,17 @@ void CompareRoom::showFound() {
     return parts.empty() ? tr("the run has ended") : qt(parts).replace(u'_', u' ').toHtmlEscaped();
   };
   // Of variants that differ from the start there is nothing to be told of the moment.
-  const QString parting = found->partsAt == Instant::start() ? tr("The runs differ from the start.")
-                          : found->a == found->b
-                              ? tr("Identical until %1.").arg(qt(to_text(found->partsAt)))
-                              : tr("Identical until %1. Then on the left: %2.<br>On the right: %3.")
-                                    .arg(qt(to_text(found->partsAt)), ending(found->a), ending(found->b));
+  const bool isAtStart = found->partsAt == Instant::start();
+  QString parting =
+      isAtStart ? tr("The runs differ from the start.") : tr("Identical until %1.").arg(qt(to_text(found->partsAt)));
+  // Beside a fault, the other run's next event explains nothing.
+  const auto faults = [&](std::size_t side) {
+    return std::ranges::count(comparison_->sides()[side].marks->faults(), found->partsAt, &FaultSpan::from);
+  };
+  if (!isAtStart && found->a != found->b) {
+    if (faults(0) >= faults(1)) parting += tr(" Next on the left: %1.").arg(ending(found->a));
+    if (faults(1) >= faults(0)) parting += tr(" Next on the right: %1.").arg(ending(found->b));
+  }
   summary_->setHtml(verdict() +
                     QStringLiteral("<p style='color:%1'>%2</p>").arg(Look::instance().quietInk().name(), parting));
   timeline_->setParting(found->partsAt);

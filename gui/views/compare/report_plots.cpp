@@ -1,13 +1,13 @@
 #include "views/compare/report_plots.h"
 
-#include <QGridLayout>
-#include <QLabel>
 #include <QPainter>
+#include <QScrollArea>
 #include <QSvgRenderer>
 
 #include "experiment/report/svg.h"
 #include "models/qt_text.h"
 #include "views/common/look.h"
+#include "views/compare/runs_chart.h"
 
 namespace orrery::gui {
 
@@ -34,42 +34,49 @@ class Plot final : public QWidget {
  public:
   Plot(const experiment::ReportChart& chart, QWidget* parent) : QWidget(parent), svg_(themedPlot(chart.svg)) {
     setAccessibleName(qt(chart.caption));
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    setMinimumHeight(svg_.defaultSize().height() * 4 / 5);
   }
 
  protected:
-  void resizeEvent(QResizeEvent* /*event*/) override {
-    setFixedHeight(width() * svg_.defaultSize().height() / std::max(1, svg_.defaultSize().width()));
-  }
   void paintEvent(QPaintEvent* /*event*/) override {
     QPainter painter(this);
-    svg_.render(&painter);
+    const QSize natural = svg_.defaultSize() * 1.3 * Look::instance().scale();
+    QRect area({}, natural.scaled(size().boundedTo(natural), Qt::KeepAspectRatio));
+    area.moveCenter(rect().center());
+    svg_.render(&painter, area);
   }
 
  private:
   QSvgRenderer svg_;
 };
 
+QScrollArea* scrolling(QWidget* plot) {
+  auto* scroll = new QScrollArea;
+  scroll->setWidgetResizable(true);
+  scroll->setFrameShape(QFrame::NoFrame);
+  scroll->setFocusPolicy(Qt::NoFocus);
+  scroll->setWidget(plot);
+  plot->setBackgroundRole(QPalette::Base);
+  return scroll;
+}
+
 }  // namespace
 
-ReportPlots::ReportPlots(QWidget* parent) : QWidget(parent) {
+ReportPlots::ReportPlots(RunsChart& runs, QWidget* parent) : QTabWidget(parent) {
   setObjectName(QStringLiteral("plots"));
-  auto* grid = new QGridLayout(this);
-  grid->setContentsMargins(12, 20, 12, 0);
-  for (const int column : {0, 1}) grid->setColumnStretch(column, 1);
+  QScrollArea* scroll = scrolling(&runs);
+  connect(&runs, &RunsChart::reached, scroll, [scroll](QPoint at) { scroll->ensureVisible(at.x(), at.y()); });
+  setTabWhatsThis(addTab(scroll, tr("Runs")), tr("Each point is a run: click to watch it, or Shift+click to compare it "
+                                                 "with the median run. A bar is the mean's 95% confidence interval."));
 }
 
 void ReportPlots::setCharts(const std::vector<experiment::ReportChart>& charts) {
-  qDeleteAll(findChildren<QWidget*>(Qt::FindDirectChildrenOnly));
-  int place = 0;
+  const QString chosen = tabText(currentIndex());
+  while (count() > 1) delete widget(1);
   for (const experiment::ReportChart& chart : charts) {
-    auto* caption = new QLabel(qt(chart.caption), this);
-    caption->setWordWrap(true);
-    caption->setForegroundRole(QPalette::PlaceholderText);
-    auto* grid = static_cast<QGridLayout*>(layout());
-    grid->addWidget(new Plot(chart, this), place / 2 * 2 + 1, place % 2, Qt::AlignTop);
-    grid->addWidget(caption, place / 2 * 2, place % 2, Qt::AlignTop);
-    ++place;
+    const int tab = addTab(scrolling(new Plot(chart, this)), qt(chart.title));
+    setTabWhatsThis(tab, qt(chart.caption));
+    if (tabText(tab) == chosen) setCurrentIndex(tab);
   }
 }
 

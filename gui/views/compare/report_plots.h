@@ -1,18 +1,21 @@
-// The plots of a batch's report, side by side with their captions.
+// A tab for the runs of a batch, and one for each plot of its report.
 #pragma once
 
 #include <vector>
 
-#include <QWidget>
+#include <QTabWidget>
 
 #include "experiment/report/report_charts.h"
 
 namespace orrery::gui {
 
-class ReportPlots final : public QWidget {
+class RunsChart;
+
+class ReportPlots final : public QTabWidget {
  public:
-  explicit ReportPlots(QWidget* parent);
+  ReportPlots(RunsChart& runs, QWidget* parent);
   void setCharts(const std::vector<experiment::ReportChart>& charts);
+  QString caption() const { return tabWhatsThis(currentIndex()); }
 };
 
 }  // namespace orrery::gui

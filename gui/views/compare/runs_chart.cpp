@@ -11,6 +11,7 @@
 
 #include "models/qt_text.h"
 #include "run/metrics.h"
+#include "views/common/empty_state.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {
@@ -24,6 +25,17 @@ constexpr double kLeastRow = 30, kColumn = 70;
 double heightOf(std::uint64_t seed) {
   const double turns = static_cast<double>(seed % 1'000'000) * 0.6180339887498949;
   return turns - std::floor(turns);
+}
+
+void paintNoRuns(QPainter& painter, const QRect& area) {
+  paintEmptyState(painter, area.translated(0, 40), RunsChart::tr("No runs yet"),
+                  RunsChart::tr("Each value gets a row, and each of its runs a point that you can click to watch."));
+  painter.setPen(Qt::NoPen);
+  for (unsigned dot = 0; dot < 24; ++dot) {
+    const unsigned row = dot / 8;
+    painter.setBrush(Look::instance().ofOwner(row));
+    painter.drawEllipse(area.center() + QPointF(130 * heightOf(dot) + 40 * row - 105, 26.0 * row - 70), 5, 5);
+  }
 }
 
 }  // namespace
@@ -163,8 +175,7 @@ void RunsChart::paintEvent(QPaintEvent* event) {
   painter.setRenderHint(QPainter::Antialiasing);
   painter.fillRect(event->rect(), look.panel());
   painter.setFont(look.words(12));
-  painter.setPen(look.quietInk());
-  if (levels_.empty()) return painter.drawText(rect(), Qt::AlignCenter, tr("Each run will appear here as a point."));
+  if (levels_.empty()) return paintNoRuns(painter, rect());
   const QRectF area = plot();
   painter.setPen(look.hairline());
   for (const double tick : ticks())

@@ -45,6 +45,8 @@ QString signOf(bool isError) { return isError ? QStringLiteral("✗") : QStringL
 
 QString shownText(const LineMessage& message) {
   QString text = message.isError ? message.text : QStringLiteral("warning: ") + message.text;
+  // A suggestion makes the list of all valid names unnecessary.
+  if (message.note.startsWith("did you mean")) text = text.section("; ", 0, 0);
   if (!message.note.isEmpty()) text += QLatin1Char('\n') + message.note;
   return text;
 }
@@ -52,7 +54,7 @@ QString shownText(const LineMessage& message) {
 // Where a message stands in a viewport of this width, below `top`.
 QRectF messageRect(const LineMessage& message, const QFontMetricsF& metrics, double top, double width) {
   const double left = 2 * kPadding + metrics.horizontalAdvance(QStringLiteral("⚠ "));
-  const QRectF room(left, top + 1, width - left - kPadding, 1e6);
+  const QRectF room(left, top + kPadding, width - left - kPadding, 1e6);
   return {room.topLeft(),
           QSizeF(room.width(), metrics.boundingRect(room, Qt::TextWordWrap, shownText(message)).height())};
 }
@@ -308,7 +310,7 @@ void CodeEdit::measureMessages() {
     isAny = true;
     messages->height = 0;
     for (const LineMessage& message : messages->list)
-      messages->height += messageRect(message, metrics, 0, viewport()->width()).height() + 2;
+      messages->height += messageRect(message, metrics, 0, viewport()->width()).height() + 2 * kPadding;
     messages->height += kPadding;
   }
   auto* layout = static_cast<MessageLayout*>(document()->documentLayout());
@@ -353,6 +355,7 @@ void CodeEdit::paintEvent(QPaintEvent* event) {
   QPlainTextEdit::paintEvent(event);
   Look& look = Look::instance();
   QPainter painter(viewport());
+  painter.setRenderHint(QPainter::Antialiasing);
   painter.setFont(look.words(kMessagePixels));
   const QFontMetricsF metrics(painter.font());
   for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
@@ -363,11 +366,13 @@ void CodeEdit::paintEvent(QPaintEvent* event) {
     double top = rect.bottom() - messages->height;
     for (const LineMessage& message : messages->list) {
       const QRectF text = messageRect(message, metrics, top, viewport()->width());
-      const double height = text.height() + 2;
+      const double height = text.height() + 2 * kPadding;
       const QColor tone = look.of(message.isError ? Tone::failing : Tone::undecided);
       QColor ground = tone;
       ground.setAlphaF(look.isDark() ? 0.2f : 0.1f);
-      painter.fillRect(QRectF(0, top, viewport()->width(), height), ground);
+      painter.setPen(Qt::NoPen);
+      painter.setBrush(ground);
+      painter.drawRoundedRect(QRectF(2, top, viewport()->width() - 2, height), 6, 6);
       painter.setPen(tone);
       painter.drawText(QPointF(2 * kPadding, text.top() + metrics.ascent()), signOf(message.isError));
       painter.setPen(look.ink());

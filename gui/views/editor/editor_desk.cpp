@@ -35,7 +35,8 @@ EditorDesk::Questions questionsOf(QWidget& window) {
         return askSavePath(window, QObject::tr("Save the scenario"), suggested, QObject::tr("Scenarios (*.yaml)"));
       },
       [&window](const QString& file) {
-        return Box::warning(&window, QObject::tr("Unsaved changes"), QObject::tr("%1 has unsaved changes.").arg(file),
+        return Box::warning(&window, QObject::tr("Save your changes?"),
+                            QObject::tr("The changes to %1 will be lost unless you save them.").arg(file),
                             Box::Save | Box::Discard | Box::Cancel, Box::Save);
       },
       [&window](const QString& file) {
@@ -99,6 +100,24 @@ void EditorDesk::makeActions() {
                           std::function<void()> act) {
     return all_.emplace_back(makeAction(window_, text, tip, keys, std::move(act)));
   };
+  add(tr("New system…"), tr("Create a scenario from an empty system or from a pattern's starter"),
+      {QKeySequence(Qt::CTRL | Qt::Key_T)}, [this] { offerStarters(); });
+  for (const Template& one : templates())
+    add(tr("New: %1").arg(one.title), tr("Create a scenario with %1").arg(one.title), one.keys,
+        [this, &one] { emit newWanted(draftOf(one)); });
+  all_ << makeSeparator(*this);
+  // The document may be gone by the time that a postponed action runs.
+  const auto ofDocument = [&](const QString& text, const QString& tip, const QList<QKeySequence>& keys,
+                              const std::function<void()>& act) {
+    return ofDocument_.emplace_back(add(text, tip, keys, [this, act] {
+      if (isActive()) act();
+    }));
+  };
+  tools_.save = ofDocument(tr("Save"), tr("Save the scenario; a shipped scenario is saved as a copy"),
+                           {QKeySequence(Qt::CTRL | Qt::Key_S)}, [this] { save(); });
+  ofDocument(tr("Save as…"), tr("Save the scenario under another name"),
+             {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)}, [this] { saveAs(); });
+  ofFile_ = std::exchange(all_, {});
   add(tr("Edit the system"), tr("Show or hide the tools that change the system, its faults and its expectations"),
       {QKeySequence(Qt::Key_E)}, [this] {
         if (!isActive()) return emit choiceWanted();
@@ -109,29 +128,11 @@ void EditorDesk::makeActions() {
     showState();
   });
   tools_.text->setCheckable(true);
-  all_ << makeSeparator(*this);
-  for (const Template& one : templates())
-    add(tr("New: %1").arg(one.title), tr("Create a scenario with %1").arg(one.title), one.keys,
-        [this, &one] { emit newWanted(draftOf(one)); });
-  add(tr("New system…"), tr("Create a scenario from an empty system or from a pattern's starter"),
-      {QKeySequence(Qt::CTRL | Qt::Key_T)}, [this] { offerStarters(); });
-  all_ << makeSeparator(*this);
-  // The document may be gone by the time that a postponed action runs.
-  const auto ofDocument = [&](const QString& text, const QString& tip, const QList<QKeySequence>& keys,
-                              const std::function<void()>& act) {
-    return ofDocument_.emplace_back(add(text, tip, keys, [this, act] {
-      if (isActive()) act();
-    }));
-  };
   ofDocument(tr("Run the draft"), tr("Run the edited scenario now, and move the keyboard to the stage"),
              {QKeySequence(Qt::CTRL | Qt::Key_Return), QKeySequence(Qt::CTRL | Qt::Key_Enter)}, [this] {
                if (order()) editor()->code().clearFocus();
                editor()->run();
              });
-  tools_.save = ofDocument(tr("Save"), tr("Save the scenario; a shipped scenario is saved as a copy"),
-                           {QKeySequence(Qt::CTRL | Qt::Key_S)}, [this] { save(); });
-  ofDocument(tr("Save as…"), tr("Save the scenario under another name"),
-             {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)}, [this] { saveAs(); });
   all_ << makeSeparator(*this);
   const auto stepping = [this](void (QPlainTextEdit::*step)()) {
     return [this, step] {
@@ -155,6 +156,7 @@ void EditorDesk::makeActions() {
 
 void EditorDesk::offerStarters() {
   auto* menu = new QMenu(&window_);
+  addHeading(*menu, tr("Start a new system from"));
   for (const Template& one : starterTemplates())
     menu->addAction(withoutMnemonic(one.title), this, [this, one] { emit newWanted(draftOf(one)); });
   popUpMenu(menu, window_.mapToGlobal(QPoint(window_.width() / 3, window_.height() / 4)));

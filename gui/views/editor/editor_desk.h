@@ -82,6 +82,7 @@ class EditorDesk final : public QObject {
   };
   const Actions& tools() const { return tools_; }
   const QList<QAction*>& actions() const { return all_; }
+  const QList<QAction*>& fileActions() const { return ofFile_; }
 
  signals:
   // The text, the document or what is shown of it.
@@ -124,7 +125,7 @@ class EditorDesk final : public QObject {
   std::optional<SystemBuilder> system_;
   RunRoom* room_ = nullptr;
   Actions tools_ = {};
-  QList<QAction*> all_, ofDocument_;
+  QList<QAction*> all_, ofFile_, ofDocument_;
   bool isOpen_ = false, isTextShown_ = false, isInFront_ = false, isGuarded_ = false;
 };
 

@@ -89,14 +89,18 @@ void AddMomentDialog::makeForm(const QString& lessonPath) {
     return line;
   };
   say_ = field("say", tr("&Sentence"), tr("What the class should notice"));
-  title_ = field("title", tr("&Heading"), tr("Optional: by default, that of the step before"));
+  title_ = field("title", tr("&Heading"), tr("Optional; the previous step's by default"));
   notes_ = field("notes", tr("Speaker &notes"), tr("Optional"));
   file_ = field("file", tr("Lesson &file"), tr("A new or an existing lesson"));
   file_->setText(lessonPath);
   auto* browse = new QPushButton(tr("&Choose…"), this);
-  browse->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
   browse->setAutoDefault(false);
-  form->addRow(QString(), browse);
+  auto* chooser = new QHBoxLayout;
+  const QFormLayout::TakeRowResult row = form->takeRow(file_);
+  chooser->addItem(row.fieldItem);
+  chooser->addWidget(browse);
+  form->addRow(row.labelItem->widget(), chooser);
+  delete row.labelItem;
   connect(browse, &QPushButton::clicked, this, [this] {
     const QString path = QFileDialog::getSaveFileName(this, windowTitle(), file_->text(), tr("Lessons (*.yaml *.yml)"),
                                                       nullptr, QFileDialog::DontConfirmOverwrite);

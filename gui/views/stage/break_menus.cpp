@@ -53,7 +53,7 @@ void BreakMenus::openAtSelection() {
   // Nothing is selected, so it asks for the node. A large group offers its first nodes.
   constexpr qsizetype kNodesMax = 20;
   auto* menu = new QMenu(&room_);
-  menu->addSection(tr("Which node?"));
+  addHeading(*menu, tr("Which node?"));
   const auto& nodes = session_.file().info().nodes;
   QMenu* list = menu;
   for (std::uint32_t i = 0; i < nodes.size(); ++i) {
@@ -215,10 +215,19 @@ void BreakMenus::addOthers(QMenu& menu, std::string_view likeVerb, const std::st
   menu.addSeparator();
   card_->addAction(menu.addAction(tr("&Other fault…"), this, [this, target, like = find_fault_verb(likeVerb)] {
     auto* verbs = new QMenu(&room_);
-    for (const FaultVerb& verb : fault_verbs())
-      if (verb.target == like->target && !is_admin_command(verb))
-        verbs->addAction(capitalised(qt(noun_of(verb))) + tr("…"), this, [this, &verb, target] { askFault(verb, target); });
-    popUpMenu(verbs, room_.mapToGlobal(card_ != nullptr ? card_->pos() : stage_.pos()));
+    // By the first verb of each section, in the order of their declaration.
+    const QMap<QString, QString> headings{{"crash", tr("Stop or start %1")}, {"pause", tr("Degrade %1")},
+                                          {"skew", tr("Clock of %1")},       {"isolate", tr("Network of %1")},
+                                          {"partition", tr("Link %1")}};
+    for (const FaultVerb& verb : fault_verbs()) {
+      if (verb.target != like->target || is_admin_command(verb)) continue;
+      if (const QString name = qt(verb.name.text()); headings.contains(name))
+        addHeading(*verbs, headings[name].arg(qt(target)));
+      verbs->addAction(capitalised(qt(noun_of(verb))) + tr("…"), this,
+                       [this, &verb, target] { askFault(verb, target); });
+    }
+    const int top = std::max(0, (room_.height() - verbs->sizeHint().height()) / 2);
+    popUpMenu(verbs, room_.mapToGlobal(QPoint(card_ != nullptr ? card_->x() : stage_.x(), top)));
   }));
 }
 

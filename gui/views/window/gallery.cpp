@@ -63,7 +63,7 @@ QString taskHtml(const QString& name) {
 Gallery::Gallery(QString program, const QStringList& recent, const QString& course, QWidget* parent)
     : QWidget(parent),
       program_(std::move(program)),
-      hasOwnCourse_(!course.isEmpty()),
+      hasOwnCourse_(QFileInfo(course).isDir()),
       lessons_(hasOwnCourse_ ? lesson::find_lessons(course.toStdString()) : lesson::shipped_lessons()),
       recent_(recentEntries(recent)),
       bar_(new TopBar({}, this)),
@@ -108,7 +108,7 @@ Gallery::Gallery(QString program, const QStringList& recent, const QString& cour
   connect(scroll_->verticalScrollBar(), &QScrollBar::valueChanged, this, [this] { thumbnailDelay_.start(); });
   connect(build, &QPushButton::clicked, this, &Gallery::newWanted);
   connect(words_, &QLineEdit::textChanged, this, &Gallery::fill);
-  if (hasOwnCourse_) shelf_ = kCourseShelf;
+  if (!course.isEmpty()) shelf_ = kCourseShelf;
   followLook(*this, [=, this] {
     motto->setFont(shapeFont(scaledPixels(28), true));
     for (QWidget* control : std::initializer_list<QWidget*>{words_, build}) {
@@ -185,7 +185,7 @@ void Gallery::addPatterns() {
   const QString exercises =
       hasOwnCourse_ ? QString() : tr(" and %1 exercises").arg(exercise::shipped_exercises().size());
   addCard(tr("The course"), tr("%1 lessons").arg(lessons_.size()) + exercises, goingTo(kCourseShelf));
-  addCard(tr("Continue"), recent_.empty() ? tr("Your files will be here") : qt(recent_.front().summary),
+  addCard(tr("Continue"), recent_.empty() ? tr("No recent files yet") : qt(recent_.front().summary),
           goingTo(kRecentShelf));
 }
 
@@ -208,8 +208,14 @@ void Gallery::addShelf(const reference::Shelf& shown) {
 }
 
 void Gallery::addCourse() {
-  addText(tr("Lessons"), tr("For a class or for yourself. Predict what happens, and then watch it."));
-  addEntries(reference::pointers_to(lessonEntries_));
+  addText(tr("The course"),
+          tr("In a lesson you predict what happens, and then watch it. In its exercise you write the node yourself."));
+  for (const lesson::Entry& one : lessons_) {
+    GalleryCard& card = addSubject(qt(one.name), qt(one.title.empty() ? one.name : one.title), qt(one.summary));
+    card.addLink(one.minutes > 0 ? tr("▶ Lesson, %1 min").arg(one.minutes) : tr("▶ Lesson"), [&card] { card.click(); });
+    if (std::ranges::count(exercise::shipped_exercises(), one.exercise) > 0)
+      card.addLink(tr("Exercise ›"), goingTo(kExerciseShelves + qt(one.exercise)));
+  }
   if (hasOwnCourse_) return;
   addText(tr("Exercises"), tr("Write a node in Python, and see whether it survives the faults."));
   for (const std::string& name : exercise::shipped_exercises())
@@ -222,7 +228,9 @@ void Gallery::addResults(const QString& query) {
   const auto among = [&](const std::vector<reference::Entry>& entries) {
     return reference::search(query.toStdString(), reference::pointers_to(entries), false).hits;
   };
-  addText(qt(found.heading), qt(found.definitions));
+  const bool isUnknown = found.hits.empty() && found.definitions.empty();
+  addText(qt(found.heading),
+          isUnknown ? tr("Check the spelling, use fewer words, or choose a term below.") : qt(found.definitions));
   addEntries(found.hits);
   for (const auto& [heading, hits] :
        {std::pair(tr("Your files"), among(recent_)), {tr("Lessons"), among(lessonEntries_)}}) {
@@ -231,7 +239,7 @@ void Gallery::addResults(const QString& query) {
   }
   if (!found.terms.empty()) addText(tr("Nearest terms"));
   for (const reference::Entry* term : found.terms)
-    addCard(qt(term->name), qt(term->summary), [this, term] { words_->setText(qt(term->name)); });
+    addCard(qt(term->name), firstSentence(qt(term->summary)), [this, term] { words_->setText(qt(term->name)); });
 }
 
 QLabel& Gallery::addText(const QString& heading, const QString& text) {

@@ -35,7 +35,8 @@ void GalleryCard::addLink(const QString& label, const std::function<void()>& act
 }
 
 QFont GalleryCard::fontOf(bool isTitle) const {
-  return shapeFont(scaledPixels(layout() != nullptr ? (isTitle ? 18 : 15) : (isTitle ? 15 : 14)), isTitle);
+  return shapeFont(scaledPixels(layout() != nullptr && diagram_ != nullptr ? (isTitle ? 18 : 15) : (isTitle ? 15 : 14)),
+                   isTitle);
 }
 
 QStringList GalleryCard::lines(bool isTitle, int cardWidth) const {
@@ -45,8 +46,10 @@ QStringList GalleryCard::lines(bool isTitle, int cardWidth) const {
 
 // The patterns' pictures shrink in a low window, so that two rows of them and one of tiles fit.
 int GalleryCard::pictureHeight(int cardWidth) const {
-  if (layout() == nullptr) return diagram_ == nullptr ? 0 : qRound(0.565 * cardWidth);
-  return std::min(qRound(0.55 * cardWidth), std::max(scaledPixels(96), window()->height() / 2 - scaledPixels(245)));
+  if (diagram_ == nullptr) return 0;
+  if (layout() == nullptr) return qRound(0.565 * cardWidth);
+  const int room = window()->height() - parentWidget()->parentWidget()->mapTo(window(), QPoint()).y();
+  return std::min(qRound(0.55 * cardWidth), std::max(scaledPixels(96), room / 2 - scaledPixels(180)));
 }
 
 int GalleryCard::heightForWidth(int cardWidth) const {

@@ -24,6 +24,7 @@
 
 #include "models/glossary.h"
 #include "presenters/explanation.h"
+#include "views/common/later.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/stage/stage_legend.h"
@@ -51,33 +52,42 @@ QString topicHtml(const QString& title, const QString& body) {
 }
 
 QString keyTable(const KeySection& section, const QString& filter) {
-  const QString cap = QStringLiteral("<b style='background:%1'>&nbsp;&nbsp;%2&nbsp;&nbsp;</b> ");
+  const QString row = "<tr><td style='%1'>%2</td><td style='%1' align=right><nobr><b>%3</b></nobr></td></tr>";
+  const QString rule = "border-bottom:1px solid " + Look::instance().hairline().name();
   QString rows;
-  for (const KeyHelp& one : section.keys) {
-    if (!(one.keys + " " + one.told).contains(filter, Qt::CaseInsensitive)) continue;
-    QString caps;
-    for (const QString& key : one.keys.split(", "))
-      caps += cap.arg(Look::instance().hairline().name(), key.toHtmlEscaped());
-    rows += QStringLiteral("<tr><td width='24%'>%1</td><td>%2</td></tr>").arg(caps, one.told.toHtmlEscaped());
-  }
-  return rows.isEmpty() ? rows : QStringLiteral("<table width='100%' cellpadding=4>%1</table>").arg(rows);
+  for (const KeyHelp& one : section.keys)
+    if ((one.keys + " " + one.told).contains(filter, Qt::CaseInsensitive))
+      rows += row.arg(rule, one.told.toHtmlEscaped(),
+                      one.keys == "," ? "Comma" : one.keys == "." ? "Period" : one.keys.toHtmlEscaped());
+  return rows.isEmpty()
+             ? rows
+             : QStringLiteral("<table width='100%' cellpadding=5 style='border-collapse:collapse'>%1</table>")
+                   .arg(rows);
 }
 
 // From the layout of `orrery describe`: a line without indentation is a heading, and a deeply indented one continues.
 QString definitionHtml(QString text) {
   static const QRegularExpression kContinuation("\n {5,}"), kName("^(.+?) {2,}(.*)"), kCommandHint(R"( \(orrery [^)]*\))");
   static const QRegularExpression kWrap(R"((?<=.{80})\n  (?!.*  |\w+:))"), kLabel(R"(^(\w+:) )");
+  static const QRegularExpression kListed("(?<=[:,] )([^,]+)"), kCategory(": (.*)");
+  const QString term = R"(<a href="term:\1">\1</a>)";
   const QString quiet = QStringLiteral("<span style='color:%1'>\\1</span>")
                             .arg(QGuiApplication::palette().color(QPalette::PlaceholderText).name());
   text.replace(kWrap, " ").replace(kContinuation, " ").remove(kCommandHint).remove(u'`');
-  QString html;
-  for (const QString& line : text.toHtmlEscaped().split(u'\n', Qt::SkipEmptyParts)) {
+  QString html, section;
+  for (QString line : text.toHtmlEscaped().split(u'\n', Qt::SkipEmptyParts)) {
+    if (!line.startsWith(u' ')) {
+      section = line;
+      html += html.isEmpty() ? "<h2>" + line.replace(kCategory, " &nbsp;<small>" + quiet + "</small>") + "</h2>"
+                             : "<h3 style='margin-top:26px'>" + line + "</h3>";
+      continue;
+    }
+    if (line.startsWith("  Related:")) line.replace(kListed, term);
     // A scenario's title says more than its path.
-    const bool isPath = kName.match(line.trimmed()).captured(1).contains(u'/');
-    const QString row = isPath ? "<b>\\2</b><br>" + quiet : QString("<b>\\1</b><br>\\2");
-    html += line.startsWith(u' ') ? "<p>" + line.trimmed().replace(kName, row).replace(kLabel, quiet + " ") + "</p>"
-            : html.isEmpty()      ? "<h2>" + line + "</h2>"
-                                  : "<h3 style='margin-top:26px'>" + line + "</h3>";
+    const QString row = section == "Scenarios"  ? QString(R"(<a href="run:\1">▶ \2</a>)")
+                        : section == "See also" ? term + "<br>\\2"
+                                                : QString("<b>\\1</b><br>\\2");
+    html += "<p>" + line.trimmed().replace(kName, row).replace(kLabel, quiet + " ") + "</p>";
   }
   return html;
 }
@@ -147,7 +157,8 @@ QList<KeySection> keysWithin(const QWidget& room) {
   return all;
 }
 
-std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections) {
+std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections,
+                                     const std::function<void(const QString&)>& openScenario) {
   auto dialog = std::make_unique<QDialog>(&window);
   dialog->setWindowTitle(QObject::tr("Shortcuts, symbols and glossary"));
   auto* search = new QLineEdit(dialog.get());
@@ -166,7 +177,15 @@ std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, co
   auto* page = new QTextBrowser(dialog.get());
   page->setFrameShape(QFrame::NoFrame);
   page->setAccessibleName(QObject::tr("Help"));
-  page->document()->setDefaultStyleSheet(QStringLiteral("h2, h3, b { font-weight: 600 } p { margin: 10px 0 }"));
+  page->document()->setDefaultStyleSheet(
+      "h2, h3, b { font-weight: 600 } p, table { margin: 8px 0 } small { font-size: medium } a { text-decoration: none "
+      "}");
+  page->setOpenLinks(false);
+  QObject::connect(page, &QTextBrowser::anchorClicked, page, [=, &window](const QUrl& link) {
+    if (link.scheme() == "term") return search->setText(link.path());
+    page->window()->close();
+    if (openScenario) afterDialogs(window, [=] { openScenario(link.path()); });
+  });
   const auto fill = [=, pointedAt = meaningsHtml(textPointedAt(window))] {
     const QString filter = search->text().trimmed();
     QString html = filter.isEmpty() && topics->currentRow() == 0 ? pointedAt : QString();
@@ -174,7 +193,7 @@ std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, co
       if (!filter.isEmpty() || row == topics->currentRow())
         html +=
             topicHtml(topics->item(row)->text(), row == 0 ? legendHtml(filter) : keyTable(sections[row - 1], filter));
-    topics->setVisible(filter.isEmpty());
+    topics->currentItem()->setSelected(filter.isEmpty());
     page->setHtml(html.isEmpty() ? QObject::tr("No shortcut or symbol matches.") : html);
     if (filter.isEmpty()) return;
     explainWord(program, filter, *page, [=](const QString& text, bool isKnown) {
@@ -182,7 +201,9 @@ std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, co
     });
   };
   QObject::connect(search, &QLineEdit::textChanged, page, fill);
+  QObject::connect(topics, &QListWidget::currentRowChanged, search, &QLineEdit::clear);
   QObject::connect(topics, &QListWidget::currentRowChanged, page, fill);
+  QObject::connect(topics, &QListWidget::itemPressed, search, &QLineEdit::clear);
   followLook(*page, fill);
   auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog.get());
   QObject::connect(buttons, &QDialogButtonBox::rejected, dialog.get(), &QDialog::reject);
@@ -193,7 +214,8 @@ std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, co
   grid->addWidget(page, 1, 1);
   grid->addWidget(buttons, 2, 1);
   grid->setColumnStretch(1, 1);
-  dialog->resize(QSize(scaledPixels(980), scaledPixels(660)).boundedTo(window.screen()->availableSize() * 0.95));
+  dialog->resize(QSize(scaledPixels(1000), scaledPixels(690)).boundedTo(window.screen()->availableSize() * 0.95));
+  dialog->move(window.screen()->availableGeometry().center() - dialog->rect().center());
   return dialog;
 }
 

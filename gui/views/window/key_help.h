@@ -1,6 +1,7 @@
 // What F1 shows: the keys of the room at hand, of the views in it and of the window, and the signs on the stage.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -30,6 +31,7 @@ QList<KeyHelp> keysOf(const QWidget& widget, SingleLetters letters = SingleLette
 QList<KeySection> keysWithin(const QWidget& room);
 // What F1 opens: the legend and a topic for each section. A search covers all topics, and has `program` explain the
 // word. At first, the words under the pointer are explained.
-std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections);
+std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections,
+                                     const std::function<void(const QString&)>& openScenario = {});
 
 }  // namespace orrery::gui

@@ -50,6 +50,10 @@ namespace {
 
 constexpr int kMostRecent = 8;
 
+QString cannotOpen(const QString& path) {
+  return MainWindow::tr("✗ Cannot open %1").arg(QFileInfo(path).fileName().toHtmlEscaped());
+}
+
 }  // namespace
 
 MainWindow::MainWindow(QString program)
@@ -149,6 +153,8 @@ void MainWindow::makeMenus() {
   add(file, tr("Open a results folder…"), tr("Open the folder that a batch has written"),
       {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)},
       [this] { open(QFileDialog::getExistingDirectory(this, tr("Open a results folder"))); });
+  file.addSeparator();
+  file.addActions(desk_->fileActions());
   file.addSeparator();
   ofBatch_ << add(file, tr("Batch results"), tr("Show the results of the latest batch"),
                   {QKeySequence(Qt::CTRL | Qt::Key_R)}, [this] { showBatch(); });
@@ -294,7 +300,7 @@ void MainWindow::showGallery(const QString& course) {
 void MainWindow::open(const QString& subject) {
   if (subject.isEmpty()) return;
   if (const std::string wrong = wrongKindError(subject.toStdString()); !wrong.empty())
-    return showFailure(QString::fromStdString(wrong));
+    return showFailure(QString::fromStdString(wrong), {}, cannotOpen(subject));
   const FileKind kind = kindOf(subject.toStdString());
   if (kind == FileKind::run_file) return openRunFile(subject);
   if (kind == FileKind::lesson) return openLesson(subject);
@@ -306,7 +312,9 @@ void MainWindow::openRunFile(const QString& path) {
   if (!desk_->mayLeave()) return;
   if (sketch_ != nullptr) showGallery();
   const auto file = run_file::RunFile::open(path.toStdString());
-  if (!file) return showFailure(QString::fromStdString(file.error()));
+  if (!file)
+    return showFailure(QString::fromStdString(file.error()) + tr(". Choose another file, or run its scenario again."),
+                       {}, cannotOpen(path));
   ProgramChoices::instance().openAnother();
   coming_ = std::make_unique<Branches>(program_);
   watch(*coming_);
@@ -341,15 +349,15 @@ void MainWindow::runScenario(const RunOrder& order) {
   coming_->run(completed(order));
 }
 
-void MainWindow::showFailure(const QString& why, std::optional<RunOrder> of) {
+void MainWindow::showFailure(const QString& why, std::optional<RunOrder> of, const QString& heading) {
   failed_ = std::move(of);
   failure_ = why;
   if (showsBatch() || showsLesson() || sketch_ != nullptr) {
-    showBanner(why);
+    showBanner(why, heading);
   } else if (room_ != nullptr) {
-    room_->showFailure(why);
+    room_->note().tell(why, {}, heading);
   } else {
-    showBanner(why);
+    showBanner(why, heading);
     if (gallery_ == nullptr) showGallery();
   }
   emit failed(why);
@@ -416,7 +424,7 @@ void MainWindow::showKeys() {
     for (const KeySection& one : keysWithin(*here))
       sections << KeySection{tr("%1 (when focused)").arg(one.title), one.keys};
   // Beside the window, so that one can look at both.
-  QDialog* help = makeKeyHelp(*this, program_, sections).release();
+  QDialog* help = makeKeyHelp(*this, program_, sections, [this](const QString& scenario) { open(scenario); }).release();
   help->setAttribute(Qt::WA_DeleteOnClose);
   help->show();
 }

@@ -141,12 +141,13 @@ class MainWindow final : public QMainWindow {
   
   void cancelRuns();
   // `of` is the run that failed: where there is no other to be seen, its text is offered to be mended.
-  void showFailure(const QString& why, std::optional<RunOrder> of = std::nullopt);
+  void showFailure(const QString& why, std::optional<RunOrder> of = std::nullopt,
+                   const QString& heading = tr("✗ Error"));
   // Opens the text of what could not be run; false if there is none.
   bool openToMend(const RunOrder& order);
   void showSketch();
   void leaveSketch();
-  void showBanner(const QString& why);
+  void showBanner(const QString& why, const QString& heading = tr("✗ Error"));
   void showKeys();
   void remember(const QString& path);
   static QStringList recent();

@@ -122,10 +122,10 @@ void MainWindow::enter(Branches& branches, int branch) {
   emit roomOpened();
 }
 
-void MainWindow::showBanner(const QString& why) {
+void MainWindow::showBanner(const QString& why, const QString& heading) {
   const bool canBeMended =
       failed_ && sketch_ == nullptr && read_scenario_text(failed_->scenario.toStdString()).has_value();
-  banner_->tell(why, canBeMended ? tr("Open in the editor") : QString());
+  banner_->tell(why, canBeMended ? tr("Open in the editor") : QString(), heading);
 }
 
 void MainWindow::fillRoomMenus() {

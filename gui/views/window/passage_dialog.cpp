@@ -41,6 +41,7 @@ std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const TimeS
   form->addRow(QObject::tr("&From"), from);
   form->addRow(QObject::tr("&Until"), until);
   form->addRow(hint);
+  hint->setMinimumWidth(420);
   auto* buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, &dialog);
   form->addRow(buttons);
   const auto check = [&] {

@@ -52,8 +52,8 @@ class ChartChoice {
   }
 
  private:
-  void add(std::string svg, std::string caption) {
-    if (!svg.empty()) charts_.push_back({std::move(svg), std::move(caption)});
+  void add(const char* title, std::string svg, std::string caption) {
+    if (!svg.empty()) charts_.push_back({title, std::move(svg), std::move(caption)});
   }
 
   ChartMean mean_of_level(std::size_t level) const {
@@ -97,18 +97,20 @@ class ChartChoice {
       });
       const GridChart grid = grid_along(along, varied);
       if (varied.size() > 1 || (!grid.positions.empty() && grid.columns.size() > 2)) {
-        add(line_chart(grid), fmt::format("Mean over seeds{}.{}{}",
-                                          grid.rows.size() <= kMaxBands ? ", with its 95% confidence interval" : "",
-                                          key_of(grid.rows), published_key(true)));
+        add("Means", line_chart(grid),
+            fmt::format("Mean over seeds{}.{}{}",
+                        grid.rows.size() <= kMaxBands ? ", with its 95% confidence interval" : "", key_of(grid.rows),
+                        published_key(true)));
         if (varied.size() > 1)
-          add(heat_map(grid), "Heat map of the mean over seeds." + key_of(grid.rows, "A mean with an asterisk"));
+          add("Heat map", heat_map(grid),
+              "Heat map of the mean over seeds." + key_of(grid.rows, "A mean with an asterisk"));
         return;
       }
     }
     MeansChart chart{measure_.name, measure_.unit};
     for (std::size_t level = 0; level < experiment_.levels.size(); ++level)
       chart.rows.push_back({experiment_.levels[level].label(), {mean_of_level(level)}});
-    add(svg_of(chart),
+    add("Means", svg_of(chart),
         "The mean of each level with its 95% confidence interval." + key_of(chart.rows) + published_key(true));
   }
 
@@ -158,9 +160,10 @@ class ChartChoice {
             share && published.is_point() && published.level == level && published.measure == index_)
           curve.marks.push_back({published.value, *share});
     }
-    add(svg_of(chart), fmt::format("Cumulative distribution: the fraction of runs at or below each value.{}{}{}",
-                                   has_never ? " Runs with the value \"never\" keep a curve below 100%." : "",
-                                   has_missing ? " Runs without a value are left out." : "", published_key(false)));
+    add("Distribution", svg_of(chart),
+        fmt::format("Cumulative distribution: the fraction of runs at or below each value.{}{}{}",
+                    has_never ? " Runs with the value \"never\" keep a curve below 100%." : "",
+                    has_missing ? " Runs without a value are left out." : "", published_key(false)));
   }
 
   void add_histograms() {
@@ -170,9 +173,11 @@ class ChartChoice {
     if (std::ranges::any_of(chart.histograms,
                             [](const Histogram& one) { return one.count() > 0 && one.minimum() == 0; }))
       notes += " Samples of 0 lie on the left edge.";
-    add(svg_of(chart), "Cumulative distribution (CDF) of the samples of all runs, on a logarithmic axis." + notes);
+    add("Samples", svg_of(chart),
+        "Cumulative distribution (CDF) of the samples of all runs, on a logarithmic axis." + notes);
     chart.is_tail = true;
-    add(svg_of(chart), "Tail of the same distribution, on logarithmic axes. A curve crosses 1% at its p99." + notes);
+    add("Tail", svg_of(chart),
+        "Tail of the same distribution, on logarithmic axes. A curve crosses 1% at its p99." + notes);
   }
 
   void add_series(const TimeSeries& series, const std::vector<std::vector<WindowFigures>>& levels) {
@@ -196,7 +201,7 @@ class ChartChoice {
       }
     }
     const bool has_bands = levels.size() <= kMaxBands && experiment_.seeds.count() > 1;
-    add(line_chart(grid),
+    add("Over time", line_chart(grid),
         fmt::format(
             "Mean over seeds in windows of {}.{}{}", exact_text(series.windows[0].end - series.windows[0].begin),
             has_bands ? " The dark band is its 95% confidence interval; the light band spans the 10th to the 90th "

@@ -9,7 +9,7 @@
 namespace orrery::experiment {
 
 struct ReportChart {
-  std::string svg, caption;
+  std::string title, svg, caption;
 };
 
 std::vector<ReportChart> charts_of(const Experiment& experiment, const Summary& summary, const Store& store,

@@ -4,6 +4,7 @@
 #include <QLabel>
 #include <QSlider>
 #include <QSpinBox>
+#include <QTabWidget>
 #include <QTemporaryDir>
 
 #include "gui/drive/laptop.h"
@@ -207,7 +208,7 @@ TEST_CASE("a system is built by mouse, fails its expectation, and holds it with 
   Workshop::press(batch, "Run");
   REQUIRE(test::waitUntil([&] { return batch.batch().results().summary.has_value(); }));
   CHECK(batch.batch().results().summary.value_or(experiment::Summary()).held == std::vector<std::size_t>{0, 3});
-  CHECK_FALSE(batch.findChild<QWidget*>("plots")->findChildren<QLabel*>().isEmpty());
+  CHECK(batch.findChild<QTabWidget*>("plots")->tabText(1) == "Means");
   test::picture(shop.window, "varied");
   test::pressKey("Escape");
 
@@ -269,7 +270,7 @@ TEST_CASE("a system is built, broken, tested and compared by keyboard", "[build]
 
   for (const char* key : {"Right", "Right", "x"}) test::pressKey(key);
   shop.edit([] { test::pressKey("c"); });
-  choose("ctrl+shift+p", {"fault: crash of web-1"});
+  choose("ctrl+shift+p", {"crash of web-1"});
   shop.edit([&] { enter("at", "3s"); });
   test::pressKey("Escape");
   shop.edit([] { test::pressKey("ctrl+shift+t"); });

@@ -35,7 +35,7 @@ TEST_CASE("a shard is added from a shard's card, and the branch is not dropped w
   });
   answering.start(20);
   CHECK_FALSE(laptop.window.close());
-  CHECK_THAT(question.toStdString(), Catch::Contains("unsaved changes"));
+  CHECK_THAT(question.toStdString(), Catch::Contains("will be lost"));
   CHECK(laptop.window.room() != nullptr);
 }
 
