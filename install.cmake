@@ -2,6 +2,9 @@
 # other and the scenarios by relative paths (sim/input/installation.h).
 install(TARGETS orrery DESTINATION bin COMPONENT cli)
 install(TARGETS orrery-tools DESTINATION libexec COMPONENT cli)
+if(TARGET orrery-simgrid)
+  install(TARGETS orrery-simgrid DESTINATION libexec COMPONENT cli)
+endif()
 install(DIRECTORY scenarios DESTINATION share/orrery COMPONENT cli)
 install(FILES sim/program/orrery.py DESTINATION share/orrery/python COMPONENT cli)
 install(DIRECTORY docs DESTINATION share/orrery COMPONENT cli)

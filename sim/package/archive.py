@@ -79,7 +79,7 @@ def add_programs(root: Path) -> list[Path]:
     lib = root / "lib"
     taken = [copy(Path("/usr/bin/bwrap"), root / "libexec/bwrap")]
     (lib / "loader").mkdir(parents=True)
-    binaries = []
+    binaries = list(root.glob("libexec/*.so"))
     for program in (root / name for name in [*PROGRAMS, "libexec/bwrap"]):
         binaries.append(program.rename(lib / program.name))
         copy(HERE / "launcher.sh", program)

@@ -24,6 +24,7 @@
 
 #include "core/check.h"
 #include "engine/platform.h"
+#include "engine/simgrid_module.h"
 #include "text/json.h"
 
 // Defined only in a build that records a profile (targets.cmake). It runs at exit(), but not at _exit().
@@ -130,6 +131,7 @@ struct Running {
 };
 
 tl::expected<Running, RunError> start(const RunBody& body, const BodyOf* more = nullptr) {
+  if (more == nullptr) simgrid_module();  // once for all children, which report a failure
   std::fflush(nullptr);
   int pipe[2];
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, pipe) != 0)

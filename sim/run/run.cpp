@@ -10,7 +10,7 @@
 
 #include "core/check.h"
 #include "engine/platform.h"
-#include "engine/simgrid_probe.h"
+#include "engine/simgrid_module.h"
 #include "engine/world.h"
 #include "faults/fault_schedule.h"
 #include "ledger/ledger.h"
@@ -333,7 +333,7 @@ std::string find_platform_error(const Scenario& scenario) {
   for (const Scenario::Placement& placement : scenario.placements) {
     if (placement.host.empty() || known.contains(placement.host)) continue;
     const Group& group = group_named(scenario, placement.group);
-    if (std::ranges::count(probe_idle_hosts(scenario.platform.file), placement.host) > 0)
+    if (std::ranges::count(simgrid_module()->idle_hosts(scenario.platform.file), placement.host) > 0)
       return error_in(
           scenario, fmt::format("node '{}' is placed on host '{}', whose speed is 0", placement.node, placement.host),
           "choose another host, or give it a speed in the platform file", {0, group.on_line, group.on_column});

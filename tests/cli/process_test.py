@@ -24,6 +24,16 @@ class Process(ProgramTest):
         for arguments in (["help"], ["help", "export"], ["help", "fuzz"], ["list"], ["complete", "grade", ""]):
             self.assertEqual(self.orrery(*arguments).stdout, self.orrery(*arguments, program=TOOLS).stdout)
 
+    def test_only_an_engine_needs_the_simgrid_module(self):
+        (self.folder / "bin").mkdir()
+        (self.folder / "share/orrery").mkdir(parents=True)
+        (self.folder / "share/orrery/scenarios").symlink_to(TOOLS.parents[2] / "source-scenarios")
+        alone = shutil.copy(self.program, self.folder / "bin")
+        self.orrery("run", SCENARIO, "--seeds=1..2", program=alone)
+        if TOOLS.with_name("orrery-simgrid.so").exists():
+            error = self.orrery("run", SCENARIO, program=alone, codes=[2]).stderr
+            self.assertRegex(error, "cannot load SimGrid: .*libexec/orrery-simgrid.so")
+
     def test_only_a_capable_terminal_gets_colours(self):
         for name, has_colours in (("xterm", True), ("dumb", False)):
             reader, terminal = os.openpty()

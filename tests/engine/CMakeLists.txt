@@ -3,3 +3,5 @@ orrery_tests(engine
           network_test.cpp node_clock_test.cpp peer_table_test.cpp platform_agreement_test.cpp platform_files_test.cpp platform_specs_test.cpp
           simgrid_loop_test.cpp timers_test.cpp world_on_simgrid_test.cpp world_test.cpp
   LINKS orrery_engine)
+# Most cases fork, and each child would load SimGrid again.
+target_link_libraries(engine_tests PRIVATE -Wl,--no-as-needed PkgConfig::simgrid)

@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "engine/simgrid_probe.h"
+#include "engine/simgrid_module.h"
 #include "platform_fixture.h"
 #include "support/temporary_folder.h"
 
@@ -224,7 +224,7 @@ TEST_CASE("a platform that takes too long is given up") {
       folder.write("big.xml", platform_text("<cluster id=\"c\" prefix=\"c\" suffix=\"\" radical=\"0-400000000\" "
                                             "speed=\"1Gf\" bw=\"1MBps\" lat=\"1ms\"/>"));
   in_child([&] {
-    const auto probed = probe_platform_file(path, 1);
+    const auto probed = simgrid_module()->probe_file(path, 1);
     REQUIRE(!probed);
     REQUIRE(probed.error() == path + ": SimGrid did not finish loading the file within 1 s");
   });
