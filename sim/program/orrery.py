@@ -10,21 +10,33 @@ Run it with `orrery run SCENARIO --node server=FILE.py`. See guide/programs.md i
 """
 from __future__ import annotations
 
-import json
 import os
 import random
-import signal
 import sys
 import time
 import warnings
-from collections import deque
-from types import CodeType, CoroutineType, FrameType, ModuleType
-from typing import Any, Callable, Coroutine, Generator, Generic, Mapping, NoReturn, Sequence, TypeVar
+from types import CodeType, CoroutineType, FrameType, ModuleType, SimpleNamespace
+
+# Grading starts a process for each life of a node, and importing json, signal, collections and typing would take half
+# of its start. So this file uses CPython's C modules directly, and falls back to the public ones.
+TYPE_CHECKING = False
+if TYPE_CHECKING or sys.implementation.name != "cpython":
+    import signal
+    from collections import deque
+    from typing import Any, Callable, Coroutine, Generator, Generic, Mapping, NoReturn, Sequence, TypeVar
+    T = TypeVar("T")
+else:
+    import _signal as signal
+    from _collections import deque
+    T = None
+
+    class Generic:
+        def __class_getitem__(cls, _: object) -> type:
+            return cls
 
 __all__ = ["Answer", "Future", "Lock", "Node", "Request"]
 
 PROTOCOL = 1
-T = TypeVar("T")
 _SOURCE = sys._getframe().f_code.co_filename  # as tracebacks name it, also when it runs compiled
 
 
@@ -241,14 +253,14 @@ class Node:
     def save(self, **values: Any) -> None:
         """Writes values to the disk, all or none of them. They are certain to survive a crash only after sync()."""
         text = _to_json(values)
-        for name, value in _decode(text)[0].items():
+        for name, value in _decode(text, 0)[0].items():
             dict.__setitem__(self._life.saved, name, value)
         _actions.append(f'["save",{text}]')
 
     def append(self, entry: Any) -> None:
         """Appends an entry to the log on the disk. It is certain to survive a crash only after sync()."""
         text = _to_json(entry, 0)
-        list.append(self._life.log, _decode(text)[0])
+        list.append(self._life.log, _decode(text, 0)[0])
         _actions.append(f'["append",{text}]')
 
     def truncate(self, length: int) -> None:
@@ -310,8 +322,26 @@ _RESERVED = ("start", "request", "order", "reset")
 _TICK = 0.1  # CPU seconds between two checks for an endless loop
 _actions: list[str] = []  # of the current step, as JSON
 _ready: deque[Callable[[], None]] = deque()  # handlers that can resume in the current step
-_encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False, check_circular=False).encode
-_decode = json.JSONDecoder().raw_decode
+
+
+def _json_codec() -> tuple[Callable[[Any], str], Callable[[str, int], tuple[Any, int]]]:
+    """A compact encoder that refuses NaN, and a decoder like JSONDecoder.raw_decode()."""
+    def refuse(value: object) -> NoReturn:
+        raise TypeError(f"Object of type {type(value).__name__} is not JSON serializable")
+
+    try:
+        native = __import__("_json")
+        chunks = native.make_encoder(None, refuse, native.encode_basestring_ascii, None, ":", ",", False, False, False)
+        scan = native.make_scanner(SimpleNamespace(strict=True, object_hook=None, object_pairs_hook=None,
+                                                   parse_float=float, parse_int=int, parse_constant=float))
+        return lambda value: "".join(chunks(value, 0)), scan
+    except (ImportError, AttributeError, TypeError):
+        import json
+        encoder = json.JSONEncoder(separators=(",", ":"), allow_nan=False, check_circular=False)
+        return encoder.encode, json.JSONDecoder().raw_decode
+
+
+_encode, _decode = _json_codec()
 
 
 class _Mistake(Exception):
@@ -411,7 +441,7 @@ class _Life:
         node._life, node.me, node.restarted, node.random = self, step["node"], step["restarted"], self.random
         node.peers, node.others = step["peers"], [peer for peer in step["peers"] if peer != node.me]
         node.groups = {group: list(nodes) for group, nodes in self.groups.items()}
-        node.settings = json.loads(settings)
+        node.settings = _decode(settings, 0)[0]
         self.statics = self.read_statics()
         kind.__init__(node)
 
@@ -562,11 +592,11 @@ class _Process:
 
     def step(self, line: str) -> None:
         self.steps += 1
-        step = _decode(line)[0]
+        step = _decode(line, 0)[0]
         try:
             on = step["on"]
             if on == "hello":
-                self.settings, self.step_limit = json.dumps(step["settings"]), step["step_cpu_seconds"]
+                self.settings, self.step_limit = _encode(step["settings"]), step["step_cpu_seconds"]
                 _actions.append(_encode(["hello", PROTOCOL, "Python " + sys.version.split()[0]]))
             else:
                 if on == "start":
@@ -634,7 +664,9 @@ class _Process:
         sys.breakpointhook = refuse("a node has no terminal for breakpoint(): use print() and self.show()")
         no_threads = refuse("threads would make the run unrepeatable: use self.spawn() or a timer")
         vars(sys.modules["_thread"]).update(start_new_thread=no_threads, start_joinable_thread=no_threads)
-        warnings.filterwarnings("error", "coroutine .* was never awaited")
+        # filterwarnings() would import re.
+        unawaited = SimpleNamespace(match=lambda text: text.startswith("coroutine ") and " was never awaited" in text)
+        vars(warnings)["filters"].insert(0, ("error", unawaited, Warning, None, 0))
         sys.unraisablehook = self.on_unraisable
 
     def on_tick(self, _: int, frame: FrameType | None) -> None:

@@ -39,6 +39,11 @@ class Examples(NodeTest):
 
 
 class Nodes(NodeTest):
+    def test_a_node_starts_without_the_slow_modules(self):
+        self.node("def on_start(self): print('slow', {'re', 'enum', 'typing'} & set(__import__('sys').modules))\n"
+                  "def on_request(self, request): self.reply(request)")
+        self.assertIn("slow set()", str(self.result()["story"]))
+
     @suite.long
     def test_bodies_are_in_the_fingerprint_and_prints_are_not(self):
         def fingerprint(statement, name):
