@@ -1,7 +1,6 @@
 #include "presentation/record_feed.h"
 
 #include <algorithm>
-#include <iterator>
 
 namespace orrery::picture {
 
@@ -20,16 +19,19 @@ RecordFeed::RecordFeed(const run_file::RunFile& file, const std::vector<Name>& e
 bool RecordFeed::read(std::size_t count, const Follow& follow) {
   RecordId end = file_.last();
   if (read_ == end) return false;
-  std::vector<run_file::Event> merged;
+  std::vector<std::vector<run_file::Event>> batches;
   for (const auto& [kind, name] : streams_) {
     std::vector<run_file::Event> events = file_.events_of(kind, name, next(read_), count);
     if (!events.empty() && events.size() == count) end = std::min(end, events.back().record.id);
-    std::ranges::move(events, std::back_inserter(merged));
+    batches.push_back(std::move(events));
   }
   std::vector<std::pair<RecordId, const run_file::Event*>> ordered;
-  for (const run_file::Event& event : merged)
-    if (event.record.id <= end) ordered.emplace_back(event.record.id, &event);
-  std::sort(ordered.begin(), ordered.end());
+  for (const std::vector<run_file::Event>& events : batches) {
+    const auto merged = std::ssize(ordered);
+    for (const run_file::Event& event : events)
+      if (event.record.id <= end) ordered.emplace_back(event.record.id, &event);
+    std::inplace_merge(ordered.begin(), ordered.begin() + merged, ordered.end());
+  }
   for (const auto& [id, event] : ordered) {
     read_ = id;
     follow(*event);

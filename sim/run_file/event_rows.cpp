@@ -99,9 +99,16 @@ std::vector<Event> EventRows::read_events(Statement& rows) const {
 
 std::vector<Event> EventRows::from(RecordId first, std::size_t count) const {
   static const std::string sql = select_events("WHERE id >= ? ORDER BY id LIMIT ?");
-  auto rows = statements_.lend(sql);
-  rows->bind(1, number_of(first)).bind(2, static_cast<std::int64_t>(count));
-  std::vector<Event> events = read_events(*rows);
+  std::vector<Event> events;
+  constexpr std::size_t kReservedMax = 8192;
+  events.reserve(std::min(count, kReservedMax));
+  std::int64_t id = number_of(first);
+  for (; events.size() < count && cache_.contains(id); ++id) events.push_back(cache_.at(id));
+  if (events.size() < count) {
+    auto rows = statements_.lend(sql);
+    rows->bind(1, id).bind(2, static_cast<std::int64_t>(count - events.size()));
+    while (rows->step()) events.push_back(read_event(*rows));
+  }
   // Their numbers have no gaps.
   if (!events.empty() && number_of(events.back().record.id) - std::max<std::int64_t>(number_of(first), 1) + 1 !=
                              static_cast<std::int64_t>(events.size()))
@@ -120,6 +127,7 @@ std::vector<Event> EventRows::from(RecordId first, std::size_t count) const {
 }
 
 std::optional<Event> EventRows::one(RecordId id) const {
+  if (cache_.contains(number_of(id))) return cache_.at(number_of(id));
   auto row = statements_.lend(kSelectOne);
   if (row->bind(1, number_of(id)).step()) return read_event(*row);
   if (number_of(id) >= 1 && number_of(id) <= last_)
@@ -149,6 +157,26 @@ RecordId EventRows::last_until(Instant time, RecordId last) const {
   return RecordId{static_cast<std::uint64_t>(known_before)};
 }
 
+void EventRows::fill_cache() const try {
+  static const std::string sql = select_events("WHERE id > ? AND id <= ? ORDER BY id");
+  auto rows = statements_.lend(sql);
+  rows->bind(1, cache_.last()).bind(2, last_);
+  while (cache_.has_room_for(last_) && rows->step()) {
+    const Event event = read_event(*rows);
+    const Record& record = event.record;
+    if (number_of(record.id) != cache_.last() + 1) return;
+    cache_.add(event);
+    if (places_read_ >= cache_.last()) continue;
+    places_read_ = cache_.last();
+    if (is_traffic(record.kind)) continue;
+    const std::int64_t node = record.node == kNoNode ? kNowhere : std::int64_t{index(record.node)};
+    places_[{code_of(record.kind), static_cast<std::int64_t>(record.name), node}].push_back(places_read_);
+  }
+} catch (const SqliteError& error) {
+  // The cache ends before a damaged event, which is an error only for a reader of that event.
+  if (!error.is_damage()) throw;
+}
+
 void EventRows::read_places() const {
   if (places_read_ >= last_) return;
   static const std::string sql =
@@ -167,6 +195,11 @@ void EventRows::read_places() const {
 std::vector<Event> EventRows::all_of(std::span<const std::int64_t> ids) const {
   auto row = statements_.lend(kSelectOne);
   std::vector<Event> events;
+  events.reserve(ids.size());
+  for (; !ids.empty() && cache_.contains(ids.front()); ids = ids.subspan(1)) events.push_back(cache_.at(ids.front()));
+  // An unfinished statement keeps the read transaction open. Otherwise each row would lock and examine the file.
+  auto transaction = statements_.lend("SELECT 1 FROM meta");
+  if (ids.size() > 1) transaction->step();
   for (const std::int64_t id : ids) {
     if (row->bind(1, id).step()) events.push_back(read_event(*row));
     row->reset();
@@ -185,6 +218,7 @@ std::span<const std::int64_t> EventRows::place(RecordKind kind, NameId name, Nod
 }
 
 std::vector<Event> EventRows::of_name(RecordKind kind, NameId name, RecordId first, std::size_t count) const {
+  if (cache_.last() < last_ && cache_.has_room_for(last_)) fill_cache();
   read_places();
   const std::int64_t code = code_of(kind), wanted = static_cast<std::int64_t>(name);
   std::vector<std::int64_t> found;
@@ -201,6 +235,11 @@ std::vector<Event> EventRows::of_name(RecordKind kind, NameId name, RecordId fir
 
 void EventRows::for_each_of(RecordKind kind, const std::function<void(const Event&)>& visit) const {
   static const std::string sql = select_events("WHERE kind = ? ORDER BY id");
+  if (is_final_ && cache_.contains(last_)) {
+    for (std::int64_t id = 1; id <= last_; ++id)
+      if (cache_.kind_at(id) == kind) visit(cache_.at(id));
+    return;
+  }
   auto rows = statements_.lend(sql);
   rows->bind(1, code_of(kind));
   while (rows->step()) visit(read_event(*rows));

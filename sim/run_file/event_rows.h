@@ -9,6 +9,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "run_file/event_cache.h"
 #include "run_file/run_file.h"
 #include "run_file/statements.h"
 
@@ -48,6 +49,7 @@ class EventRows {
   std::vector<Event> read_events(Statement& rows) const;
   std::vector<Event> all_of(std::span<const std::int64_t> ids) const;
   void read_places() const;
+  void fill_cache() const;
   // Of one place those of [first, last].
   std::span<const std::int64_t> place(RecordKind kind, NameId name, NodeId node, RecordId first, RecordId last) const;
 
@@ -62,6 +64,7 @@ class EventRows {
   static constexpr std::int64_t kNowhere = -1;
   mutable std::map<std::tuple<std::int64_t, std::int64_t, std::int64_t>, std::vector<std::int64_t>> places_;
   mutable std::int64_t places_read_ = 0;
+  mutable EventCache cache_;  // filled by of_name(), which scenes use; other readers see each event only once
 };
 
 }  // namespace orrery::run_file

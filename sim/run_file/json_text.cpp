@@ -22,44 +22,56 @@ bool is_whole_number(std::string_view text) {
          (text.front() != '0' || (text.size() == 1 && !is_negative));
 }
 
+// In JSON, with quotes and two separators, if every character needs the longest escape.
+std::size_t json_size_max(std::string_view text) { return 6 * text.size() + 4; }
+
+char* write_json_string(char* out, std::string_view text) {
+  constexpr unsigned char kFirstPrintable = 0x20;
+  *out++ = '"';
+  for (const char c : text) {
+    if (c == '"' || c == '\\') *out++ = '\\';
+    if (static_cast<unsigned char>(c) < kFirstPrintable)
+      out = fmt::format_to(out, "\\u{:04x}", static_cast<int>(c));
+    else
+      *out++ = c;
+  }
+  *out++ = '"';
+  return out;
+}
+
 }  // namespace
 
 void append_json(std::string& out, std::string_view text) {
-  constexpr char kFirstPrintable = 0x20;
-  out += '"';
-  while (!text.empty()) {
-    const auto special =
-        std::ranges::find_if(text, [](unsigned char c) { return c == '"' || c == '\\' || c < kFirstPrintable; });
-    out.append(text.data(), static_cast<std::size_t>(special - text.begin()));
-    if (special == text.end()) break;
-    out +=
-        *special < kFirstPrintable ? fmt::format("\\u{:04x}", static_cast<int>(*special)) : std::string{'\\', *special};
-    text = {special + 1, text.end()};
-  }
-  out += '"';
+  fmt::memory_buffer buffer;
+  buffer.resize(json_size_max(text));
+  out.append(buffer.data(), write_json_string(buffer.data(), text));
 }
 
 void append_json(std::string& out, const Description& description) {
   const auto& items = description.items();
-  out += '{';
+  std::size_t size_max = 2;
+  for (const auto& [name, value] : items) size_max += json_size_max(name) + json_size_max(value);
+  fmt::basic_memory_buffer<char, 2048> buffer;
+  buffer.resize(size_max);
+  char* end = buffer.data();
+  *end++ = '{';
   for (auto item = items.begin(); item != items.end();) {
-    const auto last = std::find_if(item, items.end(), [&](const auto& other) { return other.first != item->first; });
-    if (item != items.begin()) out += ',';
-    append_json(out, item->first);
-    out += ':';
+    const auto last = std::find_if(item + 1, items.end(), [&](const auto& other) { return other.first != item->first; });
+    if (item != items.begin()) *end++ = ',';
+    end = write_json_string(end, item->first);
+    *end++ = ':';
     const bool is_list = last - item > 1;
-    if (is_list) out += '[';
+    if (is_list) *end++ = '[';
     for (auto value = item; value != last; ++value) {
-      if (value != item) out += ',';
-      if (is_whole_number(value->second))
-        out += value->second;
-      else
-        append_json(out, value->second);
+      if (value != item) *end++ = ',';
+      const std::string& text = value->second;
+      end = is_whole_number(text) ? std::copy(text.begin(), text.end(), end) : write_json_string(end, text);
     }
-    if (is_list) out += ']';
+    if (is_list) *end++ = ']';
     item = last;
   }
-  out += '}';
+  *end++ = '}';
+  out.append(buffer.data(), static_cast<std::size_t>(end - buffer.data()));
 }
 
 Description description_from(std::string_view json) {

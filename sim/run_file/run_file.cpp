@@ -51,12 +51,16 @@ std::int64_t meta_within(Statements& statements, std::string_view key, std::int6
   return row->bind(1, key).step() ? integer_within(*row, 0, 0, most, fmt::format("'{}' in its metadata", key)) : 0;
 }
 
-// Null if the key is absent.
-nlohmann::ordered_json meta_json(Statements& statements, std::string_view key) {
-  const std::string text = meta_text(statements, key);
-  if (text.empty()) return nullptr;
+// "null" if the key is absent.
+std::string meta_json_text(Statements& statements, std::string_view key) {
+  std::string text = meta_text(statements, key);
+  if (text.empty()) return "null";
   if (!is_sound_json(text)) throw SqliteError::damage(fmt::format("'{}' in its metadata is not valid JSON", key));
-  return parse_json(text);
+  return text;
+}
+
+nlohmann::ordered_json meta_json(Statements& statements, std::string_view key) {
+  return parse_json(meta_json_text(statements, key));
 }
 
 // A timer may be due long after the run has ended.
@@ -135,7 +139,7 @@ class RunFile::Impl {
     for (const auto& item : meta_json(statements_, "overrides"))
       head_.overrides.emplace_back(item.at(0).get<std::string>(), item.at(1).get<std::string>());
     for (const auto& item : meta_json(statements_, "patterns")) head_.patterns.push_back(item.get<std::string>());
-    meta_json(statements_, "result");  // checked here, so that result() need not fail
+    meta_json_text(statements_, "result");  // checked here, so that result() need not fail
     info_.names = &names_;
     refresh();
   }
@@ -186,6 +190,7 @@ class RunFile::Impl {
   Instant reached_;
   Completeness completeness_ = Completeness::recording;
   std::string why_, fingerprint_;
+  std::optional<RunResult> result_;  // parsed on first use
 
  private:
   // Whether a writer lives: it holds the lock of the file as long as it does.
@@ -299,13 +304,13 @@ Instant RunFile::reached() const { return impl_->reached_; }
 const std::string& RunFile::fingerprint() const { return impl_->fingerprint_; }
 
 std::optional<RunResult> RunFile::result() const {
+  if (impl_->result_) return impl_->result_;
   auto json = meta_json(impl_->statements_, "result");
   if (!json.is_object()) return std::nullopt;
   // Format 1 lacks these lists.
   for (const char* key : {"told", "topics"}) json.emplace(key, nlohmann::ordered_json::array());
-  auto result = result_from_json(json);
-  if (!result) return std::nullopt;
-  return *std::move(result);
+  if (auto result = result_from_json(json)) impl_->result_ = *std::move(result);
+  return impl_->result_;
 }
 
 std::vector<Event> RunFile::events(RecordId first, std::size_t count) const {

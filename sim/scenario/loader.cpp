@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "input/input_files.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/apply_presets.h"
@@ -253,8 +254,16 @@ ScenarioText text_at(std::string text, const FoundScenario& found) {
 
 }  // namespace
 
+// Each part of a scene loads the scenario of its run, so the latest result is cached, unless it depends on other files.
 tl::expected<Scenario, Diagnostics> load_scenario_text(const ScenarioText& text, const LoadOptions& options) {
-  return ParsedScenario(text).load(options);
+  std::tuple key(text.text, text.shown_name, text.name, text.path, text.directory, options.variant, options.overrides);
+  thread_local std::optional<std::pair<decltype(key), Scenario>> latest;
+  if (latest && latest->first == key) return latest->second;
+  bool names_files = false;
+  const InputHook hook([&](NamedInput&) { names_files = true; });
+  auto scenario = ParsedScenario(text).load(options);
+  if (scenario && !names_files) latest.emplace(std::move(key), *scenario);
+  return scenario;
 }
 
 ParsedScenario::ParsedScenario(const ScenarioText& text) : text_(text) {

@@ -1,6 +1,7 @@
-"""Three short runs execute as many instructions as stored, within 10%. Unlike a time, that depends on no machine.
+"""Three short runs, a scene and the start execute as many instructions as stored, within 10%.
 
-The counts in instructions.json are for release builds by one compiler each. ORRERY_UPDATE_GOLDENS=1 stores new ones.
+Unlike a time, that depends on no machine. The counts in instructions.json are for release builds by one compiler each.
+ORRERY_UPDATE_GOLDENS=1 stores new ones.
 """
 import json
 import os
@@ -39,23 +40,33 @@ system:
 
 
 class Instructions(ProgramTest):
-    def count(self, arguments):
+    def count(self, arguments, command="run"):
         """Of the process that runs the scenario; its count includes what its parent did before the fork."""
-        done = self.orrery("--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=%p.out", self.program, "run",
-                           *arguments, program="valgrind", codes=[0, 1, 4])
+        done = self.orrery("--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=%p.out", "--trace-children=yes",
+                           self.program, command, *arguments, program="valgrind", codes=[0, 1, 4])
         return max(int(count.replace(",", "")) for count in re.findall(r"I +refs: +([\d,]+)", done.stderr))
 
-    def test_no_run_does_more_or_less_work_than_stored(self):
+    def check(self, name, count):
         stored = json.loads(STORED.read_text())
+        if "ORRERY_UPDATE_GOLDENS" in os.environ:
+            stored.setdefault(BUILD, {})[name] = round(count, -5)
+            STORED.write_text(json.dumps(stored, indent=2) + "\n")
+        self.assertAlmostEqual(count / stored[BUILD][name], 1, delta=0.1, msg=f"{count:,} instructions")
+
+    def test_start(self):
+        self.check("--version", self.count([], "--version"))
+
+    def test_scene(self):
+        self.orrery("run", "leader-election/leader-crash", "--until=4s", "--trace=r.orrery", codes=[0, 1, 4])
+        self.check("scene of leader-election/leader-crash", self.count(["r.orrery", "--to=svg"], "export"))
+
+    def test_no_run_does_more_or_less_work_than_stored(self):
         for run in RUNS:
             with self.subTest(run):
                 # Loading the libraries and the scenario is left out.
                 arguments = run.split()
                 count = self.count(arguments) - self.count([*re.sub(r"--until \S+", "", run).split(), "--until=1ns"])
-                if "ORRERY_UPDATE_GOLDENS" in os.environ:
-                    stored.setdefault(BUILD, {})[run] = round(count, -5)
-                    STORED.write_text(json.dumps(stored, indent=2) + "\n")
-                self.assertAlmostEqual(count / stored[BUILD][run], 1, delta=0.1, msg=f"{count:,} instructions")
+                self.check(run, count)
 
     def test_guards_cost_the_same_in_each_second(self):
         self.write("s.yaml", GUARDED)

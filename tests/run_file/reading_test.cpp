@@ -1,3 +1,6 @@
+#include <fstream>
+
+#include "run_file/event_json.h"
 #include "run_file/event_text.h"
 #include "run_file/sqlite.h"
 #include "run_file/statements.h"
@@ -133,4 +136,38 @@ TEST_CASE("an event is told in the same words whichever was told before it") {
     ++told;
   }
   CHECK(told == 400);
+}
+
+TEST_CASE("cached events equal the rows, also around a damaged one") {
+  const TemporaryFolder directory;
+  const std::string path = directory.file("run.orrery");
+  run_traced(scenario_of("leader-election/first-election"), 1, path);
+  const bool is_damaged = GENERATE(false, true);
+  Database database(path, Database::Mode::create);
+  const auto message = static_cast<std::uint64_t>(database.number("SELECT min(id) FROM events WHERE kind = 1"));
+  if (is_damaged) database.execute(fmt::format("UPDATE events SET b = -1 WHERE id = {}", message));
+  const RunFile plain = open_run(path), cached = open_run(path);
+  const auto text_of = [&](const std::vector<Event>& events) {
+    std::string text;
+    for (const Event& event : events) text += event_json(plain, event, {});
+    return text;
+  };
+  std::vector<Event> states;
+  plain.for_each_of(RecordKind::state, [&](const Event& event) { states.push_back(event); });
+  // This indexes the events without caching them.
+  if (GENERATE(false, true)) cached.changes(NodeId{0}, name_id("role"), RecordId{1}, cached.last());
+  CHECK(text_of(cached.events_of(RecordKind::state, kNoName, RecordId{1}, 100'000)) == text_of(states));
+  CHECK(text_of(cached.events(RecordId{message + 2}, 100'000)) == text_of(plain.events(RecordId{message + 2}, 100'000)));
+  if (is_damaged) CHECK_THROWS_AS(cached.events(RecordId{1}, message), SqliteError);
+}
+
+TEST_CASE("a scenario is loaded again after a file that it names has gone") {
+  const TemporaryFolder directory;
+  std::ofstream(directory.file("times.csv")) << "0.1\n0.2\n";
+  const ScenarioText text = scenario_text_as(
+      "orrery: 1\ntitle: T\nrun_for: 1s\nsystem:\n  api: { kind: service, service_time: empirical file=times.csv }\n",
+      directory.file("s.yaml"));
+  CHECK(load_scenario_text(text).has_value());
+  std::filesystem::remove(directory.file("times.csv"));
+  CHECK_FALSE(load_scenario_text(text).has_value());
 }
