@@ -91,7 +91,7 @@ class CardsTest(ProgramTest):
         system = client("web", "api", "retry: { max_attempts: 2 }") + "\n  api: { kind: service }"
         faults = "{ at: 1s, pause: api, for: 9s }, { at: 1s, overload: web, factor: 9, for: 1s }"
         scene = self.scene(system, faults, 3000)
-        self.assertIn("the load on api by 2.0", scene["said"])
+        self.assertIn("web makes 2.0 attempts per call to api", scene["said"])
 
     def test_messages_from_before_a_group_began_are_counted(self) -> None:
         self.assertNotIn("skipped", self.scene(KAFKA, "", 6050)["reader-1"])
@@ -99,6 +99,22 @@ class CardsTest(ProgramTest):
         [(sent,)] = self.sql("run.orrery", "SELECT count(*) FROM operations WHERE began < 6.05e9")
         [(read,)] = self.sql("run.orrery", "SELECT count(*) FROM log WHERE name = 'message_begun' AND seconds < 6.05")
         self.assertIn(f"|{sent - read} skipped at start", card)
+
+    def test_a_group_waits_for_the_session_of_a_killed_member_only(self) -> None:
+        system = KAFKA.replace("session: 1s", "session: 9s, count: 2")
+        self.assertIn("9 s session that reader-2", self.scene(system, "{ at: 6s, kill: reader-2 }", 8000)["said"])
+        self.assertNotIn("session", self.scene(system, "{ at: 6s, stop: reader-2 }", 6050)["said"])
+
+    def test_one_cache_node_restarts_empty(self) -> None:
+        system = client("user", "cache").replace("put", "get") + """
+  cache: { kind: shared-cache, count: 2, calls: { db: { timeout: 50ms } } }
+  db: { kind: service, data: key-value, service_time: 1s }"""
+        self.assertIn("cache-1 restarted empty, and all calls to refill it time out",
+                      self.scene(system, "{ at: 1s, kill: cache-1, for: 1s }", 4000)["said"])
+
+    def test_a_vote_that_is_not_durable_does_not_count(self) -> None:
+        scene = self.scene("\n  peer: { kind: raft, count: 3 }", "{ at: 1ms, stall: peer, for: 5s }", 1000)
+        self.assertIn("needs 2 more votes", scene["said"])
 
     def test_a_fault_is_said_of_the_nodes_that_feel_it(self) -> None:
         system = client("web", "api").replace("client,", "client, count: 2,") + "\n  api: { kind: service, count: 2 }"
@@ -198,7 +214,7 @@ network: { zones: { east: {}, west: {} }, links: [{ between: east <-> west, late
 
     def test_one_of_several_callers_is_named(self):
         for policy, text in (("breaker: {}", "The breaker of web on api"),
-                             ("retry: { max_attempts: 3 }", "the load from web on api")):
+                             ("retry: { max_attempts: 3 }", "web makes 3.0 attempts")):
             system = client("web", "api", policy) + client("app", "api", policy) + "\n  api: { kind: service }"
             self.assertIn(text, self.scene(system, "{ at: 1s, outage: api }", 5000)["said"])
 
@@ -238,8 +254,8 @@ network: { bandwidth: 1Mbit/s }"""
   user: { kind: client, arrivals: constant rate=400/s, calls: { api: { timeout: 80ms } } }
   api: { kind: service, count: 2, workers: 200, service_time: exponential mean=20ms }"""
         scene = self.scene(system, "{ at: 1s, slow: api-1, factor: 8 }", 5000)
-        self.assertIn("answers after the timeout", scene["api-1"])
-        self.assertNotIn("answers after the timeout", scene["api-2"])
+        self.assertIn("answers arrive too late", scene["api-1"])
+        self.assertNotIn("answers arrive too late", scene["api-2"])
 
 
 if __name__ == "__main__":

@@ -39,6 +39,7 @@ std::string changed(const std::string& path, const std::string& value, const std
 
 TEST_CASE("the load counts the operations of clients that send any") {
   const auto scenario = load_scenario_text({R"(orrery: 1
+title: Load
 run_for: 10s
 system:
   broker: { kind: mqtt-broker }

@@ -83,7 +83,7 @@ TEST_CASE("replica cards: a candidate's votes are those that it counted itself")
     for (const Record& end : run.events(outcome)) {
       const Record campaign = model.records().latest({Name{"campaign_started"}}, end.node, end.id);
       CHECK(model.votes_held(run.file(), campaign, end.id) == end.b);
-      CHECK(model.votes_held(run.file(), campaign, campaign.id) == 1);
+      CHECK(model.votes_held(run.file(), campaign, campaign.id) == 0);
       CHECK(std::ranges::count(model.votes_between(campaign.time, end.time), end.node, &Record::peer) >= end.b);
     }
 }

@@ -41,7 +41,9 @@ std::string failure_text(const Endings& endings, std::string_view whose = {}) {
 
 Text failure_label(const Endings& endings) {
   const bool fails_fast = endings.main_failure() == Ending::breaker;
-  return {failure_text(endings), Ink::refusing, fails_fast ? Fact::failing_fast : Fact::other};
+  const std::string few = fmt::format("{} of {} failed", endings.failed(), phrase::count(endings.total(), "request"));
+  return {endings.total() < 3 ? few : failure_text(endings), Ink::refusing,
+          fails_fast ? Fact::failing_fast : Fact::other};
 }
 
 struct ServerLoad {
@@ -87,9 +89,11 @@ void show_server(const CardInput& input, const CardGroup& group, const ServerLoa
                    static_cast<double>(load.waiting)};
   if (load.is_overloaded()) card.parts.push_back(queue);
   const Endings& endings = load.incoming.endings;
-  // A line to a whole group does not say which of its nodes fails.
+  // A line to a whole group does not say which of its nodes fails. Under a network fault, it may be none.
+  const bool is_network = endings.main_failure() == Ending::timeout &&
+                          std::ranges::any_of(input.faults, [](const auto* one) { return !one->fromSide.empty(); });
   if (group.nodes.size() > 1 && group.workers > 0 && !load.is_overloaded() && load.incoming.arrived > 0 &&
-      endings.failing() > kNotableFailures)
+      endings.failing() > kNotableFailures && !is_network)
     card.parts.push_back({.label = failure_label(endings)});
   if (load.workers > 0 && (load.is_overloaded() || 4 * load.busy_mean >= static_cast<double>(load.workers)))
     card.parts.push_back(workers_part(load, input.activity.is_sparse));

@@ -71,7 +71,7 @@ Text rate_label(const Line& line, const std::string& scope = {}) {
   if (line.is_unserved()) return {rate + (line.ended > 0 ? ", all redirected" : ", none completed"), Ink::slow};
   if (line.failed > 0 && line.redirected > 0 && line.failed + line.redirected == line.ended)
     return {rate + ", all fail or are redirected", Ink::refusing};
-  if (!line.is_failing()) return {rate, Ink::serving};
+  if (!line.is_failing()) return {rate + (5 * line.redirected > line.ended ? " (with redirects)" : ""), Ink::serving};
   return {fmt::format("{}, {} fail", rate,
                       line.is_claimed && share < 1 ? amount + " attempts"
                       : share == 1                 ? amount
@@ -142,8 +142,12 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
         line.note.breaker = LinkNote::Switch::half_open;
       if (!line.note.label.text.empty() || note->label.text.empty()) continue;
       line.note.label = note->label;
+      std::set<NodeId> alike;
+      for (const LinkNote* other : notes)
+        if (other->label.text == note->label.text && line.to.has(other->endpoint)) alike.insert(other->endpoint);
       if (is_partial && note->label.fact != Fact::saturated)
-        line.note.label.text.insert(0, target.name_of(note->endpoint) + ": ");
+        line.note.label.text.insert(
+            0, (alike.size() > 1 ? phrase::count(std::ssize(alike), "node") : target.name_of(note->endpoint)) + ": ");
     }
   }
   return lines;

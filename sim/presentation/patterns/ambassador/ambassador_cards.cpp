@@ -95,7 +95,7 @@ class AmbassadorCards final : public Contributor {
         if (std::ranges::count(spans, gui::ProxyState::panic, &gui::ProxySpan::state) == 0)
           content.links.push_back({caller, target, label, LinkNote::Switch::none, host});
       }
-      constexpr std::string_view kSentences[] = {"{} has ejected {} for its failures",
+      constexpr std::string_view kSentences[] = {"{} has ejected {} after failures",
                                                  "{1} was removed from the endpoints of {0}",
                                                  "Health checks by {} mark {} unhealthy"};
       content.conditions.push_back({Condition::Rank::transition,

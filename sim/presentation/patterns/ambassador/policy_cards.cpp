@@ -106,7 +106,7 @@ class PolicyCards final : public Contributor {
       for (const Link& link : group.links)
         if (link.call != nullptr) show_calls(moment, link);
     }
-    show_amplification(activity, content);
+    if (has_own_claim(input_.scenario)) show_amplification(activity, content);
     show_queueing_theory(content);
     if (activity.is_sparse) show_only_request(frame, content);
   }
@@ -254,7 +254,7 @@ class PolicyCards final : public Contributor {
     };
     if (count(now.group.nodes) > 2 && !input_.marks.inForce(now.frame.event).empty() &&
         replication_of(*now.group.kind) == StoreRole::Replication::none)
-      now.show(now.group, "answers after the timeout", Ink::slow, count);
+      now.show(now.group, "answers arrive too late", Ink::slow, count);
   }
 
   static bool contends(const GroupSpec& group) {
@@ -311,7 +311,7 @@ class PolicyCards final : public Contributor {
                                          phrase::duration(last.since_start())));
   }
 
-  static void show_cache(const Moment& now) {
+  void show_cache(const Moment& now) const {
     constexpr double kCold = 0.7;
     if (now.activity.count(kEntryFound, now.group.nodes) + now.activity.count(kEntryMissing, now.group.nodes) == 0)
       return;
@@ -322,16 +322,18 @@ class PolicyCards final : public Contributor {
       const double share = ratio_of(hits, lookups);
       put_first(card,
                 {Part::Type::gauge, {phrase::percent(share) + " hits", share < kCold ? Ink::slow : Ink::quiet}, share});
-      if (nodes.size() < now.group.nodes.size()) return;
+      const bool is_group = nodes.size() == now.group.nodes.size();
       const GroupSpec* store = now.group.linked(LinkType::calls);
       const Endings refills = store == nullptr ? Endings() : now.activity.between(nodes, store->nodes).endings;
-      if (share < kCold && refills.of(Ending::timeout) > 0 && std::ranges::all_of(nodes, [&](NodeId node) {
-            return now.frame.state.nodes[index(node)].since > Instant::start();
-          }))
-        return now.say(fmt::format("{} restarted empty, and {} calls to refill it {}", now.group.name,
+      const auto has_restarted = [&](NodeId one) { return now.frame.state.nodes[index(one)].since > Instant::start(); };
+      if (share < kCold && refills.of(Ending::timeout) > 0 && std::ranges::all_of(nodes, has_restarted) &&
+          is_group == std::ranges::all_of(now.group.nodes, has_restarted))
+        return now.say(fmt::format("{} restarted empty, and {} calls to refill it {}",
+                                   is_group ? now.group.name : phrase::node(input_.file, nodes[0]),
                                    phrase::amount(refills.failing()),
                                    refills.of(Ending::timeout) == refills.failed() ? "time out" : "fail"),
                        Condition::Rank::fault);
+      if (!is_group) return;
       now.say(fmt::format("{} misses {} of its lookups", now.group.name, phrase::percent(1 - share)),
               share < kCold ? Condition::Rank::transition : Condition::Rank::routine);
     });
@@ -408,7 +410,9 @@ class PolicyCards final : public Contributor {
       const bool is_news = replication_of(*link.to->kind) == StoreRole::Replication::none &&
                            now.activity.count(calls::kAttempted, now.group.nodes) > 0;
       if (is_news && factor >= 1.7 && all.sent > all.retries)
-        now.say(fmt::format("Retries multiply {} by {:.1f}", load_text(now.group, *link.to), factor),
+        now.say(has_own_claim(input_.scenario)
+                    ? fmt::format("Retries multiply {} by {:.1f}", load_text(now.group, *link.to), factor)
+                    : fmt::format("{} makes {:.1f} attempts per call to {}", now.group.name, factor, link.to->name),
                 Condition::Rank::transition, Fact::retry_load);
       else if (is_news)
         now.say(fmt::format("{} retries calls to {}", now.group.name, link.to->name));

@@ -149,7 +149,7 @@ struct ProjectionCards {
       parts.push_back(changes_around(progress.next, one, applied));
     if (const std::int64_t behind = model.behind(one, now); lags(one) && !has_one_key && out.is_up(nodes))
       parts.push_back(
-          {Part::Type::queue, {fmt::format("{} to apply", behind), Ink::slow}, static_cast<double>(behind)});
+          {Part::Type::queue, {fmt::format("{} not yet applied", behind), Ink::slow}, static_cast<double>(behind)});
     if (has_one_key && nodes.size() == 1 && poison_of(one) == nullptr) parts.push_back(batch_progress(nodes[0]));
     parts.push_back(count_part(progress.repeated, "", "applied again", Ink::refusing));
     parts.push_back(count_part(progress.late, "", "applied out of order", Ink::refusing));

@@ -25,7 +25,7 @@ void RaftSet::add_election() const {
     const std::int64_t missing = majority() - votes_.at(best);
     if (asks_pre_votes(best) || missing <= 0)
       scene_.say(Rank::transition, fmt::format("{} checks whether it can win an election", scene_.name(best)));
-    else if (hopeful.size() > 1)
+    else if (hopeful.size() > 1 && votes_.at(best) > 0)
       scene_.say(Rank::transition, fmt::format("{} candidates split the vote in term {}: none has the {} votes needed",
                                                hopeful.size(), term(best), majority()));
     else

@@ -93,11 +93,15 @@ std::int64_t RaftModel::votes_held(const run_file::RunFile& file, const Record& 
   if (ballots.campaign != campaign.id) ballots = {campaign.id, campaign.id};
   if (const RecordId end{std::min(number(now), number(campaign.id) + kCampaignEventsMax)}; end > ballots.read) {
     for (const run_file::Event& event : file.events(next(ballots.read), number(end) - number(ballots.read))) {
-      if (grants_vote(event, campaign)) ballots.arrived.try_emplace(event.record.peer, event.record.id);
+      // A candidate's own vote counts once it is durable; its own pre-vote counts at once.
+      const bool is_own = event.record.name == raft::kVoteGranted.id() && event.record.node == campaign.node &&
+                          event.record.peer == campaign.node;
+      if (is_own || grants_vote(event, campaign)) ballots.arrived.try_emplace(event.record.peer, event.record.id);
     }
     ballots.read = end;
   }
-  return 1 + std::ranges::count_if(ballots.arrived, [&](const auto& vote) { return vote.second <= now; });
+  return (campaign.name == raft::kPreVoteStarted.id() ? 1 : 0) +
+         std::ranges::count_if(ballots.arrived, [&](const auto& vote) { return vote.second <= now; });
 }
 
 double RaftModel::batch_size(const run_file::RunFile& file, RecordId now, Instant time) {

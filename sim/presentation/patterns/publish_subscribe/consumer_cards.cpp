@@ -133,7 +133,9 @@ struct ConsumerCards {
                                Ink::undecided));
     parts.push_back(count_part(counts.processed, "", "processed"));
     if (has_offsets && nodes[0] == group.nodes[0])
-      parts.push_back(count_part(before_start(reader), "", "skipped at start"));
+      parts.push_back(
+          count_part(before_start(reader), "",
+                     nodes.size() < group.nodes.size() ? "skipped at start by the group" : "skipped at start"));
     parts.push_back(count_part(reader.filtered.at(now), "", "filtered out"));
     parts.push_back(count_part(count(pubsub::kTransactionAborted, nodes), "transaction", "aborted"));
     return parts;
@@ -228,8 +230,15 @@ struct ConsumerCards {
     if (subscription.is_rebalancing(now))
       reason = awaited.size() == 1 ? ", while the rebalance waits for " + out.name(awaited[0])
                                    : ", while the group rebalances";
-    out.say(reason.empty() || count(pubsub::kRebalanceEnded, group.nodes) == 0 ? Rank::transition : Rank::failing,
-            group,
+    const Record* formed = latest(pubsub::kRebalanceEnded, group.nodes);
+    for (const NodeId node : group.nodes)
+      for (const auto& [crash, details] : out.run.file.latest_of(RecordKind::crashed, kNoName, node, now, 1))
+        if (formed != nullptr && crash.id > formed->id &&
+            static_cast<life_cycle::End>(crash.c) != life_cycle::End::stop &&
+            out.frame.time - crash.time < group.values.duration("session") - group.values.duration("heartbeat"))
+          reason = fmt::format(", while it waits out the {} session that {} left behind",
+                               phrase::duration(group.values.duration("session")), out.name(node));
+    out.say(reason.empty() || formed == nullptr ? Rank::transition : Rank::failing, group,
             fmt::format("{} reads {} of {}{}", group.name,
                         idle == std::ssize(partitions) ? "none" : fmt::format("only {}", std::ssize(partitions) - idle),
                         counted(std::ssize(partitions), "partition"), reason));
