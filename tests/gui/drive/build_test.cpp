@@ -2,6 +2,7 @@
 
 #include <QCheckBox>
 #include <QLabel>
+#include <QScrollArea>
 #include <QSlider>
 #include <QSpinBox>
 #include <QTabWidget>
@@ -128,6 +129,8 @@ TEST_CASE("a breaker and a failover act after eight mouse actions, and further e
 
   shop.edit([&] { Workshop::press(palette, "Expectation"); });
   test::click(shop.layer(), primary());
+  test::picture(shop.window, "database-card");
+  shop.card().findChild<QScrollArea*>()->ensureWidgetVisible(&Workshop::button(shop.card(), "Increase failover.after"));
   for (int i = 0; i < 3; ++i) shop.edit([&] { Workshop::press(shop.card(), "Increase failover.after"); });
   CHECK_THAT(shop.text(), Catch::Contains("after: 3s"));
   Workshop::press(palette, "Save");
