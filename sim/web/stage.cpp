@@ -11,6 +11,7 @@
 #include "export/page/run_frame.h"
 #include "export/page/story.h"
 #include "presentation/claim/framing.h"
+#include "presentation/claim/sampler.h"
 #include "presentation/scene/layout.h"
 #include "web/open_run.h"
 
@@ -105,8 +106,8 @@ page::Json live_panel_json(picture::PanelSource& panel, const Json& request, Ins
 }
 
 // Adds the claim of a run file, measured like the first in the list.
-void add_claim(std::vector<scene::Claim>& claims, const Json& request) {
-  auto claim = scene::read_claim(request.at("trace"), claims.empty() ? nullptr : claims.data(), [] {
+void add_claim(std::vector<scene::Claim>& claims, const run_file::RunFile& file, const Json& request) {
+  auto claim = scene::measure_claim(file, claims.empty() ? nullptr : claims.data(), [] {
     report_progress(1);
     return true;
   });
@@ -132,7 +133,7 @@ Json on_open(const Json& request) {
   open_stage = std::make_unique<Stage>(request.at("trace"));
   shown_run().scene.keep(std::make_shared<scene::Layout>(
       request.contains("layout") ? nlohmann::json(request["layout"]).get<scene::Layout>() : scene::Layout()));
-  add_claim(stage().claims, request);
+  add_claim(stage().claims, shown_run().file, request);
   const page::Source& source = shown_run().source;
   page::Json run = page::story_json(source, {&source, 1});
   run["pace"] = page::Pace(source).json();
@@ -181,7 +182,8 @@ Json on_frame(const Json& request) {
 }
 
 Json on_rival(const Json& request) {
-  if (!stage().claims.empty()) add_claim(stage().claims, request);
+  if (const auto file = run_file::RunFile::open(request.at("trace")); file && !stage().claims.empty())
+    add_claim(stage().claims, *file, request);
   std::filesystem::remove(request.at("trace").get<std::string>());
   return Json::object();
 }
@@ -193,7 +195,7 @@ Json on_compare(const Json& request) {
   if (!shown.claims.empty()) {
     shown.compared_claims = {shown.claims.front()};
     shown.compared_claims.front().name = "This run";
-    add_claim(shown.compared_claims, request);
+    add_claim(shown.compared_claims, shown.compared->file, request);
   }
   const auto found = required(gui::compareRuns(request.at("trace"), shown.run.file.path(), [] { return true; }));
   Json metrics = Json::array();

@@ -321,24 +321,29 @@ Expectation claimed_figure(const Scenario& scenario) {
 }
 
 tl::expected<Claim, std::string> read_claim(const std::string& run_file, const Claim* like,
-                                            const std::function<bool()>& goes_on) try {
+                                            const std::function<bool()>& goes_on) {
   const auto file = run_file::RunFile::open(run_file);
   if (!file) return tl::unexpected(file.error());
-  const auto loaded = run_file::scenario_of(*file);
+  return measure_claim(*file, like, goes_on);
+}
+
+tl::expected<Claim, std::string> measure_claim(const run_file::RunFile& file, const Claim* like,
+                                               const std::function<bool()>& goes_on) try {
+  const auto loaded = run_file::scenario_of(file);
   if (!loaded) return tl::unexpected(std::string("this version of Orrery cannot read the run's scenario"));
   const Scenario& scenario = *loaded;
-  if (file->info().nodes.empty()) return tl::unexpected(run_file + ": the run has not started");
+  if (file.info().nodes.empty()) return tl::unexpected(file.path() + ": the run has not started");
   if (like != nullptr && like->metric == nullptr) like = nullptr;
-  const RunResult result = file->result().value_or(RunResult());
+  const RunResult result = file.result().value_or(RunResult());
   const bool is_found = !has_own_claim(scenario);
-  Claim claim = unmeasured_claim(*file, scenario,
+  Claim claim = unmeasured_claim(file, scenario,
                                  like != nullptr ? like->figure
                                  : is_found      ? found_figure(scenario, result)
                                                  : claimed_figure(scenario));
   claim.has_failed = verdict_of(result) == Verdict::failed;
-  if (like == nullptr && scenario.variants.size() < 2) add_peers(claim, *file, scenario);
-  add_since_fault(claim, *file, like);
-  if (is_found) add_other_harms(claim, *file, scenario, result);
+  if (like == nullptr && scenario.variants.size() < 2) add_peers(claim, file, scenario);
+  add_since_fault(claim, file, like);
+  if (is_found) add_other_harms(claim, file, scenario, result);
 
   bool is_wanted = true;
   const std::function<bool()> proceeds = [&] { return is_wanted = is_wanted && (!goes_on || goes_on()); };
@@ -356,15 +361,15 @@ tl::expected<Claim, std::string> read_claim(const std::string& run_file, const C
   measure(claim, like);
   for (Claim& peer : claim.peers) measure(peer, peer.metric == claim.metric ? &claim : nullptr);
   for (Claim& since : claim.since_fault) measure(since, nullptr);
-  run_file::replay(*file, sinks, [&](RecordId) { return proceeds(); });
+  run_file::replay(file, sinks, [&](RecordId) { return proceeds(); });
   if (!is_wanted) return tl::unexpected(std::string("cancelled"));
   // Another variant may lack the nodes; a count of 0 would be a false figure.
   if (measured_nodes(scenario, claim.figure).empty()) std::ranges::fill(claim.values, std::optional<double>());
-  claim.bound = bound_of(claim, *file, scenario, result);
-  prefer_damage(claim, *file, scenario, like);
+  claim.bound = bound_of(claim, file, scenario, result);
+  prefer_damage(claim, file, scenario, like);
   return claim;
 } catch (const SqliteError& error) {
-  return tl::unexpected(run_file + ": " + error.what());
+  return tl::unexpected(file.path() + ": " + error.what());
 }
 
 Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
