@@ -72,11 +72,10 @@ void add_gauges(std::vector<Inquiry>& inquiries, Reruns& reruns) {
                                          : "",
                               *reruns.system().find(finding.subject)));
     if (!is_latency && !is_lag) continue;
+    // The last part of a lag has no end, and so includes a message that still waits at the last instant.
     WindowExpression& window = gauges.back().during.emplace();
     window.begin.offset = (is_lag ? finding.from : finding.largest_episode()->begin).since_start();
-    // The window must include the last instant, at which a message that still waits is counted.
-    const Instant after_end = reruns.result()->end + Duration::nanoseconds(1);
-    window.end.offset = std::min(is_lag ? finding.until : finding.largest_episode()->last, after_end).since_start();
+    window.end.offset = (is_lag ? finding.until : finding.largest_episode()->last).since_start();
   }
   reruns.measure(std::move(gauges));
   if (reruns.result() == nullptr) inquiries.clear();
@@ -112,7 +111,11 @@ void note_applied_writes(std::vector<Inquiry>& inquiries, const RunResult& resul
       return one.finding.kind == Harm::failed_requests && one.finding.total > 0 && !one.finding.is_declined &&
              std::ranges::count(one.path, account.group, &GroupSpec::name) > 0;
     });
-    if (failures != inquiries.end() && account.role == "store" && account.unacknowledged > kInFlight)
+    if (failures == inquiries.end()) continue;
+    if (account.sagas_undone > 0)
+      failures->lines.push_back({Line::Type::note, fmt::format("failed sagas of {} that left no step in effect: {}",
+                                                               account.group, account.sagas_undone)});
+    if (account.role == "store" && account.unacknowledged > kInFlight)
       failures->lines.push_back(
           {Line::Type::note, fmt::format("in the whole run, {} applied at least {} writes whose sender saw no success",
                                          account.group, account.unacknowledged)});

@@ -352,6 +352,12 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
   for (RunFinding& finding : findings) occasions_.add_later(finding);
   for (RunFinding& finding : findings)
     if (is_notable(finding) || is_absorbed(finding)) add_mechanism(finding, findings, result.end);
+  // A violation has no path of its own. It shares the mechanism of the damage that begins with it.
+  for (RunFinding& violation : findings)
+    for (const RunFinding& damage : findings)
+      if (violation.kind == Harm::violation && is_of_data(damage.kind) && !damage.episodes.empty() &&
+          damage.episodes.front().begin == violation.episodes.front().begin)
+        violation.mechanism = damage.mechanism;
   add_survived_faults(findings, result.end);
   std::ranges::stable_sort(findings, {}, [&](const RunFinding& one) {
     // What the faults did comes before what happens anyway.

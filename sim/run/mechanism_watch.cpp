@@ -63,7 +63,7 @@ std::vector<Clue> service_clues() {
       {kCallReset, failure, kStalls | kLoss | kRepeats, "connections from {group} to {target} failed"},
       {calls::kBreakerRefused, reaction, kFailures | kBacklog | kLoss,
        "the breaker of {group} rejected calls[ to {target}]"},
-      {calls::kNoHost, reaction, kFailures, "{group} had no healthy host left"},
+      {calls::kNoHost, reaction, kFailures, "{group} considered none of its hosts healthy and failed calls at once"},
       {calls::kBulkheadRefused, reaction, kFailures, "the bulkhead of {group} was full"},
       {calls::kRateLimitRefused, reaction, kFailures, "the rate limit of {group} rejected calls"},
       {calls::kLimitRefused, reaction, kFailures, "{group} reached its limit of connections or requests"},
@@ -141,6 +141,7 @@ void MechanismWatch::follow(const Record& record) {
     note(record.name, record);
   } else if (record.kind == crashed || record.kind == paused) {
     absences_[index(record.node)] = (record.kind == crashed ? kCalledDown : kCalledPaused).id();
+    if (record.kind == crashed) first_crashes_.try_emplace(system_.group_of(record.node), record);
   } else if (record.kind == restarted || record.kind == resumed || record.kind == started) {
     back_at_[index(record.node)] = record.time;
     if (std::exchange(absences_[index(record.node)], kNoName) != kNoName) note(kNodeBack.id(), record);
@@ -305,7 +306,10 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
       overloaded != nullptr && overloaded != group && !is_absorbed(question.finding) &&
       find_reach(target != nullptr && clue.stage == Clue::reaction ? *target : *group, *overloaded) != nullptr;
   const bool is_late = record.time - question.begin > std::max(kEpisodeGap * 2, question.end - record.time);
+  const auto crash = first_crashes_.find(group);
   const std::map<std::string_view, std::string> gaps{
+      {"crashed",
+       crash != first_crashes_.end() && crash->second.time <= record.time ? name_of(crash->second.node, group) : ""},
       {"node", name_of(record.node, group)},
       {"nodes", tally.has_several_nodes ? group->name : name_of(record.node, group)},
       {"peer", name_of(record.peer, target)},
@@ -354,6 +358,9 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
     std::erase_if(steps, [&](const Tally& one) {
       return question.end - one.sample.time > std::max(kEpisodeGap * 2, (one.sample.time - begin) / 2);
     });
+  while (is_of_requests && clue.stage == Clue::recovery && steps.size() > 1 &&
+         steps[1].begin - question.end < kEpisodeGap / 4)
+    steps.erase(steps.begin());
   if (steps.empty()) return std::nullopt;
   if (is_of_requests && (clue.stage == Clue::failure || clue.stage == Clue::overload) &&
       steps[0].begin > question.end - (question.end - std::max(begin, question.onset)) / 4)
@@ -398,9 +405,11 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
   if (finding.is_declined) return {"no call failed; the application answered with a refusal or a version conflict"};
   std::vector<std::string> clauses;
   std::set<const GroupSpec*> places, absent, callers;
-  for (const auto& [clue, tally] : main_reasons(question)) {
+  const Found reasons = main_reasons(question);
+  for (const auto& [clue, tally] : reasons) {
     clauses.push_back(clause(*clue, tally, question, nullptr));
-    if (const auto count = static_cast<double>(tally.count); count < 0.9 * finding.amount)
+    if (const auto count = static_cast<double>(tally.count);
+        count < 0.9 * finding.amount || (reasons.size() > 1 && clue->stage == Clue::reaction))
       clauses.back() +=
           fmt::format(" (at least {} request{})", short_figure(MetricUnit::count, count), count == 1 ? "" : "s");
     // A short text must not part a rejection from the failure that it reacts to.

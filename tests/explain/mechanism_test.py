@@ -118,6 +118,14 @@ class Mechanisms(ProgramTest):
         lag = next(one for one in self.findings(faults, system=WITH_BROKER) if one["evidence"] == "lag_time")
         self.assertEqual(lag["occasion"], "the pause of sink")
 
+    def test_a_lag_that_lasts_to_the_end_is_compared_whole(self):
+        for warm_up in ("0s", "2s"):
+            file = self.write("stuck.yaml", WITH_BROKER + f"warm_up: {warm_up}\nfaults: [{{ at: 9s, crash: sink }}]\n")
+            lag = next(one for one in self.json("explain", file, "--causes-only")["findings"]
+                       if one["evidence"] == "lag_time")
+            figure = re.search(r"was (1[\d.]+ s)", lag["text"])[1]
+            self.assertRegex(lag["lines"][0]["text"], f"^the crash of sink.* instead of {figure}")
+
     def test_a_fault_that_has_just_ended_is_not_hidden_by_a_lasting_one(self):
         faults = "{ at: 2s, slow: db, factor: 1.1, for: 15s }, { at: 9s, crash: api, for: 1s }"
         self.assertEqual(self.findings(faults)[0]["occasion"], "the crash of api")

@@ -148,9 +148,10 @@ QString findingsHtml(const std::vector<ListedFinding>& findings, const Explainer
     if (begin) title = linkHtml(QStringLiteral("seek:%1").arg(begin->nanoseconds()), title, QObject::tr("Show"));
     all += itemHtml("●", is_notable(finding) ? picture::Ink::refusing : picture::Ink::down, title + details + explanation);
   }
-  // The minor findings, with which the summary ends, have their own cards.
-  if (const QString summary = state.report[u"summary"].toString().section(" Also: ", 0, 0); !summary.isEmpty())
-    all.prepend(remarkHtml(summary[0].isDigit() ? QObject::tr("Explained by comparing %1").arg(summary) : summary));
+  if (state.report[u"cut_short"].toBool() || explained.isEmpty())
+    all.prepend(remarkHtml(state.report[u"summary"].toString()));
+  else
+    all.prepend(remarkHtml(QObject::tr("Explained by comparing %1 runs.").arg(state.report[u"runs"].toInt())));
   return all.isEmpty() ? all : QObject::tr("<h4>Findings</h4>%1").arg(all);
 }
 

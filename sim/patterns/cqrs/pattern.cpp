@@ -190,6 +190,8 @@ std::vector<Clue> cqrs_clues() {
   using namespace harms;
   return {{cqrs::kNotShown, Clue::origin, kLoss | kStale | kBacklog, "{nodes} failed to apply changes"},
           {cqrs::kResumed, Clue::origin, kRepeats | kLoss, "{node} resumed from its last checkpoint"},
+          {cqrs::kRelayBegan, Clue::origin, kRepeats, "{node} resumed relaying at {time}, from the position last saved",
+           [](const Record& began) { return began.time.seconds() > 1; }},
           {cqrs::kTooOld, Clue::failure, kRequests, "{nodes} did not yet have the versions that readers required"}};
 }
 

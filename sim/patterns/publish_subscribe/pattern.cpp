@@ -284,11 +284,13 @@ std::vector<Clue> publish_subscribe_clues() {
           {kConnectionLost, Clue::origin, kStalls | kLoss | kRepeats, "{group} lost its connection to {peers}"},
           {kWorkFailed, Clue::reaction, harms::kBacklog, "{nodes} kept retrying the same messages",
            [](const Record& failure) { return failure.b > 3; }},
-          {kPartitionGivenUp, Clue::reaction, harms::kBacklog, "{nodes} gave up partitions during a rebalance"},
+          {kPartitionGivenUp, Clue::reaction, harms::kBacklog,
+           "{nodes} gave up partitions during a rebalance[; after {crashed} stopped, a rebalance "
+           "can wait for it until its old session expires ({=session})]"},
           {kDeadLettered, Clue::reaction, harms::kBacklog | kLoss, "{group} gave up on messages after {b} attempt{s}",
            [](const Record& letter) { return letter.b > 0; }},
           {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}"},
-          {kClientConnected, Clue::recovery, kStalls | kLoss, "{peers} reconnected[{several||, the first}] at {time}",
+          {kClientConnected, Clue::recovery, kStalls | kLoss, "{peers} reconnected[{several||, one}] at {time}",
            [](const Record& connected) { return connected.time.seconds() > 1; }},
           {kPartitionLed, Clue::recovery, kStalls,
            "{node} took over partitions {when}[ (a silent broker stays leader and in sync for its {=session})]"}};
