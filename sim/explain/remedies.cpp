@@ -123,9 +123,10 @@ class RemedySearch {
       unreliable.text.insert(0, "unreliable: ");
       lines.emplace_back(remedy_line(unreliable)).type = Line::Type::note;
     }
-    lines.push_back({Line::Type::note, tried == 0 ? "no remedy found; no setting was tried"
-                                                  : fmt::format("no remedy found among {} change{} of settings", tried,
-                                                                tried == 1 ? "" : "s")});
+    lines.push_back({Line::Type::note,
+                     tried == 0 ? "no remedy found; no setting was tried"
+                                : fmt::format("no remedy found that reliably removes a fifth of it, in {} change{}",
+                                              tried, tried == 1 ? "" : "s")});
   }
 
  private:

@@ -67,6 +67,7 @@ std::vector<Clue> service_clues() {
       {calls::kBulkheadRefused, reaction, kFailures, "the bulkhead of {group} was full"},
       {calls::kRateLimitRefused, reaction, kFailures, "the rate limit of {group} rejected calls"},
       {calls::kLimitRefused, reaction, kFailures, "{group} reached its limit of connections or requests"},
+      {calls::kBudgetRefused, reaction, kFailures, "the retry limit or budget of {group} denied another attempt"},
       {calls::kHostEjected, reaction, of(Harm::mechanism), "{nodes} ejected {peers}"},
       {calls::kHedged, reaction, of(Harm::mechanism), "{group} hedged its calls to {target}"},
       {calls::kPartAnswered, reaction, of(Harm::mechanism), "{group} went on with a fallback"},

@@ -137,6 +137,13 @@ void Occasions::add_to(RunFinding& finding, Instant run_end) const {
                                     return other->groups == one.groups && is_sudden(*other);
                                   }));
       });
+    // A relapse without a new fault continues the episode before it.
+    if (const Episode* before = &episode == finding.episodes.data() ? nullptr : &episode - 1;
+        before != nullptr && episode.begin - before->last < kAftermath)
+      try_those([&](const Strike& one) {
+        return std::ranges::count(before->faults, one.id) > 0 ||
+               (one.began.time > before->begin && episode.begin - one.end <= moment);
+      });
     // Data and consumers can show the harm of a fault long after it.
     for (const Duration delay : {finding.total > 0 ? moment : kAftermath + moment,
                                  finding.total > 0 ? kAftermath + finding.longest : Duration::max()})

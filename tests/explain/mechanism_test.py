@@ -126,6 +126,23 @@ class Mechanisms(ProgramTest):
             figure = re.search(r"was (1[\d.]+ s)", lag["text"])[1]
             self.assertRegex(lag["lines"][0]["text"], f"^the crash of sink.* instead of {figure}")
 
+    def test_a_redelivered_change_has_no_second_lag(self):
+        system = """orrery: 1
+title: Relay
+run_for: 12s
+system:
+  user: { kind: client, arrivals: constant rate=20/s, mix: { put: 100% }, calls: { db: { timeout: 1s } } }
+  db: { kind: database }
+  relay: { kind: relay, follows: db, publishes_to: bus, reads: capture }
+  bus: { kind: broker }
+  view: { kind: read-model, follows: bus }
+faults: [{ at: 5s, kill: relay, for: 3s }]
+"""
+        run = self.json("run", self.write("relay.yaml", system), codes=(0, 1))["runs"][0]
+        amounts = {one["evidence"]: one["amount"] for one in run["findings"] if one["subject"] == "view"}
+        self.assertGreater(amounts["data_duplicated"], 0)
+        self.assertAlmostEqual(amounts["projection_lag"] / 1e9, 3, delta=0.1)
+
     def test_a_fault_that_has_just_ended_is_not_hidden_by_a_lasting_one(self):
         faults = "{ at: 2s, slow: db, factor: 1.1, for: 15s }, { at: 9s, crash: api, for: 1s }"
         self.assertEqual(self.findings(faults)[0]["occasion"], "the crash of api")

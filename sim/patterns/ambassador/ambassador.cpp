@@ -35,7 +35,8 @@ constexpr Parameter kRows[] = {
      "Maximum number of requests in flight to the backends; the proxy rejects further attempts (Envoy: max_requests)"},
     {"limits.retries", ParameterType::integer, "3", "1..1000000",
      "Maximum number of retries in progress at the proxy, including those waiting to be sent. A retry_budget under "
-     "`calls` replaces this limit (Envoy: max_retries)"},
+     "`calls` replaces this limit (Envoy: max_retries)",
+     against(harms::kFailures, "<limits.retries*30>")},
     {"on_client_timeout", ParameterType::choice, "fail", "fail|cancel|continue",
      "What the proxy does when its client stops waiting. `fail` ends the attempt as a timeout of the backend. `cancel` "
      "ends it without counting a failure, as nginx does. `continue` goes on waiting and retrying, as HAProxy does"},

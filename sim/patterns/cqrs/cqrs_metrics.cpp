@@ -128,7 +128,10 @@ bool ProjectionMeasure::reads(RecordKind kind, NameId name) const {
 
 void ProjectionMeasure::on_record(const Record& record) {
   if (record.time >= window().end) return;
-  if (record.kind == RecordKind::restarted && nodes().contains(record.node)) back_[record.node] = {record.time, false};
+  if (record.kind == RecordKind::restarted && nodes().contains(record.node)) {
+    back_[record.node] = {record.time, false};
+    is_shown_.erase(record.node);
+  }
   if (record.kind == RecordKind::state && record.name == cqrs::kBehind.name.id()) follow_behind(record);
   if (record.kind == RecordKind::state && record.name == cqrs::kHoles.name.id() && nodes().contains(record.node))
     holes_.add(record.time, record.a);
@@ -146,6 +149,11 @@ void ProjectionMeasure::on_record(const Record& record) {
   if (change == nullptr) return;
   std::int64_t& latest = shown_[record.node][change->store];
   latest = std::max(latest, rank_of(*change));
+  std::vector<bool>& is_shown = is_shown_[record.node];
+  is_shown.resize(commits_.all().size());
+  const auto position = static_cast<std::size_t>(change - commits_.all().data());
+  if (is_shown[position]) return;  // a redelivery
+  is_shown[position] = true;
   lag_.add(record.time, (record.time - change->time).nanoseconds());
 }
 

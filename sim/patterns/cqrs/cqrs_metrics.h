@@ -59,6 +59,7 @@ class ProjectionMeasure final : public Measure {
 
   FollowedCommits commits_;
   std::map<NodeId, Shown> shown_;  // by view
+  std::map<NodeId, std::vector<bool>> is_shown_;  // by view and commit, since the view last started
   std::map<NodeId, Search> searches_;  // by view
   bool has_publishers_ = false;
   FlatTable<Instant> published_;  // by operation: when a broker first stored its message

@@ -135,12 +135,15 @@ void add_link_notes(const CardInput& input, const gui::FaultSpan& fault, const T
     }
 }
 
-// Empty if the node runs.
-std::string_view why_stopped(const CardInput& input, NodeId node) {
+enum class Stop : std::uint8_t { none, down, paused, not_started };
+
+std::string stop_text(Stop why) { return why == Stop::down ? "down" : why == Stop::paused ? "paused" : "not started"; }
+
+Stop why_stopped(const CardInput& input, NodeId node) {
   const run_file::NodeState& state = input.state(node);
-  if (state.up) return state.paused ? "paused" : "";
+  if (state.up) return state.paused ? Stop::paused : Stop::none;
   const auto hits = [&](const gui::FaultSpan* fault) { return std::ranges::count(fault->hit, node) > 0; };
-  return state.since > Instant::start() || std::ranges::any_of(input.faults, hits) ? "down" : "not started";
+  return state.since > Instant::start() || std::ranges::any_of(input.faults, hits) ? Stop::down : Stop::not_started;
 }
 
 bool has_lost_disk(const CardInput& input, NodeId node) {
@@ -159,10 +162,10 @@ void mark_card(Card& card, const Text& fault) {
     card.parts.insert(card.parts.begin(), {.label = fault});
 }
 
-void mark_stopped(Card& card, std::string_view why) {
-  card.state.text = why == "paused" && !card.state.text.empty() ? "paused, " + card.state.text : std::string(why);
+void mark_stopped(Card& card, Stop why) {
+  card.state.text = why == Stop::paused && !card.state.text.empty() ? "paused, " + card.state.text : stop_text(why);
   card.state.ink = Ink::down;
-  card.state.fact = why == "down" ? Fact::down : Fact::other;
+  card.state.fact = why == Stop::down ? Fact::down : Fact::other;
 }
 
 }  // namespace
@@ -184,20 +187,20 @@ void add_faults(const CardInput& input, Content& content) {
     in_down_zones.insert(fault->hit.begin(), fault->hit.end());
   }
   for (const CardGroup& group : input.groups)
-    for (const std::string_view why : {"down", "paused"}) {
+    for (const Stop why : {Stop::down, Stop::paused}) {
       std::vector<NodeId> nodes = group.nodes;
       std::erase_if(nodes,
                     [&](NodeId node) { return why_stopped(input, node) != why || in_down_zones.contains(node); });
       if (nodes.empty()) continue;
       const auto is_wiped = [&](NodeId node) { return has_lost_disk(input, node); };
       const bool is_rolling =
-          why == "down" && nodes.size() == 1 && std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
+          why == Stop::down && nodes.size() == 1 && std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
             return input.file.name(fault->verb) == "rolling-restart" && std::ranges::count(fault->hit, nodes[0]) > 0;
           });
       say(fmt::format("{} {} {}", phrase::nodes(input.file, nodes), nodes.size() == 1 ? "is" : "are",
                       is_rolling                             ? "down in a rolling restart"
                       : std::ranges::all_of(nodes, is_wiped) ? "down, with all data on disk lost"
-                                                             : why),
+                                                             : stop_text(why)),
           nodes[0]);
     }
   // The latest fault is the likeliest cause of what happens now.
@@ -282,13 +285,14 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
     }
   for (const CardGroup& group : input.groups) {
     std::map<std::pair<Ink, std::string_view>, std::size_t> counts;
+    std::map<Stop, std::size_t> stops;
     for (const NodeId node : group.nodes) {
-      if (const std::string_view why = why_stopped(input, node); !why.empty()) {
+      if (const Stop why = why_stopped(input, node); why != Stop::none) {
         mark_stopped(content.nodes[index(node)], why);
         if (has_lost_disk(input, node))
           content.nodes[index(node)].parts = {
               {Part::Type::bar, {"disk lost", Ink::refusing}, 0, {Item{.style = Item::Style::lost}}}};
-        ++counts[{Ink::down, why}];
+        ++stops[why];
       } else if (const auto label = labels.find(node); label != labels.end()) {
         ++counts[{label->second.ink, label->second.text}];
       }
@@ -297,14 +301,15 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
     Card& card = content.groups[group.name];
     for (const auto& [label, count] : counts) {
       const auto [ink, text] = label;
-      if (count == group.nodes.size() && ink == Ink::down)
-        mark_stopped(card, text);
-      else if (count == group.nodes.size())
-        mark_card(card, {std::string(text), ink});
-      else if (ink != Ink::down)
-        mark_card(card, {fmt::format("{} of {}: {}", count, group.nodes.size(), text), ink});
-      else if (text != "not started")
-        mark_card(card, {fmt::format("{} {}", count, text), Ink::refusing});
+      mark_card(card, {count == group.nodes.size() ? std::string(text)
+                                                   : fmt::format("{} of {}: {}", count, group.nodes.size(), text),
+                       ink});
+    }
+    for (const auto& [why, count] : stops) {
+      if (count == group.nodes.size())
+        mark_stopped(card, why);
+      else if (why != Stop::not_started)
+        mark_card(card, {fmt::format("{} {}", count, stop_text(why)), Ink::refusing});
     }
   }
 }

@@ -139,9 +139,9 @@ void DatabaseCards::describe(const GroupScene& scene) {
     if (node == newest) summary.parts.insert(summary.parts.end(), parts.begin(), parts.end());
     if (const auto timer = timers.find(node);
         timer != timers.end() && !is_primary && scene.reachable(node, primaries) == 0)
-      parts.push_back(
-          scene.countdown({"failover timer: " + phrase::duration(timer->second.due - scene.frame.time), Ink::undecided},
-                          timer->second.set_at, timer->second.due));
+      parts.push_back(scene.countdown(
+          {"failover check in " + phrase::duration(timer->second.due - scene.frame.time), Ink::undecided},
+          timer->second.set_at, timer->second.due));
     if (const std::int64_t lost = value_at(lost_, node, scene.now); lost > 0) {
       const Part part = commits_part({counted(lost, "commit") + " lost", Ink::refusing}, commits(node, scene.now), lost,
                                      Item::Style::lost);
