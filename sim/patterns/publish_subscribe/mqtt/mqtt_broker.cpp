@@ -305,17 +305,18 @@ void MqttBroker::on_timer(Context& ctx, TimerId timer) {
   sessions_.pass_time(ctx.clock(), packets);
   send(ctx, packets);
   end_handler(ctx);
+  // A lost connection may have set the timer to its session's expiry, past the deadlines of the others.
+  if (!ctx.is_stopping()) await(ctx);
 }
 
 void MqttBroker::end_handler(Context& ctx) {
   if (ctx.is_stopping()) return;
   persistence_.save_if_changed(ctx, sessions_, nodes_);
-  await(ctx);
+  // Every packet moves a deadline: the timer stays where it is, and looks again when it fires.
+  if (timer_ == TimerId{}) await(ctx);
 }
 
-// Every packet moves a deadline: the timer stays where it is, and looks again when it fires.
 void MqttBroker::await(Context& ctx) {
-  if (timer_ != TimerId{}) return;
   Instant due = sessions_.next_due();
   for (const auto& [client, connection] : connections_)
     due = std::min(due, silent_until(connection.heard, connection.keep_alive));
