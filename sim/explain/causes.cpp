@@ -134,10 +134,17 @@ class CauseSearch {
   }
 
   void blame(const Faults& faults, std::string_view remark = {}) {
+    // A fault that changes nothing in this run does its own harm only once the others are gone.
+    const auto is_masked = [&](const Fault* fault) { return amount_without({fault}) == inquiry_.amount; };
+    const bool tells_masked = faults.size() == 2 && std::ranges::count_if(faults, is_masked) == 1;
+    std::string removed = faults.size() > 1 || faults.front()->verb == nullptr ? "them" : "it";
     std::vector<std::string> labels, ids;
     for (const Fault* fault : faults) {
       ids.push_back(fault->id);
-      if (labels.size() < kFaultsNamed) labels.push_back(fault_label(*fault));
+      if (tells_masked && is_masked(fault))
+        removed = fmt::format("it and {}, which would then do similar harm", fault_label(*fault));
+      else if (labels.size() < kFaultsNamed)
+        labels.push_back(fault_label(*fault));
       if (const auto* link = std::get_if<LinkSelector>(&fault->target)) {
         focus_on(link->from);
         focus_on(link->to);
@@ -152,8 +159,7 @@ class CauseSearch {
                                          share <= (inquiry_.gauge ? kNearlyGone : 0) || remark == kWorsening ? ""
                                          : share < 0.25                                                      ? "mainly "
                                                         : "partly ",
-                                         fmt::join(labels, " and "), remark,
-                                         faults.size() > 1 || faults.front()->verb == nullptr ? "them" : "it");
+                                         fmt::join(labels, " and "), remark, removed);
     inquiry_.lines.emplace_back(rerun_line(Line::Type::cause, text, inquiry_, without(faults), reruns_)).faults = ids;
   }
 

@@ -92,9 +92,14 @@ bool is_of_start_up(const RunFinding& finding) {
 }
 
 bool is_scattered(const RunFinding& finding) {
-  // These amounts need their whole period: a part would read as a total, and a share has no largest episode.
-  if ((finding.part > 0 && finding.total > 0) || finding.kind == Harm::stale_reads ||
-      (is_of_data(finding.kind) && finding.resolution > Duration()))
+  if (finding.kind == Harm::stale_reads && finding.episodes.size() > 1) {
+    const auto length = [&](const Episode& one) { return one.last - one.begin + finding.resolution; };
+    Duration sum;
+    for (const Episode& episode : finding.episodes) sum += length(episode);
+    return length(*finding.largest_episode()) * 3 < sum * 2;
+  }
+  // These amounts need their whole period: a part would read as a total.
+  if ((finding.part > 0 && finding.total > 0) || (is_of_data(finding.kind) && finding.resolution > Duration()))
     return finding.episodes.size() > 1;
   return finding.resolution == Duration() && finding.episodes.size() > 2 &&
          2 * static_cast<double>(finding.largest_episode()->amount) < finding.amount;

@@ -24,7 +24,7 @@ namespace {
 // Clues that no single event is.
 constexpr Name kCalledDown{"called-down"}, kCalledPaused{"called-paused"}, kCallTimedOut{"call-timed-out"},
     kCallReset{"call-reset"}, kCallRefused{"call-refused"}, kSlowWork{"slow-work"}, kNodeBack{"node-back"},
-    kSlowSync{"slow-sync"}, kSlowMessage{"slow-message"}, kLostMessage{"lost-message"};
+    kSlowSync{"slow-sync"}, kSlowMessage{"slow-message"}, kLostMessage{"lost-message"}, kNoMajority{"no-majority"};
 
 bool is_absence(const Clue& clue) { return clue.event == kCalledDown || clue.event == kCalledPaused; }
 
@@ -39,12 +39,15 @@ std::vector<Clue> service_clues() {
       {kLogPositionGone, origin, kLoss | kStale | kBacklog, "{group} lost its position in the log of {target}"},
       {database::kRewound, origin, kLoss, "{node} discarded changes that the new primary never received", has_amount},
       {database::kLogDiskChanged, origin, kStalls, "the log filled the disk of {node}", has_amount},
+      {kNoMajority, origin, kStalls, "from {time}, no majority of the {b} nodes of {group} was running"},
       {kCalledDown, origin, kStalls,
        "{group} got no answer[ within {timeout}] from {peers}{several|, which was| that were} down"},
       {kCalledPaused, origin, kStalls,
        "{group} waited for {peers}{several|, which was| that were} paused[, with a timeout of {timeout}]"},
       {kSlowWork, origin, kDelays, "most of the wait was for processing at {nodes}"},
-      {kEntryMissing, origin, kRequests, "[cache misses at {group} fell through to {overloaded}]"},
+      {kEntryMissing, origin, kRequests,
+       "[cache misses at {group} fell through to {overloaded}][ after {crashed} had lost its entries]"},
+      {kEntryFound, overload, kStale, "[{group} served cached entries, which it keeps for up to its {=ttl}]"},
       {kSlowSync, origin, kStalls | kStale, "{node} waited {duration} for a write to its disk"},
       {kSlowMessage, origin, kStalls | kStale | kRepeats,
        "messages from {peers} to {nodes} were held up, one for {duration}"},
@@ -141,8 +144,7 @@ void MechanismWatch::follow(const Record& record) {
     if (record.name == life_cycle::kLinkRecovered.id()) saturated_.erase(record.a);
     note(record.name, record);
   } else if (record.kind == crashed || record.kind == paused) {
-    absences_[index(record.node)] = (record.kind == crashed ? kCalledDown : kCalledPaused).id();
-    if (record.kind == crashed) first_crashes_.try_emplace(system_.group_of(record.node), record);
+    follow_stop(record);
   } else if (record.kind == restarted || record.kind == resumed || record.kind == started) {
     back_at_[index(record.node)] = record.time;
     if (std::exchange(absences_[index(record.node)], kNoName) != kNoName) note(kNodeBack.id(), record);
@@ -156,6 +158,16 @@ void MechanismWatch::follow(const Record& record) {
              !system_.group_of(record.node)->kind->has_operations) {
     inherit_steps(record.a, record.cause);
   }
+}
+
+void MechanismWatch::follow_stop(Record stop) {
+  const GroupSpec* group = system_.group_of(stop.node);
+  absences_[index(stop.node)] = (stop.kind == RecordKind::crashed ? kCalledDown : kCalledPaused).id();
+  if (stop.kind == RecordKind::crashed) first_crashes_.try_emplace(group, stop);
+  stop.a = std::ranges::count_if(group->nodes, [&](NodeId node) { return absences_[index(node)] != kNoName; });
+  stop.b = std::ssize(group->nodes);
+  if (replication_of(*group->kind) == StoreRole::Replication::consensus && stop.b > 1 && stop.a == (stop.b + 1) / 2)
+    note(kNoMajority.id(), stop);
 }
 
 bool MechanismWatch::inherit_steps(std::int64_t operation, RecordId handler) {
@@ -308,9 +320,11 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
       find_reach(target != nullptr && clue.stage == Clue::reaction ? *target : *group, *overloaded) != nullptr;
   const bool is_late = record.time - question.begin > std::max(kEpisodeGap * 2, question.end - record.time);
   const auto crash = first_crashes_.find(group);
+  const bool tells_crash = crash != first_crashes_.end() &&
+                           crash->second.time <= std::max(record.time, question.onset) &&
+                           (adds_load || clue.event.id() != kEntryMissing.id());
   const std::map<std::string_view, std::string> gaps{
-      {"crashed",
-       crash != first_crashes_.end() && crash->second.time <= record.time ? name_of(crash->second.node, group) : ""},
+      {"crashed", tells_crash ? name_of(crash->second.node, group) : ""},
       {"node", name_of(record.node, group)},
       {"nodes", tally.has_several_nodes ? group->name : name_of(record.node, group)},
       {"peer", name_of(record.peer, target)},
@@ -401,6 +415,19 @@ MechanismWatch::Found MechanismWatch::main_reasons(const Question& question) con
   return main;
 }
 
+// An overload spreads to a caller whose workers wait for it.
+void MechanismWatch::add_blocked_caller(std::vector<std::string>& clauses, const GroupSpec& overloaded,
+                                        const Question& question, Instant run_end) const {
+  for (const auto& [source, steps] : tallies_) {
+    const auto& [position, group, target] = source;
+    if (clues_[position].event == service::kQueueLength.name && group != &overloaded &&
+        question.is_on_path(group, nullptr) && find_reach(*group, overloaded) != nullptr &&
+        unusual(clues_[position], steps, question, run_end))
+      return clauses.push_back(fmt::format("requests queued at {}, whose workers are held while they wait for {}",
+                                           group->name, overloaded.name));
+  }
+}
+
 std::vector<std::string> MechanismWatch::mechanism(const Question& question, Instant run_end) const {
   const RunFinding& finding = question.finding;
   if (finding.is_declined) return {"no call failed; the application answered with a refusal or a version conflict"};
@@ -427,6 +454,7 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
   const auto is_in_place = [&](const Clue& clue, const GroupSpec* group, const GroupSpec* target) {
     if (clue.stage == Clue::recovery)
       return absent.contains(group) || absent.contains(target) || places.contains(group) || places.contains(target);
+    if (clue.event == kNoMajority && absent.contains(group)) return true;
     // These say themselves which queue or link they load.
     if (clue.event.id() == client::kRetried.id() || clue.event.id() == kEntryMissing.id() ||
         clue.event == life_cycle::kLinkSaturated)
@@ -439,9 +467,10 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
   for (const auto& [source, steps] : tallies_) {
     const auto& [position, group, target] = source;
     const Clue& clue = clues_[position];
-    if (group->name != finding.subject ? question.bystanders.contains(group) || question.bystanders.contains(target)
-                                       : clue.stage != Clue::recovery && question.bystanders.contains(target))
-      continue;
+    const bool is_own = group->name == finding.subject;
+    const bool is_aside = (!is_own && question.bystanders.contains(group)) ||
+                          (question.bystanders.contains(target) && !(is_own && clue.stage == Clue::recovery));
+    if (is_aside && clue.event.id() != kEntryFound.id()) continue;  // no fault causes a hit in a cache
     // A controller acts on the path from outside.
     const bool is_control = clue.stage == Clue::recovery && target != nullptr && !group->kind->server;
     if ((clue.explains & sought) == 0 || !question.is_on_path(is_control ? target : group, target) ||
@@ -450,6 +479,8 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
     if (const auto sum = unusual(clue, steps, question, run_end)) stages[clue.stage].emplace_back(&clue, *sum);
   }
   if (finding.kind == Harm::lost_data && stages.contains(Clue::origin)) stages.erase(Clue::failure);
+  // The ledger's example tells why a key differs. Calls that failed meanwhile need not have been its writes.
+  if (finding.evidence == "data_differing") return {};
   if (finding.evidence == "data_set_aside") stages.erase(Clue::recovery);  // none brings those events back
   for (const Clue::Stage stage : {Clue::overload, Clue::failure, Clue::reaction})
     std::ranges::stable_sort(stages[stage], {}, [&](const auto& one) {
@@ -457,8 +488,15 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
     });
   std::ranges::stable_sort(stages[Clue::origin], {},
                            [](const auto& one) { return std::pair(one.first, -one.second.count); });
-  const Found& queues = stages[Clue::overload];
+  Found& queues = stages[Clue::overload];
+  // A short inner queue does not account for a long outer one.
+  const auto length = [](const auto& one) {
+    return one.first->event == service::kQueueLength.name ? one.second.sample.a : 0;
+  };
+  while (queues.size() > 1 && length(queues[0]) > 0 && 8 * length(queues[0]) < length(queues[1]))
+    queues.erase(queues.begin());
   const GroupSpec* overloaded = queues.empty() ? nullptr : system_.group_of(queues[0].second.sample.node);
+  if (overloaded != nullptr && !clauses.empty()) add_blocked_caller(clauses, *overloaded, question, run_end);
   const std::size_t reason_count = clauses.size();
   for (const auto& [stage, found] : stages)
     for (const auto& [clue, tally] : found) {
@@ -469,7 +507,7 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
         clauses.back() += "; " + text;
       else
         clauses.push_back(text);
-      if (stage != Clue::reaction || !is_absorbed(finding)) break;
+      if (stage != Clue::reaction || finding.total > 0) break;
     }
   std::set<std::string> omissions;
   for (const auto& [stage, found] : stages)

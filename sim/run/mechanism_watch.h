@@ -68,6 +68,9 @@ class MechanismWatch {
   void follow_wait(const Record& invoked, const Record& end);
   void follow_failed_attempt(const Record& next);
   Found main_reasons(const Question& question) const;
+  void add_blocked_caller(std::vector<std::string>& clauses, const GroupSpec& overloaded, const Question& question,
+                          Instant run_end) const;
+  void follow_stop(Record stop);
   void follow_delay(Record record);
   void follow_call(const Record& record);
   void note(NameId event, const Record& record, Duration timeout = {});

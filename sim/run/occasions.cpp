@@ -99,12 +99,15 @@ std::vector<const Occasions::Strike*> Occasions::strikes_near(const RunFinding& 
   std::set<const GroupSpec*> groups = path;
   for (const GroupSpec& group : system_.groups()) {
     std::set<const GroupSpec*> used;
-    add_dependencies(group, used);
+    for (const Link& link : group.links)
+      if (!group.kind->consumer || link.carries_requests() || link.publishes()) add_dependencies(*link.to, used);
     if (std::ranges::none_of(used, [&](const GroupSpec* one) { return path.contains(one); })) continue;
-    if (finding.total == 0 && (is_of_data(finding.kind) || finding.kind == Harm::stale_reads) && !group.kind->consumer)
+    if (is_of_data(finding.kind) || finding.kind == Harm::stale_reads) {
+      add_dependencies(group, used);
       groups.merge(used);
-    else if (!group.kind->consumer && (finding.total == 0 || !group.kind->server))
+    } else if (finding.total == 0 || !group.kind->server) {
       groups.insert(&group);
+    }
   }
   std::vector<const Strike*> near;
   for (const Strike& strike : strikes_)
@@ -145,8 +148,8 @@ void Occasions::add_to(RunFinding& finding, Instant run_end) const {
                (one.began.time > before->begin && episode.begin - one.end <= moment);
       });
     // Data and consumers can show the harm of a fault long after it.
-    for (const Duration delay : {finding.total > 0 ? moment : kAftermath + moment,
-                                 finding.total > 0 ? kAftermath + finding.longest : Duration::max()})
+    for (const Duration delay :
+         {kAftermath + moment, finding.total > 0 ? kAftermath + finding.longest : Duration::max()})
       try_those([&](const Strike& one) { return episode.begin - one.end <= delay; });
     // Polling must not date the harm before its fault.
     const auto first = std::ranges::find_first_of(near, episode.faults, {}, &Strike::id);

@@ -62,7 +62,7 @@ TEST_CASE("the safer sections of call policies are valid") {
 }
 
 TEST_CASE("clues name distinct events and known gaps") {
-  const auto gaps = parts_between("node nodes peer peers group target a b time when duration", " ");
+  const auto gaps = parts_between("node nodes peer peers group target a b time when duration several crashed", " ");
   std::set<NameId> events;
   for (const Pattern* pattern : patterns())
     for (const Clue& clue : pattern->clues) {

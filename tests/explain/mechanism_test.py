@@ -143,6 +143,15 @@ faults: [{ at: 5s, kill: relay, for: 3s }]
         self.assertGreater(amounts["data_duplicated"], 0)
         self.assertAlmostEqual(amounts["projection_lag"] / 1e9, 3, delta=0.1)
 
+    def test_a_caller_whose_workers_wait_for_an_overloaded_server(self):
+        self.assertIn("requests queued at api, whose workers",
+                      self.mechanism("{ during: 2s..9s, slow: db, factor: 9 }", "api.workers=4"))
+
+    def test_a_lost_majority(self):
+        self.assertIn("from 3 s, no majority of the 3 nodes of db was running", self.mechanism(
+            "{ at: 3s, crash: db, for: 4s }", "db={ kind: raft, count: 3 }", "user.mix={ put: 100% }",
+            "api.calls.db={ timeout: 200ms, balance: leader, retry: { max_attempts: 3 } }"))
+
     def test_a_fault_that_has_just_ended_is_not_hidden_by_a_lasting_one(self):
         faults = "{ at: 2s, slow: db, factor: 1.1, for: 15s }, { at: 9s, crash: api, for: 1s }"
         self.assertEqual(self.findings(faults)[0]["occasion"], "the crash of api")

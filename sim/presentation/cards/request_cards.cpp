@@ -173,21 +173,22 @@ void show_waiting(const CardInput& input, std::int64_t waiting, Card& card) {
          static_cast<double>(waiting)});
 }
 
-bool has_any_failed(const CardInput& input) {
+// Of one client group, or of any.
+bool has_any_failed(const CardInput& input, std::string_view group = {}) {
   return std::ranges::any_of(input.findings, [&](const RunFinding& one) {
     return one.kind == Harm::failed_requests && one.total > 0 && !(one.is_minor && input.has_own_claim) &&
-           one.record <= input.frame.event;
+           one.record <= input.frame.event && (group.empty() || one.subject == group);
   });
 }
 
-void show_outcomes(const CardInput& input, const NodeActivity& activity, std::int64_t waiting, bool is_late,
-                   Card& card) {
+void show_outcomes(const CardInput& input, std::string_view group, const NodeActivity& activity, std::int64_t waiting,
+                   bool is_late, Card& card) {
   const Endings& endings = activity.endings;
   if (endings.failed() > 0) card.parts.push_back({.label = failure_label(endings)});
   if (const std::int64_t degraded = endings.of(Ending::fallback); degraded > 0)
     card.parts.push_back({.label = {phrase::percent(endings.share(degraded)) + " get a fallback", Ink::undecided}});
   if (endings.total() > 0 && endings.of(Ending::ok) == endings.total() && waiting < endings.total() && !is_late)
-    card.parts.push_back({.label = {has_any_failed(input) ? "no errors now" : "no errors"}});
+    card.parts.push_back({.label = {has_any_failed(input, group) ? "no errors now" : "no errors"}});
   if (waiting >= endings.total() && (endings.total() == 0 || input.claimed != "latency"))
     show_waiting(input, waiting, card);
   if (activity.latencies.empty() || endings.failing() >= 0.5 || std::ranges::max(activity.latencies) == Duration())
@@ -372,7 +373,7 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
       if (group.nodes.size() > 1 && own.failed() > 4 && own.failed() == all.endings.failed())
         sentence = failing_sentence(own, " from " + phrase::node(input.file, node));
       if (!input.activity.is_sparse || group.nodes.size() > 1) {
-        show_outcomes(input, client_activity(input, {&node, 1}), waiting[index(node)], is_late, card);
+        show_outcomes(input, group.name, client_activity(input, {&node, 1}), waiting[index(node)], is_late, card);
         // The small cards of a large group may show only their state.
         if (card.state.ink == Ink::serving && waiting[index(node)] > 5 && own.total() == 0) {
           card.state = card.parts.back().label;
@@ -387,7 +388,7 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
       }
       show_waiting(input, all_waiting, card);
     }
-    if (group.nodes.size() > 1) show_outcomes(input, all, all_waiting, is_late, content.groups[group.name]);
+    if (group.nodes.size() > 1) show_outcomes(input, group.name, all, all_waiting, is_late, content.groups[group.name]);
     if (all.endings.total() == 0 && all_waiting > 1) sentence = fmt::format("Requests{} wait for an answer", whose);
     if (sentence.empty() && !input.has_own_claim && (is_late || is_affected(input, group.name, Harm::high_latency)))
       sentence = fmt::format("{}{} take much longer than usual", all.endings.total() > 0 ? "Some requests" : "Requests",

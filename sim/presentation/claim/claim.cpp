@@ -134,7 +134,9 @@ void add_other_harms(Claim& claim, const run_file::RunFile& file, const Scenario
   constexpr std::size_t kHarmsMax = 4;
   for (const RunFinding& finding : result.findings) {
     const bool is_of_client = is_of_requests(finding.kind) && finding.total > 0;
-    if (finding.is_minor || finding.series.empty() || !(is_of_client || is_of_data(finding.kind))) continue;
+    if (finding.is_minor || finding.series.empty() ||
+        !(is_of_client || is_of_data(finding.kind) || finding.kind == Harm::backlog))
+      continue;
     const Expectation figure = figure_of_group(is_of_client ? "success_rate" : finding.series, finding.subject);
     const auto is_same = [&](const Claim& known) {
       return is_same_metric(known.figure, figure) && is_same_scope(scenario, known.figure, figure);

@@ -129,6 +129,13 @@ std::vector<Reading> harm_readings(const Claim& claim, Instant time) {
   // The worst client may send only a few requests.
   if (worst != &claim && claim.metric->name == "success_rate" && ClaimAt{claim, time}.value().value_or(1) < 0.9)
     readings.insert(readings.end() - 1, reading_at(claim, time));
+  // A healthy figure must not stand alone over a backlog.
+  for (const Claim& lag : claim.peers)
+    if (readings.empty() && lag.metric->harm == Harm::backlog && ClaimAt{lag, time}.value() > lag.metric->harmless &&
+        std::ranges::any_of(claim.findings, [&](const RunFinding& one) {
+          return one.series == lag.metric->name && one.episode_at(time) != nullptr;
+        }))
+      readings = {reading_at(claim, time), reading_at(lag, time)};
   return readings;
 }
 

@@ -170,8 +170,12 @@ class TrailingSampler final : public Sink {
       if (overdue > 0) {
         // In a steady flow, the window already has as many ends of overdue requests as there are new ones.
         const bool is_flowing = overdue > count_overdue({}, begin);
-        const double missing = is_flowing ? overdue - overdue_counts[claim_.index_at(begin)] : overdue;
+        double missing = is_flowing ? overdue - overdue_counts[claim_.index_at(begin)] : overdue;
         const double ended = metrics.figure(1).value_or(0);
+        // Those ends count against the rate only if they are failures.
+        constexpr double kWindowsWaitedMax = 10;
+        if (claim_.is_found && claim_.metric->name == "success_rate")
+          missing = std::max(missing, overdue - kWindowsWaitedMax * ended * (1 - claim_.values[i].value_or(0)));
         claim_.overdue[i] = overdue / (overdue + ended);
         if (missing > 0) claim_.missing[i] = missing / (missing + ended);
       }

@@ -99,7 +99,7 @@ const Parameters Subscriber::parameters{
     {"max_attempts", ParameterType::integer, "0", "0..1000",
      "Maximum attempts to deliver a message before the topic gives up and sends it to `dead_letters_to`, if set. With "
      "0, there is no limit (Cloud Pub/Sub: 5..100; RabbitMQ: delivery-limit; SQS: maxReceiveCount)",
-     against(harms::kLoss | harms::kBacklog, "0|5")},
+     against(harms::kLoss | harms::kBacklog, "0|5|<max_attempts*4>")},
     FailurePolicy::kOnFailure,
     FailurePolicy::kRestartAfter,
     FailurePolicy::kSequenced,

@@ -86,7 +86,7 @@ const Parameters Broker::parameters{
     {"session", ParameterType::duration, "9s", "1ms..1h",
      "Time without a heartbeat from a broker after which the cluster's controller declares that broker failed (Kafka's "
      "broker.session.timeout.ms: 9s)",
-     against(harms::kStalls, "<session/3>")},
+     against(harms::kStalls, "<heartbeat*2>")},
     {"fetch_wait", ParameterType::duration, "500ms", "1ms..1h",
      "Maximum time for which a consumer's fetch request waits for new messages (Kafka's fetch.max.wait.ms: 500ms)"},
     {"initial_delay", ParameterType::duration, "3s", "0ms..1h",
