@@ -112,6 +112,11 @@ std::int64_t RequestWatch::overdue_at(Instant time) const {
   return std::ranges::count_if(open_, [&](const Request& request) { return request.due < time; });
 }
 
+Instant RequestWatch::due_of(const Record& ended) {
+  const std::size_t* position = positions_.find(operation_key(ended));
+  return position == nullptr ? Instant::max() : open_[*position].due;
+}
+
 std::vector<RunFinding> RequestWatch::finish(const std::string& group, Instant end, const NameTable& names) {
   // An operation that hardly ever succeeds has no usual latency.
   for (Request& request : open_)

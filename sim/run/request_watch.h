@@ -28,6 +28,8 @@ class RequestWatch {
   void follow(const Record& record, bool is_declined = false);
   // Of the requests that are open now.
   std::int64_t overdue_at(Instant time) const;
+  // When the open request that this Record is about to end becomes overdue.
+  Instant due_of(const Record& ended);
   // Once, at the end of the run.
   std::vector<RunFinding> finish(const std::string& group, Instant end, const NameTable& names);
 

@@ -65,6 +65,20 @@ class HeadlinesTest(ProgramTest):
         for figure in self.watch("connect-timeouts", 5500, 10000):
             self.assertAlmostEqual(float(figure["value"][:-1]), 67, delta=2)
 
+    def test_the_figure_stays_level_whether_overdue_requests_wait_fail_or_succeed(self):
+        # From 4 s on, every third request takes 3 s.
+        for timeout in ("2500ms", "5s"):
+            self.record(self.write("slow.yaml", """orrery: 1
+title: One slow server of three
+run_for: 20s
+system:
+  app: { kind: client, arrivals: constant rate=60/s, calls: { api: { timeout: %s } } }
+  api: { kind: service, count: 3, workers: 500, service_time: 5ms }
+faults: [{ during: 4s..15s, slow: api-1, factor: 600 }]
+""" % timeout))
+            for header in self.headers(*range(5500, 15000, 500)):
+                self.assertAlmostEqual(float(header["figures"][0]["value"][:-1]), 67, delta=2, msg=header)
+
     def test_a_failed_run_ends_red_with_its_harm_duration_and_occasion(self):
         middle, end = self.watch("checkout", 15000, END)
         self.assertIn("ide effects repeated by psp", middle["headline"])
@@ -151,7 +165,7 @@ class HeadlinesTest(ProgramTest):
                     earlier = [other.ended - other.began for other in requests
                                if other[:2] == one[:2] and other.is_ok and other.ended < one.began]
                     self.assertFalse(len(earlier) > 10 and time - one.began > 20 * statistics.median(earlier), one)
-        match = re.fullmatch(r"of requests(?: from (\S+))? succeed(, .* overdue)? \(last (\d+) s\)", figure["caption"])
+        match = re.fullmatch(r"of requests(?: from (\S+))? succeed(.* overdue)? \(last (\d+) s\)", figure["caption"])
         recent = match and [one.is_ok for one in requests
                             if match[1] in (None, one.group) and time - int(match[3]) * SECOND <= one.ended < time]
         if recent:

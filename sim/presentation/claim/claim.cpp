@@ -415,8 +415,8 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
     reading.caption += fmt::format(", but {} fail", short_figure(MetricUnit::percent, failed));
   else if ((overdue >= kNotable && *value > 0) || value != claim.values[position])
     reading.caption += value == claim.values[position] ? ", some are overdue"
-                       : claim.values[position] == 1.0 ? ", the others are overdue"
-                                                       : ", counting those still overdue";
+                       : claim.values[position] == 1.0 ? " in time, the others are overdue"
+                                                       : " in time, the others fail or are overdue";
   reading.caption += period;
   if (reading.ink == picture::Ink::good && claim.is_troubled(time)) reading.ink = picture::Ink::serving;
   if (failed >= kNotable || (overdue >= kNotable && claim.is_found) || (claim.has_failed && time >= claim.end))

@@ -25,7 +25,7 @@ struct Claim {
   std::vector<bool> is_stalled = {};  // by value: it is missing because requests hang or fail
   std::vector<double> left_out = {};  // by value: the share of requests that it omits because they failed
   std::vector<double> overdue = {};   // by value: the share of overdue requests, among them and those that it covers
-  std::vector<double> missing = {};   // likewise, without those that only replace overdue requests that it covers
+  std::vector<double> missing = {};   // by value: the part of a share of successes that overdue requests take away
   Duration step = Duration::seconds(1);
 
   std::string foil = {};     // the first other variant that `result` names

@@ -119,6 +119,11 @@ class TrailingSampler final : public Sink {
   }
 
  private:
+  struct LateEnd {
+    Instant due, time;
+    bool is_success;
+  };
+
   bool is_of_operations() const { return &family_ == &operation_metrics; }
 
   bool is_of_other_operation(const Record& record) {
@@ -153,7 +158,6 @@ class TrailingSampler final : public Sink {
     Metrics metrics(info_.nodes.size(), queries);
     metrics.on_start(info_);
     std::size_t first = 0, fed = 0;
-    std::vector<double> overdue_counts;
     for (std::size_t i = 0; i < claim_.values.size() && goes_on_(); ++i) {
       const Instant now = claim_.time_of(i);
       const Instant begin = std::max(claim_.begin, now - claim_.trailing.value_or(now.since_start()));
@@ -165,32 +169,45 @@ class TrailingSampler final : public Sink {
       metrics.on_finish(now);
       claim_.values[i] = metrics.figure(0);
       claim_.left_out[i] = metrics.left_out(0);
-      overdue_counts.push_back(overdue);
       if (now < begin) continue;
-      if (overdue > 0) {
-        // In a steady flow, the window already has as many ends of overdue requests as there are new ones.
-        const bool is_flowing = overdue > count_overdue({}, begin);
-        double missing = is_flowing ? overdue - overdue_counts[claim_.index_at(begin)] : overdue;
-        const double ended = metrics.figure(1).value_or(0);
-        // Those ends count against the rate only if they are failures.
-        constexpr double kWindowsWaitedMax = 10;
-        if (claim_.is_found && claim_.metric->name == "success_rate")
-          missing = std::max(missing, overdue - kWindowsWaitedMax * ended * (1 - claim_.values[i].value_or(0)));
-        claim_.overdue[i] = overdue / (overdue + ended);
-        if (missing > 0) claim_.missing[i] = missing / (missing + ended);
-      }
+      if (is_of_operations()) weigh_overdue(i, begin, overdue, metrics.figure(1).value_or(0));
       if (!is_of_operations() || claim_.values[i]) continue;
       for (; first < last && records_[first].time < begin; ++first) count_open(records_[first]);
       claim_.is_stalled[i] = claim_.overdue[i] == 1 || is_stalled(std::span(records_).subspan(first, last - first));
     }
   }
 
+  // A request counts once: in the window in which it ends, or in an earlier one in which it became overdue.
+  void weigh_overdue(std::size_t step, Instant begin, double overdue, double ended) {
+    std::erase_if(late_ends_, [&](const LateEnd& one) { return one.time < begin; });
+    if (overdue == 0) {
+      if (late_ends_.empty()) usual_count_ = ended;
+      return;
+    }
+    claim_.overdue[step] = overdue / (overdue + ended);
+    const double older = count_overdue({}, begin), rate = claim_.values[step].value_or(0);
+    double count = ended + overdue - older, successes = rate * ended;
+    for (const LateEnd& one : late_ends_) {
+      if (one.due >= begin) continue;
+      --count;
+      successes -= claim_.metric->name != "success_rate" ? rate : one.is_success ? 1 : 0;
+    }
+    // A client that waits sends nothing, so its request stands for those that are absent.
+    if (older == overdue) count += std::clamp(usual_count_ - count, 0.0, older);
+    if (rate > 0 && count > 0) claim_.missing[step] = std::clamp(1 - successes / count / rate, 0.0, 1.0);
+    if (claim_.missing[step] < 1e-9) claim_.missing[step] = 0;
+  }
+
   double count_overdue(std::span<const Record> records, Instant now) {
     for (const Record& record : records) {
-      if (record.kind != RecordKind::fault_began)
-        watches_[query_.system->group_of(record.node)].follow(record);
-      else
+      if (record.kind == RecordKind::fault_began) {
         for (auto& [group, watch] : watches_) watch.follow(record);
+        continue;
+      }
+      RequestWatch& watch = watches_[query_.system->group_of(record.node)];
+      if (const Instant due = ends_operation(record.kind) ? watch.due_of(record) : Instant::max(); due < record.time)
+        late_ends_.push_back({due, record.time, record.kind == RecordKind::ok});
+      watch.follow(record);
     }
     std::int64_t overdue = 0;
     for (const auto& [group, watch] : watches_) overdue += watch.overdue_at(now);
@@ -218,6 +235,8 @@ class TrailingSampler final : public Sink {
   RunInfo info_;
   std::vector<Record> records_;
   std::map<const GroupSpec*, RequestWatch> watches_;
+  std::vector<LateEnd> late_ends_;           // in the window
+  double usual_count_ = 0;                   // of the last window without overdue requests
   std::set<std::int64_t> other_operations_;  // those in progress, by number
   std::int64_t faults_ = 0;
   double own_requests_ = 0, other_requests_ = 0;
