@@ -156,9 +156,9 @@ class CauseSearch {
     if (faults.size() > kFaultsNamed) labels.push_back(fmt::format("{} more", faults.size() - kFaultsNamed));
     const double share = (amount_without(faults) - normal_) / (inquiry_.amount - normal_);
     const std::string text = fmt::format("{}{}{}. Without {}",
-                                         share <= (inquiry_.gauge ? kNearlyGone : 0) || remark == kWorsening ? ""
-                                         : share < 0.25                                                      ? "mainly "
-                                                        : "partly ",
+                                         share <= (inquiry_.gauge ? kNearlyGone : 0) || !remark.empty() ? ""
+                                         : share < 0.25                                                 ? "mainly "
+                                                                                                        : "partly ",
                                          fmt::join(labels, " and "), remark, removed);
     inquiry_.lines.emplace_back(rerun_line(Line::Type::cause, text, inquiry_, without(faults), reruns_)).faults = ids;
   }

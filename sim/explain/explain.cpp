@@ -115,6 +115,11 @@ void note_applied_writes(std::vector<Inquiry>& inquiries, const RunResult& resul
     if (account.sagas_undone > 0)
       failures->lines.push_back({Line::Type::note, fmt::format("failed sagas of {} that left no step in effect: {}",
                                                                account.group, account.sagas_undone)});
+    if (account.unconfirmed > kInFlight)
+      failures->lines.push_back(
+          {Line::Type::note,
+           fmt::format("in the whole run, {} failed writes may have reached some replicas of {}, which keep them",
+                       account.unconfirmed, account.group)});
     if (account.role == "store" && account.unacknowledged > kInFlight)
       failures->lines.push_back(
           {Line::Type::note, fmt::format("in the whole run, {} applied at least {} writes whose sender saw no success",

@@ -37,7 +37,7 @@ Price price_of(const RunResult& changed, const Reruns& reruns) {
     if (!is_notable(found) && found.kind != Harm::missed_expectation && found.evidence != "fallback_rate") continue;
     // Requests that used to fail after a wait may now only wait.
     if (known.amount == 0 || (found.kind == Harm::overdue_requests && known.is_minor))
-      price.add(found.kind, harm_text(found));
+      price.add(found.kind, harm_text(found), known.amount > 0 ? amount_text(known) : "");
     else if (found.amount > (found.kind < Harm::failed_requests ? 1 : kWorse) * known.amount)
       price.add(found.kind, harm_text(found), amount_text(known));
   }

@@ -38,10 +38,13 @@ bool Book::holds(const Application& application) const {
 }
 
 void Book::count_unacknowledged(const Entry& entry) {
-  for (auto one = entry.applications.begin(); one != entry.applications.end(); ++one)
-    if ((one->place || one->is_confirmed) &&
-        std::ranges::find(entry.applications, one->account, &Application::account) == one)
+  for (auto one = entry.applications.begin(); one != entry.applications.end(); ++one) {
+    if (std::ranges::find(entry.applications, one->account, &Application::account) != one) continue;
+    if (one->place || one->is_confirmed)
       ++accounts[one->account].unacknowledged;
+    else if (one->timestamp != 0)
+      ++accounts[one->account].unconfirmed;
+  }
 }
 
 void Book::add_anomaly(std::uint32_t account, Anomaly anomaly, const Write& write, const Record& act,

@@ -21,7 +21,8 @@ constexpr std::pair<const char*, std::int64_t DataAccount::*> kAccountCounts[] =
     {"on_disk", &DataAccount::on_disk},
     {"unacknowledged", &DataAccount::unacknowledged},
     {"pending_unacknowledged", &DataAccount::pending_unacknowledged},
-    {"set_aside_unacknowledged", &DataAccount::set_aside_unacknowledged}};
+    {"set_aside_unacknowledged", &DataAccount::set_aside_unacknowledged},
+    {"unconfirmed", &DataAccount::unconfirmed}};
 
 constexpr std::pair<const char*, std::vector<DataAnomaly> DataAccount::*> kAnomalyLists[] = {
     {"differences", &DataAccount::differences}, {"anomalies", &DataAccount::anomalies}};

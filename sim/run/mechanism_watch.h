@@ -92,7 +92,7 @@ class MechanismWatch {
   std::vector<NameId> absences_;              // by node: the clue that a call to it is now, if any
   std::vector<Instant> back_at_;              // by node: its last start or resumption, which explains earlier delays
   std::map<std::int64_t, Record> saturated_;  // by link
-  std::map<const GroupSpec*, Record> first_crashes_;  // for the gap {crashed}
+  std::map<const GroupSpec*, Tally> first_crashes_;  // for the gap {crashed}
 };
 
 }  // namespace orrery

@@ -60,6 +60,7 @@ std::string account_text(const DataAccount& account) {
   add(account.duplicated, "duplicated");
   add(account.unknown, "unknown");
   add(account.unacknowledged, is_store ? "unacknowledged but applied" : "unacknowledged but processed");
+  add(account.unconfirmed, "failed but may be on some replicas");
   add(account.pending_unacknowledged, "unacknowledged and pending");
   add(account.set_aside_unacknowledged, "unacknowledged and set aside");
   if (!account.differences.empty()) parts.push_back(keys_text(account.differing()));
@@ -80,7 +81,8 @@ std::string counts_text(const DataReport& data, std::size_t accounts_max) {
   std::vector<const DataAccount*> accounts;
   for (const DataAccount& account : data.accounts)
     if (account.acknowledged + account.lost_unacknowledged + account.duplicated + account.unacknowledged +
-            account.pending_unacknowledged + account.count(Anomaly::ignored) + account.differing() >
+            account.unconfirmed + account.pending_unacknowledged + account.count(Anomaly::ignored) +
+            account.differing() >
         0)
       accounts.push_back(&account);
   if (accounts.size() > accounts_max)

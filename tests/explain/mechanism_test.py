@@ -73,7 +73,7 @@ class Mechanisms(ProgramTest):
         self.assertEqual(self.mechanism("{ at: 2s, outage: db-2, for: 2s }"), "db-2 returned errors")
 
     def test_delayed_messages_but_not_those_that_wait_for_a_paused_node(self):
-        self.assertIn("to db were held up, one for 1 s", self.mechanism("{ during: 2s..8s, delay: api -> db, by: 1s }"))
+        self.assertIn("to db were held up for as long as 1 s", self.mechanism("{ during: 2s..8s, delay: api -> db, by: 1s }"))
         self.assertNotIn("held up", self.mechanism("{ at: 2s, pause: db-1, for: 2s }"))
 
     def test_each_reason_has_its_count(self):
@@ -155,6 +155,35 @@ faults: [{ at: 5s, kill: relay, for: 3s }]
     def test_a_fault_that_has_just_ended_is_not_hidden_by_a_lasting_one(self):
         faults = "{ at: 2s, slow: db, factor: 1.1, for: 15s }, { at: 9s, crash: api, for: 1s }"
         self.assertEqual(self.findings(faults)[0]["occasion"], "the crash of api")
+
+    def test_the_queue_of_a_slow_shard(self):
+        system = """orrery: 1
+title: Shards
+run_for: 10s
+system:
+  user: { kind: client, arrivals: constant rate=100/s, mix: { get: 100% }, calls: { router: { timeout: 1s } } }
+  router: { kind: shard-router, directory: directory, calls: { db: { timeout: 400ms } } }
+  directory: { kind: shard-directory, shards: db }
+  db: { kind: shard, count: 2, directory: directory, service_time: 5ms }
+"""
+        found = self.findings("{ during: 3s..6s, slow: db-2, factor: 50 }", system=system)[0]
+        self.assertIn("requests waiting at db-2 grew to", "; ".join(found["mechanism"]))
+
+    def test_writes_that_miss_their_quorum_are_unconfirmed(self):
+        file = self.write("scenario.yaml", """orrery: 1
+title: No quorum
+run_for: 10s
+system:
+  user: { kind: client, arrivals: constant rate=10/s, mix: { put: 100% },
+          calls: { db: { timeout: 500ms, consistency: ALL } } }
+  db: { kind: quorum-store, like: cassandra, count: 3 }
+faults: [{ during: 3s..5s, delay: db <-> db, by: 3s }]
+""")
+        run = self.json("run", file)["runs"][0]
+        account = next(one for one in run["data"]["accounts"] if one["group"] == "db")
+        failed = sum(one["amount"] for one in run["findings"] if one["evidence"] == "success_rate")
+        self.assertGreater(account["unconfirmed"], 15)
+        self.assertEqual(account["unconfirmed"] + account["unacknowledged"], failed)
 
     def test_a_period_includes_its_last_failure(self):
         found = self.findings(CRASH)[0]

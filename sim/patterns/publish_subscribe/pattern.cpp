@@ -282,7 +282,7 @@ std::vector<Clue> publish_subscribe_clues() {
           {kCoordinates, Clue::origin, harms::kBacklog, "{node} took over as group coordinator at {time}",
            [](const Record& moved) { return moved.a > 1; }},
           {kConnectionLost, Clue::origin, kStalls | kLoss | kRepeats, "{group} lost its connection to {peers}"},
-          {kWorkFailed, Clue::reaction, harms::kBacklog, "{nodes} kept retrying the same messages",
+          {kWorkFailed, Clue::reaction, harms::kBacklog, "{nodes} kept retrying what had failed",
            [](const Record& failure) { return failure.b > 3; }},
           {kPartitionGivenUp, Clue::reaction, harms::kBacklog,
            "{nodes} gave up partitions during a rebalance[; after {crashed} stopped, a rebalance "

@@ -284,6 +284,7 @@ std::vector<Clue> sharding_clues() {
        "coordinators of {group} could not reach some replicas in time"},
       {kKeyHot, Clue::origin, kRequests, "{node} had a hot key"},
       {kLargeKeyMoves, Clue::origin, kRequests, "{node} blocked while it migrated a key of {a} MB"},
+      {sharding::kWaiting.name, Clue::overload, kStalls, "the number of requests waiting at {node} grew to {a}"},
       {sharding::kBatchSent, Clue::overload, kRequests, "{node} was also copying data to another shard"},
       {sharding::kPaused, Clue::reaction, kDelays, "{group} paused key ranges to migrate them"},
       {sharding::kPromoted, Clue::recovery, kStalls | kLoss,

@@ -77,7 +77,8 @@ struct DataAccount {
   std::int64_t on_disk = 0;  // of the pending writes: a node that is down holds them
   // Writes whose sender saw no success, and that the group has applied or processed, or is owed.
   std::int64_t unacknowledged = 0, pending_unacknowledged = 0, set_aside_unacknowledged = 0;
-  std::int64_t compared = 0;                  // settled keys that derive from other data
+  std::int64_t unconfirmed = 0;  // sent to the replicas of a leaderless store without reaching the consistency level
+  std::int64_t compared = 0;     // settled keys that derive from other data
   std::vector<DataAnomaly> differences = {};  // of those keys
   std::vector<DataAnomaly> anomalies = {};    // of writes, events and sagas
 
