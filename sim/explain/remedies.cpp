@@ -37,7 +37,8 @@ Price price_of(const RunResult& changed, const Reruns& reruns) {
     if (!is_notable(found) && found.kind != Harm::missed_expectation && found.evidence != "fallback_rate") continue;
     // Requests that used to fail after a wait may now only wait.
     if (known.amount == 0 || (found.kind == Harm::overdue_requests && known.is_minor))
-      price.add(found.kind, harm_text(found), known.amount > 0 ? amount_text(known) : "");
+      price.add(found.kind, (found.amount <= known.amount ? "still " : "") + harm_text(found),
+                known.amount > 0 ? amount_text(known) : "");
     else if (found.amount > (found.kind < Harm::failed_requests ? 1 : kWorse) * known.amount)
       price.add(found.kind, harm_text(found), amount_text(known));
   }
@@ -49,8 +50,8 @@ Price price_of(const RunResult& changed, const Reruns& reruns) {
     const bool is_latency = metric.unit == MetricUnit::duration;
     if (before > 0 && (is_latency ? now > kSlower * before : now * kWorse < before))
       price.add(is_latency ? Harm::high_latency : Harm::failed_requests,
-                fmt::format("the {} of {} is {}", is_latency ? "p99 latency" : "throughput", told.of,
-                            short_figure(metric.unit, now)),
+                fmt::format("the {} of {} is {}", is_latency ? "p99 latency of the successful requests" : "throughput",
+                            told.of, short_figure(metric.unit, now)),
                 short_figure(metric.unit, before));
   }
   for (const std::string& caveat : changed.unmodelled)

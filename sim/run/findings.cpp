@@ -309,6 +309,7 @@ void FindingWatch::add_survived_faults(std::vector<RunFinding>& findings, Instan
     const GroupSpec* hit = system_.group_of(strike.began.peer);
     const auto is_near = [&](const GroupSpec* group, const GroupSpec* target) {
       return group == hit || target == hit ||
+             (hit != nullptr && target != nullptr && find_reach(*target, *hit) != nullptr) ||
              (target == nullptr && std::ranges::count(group->links, hit, &Link::to) > 0);
     };
     for (const std::string& clause :

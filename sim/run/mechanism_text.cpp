@@ -9,6 +9,7 @@
 #include "run/mechanism_watch.h"
 #include "run/phrase_text.h"
 #include "run/service_clues.h"
+#include "services/calls/call_events.h"
 #include "services/clients/client_events.h"
 #include "services/protocol/service_events.h"
 #include "services/server/shared_cache.h"
@@ -143,6 +144,8 @@ MechanismWatch::Found MechanismWatch::main_reasons(const Question& question) con
     const bool is_needed = main.size() == 1 && main[0].first->stage == Clue::reaction;
     if (main.size() < 3 && (static_cast<double>(one.second.count) >= least || is_needed)) main.push_back(one);
   }
+  if (main.size() == 3)  // a denied retry only follows one of the other reasons
+    std::erase_if(main, [](const auto& one) { return one.first->event.id() == calls::kBudgetRefused.id(); });
   std::ranges::stable_sort(main, {}, [](const auto& one) { return one.first->stage == Clue::reaction; });
   return main;
 }
@@ -218,6 +221,9 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
     std::ranges::stable_sort(stages[stage], {}, [&](const auto& one) {
       return std::pair(system_.group_of(one.second.sample.node)->reach.size(), -one.second.count);
     });
+  // Of the callers that retry, the busiest adds the most load, wherever it stands.
+  if (finding.total > 0)
+    std::ranges::stable_sort(stages[Clue::reaction], {}, [](const auto& one) { return -one.second.count; });
   std::ranges::stable_sort(stages[Clue::origin], {},
                            [](const auto& one) { return std::pair(one.first, -one.second.count); });
   Found& queues = stages[Clue::overload];

@@ -66,16 +66,16 @@ class HeadlinesTest(ProgramTest):
             self.assertAlmostEqual(float(figure["value"][:-1]), 67, delta=2)
 
     def test_the_figure_stays_level_whether_overdue_requests_wait_fail_or_succeed(self):
-        # From 4 s on, every third request takes 3 s.
-        for timeout in ("2500ms", "5s"):
+        # From 4 s on, every third request takes 3 s or 0.3 s. The crash makes the success rate the claim.
+        for timeout, factor in (("2500ms", 600), ("5s", 600), ("1s", 60)):
             self.record(self.write("slow.yaml", """orrery: 1
 title: One slow server of three
 run_for: 20s
 system:
   app: { kind: client, arrivals: constant rate=60/s, calls: { api: { timeout: %s } } }
   api: { kind: service, count: 3, workers: 500, service_time: 5ms }
-faults: [{ during: 4s..15s, slow: api-1, factor: 600 }]
-""" % timeout))
+faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
+""" % (timeout, factor)))
             for header in self.headers(*range(5500, 15000, 500)):
                 self.assertAlmostEqual(float(header["figures"][0]["value"][:-1]), 67, delta=2, msg=header)
 

@@ -411,12 +411,13 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
   Reading reading{short_figure(claim.metric->unit, *value), caption, ink_of_value(claim, *value, time),
                   claim.metric->help};
   const double failed = claim.left_out[position], overdue = claim.overdue[position];
+  if (claim.is_found && value != claim.values[position]) reading.caption += " in time";
   if (failed >= kNotable)
     reading.caption += fmt::format(", but {} fail", short_figure(MetricUnit::percent, failed));
   else if ((overdue >= kNotable && *value > 0) || value != claim.values[position])
     reading.caption += value == claim.values[position] ? ", some are overdue"
-                       : claim.values[position] == 1.0 ? " in time, the others are overdue"
-                                                       : " in time, the others fail or are overdue";
+                       : claim.values[position] == 1.0 ? ", the others are overdue"
+                                                       : ", the others fail or are overdue";
   reading.caption += period;
   if (reading.ink == picture::Ink::good && claim.is_troubled(time)) reading.ink = picture::Ink::serving;
   if (failed >= kNotable || (overdue >= kNotable && claim.is_found) || (claim.has_failed && time >= claim.end))

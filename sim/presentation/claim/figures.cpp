@@ -122,9 +122,12 @@ std::vector<Reading> harm_readings(const Claim& claim, Instant time) {
   };
   consider(claim);
   std::ranges::for_each(claim.peers, consider);
-  // A latency says more than a small share of late requests, but it omits those that are stuck.
+  // A latency says more than a share of late requests, but it omits those that fail or are stuck.
+  const auto omits_many = [&](std::size_t step) {
+    return worst->values[step].value_or(0) * (1 - worst->overdue[step]) < 0.9;
+  };
   if (worst != nullptr && (worst != &claim || !readings.empty()) &&
-      (claim.metric->name != "latency" || worst->scope != claim.scope || lowest < 0.9))
+      (claim.metric->name != "latency" || worst->scope != claim.scope || omits_many(worst->index_at(time))))
     readings.push_back(reading_at(*worst, time));
   // The worst client may send only a few requests.
   if (worst != &claim && claim.metric->name == "success_rate" && ClaimAt{claim, time}.value().value_or(1) < 0.9)

@@ -180,21 +180,22 @@ class TrailingSampler final : public Sink {
   // A request counts once: in the window in which it ends, or in an earlier one in which it became overdue.
   void weigh_overdue(std::size_t step, Instant begin, double overdue, double ended) {
     std::erase_if(late_ends_, [&](const LateEnd& one) { return one.time < begin; });
-    if (overdue == 0) {
-      if (late_ends_.empty()) usual_count_ = ended;
+    if (overdue == 0 && late_ends_.empty()) {
+      usual_count_ = ended;
       return;
     }
-    claim_.overdue[step] = overdue / (overdue + ended);
+    if (overdue > 0) claim_.overdue[step] = overdue / (overdue + ended);
     const double older = count_overdue({}, begin), rate = claim_.values[step].value_or(0);
     double count = ended + overdue - older, successes = rate * ended;
     for (const LateEnd& one : late_ends_) {
-      if (one.due >= begin) continue;
-      --count;
-      successes -= claim_.metric->name != "success_rate" ? rate : one.is_success ? 1 : 0;
+      if (one.due < begin) --count;
+      // An author's figure accepts a late success within the window.
+      if (one.due < begin || claim_.is_found)
+        successes -= claim_.metric->name != "success_rate" ? rate : one.is_success ? 1 : 0;
     }
     // A client that waits sends nothing, so its request stands for those that are absent.
     if (older == overdue) count += std::clamp(usual_count_ - count, 0.0, older);
-    if (rate > 0 && count > 0) claim_.missing[step] = std::clamp(1 - successes / count / rate, 0.0, 1.0);
+    if (rate > 0) claim_.missing[step] = std::clamp(1 - successes / std::max(count, 1.0) / rate, 0.0, 1.0);
     if (claim_.missing[step] < 1e-9) claim_.missing[step] = 0;
   }
 

@@ -126,7 +126,7 @@ class TimelineDrawing {
       const bool counts_overdue = own.metric->name == "success_rate" &&
                                   std::ranges::any_of(own.missing, [](double share) { return share > 0; });
       const char* remark = own.metric->harm == Harm::lost_data ? ", by time of detection"
-                           : counts_overdue                    ? " (the rest fail or are overdue)"
+                           : counts_overdue                    ? " in time"
                                                                : "";
       add_scale_label(
           unit + caption_text(*own.metric, own.figure.statistic, has_peers ? "" : own.scope, false) + remark,
