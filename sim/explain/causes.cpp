@@ -95,8 +95,13 @@ class CauseSearch {
       if (std::erase(fewer, fault) > 0 && amount_without(fewer) <= nearly_gone) removed = fewer;
     }
     blame(removed);
-    for (const Fault* fault : removed)
-      if (removed.size() > 1 && amount_without({fault}) <= kReduced * inquiry_.amount) blame({fault});
+    if (removed.size() < 2) return;
+    for (const Fault* fault : removed) {
+      if (amount_without({fault}) <= kReduced * inquiry_.amount) blame({fault});
+      if (amount_without({fault}) == inquiry_.amount && reruns_.result({without({fault})}) != nullptr &&
+          !contributing.empty())
+        inquiry_.finding.mechanism = shared_mechanism({fault});
+    }
   }
 
   // What happens only with faults that make no difference is no part of the mechanism.
@@ -142,7 +147,7 @@ class CauseSearch {
     for (const Fault* fault : faults) {
       ids.push_back(fault->id);
       if (tells_masked && is_masked(fault))
-        removed = fmt::format("it and {}, which would then do similar harm", fault_label(*fault));
+        removed = fmt::format("it and {}, which would then do harm of its own", fault_label(*fault));
       else if (labels.size() < kFaultsNamed)
         labels.push_back(fault_label(*fault));
       if (const auto* link = std::get_if<LinkSelector>(&fault->target)) {

@@ -332,6 +332,12 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
   for (RunFinding& jobs : findings)
     if (jobs.kind == Harm::failed_requests && jobs.total == 0 && !jobs.episodes.empty())
       jobs.is_minor |= jobs.episodes.back().last < std::min(started, Instant::at(kAftermath));
+  // A consumer is also owed what still waits at an earlier one.
+  for (RunFinding& later : findings)
+    for (const RunFinding& earlier : findings)
+      later.is_minor |= later.evidence == "data_pending" && earlier.evidence == later.evidence && &earlier != &later &&
+                        !earlier.is_minor && earlier.amount >= 0.9 * later.amount &&
+                        path_of(later, system_).contains(system_.find(earlier.subject));
   for (const auto& [group, rate] : result.load.growing) {
     RunFinding growth{
         .kind = Harm::backlog, .subject = group, .evidence = "queue_growth", .amount = rate, .is_ongoing = true};

@@ -50,14 +50,14 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
       overloaded != nullptr && overloaded != group && !is_absorbed(question.finding) &&
       find_reach(target != nullptr && clue.stage == Clue::reaction ? *target : *group, *overloaded) != nullptr;
   const bool is_late = record.time - question.begin > std::max(kEpisodeGap * 2, question.end - record.time);
-  const auto crash = first_crashes_.find(group);
-  const bool tells_crash = crash != first_crashes_.end() &&
-                           crash->second.begin <= std::max(record.time, question.onset) &&
-                           (adds_load || clue.event.id() != kEntryMissing.id());
+  const auto crashed_in = [&](const GroupSpec* of) -> std::string {
+    const auto crash = first_crashes_.find(of);
+    if (crash == first_crashes_.end() || crash->second.begin > std::max(record.time, question.onset)) return {};
+    return crash->second.has_several_nodes ? "nodes of " + of->name : name_of(crash->second.sample.node, of);
+  };
   const std::map<std::string_view, std::string> gaps{
-      {"crashed", !tells_crash                      ? ""
-                  : crash->second.has_several_nodes ? "nodes of " + group->name
-                                                    : name_of(crash->second.sample.node, group)},
+      {"crashed", adds_load ? crashed_in(group) : ""},
+      {"crashed_peer", crashed_in(target)},
       {"node", name_of(record.node, group)},
       {"nodes", tally.has_several_nodes ? group->name : name_of(record.node, group)},
       {"peer", name_of(record.peer, target)},
@@ -86,13 +86,18 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
         if (owner != nullptr && owner->values.has(gap)) return fmt::format("{} {}", gap, owner->values.text(gap));
       return std::nullopt;
     }
+    if (gap.starts_with('>')) {  // a setting of the peer's group
+      gap.remove_prefix(1);
+      if (target == nullptr || !target->values.has(gap)) return std::nullopt;
+      return fmt::format("{} {}", gap, target->values.text(gap));
+    }
     if (gap == "link") return std::string(info_.names->text(static_cast<NameId>(record.a)));
     return gaps.at(gap).empty() ? std::nullopt : std::optional(gaps.at(gap));
   });
 }
 
 std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, std::vector<Tally> steps,
-                                                             const Question& question, Instant run_end) {
+                                                             const Question& question, Instant run_end) const {
   std::int64_t all = 0;
   for (const Tally& step : steps) all += step.count;
   const Instant end =
@@ -118,6 +123,11 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
   for (const Tally& step : steps) sum.add(step, clue);
   if (clue.stage == Clue::overload || clue.stage == Clue::recovery || clue.event == life_cycle::kLinkSaturated ||
       (is_protection(clue) && clue.stage == Clue::origin))
+    return sum;
+  // An emptied cache stays cold while little reaches it, so its misses need not be more frequent.
+  if (const auto crash = first_crashes_.find(system_.group_of(sum.sample.node));
+      clue.event.id() == kEntryMissing.id() && crash != first_crashes_.end() && crash->second.begin <= question.onset &&
+      question.onset - crash->second.begin < kEpisodeGap * 5)
     return sum;
   const double inside = (question.end - question.begin).seconds(), outside = run_end.seconds() - inside;
   const bool is_usual = static_cast<double>(sum.count) * outside < 2 * static_cast<double>(all - sum.count) * inside;

@@ -174,8 +174,11 @@ void MechanismWatch::follow_failed_attempt(const Record& next) {
   const bool has_paused = cause != nullptr && cause->name == calls::kPause.id();
   if (has_paused) cause = info_.recent->find(cause->cause);
   if (cause == nullptr) return;
-  if (cause->kind == RecordKind::timer_fired && cause->name == calls::kTimeout.id())
-    return note(kCallTimedOut.id(), next, cause->time - Instant::nanoseconds(cause->a));
+  if (cause->kind == RecordKind::timer_fired && cause->name == calls::kTimeout.id()) {
+    Record timeout = next;
+    timeout.b = cause->a;  // when the attempt began
+    return note(kCallTimedOut.id(), timeout, cause->time - Instant::nanoseconds(cause->a));
+  }
   if (cause->kind == RecordKind::timer_fired && cause->name == calls::kConnectTimer.id())
     return note(kCallReset.id(), next);
   if (system_.group_of(cause->peer) != system_.group_of(next.peer)) return;
@@ -212,11 +215,13 @@ void MechanismWatch::note(NameId event, const Record& record, Duration timeout) 
   trail.has_failed_call |= clue.explains == harms::kFailures;
   for (auto& [known, earlier] : trail.reasons) {
     // The timeout or reset of a call to an absent node is no second reason.
-    const bool ends_call = (clue.event == kCallTimedOut || clue.event == kCallReset) && earlier.c == 0 &&
+    const bool is_its_timeout = clue.event == kCallTimedOut && record.b <= earlier.time.nanoseconds();
+    const bool ends_call = (is_its_timeout || clue.event == kCallReset) && earlier.c == 0 &&
                            is_absence(clues_[std::get<0>(known)]) && earlier.node == record.node &&
                            std::get<2>(known) == std::get<2>(source);
     if (known != source && !ends_call) continue;
     earlier.c = sample.c;
+    if (is_absence(clue)) earlier.time = sample.time;
     return;
   }
   trail.reasons.emplace(source, sample);

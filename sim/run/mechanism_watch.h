@@ -75,8 +75,8 @@ class MechanismWatch {
   void follow_call(const Record& record);
   void note(NameId event, const Record& record, Duration timeout = {});
   // The sum during the harm, unless the clue is too rare to account for it, or half as frequent at other times.
-  static std::optional<Tally> unusual(const Clue& clue, std::vector<Tally> steps, const Question& question,
-                                      Instant run_end);
+  std::optional<Tally> unusual(const Clue& clue, std::vector<Tally> steps, const Question& question,
+                               Instant run_end) const;
   std::string clause(const Clue& clue, const Tally& tally, const Question& question, const GroupSpec* overloaded) const;
 
   const SystemGraph& system_;

@@ -156,6 +156,27 @@ faults: [{ at: 5s, kill: relay, for: 3s }]
         faults = "{ at: 2s, slow: db, factor: 1.1, for: 15s }, { at: 9s, crash: api, for: 1s }"
         self.assertEqual(self.findings(faults)[0]["occasion"], "the crash of api")
 
+    def test_the_timeout_of_a_retry_is_not_that_of_a_reset_call(self):
+        told = self.mechanism("{ at: 2s, kill: db-1, for: 4s }, { during: 2s..6s, slow: db-2, factor: 20 }",
+                              "api.calls.db.retry={ max_attempts: 2 }")
+        self.assertIn("no answer from db-1, which was down", told)
+        self.assertIn("calls from api to db timed out", told)
+
+    def test_a_backlog_that_waits_at_an_earlier_consumer_is_minor(self):
+        system = """orrery: 1
+title: Two stages
+run_for: 20s
+system:
+  bus: { kind: broker, topics: [a, b] }
+  shop: { kind: publisher, publishes_to: bus/a, arrivals: constant rate=20/s }
+  first: { kind: consumer, subscribes_to: bus/a, publishes_to: bus/b }
+  second: { kind: consumer, subscribes_to: bus/b }
+"""
+        found = {one["subject"]: one for one in self.findings("{ at: 8s, kill: first, for: 2s }", system=system)
+                 if one["evidence"] == "data_pending"}
+        self.assertEqual((found["first"]["minor"], found["second"]["minor"]), (False, True))
+        self.assertIn("until its old session expires (session 45s)", "; ".join(found["first"]["mechanism"]))
+
     def test_the_queue_of_a_slow_shard(self):
         system = """orrery: 1
 title: Shards

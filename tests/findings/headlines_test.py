@@ -222,6 +222,16 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
                              [one["text"] for one in until["findings"]] +
                              [f"{when // (100 * MS) / 10:g} {when // (10 * MS) / 100:g} {text}"
                               for when, text in self.sql("until.orrery", "SELECT time, text FROM notes")[-20:]])
+            # Lost messages are counted at intervals, and the headline then states a lower bound.
+            for group, bound in re.findall(r"(\S+) has lost at least ([\d,]+)", header["headline"]):
+                exact = re.search(rf"{re.escape(group)} has lost ([\d,]+)", known)[1]
+                self.assertLessEqual(int(bound.replace(",", "")), int(exact.replace(",", "")))
+                known += f" {bound}"
+            # While a copy may survive, a write is pending. Only the whole run can date its loss.
+            undecided = {one["group"] for one in until["data"]["accounts"] if one["pending"]}
+            for one in result["findings"]:
+                if one["kind"] == "lost_data" and one["subject"] in undecided:
+                    known += "".join(re.findall(r" at [\d.]+ s", one["text"])[:1])
             self.assertLessEqual(numbers(header["headline"]), numbers(known), (time, header["headline"], known))
             self.checked["headlines with numbers"] += 1
 

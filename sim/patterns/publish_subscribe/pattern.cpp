@@ -284,9 +284,10 @@ std::vector<Clue> publish_subscribe_clues() {
           {kConnectionLost, Clue::origin, kStalls | kLoss | kRepeats, "{group} lost its connection to {peers}"},
           {kWorkFailed, Clue::reaction, harms::kBacklog, "{nodes} kept retrying what had failed",
            [](const Record& failure) { return failure.b > 3; }},
-          {kPartitionGivenUp, Clue::reaction, harms::kBacklog,
-           "{nodes} gave up partitions during a rebalance[; after {crashed} stopped, a rebalance "
-           "can wait for it until its old session expires ({=session})]"},
+          {kRebalanceBegan, Clue::reaction, harms::kBacklog,
+           "a rebalance of {target} began at {time}[; after {crashed_peer} stopped, its partitions "
+           "can stay unread until its old session expires ({>session})]",
+           has_amount},
           {kDeadLettered, Clue::reaction, harms::kBacklog | kLoss, "{group} gave up on messages after {b} attempt{s}",
            [](const Record& letter) { return letter.b > 0; }},
           {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}"},

@@ -95,7 +95,11 @@ std::vector<Reading> closing_readings(const Claim& claim) {
   std::set<Harm> shown;
   const bool is_severe = std::ranges::any_of(
       claim.findings, [](const RunFinding& one) { return one.kind <= Harm::failed_requests && !one.is_minor; });
+  const auto failed = std::ranges::find(claim.findings, Harm::failed_requests, &RunFinding::kind);
   for (const RunFinding& part : claim.findings) {
+    // Beside one client's failures, the overdue requests of another would invite a false comparison.
+    if (part.kind == Harm::overdue_requests && shown.contains(Harm::failed_requests) && failed->subject != part.subject)
+      continue;
     if (!(is_notable(part) || (readings.empty() && part.kind == Harm::missed_expectation)) ||
         !shown.insert(part.kind).second)
       continue;
