@@ -87,7 +87,8 @@ void add_values(const Inquiry& inquiry, const Scope& scope, const Parameter& set
                                                : fmt::format("{} {} (now {})", name, value, now);
     all.push_back({is_blamed ? Candidate::Promise::blamed : scope.promise,
                    {{path, value}},
-                   fmt::format("{} {}", change, scope.place)});
+                   fmt::format("{} {}", change, scope.place),
+                   is_own && (read_integer(now) || read_duration(now))});
   }
 }
 

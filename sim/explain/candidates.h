@@ -9,7 +9,8 @@ struct Candidate {
   enum class Promise : std::uint8_t { blamed, at_focus, before_focus, elsewhere };
   Promise promise;
   Overrides overrides;
-  std::string text;  // "workers 32 at api"
+  std::string text;            // "workers 32 at api"
+  bool is_adjustment = false;  // of a number or duration that the group already has
 };
 
 // The most promising first.

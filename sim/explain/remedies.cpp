@@ -124,6 +124,7 @@ class RemedySearch {
       unreliable.text.insert(0, "unreliable: ");
       lines.emplace_back(remedy_line(unreliable)).type = Line::Type::note;
     }
+    note_untested();
     lines.push_back({Line::Type::note,
                      tried == 0 ? "no remedy found; no setting was tried"
                                 : fmt::format("no remedy found that reliably removes a fifth of it, in {} change{}",
@@ -131,6 +132,16 @@ class RemedySearch {
   }
 
  private:
+  // The first promising change that conflicts with another setting.
+  void note_untested() {
+    for (const Candidate& one : candidates_) {
+      if (!one.is_adjustment || one.promise > Candidate::Promise::at_focus) continue;
+      if (const std::string objection = reruns_.objection({one.overrides}); !objection.empty())
+        return inquiry_.lines.push_back(
+            {Line::Type::note, fmt::format("untested: {} needs a further change ({})", one.text, objection)});
+    }
+  }
+
   std::vector<Trial> up_to(Candidate::Promise promise) const {
     std::vector<Trial> trials;
     for (const Candidate& candidate : candidates_)

@@ -83,13 +83,22 @@ RunBody Reruns::body_of(const Trial& trial, const Scenario& changed) const {
   };
 }
 
+tl::expected<Scenario, Diagnostics> Reruns::load(const Trial& trial) const {
+  LoadOptions options{scenario_.variant, scenario_.overrides};
+  options.overrides.insert(options.overrides.end(), trial.overrides.begin(), trial.overrides.end());
+  return parsed_.load(options);
+}
+
+std::string Reruns::objection(const Trial& trial) const {
+  const auto changed = load(trial);
+  return changed ? "" : std::ranges::min(changed.error(), {}, &Diagnostic::severity).text;
+}
+
 void Reruns::run(const std::vector<Trial>& trials, std::size_t reserve) {
   std::vector<std::pair<const Trial*, Scenario>> fresh;
   for (const Trial& trial : trials) {
     if (results_.contains(key_of(trial))) continue;
-    LoadOptions options{scenario_.variant, scenario_.overrides};
-    options.overrides.insert(options.overrides.end(), trial.overrides.begin(), trial.overrides.end());
-    auto changed = parsed_.load(options);
+    auto changed = load(trial);
     if (changed && fresh.size() + reserve >= runs_left()) {
       report_.is_cut_short = true;
       break;

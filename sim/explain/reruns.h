@@ -27,6 +27,8 @@ class Reruns {
   std::size_t gauge_count() const { return gauges_.size(); }
   // nullptr if the trial has not run, or ended with an error.
   const RunResult* result(const Trial& trial = {}) const;
+  // Why the scenario does not load with the trial's changes; empty if it does.
+  std::string objection(const Trial& trial) const;
 
   const Scenario& scenario() const { return scenario_; }
   const SystemGraph& system() const { return system_of(scenario_.groups.front().values); }
@@ -35,6 +37,7 @@ class Reruns {
   const std::optional<RunError>& error() const { return error_; }
 
  private:
+  tl::expected<Scenario, Diagnostics> load(const Trial& trial) const;
   RunBody body_of(const Trial& trial, const Scenario& changed) const;
 
   const ParsedScenario& parsed_;

@@ -28,6 +28,26 @@ bool ignores_failures(const GroupSpec& group, const GroupSpec* target) {
   return ignores;
 }
 
+bool is_of_call(const Clue& clue) {
+  return clue.event == kCallTimedOut || clue.event == kCallReset || clue.event == kCallRefused;
+}
+
+// The zone of all nodes of the target, if they share one and it is not the caller's.
+std::string remote_zone(const Scenario& scenario, const GroupSpec& caller, const GroupSpec* target) {
+  const auto zones_of = [&](const GroupSpec& group) {
+    std::set<std::string> zones;
+    for (const NodeId node : group.nodes) {
+      const auto host =
+          std::ranges::find(scenario.platform.hosts, scenario.placements[index(node)].host, &HostSpec::name);
+      zones.insert(host == scenario.platform.hosts.end() ? "" : host->zone);
+    }
+    return zones;
+  };
+  if (target == nullptr || scenario.platform.zones.size() < 2) return {};
+  const std::set<std::string> zones = zones_of(*target);
+  return zones.size() == 1 && !zones_of(caller).contains(*zones.begin()) ? *zones.begin() : "";
+}
+
 // The consistency level of the group's calls, which decides how many replicas they wait for.
 std::string level_text(const GroupSpec& group, const GroupSpec* target) {
   for (const Link& link : group.links)
@@ -76,6 +96,7 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
       {"repeater", (question.finding.kind == Harm::repeated_data || is_absorbed(question.finding)) && target != nullptr
                        ? target->name
                        : ""},
+      {"zone", remote_zone(scenario_, *group, target)},
       {"level", level_text(*group, target)},
       {"overloaded", adds_load ? overloaded->name : ""},
       {"storm", adds_load && record.time > question.calm ? "a retry storm" : ""}};
@@ -117,6 +138,10 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
   if (steps.empty()) return std::nullopt;
   if (is_of_requests && (clue.stage == Clue::failure || clue.stage == Clue::overload) &&
       steps[0].begin > question.end - (question.end - std::max(begin, question.onset)) / 4)
+    return std::nullopt;
+  // Calls that had mostly failed before a job's trouble began belong to earlier runs of it.
+  if (!is_of_requests && question.finding.kind == Harm::failed_requests && is_of_call(clue) &&
+      steps[steps.size() / 2].begin < question.onset - question.finding.resolution)
     return std::nullopt;
   const bool is_per_request = clue.stage == Clue::failure || clue.stage == Clue::reaction;
   Tally sum{steps[is_per_request ? steps.size() / 2 : 0].sample, 0};

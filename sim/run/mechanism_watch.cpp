@@ -14,7 +14,8 @@
 namespace orrery {
 
 MechanismWatch::MechanismWatch(const Scenario& scenario, const SystemGraph& system, const RunInfo& info)
-    : system_(system),
+    : scenario_(scenario),
+      system_(system),
       info_(info),
       step_(scenario.run_for / 200),
       absences_(scenario.placements.size(), kNoName),

@@ -79,6 +79,7 @@ class MechanismWatch {
                                Instant run_end) const;
   std::string clause(const Clue& clue, const Tally& tally, const Question& question, const GroupSpec* overloaded) const;
 
+  const Scenario& scenario_;
   const SystemGraph& system_;
   const RunInfo& info_;
   const Duration step_;

@@ -177,6 +177,38 @@ system:
         self.assertEqual((found["first"]["minor"], found["second"]["minor"]), (False, True))
         self.assertIn("until its old session expires (session 45s)", "; ".join(found["first"]["mechanism"]))
 
+    def test_a_broker_without_replicas(self):
+        found = self.findings("{ at: 8s, kill: bus, for: 4s }", system=WITH_BROKER)
+        self.assertIn("(replication_factor 1)", str(found))
+        self.assertNotIn("took over partitions", str(found))
+
+    def test_a_dependency_in_another_zone(self):
+        system = """orrery: 1
+title: Two zones
+run_for: 10s
+network: { zones: { east: {}, west: {} }, links: [{ between: east <-> west, latency: 9ms, bandwidth: 1Gbit/s }] }
+system:
+  user: { kind: client, on: west, arrivals: constant rate=20/s, calls: { api: { timeout: 1s } } }
+  api: { kind: service, on: east }
+"""
+        found = self.findings("{ during: 3s..6s, isolate: zone east }", system=system)[0]
+        self.assertIn("api (which runs only in east) timed out", found["mechanism"][0])
+
+    def test_missed_runs_make_no_calls_and_a_shorter_lease_needs_a_shorter_deadline(self):
+        system = """orrery: 1
+title: A job
+run_for: 25s
+system:
+  etcd: { kind: etcd, count: 1 }
+  job: { kind: scheduled-job, count: 2, every: 500ms, calls: { db: { timeout: 300ms } },
+         election: { coordinator: etcd, recipe: kubernetes, lease_duration: 10s, renew_deadline: 6s } }
+  db: { kind: service, data: key-value }
+"""
+        found = self.findings("{ during: 8s..24s, isolate: leader of job }", system=system)
+        timed_out = {one["evidence"]: "timed out" in str(one["mechanism"]) for one in found}
+        self.assertEqual((timed_out["missed_job_runs"], timed_out["failed_job_runs"]), (False, True))
+        self.assertIn("untested: election.lease_duration 3s", self.orrery("explain", "scenario.yaml").stdout)
+
     def test_the_queue_of_a_slow_shard(self):
         system = """orrery: 1
 title: Shards

@@ -31,6 +31,7 @@ void count_observation(Activity& activity, const Observation& one) {
       break;
     case call_arrived:
       ++link().arrived;
+      if (one.ending != Ending::ok) ++link().lost;
       ++activity.operations[{one.node, one.peer, one.name}];
       break;
     case call_ended:
@@ -85,6 +86,7 @@ std::int64_t LinkActivity::calls() const {
 LinkActivity& LinkActivity::operator+=(const LinkActivity& other) {
   sent += other.sent;
   arrived += other.arrived;
+  lost += other.lost;
   retries += other.retries;
   late_answers += other.late_answers;
   redirected += other.redirected;

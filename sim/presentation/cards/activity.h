@@ -37,11 +37,11 @@ struct Endings {
 };
 
 struct LinkActivity {
-  std::int64_t sent = 0, arrived = 0, retries = 0, late_answers = 0;  // of calls
-  Endings endings = {};                                               // of calls
-  Endings messages = {};                                              // all others, by the events that they carry
-  std::int64_t redirected = 0;                                        // of the calls that ended well
-  Instant latest = {};                                                // of all these
+  std::int64_t sent = 0, arrived = 0, lost = 0, retries = 0, late_answers = 0;  // of calls
+  Endings endings = {};                                                         // of calls
+  Endings messages = {};        // all others, by the events that they carry
+  std::int64_t redirected = 0;  // of the calls that ended well
+  Instant latest = {};          // of all these
 
   // Not every caller records what it sends, and a call across a partition never arrives.
   std::int64_t calls() const;

@@ -181,8 +181,8 @@ void ObservationReader::decode_message(const run_file::Event& event, bool was_aw
   const NodeId from = record.peer, to = record.node;
   const bool is_lost = record.kind == RecordKind::dropped;
   if (record.name == ServiceCall::name.id())
-    return out.push_back({record.id, record.time, Observed::call_arrived, from, to, 0, Ending::ok,
-                          name_id(detail_of(event, "operation"))});
+    return out.push_back({record.id, record.time, Observed::call_arrived, from, to, 0,
+                          is_lost ? Ending::disconnected : Ending::ok, name_id(detail_of(event, "operation"))});
   if (record.name == ServiceAnswer::name.id()) {
     if (!is_lost)
       out.push_back({record.id, record.time, was_awaited ? Observed::call_ended : Observed::late_answer, to, from,

@@ -295,12 +295,10 @@ void fill_empty_cards(const CardInput& input, Content& content) {
       const auto add = [&](std::string text) {
         card.parts.push_back({.label = {std::move(text)}, .is_filler = input.groups.size() > kCalmGroups});
       };
-      // Calls that were lost count as arrived.
-      const auto& endings = load.incoming.endings;
-      const char* verb = endings.of(Ending::timeout) + endings.of(Ending::disconnected) > 0 ? "is sent " : "receives ";
-      if (is_empty && load.incoming.arrived > 0)
+      const std::int64_t received = load.incoming.arrived - load.incoming.lost;
+      if (is_empty && received > 0)
         add(input.activity.is_sparse ? phrase::count(load.incoming.calls(), "recent request")
-                                     : verb + phrase::rate(input.activity.rate(load.incoming.arrived)));
+                                     : "receives " + phrase::rate(input.activity.rate(received)));
       else if (is_empty && (load.workers > 0 || are_clients(group)) && load.busy == 0 && input.activity.weight == 1 &&
                client_activity(input, nodes).requests == 0 &&
                std::ranges::any_of(nodes, [&](NodeId node) { return input.runs(node); }))

@@ -98,14 +98,15 @@ std::vector<Reading> closing_readings(const Claim& claim) {
   const auto failed = std::ranges::find(claim.findings, Harm::failed_requests, &RunFinding::kind);
   for (const RunFinding& part : claim.findings) {
     // Beside one client's failures, the overdue requests of another would invite a false comparison.
-    if (part.kind == Harm::overdue_requests && shown.contains(Harm::failed_requests) && failed->subject != part.subject)
-      continue;
+    const bool follows_failures = part.kind == Harm::overdue_requests && shown.contains(Harm::failed_requests);
+    if (follows_failures && failed->subject != part.subject) continue;
     if (!(is_notable(part) || (readings.empty() && part.kind == Harm::missed_expectation)) ||
         !shown.insert(part.kind).second)
       continue;
     const RunFinding whole = whole_harm(part, claim.findings);
     readings.push_back({amount_text(whole), label_text(whole) + (part.part > 0 && part.total > 0 ? " in all" : ""),
                         claim.has_failed || is_severe ? Ink::refusing : Ink::slow});
+    if (follows_failures) readings.back().caption = "overdue (failed or not)";
   }
   return readings;
 }
