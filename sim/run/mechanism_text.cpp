@@ -48,6 +48,20 @@ std::string remote_zone(const Scenario& scenario, const GroupSpec& caller, const
   return zones.size() == 1 && !zones_of(caller).contains(*zones.begin()) ? *zones.begin() : "";
 }
 
+// {=key} is a setting of either group, and {>key} one of the target. {~key} is a timeout of either, and is left out
+// unless the event came about that long after the harm began.
+std::optional<std::string> setting_text(std::string_view gap, const GroupSpec* group, const GroupSpec* target,
+                                        const MechanismWatch::Question& question, Instant time) {
+  const std::string_view key = gap.substr(1);
+  const GroupSpec* owner = gap[0] != '>' && group->values.has(key) ? group : target;
+  if (owner == nullptr || !owner->values.has(key)) return std::nullopt;
+  if (gap[0] == '~') {
+    const Duration timeout = owner->values.duration(key);
+    if (time - question.begin < timeout / 2 || time - question.onset > timeout + timeout / 3) return std::nullopt;
+  }
+  return fmt::format("{} {}", key, owner->values.text(key));
+}
+
 // The consistency level of the group's calls, which decides how many replicas they wait for.
 std::string level_text(const GroupSpec& group, const GroupSpec* target) {
   for (const Link& link : group.links)
@@ -101,17 +115,7 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
       {"overloaded", adds_load ? overloaded->name : ""},
       {"storm", adds_load && record.time > question.calm ? "a retry storm" : ""}};
   return fill_phrase(clue.told, [&](std::string_view gap) -> std::optional<std::string> {
-    if (gap.starts_with('=')) {  // a setting of either group
-      gap.remove_prefix(1);
-      for (const GroupSpec* owner : {group, target})
-        if (owner != nullptr && owner->values.has(gap)) return fmt::format("{} {}", gap, owner->values.text(gap));
-      return std::nullopt;
-    }
-    if (gap.starts_with('>')) {  // a setting of the peer's group
-      gap.remove_prefix(1);
-      if (target == nullptr || !target->values.has(gap)) return std::nullopt;
-      return fmt::format("{} {}", gap, target->values.text(gap));
-    }
+    if (gap.find_first_of("=>~") == 0) return setting_text(gap, group, target, question, record.time);
     if (gap == "link") return std::string(info_.names->text(static_cast<NameId>(record.a)));
     return gaps.at(gap).empty() ? std::nullopt : std::optional(gaps.at(gap));
   });

@@ -133,12 +133,14 @@ void Occasions::add_to(RunFinding& finding, Instant run_end) const {
       return one.began.time <= episode.begin &&
              episode.begin - (one.end <= episode.begin ? one.end : one.began.time) <= moment;
     };
-    // An earlier fault in the same group has used up its redundancy.
+    // An earlier fault in the same group has used up its redundancy, and a surge uses up the spare capacity anywhere.
+    const auto is_surge = [](const Strike& one) { return static_cast<NameId>(one.began.a) == name_id("overload"); };
     if (episode.amount >= kWaveMin)
       try_those([&](const Strike& one) {
-        return is_sudden(one) || (one.end > episode.begin && std::ranges::any_of(near, [&](const Strike* other) {
-                                    return other->groups == one.groups && is_sudden(*other);
-                                  }));
+        return is_sudden(one) ||
+               (one.end > episode.begin && std::ranges::any_of(near, [&](const Strike* other) {
+                  return (other->groups == one.groups || is_surge(one) || is_surge(*other)) && is_sudden(*other);
+                }));
       });
     // A relapse without a new fault continues the episode before it.
     if (const Episode* before = &episode == finding.episodes.data() ? nullptr : &episode - 1;

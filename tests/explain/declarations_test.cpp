@@ -71,8 +71,8 @@ TEST_CASE("clues name distinct events and known gaps") {
       CHECK(events.insert(clue.event.id()).second);
       fill_phrase(clue.told, [&](std::string_view gap) {
         const auto declares = [&](const NodeKind& kind) { return kind.parameters->find(gap.substr(1)) != nullptr; };
-        CHECK((gap.find_first_of("=>") == 0 ? std::ranges::any_of(node_kinds(), declares)
-                                            : std::ranges::count(gaps, gap) == 1));
+        CHECK((gap.find_first_of("=>~") == 0 ? std::ranges::any_of(node_kinds(), declares)
+                                             : std::ranges::count(gaps, gap) == 1));
         return "0";
       });
     }

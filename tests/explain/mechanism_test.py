@@ -208,6 +208,10 @@ system:
         timed_out = {one["evidence"]: "timed out" in str(one["mechanism"]) for one in found}
         self.assertEqual((timed_out["missed_job_runs"], timed_out["failed_job_runs"]), (False, True))
         self.assertIn("untested: election.lease_duration 3s", self.orrery("explain", "scenario.yaml").stdout)
+        self.assertIn("a silent leader", str(found))
+        found = self.findings("{ at: 2s, crash: etcd, for: 25s }", system=system.replace("25s", "50s"))
+        self.assertRegex(str(found), r"acquired the lease [^(]*'")
+        self.assertNotIn("a silent leader", str(found))
 
     def test_the_queue_of_a_slow_shard(self):
         system = """orrery: 1

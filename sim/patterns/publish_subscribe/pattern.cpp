@@ -294,7 +294,7 @@ std::vector<Clue> publish_subscribe_clues() {
           {kClientConnected, Clue::recovery, kStalls | kLoss, "{peers} reconnected[{several||, one}] at {time}",
            [](const Record& connected) { return connected.time.seconds() > 1; }},
           {kPartitionLed, Clue::recovery, kStalls,
-           "{node} took over partitions {when}[ (a silent broker stays leader and in sync for its {=session})]",
+           "{node} took over partitions {when}[ (a silent broker stays leader and in sync for its {~session})]",
            [](const Record& led) { return led.b > 1; }}};
 }
 

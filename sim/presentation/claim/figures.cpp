@@ -35,7 +35,7 @@ ClaimAt worst_of(const Claim& claim, Instant until) {
   const double sign = caption_of(*claim.metric).better == Better::higher ? -1 : 1;
   Instant from = Instant::at(claim.end.since_start() / 20 + claim.trailing.value_or(Duration()));
   for (const RunFinding& finding : claim.findings)
-    if ((finding.kind == Harm::failed_requests || claim.is_found) && !finding.episodes.empty())
+    if ((finding.kind == Harm::failed_requests || (claim.is_found && !finding.is_minor)) && !finding.episodes.empty())
       from = std::min(from, finding.episodes.front().begin);
   Instant worst = until;
   for (std::size_t i = claim.index_at(from), last = claim.index_at(until); i < last; ++i)

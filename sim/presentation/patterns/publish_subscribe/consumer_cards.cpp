@@ -185,10 +185,11 @@ struct ConsumerCards {
                           phrase::duration(group.values.duration("retention"))));
     else if (lost > 0)
       out.say(Rank::loss, group, fmt::format("{} has lost {}", group.name, lost_text()));
+    const auto is_stuck = [&](const NodeId& node) { return poison({&node, 1}) != nullptr; };
     if (const Record* failure = poison(group.nodes);
         failure != nullptr && count(pubsub::kDeadLettered, group.nodes) == 0)
       out.say(Rank::failing, group,
-              has_offsets
+              has_offsets && std::ranges::count_if(group.nodes, is_stuck) == 1
                   ? fmt::format("{} keeps retrying a {}, and all behind it wait", out.name(failure->node), failing)
                   : fmt::format("{} keeps retrying {}s", group.name, failing));
     // A stray duplicate is normal with at-least-once delivery.
