@@ -90,6 +90,13 @@ std::vector<Overrides> causes_of(const Inquiry& inquiry) {
   return causes;
 }
 
+// The same client suffers again after the first harm is over, and for another reason.
+bool is_aftermath(const RunFinding& later, const RunFinding& first) {
+  return later.subject == first.subject && later.total > 0 && later.amount > first.amount && !first.episodes.empty() &&
+         !later.episodes.empty() && later.episodes.front().begin >= first.episodes.back().last &&
+         !later.mechanism.empty() && later.mechanism != first.mechanism;
+}
+
 // Faults that were survived, then the fallbacks and rollbacks with their causes. They need no remedy.
 void add_absorbed(Report& report, Reruns& reruns) {
   bool is_told = false;
@@ -167,7 +174,8 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
       const RunFinding& finding = inquiry.finding;
       const bool is_milder =
           finding.kind > Harm::failed_requests || finding.is_minor || finding.kind == first.finding.kind;
-      if (&first != &inquiry && is_milder && !causes_of(inquiry).empty()) inquiry.follows = &first - inquiries.data();
+      if (&first != &inquiry && is_milder && !is_aftermath(finding, first.finding) && !causes_of(inquiry).empty())
+        inquiry.follows = &first - inquiries.data();
       inquiry.is_secondary |= inquiry.follows.has_value();
       if (!request.seeks_remedies || finding.kind == Harm::missed_expectation) continue;
       if (!finding.mechanism.empty()) inquiry.lines.push_back({Line::Type::how, mechanism_text(finding)});

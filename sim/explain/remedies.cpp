@@ -179,15 +179,16 @@ class RemedySearch {
   }
 
   Line remedy_line(const Candidate& candidate) const {
-    int harmed = 0, helped = 0;
+    int harmed = 0, helped = 0, worsened = 0;
     for (std::uint64_t offset = 0; offset < kSeeds; ++offset) {
       const RunResult *before = reruns_.result({{}, offset}), *after = reruns_.result({candidate.overrides, offset});
       if (before == nullptr || after == nullptr || amount_in(inquiry_, before) == 0) continue;
       ++harmed;
+      worsened += kReduced * amount_in(inquiry_, after) > amount_in(inquiry_, before) ? 1 : 0;
       helped += amount_in(inquiry_, after) <= kReduced * amount_in(inquiry_, before) ? 1 : 0;
     }
-    Line line = rerun_line(2 * helped > harmed ? Line::Type::helps : Line::Type::no_help, candidate.text, inquiry_,
-                           candidate.overrides, reruns_);
+    Line line = rerun_line(2 * helped > harmed && worsened == 0 ? Line::Type::helps : Line::Type::no_help,
+                           candidate.text, inquiry_, candidate.overrides, reruns_);
     line.text +=
         harmed == 1 ? " (not confirmed at another seed)" : fmt::format(" (better at {} of {} seeds)", helped, harmed);
     line.adds = price_of(*reruns_.result({candidate.overrides}), reruns_).texts;

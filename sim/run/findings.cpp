@@ -256,6 +256,15 @@ void FindingWatch::mark_minor_requests(RunFinding& finding, std::span<const RunF
 void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding> all, Instant end) const {
   const GroupSpec* subject = system_.find(finding.subject);
   if (subject == nullptr) return;
+  // A backlog without a date has the mechanism of the lag that lasts to the end.
+  for (const RunFinding& lag : all)
+    if (finding.kind == Harm::backlog && finding.episodes.empty() && finding.is_ongoing && lag.kind == finding.kind &&
+        lag.subject == finding.subject && lag.is_ongoing && !lag.episodes.empty()) {
+      RunFinding dated = lag;
+      add_mechanism(dated, all, end);
+      finding.mechanism = dated.mechanism;
+      return;
+    }
   const std::set<const GroupSpec*> path = path_of(finding, system_);
   const auto is_on_path = [&](const GroupSpec* group, const GroupSpec* target) {
     // Callers and their brokers repeat effects. Otherwise, what a shared server does for others is beside the point.

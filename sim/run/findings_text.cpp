@@ -177,8 +177,7 @@ std::string summary_text(std::span<const RunFinding> findings) {
   auto main = std::ranges::find_if(findings, is_notable);
   if (main == findings.end()) main = std::ranges::find(findings, Harm::missed_expectation, &RunFinding::kind);
   if (main == findings.end()) return {};
-  // The ledger's example names the very step that went wrong.
-  const bool has_mechanism = !main->mechanism.empty() && (main->kind != Harm::wrong_data || main->example.empty());
+  const bool has_mechanism = !main->mechanism.empty();
   // Without a date, the occasion lists every fault.
   const bool is_vague = has_mechanism && main->episodes.empty() && main->occasion.size() > kLengthMax / 4;
   std::string summary = is_vague ? dated_text(*main) : finding_text(*main);

@@ -205,6 +205,8 @@ void MechanismWatch::add_blocked_caller(std::vector<std::string>& clauses, const
 std::vector<std::string> MechanismWatch::mechanism(const Question& question, Instant run_end) const {
   const RunFinding& finding = question.finding;
   if (finding.is_declined) return {"no call failed; the application answered with a refusal or a version conflict"};
+  // The ledger's example names the step that went wrong. Calls that failed meanwhile need not have been that step.
+  if (finding.kind == Harm::wrong_data && !finding.example.empty()) return {};
   std::vector<std::string> clauses;
   std::set<const GroupSpec*> places, absent, callers;
   const Found reasons = main_reasons(question);
@@ -245,6 +247,12 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
     const bool is_aside = (!is_own && question.bystanders.contains(group)) ||
                           (question.bystanders.contains(target) && !(is_own && clue.stage == Clue::recovery));
     if (is_aside && clue.event.id() != kEntryFound.id()) continue;  // no fault causes a hit in a cache
+    // What a writer fails to send is no backlog.
+    if (finding.kind == Harm::backlog && is_reason_[position] && !is_own && !group->kind->consumer &&
+        target != nullptr && std::ranges::any_of(group->links, [to = target](const Link& link) {
+          return link.to == to && link.publishes();
+        }))
+      continue;
     // A controller acts on the path from outside.
     const bool is_control = clue.stage == Clue::recovery && target != nullptr && !group->kind->server;
     if ((clue.explains & sought) == 0 || !question.is_on_path(is_control ? target : group, target) ||
@@ -253,8 +261,6 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
     if (const auto sum = unusual(clue, steps, question, run_end)) stages[clue.stage].emplace_back(&clue, *sum);
   }
   if (finding.kind == Harm::lost_data && stages.contains(Clue::origin)) stages.erase(Clue::failure);
-  // The ledger's example tells why a key differs. Calls that failed meanwhile need not have been its writes.
-  if (finding.evidence == "data_differing") return {};
   if (finding.evidence == "data_set_aside") stages.erase(Clue::recovery);  // none brings those events back
   for (const Clue::Stage stage : {Clue::overload, Clue::failure, Clue::reaction})
     std::ranges::stable_sort(stages[stage], {}, [&](const auto& one) {
@@ -274,6 +280,8 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
     queues.erase(queues.begin());
   const GroupSpec* overloaded = queues.empty() ? nullptr : system_.group_of(queues[0].second.sample.node);
   if (overloaded != nullptr && !clauses.empty()) add_blocked_caller(clauses, *overloaded, question, run_end);
+  if (overloaded == nullptr && !reasons.empty() && reasons[0].first->event == kCalledPaused)
+    add_blocked_caller(clauses, *system_.group_of(reasons[0].second.sample.peer), question, run_end);
   const std::size_t reason_count = clauses.size();
   for (const auto& [stage, found] : stages)
     for (const auto& [clue, tally] : found) {

@@ -151,7 +151,10 @@ void MechanismWatch::follow_delay(Record record) {
         sent->kind == RecordKind::invoked)
       note(kCalledDown.id(),
            {sent->time, sent->id, sent->cause, sent->kind, sent->node, kNoName, record.node, sent->a});
-  } else if (back_at_[index(record.node)] < Instant::nanoseconds(record.a)) {
+    // A stream can hold a message for long before its connection is reset.
+    if (absences_[index(record.node)] != kNoName || record.time - Instant::nanoseconds(record.a) < kEpisodeGap) return;
+  }
+  if (back_at_[index(record.node)] < Instant::nanoseconds(record.a)) {
     record.a = record.time.nanoseconds() - record.a;
     note((record.kind == RecordKind::synced ? kSlowSync : kSlowMessage).id(), record);
   }

@@ -30,7 +30,7 @@ std::vector<Clue> service_clues() {
       {kEntryFound, overload, kStale, "[{group} served cached entries, which it keeps for up to its {=ttl}]"},
       {kSlowSync, origin, kStalls | kStale, "{node} waited {duration} for a write to its disk"},
       {kSlowMessage, origin, kStalls | kStale | kRepeats,
-       "messages from {peers} to {nodes} were held up for as long as {duration}"},
+       "messages from {peers} to {nodes} were held up, at worst for {duration} or more"},
       {kLostMessage, origin, kStalls | kStale | kRepeats | kLoss,
        "the network dropped messages from {peers} to {nodes}"},
       {service::kQueueLength.name, overload, kStalls, "the queue for workers at {node} grew to {a}"},

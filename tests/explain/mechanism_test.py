@@ -73,7 +73,8 @@ class Mechanisms(ProgramTest):
         self.assertEqual(self.mechanism("{ at: 2s, outage: db-2, for: 2s }"), "db-2 returned errors")
 
     def test_delayed_messages_but_not_those_that_wait_for_a_paused_node(self):
-        self.assertIn("to db were held up for as long as 1 s", self.mechanism("{ during: 2s..8s, delay: api -> db, by: 1s }"))
+        self.assertIn("to db were held up, at worst for 1 s or more",
+                      self.mechanism("{ during: 2s..8s, delay: api -> db, by: 1s }"))
         self.assertNotIn("held up", self.mechanism("{ at: 2s, pause: db-1, for: 2s }"))
 
     def test_each_reason_has_its_count(self):
@@ -176,6 +177,16 @@ system:
                  if one["evidence"] == "data_pending"}
         self.assertEqual((found["first"]["minor"], found["second"]["minor"]), (False, True))
         self.assertIn("until its old session expires (session 45s)", "; ".join(found["first"]["mechanism"]))
+
+    def test_a_backlog_is_not_due_to_failed_writes(self):
+        system = SYSTEM + """  bus: { kind: broker, count: 3 }
+  front: { kind: service, data: key-value, publishes_to: bus }
+  writer: { kind: client, arrivals: constant rate=40/s, mix: { put: 100% }, calls: { front: { timeout: 1s } } }
+  sink: { kind: consumer, subscribes_to: bus, calls: { idle: { timeout: 1s } } }
+"""
+        found = self.findings("{ during: 6s..20s, outage: idle }, { at: 9s, kill: bus-2, for: 8s }", system=system)
+        told = next(one["mechanism"] for one in found if one["evidence"] == "data_pending")
+        self.assertEqual(told[0], "idle returned errors")
 
     def test_a_broker_without_replicas(self):
         found = self.findings("{ at: 8s, kill: bus, for: 4s }", system=WITH_BROKER)

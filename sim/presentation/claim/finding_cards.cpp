@@ -61,7 +61,8 @@ class FindingCards final : public Contributor {
       if (finding.is_minor || finding.episodes.empty() || has_own_claim(input_.scenario)) continue;
       const Episode* episode = finding.episode_at(frame.time);
       if (finding.kind == Harm::stale_reads && has_begun && frame.time <= finding.episodes.back().last)
-        content.conditions.push_back({Rank::failing, fmt::format("Some reads by {} have been stale", finding.subject)});
+        content.conditions.push_back(
+            {Rank::failing, fmt::format("Some reads by {} have been stale", finding.subject), finding.subject});
       else if (episode != nullptr && frame.time <= episode->last)
         finding.resolution > Duration() ? add_trouble(finding, content) : name_change(finding, *episode, content);
     }

@@ -179,7 +179,12 @@ Selection select_conditions(const ContentReader& reader, const Content& content,
     const auto is_it = [&](const Group& group) { return group.name == one.group && group.kind->has_operations; };
     return scenario != nullptr && std::ranges::any_of(scenario->groups, is_it);
   };
-  if (is_authored ? !has_loss : !said.take(failing, kLong, is_of_client)) said.take(failing, kLong);
+  // The large figure shows the first finding, so the headline begins with it.
+  const std::span<const RunFinding> findings = reader.marks().findings();
+  const bool has_lead =
+      !is_authored && !findings.empty() && findings[0].total == 0 &&
+      said.take(failing, kLong, [&](const Condition& one) { return one.group == findings[0].subject; });
+  if (is_authored ? !has_loss : !said.take(failing, kLong, is_of_client) && !has_lead) said.take(failing, kLong);
   const bool is_troubled = !said.chosen.empty();
   // Why nothing has gone wrong is not seen in the events.
   if (is_verdict) said.take(averted, kLong, is_of_pattern);
