@@ -63,7 +63,8 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
     for (const std::string& limit : result->unmodelled) list.whole->figure += ". Caveat for " + limit;
     if (list.whole->verdict == Verdict::held) {
       const std::string held = held_text({&*result, 1});
-      list.whole->claim = held == "all held" ? "The run went as the scenario expects." : "Overall result: " + held + ".";
+      list.whole->claim =
+          held == "all held" ? "The run went as the scenario expects." : "Overall result: " + held + ".";
       list.warning = data_warning(*result);
       list.checksNothing = expects_nothing(*result);
     }

@@ -56,7 +56,8 @@ void append_json(std::string& out, const Description& description) {
   char* end = buffer.data();
   *end++ = '{';
   for (auto item = items.begin(); item != items.end();) {
-    const auto last = std::find_if(item + 1, items.end(), [&](const auto& other) { return other.first != item->first; });
+    const auto last =
+        std::find_if(item + 1, items.end(), [&](const auto& other) { return other.first != item->first; });
     if (item != items.begin()) *end++ = ',';
     end = write_json_string(end, item->first);
     *end++ = ':';

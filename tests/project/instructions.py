@@ -42,7 +42,8 @@ system:
 class Instructions(ProgramTest):
     def count(self, arguments, command="run"):
         """Of the process that runs the scenario; its count includes what its parent did before the fork."""
-        done = self.orrery("--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=%p.out", "--trace-children=yes",
+        done = self.orrery("--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=%p.out",
+                           "--trace-children=yes",
                            self.program, command, *arguments, program="valgrind", codes=[0, 1, 4])
         return max(int(count.replace(",", "")) for count in re.findall(r"I +refs: +([\d,]+)", done.stderr))
 

@@ -48,7 +48,8 @@ class CardBrowser final : public QTextBrowser {
     for (QTextFrame* table : document()->rootFrame()->childFrames()) {
       // Qt misplaces the bounds of a padded table, so its first paragraph gives the corner.
       const QAbstractTextDocumentLayout& laid = *document()->documentLayout();
-      const QRectF bounds(laid.blockBoundingRect(table->firstCursorPosition().block()).topLeft() - kPadding, laid.frameBoundingRect(table).size());
+      const QRectF bounds(laid.blockBoundingRect(table->firstCursorPosition().block()).topLeft() - kPadding,
+                          laid.frameBoundingRect(table).size());
       painter.setBrush(table->frameFormat().borderBrush());
       painter.drawRoundedRect(bounds.adjusted(0, 0, -1, -1 - table->frameFormat().topMargin()), 10, 10);
     }
@@ -64,8 +65,9 @@ QString cardHtml(const QString& cells, const QColor& face = Look::instance().gro
 
 // The text hangs beside its sign.
 QString itemHtml(const QString& sign, picture::Ink ink, const QString& html) {
-  return cardHtml(QStringLiteral("<td width=%1 style='color:%2; padding-right:0'><b>%3</b></td><td style='padding-left:0'>%4</td>")
-      .arg(QString::number(scaledPixels(32)), textColourOf(ink).name(), sign, html));
+  return cardHtml(
+      QStringLiteral("<td width=%1 style='color:%2; padding-right:0'><b>%3</b></td><td style='padding-left:0'>%4</td>")
+          .arg(QString::number(scaledPixels(32)), textColourOf(ink).name(), sign, html));
 }
 
 // The whole text is the link, but only the action looks like one.
@@ -109,8 +111,9 @@ QString explanationHtml(const QJsonArray& explained, qsizetype position) {
   for (qsizetype i = 0; i < lines.size(); ++i) {
     QString text = lines[i][u"text"].toString();
     // The steps of a mechanism begin with the names of nodes, which keep their case.
-    text = lines[i][u"label"] == QLatin1String("how") ? "<ul><li>" + htmlOf(text.replace("; ", "\n")).replace("\n", "<li>") + "</ul>"
-                                                      : htmlOf(capitalised(text));
+    text = lines[i][u"label"] == QLatin1String("how")
+               ? "<ul><li>" + htmlOf(text.replace("; ", "\n")).replace("\n", "<li>") + "</ul>"
+               : htmlOf(capitalised(text));
     if (!lines[i][u"overrides"].toArray().isEmpty())
       text = linkHtml(QStringLiteral("compare:%1#%2").arg(position).arg(i), text, QObject::tr("Compare"));
     for (const auto& harm : lines[i][u"adds"].toArray())
@@ -146,7 +149,8 @@ QString findingsHtml(const std::vector<ListedFinding>& findings, const Explainer
     title.replace(u'_', u' ');
     if (!explanation.isEmpty()) title = "<b>" + title + "</b>";
     if (begin) title = linkHtml(QStringLiteral("seek:%1").arg(begin->nanoseconds()), title, QObject::tr("Show"));
-    all += itemHtml("●", is_notable(finding) ? picture::Ink::refusing : picture::Ink::down, title + details + explanation);
+    all +=
+        itemHtml("●", is_notable(finding) ? picture::Ink::refusing : picture::Ink::down, title + details + explanation);
   }
   if (state.report[u"cut_short"].toBool() || explained.isEmpty())
     all.prepend(remarkHtml(state.report[u"summary"].toString()));
@@ -205,9 +209,11 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
   text->setOpenLinks(false);
   text->document()->setDocumentMargin(12);
   text->document()->setDefaultStyleSheet(
-      QStringLiteral("p { margin: 12px 0 0 0 } h4 { margin: 16px 0 2px 0; font-size: large } h4, p, b { font-weight: 600 }"
-                     " td { padding: %1px %2px } ul { margin: 0 } li { margin-top: 3px } a { text-decoration: none }")
-          .arg(CardBrowser::kPadding.y()).arg(CardBrowser::kPadding.x()));
+      QStringLiteral(
+          "p { margin: 12px 0 0 0 } h4 { margin: 16px 0 2px 0; font-size: large } h4, p, b { font-weight: 600 }"
+          " td { padding: %1px %2px } ul { margin: 0 } li { margin-top: 3px } a { text-decoration: none }")
+          .arg(CardBrowser::kPadding.y())
+          .arg(CardBrowser::kPadding.x()));
   setFocusProxy(text);
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(0, 0, 0, 0);

@@ -307,7 +307,8 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
       write("╌╌ " + figureOf(series, other_.series[i].whole), look.quietInk());
       write("━━ " + figureOf(series, series.whole), look.of(Tone::serving));
     } else if (!session().isCovered()) {
-      write((series.isRunningTotal ? tr("reaches %1") : tr("%1 overall")).arg(figureOf(series, series.whole)), look.quietInk());
+      write((series.isRunningTotal ? tr("reaches %1") : tr("%1 overall")).arg(figureOf(series, series.whole)),
+            look.quietInk());
     }
   }
 }

@@ -31,7 +31,9 @@ void EventLogDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
   const bool isCurrent = index.data(EventLogModel::currentRole).toBool();
   const bool isStory = index.data(EventLogModel::storyRole).toBool();
   painter->save();
-  painter->fillRect(where, isSelected ? option.palette.color(QPalette::Highlight) : isCurrent ? look.hairline() : look.panel());
+  painter->fillRect(where, isSelected  ? option.palette.color(QPalette::Highlight)
+                           : isCurrent ? look.hairline()
+                                       : look.panel());
   painter->fillRect(where.left(), where.bottom(), where.width(), 1, look.hairline());
 
   // The drawer is narrow, so the sentence has a line of its own. Each cell paints its part of the whole row.

@@ -61,7 +61,8 @@ class StateDelegate final : public QStyledItemDelegate {
     }
     painter->setFont(font);
     painter->setPen(ink);
-    painter->drawText(text, Qt::AlignVCenter | (index.column() == StateModel::sinceColumn ? Qt::AlignRight : Qt::AlignLeft),
+    painter->drawText(text,
+                      Qt::AlignVCenter | (index.column() == StateModel::sinceColumn ? Qt::AlignRight : Qt::AlignLeft),
                       linesWithin(index.data().toString(), font, text.size()).join(u'\n'));
     painter->restore();
   }
@@ -69,7 +70,8 @@ class StateDelegate final : public QStyledItemDelegate {
   QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
     const double s = Look::instance().scale();
     const bool hasTime = !index.siblingAtColumn(StateModel::sinceColumn).data().toString().isEmpty();
-    const bool isSentence = index.siblingAtColumn(StateModel::valueColumn).data().toString().size() > (hasTime ? 20 : 30);
+    const bool isSentence =
+        index.siblingAtColumn(StateModel::valueColumn).data().toString().size() > (hasTime ? 20 : 30);
     return {10, qRound((isSentence ? 44 : index.parent().isValid() ? 28 : 42) * s)};
   }
 };

@@ -48,7 +48,8 @@ QLabel* addParagraph(QVBoxLayout& column, const QString& words, double pixels, Q
 StoryPanel::StoryPanel(const run_file::Head& head, QAction* play, QWidget* parent) : QScrollArea(parent) {
   setAccessibleName(tr("Story"));
   QVBoxLayout& column = columnOf(*this);
-  addParagraph(column, qt(head.title.empty() ? head.scenario : head.title), 18, QFont::DemiBold)->setContentsMargins(0, 0, 24, 0);
+  addParagraph(column, qt(head.title.empty() ? head.scenario : head.title), 18, QFont::DemiBold)
+      ->setContentsMargins(0, 0, 24, 0);
   name_ = addParagraph(column, qt(head.scenario), 12);
   name_->setForegroundRole(QPalette::PlaceholderText);
   if (!head.overrides.empty())
@@ -90,7 +91,8 @@ void KnobPanel::want(const QString& path, const QString& value) {
 
 void KnobPanel::addSeed(QVBoxLayout& column) {
   addParagraph(column, tr("Seed"), 15, QFont::DemiBold);
-  addParagraph(column, tr("The same seed always gives the same run."), 13)->setForegroundRole(QPalette::PlaceholderText);
+  addParagraph(column, tr("The same seed always gives the same run."), 13)
+      ->setForegroundRole(QPalette::PlaceholderText);
   auto* row = new QHBoxLayout;
   auto* seed = new QLineEdit(QString::number(order_.seed), this);
   seed->setAccessibleName(tr("Seed"));

@@ -49,7 +49,8 @@ constexpr ScriptCommand kScriptCommands[] = {
     {"published", "Repeat published experiments and compare the results",
      "Arguments: --only PART, --trials N (elections per experiment), --seed N (first seed), --set PATH=VALUE (a custom "
      "election experiment; repeatable). Once the program is built, --help lists the parts and paths."},
-    {"measured", "Compare predictions with measurements of real systems", "Arguments: CASE... (default: all), --write (update the stored results)."},
+    {"measured", "Compare predictions with measurements of real systems",
+     "Arguments: CASE... (default: all), --write (update the stored results)."},
     {"differential", "Compare with real products at random settings", "Arguments: STEP. Its --help lists the steps."},
     {"bench", "Run the benchmarks", "Arguments are passed to Google Benchmark, such as --benchmark_filter=phold."},
     {"pictures", "Retake the pictures of the manual", "Arguments: FILE... (default: all files in docs/pictures)."},
