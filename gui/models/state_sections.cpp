@@ -241,9 +241,9 @@ QString headlineOf(const Moment& moment, NodeId node) {
   const run_file::NodeState& state = moment.frame.state.nodes[index(node)];
   const QString is = !state.up && state.since == Instant::start() ? StateModel::tr("not started")
                      : !state.up                                  ? StateModel::tr("down")
-                     : state.paused                               ? StateModel::tr("paused")
+                     : state.paused                               ? StateModel::tr("paused; up")
                                                                   : StateModel::tr("up");
-  return StateModel::tr("%1 in group %2, on %3; %4 %5")
+  return StateModel::tr("Kind %1, group %2, host %3; %4 %5")
       .arg(QString::fromStdString(info.kind), QString::fromStdString(info.group), QString::fromStdString(info.host), is,
            sinceText(state.since));
 }

@@ -32,15 +32,9 @@ std::string rounded_text(std::int64_t milliseconds) {
 // A scenario that gives a setting by its product's name refuses the kind's name for it.
 std::string written_path(const Scope& scope, const Parameter& setting, const std::string& source) {
   if (scope.group != nullptr)
-    for (const Preset* preset : presets_of(*scope.group->kind)) {
-      const ParameterValues& values = scope.group->values;
-      const std::string like = preset->full_path("like");
-      if (!values.has(like) || values.text(like) != preset->name) continue;
-      for (const ProductSetting& own : preset->settings)
-        if (!own.name.empty() && preset->full_path(own.path) == setting.path &&
-            source.find(own.name) != std::string::npos)
-          return fmt::format("system.{}.{}", scope.group->name, preset->full_path(own.name));
-    }
+    if (const std::string name = written_name(*scope.group->kind, scope.group->values, setting.path, source);
+        name != setting.path)
+      return fmt::format("system.{}.{}", scope.group->name, name);
   return fmt::format("{}.{}", scope.path, setting.path);
 }
 

@@ -71,6 +71,18 @@ std::vector<const Preset*> presets_of(const NodeKind& kind) {
   return fitting;
 }
 
+std::string written_name(const NodeKind& kind, const ParameterValues& values, std::string_view path,
+                         std::string_view source) {
+  for (const Preset* preset : presets_of(kind)) {
+    const std::string like = preset->full_path("like");
+    if (!values.has(like) || values.text(like) != preset->name) continue;
+    for (const ProductSetting& own : preset->settings)
+      if (!own.name.empty() && preset->full_path(own.path) == path && source.find(own.name) != std::string_view::npos)
+        return preset->full_path(own.name);
+  }
+  return std::string(path);
+}
+
 void add_presets(NodeKind& kind) {
   std::map<std::string, std::string> choices;
   for (const Preset* preset : presets_of(kind))

@@ -106,6 +106,9 @@ struct Preset {
 // Several rows can have one name, for different kinds.
 std::span<const Preset> presets();
 std::vector<const Preset*> presets_of(const NodeKind& kind);
+// The name that the scenario's text uses for a setting of the group: that of its product, or else `path`.
+std::string written_name(const NodeKind& kind, const ParameterValues& values, std::string_view path,
+                         std::string_view source);
 // Adds the setting `like`.
 void add_presets(NodeKind& kind);
 

@@ -77,7 +77,8 @@ std::string bounds_text(const Expectation& expectation) {
   };
   if (expectation.at_least) add("at least", *expectation.at_least);
   if (expectation.at_most) add("at most", *expectation.at_most);
-  if (expectation.is && expectation.kind != ExpectationKind::state) add("exactly", *expectation.is);
+  if (expectation.is && expectation.kind != ExpectationKind::state)
+    add(expectation.kind == ExpectationKind::invariants ? "should be" : "exactly", *expectation.is);
   return text;
 }
 

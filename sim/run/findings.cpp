@@ -121,6 +121,24 @@ void add_metric_finding(const MetricFinding& figure, const SummaryQuery& asked, 
                       .is_minor = is_minor});
 }
 
+// A metric and an invariant can count the same cases. The metric has the plainer words, and the invariant the first
+// case.
+void merge_violations(std::vector<RunFinding>& findings) {
+  for (RunFinding& violation : findings)
+    for (RunFinding& damage : findings) {
+      if (violation.kind != Harm::violation || violation.is_minor || damage.kind != Harm::wrong_data ||
+          damage.resolution == Duration() || damage.amount != violation.amount || damage.episodes.empty())
+        continue;
+      const Duration delay = damage.episodes.front().begin - violation.episodes.front().begin;
+      if (delay < Duration() || delay > damage.resolution) continue;
+      violation.is_minor = true;
+      damage.record = violation.record;
+      damage.example = violation.example;
+      damage.is_expected = violation.is_expected;
+      if (damage.amount == 1) std::tie(damage.episodes, damage.resolution) = std::pair(violation.episodes, Duration());
+    }
+}
+
 }  // namespace
 
 std::vector<RunFinding> verdict_findings(const RunResult& result) {
@@ -283,9 +301,16 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
     question.begin = std::max(question.begin, main->begin - finding.resolution - lead - kEpisodeGap / 5);
     question.onset = main->begin;
     if (finding.total == 0) question.bystanders = occasions_.bystanders(*main);
+    for (const Strike& strike : strikes())
+      if (static_cast<NameId>(strike.began.a) == name_id("slow") && std::ranges::count(main->faults, strike.id) > 0)
+        question.slowed = system_.group_of(strike.began.peer);
     if (!main->faults.empty()) question.begin = std::max(question.begin, strikes().front().began.time);
     if (main->amount > 0 || finding.resolution > Duration()) question.end = main->last;
-    if (is_scattered(finding)) question.end = finding.episodes.back().last;
+    // Clues from separate incidents would read as one story.
+    for (const Episode& one : finding.episodes)
+      if (is_scattered(finding) && (main->faults.empty() || one.faults.empty() ||
+                                    std::ranges::find_first_of(one.faults, main->faults) != one.faults.end()))
+        question.end = one.last;
   } else if (!strikes().empty()) {
     question.begin = strikes().front().began.time;
   }
@@ -338,6 +363,7 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
       std::min(Instant::at(Duration::seconds(10)), strikes().empty() ? result.end : strikes()[0].began.time);
   for (RunFinding& finding : findings) metric_episodes_.date(finding, started);
   std::erase_if(findings, [](const RunFinding& one) { return one.resolution > Duration() && one.amount == 0; });
+  merge_violations(findings);
   for (RunFinding& jobs : findings)
     if (jobs.kind == Harm::failed_requests && jobs.total == 0 && !jobs.episodes.empty())
       jobs.is_minor |= jobs.episodes.back().last < std::min(started, Instant::at(kAftermath));

@@ -53,9 +53,11 @@ std::string extent_text(const RunFinding& finding) {
                        when_text(std::max(Instant::start(), main->begin - finding.resolution)),
                        reaches_end ? "the end" : when_text(main->last));
   if (is_scattered(finding))
-    return fmt::format(", on and off from {} to {}",
-                       when_text(std::max(Instant::start(), finding.episodes.front().begin - finding.resolution)),
-                       end_text(finding.episodes.back().last));
+    // Polling cannot tell a pause in the harm from one in the work.
+    return fmt::format(
+        fmt::runtime(finding.resolution > Duration() ? ", all between {} and {}" : ", on and off from {} to {}"),
+        when_text(std::max(Instant::start(), finding.episodes.front().begin - finding.resolution)),
+        end_text(finding.episodes.back().last));
   const std::string from = when_text(main->begin);
   if (main->amount == 0) return (finding.amount > 1 ? ", first at " : " at ") + from;
   // The total is that of the run, not that of the period.
@@ -72,7 +74,14 @@ std::string occasion_text(const RunFinding& finding) {
   const Episode* main = finding.largest_episode();
   if (main == nullptr)
     return finding.occasion.empty() || is_survival(finding) ? "" : ", in a run with " + finding.occasion;
-  if (is_scattered(finding)) main = &finding.episodes.front();
+  if (is_scattered(finding)) {
+    main = &finding.episodes.front();
+    const auto later = std::ranges::find_if(finding.episodes, [&](const Episode& one) {
+      return !one.faults.empty() && std::ranges::find_first_of(one.faults, main->faults) == one.faults.end();
+    });
+    if (!main->faults.empty() && later != finding.episodes.end())
+      return fmt::format(", following {}, and later {}", main->occasion, later->occasion);
+  }
   if (!main->occasion.empty()) return ", following " + main->occasion;
   return is_of_start_up(finding) ? ", during the start-up" : "";
 }
@@ -99,10 +108,14 @@ bool is_scattered(const RunFinding& finding) {
     return length(*finding.largest_episode()) * 3 < sum * 2;
   }
   // These amounts need their whole period: a part would read as a total.
-  if ((finding.part > 0 && finding.total > 0) || (is_of_data(finding.kind) && finding.resolution > Duration()))
-    return finding.episodes.size() > 1;
-  return finding.resolution == Duration() && finding.episodes.size() > 2 &&
-         2 * static_cast<double>(finding.largest_episode()->amount) < finding.amount;
+  const bool is_polled = finding.resolution > Duration();
+  if (finding.episodes.size() < 2 || (is_polled && finding.kind == Harm::backlog)) return false;
+  if (is_polled || (finding.part > 0 && finding.total > 0)) return true;
+  const Episode& main = *finding.largest_episode();
+  const double share = static_cast<double>(main.amount) / finding.amount;
+  const auto is_alike = [&](const Episode& one) { return !one.faults.empty() && one.faults == main.faults; };
+  return (finding.episodes.size() > 2 && share < 0.5) ||
+         (share < 0.8 && std::ranges::all_of(finding.episodes, is_alike));
 }
 
 std::string when_text(Instant time) {
@@ -201,12 +214,15 @@ std::string summary_text(std::span<const RunFinding> findings) {
         std::ranges::count(main->mechanism, harm_text(one)) > 0)
       continue;
     std::string text = is_rest ? "another " + amount_text(one) + " " + fate_text(one) : harm_text(one);
+    const std::size_t bare_length = text.size();
     if (!is_absorbed(one) && !one.is_declined && (one.part > 0 || one.occasion != main->occasion))
       text += occasion_text(one).empty() ? extent_text(one) : occasion_text(one);
     const bool is_severe = one.kind <= Harm::failed_requests, is_first = told.insert(one.kind).second;
     const bool has_other_fault = is_notable(one) && !one.occasion.empty() && one.occasion != main->occasion;
-    const bool fits =
-        text.size() < room(kLengthMax + (is_severe || one.is_same_harm(*main) || has_other_fault ? 60 : 0));
+    const std::size_t left = room(kLengthMax + (is_severe || one.is_same_harm(*main) || has_other_fault ? 60 : 0));
+    // A harm without its occasion says more than none.
+    if (!(is_severe && is_first) && !is_rest && text.size() >= left) text.resize(bare_length);
+    const bool fits = text.size() < left;
     if (is_rest || (is_severe ? is_first || fits : fits && (is_first || one.kind == main->kind)))
       add(is_rest || std::exchange(has_more, true) ? text : "also: " + text);
   }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "core/life_cycle.h"
+#include "patterns/presets.h"
 #include "run/captions.h"
 #include "run/findings_text.h"
 #include "run/mechanism_watch.h"
@@ -51,7 +52,8 @@ std::string remote_zone(const Scenario& scenario, const GroupSpec& caller, const
 // {=key} is a setting of either group, and {>key} one of the target. {~key} is a timeout of either, and is left out
 // unless the event came about that long after the harm began.
 std::optional<std::string> setting_text(std::string_view gap, const GroupSpec* group, const GroupSpec* target,
-                                        const MechanismWatch::Question& question, Instant time) {
+                                        const MechanismWatch::Question& question, Instant time,
+                                        std::string_view source) {
   const std::string_view key = gap.substr(1);
   const GroupSpec* owner = gap[0] != '>' && group->values.has(key) ? group : target;
   if (owner == nullptr || !owner->values.has(key)) return std::nullopt;
@@ -59,7 +61,7 @@ std::optional<std::string> setting_text(std::string_view gap, const GroupSpec* g
     const Duration timeout = owner->values.duration(key);
     if (time - question.begin < timeout / 2 || time - question.onset > timeout + timeout / 3) return std::nullopt;
   }
-  return fmt::format("{} {}", key, owner->values.text(key));
+  return fmt::format("{} {}", written_name(*owner->kind, owner->values, key, source), owner->values.text(key));
 }
 
 // The consistency level of the group's calls, which decides how many replicas they wait for.
@@ -87,7 +89,9 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
   const auto crashed_in = [&](const GroupSpec* of) -> std::string {
     const auto crash = first_crashes_.find(of);
     if (crash == first_crashes_.end() || crash->second.begin > std::max(record.time, question.onset)) return {};
-    return crash->second.has_several_nodes ? "nodes of " + of->name : name_of(crash->second.sample.node, of);
+    return crash->second.has_several_nodes && crash->second.last <= question.end
+               ? "nodes of " + of->name
+               : name_of(crash->second.sample.node, of);
   };
   const std::map<std::string_view, std::string> gaps{
       {"crashed", adds_load ? crashed_in(group) : ""},
@@ -115,7 +119,7 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
       {"overloaded", adds_load ? overloaded->name : ""},
       {"storm", adds_load && record.time > question.calm ? "a retry storm" : ""}};
   return fill_phrase(clue.told, [&](std::string_view gap) -> std::optional<std::string> {
-    if (gap.find_first_of("=>~") == 0) return setting_text(gap, group, target, question, record.time);
+    if (gap.find_first_of("=>~") == 0) return setting_text(gap, group, target, question, record.time, scenario_.source);
     if (gap == "link") return std::string(info_.names->text(static_cast<NameId>(record.a)));
     return gaps.at(gap).empty() ? std::nullopt : std::optional(gaps.at(gap));
   });
@@ -192,13 +196,18 @@ MechanismWatch::Found MechanismWatch::main_reasons(const Question& question) con
 // An overload spreads to a caller whose workers wait for it.
 void MechanismWatch::add_blocked_caller(std::vector<std::string>& clauses, const GroupSpec& overloaded,
                                         const Question& question, Instant run_end) const {
+  constexpr std::int64_t kQueueMin = 20;
   for (const auto& [source, steps] : tallies_) {
     const auto& [position, group, target] = source;
-    if (clues_[position].event == service::kQueueLength.name && group != &overloaded &&
-        question.is_on_path(group, nullptr) && find_reach(*group, overloaded) != nullptr &&
-        unusual(clues_[position], steps, question, run_end))
+    if (clues_[position].event != service::kQueueLength.name || group == &overloaded ||
+        !question.is_on_path(group, nullptr) || find_reach(*group, overloaded) == nullptr)
+      continue;
+    if (const auto queue = unusual(clues_[position], steps, question, run_end); queue && queue->sample.a >= kQueueMin)
       return clauses.push_back(fmt::format("requests queued at {}, whose workers are held while they wait for {}",
-                                           group->name, overloaded.name));
+                                           queue->has_several_nodes || group->nodes.size() == 1
+                                               ? group->name
+                                               : info_.nodes[index(queue->sample.node)].name,
+                                           overloaded.name));
   }
 }
 
@@ -240,18 +249,24 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
 
   const unsigned sought = harms::of(finding.kind) | (is_absorbed(finding) ? harms::kFailures : 0);
   std::map<Clue::Stage, Found> stages;
-  for (const auto& [source, steps] : tallies_) {
+  for (const auto& [source, all_steps] : tallies_) {
     const auto& [position, group, target] = source;
     const Clue& clue = clues_[position];
     const bool is_own = group->name == finding.subject;
-    const bool is_aside = (!is_own && question.bystanders.contains(group)) ||
-                          (question.bystanders.contains(target) && !(is_own && clue.stage == Clue::recovery));
-    if (is_aside && clue.event.id() != kEntryFound.id()) continue;  // no fault causes a hit in a cache
+    std::vector<Tally> steps = all_steps;
+    for (const auto& [bystander, struck] : question.bystanders)
+      if (((bystander == group && !is_own) || (bystander == target && !(is_own && clue.stage == Clue::recovery))) &&
+          clue.event.id() != kEntryFound.id())  // no fault causes a hit in a cache
+        std::erase_if(steps, [since = struck](const Tally& step) { return step.last >= since; });
     // What a writer fails to send is no backlog.
     if (finding.kind == Harm::backlog && is_reason_[position] && !is_own && !group->kind->consumer &&
         target != nullptr && std::ranges::any_of(group->links, [to = target](const Link& link) {
           return link.to == to && link.publishes();
         }))
+      continue;
+    // Nor do failed reads of a view make it lag.
+    if (finding.kind == Harm::backlog && is_reason_[position] && target != nullptr && target->name == finding.subject &&
+        target->kind->consumer && find_reach(*group, *target) != nullptr && !is_own)
       continue;
     // A controller acts on the path from outside.
     const bool is_control = clue.stage == Clue::recovery && target != nullptr && !group->kind->server;
@@ -260,6 +275,11 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
       continue;
     if (const auto sum = unusual(clue, steps, question, run_end)) stages[clue.stage].emplace_back(&clue, *sum);
   }
+  // A protection that had ended does not explain a later recovery.
+  if (is_absorbed(finding) && !stages[Clue::recovery].empty())
+    std::erase_if(stages[Clue::origin], [&](const auto& one) {
+      return is_protection(*one.first) && stages[Clue::recovery][0].second.begin - one.second.last > kEpisodeGap;
+    });
   if (finding.kind == Harm::lost_data && stages.contains(Clue::origin)) stages.erase(Clue::failure);
   if (finding.evidence == "data_set_aside") stages.erase(Clue::recovery);  // none brings those events back
   for (const Clue::Stage stage : {Clue::overload, Clue::failure, Clue::reaction})
@@ -279,7 +299,11 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
   while (queues.size() > 1 && length(queues[0]) > 0 && 8 * length(queues[0]) < length(queues[1]))
     queues.erase(queues.begin());
   const GroupSpec* overloaded = queues.empty() ? nullptr : system_.group_of(queues[0].second.sample.node);
-  if (overloaded != nullptr && !clauses.empty()) add_blocked_caller(clauses, *overloaded, question, run_end);
+  // A slow group with enough workers has no queue of its own.
+  const bool is_behind =
+      overloaded != nullptr && question.slowed != nullptr && find_reach(*overloaded, *question.slowed) != nullptr;
+  if (overloaded != nullptr && !clauses.empty())
+    add_blocked_caller(clauses, is_behind ? *question.slowed : *overloaded, question, run_end);
   if (overloaded == nullptr && !reasons.empty() && reasons[0].first->event == kCalledPaused)
     add_blocked_caller(clauses, *system_.group_of(reasons[0].second.sample.peer), question, run_end);
   const std::size_t reason_count = clauses.size();

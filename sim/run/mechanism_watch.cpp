@@ -77,7 +77,7 @@ void MechanismWatch::follow_stop(Record stop) {
   absences_[index(stop.node)] = (stop.kind == RecordKind::crashed ? kCalledDown : kCalledPaused).id();
   if (stop.kind == RecordKind::crashed) {
     Tally& first = first_crashes_.try_emplace(group, Tally{stop}).first->second;
-    first.has_several_nodes |= stop.node != first.sample.node && stop.time - first.begin <= kEpisodeGap;
+    if (stop.node != first.sample.node && !std::exchange(first.has_several_nodes, true)) first.last = stop.time;
   }
   stop.a = std::ranges::count_if(group->nodes, [&](NodeId node) { return absences_[index(node)] != kNoName; });
   stop.b = std::ssize(group->nodes);
@@ -194,6 +194,7 @@ void MechanismWatch::follow_failed_attempt(const Record& next) {
 
 void MechanismWatch::Tally::add(const Tally& other, const Clue& clue) {
   count += other.count;
+  last = std::max(last, other.last);
   has_several_nodes |= other.has_several_nodes || other.sample.node != sample.node;
   has_several_peers |= other.has_several_peers || other.sample.peer != sample.peer;
   if (sample.c == 0) sample.c = other.sample.c;

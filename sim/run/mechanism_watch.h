@@ -25,8 +25,9 @@ class MechanismWatch {
     Instant begin, end;
     Instant calm;  // when the last fault had worn off
     std::function<bool(const GroupSpec* group, const GroupSpec* target)> is_on_path;
-    Instant onset = {};                          // of the harm itself, which can be later than `begin`
-    std::set<const GroupSpec*> bystanders = {};  // their trouble did not begin the harm
+    Instant onset = {};                                   // of the harm itself, which can be later than `begin`
+    std::map<const GroupSpec*, Instant> bystanders = {};  // from then on, they had trouble that did not begin the harm
+    const GroupSpec* slowed = nullptr;                    // by a fault that the harm follows
   };
 
   MechanismWatch(const Scenario& scenario, const SystemGraph& system, const RunInfo& info);
@@ -48,7 +49,7 @@ class MechanismWatch {
   struct Tally {
     Record sample;  // of an overload or a delay, the peak; c is the timeout of its call, or 0
     std::int64_t count = 1;
-    Instant begin = sample.time;
+    Instant begin = sample.time, last = begin;
     bool has_several_nodes = false, has_several_peers = false, has_several_timeouts = false;
 
     void add(const Tally& other, const Clue& clue);
@@ -93,7 +94,7 @@ class MechanismWatch {
   std::vector<NameId> absences_;              // by node: the clue that a call to it is now, if any
   std::vector<Instant> back_at_;              // by node: its last start or resumption, which explains earlier delays
   std::map<std::int64_t, Record> saturated_;  // by link
-  std::map<const GroupSpec*, Tally> first_crashes_;  // for the gap {crashed}
+  std::map<const GroupSpec*, Tally> first_crashes_;  // for {crashed}; `last`: when a second node crashed
 };
 
 }  // namespace orrery

@@ -11,7 +11,8 @@ MetricEpisodes::MetricEpisodes(std::size_t node_count, std::vector<MetricQuery> 
     : queries_(std::move(queries)),
       metrics_(node_count, queries_),
       step_(Duration::milliseconds(100) * std::max<std::int64_t>(1, run_for / Duration::seconds(10))),
-      extents_(queries_.size(), {.resolution = step_}) {}
+      extents_(queries_.size(), {.resolution = step_}),
+      harmed_at_(queries_.size(), Instant::max()) {}
 
 void MetricEpisodes::on_batch(const RecordBatch& batch) {
   for (std::span<const Record> rest = batch.records; !rest.empty() && !queries_.empty();) {
@@ -32,11 +33,17 @@ void MetricEpisodes::poll(Instant now) {
   metrics_.slide_to(polled_);
   metrics_.on_finish(now);
   polled_ = now;
-  for (std::size_t i = 0; i < queries_.size(); ++i)
-    if (const std::optional<double> figure = metrics_.figure(i); figure > queries_[i].metric->harmless) {
-      const bool is_lag = queries_[i].metric->harm == Harm::backlog;
-      extents_[i].add({now, now, 0, {}, {}, Duration::nanoseconds(is_lag ? std::llround(figure.value_or(0)) : 0)});
-    }
+  for (std::size_t i = 0; i < queries_.size(); ++i) {
+    const std::optional<double> figure = metrics_.figure(i);
+    const bool is_lag = queries_[i].metric->harm == Harm::backlog;
+    // A share without samples does not end an episode.
+    if (!figure && !is_lag) continue;
+    const bool is_harmed = figure > queries_[i].metric->harmless;
+    const Instant begin = std::exchange(harmed_at_[i], is_harmed ? now : Instant::max());
+    if (is_harmed)
+      extents_[i].add(
+          {std::min(begin, now), now, 0, {}, {}, Duration::nanoseconds(is_lag ? std::llround(figure.value_or(0)) : 0)});
+  }
 }
 
 void MetricEpisodes::date(RunFinding& finding, Instant started) const {

@@ -30,6 +30,7 @@ class MetricEpisodes final : public Sink {
   Duration step_;
   Instant polled_;
   std::vector<RunFinding> extents_;  // by query
+  std::vector<Instant> harmed_at_;   // by query: its latest sample, or Instant::max() if that was harmless
 };
 
 }  // namespace orrery

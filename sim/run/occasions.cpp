@@ -135,9 +135,15 @@ void Occasions::add_to(RunFinding& finding, Instant run_end) const {
     };
     // An earlier fault in the same group has used up its redundancy, and a surge uses up the spare capacity anywhere.
     const auto is_surge = [](const Strike& one) { return static_cast<NameId>(one.began.a) == name_id("overload"); };
+    const auto still_harms = [&](const Strike& one) {
+      return &episode != finding.episodes.data() && one.end > episode.begin &&
+             std::ranges::count((&episode - 1)->faults, one.id) > 0;
+    };
     if (episode.amount >= kWaveMin)
       try_those([&](const Strike& one) {
         return is_sudden(one) ||
+               (still_harms(one) &&
+                std::ranges::any_of(near, [&](const Strike* other) { return is_sudden(*other); })) ||
                (one.end > episode.begin && std::ranges::any_of(near, [&](const Strike* other) {
                   return (other->groups == one.groups || is_surge(one) || is_surge(*other)) && is_sudden(*other);
                 }));
@@ -180,12 +186,15 @@ void Occasions::add_later(RunFinding& finding) const {
   }
 }
 
-std::set<const GroupSpec*> Occasions::bystanders(const Episode& episode) const {
-  std::set<const GroupSpec*> own, others;
+std::map<const GroupSpec*, Instant> Occasions::bystanders(const Episode& episode) const {
+  std::set<const GroupSpec*> own;
+  std::map<const GroupSpec*, Instant> others;
   for (const Strike& strike : strikes_)
-    (std::ranges::count(episode.faults, strike.id) > 0 ? own : others)
-        .insert(strike.groups.begin(), strike.groups.end());
-  std::erase_if(others, [&](const GroupSpec* group) { return own.contains(group); });
+    for (const GroupSpec* group : strike.groups) {
+      others.try_emplace(group, strike.began.time);
+      if (std::ranges::count(episode.faults, strike.id) > 0) own.insert(group);
+    }
+  for (const GroupSpec* group : own) others.erase(group);
   return others;
 }
 

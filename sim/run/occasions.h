@@ -1,6 +1,7 @@
 // Names the faults that a finding follows: those that are close to it both in time and in the system.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -37,8 +38,8 @@ class Occasions {
   void add_to(RunFinding& finding, Instant run_end) const;
   // An episode that outlasts those also names the faults that began during it.
   void add_later(RunFinding& finding) const;
-  // The groups that only other faults than those of the episode have hit.
-  std::set<const GroupSpec*> bystanders(const Episode& episode) const;
+  // The groups that only other faults than those of the episode have hit, and when first.
+  std::map<const GroupSpec*, Instant> bystanders(const Episode& episode) const;
 
  private:
   std::string label_of(const Record& began) const;

@@ -20,6 +20,15 @@ WITH_BROKER = SYSTEM + """  bus: { kind: broker }
   shop: { kind: publisher, publishes_to: bus, arrivals: constant rate=10/s }
   sink: { kind: consumer, subscribes_to: bus, start_from: earliest }
 """
+JOBS = """orrery: 1
+title: A job every 2 s
+run_for: 80s
+system:
+  etcd: { kind: etcd, count: 3 }
+  cron: { kind: scheduled-job, count: 2, every: 2s, service_time: 700ms, calls: { ledger: { timeout: 500ms } },
+          election: { coordinator: etcd, like: client-go, LeaseDuration: 15s, fencing: false } }
+  ledger: { kind: service, data: key-value }
+"""
 CRASH = "{ at: 2s, crash: db-1, for: 2s }"
 
 
@@ -27,7 +36,7 @@ class Mechanisms(ProgramTest):
     def findings(self, faults, *changes, system=SYSTEM):
         options = [word for change in changes for word in ("--set", f"system.{change}")]
         file = self.write("scenario.yaml", f"{system}faults: [{faults}]\n")
-        return self.json("run", file, *options)["runs"][0]["findings"]
+        return self.json("run", file, *options, codes=(0, 1))["runs"][0]["findings"]
 
     def mechanism(self, *arguments):
         return "; ".join(next(one for one in self.findings(*arguments) if one["subject"] == "user")["mechanism"])
@@ -274,6 +283,36 @@ system:
         self.assertNotIn("lag_time", [one["evidence"] for one in self.findings("", system=WITH_BROKER)])
         self.assertRegex(self.findings("{ at: 9s, pause: sink, for: 1500ms }", system=WITH_BROKER)[0]["text"],
                          r"lag of sink after start-up was 1\.\d+ s.*following the pause")
+
+    def test_missed_job_runs_have_their_whole_period_and_each_occasion(self):
+        faults = "{ at: 16.3s, pause: leader of cron, for: 25s }"
+        found = self.findings(faults, system=JOBS)
+        missed = next(one for one in found if one["evidence"] == "missed_job_runs")
+        first, last = map(float, re.search(r"all between (\S+) s and (\S+) s", missed["text"]).groups())
+        self.assertAlmostEqual(last - first, 2 * (missed["amount"] - 1), delta=1.7)
+        self.assertEqual([one["evidence"] for one in found if not one["minor"]], ["stale_writes", "missed_job_runs"])
+        self.assertIn("overwrote key", found[0]["example"])
+        both = self.findings(faults + ", { at: 55s, kill: etcd, for: 12s }", system=JOBS)
+        missed = next(one for one in both if one["evidence"] == "missed_job_runs")
+        self.assertRegex(missed["text"], "following the pause of cron-., and later the kill of etcd")
+        self.assertNotIn("renew", str(missed["mechanism"]))
+        self.assertIn("LeaseDuration 15s", str(missed["mechanism"]))
+
+    def test_a_later_fault_of_a_consumer_does_not_hide_why_it_set_messages_aside(self):
+        system = SYSTEM + """  bus: { kind: topic }
+  shop: { kind: publisher, publishes_to: bus, arrivals: constant rate=10/s }
+  sink: { kind: subscriber, count: 2, subscribes_to: bus, max_attempts: 5, retry_backoff: 10ms..20ms,
+          dead_letters_to: letters, calls: { idle: { timeout: 1s } } }
+  letters: { kind: topic }
+"""
+        found = self.findings("{ during: 2s..6s, outage: idle }, { at: 12s, kill: sink-2, for: 2s }", system=system)
+        mechanism = str(next(one for one in found if one["evidence"] == "data_set_aside")["mechanism"])
+        self.assertRegex(mechanism, "idle returned errors.*after 5 attempts")
+
+    def test_workers_wait_for_a_slow_group_that_has_no_queue(self):
+        self.assertIn("queued at api, whose workers are held while they wait for db",
+                      self.mechanism("{ during: 2s..12s, slow: db, factor: 30 }", "api.workers=8", "db.workers=100",
+                                     "api.calls.db.timeout=5s"))
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 """What the patterns' cards and sentences say beside dead, paused and cut-off nodes, and with several of a kind."""
 import json
 import os
+import re
 import subprocess
 import unittest
 from pathlib import Path
@@ -256,6 +257,39 @@ network: { bandwidth: 1Mbit/s }"""
         scene = self.scene(system, "{ at: 1s, slow: api-1, factor: 8 }", 5000)
         self.assertIn("answers arrive too late", scene["api-1"])
         self.assertNotIn("answers arrive too late", scene["api-2"])
+
+    def test_the_share_of_a_route_has_the_window_of_the_rates(self):
+        system = """
+  user: { kind: client, arrivals: poisson rate=60/s, keys: uniform items=2000, calls: { gateway: { timeout: 2s } } }
+  gateway: { kind: facade, calls: { old: { timeout: 1s }, new: { timeout: 1s } } }
+  old: { kind: service, workers: 8 }
+  new: { kind: service, workers: 8 }
+  rollout: { kind: migration, facades: gateway, plan: "50%, primary", interval: 1s, guards: { good: 15 } }"""
+        for second in (6, 7, 8):
+            self.scene(system, "", 1000 * second)
+            calls = dict(self.sql("run.orrery", f"""SELECT "to", count(*) FROM messages
+                WHERE name = 'ServiceCall' AND "from" = 'gateway-1' AND sent > {second - 1} AND sent <= {second}
+                GROUP BY 1"""))
+            share = int(re.search(r"(\d+)% of calls", self.picture(1000 * second))[1])
+            self.assertAlmostEqual(share, 100 * calls["new-1"] / sum(calls.values()), delta=1)
+
+    def test_a_view_that_ignores_duplicates_has_read_them(self):
+        system = client("user", "db") + """
+  db: { kind: database }
+  relay: { kind: relay, like: debezium, offset.flush.interval.ms: 10000, follows: db, publishes_to: kafka }
+  kafka: { kind: broker, partitions: 6 }
+  view: { kind: read-model, subscribes_to: kafka, projection: { repeated: ignored } }"""
+        scene = self.scene(system, "{ at: 8s, kill: relay, for: 1s }", 15040)
+        self.assertIn("published again", scene["relay-1"])
+        self.assertNotRegex(self.picture(15040), r"\b([2-9]|\d\d+) unread")
+
+    def test_a_node_shuts_down_in_a_rolling_restart(self):
+        system = """
+  user: { kind: client, arrivals: constant rate=20/s, calls: { api: { timeout: 9s } } }
+  api: { kind: service, count: 2, workers: 100, service_time: 3s }"""
+        scene = self.scene(system, "{ at: 5s, rolling-restart: api, how: stop, down: 1s, gap: 1s }", 6000)
+        self.assertIn("shutting down", scene["api-1"])
+        self.assertNotIn("shutting down", scene["api-2"])
 
 
 if __name__ == "__main__":

@@ -119,7 +119,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         frozen, end = self.watch("frozen-scheduler", 15000, END)
         self.assertNotIn("succeed", frozen["headline"])
         self.assertRegex(end["headline"],
-                         r"^18 job runs missed by biller; the longest episode .* 17.6 s, following the")
+                         r"^18 job runs missed by biller, all between .* following the")
 
     def test_a_bad_setting_is_named_and_its_repair_replaces_the_breakers(self):
         bad, repaired = self.watch("bad-config", 6000, 11000)

@@ -44,7 +44,8 @@ void print_node(const RunFile& run, const Frame& frame, NodeId id, const Paint& 
   const run_file::NodeState& node = frame.state.nodes[index(id)];
   const RunInfo::NodeInfo& info = run.info().nodes[index(id)];
   print(fmt::format("{}  {}\n", paint.bold(info.name),
-                    paint.faint(fmt::format("{}, {} since {}", info.kind, standing_text(node), to_text(node.since)))));
+                    paint.faint(fmt::format("{}, {}{} since {}", info.kind, standing_text(node),
+                                            node.up && node.paused ? "; up" : "", to_text(node.since)))));
   std::vector<Row> rows;
   for (const run_file::ShownField& field : node.fields)
     rows.push_back({std::string(run.name(field.name)), state_text(run.info(), field.value, field.type),

@@ -282,6 +282,8 @@ std::vector<Clue> sharding_clues() {
       {quorum::kUnavailable, Clue::origin, kFailures, "{group} reached too few replicas for the consistency level"},
       {quorum::kHintStored, Clue::origin, kRequests | harms::kStale,
        "coordinators of {group} could not reach some replicas in time"},
+      {sharding::kClusterDown, Clue::origin, kFailures,
+       "{nodes} declared the cluster down, and rejected requests for every slot"},
       {kKeyHot, Clue::origin, kRequests, "{node} had a hot key"},
       {kLargeKeyMoves, Clue::origin, kRequests, "{node} blocked while it migrated a key of {a} MB"},
       {sharding::kWaiting.name, Clue::overload, kStalls, "the number of requests waiting at {node} grew to {a}"},

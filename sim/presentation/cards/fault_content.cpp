@@ -152,6 +152,11 @@ bool has_lost_disk(const CardInput& input, NodeId node) {
   });
 }
 
+bool has_begun_to_stop(const CardInput& input, NodeId node) {
+  const auto stops = input.file.latest_of(RecordKind::event, life_cycle::kStopping.id(), node, input.frame.event, 1);
+  return !stops.empty() && stops[0].record.time >= input.state(node).since;
+}
+
 // A role such as "leader" stays the state, with the fault below it.
 void mark_card(Card& card, const Text& fault) {
   if (card.state.text.empty())
@@ -262,9 +267,10 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
     if (fault->hit.empty()) continue;
     const Text label = node_fault_phrases(input.file, *fault).label;
     for (const NodeId node : fault->hit) {
-      const bool is_draining = input.file.name(fault->verb) == "stop" && input.state(node).since <= fault->from;
-      if (input.file.name(fault->verb) == "rolling-restart" && input.state(node).up &&
-          input.state(node).since > fault->from)
+      const bool is_rolling = input.file.name(fault->verb) == "rolling-restart";
+      const bool is_draining = input.state(node).since <= fault->from &&
+                               (is_rolling ? has_begun_to_stop(input, node) : input.file.name(fault->verb) == "stop");
+      if (is_rolling && input.state(node).up && input.state(node).since > fault->from)
         mark_card(content.nodes[index(node)], {"restarted", Ink::good});
       if (!input.state(node).up || (label.text.empty() && !is_draining)) continue;
       labels[node] = is_draining ? Text{"shutting down", Ink::undecided} : label;

@@ -114,7 +114,13 @@ Expectation found_figure(const Scenario& scenario, const RunResult& result) {
   for (const Expectation& one : scenario.expectations)
     if (one.kind == ExpectationKind::metric && has_time_series(*find_metric(one.subject)) && is_missed(one, result))
       return one;
-  for (const RunFinding& finding : result.findings) {
+  // A stray case of damage is a step, not a curve. The header shows it beside the curve of another harm.
+  constexpr double kStray = 3;
+  std::vector<RunFinding> findings = result.findings;
+  std::ranges::stable_sort(findings, {}, [](const RunFinding& one) {
+    return std::pair(one.is_minor, one.kind == Harm::repeated_data && one.amount <= kStray);
+  });
+  for (const RunFinding& finding : findings) {
     // A success rate would hide that many answers are substitutes.
     const bool is_degraded = is_absorbed(finding) && !finding.series.empty() &&
                              find_metric(finding.series)->unit == MetricUnit::percent &&
@@ -419,6 +425,7 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
                        : claim.values[position] == 1.0 ? ", the others are overdue"
                                                        : ", the others fail or are overdue";
   reading.caption += period;
+  if (!period.empty()) reading.period = period.substr(1);
   if (reading.ink == picture::Ink::good && claim.is_troubled(time)) reading.ink = picture::Ink::serving;
   if (failed >= kNotable || (overdue >= kNotable && claim.is_found) || (claim.has_failed && time >= claim.end))
     reading.ink = picture::Ink::refusing;

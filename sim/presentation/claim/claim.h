@@ -68,6 +68,7 @@ struct Reading {
   std::string caption;  // "of requests succeed (last 1 s)"
   picture::Ink ink = picture::Ink::quiet;
   std::string_view help = {};  // the definition of its metric
+  std::string period = {};     // the end of the caption: "(last 1 s)"; may be empty
 };
 Reading reading_at(const Claim& claim, Instant time, bool names_scope = true);
 // The large figure of a run that is shown alone: the most severe harm at that time, or else the claim.

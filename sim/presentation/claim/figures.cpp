@@ -137,6 +137,8 @@ std::vector<Reading> harm_readings(const Claim& claim, Instant time) {
   // The worst client may send only a few requests.
   if (worst != &claim && claim.metric->name == "success_rate" && ClaimAt{claim, time}.value().value_or(1) < 0.9)
     readings.insert(readings.end() - 1, reading_at(claim, time));
+  if (!readings.empty() && claim.metric->harm == Harm::backlog && ClaimAt{claim, time}.value() > claim.metric->harmless)
+    readings.push_back(reading_at(claim, time));
   // A healthy figure must not stand alone over a backlog.
   for (const Claim& lag : claim.peers)
     if (readings.empty() && lag.metric->harm == Harm::backlog && ClaimAt{lag, time}.value() > lag.metric->harmless &&

@@ -10,7 +10,7 @@ namespace orrery::scene {
 
 namespace {
 
-constexpr double kHeaderLeading = 1.25;
+constexpr double kHeaderLeading = 1.25, kLastLine = 65;
 
 // Users choose names such as "page" or "worker", which would read as ordinary words. After an article they are.
 std::vector<std::size_t> name_bounds(std::string_view text, const RunInfo& run) {
@@ -74,7 +74,8 @@ class HeaderDrawing {
   }
 
   // From the right edge to the left. Returns where they end.
-  double add_figures(const std::vector<Figure>& figures, double right, picture::Font small, const std::string& help) {
+  double add_figures(const std::vector<Figure>& figures, double right, picture::Font small, const std::string& help,
+                     bool shows_periods) {
     constexpr double kGap = 28, kValueRoom = 110;
     for (auto figure = figures.rbegin(); figure != figures.rend(); ++figure) {
       const bool is_own = figure + 1 == figures.rend();
@@ -84,6 +85,8 @@ class HeaderDrawing {
           .tip = help;
       if (figures.size() > 1)
         add_text(figure->name, {right, 19}, name, is_own ? Ink::text : Ink::quiet, picture::Align::right);
+      if (shows_periods && !figure->reading.period.empty() && !figure->name.ends_with(figure->reading.period))
+        add_text(figure->reading.period, {right, kLastLine}, small, Ink::quiet, picture::Align::right);
       // A least width keeps the headline from being wrapped again whenever the value changes.
       right -= kGap + std::max({is_own ? kValueRoom : 0, figures.size() > 1 ? text_width(figure->name, name) : 0,
                                 text_width(figure->reading.value, value)});
@@ -129,12 +132,12 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
     return header.diagram;
   }
 
-  constexpr double kInset = 24, kRivalSize = 14, kLastLine = 65, kKeyWidth = 32;
+  constexpr double kInset = 24, kRivalSize = 14, kKeyWidth = 32;
   std::string caption = picture::clauses_within(reading.caption, width * 0.55, small);
   if (caption.empty()) caption = picture::elided(reading.caption, width * 0.55, small);
   // Figures that measure different things have their captions as their names.
   if (figures.size() > 1 && figures.front().name == reading.caption) caption.clear();
-  const double beside_figures = header.add_figures(figures, width - kInset, small, help) - kInset;
+  const double beside_figures = header.add_figures(figures, width - kInset, small, help, caption.empty()) - kInset;
   const double beside_caption = width - 3 * kInset - text_width(caption, small);
   const double beside_both = std::min(beside_figures, beside_caption);
   if (!figures.empty())

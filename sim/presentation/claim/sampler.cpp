@@ -111,9 +111,8 @@ class TrailingSampler final : public Sink {
       claim_.trailing = window;  // most windows of a few requests would be empty
     if (!claim_.trailing) claim_.begin = Instant::at(claim_.figure.warm_up);
     // A step can cost as much as the Records that it covers, so a long run gets fewer steps.
-    const double share_fed =
-        is_of_operations() && claim_.trailing ? window.seconds() / std::max(claim_.end.seconds(), 1e-9) : 0.5;
-    const double steps = std::clamp(kRecordsFed / (share_fed * static_cast<double>(records_.size() + 1)), 60.0, 500.0);
+    const double share_fed = claim_.trailing ? window.seconds() / std::max(claim_.end.seconds(), 1e-9) : 0.5;
+    const double steps = std::clamp(kRecordsFed / (share_fed * static_cast<double>(records_.size() + 1)), 120.0, 500.0);
     divide_run(claim_, shares_window() ? window / kWindowSteps : round_share(claim_.end, 1 / steps));
     sample_all();
   }

@@ -33,7 +33,7 @@ constexpr Metric kOfData[] = {
     data_metric("data_duplicated",
                 "Times that a consumer processed an event again, a service repeated a side effect, or a store applied "
                 "a retry again",
-                "write~ applied again[ by ]"),
+                "write~ processed again[ by ]"),
     data_metric("data_unknown",
                 "Acknowledged writes whose outcome Orrery cannot tell, such as those of a program node"),
     data_metric("data_differing", "Keys whose final value in a copy or view differs from that of its source",

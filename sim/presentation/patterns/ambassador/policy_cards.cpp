@@ -178,7 +178,7 @@ class PolicyCards final : public Contributor {
     const bool is_refused = !refusals.empty() && refusals[0].record.time >= update->from;
     now.show(now.group,
              (is_refused ? "update rejected at " : "new policies at ") + phrase::duration(update->from.since_start()),
-             is_refused ? Ink::refusing : Ink::good,
+             is_refused ? Ink::refusing : Ink::text,
              [&](auto nodes) { return std::ranges::all_of(nodes, is_hit) ? 1 : 0; });
     now.say((update->hit.size() < now.group.nodes.size() ? phrase::node(input_.file, update->hit[0]) : now.group.name) +
             (is_refused ? " has rejected new call policies" : " runs with new call policies, without a restart"));

@@ -96,8 +96,9 @@ struct BrokerCards {
       card.state = {slot.count == 1 ? counted(model.published(now), "message") : counted(slot.count, "topic")};
     else if (slot.count == 1 && card.state.ink == Ink::in_charge)
       card.state = led.empty() ? Text{"replaced leader", Ink::undecided} : Text{"leader"};
-    else if (!is_replicated() && card.state.ink != Ink::in_charge && out.frame.state.nodes[index(nodes[0])].up)
-      card.state = {"leads no partition"};
+    else if (card.state.ink != Ink::in_charge && out.frame.state.nodes[index(nodes[0])].up &&
+             (!is_replicated() || card.state.text == pubsub::kCopying.text()))
+      card.state = {is_replicated() ? "follower" : "leads no partition"};
 
     std::int64_t lacked = 0, truncated = 0, deleted = 0;
     for (const NodeId node : nodes) {
@@ -196,7 +197,7 @@ struct BrokerCards {
               uncommitted > kInFlight
                   ? fmt::format("{} messages at {} wait for every in-sync replica, with only {}", uncommitted,
                                 slot.count > 1 ? group.name + "/" + model.topic() : group.name, part.label.text)
-                  : fmt::format("A partition of {} has only {}", group.name, part.label.text));
+                  : fmt::format("{} has partitions with only {}", group.name, part.label.text));
   }
 
   void say_alarm() const {

@@ -136,7 +136,9 @@ struct ConsumerCards {
       parts.push_back(
           count_part(before_start(reader), "",
                      nodes.size() < group.nodes.size() ? "skipped at start by the group" : "skipped at start"));
-    parts.push_back(count_part(reader.filtered.at(now), "", "filtered out"));
+    if (nodes[0] == reader.nodes[0])
+      parts.push_back(count_part(reader.filtered.at(now), "",
+                                 nodes.size() < reader.nodes.size() ? "filtered out for the group" : "filtered out"));
     parts.push_back(count_part(count(pubsub::kTransactionAborted, nodes), "transaction", "aborted"));
     return parts;
   }

@@ -160,15 +160,16 @@ bool TopicModel::follow_event(const Record& record) {
 }
 
 bool TopicModel::follow_log(const Record& record) {
-  if (record.name == pubsub::kMessageReceived.id()) received_key_ = record.c;
+  if (record.name == pubsub::kMessageReceived.id()) received_ = record;
   if (record.name == pubsub::kMessageStored.id()) {
-    const std::int64_t message_key = std::exchange(received_key_, std::nullopt).value_or(keys_[record.a]);
+    const std::optional<Record> received = std::exchange(received_, std::nullopt);
     const std::optional<std::int64_t> place = own_place(partition_in(record.b), offset_in(record.b));
     if (!place) return false;
     partitions_[partition_in(*place)].change(record.id).end = offset_in(*place) + 1;
     published_.set(record.id, record.a);
     stored_.insert(*place);
-    places_by_key_[message_key].push_back(*place);
+    places_by_key_[received ? received->c : keys_[record.a]].push_back(*place);
+    if (received && !message_ids_.insert(received->b).second) duplicates_.insert(*place);
     if (protocol_ == Protocol::sessions) place_by_operation_[record.a] = *place;
     return true;
   }
@@ -284,7 +285,12 @@ bool TopicModel::follow_by_key(const Record& record, Reader& reader) {
   constexpr Name kReads[] = {cqrs::kProjected, cqrs::kSuperseded, cqrs::kRelayed, event_sourcing::kEventFinished};
   const auto places = places_by_key_.find(record.b);
   if (std::ranges::count(kReads, record.name, &Name::id) == 0 || places == places_by_key_.end()) return false;
-  std::size_t& read = read_of_key_[{&reader, record.b}];
+  auto& [read, version] = progress_by_key_[{&reader, record.b}];
+  // A view that ignores duplicates records nothing for them.
+  if (record.name == cqrs::kProjected.id() && record.c > version) {
+    version = record.c;
+    while (read + 1 < places->second.size() && duplicates_.contains(places->second[read])) ++read;
+  }
   if (read == places->second.size()) return false;
   settle(reader, places->second[read++], Fate::processed, record.id);
   return true;

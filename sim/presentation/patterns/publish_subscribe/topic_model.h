@@ -121,11 +121,16 @@ class TopicModel {
   const Duration search_interval_;
   Instant searched_;  // for lost messages
 
-  std::set<std::int64_t> stored_;             // places of messages; transaction markers have offsets too
-  std::optional<std::int64_t> received_key_;  // of the message that is stored next
+  std::set<std::int64_t> stored_;   // places of messages; transaction markers have offsets too
+  std::optional<Record> received_;  // the message that is stored next
   std::unordered_map<std::int64_t, std::int64_t> place_by_operation_;  // of MQTT
   std::unordered_map<std::int64_t, std::vector<std::int64_t>> places_by_key_;
-  std::map<std::pair<const Reader*, std::int64_t>, std::size_t> read_of_key_;
+  std::set<std::int64_t> message_ids_, duplicates_;  // the latter are places
+  struct KeyProgress {
+    std::size_t read = 0;      // of the key's places
+    std::int64_t version = 0;  // the highest that a view has applied
+  };
+  std::map<std::pair<const Reader*, std::int64_t>, KeyProgress> progress_by_key_;
   std::map<NodeId, std::int64_t> in_progress_;                       // the place that a Kafka consumer works on
   std::unordered_map<std::int64_t, std::int64_t> keys_;              // by operation
   std::map<std::pair<const Reader*, std::int64_t>, NodeId> leases_;  // by offset

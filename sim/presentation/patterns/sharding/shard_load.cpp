@@ -155,8 +155,7 @@ void add_routers(const ShardScene& scene, const GroupSpec& router) {
   Card summary{.parts = request_parts(scene, router)};
   const bool is_claimed = scene.claimed == "misrouted";
   const std::int64_t redirects = scene.count(sharding::kMisrouted, scene.group.nodes);
-  if (redirects > 0 && scene.routers.size() == 1)
-    summary.parts.push_back({.label = {counted(redirects, "request") + " redirected"}});
+  if (redirects > 0 && scene.routers.size() == 1) summary.parts.push_back({.label = {counted(redirects, "redirect")}});
   const Ink ink = is_claimed ? Ink::undecided : Ink::quiet;
   std::int64_t stale = 0;
   for (const NodeId node : router.nodes) {
@@ -171,13 +170,12 @@ void add_routers(const ShardScene& scene, const GroupSpec& router) {
       scene.note(node, fmt::format("map v{}{}", known, is_stale ? fmt::format(", lacks v{}", epoch) : ""), Ink::text);
   }
   if (is_claimed && redirects > 0 && scene.routers.size() == 1)
-    scene.content.links.push_back(
-        {router.name, scene.group.name, {fmt::format("{} redirected", redirects), Ink::undecided}});
+    scene.content.links.push_back({router.name, scene.group.name, {counted(redirects, "redirect"), Ink::undecided}});
   if (stale > 0) summary.state = {counted(stale, "stale map"), ink};
   if (is_claimed)
     scene.say(redirects > 0 ? Rank::transition : Rank::steady,
               redirects > 0 ? fmt::format("Stale maps sent {} to a chunk's former shard, which redirected them",
-                                          counted(redirects, "request"))
+                                          counted(redirects, "call"))
                             : "Each router routes by its own copy of the shard map");
   scene.set_summary(router, std::move(summary));
 }

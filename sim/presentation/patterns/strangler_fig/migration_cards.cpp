@@ -30,17 +30,20 @@ std::string percent_of(std::uint32_t part, std::uint32_t whole) {
 
 // One route at one moment.
 struct RouteView {
+  static constexpr std::uint32_t kFewCalls = 10;
+
   const gui::RouteLane& lane;
   const GroupSpec& service;
   const gui::RoutePiece& piece;
   gui::RouteCounts recent, in_stage, total;
   gui::RouteData data;
+  bool has_longer_window;  // for `recent`, than the rates have
 
   Stage stage() const { return piece.step.stage; }
   Text state() const { return piece.isRollback ? Text{"rolled back", Ink::refusing} : stage_text(piece.step); }
   Item row() const { return {.text = "/" + lane.name, .subject = {"route", lane.name, lane.service}}; }
   // A percentage of very few requests would mislead.
-  bool has_few_calls() const { return stage() == Stage::canary && recent.requests() < 10; }
+  bool has_few_calls() const { return stage() == Stage::canary && recent.requests() < kFewCalls; }
   std::string share_text(std::uint32_t part) const {
     return has_few_calls() ? phrase::count(part, "call") : percent_of(part, recent.requests());
   }
@@ -67,8 +70,14 @@ class FacadeCards {
       const gui::RoutePiece& piece = lane.piecesUntil(frame.event).back();
       // Figures advance in the steps of all other rates.
       const RecordId counted = activity.last > piece.event ? activity.last : frame.event;
-      routes.push_back({lane, *input_.system.find(lane.name), piece, history_.recent(lane, counted, frame.time),
-                        lane.inStage(counted), lane.totals.at(frame.event).counts, lane.dataAt(frame.time)});
+      // Shares have the window of those rates too, unless it has too few requests.
+      const gui::RouteCounts windowed =
+          lane.totals.at(counted).counts - lane.totals.at(std::max(activity.after, piece.event)).counts;
+      const gui::RouteCounts recent = history_.recent(lane, counted, frame.time);
+      const bool is_longer = windowed.requests() < RouteView::kFewCalls;
+      routes.push_back({lane, *input_.system.find(lane.name), piece,
+                        is_longer || recent.requests() == 0 ? recent : windowed, lane.inStage(counted),
+                        lane.totals.at(frame.event).counts, lane.dataAt(frame.time), is_longer});
     }
     const std::int64_t in_transit = changes_in_transit(frame, activity);
     for (RouteView& route : routes)
@@ -262,7 +271,8 @@ class FacadeCards {
     if (route.stage() == Stage::shadow) note(route.service, "copies", Ink::undecided);
     // The configured share is one of users.
     const bool is_sampled = route.stage() == Stage::canary && !route.has_few_calls();
-    const std::string whole = !is_only ? " of /" + route.lane.name : is_sampled ? " of calls" : "";
+    std::string whole = !is_only ? " of /" + route.lane.name : is_sampled ? " of calls" : "";
+    if (is_sampled && route.has_longer_window) whole += fmt::format(" (last {})", route.recent.requests());
     if (share > 0) note(route.service, route.share_text(route.recent.toNew) + whole, Ink::good);
     if (share < 1 && is_only) note(legacy_, route.share_text(route.recent.toOld), Ink::in_charge);
     if (share == 0 && route.stage() == Stage::legacy)
