@@ -4,6 +4,7 @@
 
 #include <QApplication>
 #include <QIcon>
+#include <QLoggingCategory>
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTimer>
@@ -48,6 +49,8 @@ int main(int argc, char** argv) {
   const bool isPicture = command->isPicture();
   // A picture needs no display, and is the same with one.
   if (isPicture) qputenv("QT_QPA_PLATFORM", "offscreen");
+  // That platform warns of each thing that it cannot do with a window.
+  if (isPicture) QLoggingCategory::setFilterRules(QStringLiteral("default.warning=false"));
   // The temporary files of the window and of the commands that it starts are all in one folder, which Ctrl-C removes.
   output::ScratchFolder scratch;
   if (const auto inside = scratch.file("file")) qputenv("TMPDIR", inside->parent_path().c_str());

@@ -139,13 +139,14 @@ std::optional<std::string> positionOf(const YamlNode& root, const Expectation& e
   return found == items.end() ? std::nullopt : std::optional(std::to_string(found - items.begin()));
 }
 
-std::vector<std::string> figuresOf(const Scenario& scenario) {
-  std::vector<std::string> figures;
+std::vector<Expectation> chartFiguresOf(const Scenario& scenario) {
+  std::vector<Expectation> figures;
   const auto add = [&](Expectation figure) {
     figure.during.reset();
     const std::string text = experiment::figure_request(figure);
-    if (has_time_series(*find_metric(figure.subject)) && std::ranges::count(figures, text) == 0)
-      figures.push_back(text);
+    if (has_time_series(*find_metric(figure.subject)) &&
+        std::ranges::count(figures, text, experiment::figure_request) == 0)
+      figures.push_back(figure);
   };
   add(scene::claimed_figure(scenario));
   for (const Expectation& expectation : scenario.expectations)
@@ -158,6 +159,12 @@ std::vector<std::string> figuresOf(const Scenario& scenario) {
     add(figure);
   }
   return figures;
+}
+
+std::vector<std::string> figuresOf(const Scenario& scenario) {
+  std::vector<std::string> requests;
+  std::ranges::transform(chartFiguresOf(scenario), std::back_inserter(requests), experiment::figure_request);
+  return requests;
 }
 
 }  // namespace orrery::gui

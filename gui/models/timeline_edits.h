@@ -36,6 +36,8 @@ std::optional<std::string> positionOf(const YamlNode& root, const Expectation& e
 // Whether it bounds the figure that the claim draws.
 bool isAbout(const scene::Claim& claim, const Scenario& scenario, const Expectation& expectation);
 // The figures that can be the scenario's claim, as `show.claim` takes them, and first the one that is.
+std::vector<Expectation> chartFiguresOf(const Scenario& scenario);
+// The same in the scenario language.
 std::vector<std::string> figuresOf(const Scenario& scenario);
 
 }  // namespace orrery::gui

@@ -47,7 +47,8 @@ std::string HelpFormatter::make_description(const CLI::App* app) const {
 }
 
 std::string HelpFormatter::make_help(const CLI::App* app, std::string name, CLI::AppFormatMode) const {
-  if (app->get_parent() != nullptr) return make_full_help(app, std::move(name), app->get_footer());
+  if (app->get_parent() != nullptr || app->get_subcommands({}).empty())
+    return make_full_help(app, std::move(name), app->get_footer());
   std::string text = make_description(app) + "Usage: orrery COMMAND [ARGUMENT ...]\n\n";
   std::vector<std::string> groups;
   for (const CLI::App* command : app->get_subcommands({}))

@@ -60,6 +60,7 @@ TEST_CASE("help is no error") {
   REQUIRE_FALSE(command);
   CHECK(command.error().exitCode == 0);
   CHECK(has(command.error().text, "--screenshot"));
+  CHECK(has(command.error().text, "--dark"));
 }
 
 TEST_CASE("a film needs a run, a file that ends with .gif, and a passage with a beginning before its end") {

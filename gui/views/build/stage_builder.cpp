@@ -1,10 +1,12 @@
 #include "views/build/stage_builder.h"
 
 #include <QMenu>
+#include <QRegularExpression>
 
 #include "core/value_text.h"
 #include "editing/breaks.h"
 #include "editing/card_places.h"
+#include "experiment/planning/measures.h"
 #include "models/qt_text.h"
 #include "models/timeline_edits.h"
 #include "models/variant_edit.h"
@@ -378,18 +380,24 @@ void StageBuilder::popUp(QMenu* menu, const QString& ifEmpty) {
 
 void StageBuilder::fillKinds(QMenu& menu) {
   addHeading(menu, tr("Add a group"));
-  const auto add = [this](QMenu& list, const QString& text, const Block& block) {
-    list.setToolTipsVisible(true);
-    list.addAction(text, this, [this, block] { drop(block, std::nullopt); })->setToolTip(qt(block.help));
+  static const QRegularExpression kEndOfGist(QStringLiteral("[,.:;] | that | set up "));
+  QMenu* list = nullptr;
+  const auto add = [this](QMenu& to, const QString& text, const Block& block) {
+    to.setToolTipsVisible(true);
+    to.addAction(text, this, [this, block] { drop(block, std::nullopt); })->setToolTip(qt(block.help));
   };
-  // What all patterns share, such as clients and services, comes first and needs no submenu.
+  // What all patterns share, such as clients and services, comes first.
   for (const bool isShared : {true, false})
     for (const Pattern* pattern : patterns()) {
       if (pattern->kinds.empty() || pattern->explanation.title.empty() != isShared) continue;
-      QMenu& list = isShared ? menu : *menu.addMenu(menuText(pattern->explanation.title));
+      if (!isShared || list == nullptr)
+        list = menu.addMenu(isShared ? tr("Clients, services and stores")
+                                     : menuText(pattern->explanation.title).section(u':', 0, 0));
       for (const Block& block : paletteBlocks())
-        if (block.source == pattern->explanation.first) add(list, tr("A working system"), block);
-      for (const NodeKind& kind : pattern->kinds) add(list, menuText(kind.name), blockOf(kind));
+        if (block.source == pattern->explanation.first) add(*list, tr("A working system"), block);
+      // The name for the scenario's text stands where a shortcut would.
+      for (const NodeKind& kind : pattern->kinds)
+        add(*list, menuText(kind.help).section(kEndOfGist, 0, 0) + u'\t' + menuText(kind.name), blockOf(kind));
     }
 }
 
@@ -421,11 +429,21 @@ void StageBuilder::fillParts(QMenu& menu, bool removes) {
 
 void StageBuilder::fillFigures(QMenu& menu) {
   const std::optional<Scenario>& scenario = desk_.editor()->draft().check().scenario;
-  for (const std::string& figure : scenario ? figuresOf(*scenario) : std::vector<std::string>())
-    menu.addAction(menuText(figure).replace(u'_', u' '), this, [this, figure] {
-      take(with_yaml_value(desk_.system().text(), {"show", "claim"}, scalar_yaml(figure)),
-           tr("chart of %1").arg(qt(figure)));
-    });
+  if (!scenario) return;
+  addHeading(menu, tr("Draw a figure of"));
+  std::map<QString, QMenu*> lists;
+  for (const Expectation& figure : chartFiguresOf(*scenario)) {
+    const QString scope = figure.of ? menuText(figure.of->text()) : tr("the whole system");
+    QMenu*& list = lists[scope];
+    if (list == nullptr) list = menu.addMenu(scope);
+    list->setToolTipsVisible(true);
+    const QString name = qt(figure.subject).replace(u'_', u' ');
+    const QString label = capitalised(figure.statistic.empty() ? name : tr("%1, %2").arg(name, qt(figure.statistic)));
+    const auto draw = [this, label, request = experiment::figure_request(figure)] {
+      take(with_yaml_value(desk_.system().text(), {"show", "claim"}, scalar_yaml(request)), tr("chart: %1").arg(label));
+    };
+    list->addAction(label, this, draw)->setToolTip(qt(find_metric(figure.subject)->help));
+  }
 }
 
 }  // namespace orrery::gui

@@ -67,7 +67,8 @@ ReportPlots::ReportPlots(RunsChart& runs, QWidget* parent) : QTabWidget(parent) 
   QScrollArea* scroll = scrolling(&runs);
   connect(&runs, &RunsChart::reached, scroll, [scroll](QPoint at) { scroll->ensureVisible(at.x(), at.y()); });
   setTabWhatsThis(addTab(scroll, tr("Runs")), tr("Each point is a run: click to watch it, or Shift+click to compare it "
-                                                 "with the median run. A bar is the mean's 95% confidence interval."));
+                                                 "with the median run. Rings mark outliers; a bar is the mean's "
+                                                 "95% confidence interval."));
 }
 
 void ReportPlots::setCharts(const std::vector<experiment::ReportChart>& charts) {

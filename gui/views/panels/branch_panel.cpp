@@ -27,8 +27,9 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
   setBackgroundRole(QPalette::Base);
   setAutoFillBackground(true);
   column->addWidget(title_);
-  auto* hint = new QLabel(tr("Inject a fault, turn a knob or edit the system: each change reruns the scenario as a branch. "
-                             "Double-click a run to watch it."));
+  auto* hint =
+      new QLabel(tr("Inject a fault, turn a knob or edit the system: each change reruns the scenario as a branch. "
+                    "Double-click a run to watch it."));
   hint->setWordWrap(true);
   hint->setForegroundRole(QPalette::PlaceholderText);
   column->addWidget(hint);
@@ -40,15 +41,13 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
   // A name begins with when and ends with whom: neither is to go.
   tree_->setTextElideMode(Qt::ElideMiddle);
   tree_->expandAll();
-  tree_->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents);
   tree_->setMinimumHeight(1);
-  column->addWidget(tree_);
+  column->addWidget(tree_, 1);
   auto* row = new QHBoxLayout;
   row->addWidget(compare_);
   row->addWidget(save_);
   row->addStretch(1);
   column->addLayout(row);
-  column->addStretch(1);
   compare_->setText(tr("Compare"));
   compare_->setToolTip(
       tr("Compare this run with the one before the latest series of edits, or with the selected branch (K)"));

@@ -7,6 +7,7 @@
 
 #include "models/label_place.h"
 #include "models/qt_text.h"
+#include "views/common/elided_lines.h"
 #include "views/common/glyphs.h"
 #include "views/common/look.h"
 
@@ -116,7 +117,7 @@ void LanePainter::paintTexts(QPainter& painter, const QRect& visible, double see
       if (shape.is_bold) font.setWeight(QFont::DemiBold);
       painter.setFont(font);
       const QFontMetricsF metrics(font);
-      const QString whole = qt(shape.text);
+      const QString whole = typeset(qt(shape.text));
       const QString text = isLabel ? metrics.elidedText(whole, Qt::ElideRight, room.to - room.from) : whole;
       const double width = metrics.horizontalAdvance(text);
       if (!isLabel && width > room.to - room.from) continue;
@@ -173,7 +174,7 @@ void LanePainter::paintGutter(QPainter& painter, const QRect& visible, std::opti
     const auto write = [&](double left, double height, const std::string& text, Qt::TextElideMode elision) {
       const QRectF where(left, y, area.right() - left, height * s);
       painter.drawText(where, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextDontClip,
-                       QFontMetricsF(painter.font()).elidedText(qt(text), elision, where.width()));
+                       QFontMetricsF(painter.font()).elidedText(typeset(qt(text)), elision, where.width()));
       y = where.bottom();
     };
     QFont font = look.words(std::clamp(labelHeight - 2, 6.0, 12.0));

@@ -7,8 +7,6 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QTextBlock>
-#include <QTextCursor>
 #include <QThread>
 
 #include "exercise/catalog.h"
@@ -18,10 +16,10 @@
 #include "presentation/patterns/emblems.h"
 #include "reference/catalog.h"
 #include "reference/search.h"
-#include "scenario/document/text_file.h"
 #include "views/common/shape_painter.h"
 #include "views/common/top_bar.h"
 #include "views/window/gallery_card.h"
+#include "views/window/task_text.h"
 
 namespace orrery::gui {
 namespace {
@@ -42,20 +40,6 @@ std::vector<reference::Entry> recentEntries(const QStringList& paths) {
         Gallery::tr("%1, saved %2").arg(file.fileName(), file.lastModified().toString(u"d MMM")).toStdString();
   }
   return entries;
-}
-
-QString taskHtml(const QString& name) {
-  const auto task = read_text_file(exercise::exercise_file(name.toStdString()).replace_filename("task.md").string());
-  QTextDocument document;
-  document.setDefaultFont(shapeFont(scaledPixels(15), false));
-  document.setMarkdown(Gallery::tr("`orrery exercise %1 DIR` writes the files of this exercise.\n\n").arg(name) +
-                       qt(task.value_or("")));
-  for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
-    QTextBlockFormat format = block.blockFormat();
-    format.setTopMargin(scaledPixels(format.headingLevel() > 0 ? 24 : 8));
-    QTextCursor(block).setBlockFormat(format);
-  }
-  return document.toHtml();
 }
 
 }  // namespace
@@ -95,6 +79,10 @@ Gallery::Gallery(QString program, const QStringList& recent, const QString& cour
   column->setSpacing(0);
   column->addWidget(bar_);
   column->addWidget(head_);
+  auto* rule = new QFrame(this);  // where scrolled cards pass under the head
+  rule->setFixedHeight(1);
+  rule->setBackgroundRole(QPalette::Mid);
+  column->addWidget(rule);
   column->addWidget(scroll_, 1);
   head_->setMinimumWidth(1);  // its margins follow the width, so they must not limit it
   scroll_->setFrameShape(QFrame::NoFrame);
@@ -105,7 +93,11 @@ Gallery::Gallery(QString program, const QStringList& recent, const QString& cour
   thumbnailDelay_.setInterval(200);
   thumbnailDelay_.setSingleShot(true);
   connect(&thumbnailDelay_, &QTimer::timeout, this, &Gallery::makeThumbnails);
-  connect(scroll_->verticalScrollBar(), &QScrollBar::valueChanged, this, [this] { thumbnailDelay_.start(); });
+  connect(scroll_->verticalScrollBar(), &QScrollBar::valueChanged, this, [this, rule](int scrolled) {
+    rule->setAutoFillBackground(scrolled > 0);
+    rule->update();
+    thumbnailDelay_.start();
+  });
   connect(build, &QPushButton::clicked, this, &Gallery::newWanted);
   connect(words_, &QLineEdit::textChanged, this, &Gallery::fill);
   if (!course.isEmpty()) shelf_ = kCourseShelf;
@@ -153,10 +145,12 @@ void Gallery::fill() {
   } else if (shelf_ == kCourseShelf) {
     addCourse();
   } else if (shelf_ == kRecentShelf) {
-    addText(tr("Continue"), tr("The scenarios, lessons and runs that you open or save appear here."));
-    addEntries(reference::pointers_to(recent_));
+    addRecent();
   } else if (isTask) {
-    addText({}).setText(taskHtml(shelf_.mid(kExerciseShelves.size())));
+    QLabel& task = addText({});
+    task.setObjectName(QStringLiteral("card"));
+    task.setMargin(scaledPixels(28));
+    task.setText(taskHtml(shelf_.mid(kExerciseShelves.size())));
   } else {
     addPatterns();
   }
@@ -189,6 +183,15 @@ void Gallery::addPatterns() {
           goingTo(kRecentShelf));
 }
 
+void Gallery::addRecent() {
+  addText(tr("Continue"), tr("Your own scenarios, lessons and runs appear here once you open or save them.") +
+                              (recent_.empty() ? tr(" Until then, begin with the starter of a pattern.") : QString()));
+  addEntries(reference::pointers_to(recent_));
+  if (!recent_.empty()) return;
+  for (const reference::Shelf& one : reference::shelves())
+    if (one.explanation != nullptr) addEntries({one.scenarios.front()});
+}
+
 void Gallery::addShelf(const reference::Shelf& shown) {
   addText(qt(shown.title), qt(shown.about));
   addEntries(shown.scenarios);
@@ -219,7 +222,7 @@ void Gallery::addCourse() {
   if (hasOwnCourse_) return;
   addText(tr("Exercises"), tr("Write a node in Python, and see whether it survives the faults."));
   for (const std::string& name : exercise::shipped_exercises())
-    addCard(qt(read_library_entry(exercise::exercise_file(name).string()).title), qt(name),
+    addCard(qt(read_library_entry(exercise::exercise_file(name).string()).title), taskSummary(qt(name)),
             goingTo(kExerciseShelves + qt(name)));
 }
 
@@ -301,7 +304,10 @@ void Gallery::arrange() {
         (!row.isEmpty() && row.last()->layout() != nullptr && item->layout() == nullptr))
       row.clear();
     if (row.isEmpty()) top = bottom + gap;
-    const int wide = isCard ? cardWidth : isLink ? item->sizeHint().width() : std::min(room, scaledPixels(960));
+    const int wide = isCard                                        ? cardWidth
+                     : isLink                                      ? item->sizeHint().width()
+                     : item->objectName() == QLatin1String("card") ? room
+                                                                   : std::min(room, scaledPixels(960));
     bottom = std::max(bottom, top + (isLink ? item->sizeHint().height() : item->heightForWidth(wide)));
     item->move(left + static_cast<int>(row.size()) * (cardWidth + gap), top);
     for (QWidget* member : row << item) member->resize(wide, bottom - top);

@@ -49,6 +49,7 @@ class Gallery final : public QWidget {
   void addPatterns();
   void addShelf(const reference::Shelf& shown);
   void addCourse();
+  void addRecent();
   void addResults(const QString& query);
   QLabel& addText(const QString& heading, const QString& text = {});
   GalleryCard& addCard(const QString& title, const QString& about, const std::function<void()>& act,

@@ -74,7 +74,7 @@ void GalleryCard::paintEvent(QPaintEvent*) {
     painter.setBrush(wash);
     painter.drawRoundedRect(area, 8, 8);
     painter.setPen(look.quietInk());
-    painter.drawText(area, Qt::AlignCenter, tr("No picture yet"));
+    painter.drawText(area, Qt::AlignCenter, tr("Simulating…"));
   } else if (diagram_ != nullptr) {
     paintShapes(painter, diagram_->shapes, fittedMapping(*diagram_, area));
   }

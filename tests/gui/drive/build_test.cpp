@@ -231,7 +231,7 @@ TEST_CASE("a system is built, broken, tested and compared by keyboard", "[build]
     REQUIRE(test::waitUntil([] { return QApplication::activePopupWidget() != nullptr; }));
     const auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     const auto isThere = [&] {
-      return menu->activeAction() != nullptr && menu->activeAction()->text().startsWith(words);
+      return menu->activeAction() != nullptr && menu->activeAction()->text().section(u'\t', -1).startsWith(words);
     };
     for (int i = 0; i < 30 && !isThere(); ++i) test::pressKey("Down");
     REQUIRE(isThere());
@@ -250,7 +250,7 @@ TEST_CASE("a system is built, broken, tested and compared by keyboard", "[build]
   };
   choose("ctrl+t", {"Empty system"});
   REQUIRE(test::waitUntil([&] { return shop.window.sketch() != nullptr; }));
-  for (const char* kind : {"client", "service"}) shop.edit([&] { choose("ctrl+shift+a", {kind}); });
+  for (const char* kind : {"client", "service"}) shop.edit([&] { choose("ctrl+shift+a", {"Clients", kind}); });
   shop.edit([&] { choose("ctrl+shift+c", {"client", "client calls service"}); });
 
   choose("ctrl+shift+p", {"service"});

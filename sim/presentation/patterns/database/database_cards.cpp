@@ -98,6 +98,9 @@ std::vector<Part> DatabaseCards::primary_parts(const GroupScene& scene, NodeId n
   std::vector<Part> parts;
   if (length > 0)
     parts.push_back(commits_part({"log: " + counted(length, "commit")}, length, ahead, Item::Style::pending));
+  if (const Record promoted = records_.latest({database::kPromoted}, node, scene.now);
+      exists(promoted) && scene.is_running(node))
+    parts.push_back({.label = {"promoted at " + time_text(promoted.time), Ink::text}});
   if (ahead > kMarkedCells) {
     parts.push_back({.label = {"no standby has replayed the latest", Ink::refusing}});
     if (scene.is_running(node))
@@ -121,7 +124,7 @@ Part DatabaseCards::standby_part(const GroupScene& scene, NodeId node) const {
   // A record that was in flight at the latest measurement has arrived by now.
   if (lag.a < kInFlight.nanoseconds()) lag.b = 0;
   const bool is_current = exists(lag) && scene.is_running(node) && scene.reachable(node, {&lag.node, 1}) > 0;
-  Text label{is_current ? "log: up to date" : "log"};
+  Text label{is_current ? "log: up to date" : "copy of the log"};
   if (lag.b > 0) label = {counted(lag.b, "log record") + " behind", lag.b > kMarkedCells ? Ink::undecided : Ink::quiet};
   if (lag.b > 0 && !scene.is_running(lag.node)) label.text += " at " + time_text(lag.time);
   return commits_part(std::move(label), commits(group_.nodes, scene.now), lag.b);

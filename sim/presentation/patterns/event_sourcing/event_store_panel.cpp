@@ -57,7 +57,8 @@ class EventStorePanel final : public PanelSource {
         room -= lane.height;
         moment.details.push_back(std::move(lane));
       }
-    rows_ = std::min(steps_.size(), static_cast<std::size_t>(std::max(4.0, room / kRow)));
+    if (!steps_.empty()) moment.details.push_back(heading_lane(viewport.pixels));
+    rows_ = std::min(steps_.size(), static_cast<std::size_t>(std::max(3.0, room / kRow - 1)));
     const std::size_t latest = steps_.size() - rows_;
     if (const TravelStep* step = selected_step(); step != nullptr && std::exchange(reveals_selection_, false)) {
       const auto at = static_cast<std::size_t>(step - steps_.data());
@@ -111,14 +112,14 @@ class EventStorePanel final : public PanelSource {
     const auto change = [this, version = event.version](std::int64_t value) {
       return alter(Alteration{version, value});
     };
-    std::vector<PanelAction> all{{.label = "Remove " + what, .run = remove, .button = "What if"},
+    std::vector<PanelAction> all{{.label = "Remove " + what, .run = remove, .button = "What if…"},
                                  {.label = "Change the value of " + what + "…",
                                   .run = change,
-                                  .button = "What if",
+                                  .button = "What if…",
                                   .prompt = "New value for " + what + ":",
                                   .number = event.value}};
     if (alteration_)
-      all.push_back({"Restore the original events", [this](std::int64_t) { return alter({}); }, 0, "What if"});
+      all.push_back({"Restore the original events", [this](std::int64_t) { return alter({}); }, 0, "What if…"});
     const auto invalid = std::ranges::find_if(steps_, [](const TravelStep& step) { return !step.fault.empty(); });
     if (invalid != steps_.end())
       all.push_back({"Select the first event that left the aggregate in an invalid state",
@@ -137,7 +138,7 @@ class EventStorePanel final : public PanelSource {
   }
 
  private:
-  static constexpr double kAppendsHeight = 18, kRow = 17;
+  static constexpr double kAppendsHeight = 18, kRow = 19;
 
   struct Stream {
     std::size_t store = 0;
@@ -231,6 +232,27 @@ class EventStorePanel final : public PanelSource {
                        last.altered_state);
   }
 
+  static void add_columns(Lane& lane, double pixels, const std::array<std::string, 5>& texts, Ink ink = Ink::text) {
+    constexpr double kBounds[] = {0, 0.12, 0.32, 0.5, 0.75, 1};
+    lane.shapes.push_back(line_through({{0, kRow - 0.5}, {pixels, kRow - 0.5}}, {Ink::hairline}));
+    for (std::size_t i = 0; i < texts.size(); ++i) {
+      Shape& cell =
+          lane.shapes.emplace_back(cell_between(kBounds[i] * pixels, kBounds[i + 1] * pixels, {2, kRow - 4}, {}));
+      cell.text = texts[i];
+      cell.text_colour = {ink};
+    }
+  }
+
+  Lane heading_lane(double pixels) const {
+    const Commit& last = steps_.back().commit;
+    Lane lane{.label = fmt::format("{} {}", find_event_domain(last.name)->entity, last.entity),
+              .height = kRow,
+              .is_heading = true};
+    lane.shapes.push_back(cell_between(0, pixels, {1, kRow - 1}, {Ink::hairline, 0, 0.5}));
+    add_columns(lane, pixels, {"Time", "Event", "Written by", "State after it", ""}, Ink::quiet);
+    return lane;
+  }
+
   Lane step_lane(const TravelStep& step, double pixels) const {
     const StoredEvent event = step.commit.event();
     const bool is_invalid = !step.fault.empty();
@@ -241,17 +263,11 @@ class EventStorePanel final : public PanelSource {
         cell_between(1, pixels, {1, kRow - 2}, is_invalid ? Colour{Ink::refusing, 0, 0.3} : Colour{Ink::surface}));
     row.tip = stored_event_text(step.commit);
     row.event = step.commit.made;
-    const double scale = std::min(1.0, pixels / 640);
-    const auto add = [&](double left, double right, std::string text, Colour fill = {}) {
-      lane.shapes.push_back(cell_between(left * scale, right * scale, {2, kRow - 4}, fill));
-      lane.shapes.back().text = std::move(text);
-    };
-    add(2, 70, to_text(step.commit.time));
-    add(70, 190, fmt::format("{} {}", event.what.text(), event.value));
-    add(190, 300, std::string(file_.node_name(step.commit.writer)));
-    add(300, 470, is_invalid ? step.state + " (invalid)" : step.state);
-    if (alteration_ && step.altered_state != step.state)
-      add(470, 640, "what if: " + step.altered_state, {Ink::undecided});
+    add_columns(lane, pixels,
+                {to_text(step.commit.time), fmt::format("{} {}", event.what.text(), event.value),
+                 std::string(file_.node_name(step.commit.writer)), is_invalid ? step.state + " (invalid)" : step.state,
+                 alteration_ && step.altered_state != step.state ? "what if: " + step.altered_state : ""});
+    if (!lane.shapes.back().text.empty()) lane.shapes.back().fill = {Ink::undecided};
     return lane;
   }
 

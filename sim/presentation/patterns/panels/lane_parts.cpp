@@ -121,8 +121,8 @@ void add_stack(Lane& lane, std::span<const Column> columns, std::span<const Colo
 }
 
 Lane key_lane(std::span<const KeyEntry> entries, double pixels) {
-  constexpr double kKeyRow = 16, kSwatch = 9;
-  Lane lane{.height = kKeyRow};
+  constexpr double kKeyRow = 16, kSwatch = 9, kGapAbove = 5;
+  Lane lane{.height = kKeyRow + kGapAbove};
   double x = 4;
   for (const auto& [entry, subject] : entries) {
     const double width = kSwatch + 4 + text_width(entry.text);

@@ -41,7 +41,7 @@ class ShardedStore {
   }
 
   Lane band(const Axis& axis, double height) const {
-    Lane lane{.height = height, .legend = {{"pale: not moved"}, {"hatched: migrating"}, {"solid: migrated"}}};
+    Lane lane{.height = height, .legend = {{"owners of the keys"}}};
     if (space_.strips().empty()) return lane;
     const NodeId first = space_.strips().front().first();
     lane.label = file_.info().nodes[index(first)].group;
@@ -61,7 +61,10 @@ class ShardedStore {
       for (const auto& [time, held] : space_.heldBy(other)) most = std::max(most, held);
     Lane lane = node_lane(file_, shard, height);
     lane.subject.type = "shard";
-    lane.caption_y = height / 2;
+    // Its caption stands above the bar, where there is room.
+    const double top = height < 24 ? 0 : 14;
+    lane.caption_y = top > 0 ? top / 2 : height / 2;
+    axis.add_span(lane, Instant::start(), Instant::max(), {top, height - top - 1}, {Ink::hairline, 0, 0.5});
     std::vector<Column> steps;
     for (const auto& [time, held] : space_.heldBy(shard)) {
       if (!steps.empty()) steps.back().to = axis.x(time);
@@ -69,7 +72,7 @@ class ShardedStore {
       steps.back().to = axis.x(Instant::max());
       steps.back().values[0] = static_cast<double>(held);
     }
-    add_stack(lane, steps, std::array{colour(shard)}, {0, height - 1}, static_cast<double>(most));
+    add_stack(lane, steps, std::array{colour(shard)}, {top, height - top - 1}, static_cast<double>(most));
     return lane;
   }
 
@@ -204,13 +207,13 @@ class ShardsPanel final : public PanelSource {
   std::vector<Lane> lanes(const Viewport& viewport) override {
     const Axis axis(viewport, file_);
     const double room = std::max(40.0, viewport.height - key(viewport.pixels).height);
-    const double latency_height = std::min(38.0, std::floor(0.26 * room));
+    const double latency_height = std::min(38.0, std::floor(0.22 * room));
     const double share = (room - latency_height) / static_cast<double>(stores_.size());
     const double store_height = std::floor(stores_.size() == 1 ? share : std::max(64.0, share));
     std::vector<Lane> all;
     for (const ShardedStore& store : stores_) {
       const auto count = static_cast<double>(store.new_shards().size());
-      const double height = std::min(14.0, 0.4 * store_height / std::max(1.0, count));
+      const double height = std::min(26.0, 0.4 * store_height / std::max(1.0, count));
       all.push_back(store.band(axis, store_height - count * height));
       for (const NodeId shard : store.new_shards()) all.push_back(store.new_shard_lane(shard, axis, height));
     }
@@ -266,6 +269,11 @@ class ShardsPanel final : public PanelSource {
       for (const NodeId shard : shards)
         entries.push_back({{std::string(file_.node_name(shard)), store.colour(shard)}, {"shard", "", shard}});
     }
+    entries.insert(entries.end(), {{{"not moved", {Ink::quiet, 0, 0.3}}},
+                                   {{"migrating", {Ink::quiet}, true}},
+                                   {{"migrated", {Ink::quiet}}},
+                                   {{"mean latency", {Ink::slow}}},
+                                   {{"errors", {Ink::refusing}}}});
     return key_lane(entries, pixels);
   }
 
@@ -274,11 +282,10 @@ class ShardsPanel final : public PanelSource {
     std::vector<Duration> means;
     for (const gui::UserWaits::Wait& wait : waits)
       if (wait.count > 0) means.push_back(wait.mean());
-    Lane lane{.height = height, .legend = {{"mean latency", {Ink::slow}}}};
+    Lane lane{.label = "requests", .height = height};
     if (means.empty()) return lane;
     std::ranges::sort(means);
-    if (seen >= file_.reached()) lane.legend[0].text = "latency ≤ " + to_text(means.back());
-    lane.legend.push_back({"errors", {Ink::refusing}});
+    if (seen >= file_.reached()) lane.legend = {{"latency up to " + to_text(means.back())}};
     std::vector<Column> latency = axis.columns(gui::UserWaits::kBucket, waits.size(), 2), errors = latency;
     for (std::size_t n = 0; n < latency.size(); ++n) {
       std::int64_t count = 0, failed = 0;
@@ -289,8 +296,8 @@ class ShardsPanel final : public PanelSource {
       }
       errors[n].values[0] = static_cast<double>(failed) / static_cast<double>(std::max<std::int64_t>(1, count));
     }
-    // The scale is at least five times a good latency, so that a small increase looks small.
-    const Duration full = std::max(means.back(), means[means.size() / 10] * 5);
+    // The scale is at least three times a good latency, so that a small increase looks small.
+    const Duration full = std::max(means.back(), means[means.size() / 10] * 3);
     add_stack(lane, latency, std::array{Colour{Ink::slow}}, {1, height - 1}, full.seconds());
     const std::size_t bars = lane.shapes.size();
     add_stack(lane, errors, std::array{Colour{Ink::refusing}}, {0, height - 1}, 1);

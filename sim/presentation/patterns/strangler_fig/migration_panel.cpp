@@ -38,7 +38,8 @@ class MigrationPanel final : public PanelSource {
     const Axis axis(viewport, file_);
     const double room = viewport.height - key(viewport.pixels).height;
     const double height = std::clamp(room / static_cast<double>(std::max<std::size_t>(1, routes_.size())), 19.0, 110.0);
-    const Band band{2, height - 8};
+    const double names = height < 40 ? 0 : 15;  // above the band, where there is room
+    const Band whole{2, height - 8}, band{whole.top + names, whole.height - names};
     const double full_mismatch = highest_mismatch();
     std::vector<Lane> all;
     all.reserve(routes_.size());
@@ -53,7 +54,7 @@ class MigrationPanel final : public PanelSource {
       for (const gui::RoutePiece& piece : route->pieces) {
         if (!axis.meets(piece.from, piece.to)) continue;
         if (piece.step.stage == Stage::shadow) add_mismatches(lane, axis, *route, piece, band, full_mismatch);
-        add_stage(lane, axis, piece, band);
+        add_stage(lane, axis, piece, whole);
       }
     }
     return all;
