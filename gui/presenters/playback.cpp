@@ -66,7 +66,7 @@ QString Playback::slowFor() const {
     case FollowedWait::For::patience: {
       if (stretch->wait->timer == client::kArrival.id()) return tr("waiting for the next request");
       QString timer = qt(session_.file().name(stretch->wait->timer));
-      return tr("waiting for a timer: %1").arg(timer.replace(QLatin1Char('-'), QLatin1Char(' ')));
+      return tr("waiting for the %1").arg(timer.replace(QLatin1Char('-'), QLatin1Char(' ')));
     }
     case FollowedWait::For::disk: return tr("waiting for a disk sync");
     case FollowedWait::For::work: return tr("waiting for a response");

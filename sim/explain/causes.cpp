@@ -114,7 +114,11 @@ class CauseSearch {
   }
 
   void acquit(const Fault& fault) {
-    inquiry_.lines.push_back({Line::Type::note, "it is the same without " + fault_label(fault)});
+    // An expectation counts as one, however far it is missed.
+    if (inquiry_.finding.kind == Harm::missed_expectation)
+      return inquiry_.lines.push_back(
+          rerun_line(Line::Type::note, "without " + fault_label(fault), inquiry_, without({&fault}), reruns_));
+    inquiry_.lines.push_back({Line::Type::note, "the figure is the same without " + fault_label(fault)});
     if (auto shared = shared_mechanism({&fault}); !shared.empty()) inquiry_.finding.mechanism = std::move(shared);
   }
 

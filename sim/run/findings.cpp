@@ -293,7 +293,7 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
   };
   MechanismWatch::Question question{finding, Instant::start(), end, Instant::max(), is_on_path};
   if (!strikes().empty()) question.calm = std::min(end, std::ranges::max(strikes(), {}, &Strike::end).end) + kAftermath;
-  if (const Episode* main = is_scattered(finding) ? &finding.episodes.front() : finding.largest_episode()) {
+  if (const Episode* main = main_episode(finding)) {
     // A request is harmed while it waits. Other harms can show much later.
     const Duration lead = finding.total == 0                      ? kAftermath * 2
                           : finding.kind == Harm::failed_requests ? finding.longest

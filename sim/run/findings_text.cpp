@@ -75,12 +75,14 @@ std::string occasion_text(const RunFinding& finding) {
   if (main == nullptr)
     return finding.occasion.empty() || is_survival(finding) ? "" : ", in a run with " + finding.occasion;
   if (is_scattered(finding)) {
-    main = &finding.episodes.front();
+    main = main_episode(finding);
     const auto later = std::ranges::find_if(finding.episodes, [&](const Episode& one) {
       return !one.faults.empty() && std::ranges::find_first_of(one.faults, main->faults) == one.faults.end();
     });
-    if (!main->faults.empty() && later != finding.episodes.end())
-      return fmt::format(", following {}, and later {}", main->occasion, later->occasion);
+    if (!main->faults.empty())
+      return fmt::format(", {}following {}{}",
+                         main == finding.episodes.data() ? "" : "at first without a fault and then ", main->occasion,
+                         later == finding.episodes.end() ? "" : ", and later " + later->occasion);
   }
   if (!main->occasion.empty()) return ", following " + main->occasion;
   return is_of_start_up(finding) ? ", during the start-up" : "";
@@ -116,6 +118,12 @@ bool is_scattered(const RunFinding& finding) {
   const auto is_alike = [&](const Episode& one) { return !one.faults.empty() && one.faults == main.faults; };
   return (finding.episodes.size() > 2 && share < 0.5) ||
          (share < 0.8 && std::ranges::all_of(finding.episodes, is_alike));
+}
+
+const Episode* main_episode(const RunFinding& finding) {
+  if (!is_scattered(finding)) return finding.largest_episode();
+  const auto struck = std::ranges::find_if(finding.episodes, [](const Episode& one) { return !one.faults.empty(); });
+  return finding.resolution > Duration() && struck != finding.episodes.end() ? &*struck : finding.episodes.data();
 }
 
 std::string when_text(Instant time) {

@@ -21,9 +21,11 @@ std::string suspicion_text(const RunFinding& finding);
 // Its clauses. Those between the first and the last are dropped as far as the length requires.
 std::string mechanism_text(const RunFinding& finding, std::size_t length_max = std::string::npos);
 
-bool is_scattered(const RunFinding& finding);    // no episode has half of it
-bool is_of_start_up(const RunFinding& finding);  // requests in the first seconds, without a fault
-bool is_absorbed(const RunFinding& finding);     // it tells of faults that were survived, or of fallbacks
+bool is_scattered(const RunFinding& finding);
+// The one that its occasion and mechanism are about; nullptr if it has none.
+const Episode* main_episode(const RunFinding& finding);  // no episode has half of it
+bool is_of_start_up(const RunFinding& finding);          // requests in the first seconds, without a fault
+bool is_absorbed(const RunFinding& finding);             // it tells of faults that were survived, or of fallbacks
 // Whether a short result must mention it.
 bool is_notable(const RunFinding& finding);
 // The closing headline, in whole sentences; empty if nothing is notable.

@@ -49,14 +49,16 @@ std::string remote_zone(const Scenario& scenario, const GroupSpec& caller, const
   return zones.size() == 1 && !zones_of(caller).contains(*zones.begin()) ? *zones.begin() : "";
 }
 
-// {=key} is a setting of either group, and {>key} one of the target. {~key} is a timeout of either, and is left out
-// unless the event came about that long after the harm began.
+// {=key} is a setting of either group, and {>key} one of the target; {>key=1} is left out for other values. {~key} is a
+// timeout of either, and is left out unless the event came about that long after the harm began.
 std::optional<std::string> setting_text(std::string_view gap, const GroupSpec* group, const GroupSpec* target,
                                         const MechanismWatch::Question& question, Instant time,
                                         std::string_view source) {
-  const std::string_view key = gap.substr(1);
+  const std::size_t equals = gap.find('=', 1);
+  const std::string_view key = gap.substr(0, equals).substr(1);
   const GroupSpec* owner = gap[0] != '>' && group->values.has(key) ? group : target;
   if (owner == nullptr || !owner->values.has(key)) return std::nullopt;
+  if (equals != std::string_view::npos && owner->values.text(key) != gap.substr(equals + 1)) return std::nullopt;
   if (gap[0] == '~') {
     const Duration timeout = owner->values.duration(key);
     if (time - question.begin < timeout / 2 || time - question.onset > timeout + timeout / 3) return std::nullopt;
@@ -85,7 +87,7 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
   const bool adds_load =
       overloaded != nullptr && overloaded != group && !is_absorbed(question.finding) &&
       find_reach(target != nullptr && clue.stage == Clue::reaction ? *target : *group, *overloaded) != nullptr;
-  const bool is_late = record.time - question.begin > std::max(kEpisodeGap * 2, question.end - record.time);
+  const bool is_late = tally.begin - question.begin > std::max(kEpisodeGap * 2, question.end - record.time);
   const auto crashed_in = [&](const GroupSpec* of) -> std::string {
     const auto crash = first_crashes_.find(of);
     if (crash == first_crashes_.end() || crash->second.begin > std::max(record.time, question.onset)) return {};
@@ -135,6 +137,11 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
       clue.stage == Clue::recovery ? std::max(question.begin, question.onset - kEpisodeGap) : question.begin;
   std::erase_if(steps, [&](const Tally& one) { return one.sample.time < begin || one.sample.time > end; });
   const bool is_of_requests = question.finding.total > 0;
+  // Work that had ended before the first request was harmed did not delay it; a queue outlasts its growth.
+  if (is_of_requests && clue.stage == Clue::overload)
+    std::erase_if(steps,
+                  [&](const Tally& one) { return one.sample.kind == RecordKind::event && one.last < question.onset; });
+  const Instant first = steps.empty() ? Instant() : steps[0].begin;
   // A recovery must end the harm, and a failure or an overload must begin before most of it is over.
   if (is_of_requests && clue.stage == Clue::recovery)
     std::erase_if(steps, [&](const Tally& one) {
@@ -147,12 +154,17 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
   if (is_of_requests && (clue.stage == Clue::failure || clue.stage == Clue::overload) &&
       steps[0].begin > question.end - (question.end - std::max(begin, question.onset)) / 4)
     return std::nullopt;
+  // Failures that began after a lag are more likely its effect, or another effect of its cause.
+  if (question.finding.kind == Harm::backlog && clue.stage == Clue::failure && question.onset > Instant::start() &&
+      first - question.onset > kEpisodeGap)
+    return std::nullopt;
   // Calls that had mostly failed before a job's trouble began belong to earlier runs of it.
   if (!is_of_requests && question.finding.kind == Harm::failed_requests && is_of_call(clue) &&
       steps[steps.size() / 2].begin < question.onset - question.finding.resolution)
     return std::nullopt;
   const bool is_per_request = clue.stage == Clue::failure || clue.stage == Clue::reaction;
   Tally sum{steps[is_per_request ? steps.size() / 2 : 0].sample, 0};
+  sum.begin = first;
   for (const Tally& step : steps) sum.add(step, clue);
   if (clue.stage == Clue::overload || clue.stage == Clue::recovery || clue.event == life_cycle::kLinkSaturated ||
       (is_protection(clue) && clue.stage == Clue::origin))
@@ -278,7 +290,7 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
   // A protection that had ended does not explain a later recovery.
   if (is_absorbed(finding) && !stages[Clue::recovery].empty())
     std::erase_if(stages[Clue::origin], [&](const auto& one) {
-      return is_protection(*one.first) && stages[Clue::recovery][0].second.begin - one.second.last > kEpisodeGap;
+      return is_protection(*one.first) && stages[Clue::recovery][0].second.sample.time - one.second.last > kEpisodeGap;
     });
   if (finding.kind == Harm::lost_data && stages.contains(Clue::origin)) stages.erase(Clue::failure);
   if (finding.evidence == "data_set_aside") stages.erase(Clue::recovery);  // none brings those events back
@@ -307,6 +319,11 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
   if (overloaded == nullptr && !reasons.empty() && reasons[0].first->event == kCalledPaused)
     add_blocked_caller(clauses, *system_.group_of(reasons[0].second.sample.peer), question, run_end);
   const std::size_t reason_count = clauses.size();
+  if (const GroupSpec* subject = system_.find(finding.subject);
+      finding.kind == Harm::backlog && subject != nullptr && subject->kind->consumer && question.slowed != nullptr &&
+      question.slowed != subject && find_reach(*subject, *question.slowed) != nullptr)
+    clauses.push_back(
+        fmt::format("{} waits for its calls to {}, which was slowed", subject->name, question.slowed->name));
   for (const auto& [stage, found] : stages)
     for (const auto& [clue, tally] : found) {
       const std::string text = clause(*clue, tally, question, overloaded);

@@ -21,7 +21,7 @@ std::vector<Clue> service_clues() {
       {kNoMajority, origin, kStalls, "from {time}, no majority of the {b} nodes of {group} was running"},
       {kCalledDown, origin, kStalls,
        "{group} got no answer[ within {timeout}] from {peers}{several|, which was| that were} down[ "
-       "({>replication_factor})]"},
+       "({>replication_factor=1})]"},
       {kCalledPaused, origin, kStalls,
        "{group} waited for {peers}{several|, which was| that were} paused[, with a timeout of {timeout}]"},
       {kSlowWork, origin, kDelays, "most of the wait was for processing at {nodes}"},

@@ -314,6 +314,23 @@ system:
                       self.mechanism("{ during: 2s..12s, slow: db, factor: 30 }", "api.workers=8", "db.workers=100",
                                      "api.calls.db.timeout=5s"))
 
+    def test_timeouts_that_begin_after_a_lag_do_not_explain_it(self):
+        faults = "{ during: 11s..19s, slow: idle, factor: 300 }, { during: 17s..19s, pause: idle }"
+        found = self.findings(faults, "sink.calls={ idle: { timeout: 1s } }", system=WITH_BROKER)
+        self.assertEqual(next(one for one in found if one["evidence"] == "lag_time")["mechanism"][0],
+                         "sink waits for its calls to idle, which was slowed")
+
+    def test_a_missed_expectation_has_its_figure_without_a_fault_that_only_worsens_it(self):
+        file = self.write("missed.yaml", SYSTEM + """faults:
+  - { at: 2s, crash: db, for: 4s }
+  - { during: 2s..6s, overload: user, factor: 1.4 }
+expect: [{ metric: success_rate, of: user, at_least: 99% }]""")
+        missed = next(one for one in self.json("explain", file)["findings"] if one["kind"] == "missed_expectation")
+        note = next(line for line in missed["lines"] if "surge" in line["text"])
+        rerun = self.json("run", file, *note["option"].split(), codes=(1,))["runs"][0]
+        self.assertIn(rerun["expectations"][0]["figure"], note["text"])
+        self.assertNotIn(rerun["expectations"][0]["figure"], missed["text"])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -260,7 +260,7 @@ network: { bandwidth: 1Mbit/s }"""
 
     def test_the_share_of_a_route_has_the_window_of_the_rates(self):
         system = """
-  user: { kind: client, arrivals: poisson rate=60/s, keys: uniform items=2000, calls: { gateway: { timeout: 2s } } }
+  user: { kind: client, count: 12, arrivals: poisson rate=5/s, calls: { gateway: { timeout: 2s } } }
   gateway: { kind: facade, calls: { old: { timeout: 1s }, new: { timeout: 1s } } }
   old: { kind: service, workers: 8 }
   new: { kind: service, workers: 8 }
@@ -268,7 +268,7 @@ network: { bandwidth: 1Mbit/s }"""
         for second in (6, 7, 8):
             self.scene(system, "", 1000 * second)
             calls = dict(self.sql("run.orrery", f"""SELECT "to", count(*) FROM messages
-                WHERE name = 'ServiceCall' AND "from" = 'gateway-1' AND sent > {second - 1} AND sent <= {second}
+                WHERE name = 'Call' AND "from" = 'gateway-1' AND sent > {second - 1} AND sent <= {second}
                 GROUP BY 1"""))
             share = int(re.search(r"(\d+)% of calls", self.picture(1000 * second))[1])
             self.assertAlmostEqual(share, 100 * calls["new-1"] / sum(calls.values()), delta=1)
@@ -287,7 +287,7 @@ network: { bandwidth: 1Mbit/s }"""
         system = """
   user: { kind: client, arrivals: constant rate=20/s, calls: { api: { timeout: 9s } } }
   api: { kind: service, count: 2, workers: 100, service_time: 3s }"""
-        scene = self.scene(system, "{ at: 5s, rolling-restart: api, how: stop, down: 1s, gap: 1s }", 6000)
+        scene = self.scene(system, "{ at: 5s, rolling-restart: api, how: stop, down: 4s, gap: 1s }", 6000)
         self.assertIn("shutting down", scene["api-1"])
         self.assertNotIn("shutting down", scene["api-2"])
 

@@ -176,10 +176,14 @@ class PolicyCards final : public Contributor {
         input_.file.latest_of(RecordKind::event, calls::kPoliciesRefused.id(), update->hit[0], now.frame.event, 1);
     const auto is_hit = [&](NodeId node) { return std::ranges::count(update->hit, node) > 0; };
     const bool is_refused = !refusals.empty() && refusals[0].record.time >= update->from;
-    now.show(now.group,
-             (is_refused ? "update rejected at " : "new policies at ") + phrase::duration(update->from.since_start()),
-             is_refused ? Ink::refusing : Ink::text,
-             [&](auto nodes) { return std::ranges::all_of(nodes, is_hit) ? 1 : 0; });
+    std::string change = "new policies";
+    for (const Fault& fault : input_.scenario.faults)
+      if (name_id(fault.id) == update->id && fault.set.size() == 1)
+        change = fmt::format("{} set to {}", phrase::spaced(fault.set[0].path.substr(fault.set[0].path.rfind('.') + 1)),
+                             phrase::setting(fault.set[0].text));
+    now.show(
+        now.group, (is_refused ? "update rejected" : change) + " at " + phrase::duration(update->from.since_start()),
+        is_refused ? Ink::refusing : Ink::text, [&](auto nodes) { return std::ranges::all_of(nodes, is_hit) ? 1 : 0; });
     now.say((update->hit.size() < now.group.nodes.size() ? phrase::node(input_.file, update->hit[0]) : now.group.name) +
             (is_refused ? " has rejected new call policies" : " runs with new call policies, without a restart"));
   }

@@ -78,6 +78,9 @@ struct ConsumerCards {
     Parts parts = logs.empty() ? Parts{owned} : logs;
     const bool is_consuming = card.state.ink == Ink::serving && out.is_up(nodes);
     if (is_consuming) card.state = owned.items.empty() ? Text{"no partition"} : lag_text;
+    // Messages that wait at their publisher or for their replicas are not yet in any consumer's lag.
+    if (is_consuming && !owned.items.empty() && lag == 0 && !is_working() && !out.run.marks.inForce(now).empty())
+      card.state = {"nothing to read"};
     if (card.state.ink == Ink::undecided && subscription.is_rebalancing(now)) card.state.text = "rebalancing";
     if (card.state.ink == Ink::undecided && owned.items.empty()) parts.push_back({.label = {"waits for partitions"}});
     if (!is_consuming && lag > 0) parts.push_back({.label = lag_text});
