@@ -154,6 +154,10 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
   if (is_of_requests && (clue.stage == Clue::failure || clue.stage == Clue::overload) &&
       steps[0].begin > question.end - (question.end - std::max(begin, question.onset)) / 4)
     return std::nullopt;
+  // Work that began after the harm did not cause it.
+  if (is_of_requests && clue.stage == Clue::overload && steps[0].sample.kind == RecordKind::event &&
+      first - question.onset > kEpisodeGap / 4)
+    return std::nullopt;
   // Failures that began after a lag are more likely its effect, or another effect of its cause.
   if (question.finding.kind == Harm::backlog && clue.stage == Clue::failure && question.onset > Instant::start() &&
       first - question.onset > kEpisodeGap)

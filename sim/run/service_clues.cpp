@@ -52,7 +52,7 @@ std::vector<Clue> service_clues() {
       {calls::kBudgetRefused, reaction, kFailures, "the retry limit or budget of {group} denied another attempt"},
       {calls::kHostEjected, reaction, of(Harm::mechanism), "{nodes} ejected {peers}"},
       {calls::kHedged, reaction, of(Harm::mechanism), "{group} hedged its calls to {target}"},
-      {calls::kPartAnswered, reaction, of(Harm::mechanism), "{group} went on with a fallback"},
+      {calls::kPartAnswered, reaction, of(Harm::mechanism), "{group} got fallback answers"},
       {client::kRetried, reaction, kStalls | kRepeats,
        "[{group} retried its calls to {repeater}][retries by {group} added load on {overloaded}]"
        "[ even after the fault ({storm})]"},

@@ -291,6 +291,27 @@ network: { bandwidth: 1Mbit/s }"""
         self.assertIn("shutting down", scene["api-1"])
         self.assertNotIn("shutting down", scene["api-2"])
 
+    def test_the_line_of_a_producer_counts_its_messages_while_it_retries(self):
+        system = KAFKA.replace("10/s", "40/s").replace("acks: all", "acks: all, request_timeout: 1s")
+        system = system.replace("replication_factor: 3,", "replication_factor: 3, session: 2s,")
+        self.scene(system, "{ at: 6s, crash: kafka-2 }", 11000)
+        for time in range(8500, 11000, 250):
+            (answered,), = self.sql("run.orrery", f"""SELECT count(DISTINCT "from") FROM messages
+                WHERE name = 'Produced' AND ended BETWEEN {time / 1000 - 1} AND {time / 1000}""")
+            if answered == 2:
+                self.assertNotIn("none completed", self.picture(time))
+        self.assertEqual(answered, 2)
+
+    def test_a_line_between_services_counts_all_declined_calls_or_none(self):
+        system = """
+  user: { kind: client, arrivals: poisson rate=12/s, mix: { deposit: 40%, withdraw: 60% }, keys: uniform items=3,
+          calls: { api: { timeout: 1s } } }
+  api: { kind: service, count: 6, calls: { bank: { timeout: 500ms } } }
+  bank: { kind: service, data: accounts }"""
+        self.scene(system, "", 12000)
+        shares = [len(re.findall(r"/s,? \S+( attempts)? fail", self.picture(time))) for time in range(4000, 12001, 1000)]
+        self.assertEqual(max(shares), 1)  # the client's own line
+
 
 if __name__ == "__main__":
     unittest.main()

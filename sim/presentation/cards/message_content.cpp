@@ -76,9 +76,19 @@ void add_traffic(const CardInput& input, Content& content) {
       return crosses(from, to) || (wall.is_both_ways && crosses(to, from));
     });
   };
+  const auto group_of = [&](NodeId node) -> const CardGroup& {
+    return *std::ranges::find(input.groups, input.file.info().nodes[index(node)].group, &CardGroup::name);
+  };
+  // Of whole groups, because a line adds up many pairs of nodes.
+  const auto declines_all = [&](const CardGroup& callers, const CardGroup& targets) {
+    const Endings all = input.activity.between(callers.nodes, targets.nodes).endings;
+    return all.share(all.of(Ending::conflict)) >= 0.9;
+  };
   for (const auto& [ends, link] : input.activity.links) {
     const auto [from, to] = ends;
-    const bool are_calls = link.endings.total() > link.messages.total() || link.sent + link.arrived > 0;
+    // A producer records its retries as a caller does, but its messages are no calls.
+    const bool are_calls = link.endings.total() > link.messages.total() || link.arrived > 0 ||
+                           (link.sent > 0 && link.messages.total() == 0);
     const bool records_calls = input.activity.count(calls::kAttempted, {&ends.first, 1}) > 0;
     const std::int64_t sent = !are_calls                                       ? link.messages.total()
                               : records_calls && link.arrived <= link.sent + 1 ? link.sent
@@ -89,11 +99,11 @@ void add_traffic(const CardInput& input, Content& content) {
       continue;
     const bool is_broken = !input.state(to).up || is_cut(from, to) || (are_calls && is_cut(to, from));
     // A service that declines some requests works as it should, but its clients count them as failed.
-    const NodeKind* caller =
-        std::ranges::find(input.groups, input.file.info().nodes[index(from)].group, &CardGroup::name)->kind;
-    const bool is_client = caller != nullptr && caller->has_operations;
+    const CardGroup& callers = group_of(from);
+    const bool is_client = callers.kind != nullptr && callers.kind->has_operations;
     Endings endings = are_calls ? link.endings : link.messages;
-    if (const std::int64_t declined = endings.of(Ending::conflict); !is_client && endings.share(declined) < 0.9) {
+    if (const std::int64_t declined = endings.of(Ending::conflict);
+        !is_client && declined > 0 && !declines_all(callers, group_of(to))) {
       endings.add(Ending::conflict, -declined);
       endings.add(Ending::ok, declined);
     }

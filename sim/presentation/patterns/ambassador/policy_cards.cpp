@@ -179,7 +179,7 @@ class PolicyCards final : public Contributor {
     std::string change = "new policies";
     for (const Fault& fault : input_.scenario.faults)
       if (name_id(fault.id) == update->id && fault.set.size() == 1)
-        change = fmt::format("{} set to {}", phrase::spaced(fault.set[0].path.substr(fault.set[0].path.rfind('.') + 1)),
+        change = fmt::format("{} set to {}", fault.set[0].path.substr(fault.set[0].path.find('.') + 1),
                              phrase::setting(fault.set[0].text));
     now.show(
         now.group, (is_refused ? "update rejected" : change) + " at " + phrase::duration(update->from.since_start()),
