@@ -26,6 +26,9 @@ RecordId back(RecordId event, std::uint64_t by) { return RecordId{number(event) 
 QString textOf(Duration duration) { return QString::fromStdString(to_text(duration)); }
 QString textOf(Instant instant) { return QString::fromStdString(to_text(instant)); }
 QString sinceText(Instant since) { return StateModel::tr("since %1").arg(textOf(since)); }
+QString dueText(Duration left) {
+  return left == Duration() ? StateModel::tr("now") : StateModel::tr("in %1").arg(textOf(left));
+}
 
 StateRow hidden(std::size_t count) { return {StateModel::tr("and %1 more").arg(count), {}, {}, {}, false}; }
 
@@ -55,7 +58,7 @@ StateSection timersOf(const Moment& moment, NodeId node) {
   std::vector<StateRow> rows;
   for (const run_file::PendingTimer& timer : timers)
     rows.push_back({qt(moment.file.name(timer.name)).replace('-', ' '),
-                    StateModel::tr("in %1").arg(textOf(timer.due - moment.frame.time)),
+                    dueText(timer.due - moment.frame.time),
                     sinceText(timer.set_at),
                     {},
                     timer.set_at == moment.frame.time});
@@ -72,8 +75,8 @@ StateSection messagesOf(const Moment& moment, NodeId node) {
     QString way = (leaves ? StateModel::tr("to %1") : StateModel::tr("from %1"))
                       .arg(qt(moment.file.node_name(leaves ? message.to : message.from)));
     if (message.is_lost) way += StateModel::tr(", lost");
-    rows.push_back({qt(moment.file.name(message.name)), way,
-                    StateModel::tr("in %1").arg(textOf(message.arrives - moment.frame.time)), message.ends, false});
+    rows.push_back(
+        {qt(moment.file.name(message.name)), way, dueText(message.arrives - moment.frame.time), message.ends, false});
   }
   addLimited(section, std::move(rows));
   return section;
@@ -128,8 +131,7 @@ StateSection nextOf(const Moment& moment, std::optional<NodeId> node) {
     if (node && event.record.node != *node) continue;
     const run_file::EventText told = proseOf(moment.file, moment.teller, event);
     const QString text = node ? qt(told.text) : sentenceOf(told.who, told.text);
-    section.rows.push_back(
-        {StateModel::tr("in %1").arg(textOf(event.record.time - moment.frame.time)), text, {}, event.record.id, false});
+    section.rows.push_back({dueText(event.record.time - moment.frame.time), text, {}, event.record.id, false});
     break;
   }
   return section;
@@ -220,9 +222,9 @@ StateSection faultsOf(const Moment& moment) {
   std::sort(faults.begin(), faults.end(), [](const Event& a, const Event& b) { return a.record.id < b.record.id; });
   std::vector<StateRow> rows;
   for (const Event& event : faults)
-    rows.push_back({StateModel::tr("fault"),
-                    QString::fromStdString(moment.teller.tell(event).text),
-                    sinceText(event.record.time),
+    rows.push_back({sinceText(event.record.time),
+                    qt(moment.teller.tell(event).text).remove(u'{').remove(u'}'),
+                    {},
                     event.record.id,
                     event.record.time == moment.frame.time});
   addLimited(section, std::move(rows));
@@ -239,13 +241,14 @@ std::vector<StateSection> withoutEmpty(std::vector<StateSection> sections) {
 QString headlineOf(const Moment& moment, NodeId node) {
   const auto& info = moment.file.info().nodes[index(node)];
   const run_file::NodeState& state = moment.frame.state.nodes[index(node)];
-  const QString is = !state.up && state.since == Instant::start() ? StateModel::tr("not started")
-                     : !state.up                                  ? StateModel::tr("down")
-                     : state.paused                               ? StateModel::tr("paused; up")
-                                                                  : StateModel::tr("up");
-  return StateModel::tr("Kind %1, group %2, host %3; %4 %5")
-      .arg(QString::fromStdString(info.kind), QString::fromStdString(info.group), QString::fromStdString(info.host), is,
-           sinceText(state.since));
+  const QString what =
+      StateModel::tr("A node of kind %1%2.")
+          .arg(qt(info.kind), info.host == info.name ? QString() : StateModel::tr(", on %1").arg(qt(info.host)));
+  if (!state.up && state.since == Instant::start()) return StateModel::tr("%1 It has not started.").arg(what);
+  if (state.up && state.paused) return StateModel::tr("%1 It is paused.").arg(what);
+  return StateModel::tr("%1 It has been %2 %3.")
+      .arg(what, state.up ? StateModel::tr("up") : StateModel::tr("down"),
+           state.since == Instant::start() ? StateModel::tr("from the start") : sinceText(state.since));
 }
 
 std::vector<StateSection> sectionsOf(const Moment& moment, NodeId node) {

@@ -19,7 +19,7 @@ FoundFailure failureOf(const QJsonObject& finding, const QString& scenario) {
                      .record = RecordId{finding[u"record"].toVariant().toULongLong()},
                      .faults = example[u"after"][u"faults"].toInt()};
   if (kind == u"invariant")
-    found.headline = QObject::tr("%1 is violated").arg(finding[u"name"].toString());
+    found.headline = QObject::tr("the invariant %1 is violated").arg(finding[u"name"].toString());
   else if (kind == u"expectation")
     found.headline = QObject::tr("an expectation fails");
   else if (kind == u"recovery")

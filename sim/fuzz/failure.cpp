@@ -13,7 +13,7 @@ std::string_view kind_text(Failure::Kind kind) {
 
 std::string headline(const Failure& failure) {
   switch (failure.kind) {
-    case Failure::Kind::invariant: return fmt::format("{} is violated", failure.name);
+    case Failure::Kind::invariant: return fmt::format("the invariant {} is violated", failure.name);
     case Failure::Kind::recovery: return "the system does not recover";
     case Failure::Kind::expectation: return fmt::format("the expectation '{}' fails", failure.name);
     case Failure::Kind::program: return "the program fails";

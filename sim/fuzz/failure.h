@@ -39,7 +39,7 @@ inline bool is_dated(const Failure& failure) {
   return failure.kind == Failure::Kind::invariant || failure.kind == Failure::Kind::program;
 }
 std::string_view kind_text(Failure::Kind kind);
-// "election-safety is violated", "the system does not recover".
+// "the invariant election-safety is violated", "the system does not recover".
 std::string headline(const Failure& failure);
 
 // Violated invariants by time, then failed expectations, then the violations that the scenario expects. Of the

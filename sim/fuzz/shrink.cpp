@@ -85,7 +85,7 @@ std::string fault_phrase(const YamlNode& fault) {
 void explain(Draft& draft, const Failure& failure, const std::string& original, std::uint64_t seed) {
   constexpr std::size_t kFaultsNamed = 4;
   const std::size_t count = draft.faults.size();
-  std::string title = fmt::format("Shrunk failure: {} ", headline(failure));
+  std::string title = fmt::format("A small failing run: {} ", headline(failure));
   title += count == 0 ? "without any fault" : count == 1 ? "after one fault" : fmt::format("after {} faults", count);
   std::vector<std::string> phrases;
   for (std::size_t i = 0; i < count && count <= kFaultsNamed; ++i) phrases.push_back(fault_phrase(draft.faults[i]));

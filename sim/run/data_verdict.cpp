@@ -64,8 +64,8 @@ class DataJudge {
     for (const DataIncident& loss : account.losses)
       if (!loss.is_chosen && (finding->breach_is_expected || !loss.is_expected))
         violate(*finding, loss,
-                fmt::format("{} write{} lost for {}, the first: {}", loss.count, loss.count == 1 ? " is" : "s are",
-                            account.group, loss.text));
+                fmt::format("{} lost {} write{}. The first: {}", account.group, loss.count, loss.count == 1 ? "" : "s",
+                            loss.text));
     finding->exercised +=
         static_cast<std::uint64_t>(account.acknowledged + account.lost_unacknowledged - account.unknown);
     if (account.unknown == 0) return;

@@ -84,11 +84,20 @@ QString remarkHtml(const QString& text, const QColor& ink = Look::instance().qui
 
 QString overallHtml(const ExpectationList& list, const QString& caveat) {
   VerdictStyle style = styleOf(list.whole ? list.whole->verdict : std::nullopt);
-  if (list.checksNothing || !list.warning.empty()) style.ink = list.warning.empty() ? picture::Ink::quiet : picture::Ink::slow;
+  if (list.checksNothing || !list.warning.empty())
+    style.ink = list.warning.empty() ? picture::Ink::quiet : picture::Ink::slow;
   return cardHtml(QStringLiteral("<td><big style='color:%1'><b>%2</b></big><div>%3</div>%4</td>")
-      .arg(textColourOf(style.ink).name(), htmlOf(qt(list.summary())),
-           list.whole ? htmlOf(qt(list.whole->claim)) : QObject::tr("Play to the end, or press U to see the result."),
-           remarkHtml(caveat)), colourOf({style.ink, 0, 0.12}));
+                      .arg(textColourOf(style.ink).name(), htmlOf(qt(list.summary())),
+                           list.whole ? htmlOf(qt(list.whole->claim))
+                                      : QObject::tr("Play to the end, or press U to see the result."),
+                           remarkHtml(caveat)),
+                  colourOf({style.ink, 0, 0.12}));
+}
+
+// The figure of one invariant can end with its name, which the claim has already given.
+QString withoutEcho(const ExpectationLine& line) {
+  const QString figure = qt(line.figure), echo = QStringLiteral(": ") + qt(line.claim).section(u' ', -1);
+  return figure.endsWith(echo) ? figure.chopped(echo.size()) : figure;
 }
 
 QString expectationsHtml(const ExpectationList& list, std::initializer_list<std::optional<Verdict>> verdicts) {
@@ -99,7 +108,7 @@ QString expectationsHtml(const ExpectationList& list, std::initializer_list<std:
     for (const ExpectationLine& one : list.lines)
       if (one.verdict == verdict)
         items += itemHtml(style.sign, style.ink,
-                          htmlOf(capitalised(qt(one.claim).replace(u'_', u' '))) + remarkHtml(qt(one.figure)));
+                          htmlOf(capitalised(qt(one.claim).replace(u'_', u' '))) + remarkHtml(withoutEcho(one)));
     if (!items.isEmpty()) all += QStringLiteral("<h4>%1</h4>%2").arg(style.heading, items);
   }
   return all;
@@ -181,7 +190,8 @@ QWidget* makeExplainBar(Explainer& explainer, QWidget* parent) {
 }
 
 void followVerdict(RunSession& session, QWidget& view, const std::function<void()>& refresh) {
-  for (const auto changed : {&RunSession::grew, &RunSession::coverChanged}) QObject::connect(&session, changed, &view, refresh);
+  for (const auto changed : {&RunSession::grew, &RunSession::coverChanged})
+    QObject::connect(&session, changed, &view, refresh);
   followLook(view, refresh);
 }
 

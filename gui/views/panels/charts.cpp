@@ -8,6 +8,7 @@
 #include "models/label_place.h"
 #include "models/qt_text.h"
 #include "patterns/registry.h"
+#include "run/captions.h"
 #include "run/metrics.h"
 #include "views/common/look.h"
 #include "views/common/shape_painter.h"
@@ -69,8 +70,7 @@ void alignRows(SeriesTable& own, SeriesTable& other) {
 
 }  // namespace
 
-ChartsView::ChartsView(RunSession& session, QWidget* parent)
-    : TimeView(session, tr("Charts"), parent) {
+ChartsView::ChartsView(RunSession& session, QWidget* parent) : TimeView(session, tr("Charts"), parent) {
   connect(&session, &RunSession::grew, this, &ChartsView::followRun);
   connect(verticalScrollBar(), &QScrollBar::rangeChanged, this, [this] { scrollToFirstOf(wanted_); });
   addCommand(tr("Stop or start computing"), QKeySequence(Qt::Key_C), [this] {
@@ -209,27 +209,48 @@ void ChartsView::paintFigures(QPainter& painter, const TimelineAxis& axis, std::
     painter.drawText(QPointF(left, scale_of.plot.top() - 6 * s), text);
     taken.push_back({left - 14 * s, left + wide + 14 * s});
   }
+  // The scale is labelled like the timeline's.
   painter.setPen(look.quietInk());
-  const QString most = figureOf(table_->series[at], scale_of.most);
-  const double wide = painter.fontMetrics().horizontalAdvance(most) + 8 * s;
-  const bool isHit = playhead > axis.width() - wide - 4 * s && playhead < axis.width() + 4 * s;
-  const QRectF label((isHit ? playhead - 6 * s : axis.width()) - wide, scale_of.plot.top() + 3 * s, wide, 13 * s);
-  painter.fillRect(label, look.panel());
-  painter.drawText(label, Qt::AlignCenter, most);
+  for (const double value : {0.0, scale_of.most}) {
+    const QString text = qt(short_figure(table_->series[at].unit, value));
+    const double wide = painter.fontMetrics().horizontalAdvance(text) + 6 * s;
+    const QRectF label(axis.width() - wide, scale_of.yOf(value) - 15 * s, wide, 13 * s);
+    if (isClear({label.left(), label.right()}, taken)) painter.drawText(label, Qt::AlignCenter, text);
+  }
 }
 
-QPainterPath ChartsView::lineOf(const SeriesTable& table, std::size_t at, const TimelineAxis& axis,
-                                const Scale& scale_of) {
+// Buckets without a sample, as when all requests hang, are gaps.
+QList<QPolygonF> ChartsView::piecesOf(const SeriesTable& table, std::size_t at, const TimelineAxis& axis,
+                                      const Scale& scale_of) {
   const auto& values = table.series[at].values;
   const auto left = [&](std::size_t i) { return std::clamp(axis.xOf(table.startOf(i)), 0.0, axis.width()); };
-  QPainterPath line;
+  QList<QPolygonF> pieces;
   for (std::size_t i = 0; i < values.size(); ++i) {
     if (!values[i] || left(i) == left(i + 1)) continue;
-    const QPointF start(left(i), scale_of.yOf(values[i].value_or(0)));
-    !line.isEmpty() && values[i - 1] ? line.lineTo(start) : line.moveTo(start);
-    line.lineTo(left(i + 1), start.y());
+    const double y = scale_of.yOf(values[i].value_or(0));
+    if (pieces.isEmpty() || !values[i - 1]) pieces << QPolygonF{QPointF(left(i), y)};
+    pieces.last() << QPointF((left(i) + left(i + 1)) / 2, y);
+    if (i + 1 == values.size() || !values[i + 1]) pieces.last() << QPointF(left(i + 1), y);
   }
-  return line;
+  return pieces;
+}
+
+void ChartsView::paintLine(QPainter& painter, const QList<QPolygonF>& pieces, const Scale& scale_of,
+                           bool isOther) const {
+  const Look& look = Look::instance();
+  painter.setRenderHint(QPainter::Antialiasing);
+  for (qsizetype i = 0; i < pieces.size(); ++i) {
+    const QPolygonF& piece = pieces[i];
+    QPainterPath area;
+    area.addPolygon(piece);
+    for (const QPointF& end : {piece.last(), piece.first()}) area.lineTo(end.x(), scale_of.plot.bottom());
+    if (!isOther) painter.fillPath(area, colourOf({picture::Ink::serving, 0, 0.14}));
+    painter.setPen(QPen(look.quietInk(), scale(), Qt::DotLine));
+    if (i > 0) painter.drawLine(pieces[i - 1].last(), piece.first());
+    painter.setPen(isOther ? QPen(look.ink(), 1.2 * scale(), Qt::DashLine)
+                           : QPen(look.of(Standing::serving), 2 * scale()));
+    painter.drawPolyline(piece);
+  }
 }
 
 void ChartsView::paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
@@ -244,11 +265,11 @@ void ChartsView::paintContent(QPainter& painter, const TimelineAxis& axis, const
     const Scale scale_of = scaleOf(i, axis);
     if (scale_of.plot.bottom() < visible.top() || scale_of.plot.top() - 20 * scale() > visible.bottom()) continue;
     painter.setPen(look.hairline());
-    painter.drawLine(QPointF(0, scale_of.plot.bottom()), QPointF(axis.width(), scale_of.plot.bottom()));
+    for (const double y : {scale_of.plot.top(), scale_of.plot.bottom()})
+      painter.drawLine(QPointF(0, y), QPointF(axis.width(), y));
     paintBounds(painter, axis, i, scale_of);
-    painter.strokePath(lineOf(*table_, i, axis, scale_of), QPen(look.of(Standing::serving), 2.2 * scale()));
-    if (!other_.series.empty())
-      painter.strokePath(lineOf(other_, i, axis, scale_of), QPen(look.ink(), 1.2 * scale(), Qt::DashLine));
+    paintLine(painter, piecesOf(*table_, i, axis, scale_of), scale_of, false);
+    if (!other_.series.empty()) paintLine(painter, piecesOf(other_, i, axis, scale_of), scale_of, true);
   }
 }
 
@@ -273,11 +294,14 @@ void ChartsView::paintOnTop(QPainter& painter, const TimelineAxis& axis, const Q
     painter.setFont(look.words(11));
     const Series& series = table_->series[i];
     const QString text = figureOf(series, series.values[bucket]);
-    const double width = painter.fontMetrics().horizontalAdvance(text) + 8 * s;
+    const double width = painter.fontMetrics().horizontalAdvance(text) + 14 * s;
     const double x = besidePlayhead(axis, width);
     const double y = scale_of.yOf(series.values[bucket].value_or(0));
     const QRectF where(x, y < scale_of.plot.center().y() ? y + 3 * s : y - 19 * s, width, 16 * s);
-    painter.fillRect(where, look.panel());
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(look.of(Standing::serving));
+    painter.setBrush(look.panel());
+    painter.drawRoundedRect(where, 8 * s, 8 * s);
     painter.setPen(look.ink());
     painter.drawText(where, Qt::AlignCenter, text);
   }
@@ -293,6 +317,7 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
     const QRectF where(12 * s, static_cast<double>(i) * rowHeight() + 8 * s, visible.width() - 16 * s,
                        rowHeight() - 8 * s);
     if (!where.intersects(visible)) continue;
+    if (i > 0) painter.fillRect(QRectF(0, where.top() - 8 * s, visible.width(), 1), look.hairline());
     painter.setFont(shapeFont(12 * s, true));
     QRectF rest = where, used;
     const auto write = [&](const QString& text, const QColor& ink) {

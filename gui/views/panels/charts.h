@@ -41,10 +41,11 @@ class ChartsView final : public TimeView {
   double rowHeight() const;
   Scale scaleOf(std::size_t series, const TimelineAxis& axis) const;
   void paintBounds(QPainter& painter, const TimelineAxis& axis, std::size_t series, const Scale& scale) const;
-  // The figures of the expectations and the top of the scale, out of the playhead's way.
+  // The figures of the expectations and of the scale, out of the playhead's way.
   void paintFigures(QPainter& painter, const TimelineAxis& axis, std::size_t series, const Scale& scale) const;
-  static QPainterPath lineOf(const SeriesTable& table, std::size_t series, const TimelineAxis& axis,
-                             const Scale& scale);
+  static QList<QPolygonF> piecesOf(const SeriesTable& table, std::size_t series, const TimelineAxis& axis,
+                                   const Scale& scale);
+  void paintLine(QPainter& painter, const QList<QPolygonF>& pieces, const Scale& scale, bool isOther) const;
   void followRun();
   void compute();
   void showState(const QString& text);

@@ -70,9 +70,9 @@ class StateDelegate final : public QStyledItemDelegate {
   QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
     const double s = Look::instance().scale();
     const bool hasTime = !index.siblingAtColumn(StateModel::sinceColumn).data().toString().isEmpty();
-    const bool isSentence =
-        index.siblingAtColumn(StateModel::valueColumn).data().toString().size() > (hasTime ? 20 : 30);
-    return {10, qRound((isSentence ? 44 : index.parent().isValid() ? 28 : 42) * s)};
+    const qsizetype length = index.siblingAtColumn(StateModel::valueColumn).data().toString().size();
+    const auto lines = static_cast<double>(std::clamp<qsizetype>(1 + length / (hasTime ? 15 : 26), 1, 4));
+    return {10, qRound((index.parent().isValid() ? 12 + 16 * lines : 42) * s)};
   }
 };
 
@@ -150,7 +150,8 @@ void InspectorView::makeCommands() {
   addLocalCommand(*tree_, tr("Show the causes of this value"), QKeySequence(Qt::Key_W), [this] {
     if (const auto event = eventAt(tree_->currentIndex())) session_.askWhy(*event);
   });
-  addLocalCommand(*tree_, tr("Whole system"), QKeySequence(Qt::Key_Backspace), [this] { session_.selectNode(std::nullopt); });
+  addLocalCommand(*tree_, tr("Whole system"), QKeySequence(Qt::Key_Backspace),
+                  [this] { session_.selectNode(std::nullopt); });
 }
 
 std::optional<RecordId> InspectorView::eventAt(const QModelIndex& index) const {

@@ -107,7 +107,10 @@ void LanePainter::paintTexts(QPainter& painter, const QRect& visible, double see
         const QRectF bounds = boundsOf(shape, mapping);
         taken.push_back({bounds.left() - padding, bounds.right() + padding});
       }
-    for (const picture::Shape& shape : texts_[lane]) {
+    // A later text lies on top, so an earlier one that it would cut is left out.
+    std::vector<QRectF> written;
+    for (auto next = texts_[lane].rbegin(); next != texts_[lane].rend(); ++next) {
+      const picture::Shape& shape = *next;
       const QPointF first = mapping.toPixels(shape.points.front()), last = mapping.toPixels(shape.points.back());
       const bool isLabel = shape.form == picture::Form::label;
       const Stretch room = isLabel ? Stretch{padding, width_}
@@ -129,8 +132,10 @@ void LanePainter::paintTexts(QPainter& painter, const QRect& visible, double see
         left = labelLeft(room, width, taken);
       const double height = font.pixelSize() + 1;
       const bool isOnFill = !shape.is_hatched && shape.fill.ink != picture::Ink::none && shape.fill.opacity > 0.6;
-      drawOnPlate(painter, QRectF(left, (first.y() + last.y() - height) / 2, width, height), text,
-                  isOnFill ? inkOn(colourOf(shape.fill)) : colourOf(shape.text_colour),
+      const QRectF where(left, (first.y() + last.y() - height) / 2, width, height);
+      if (std::ranges::any_of(written, [&](const QRectF& other) { return other.intersects(where); })) continue;
+      written.push_back(where.adjusted(0, 2, 0, -2));
+      drawOnPlate(painter, where, text, isOnFill ? inkOn(colourOf(shape.fill)) : colourOf(shape.text_colour),
                   shape.is_hatched      ? 1
                   : isLabel && playhead ? 0.75
                                         : 0);
@@ -152,7 +157,13 @@ void LanePainter::paintCaptions(QPainter& painter, const QRect& visible, std::sp
     text = metrics.elidedText(text, Qt::ElideRight, width_ - 6 * s);
     const double width = metrics.horizontalAdvance(text);
     const double top = tops_[lane] + (lanes_[lane].caption_y - height / 2) * s;
-    drawOnPlate(painter, QRectF(leftOf(width + 6 * s) + 3 * s, top, width, height * s), text, look.ink(), 1);
+    const QRectF pill(leftOf(width + 14 * s) + 2 * s, top, width + 10 * s, height * s);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(look.hairline());
+    painter.setBrush(look.panel());
+    painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
+    painter.setPen(look.ink());
+    painter.drawText(pill, Qt::AlignCenter | Qt::TextDontClip, text);
   });
 }
 

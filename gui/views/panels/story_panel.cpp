@@ -77,6 +77,12 @@ KnobPanel::KnobPanel(const run_file::Head& head, const std::vector<Knob>& knobs,
     addParagraph(column, tr("Each change reruns the scenario."), 13)->setForegroundRole(QPalette::PlaceholderText);
     form->setContentsMargins(0, 10, 0, 10);
     column.addWidget(form);
+  } else {
+    addParagraph(column, tr("Knobs"), 15, QFont::DemiBold);
+    addParagraph(column,
+                 tr("This scenario offers no knobs. To change any setting, open Edit and click a card or a line."), 13)
+        ->setForegroundRole(QPalette::PlaceholderText);
+    column.addSpacing(10);
   }
   addSeed(column);
   column.addStretch(1);

@@ -40,7 +40,8 @@ const scene::Content& ScenePane::content() {
   for (const FollowedWait& wait : playback_.waits()) {
     std::vector<scene::Part>& parts = content_.nodes[index(wait.node)].parts;
     const char* activity = wait.what == FollowedWait::For::disk ? "syncing to disk" : "processing";
-    parts.insert(parts.begin(), scene::Part{.label = {activity, picture::Ink::text}});
+    if (parts.empty() || parts.front().label.text != activity)
+      parts.insert(parts.begin(), scene::Part{.label = {activity, picture::Ink::text}});
   }
   moment_ = now;
   redraw();

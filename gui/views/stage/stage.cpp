@@ -262,7 +262,8 @@ void Stage::makeButtons() {
     buttons_ = {{tr("Previous"), tr("Previous step (Alt+Left)"), [this] { stepRequest(-1); }},
                 {tr("Next"), tr("Next step (Alt+Right)"), [this] { stepRequest(1); }},
                 {tr("Stop"), tr("Stop following (Y)"), [this] { toggleFollowing(); }}};
-    placeButtons(buttons_, QRectF(0, caption_.center().y() - stageButtonHeight() / 2, width() - 34, stageButtonHeight()));
+    placeButtons(buttons_,
+                 QRectF(0, caption_.center().y() - stageButtonHeight() / 2, width() - 34, stageButtonHeight()));
   }
   if (!diagrams_.isShown()) return;
   std::vector<StageButton> tabs{
@@ -271,7 +272,7 @@ void Stage::makeButtons() {
     for (const auto& one : diagrams_.offered())
       tabs.push_back({qt(one.title), tr("Show the diagram: %1 (I)").arg(qt(one.title)),
                       [this, id = one.id] { showDiagram(id); }, one.id == diagrams_.chosen()});
-  placeButtons(tabs, QRectF(22, 1, width() - 44, stageButtonHeight()));
+  placeButtons(tabs, QRectF(22, 9, width() - 44, stageButtonHeight()));
   const double indent = tabs.front().area.left() - 22;
   for (StageButton& tab : tabs) tab.area.translate(-indent, 0);
   buttons_.insert(buttons_.end(), tabs.begin(), tabs.end());

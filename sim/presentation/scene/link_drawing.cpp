@@ -258,7 +258,7 @@ void draw_switch(Sheet& sheet, Vec2 hinge, Vec2 contact, LinkNote::Switch state)
   const Vec2 along = contact - hinge, turn = gui::unitAt(state == open ? -0.75 : state == half_open ? -0.3 : 0);
   sheet.line({hinge, hinge + Vec2{along.x * turn.x - along.y * turn.y, along.x * turn.y + along.y * turn.x}}, colour,
              3);
-  for (const Vec2 end : {hinge, contact}) sheet.dot(end, 4, colour);
+  for (const Vec2 end : {hinge, contact}) sheet.dot(end, std::min(4.0, norm(along) / 6), colour);
   const Vec2 middle = (hinge + contact) * 0.5;
   sheet.take(Rect{middle.x, middle.y}.grown(norm(along) / 2 + 3));
 }

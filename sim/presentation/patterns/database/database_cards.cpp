@@ -15,6 +15,7 @@ namespace orrery::scene::replicas {
 namespace {
 
 constexpr std::int64_t kCommitCells = 10, kMarkedCells = 4;
+constexpr Duration kNews = Duration::seconds(3);  // for so long, a failover is part of the headline
 
 // A log of `length` commits, of which the last `marked` have the style.
 Part commits_part(Text label, std::int64_t length, std::int64_t marked = 0, Item::Style style = Item::Style::hollow) {
@@ -31,7 +32,8 @@ class DatabaseCards final : public GroupCards {
                    {database::kPromoted, database::kLogCommitted, database::kLagMeasured, database::kLogMeasured,
                     database::kLogDiskChanged, database::kSlotInvalidated, kLogPositionReset}),
         measure_(database::database_metrics.make({input.file.info().nodes.size(), group.nodes}, {},
-                                                 database::database_metrics.metrics)) {
+                                                 database::database_metrics.metrics)),
+        has_own_claim_(has_own_claim(input.scenario)) {
     for (const GroupSpec* reader : input.system.linked_to(group, LinkType::reads))
       if (is_kind(*reader, "relay") && reader->values.word("reads") == "capture") captures_.push_back(reader);
   }
@@ -50,6 +52,7 @@ class DatabaseCards final : public GroupCards {
   Part slot_part(const GroupScene& scene, NodeId primary, const GroupSpec& capture) const;
 
   const std::unique_ptr<Measure> measure_;  // of the metric commits_lost
+  const bool has_own_claim_;
   std::vector<const GroupSpec*> captures_;
   RecordIndex records_;  // lags and slots are filed under their peer
   Succession succession_;
@@ -98,9 +101,6 @@ std::vector<Part> DatabaseCards::primary_parts(const GroupScene& scene, NodeId n
   std::vector<Part> parts;
   if (length > 0)
     parts.push_back(commits_part({"log: " + counted(length, "commit")}, length, ahead, Item::Style::pending));
-  if (const Record promoted = records_.latest({database::kPromoted}, node, scene.now);
-      exists(promoted) && scene.is_running(node))
-    parts.push_back({.label = {"promoted at " + time_text(promoted.time), Ink::text}});
   if (ahead > kMarkedCells) {
     parts.push_back({.label = {"no standby has replayed the latest", Ink::refusing}});
     if (scene.is_running(node))
@@ -168,6 +168,10 @@ void DatabaseCards::describe(const GroupScene& scene) {
     Succession::say_rivals(scene, primaries, "each claim to be the primary");
   else if (primaries.empty() && group_.nodes.size() > 1 && exists(succession_.departure(scene.now)))
     scene.say(Rank::transition, fmt::format("{} has no primary", group_.name));
+  else if (!primaries.empty() && primaries[0] == promoted.node && scene.is_running(promoted.node) && !has_own_claim_ &&
+           scene.frame.time - promoted.time < kNews)
+    scene.say_dated(Rank::transition,
+                    fmt::format("{} took over as primary at {}", scene.name(promoted.node), time_text(promoted.time)));
   else if (!primaries.empty() && exists(promoted))
     scene.say_dated(Rank::steady, succession_.sentence(scene, primaries.front()));
 }

@@ -12,7 +12,7 @@ namespace orrery::picture::diagrams {
 namespace {
 
 constexpr Point kRingCentre{kKeyMapArea.width / 2, kKeyMapArea.y + kKeyMapArea.height / 2};
-constexpr double kRingRadius = 100, kRingWidth = 24, kKeyRadius = 11;
+constexpr double kRingRadius = 100, kRingWidth = 24, kKeyRadius = 13;
 constexpr double kKeyOrbit = kRingRadius - kRingWidth / 2 - kKeyRadius - 3;
 constexpr std::size_t kSegmentsMax = 480;
 
@@ -136,6 +136,8 @@ std::string keys_in(const KeyMap& map, const Chunk& chunk) {
 }
 
 }  // namespace
+
+Point point_on_ring(const KeyMap& map, const KeyMap::Key& key) { return on_ring(place_of_key(map, key), kKeyOrbit); }
 
 Point draw_ring(Canvas& canvas, const KeyMap& map) {
   const bool is_numbered = map.chunks.size() <= kNumberedChunks;

@@ -38,5 +38,7 @@ struct KeyMap {
 Point draw_ring(Canvas& canvas, const KeyMap& map);
 Point draw_range_bar(Canvas& canvas, const KeyMap& map);
 Point draw_chunk_table(Canvas& canvas, const KeyMap& map);
+// Where draw_ring() puts the key.
+Point point_on_ring(const KeyMap& map, const KeyMap::Key& key);
 
 }  // namespace orrery::picture::diagrams

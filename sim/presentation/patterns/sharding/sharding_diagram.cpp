@@ -100,12 +100,13 @@ void ShardingDiagram::draw(Canvas& canvas, RecordId now) const {
   else
     canvas.title(fmt::format("Placement by {} hashing: each chunk of keys has one owner", model_.placement));
   draw_progress(canvas, map, now);
-  const Point traced = (model_.placement == "ring" ? draw_ring
-                        : is_bar                   ? draw_range_bar
-                                                   : draw_chunk_table)(canvas, map);
+  const bool is_ring = model_.placement == "ring";
+  // The arrow passes beneath the ring and its keys.
+  if (map.traced && is_ring) draw_trace(canvas, map, point_on_ring(map, *map.traced), model_.request(now));
+  const Point traced = (is_ring ? draw_ring : is_bar ? draw_range_bar : draw_chunk_table)(canvas, map);
   draw_shards(canvas, map, now);
   draw_transfers(canvas, map);
-  if (map.traced) draw_trace(canvas, map, traced, model_.request(now));
+  if (map.traced && !is_ring) draw_trace(canvas, map, traced, model_.request(now));
 }
 
 void ShardingDiagram::draw_progress(Canvas& canvas, const KeyMap& map, RecordId now) const {
@@ -255,7 +256,7 @@ void ShardingDiagram::draw_trace(Canvas& canvas, const KeyMap& map, Point from, 
     const Point to = box_of(model_.number_of(owner)).left_middle();
     // The arrow begins at the edge of the key's disc.
     const double part =
-        model_.placement == "modulo" ? 0 : 11 / std::max(11.0, std::hypot(to.x - from.x, to.y - from.y));
+        model_.placement == "modulo" ? 0 : 13 / std::max(13.0, std::hypot(to.x - from.x, to.y - from.y));
     canvas.arrow({{from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part}, to}, {Ink::text}, 1.5);
   }
   const std::string text = fmt::format(

@@ -47,8 +47,9 @@ class MigrationPanel final : public PanelSource {
       Lane& lane = all.emplace_back(Lane{.label = route->name,
                                          .height = height,
                                          .subject = {"route", route->name, route->service},
-                                         .caption_y = std::max(band.middle(), band.bottom() - 7)});
-      axis.add_span(lane, Instant::start(), Instant::max(), band, {Ink::hairline});
+                                         .caption_y = band.middle()});
+      for (const gui::RoutePiece& piece : route->pieces)
+        if (piece.step.stage != Stage::retired) axis.add_span(lane, piece.from, piece.to, band, {Ink::hairline});
       add_data(lane, axis, *route, band);
       add_traffic(lane, axis, *route, band);
       for (const gui::RoutePiece& piece : route->pieces) {
@@ -196,8 +197,8 @@ class MigrationPanel final : public PanelSource {
     if (piece.event != RecordId{} && axis.meets(piece.from, piece.from)) {
       const double x = axis.x(piece.from);
       Shape& line = lane.shapes.emplace_back(line_through({{x, band.top}, {x, band.bottom()}},
-                                                          {piece.isRollback ? Ink::refusing : Ink::text},
-                                                          piece.isRollback ? 3 : 1.5));
+                                                          {piece.isRollback ? Ink::refusing : Ink::quiet},
+                                                          piece.isRollback ? 2 : 1));
       line.tip = fmt::format("{} at {}", name.text, gui::instantText(piece.from));
       line.event = event_or_none(piece.event);
     }
