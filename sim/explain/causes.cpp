@@ -5,6 +5,7 @@
 
 #include "explain/inquiry.h"
 #include "run/fault_names.h"
+#include "run/findings_text.h"
 #include "scenario/faults/fault_plan.h"
 
 namespace orrery::explain {
@@ -114,6 +115,7 @@ class CauseSearch {
   }
 
   void acquit(const Fault& fault) {
+    if (amount_in(inquiry_, reruns_.result({without({&fault})})) != inquiry_.amount) return;
     // An expectation counts as one, however far it is missed.
     if (inquiry_.finding.kind == Harm::missed_expectation)
       return inquiry_.lines.push_back(
@@ -134,7 +136,15 @@ class CauseSearch {
     return overrides;
   }
 
-  double amount_without(const Faults& removed) { return amount_in(inquiry_, reruns_.result({without(removed)})); }
+  // A fallback that gives way to a failure has not gone.
+  double amount_without(const Faults& removed) {
+    const RunResult* result = reruns_.result({without(removed)});
+    const RunFinding failures{Harm::failed_requests, inquiry_.finding.subject, "success_rate"};
+    const bool fails_instead = result != nullptr && is_absorbed(inquiry_.finding) &&
+                               whole_harm(failures, result->findings).amount * kReduced >
+                                   whole_harm(failures, reruns_.result()->findings).amount;
+    return fails_instead ? inquiry_.amount : amount_in(inquiry_, result);
+  }
 
   void focus_on(const Selector& target) {
     for (const Selector* term : target.terms())

@@ -147,6 +147,10 @@ std::string closing_text(const Report& report, const Request& request, bool is_u
 
 }  // namespace
 
+std::string suspect_text(const RunFinding& finding) {
+  return fmt::format("{} {} ({})", finding.blamed, finding.risk, finding.setting);
+}
+
 bool depends_on(const GroupSpec& from, const GroupSpec* to) {
   std::vector<const GroupSpec*> reached{&from};
   for (std::size_t i = 0; i < reached.size(); ++i)
@@ -180,8 +184,7 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
       if (!request.seeks_remedies || finding.kind == Harm::missed_expectation) continue;
       if (!finding.mechanism.empty()) inquiry.lines.push_back({Line::Type::how, mechanism_text(finding)});
       if (!finding.risk.empty() && !finding.setting.empty())
-        inquiry.lines.push_back(
-            {Line::Type::how, fmt::format("{} {} ({})", finding.blamed, finding.risk, finding.setting)});
+        inquiry.lines.push_back({Line::Type::how, suspect_text(finding)});
       if (!finding.example.empty()) inquiry.lines.push_back({Line::Type::how, "the first case: " + finding.example});
     }
     if (request.seeks_remedies && result != nullptr) note_applied_writes(inquiries, *result);

@@ -28,6 +28,8 @@ void find_causes(Inquiry& inquiry, Reruns& reruns);
 // For all findings at once, so that they share the remaining runs.
 void find_remedies(std::vector<Inquiry>& inquiries, Reruns& reruns);
 
+// The setting that the run blames, and what it does.
+std::string suspect_text(const RunFinding& finding);
 // Whether `from` is `to`, or leads to it by any links.
 bool depends_on(const GroupSpec& from, const GroupSpec* to);
 

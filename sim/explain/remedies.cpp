@@ -119,6 +119,12 @@ class RemedySearch {
           amount_in(inquiry_, result) >= inquiry_.amount)
         lines.push_back(rerun_line(Line::Type::no_help, candidate.text, inquiry_, candidate.overrides, reruns_));
     }
+    // A suspect that every rerun has cleared is no part of the explanation.
+    const auto is_guilty = [&](const Candidate& one) {
+      return one.promise == Candidate::Promise::blamed && share_with(one) < 1;
+    };
+    if (std::ranges::count(lines, Line::Type::no_help, &Line::type) > 0 && std::ranges::none_of(candidates_, is_guilty))
+      std::erase_if(lines, [&](const Line& one) { return one.text == suspect_text(inquiry_.finding); });
     if (std::ranges::count(lines, Line::Type::helps, &Line::type) > 0) return;
     for (Candidate& unreliable : best(1)) {
       unreliable.text.insert(0, "unreliable: ");

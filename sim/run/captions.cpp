@@ -35,7 +35,7 @@ std::string caption_text(const Metric& metric, std::string_view statistic, std::
 
 std::string short_figure(MetricUnit unit, double value) {
   if (unit == MetricUnit::percent) {
-    const double percent = value > 0 && value < 1 ? std::clamp(value * 100, 0.1, 99.9) : value * 100;
+    const double percent = value > 0 && value < 1 ? std::clamp(value * 100, 0.001, 99.9) : value * 100;
     return fmt::format("{:.{}g}%", percent, percent > 99 ? 3 : percent < 1 ? 1 : 2);
   }
   if (unit == MetricUnit::rate && value >= 10) value = std::round(value);

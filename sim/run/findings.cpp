@@ -274,6 +274,8 @@ void FindingWatch::mark_minor_requests(RunFinding& finding, std::span<const RunF
 void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding> all, Instant end) const {
   const GroupSpec* subject = system_.find(finding.subject);
   if (subject == nullptr) return;
+  // Whatever else went wrong in the run need not have caused a few stray fallbacks.
+  if (is_absorbed(finding) && finding.amount < kNoticeableShare) return;
   // A backlog without a date has the mechanism of the lag that lasts to the end.
   for (const RunFinding& lag : all)
     if (finding.kind == Harm::backlog && finding.episodes.empty() && finding.is_ongoing && lag.kind == finding.kind &&

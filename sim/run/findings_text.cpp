@@ -214,16 +214,20 @@ std::string summary_text(std::span<const RunFinding> findings) {
   // Each kind of damage or failure is told, and so is the rest of a total.
   std::set<Harm> told{main->kind};
   bool has_more = false;
-  for (const RunFinding& one : findings) {
-    const bool is_rest = one.is_same_harm(*main) && one.total > 0;
+  for (const RunFinding& part : findings) {
+    const bool is_rest = part.is_same_harm(*main) && part.total > 0;
+    // One part of another client's harm would read as its total.
+    const bool is_summed = !is_rest && part.part > 0 && part.total > 0 && !whole_harm(part, findings).is_declined;
+    if (&part == &*main || (is_summed && part.part > 1)) continue;
+    const RunFinding one = is_summed ? whole_harm(part, findings) : part;
     const bool is_echo =
         one.subject == main->subject && one.occasion == main->occasion && one.kind > Harm::failed_requests;
-    if (&one == &*main || !(is_rest || is_absorbed(one) || (is_notable(one) && !is_echo)) ||
+    if (!(is_rest || is_absorbed(one) || (is_notable(one) && !is_echo)) ||
         std::ranges::count(main->mechanism, harm_text(one)) > 0)
       continue;
     std::string text = is_rest ? "another " + amount_text(one) + " " + fate_text(one) : harm_text(one);
     const std::size_t bare_length = text.size();
-    if (!is_absorbed(one) && !one.is_declined && (one.part > 0 || one.occasion != main->occasion))
+    if (!is_absorbed(one) && !one.is_declined && (one.part > 0 || one.occasion != main->occasion) && !is_summed)
       text += occasion_text(one).empty() ? extent_text(one) : occasion_text(one);
     const bool is_severe = one.kind <= Harm::failed_requests, is_first = told.insert(one.kind).second;
     const bool has_other_fault = is_notable(one) && !one.occasion.empty() && one.occasion != main->occasion;

@@ -331,6 +331,16 @@ expect: [{ metric: success_rate, of: user, at_least: 99% }]""")
         self.assertIn(rerun["expectations"][0]["figure"], note["text"])
         self.assertNotIn(rerun["expectations"][0]["figure"], missed["text"])
 
+    def test_the_summary_gives_the_total_of_another_client(self):
+        faults = ("{ at: 2s, crash: db, for: 4s }, { at: 3s, crash: aside, for: 1s }, "
+                  "{ at: 12s, crash: aside, for: 1s }")
+        parts = [one["amount"] for one in self.findings(faults)
+                 if (one["subject"], one["kind"]) == ("other", "failed_requests")]
+        self.assertEqual(len(parts), 2)
+        self.orrery("run", "scenario.yaml", "--trace", "run.orrery")
+        self.orrery("export", "run.orrery", "--to", "svg", "-o", "end.svg")
+        self.assertRegex((self.folder / "end.svg").read_text(), rf"Also: {sum(parts):.0f} of \d+ requests from other")
+
 
 if __name__ == "__main__":
     unittest.main()

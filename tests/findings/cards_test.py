@@ -291,26 +291,32 @@ network: { bandwidth: 1Mbit/s }"""
         self.assertIn("shutting down", scene["api-1"])
         self.assertNotIn("shutting down", scene["api-2"])
 
+    def picture_of(self, name, time):
+        file = Path(__file__).parent / "systems" / f"{name}.yaml"
+        self.orrery("run", file, "--trace", "run.orrery", "--until", f"{time + 100}ms", codes=(0, 1, 4))
+        return self.picture(time)
+
     def test_the_line_of_a_producer_counts_its_messages_while_it_retries(self):
-        system = KAFKA.replace("10/s", "40/s").replace("acks: all", "acks: all, request_timeout: 1s")
-        system = system.replace("replication_factor: 3,", "replication_factor: 3, session: 2s,")
-        self.scene(system, "{ at: 6s, crash: kafka-2 }", 11000)
-        for time in range(8500, 11000, 250):
-            (answered,), = self.sql("run.orrery", f"""SELECT count(DISTINCT "from") FROM messages
-                WHERE name = 'Produced' AND ended BETWEEN {time / 1000 - 1} AND {time / 1000}""")
-            if answered == 2:
-                self.assertNotIn("none completed", self.picture(time))
-        self.assertEqual(answered, 2)
+        picture = self.picture_of("call-records", 26000)
+        (sent,), = self.sql("run.orrery", """SELECT sum(json_extract(details, '$.messages')) FROM messages
+            WHERE name = 'Produce' AND "to" = 'kafka-3' AND ended > 25 AND ended <= 26""")
+        self.assertIn(f"{sent}/s", picture)
+        self.assertNotIn("none completed", picture)
 
     def test_a_line_between_services_counts_all_declined_calls_or_none(self):
-        system = """
-  user: { kind: client, arrivals: poisson rate=12/s, mix: { deposit: 40%, withdraw: 60% }, keys: uniform items=3,
-          calls: { api: { timeout: 1s } } }
-  api: { kind: service, count: 6, calls: { bank: { timeout: 500ms } } }
-  bank: { kind: service, data: accounts }"""
-        self.scene(system, "", 12000)
-        shares = [len(re.findall(r"/s,? \S+( attempts)? fail", self.picture(time))) for time in range(4000, 12001, 1000)]
-        self.assertEqual(max(shares), 1)  # the client's own line
+        # Half of the calls to checkout are declined. Only the clients count that as a failure.
+        self.assertEqual(re.findall(r"(\d+)/s, 8% fail", self.picture_of("ticket-sale", 19000)), ["74"])
+
+    def test_a_job_stays_in_trouble_between_its_missed_runs(self):
+        system = client("user", "api") + """
+  api: { kind: service }
+  etcd: { kind: etcd, count: 3 }
+  cron: { kind: scheduled-job, count: 2, every: 3s, election: { coordinator: etcd, like: client-go } }"""
+        self.scene(system, "{ at: 4s, pause: leader of cron, for: 15s }", 19000)
+        command = [os.environ["ORRERY_HEADLINES"], self.folder / "run.orrery", "10900"]
+        header = json.loads(subprocess.check_output(command))
+        self.assertNotIn("Requests succeed", header["headline"])
+        self.assertIn("cron", header["headline"])
 
 
 if __name__ == "__main__":

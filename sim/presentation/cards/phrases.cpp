@@ -13,7 +13,8 @@ std::string rate(double per_second) {
 
 std::string percent(double share) {
   if (share <= 0 || share >= 1) return share <= 0 ? "0%" : "100%";
-  if (share < 0.0095 || share > 0.9905) return fmt::format("{:.1f}%", std::clamp(100 * share, 0.1, 99.9));
+  if (share < 0.0095) return fmt::format("{:.1g}%", std::max(100 * share, 0.001));
+  if (share > 0.9905) return fmt::format("{:.1f}%", std::min(100 * share, 99.9));
   return fmt::format("{:.0f}%", 100 * share);
 }
 

@@ -63,6 +63,8 @@ class FindingCards final : public Contributor {
       if (finding.kind == Harm::stale_reads && has_begun && frame.time <= finding.episodes.back().last)
         content.conditions.push_back(
             {Rank::failing, fmt::format("Some reads by {} have been stale", finding.subject), finding.subject});
+      else if (finding.kind == Harm::failed_requests && finding.total == 0 && lasts_until_later(finding, frame.time))
+        add_trouble(finding, content);
       else if (episode != nullptr && frame.time <= episode->last)
         finding.resolution > Duration() ? add_trouble(finding, content) : name_change(finding, *episode, content);
     }
@@ -81,6 +83,13 @@ class FindingCards final : public Contributor {
 
  private:
   using Rank = Condition::Rank;
+
+  // A job is in trouble between two of its runs if both suffer from the same faults.
+  static bool lasts_until_later(const RunFinding& finding, Instant time) {
+    const auto later = std::ranges::upper_bound(finding.episodes, time, {}, &Episode::begin);
+    return later != finding.episodes.begin() && later != finding.episodes.end() && !later->faults.empty() &&
+           later->faults == (later - 1)->faults;
+  }
 
   // A change of a setting is never in force as a fault is, so no other condition names it.
   void name_change(const RunFinding& finding, const Episode& episode, Content& content) const {

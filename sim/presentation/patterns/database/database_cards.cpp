@@ -102,10 +102,10 @@ std::vector<Part> DatabaseCards::primary_parts(const GroupScene& scene, NodeId n
   if (length > 0)
     parts.push_back(commits_part({"log: " + counted(length, "commit")}, length, ahead, Item::Style::pending));
   if (ahead > kMarkedCells) {
-    parts.push_back({.label = {"no standby has replayed the latest", Ink::refusing}});
+    parts.push_back({.label = {"no standby has confirmed the latest", Ink::refusing}});
     if (scene.is_running(node))
       scene.say(Rank::transition,
-                fmt::format("{} acknowledges commits that no standby has replayed", scene.name(node)));
+                fmt::format("{} acknowledges commits that no standby has confirmed", scene.name(node)));
   }
   if (!scene.state(node).up) return parts;
   if (records_.latest({database::kLogDiskChanged}, node, scene.now).a == 1) {

@@ -149,7 +149,7 @@ struct BrokerCards {
     card.state = has_alarm() ? Text{"memory alarm", Ink::refusing} : Text{counted(model.published(now), "message")};
     Part rows{Part::Type::rows,
               {model.readers().empty() ? "no subscriptions"
-               : has_sessions          ? "sessions"
+               : has_sessions          ? "subscribers"
                                        : "subscriptions"}};
     const auto scale = static_cast<double>(std::max(kScaleMin, unread(0)));
     for (const TopicModel::Reader& reader :
