@@ -63,7 +63,7 @@ std::string HelpFormatter::make_help(const CLI::App* app, std::string name, CLI:
       rows.push_back({padded(command->get_name(), 8), command->get_description()});
     }
     text += group == kBuildGroup || group == kHelpGroup
-                ? wrapped(fmt::format("{}: {}", group, fmt::join(names, ", ")), page().width, "")
+                ? wrapped(fmt::format("{}: {}", group, fmt::join(names, ", ")), page().width, "  ").substr(2)
                 : fmt::format("{}:\n{}", group, entries_text(rows));
   }
   return text + footer_text(app->get_footer());

@@ -56,12 +56,14 @@ QPointF LinkLayer::dotOf(const QRectF& area) const {
   return {area.right() + 1, area.center().y()};
 }
 
+// The heading of an open group directly follows its frame.
 std::map<std::string, QRectF> LinkLayer::areas() const {
   std::map<std::string, QRectF> areas;
   const ShapeMapping mapping = scene_.mapping();
   for (const picture::Shape& shape : scene_.shapes())
     if (isCard(shape) && shape.form == picture::Form::cell)
-      areas[scene_.groupOf(shape.subject.node)] |= boundsOf(shape, mapping);
+      areas[scene_.groupOf(shape.subject.node)] |=
+          boundsOf(shape.subject.type == "open-group" ? *std::prev(&shape) : shape, mapping);
   return areas;
 }
 

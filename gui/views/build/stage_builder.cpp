@@ -134,6 +134,7 @@ LinkLayer* StageBuilder::layer() const { return room() != nullptr ? ofRoom_ : of
 void StageBuilder::refresh() {
   for (QAction* action : actions_) action->setEnabled(desk_.isActive());
   palette_->setVisible(desk_.isOpen());
+  if (card() != nullptr && !desk_.drawer().isHidden()) card_->close();
   palette_->followText();
   if (!desk_.isOpen()) return noted_.clear();
   palette_->setDocument(QFileInfo(desk_.editor()->draft().fileName()).fileName(), desk_.editor()->isModified());
@@ -329,6 +330,8 @@ void StageBuilder::openCard(const ScenarioPart& part, NodeId node) {
   if (card_ != nullptr) card_->close();
   if (!desk_.isActive() || layer() == nullptr) return;
   desk_.open();
+  // The card and the text share one column.
+  if (!desk_.drawer().isHidden()) desk_.tools().text->trigger();
   auto* card = new SettingsCard(desk_, part, palette_);
   palette_->showCard(*card);
   card_ = card;

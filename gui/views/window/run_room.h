@@ -159,6 +159,7 @@ class RunRoom final : public QWidget {
   // As the user left them, or closed in a presentation; with the panel that `show.picture` names.
   void restoreDetails();
   // Gives each open drawer its size, and the stage the rest.
+  bool isCrowded() const;
   void arrange();
   void followPassage(bool glides);
   void showStatus();

@@ -36,7 +36,8 @@ namespace {
 
 // Keys of QSettings. Sizes are in pixels at scale 1.
 constexpr const char *kBelowOpen = "details/belowOpen", *kBelowHeight = "details/height";
-constexpr const char *kBesideOpen = "details/besideOpen", *kBesideWidth = "details/width", *kDrawerWidth = "drawer/width";
+constexpr const char *kBesideOpen = "details/besideOpen", *kBesideWidth = "details/width",
+                     *kDrawerWidth = "drawer/width";
 
 QSplitter* makeSplitter(Qt::Orientation orientation, QWidget* parent) {
   auto* splitter = new QSplitter(orientation, parent);
@@ -129,7 +130,6 @@ void RunRoom::makeFrame() {
   connect(columns_, &QSplitter::splitterMoved, this, [this] {
     if (drawers_->isVisible()) QSettings().setValue(kDrawerWidth, drawers_->width() / Look::instance().scale());
     if (beside_->isVisible()) QSettings().setValue(kBesideWidth, beside_->width() / Look::instance().scale());
-    
   });
   connect(&Look::instance(), &Look::changed, this, &RunRoom::arrange);
   setNarrationHidden(false);
@@ -203,7 +203,8 @@ QWidget* RunRoom::makeStageBox() {
   auto* breaks = new BreakMenus(*session_, *stage_, *commands, *this);
   connect(breaks, &BreakMenus::wanted, this, &RunRoom::breakIt);
   connect(breaks, &BreakMenus::editWanted, this, &RunRoom::settingsWanted);
-  whatIfMenu_ = QList<QAction*>{breaks->operate(), breaks->breakNode(), breaks->cut(), makeSeparator(*this)} + whatIfMenu_;
+  whatIfMenu_ =
+      QList<QAction*>{breaks->operate(), breaks->breakNode(), breaks->cut(), makeSeparator(*this)} + whatIfMenu_;
   const QList<QAction*> following = makeRequestActions(*this, *stage_);
   playMenu_ << following;
   viewMenu_ << makeDiagramActions(*this, *stage_);
@@ -292,8 +293,9 @@ void RunRoom::setDetailsOpen(bool below, bool beside) {
 void RunRoom::restoreDetails() {
   const QString id = qt(panel_id(show_.picture));
   const bool namesPanel = !id.isEmpty() && id != QLatin1String(DiagramPane::kNone) &&
-                          std::ranges::none_of(stage_->diagrams().offered(),
-                                               [&](const auto& diagram) { return diagram.id.starts_with(show_.picture); });
+                          std::ranges::none_of(stage_->diagrams().offered(), [&](const auto& diagram) {
+                            return diagram.id.starts_with(show_.picture);
+                          });
   if (namesPanel && !views().contains(id)) showFailure(tr("show.picture: %1").arg(missingViewText(id)));
   for (const auto& [tabs, setting] : {std::pair(below_, kBelowOpen), std::pair(beside_, kBesideOpen)})
     tabs->setOpen((namesPanel && tabs->choose(id)) || (!isPresenting_ && QSettings().value(setting).toBool()));
@@ -310,6 +312,7 @@ void RunRoom::showDrawer(Drawer drawer) {
   if (drawers_->isAncestorOf(focusWidget())) stage_->setFocus();
   if (drawer != Drawer::none) drawers_->setCurrentIndex(static_cast<int>(drawer));
   drawers_->setVisible(drawer != Drawer::none);
+  if (isCrowded()) setDetailsOpen(!below_->isHidden(), false);
   arrange();
 }
 
@@ -355,7 +358,13 @@ void RunRoom::setUnsaved(QAction* save) {
   saveButton_->setVisible(save != nullptr && !isEditing_);
 }
 
+// Beside the palette, a laptop has room for a drawer or the side panels, but not for both.
+bool RunRoom::isCrowded() const {
+  return isEditing_ && !drawers_->isHidden() && !beside_->isHidden() && window()->width() < scaledPixels(1600);
+}
+
 void RunRoom::arrange() {
+  if (isCrowded()) return showDrawer(Drawer::none);
   const bool isLow = height() < scaledPixels(below_->isHidden() ? 720 : 900);
   transport_->setTimelineHeight((isLow ? 96 : scene::kTimelineHeight) + (isEditing_ ? 44 : 0));
   const auto sizeOf = [](const QWidget* drawer, const char* setting, int usual) {

@@ -37,7 +37,8 @@ class ShardingDiagram final : public RecordedDiagram {
   void draw_shards(Canvas& canvas, const KeyMap& map, RecordId now) const;
   void draw_holdings(Canvas& canvas, const KeyMap& map, std::size_t shard) const;
   void draw_transfers(Canvas& canvas, const KeyMap& map) const;
-  void draw_trace(Canvas& canvas, const KeyMap& map, Point from, const Request& request) const;
+  // Returns it in words.
+  std::string draw_trace(Canvas& canvas, const KeyMap& map, Point from, const Request& request) const;
 
   Box box_of(std::size_t shard) const;
 
@@ -102,11 +103,13 @@ void ShardingDiagram::draw(Canvas& canvas, RecordId now) const {
   draw_progress(canvas, map, now);
   const bool is_ring = model_.placement == "ring";
   // The arrow passes beneath the ring and its keys.
-  if (map.traced && is_ring) draw_trace(canvas, map, point_on_ring(map, *map.traced), model_.request(now));
+  const Request request = model_.request(now);
+  std::string trace = map.traced && is_ring ? draw_trace(canvas, map, point_on_ring(map, *map.traced), request) : "";
   const Point traced = (is_ring ? draw_ring : is_bar ? draw_range_bar : draw_chunk_table)(canvas, map);
   draw_shards(canvas, map, now);
   draw_transfers(canvas, map);
-  if (map.traced && !is_ring) draw_trace(canvas, map, traced, model_.request(now));
+  if (map.traced && !is_ring) trace = draw_trace(canvas, map, traced, request);
+  if (map.traced) canvas.statement({0, kBottom - kLine, kWidth}, trace).event = request.sent.id;
 }
 
 void ShardingDiagram::draw_progress(Canvas& canvas, const KeyMap& map, RecordId now) const {
@@ -241,7 +244,7 @@ void ShardingDiagram::draw_transfers(Canvas& canvas, const KeyMap& map) const {
   }
 }
 
-void ShardingDiagram::draw_trace(Canvas& canvas, const KeyMap& map, Point from, const Request& request) const {
+std::string ShardingDiagram::draw_trace(Canvas& canvas, const KeyMap& map, Point from, const Request& request) const {
   const std::size_t first = chunk_index(map.chunks, request.key.position);
   // With replicas by zone, only the owner of the token is traced.
   const std::size_t copies = model_.is_quorum && !replicates_by_zone(model_.store)
@@ -259,11 +262,10 @@ void ShardingDiagram::draw_trace(Canvas& canvas, const KeyMap& map, Point from, 
         model_.placement == "modulo" ? 0 : 13 / std::max(13.0, std::hypot(to.x - from.x, to.y - from.y));
     canvas.arrow({{from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part}, to}, {Ink::text}, 1.5);
   }
-  const std::string text = fmt::format(
+  return fmt::format(
       "Request: {} key {} → {} {} → {}", request.operation == kNoName ? "write" : file().name(request.operation),
       request.key.key, model_.is_quorum ? "token" : model_.unit,
       model_.is_quorum ? request.key.position : static_cast<std::int64_t>(first), fmt::join(owners, ", "));
-  canvas.statement({0, kBottom - kLine, kWidth}, text).event = request.sent.id;
 }
 
 }  // namespace
