@@ -84,8 +84,7 @@ QString remarkHtml(const QString& text, const QColor& ink = Look::instance().qui
 
 QString overallHtml(const ExpectationList& list, const QString& caveat) {
   VerdictStyle style = styleOf(list.whole ? list.whole->verdict : std::nullopt);
-  if (list.checksNothing || !list.warning.empty())
-    style.ink = list.warning.empty() ? picture::Ink::quiet : picture::Ink::slow;
+  if (list.checksNothing || !list.warning.empty()) style.ink = list.warning.empty() ? picture::Ink::quiet : picture::Ink::slow;
   return cardHtml(QStringLiteral("<td><big style='color:%1'><b>%2</b></big><div>%3</div>%4</td>")
                       .arg(textColourOf(style.ink).name(), htmlOf(qt(list.summary())),
                            list.whole ? htmlOf(qt(list.whole->claim))
@@ -190,8 +189,7 @@ QWidget* makeExplainBar(Explainer& explainer, QWidget* parent) {
 }
 
 void followVerdict(RunSession& session, QWidget& view, const std::function<void()>& refresh) {
-  for (const auto changed : {&RunSession::grew, &RunSession::coverChanged})
-    QObject::connect(&session, changed, &view, refresh);
+  for (const auto changed : {&RunSession::grew, &RunSession::coverChanged}) QObject::connect(&session, changed, &view, refresh);
   followLook(view, refresh);
 }
 

@@ -1,6 +1,7 @@
 #include "views/compare/report_plots.h"
 
 #include <QPainter>
+#include <QRegularExpression>
 #include <QScrollArea>
 #include <QSvgRenderer>
 
@@ -26,6 +27,8 @@ QByteArray themedPlot(const std::string& plot) {
                                  {svg::kHairline, look.hairline()},
                                  {svg::kPanel, look.panel()}})
     recolour(from, to);
+  // A setting reads as in the form above the plot.
+  text.replace(QRegularExpression(QStringLiteral(">system[.]([^.<]+)[.]")), QStringLiteral(">\\1: "));
   // Qt takes a list of font families for one name.
   return text.replace("Inter, Helvetica, Arial, sans-serif", "Inter").toUtf8();
 }

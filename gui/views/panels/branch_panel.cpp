@@ -27,9 +27,8 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
   setBackgroundRole(QPalette::Base);
   setAutoFillBackground(true);
   column->addWidget(title_);
-  auto* hint =
-      new QLabel(tr("Inject a fault, turn a knob or edit the system: each change reruns the scenario as a branch. "
-                    "Double-click a run to watch it."));
+  auto* hint = new QLabel(tr("Inject a fault, turn a knob or edit the system: each change reruns the scenario as a branch. "
+                             "Double-click a run to watch it."));
   hint->setWordWrap(true);
   hint->setForegroundRole(QPalette::PlaceholderText);
   column->addWidget(hint);

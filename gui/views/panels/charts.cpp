@@ -70,7 +70,8 @@ void alignRows(SeriesTable& own, SeriesTable& other) {
 
 }  // namespace
 
-ChartsView::ChartsView(RunSession& session, QWidget* parent) : TimeView(session, tr("Charts"), parent) {
+ChartsView::ChartsView(RunSession& session, QWidget* parent)
+    : TimeView(session, tr("Charts"), parent) {
   connect(&session, &RunSession::grew, this, &ChartsView::followRun);
   connect(verticalScrollBar(), &QScrollBar::rangeChanged, this, [this] { scrollToFirstOf(wanted_); });
   addCommand(tr("Stop or start computing"), QKeySequence(Qt::Key_C), [this] {

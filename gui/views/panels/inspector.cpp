@@ -150,8 +150,7 @@ void InspectorView::makeCommands() {
   addLocalCommand(*tree_, tr("Show the causes of this value"), QKeySequence(Qt::Key_W), [this] {
     if (const auto event = eventAt(tree_->currentIndex())) session_.askWhy(*event);
   });
-  addLocalCommand(*tree_, tr("Whole system"), QKeySequence(Qt::Key_Backspace),
-                  [this] { session_.selectNode(std::nullopt); });
+  addLocalCommand(*tree_, tr("Whole system"), QKeySequence(Qt::Key_Backspace), [this] { session_.selectNode(std::nullopt); });
 }
 
 std::optional<RecordId> InspectorView::eventAt(const QModelIndex& index) const {

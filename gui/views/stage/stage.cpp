@@ -262,8 +262,7 @@ void Stage::makeButtons() {
     buttons_ = {{tr("Previous"), tr("Previous step (Alt+Left)"), [this] { stepRequest(-1); }},
                 {tr("Next"), tr("Next step (Alt+Right)"), [this] { stepRequest(1); }},
                 {tr("Stop"), tr("Stop following (Y)"), [this] { toggleFollowing(); }}};
-    placeButtons(buttons_,
-                 QRectF(0, caption_.center().y() - stageButtonHeight() / 2, width() - 34, stageButtonHeight()));
+    placeButtons(buttons_, QRectF(0, caption_.center().y() - stageButtonHeight() / 2, width() - 34, stageButtonHeight()));
   }
   if (!diagrams_.isShown()) return;
   std::vector<StageButton> tabs{

@@ -86,7 +86,6 @@ QString taskHtml(const QString& exercise) {
     format.setTopMargin(scaledPixels(isInBox ? 0 : format.headingLevel() > 1 ? 24 : 8));
     format.setBottomMargin(0);
     QTextCursor(block).setBlockFormat(format);
-    if (block.textList() != nullptr) QTextCursor(block).insertText(QStringLiteral("\u2009"), {});
   }
   for (auto listing = listings.rbegin(); listing != listings.rend(); ++listing)
     frameListing(listing->first, listing->second);

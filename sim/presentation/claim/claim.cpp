@@ -412,7 +412,7 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
     return {"–", fmt::format("{} (warm-up until {})", caption, text_of(claim.begin))};
   if (!value && claim.is_found && claim.metric->name == "lag_time")
     return {"0", fmt::format("new messages processed{}{}{}", claim.scope.empty() ? "" : " by ", claim.scope, period)};
-  if (!value) return {"n/a", caption + (claim.trailing ? " (no recent sample)" : " (no sample yet)")};
+  if (!value) return {"–", caption + (claim.trailing ? " (no recent sample)" : " (no sample yet)")};
   constexpr double kNotable = 0.05;
   Reading reading{short_figure(claim.metric->unit, *value), caption, ink_of_value(claim, *value, time),
                   claim.metric->help};

@@ -1,5 +1,4 @@
-// For each group of read models, a line for the end of the write side's log, with each view as far below it as it lags;
-// then the age of reads.
+// For each group of read models, how many changes each view lags behind the write side; then the age of reads.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -99,25 +98,23 @@ class CqrsPanel final : public PanelSource {
     for (const Model::Follower& view : model.followers())
       for (std::size_t i = columns.front().first; i < columns.back().end; ++i)
         most = std::max(most, model.behind(view, samples_.at(i)));
-    if (seen >= axis.to()) lane.legend = {{fmt::format("lag up to {}", most)}};
+    if (seen >= axis.to()) lane.legend = {{fmt::format("lag up to {} change{}", most, most == 1 ? "" : "s")}};
     for (const Model::Follower& view : model.followers()) {
       const Colour colour{Ink::term, &view - model.followers().data() + 1};
-      Shape curve = line_through({{axis.x(axis.from()), band.top}}, colour, 1.3);
+      Shape curve = line_through({{axis.x(axis.from()), band.bottom()}}, colour, 1.5);
       for (const Column& column : columns) {
         std::int64_t lag = 0;
         for (std::size_t i = column.first; i < column.end; ++i) lag = std::max(lag, model.behind(view, samples_.at(i)));
         curve.points.push_back(
-            {column.to, band.top + band.height * static_cast<double>(lag) / static_cast<double>(most)});
+            {column.to, band.bottom() - band.height * static_cast<double>(lag) / static_cast<double>(most)});
       }
-      curve.points.push_back({columns.back().to, band.top});
-      curve.fill = {Ink::undecided, 0, 0.25};
+      curve.points.push_back({columns.back().to, band.bottom()});
+      curve.fill = {colour.ink, colour.index, 0.2};
       curve.subject = {"projection", model.group().name, view.nodes.front()};
       if (&view == model.followers().data()) lane.subject = curve.subject;
       lane.shapes.push_back(std::move(curve));
       lane.legend.push_back({name_of(view.nodes), colour});
     }
-    lane.shapes.push_back(
-        line_through({{axis.x(axis.from()), band.top}, {columns.back().to, band.top}}, {Ink::text}, 2));
     return lane;
   }
 
