@@ -49,21 +49,29 @@ std::string remote_zone(const Scenario& scenario, const GroupSpec& caller, const
   return zones.size() == 1 && !zones_of(caller).contains(*zones.begin()) ? *zones.begin() : "";
 }
 
+// A clause must not quote the initial value of a setting that a fault changes.
+bool is_changed(const Scenario& scenario, std::string_view key) {
+  return std::ranges::any_of(scenario.faults, [&](const Fault& fault) {
+    return fault.is_enabled &&
+           std::ranges::any_of(fault.set, [&](const auto& change) { return change.path.ends_with(key); });
+  });
+}
+
 // {=key} is a setting of either group, and {>key} one of the target; {>key=1} is left out for other values. {~key} is a
 // timeout of either, and is left out unless the event came about that long after the harm began.
 std::optional<std::string> setting_text(std::string_view gap, const GroupSpec* group, const GroupSpec* target,
                                         const MechanismWatch::Question& question, Instant time,
-                                        std::string_view source) {
+                                        const Scenario& scenario) {
   const std::size_t equals = gap.find('=', 1);
   const std::string_view key = gap.substr(0, equals).substr(1);
   const GroupSpec* owner = gap[0] != '>' && group->values.has(key) ? group : target;
-  if (owner == nullptr || !owner->values.has(key)) return std::nullopt;
+  if (owner == nullptr || !owner->values.has(key) || is_changed(scenario, key)) return std::nullopt;
   if (equals != std::string_view::npos && owner->values.text(key) != gap.substr(equals + 1)) return std::nullopt;
   if (gap[0] == '~') {
     const Duration timeout = owner->values.duration(key);
     if (time - question.begin < timeout / 2 || time - question.onset > timeout + timeout / 3) return std::nullopt;
   }
-  return fmt::format("{} {}", written_name(*owner->kind, owner->values, key, source), owner->values.text(key));
+  return fmt::format("{} {}", written_name(*owner->kind, owner->values, key, scenario.source), owner->values.text(key));
 }
 
 // The consistency level of the group's calls, which decides how many replicas they wait for.
@@ -117,11 +125,11 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
                        ? target->name
                        : ""},
       {"zone", remote_zone(scenario_, *group, target)},
-      {"level", level_text(*group, target)},
+      {"level", is_changed(scenario_, "consistency") ? "" : level_text(*group, target)},
       {"overloaded", adds_load ? overloaded->name : ""},
       {"storm", adds_load && record.time > question.calm ? "a retry storm" : ""}};
   return fill_phrase(clue.told, [&](std::string_view gap) -> std::optional<std::string> {
-    if (gap.find_first_of("=>~") == 0) return setting_text(gap, group, target, question, record.time, scenario_.source);
+    if (gap.find_first_of("=>~") == 0) return setting_text(gap, group, target, question, record.time, scenario_);
     if (gap == "link") return std::string(info_.names->text(static_cast<NameId>(record.a)));
     return gaps.at(gap).empty() ? std::nullopt : std::optional(gaps.at(gap));
   });

@@ -341,6 +341,12 @@ expect: [{ metric: success_rate, of: user, at_least: 99% }]""")
         self.orrery("export", "run.orrery", "--to", "svg", "-o", "end.svg")
         self.assertRegex((self.folder / "end.svg").read_text(), rf"Also: {sum(parts):.0f} of \d+ requests from other")
 
+    def test_a_consistency_level_that_a_fault_changes_is_not_quoted(self):
+        file = Path(__file__).parents[1] / "findings/systems/pushed-quorum.yaml"
+        mechanism = str(self.json("run", file, codes=(0, 1))["runs"][0]["findings"][0]["mechanism"])
+        self.assertIn("to cassandra timed out", mechanism)
+        self.assertNotIn("LOCAL_QUORUM", mechanism)
+
 
 if __name__ == "__main__":
     unittest.main()
