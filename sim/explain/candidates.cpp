@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "patterns/presets.h"
 #include "text/words.h"
@@ -31,11 +31,29 @@ std::string rounded_text(std::int64_t milliseconds) {
 
 // A scenario that gives a setting by its product's name refuses the kind's name for it.
 std::string written_path(const Scope& scope, const Parameter& setting, const std::string& source) {
-  if (scope.group != nullptr)
+  if (scope.group != nullptr && setting.path != "count")
     if (const std::string name = written_name(*scope.group->kind, scope.group->values, setting.path, source);
         name != setting.path)
       return fmt::format("system.{}.{}", scope.group->name, name);
   return fmt::format("{}.{}", scope.path, setting.path);
+}
+
+// Changes each duration of a distribution, such as `normal mean=4ms sd=1ms`. Empty if it has none.
+template <class Change>
+std::string changed_distribution(std::string_view text, Change change) {
+  std::vector<std::string> changed;
+  bool has_duration = false;
+  for (const std::string_view word : words(text)) {
+    const std::string_view key = word.substr(0, word.find('=') + 1);
+    const auto range = read_duration_range(word.substr(key.size()));
+    const auto length = read_duration(word.substr(key.size()));
+    const auto text_of = [&](Duration one) { return duration_text(Duration::nanoseconds(change(one.nanoseconds()))); };
+    changed.push_back(length  ? fmt::format("{}{}", key, text_of(*length))
+                      : range ? fmt::format("{}{}..{}", key, text_of(range->low), text_of(range->high))
+                              : std::string(word));
+    has_duration |= length || range;
+  }
+  return has_duration ? fmt::to_string(fmt::join(changed, " ")) : "";
 }
 
 // Evaluates each `<workers*4>`. Empty if such a setting has no value.
@@ -49,6 +67,9 @@ std::string resolved(std::string text, const Scope& scope) {
     const auto apply = [&](std::int64_t value) {
       return text[sign] == '*' ? value * operand : text[sign] == '/' ? value / operand : value + operand;
     };
+    if (const Parameter* setting = scope.values.declared().find(key);
+        setting != nullptr && setting->type == ParameterType::distribution)
+      return changed_distribution(now, apply);
     const auto count = read_integer(now);
     const auto length = read_duration(now);
     if (!count && !length) return {};
@@ -58,8 +79,33 @@ std::string resolved(std::string text, const Scope& scope) {
   return text;
 }
 
-void add_values(const Inquiry& inquiry, const Scope& scope, const Parameter& setting, const std::string& source,
+// The timers of a section must keep their order, so they shrink together.
+void scale_section(Candidate& candidate, const Scope& scope, const Parameter& setting, std::string_view safer,
+                   const std::string& source) {
+  const std::string_view section = setting.path.substr(0, setting.path.find('.') + 1);
+  if (section.empty() || safer.find('/') == std::string_view::npos) return;
+  for (const Parameter& other : scope.values.declared())
+    if (other.type == ParameterType::duration && other.path.starts_with(section) && other.path != setting.path &&
+        scope.values.has(other.path))
+      candidate.overrides.emplace_back(
+          written_path(scope, other, source),
+          resolved(fmt::format("<{}{}", other.path, safer.substr(safer.find('/'))), scope));
+  if (candidate.overrides.size() > 1) candidate.text += ", with its other timers in proportion";
+}
+
+// Further nodes would be on neither side of a fault between named ones.
+bool is_split_by_name(const GroupSpec& group, const Scenario& scenario) {
+  return std::ranges::any_of(scenario.faults, [&](const Fault& fault) {
+    const auto* link = std::get_if<LinkSelector>(&fault.target);
+    const auto names_member = [&](const Selector* term) { return group_of_instance(term->instance) == group.name; };
+    return link != nullptr && std::ranges::any_of(link->from.terms(), names_member) &&
+           std::ranges::any_of(link->to.terms(), names_member);
+  });
+}
+
+void add_values(const Inquiry& inquiry, const Scope& scope, const Parameter& setting, const Reruns& reruns,
                 std::vector<Candidate>& all) {
+  const std::string& source = reruns.scenario().source;
   if ((setting.effects.bears_on & inquiry.sought) == 0) return;
   const bool is_own = scope.group != nullptr && &scope.values == &scope.group->values;
   if (is_own && !setting_has_effect(*scope.group, setting.path)) return;
@@ -77,13 +123,30 @@ void add_values(const Inquiry& inquiry, const Scope& scope, const Parameter& set
     // A section that the user has configured is not replaced.
     if (value.empty() || (is_section ? scope.values.has(setting.path) != (value == "none") : value == now)) continue;
     const std::string change = value == "none" ? fmt::format("no {}", setting.path)
+                               : value == "0%" ? fmt::format("{} {}", name, now)
                                : is_section    ? fmt::format("adding {}", setting.path)
                                                : fmt::format("{} {} (now {})", name, value, now);
     all.push_back({is_blamed ? Candidate::Promise::blamed : scope.promise,
                    {{path, value}},
                    fmt::format("{} {}", change, scope.place),
-                   is_own && (read_integer(now) || read_duration(now))});
+                   is_own && (read_integer(now) || read_duration(now)),
+                   value == "0%"});
+    if (setting.type == ParameterType::duration && all.back().is_adjustment &&
+        !reruns.objection({all.back().overrides}).empty())
+      scale_section(all.back(), scope, setting, safer, source);
   }
+}
+
+// Layers of one policy, such as retries, stand in for each other, so removing one may not help.
+void add_joint_removals(std::vector<Candidate>& all) {
+  std::map<std::string, Overrides> removals;
+  for (const Candidate& one : all)
+    if (const auto& [path, value] = one.overrides[0]; value == "none" && path.find(".calls.") != std::string::npos)
+      removals[path.substr(path.rfind('.') + 1)].emplace_back(path, value);
+  for (const auto& [policy, overrides] : removals)
+    if (overrides.size() > 1)
+      all.push_back({Candidate::Promise::before_focus, overrides,
+                     fmt::format("no {} on any of {} calls", policy, overrides.size())});
 }
 
 }  // namespace
@@ -98,8 +161,7 @@ std::vector<Candidate> candidates_for(const Inquiry& inquiry, const Reruns& reru
   };
   std::vector<Candidate> all;
   const auto add = [&](const Scope& scope) {
-    for (const Parameter& setting : scope.values.declared())
-      add_values(inquiry, scope, setting, reruns.scenario().source, all);
+    for (const Parameter& setting : scope.values.declared()) add_values(inquiry, scope, setting, reruns, all);
   };
   // The innermost first. The set has the order of the scenario, because the groups are in one array.
   SystemGraph::Groups path(inquiry.path.begin(), inquiry.path.end());
@@ -109,14 +171,16 @@ std::vector<Candidate> candidates_for(const Inquiry& inquiry, const Reruns& reru
     const Scope own{group.values, &group, "system." + group.name, "at " + group.name, promise_of(group)};
     add(own);
     // More instances of an unreplicated table would be separate stores.
-    if (!has_table(*group.kind) || !executes_operations(group) ||
-        replication_of(*group.kind) != StoreRole::Replication::none)
-      add_values(inquiry, own, {"count", ParameterType::integer, {}, {}, {}, group.kind->count}, {}, all);
+    const bool is_one_store = has_table(*group.kind) && executes_operations(group) &&
+                              replication_of(*group.kind) == StoreRole::Replication::none;
+    if (!is_one_store && !is_split_by_name(group, reruns.scenario()))
+      add_values(inquiry, own, {"count", ParameterType::integer, {}, {}, {}, group.kind->count}, reruns, all);
     for (const Link& link : group.links)
       if (link.call != nullptr)
         add({link.call->policies, &group, fmt::format("{}.calls.{}", own.path, link.to->name),
              fmt::format("on calls from {} to {}", group.name, link.to->name), promise_of(*link.to)});
   }
+  add_joint_removals(all);
   for (const Fault& fault : reruns.scenario().faults)
     add({fault.options, nullptr, "faults." + fault.id, fmt::format("in the {}", fault.verb->name.text()), at_focus});
   std::ranges::stable_sort(all, {}, &Candidate::promise);

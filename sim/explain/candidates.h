@@ -11,6 +11,8 @@ struct Candidate {
   Overrides overrides;
   std::string text;            // "workers 32 at api"
   bool is_adjustment = false;  // of a number or duration that the group already has
+  bool is_defect = false;      // it sets a share of failures to 0%, and so tests a cause instead of a remedy
+  double bar = 1;              // the share of the harm that it must beat: for a pair, what its first half leaves
 };
 
 // The most promising first.

@@ -1,9 +1,10 @@
-// A cause is a set of faults without which the harm disappears. If there is none, half the load is tried.
+// A cause is a set of faults without which the harm disappears. If there is none, configured shares of failures and
+// half the load are tried.
 #include <algorithm>
 
 #include <fmt/ranges.h>
 
-#include "explain/inquiry.h"
+#include "explain/candidates.h"
 #include "run/fault_names.h"
 #include "run/findings_text.h"
 #include "scenario/faults/fault_plan.h"
@@ -14,6 +15,7 @@ namespace {
 
 using Faults = std::vector<const Fault*>;  // the nemesis is one fault, without a verb
 constexpr std::size_t kFaultsNamed = 3;
+constexpr double kBeyondChance = 10;  // fewer cases can vanish just because the requests are other ones
 constexpr std::string_view kWorsening = " made it worse";
 
 std::string fault_label(const Fault& fault) {
@@ -65,6 +67,14 @@ class CauseSearch {
   // A lag, a queue or a latency never falls to zero.
   bool is_normal(double amount) const { return inquiry_.gauge && 2 * amount <= inquiry_.amount; }
 
+  // A few failures long after a fault can vanish with any change to the run.
+  bool may_be_chance(const Fault& fault) const {
+    const RunFinding& finding = inquiry_.finding;
+    const auto follows = [&](const Episode& one) { return std::ranges::count(one.faults, fault.id) > 0; };
+    return finding.total > 0 && inquiry_.amount < kBeyondChance && fault.verb != nullptr &&
+           std::ranges::none_of(finding.episodes, follows);
+  }
+
   void blame_faults(double nearly_gone) {
     std::vector<Trial> singles;
     for (const Fault* fault : all_) singles.push_back({disabling({fault})});
@@ -78,7 +88,11 @@ class CauseSearch {
     // Where one removal ends the harm, a fault whose removal leaves some only made it worse.
     const auto leaves_some = [&](const Fault* fault) { return amount_without({fault}) > 0; };
     if (inquiry_.finding.total > 0 && !std::ranges::all_of(needed, leaves_some)) std::erase_if(needed, leaves_some);
-    for (const Fault* fault : needed) blame({fault}, needed.size() > 1 ? ", together with the other cause" : "");
+    for (const Fault* fault : needed)
+      blame({fault}, may_be_chance(*fault) ? ", perhaps only by shifting the timing"
+                     : needed.size() > 2   ? ", together with the other causes"
+                     : needed.size() > 1   ? ", together with the other cause"
+                                           : "");
     for (const Fault* fault : contributing)
       if (!needed.empty() && std::ranges::count(needed, fault) == 0 && inquiry_.finding.total > 0 &&
           inquiry_.amount - amount_without({fault}) >= std::max(20.0, (1 - kReduced) * inquiry_.amount))
@@ -182,8 +196,22 @@ class CauseSearch {
     inquiry_.lines.emplace_back(rerun_line(Line::Type::cause, text, inquiry_, without(faults), reruns_)).faults = ids;
   }
 
+  // A share of failures that the scenario configures, such as poison messages, acts like a fault.
+  bool blame_defect() {
+    for (const Candidate& one : candidates_for(inquiry_, reruns_)) {
+      if (!one.is_defect) continue;
+      reruns_.run({Trial{one.overrides}});
+      const double left = amount_in(inquiry_, reruns_.result({one.overrides}));
+      if (left > kNearlyGone * inquiry_.amount) continue;
+      inquiry_.lines.push_back(
+          rerun_line(Line::Type::cause, one.text + ". Without it", inquiry_, one.overrides, reruns_));
+      return true;
+    }
+    return false;
+  }
+
   void blame_load_or_design() {
-    constexpr double kBeyondChance = 10;  // fewer cases can vanish just because there are fewer requests
+    if (blame_defect()) return;
     Overrides halved;
     for (const GroupSpec& group : reruns_.system().groups())
       for (const Parameter& setting : group.values.declared()) {

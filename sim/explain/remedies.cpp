@@ -15,6 +15,7 @@ namespace {
 
 constexpr std::size_t kRemediesShown = 3, kPairsMax = 5;
 constexpr std::uint64_t kSeeds = 3;
+constexpr double kWorse = 1.1;  // a harm that grows by less counts as unchanged
 
 // The harms that a change adds or worsens.
 struct Price {
@@ -29,7 +30,7 @@ struct Price {
 
 Price price_of(const RunResult& changed, const Reruns& reruns) {
   const RunResult& original = *reruns.result();
-  constexpr double kWorse = 1.1, kSlower = 1.5;
+  constexpr double kSlower = 1.5;
   Price price;
   for (const RunFinding& part : changed.findings) {
     if (part.part > 1) continue;
@@ -64,7 +65,9 @@ Price price_of(const RunResult& changed, const Reruns& reruns) {
 class RemedySearch {
  public:
   RemedySearch(Inquiry& inquiry, const Reruns& reruns)
-      : inquiry_(inquiry), reruns_(reruns), candidates_(candidates_for(inquiry, reruns)) {}
+      : inquiry_(inquiry), reruns_(reruns), candidates_(candidates_for(inquiry, reruns)) {
+    std::erase_if(candidates_, [](const Candidate& one) { return one.is_defect; });
+  }
 
   // These four give the trials of one round each.
   std::vector<Trial> near_focus() { return up_to(Candidate::Promise::before_focus); }
@@ -85,8 +88,11 @@ class RemedySearch {
     for (std::size_t i = 1; i < helpful.size() && share_with(helpful[0]) > kNearlyGone; ++i) {
       const auto &first = helpful[0].overrides[0], &second = helpful[i].overrides[0];
       if (first.first.starts_with(second.first) || second.first.starts_with(first.first)) continue;
-      candidates_.push_back({helpful[i].promise, {first, second}, helpful[0].text + ", and " + helpful[i].text});
-      trials.push_back({candidates_.back().overrides});
+      Overrides both = helpful[0].overrides;
+      both.insert(both.end(), helpful[i].overrides.begin(), helpful[i].overrides.end());
+      candidates_.push_back({helpful[i].promise, both, helpful[0].text + ", and " + helpful[i].text});
+      candidates_.back().bar = share_with(helpful[0]);
+      trials.push_back({both});
     }
     return trials;
   }
@@ -107,6 +113,9 @@ class RemedySearch {
         const auto is_free = [](const Line& one) {
           return one.type == Line::Type::helps && one.amount == 0 && one.adds.empty();
         };
+        for (const std::string& caveat : reruns_.result({candidate.overrides})->unmodelled)
+          if (std::ranges::any_of(lines, [&](const Line& one) { return std::ranges::count(one.adds, caveat) > 0; }))
+            std::ranges::replace(line.adds, caveat, "the same caveat of the model as above");
         if (line.adds.empty() || std::ranges::none_of(lines, is_free)) lines.push_back(std::move(line));
         if (inquiry_.is_secondary) break;
       }
@@ -172,8 +181,7 @@ class RemedySearch {
   std::vector<Candidate> best(std::size_t count) const {
     std::vector<Candidate> helpful;
     for (const Candidate& one : candidates_) {
-      const double bar = one.overrides.size() == 1 ? 1 : share_with({one.promise, {one.overrides[0]}, {}});
-      if (share_with(one) <= kReduced * bar) helpful.push_back(one);
+      if (share_with(one) <= kReduced * one.bar) helpful.push_back(one);
     }
     std::ranges::stable_sort(helpful, {}, [&](const Candidate& one) {
       const Price price = price_of(*reruns_.result({one.overrides}), reruns_);
@@ -197,7 +205,15 @@ class RemedySearch {
                            candidate.text, inquiry_, candidate.overrides, reruns_);
     line.text +=
         harmed == 1 ? " (not confirmed at another seed)" : fmt::format(" (better at {} of {} seeds)", helped, harmed);
-    line.adds = price_of(*reruns_.result({candidate.overrides}), reruns_).texts;
+    const RunResult& changed = *reruns_.result({candidate.overrides});
+    line.adds = price_of(changed, reruns_).texts;
+    // "None failed" is about one client.
+    for (const RunFinding& other : changed.findings)
+      if (const RunFinding rest = whole_harm(other, changed.findings);
+          line.amount == 0 && other.kind == inquiry_.finding.kind && other.subject != inquiry_.finding.subject &&
+          other.total > 0 && other.part <= 1 && is_notable(other) &&
+          rest.amount <= kWorse * whole_harm(other, reruns_.result()->findings).amount)
+        line.adds.push_back("still " + harm_text(rest));
     return line;
   }
 

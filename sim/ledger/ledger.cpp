@@ -56,6 +56,7 @@ void Ledger::on_record(const Record& record) {
       return;
     }
     case RecordKind::crashed:
+      sagas_.crashed(book_, record);
       book_.nodes[index(record.node)].crash = record;
       book_.nodes[index(record.node)].is_down = true;
       break;

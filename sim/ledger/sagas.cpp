@@ -33,6 +33,7 @@ void Sagas::began(Book& book, NodeId node, IdempotencyKey saga, const Origin& ca
   Saga& known = sagas_[saga];
   known.account = book.topology.index_of(node);
   known.cause = cause;
+  known.is_stranded = false;
   known.running.emplace_back(node, now);
   known.time = now;
   known.record = record;
@@ -101,7 +102,23 @@ void Sagas::applied(const StoredEvent& event, const Application& place, std::int
     row.undo_operation = role->saga->cause.operation;
     row.undo_value = effect.value;
   }
-  if (role != nullptr) role->action->effects.push_back(std::move(effect));
+  if (role == nullptr) return;
+  role->action->effects.push_back(std::move(effect));
+  if (role->saga->is_stranded) return;
+  role->saga->time = act.time;
+  role->saga->record = act.id;
+}
+
+void Sagas::crashed(const Book& book, const Record& crash) {
+  const Record& previous = book.nodes[index(crash.node)].crash;
+  for (auto& [id, saga] : sagas_)
+    for (const auto& [node, since] : saga.running)
+      if (node == crash.node && (previous.node == kNoNode || previous.time < since)) {
+        saga.time = crash.time;
+        saga.record = crash.id;
+        saga.is_stranded =
+            std::ranges::any_of(saga.steps, [](const auto& step) { return !step.second.action.effects.empty(); });
+      }
 }
 
 void Sagas::had_effect(OperationNumber operation) {
@@ -201,7 +218,10 @@ void Sagas::close(Book& book, const Findings& findings, const RunInfo& info) con
       if (!flaw_of(&book, saga, step).empty() && (first == nullptr || step.action.begun < first->action.begun))
         first = &step;
     ++(first != nullptr ? account.sagas_broken : saga.end == SagaEnd::done ? account.sagas_done : account.sagas_undone);
-    if (first == nullptr || (account.broken_saga && account.broken_saga->operation <= saga.cause.operation)) continue;
+    if (first == nullptr) continue;
+    if (const auto& known = account.broken_saga;
+        known && std::pair(known->time, known->operation) <= std::pair(saga.time, saga.cause.operation))
+      continue;
     account.broken_saga =
         DataIncident{.place = account.group,
                      .count = 1,
@@ -211,6 +231,7 @@ void Sagas::close(Book& book, const Findings& findings, const RunInfo& info) con
                      .text = fmt::format("for operation {} at {}, the call to {} {}", saga.cause.operation,
                                          kTurnClock.text(saga.time), book.topology.of(first->target).group->name,
                                          flaw_of(&book, saga, *first))};
+    account.broken_saga->is_dated = true;
   }
 }
 

@@ -20,6 +20,8 @@ class Sagas {
   void step_succeeded(OperationNumber operation);
   // `times`: how often its origin has had this effect.
   void applied(const StoredEvent& event, const Application& place, std::int64_t times, const Record& act);
+  // Before the book learns of it.
+  void crashed(const Book& book, const Record& crash);
   void had_effect(OperationNumber operation);
   void opened(OperationNumber operation) { open_.set(static_cast<std::uint64_t>(operation), true); }
   void closed(OperationNumber operation, bool is_outcome_known);
@@ -59,8 +61,9 @@ class Sagas {
     Origin cause;
     std::vector<std::pair<NodeId, Instant>> running;  // attempts: where and since when
     std::optional<SagaEnd> end;                       // `done` if any attempt was
-    Instant time;
+    Instant time;  // of its latest beginning, effect, end or interruption; it cannot have broken earlier
     RecordId record{};
+    bool is_stranded = false;  // a crash has interrupted it after an effect, so later effects do not change its time
     std::map<IdempotencyKey, Step> steps;
     std::vector<OperationNumber> operations;  // that have a Role
     std::int64_t unanswered = 0;              // of these; they may still take effect

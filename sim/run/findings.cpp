@@ -231,7 +231,7 @@ std::vector<RunFinding> FindingWatch::split(RunFinding whole) const {
         cut = std::min(cut, step_of(strike.began.time));
     if (RunFinding& last = parts.back(); !last.episodes.empty()) {
       cut = std::max(cut, step_of(last.episodes.back().last) + step_);
-      if (cut <= episode.begin - whole.resolution) {
+      if (cut <= episode.begin - (is_lag ? whole.resolution : Duration())) {
         last.until = blank.from = cut;
         last.is_ongoing = false;
         parts.push_back(blank);
@@ -295,6 +295,7 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
   };
   MechanismWatch::Question question{finding, Instant::start(), end, Instant::max(), is_on_path};
   if (!strikes().empty()) question.calm = std::min(end, std::ranges::max(strikes(), {}, &Strike::end).end) + kAftermath;
+  bool is_of_surge = false;
   if (const Episode* main = main_episode(finding)) {
     // A request is harmed while it waits. Other harms can show much later.
     const Duration lead = finding.total == 0                      ? kAftermath * 2
@@ -303,9 +304,12 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
     question.begin = std::max(question.begin, main->begin - finding.resolution - lead - kEpisodeGap / 5);
     question.onset = main->begin;
     if (finding.total == 0) question.bystanders = occasions_.bystanders(*main);
-    for (const Strike& strike : strikes())
-      if (static_cast<NameId>(strike.began.a) == name_id("slow") && std::ranges::count(main->faults, strike.id) > 0)
-        question.slowed = system_.group_of(strike.began.peer);
+    for (const Strike& strike : strikes()) {
+      if (std::ranges::count(main->faults, strike.id) == 0) continue;
+      const auto verb = static_cast<NameId>(strike.began.a);
+      if (verb == name_id("slow")) question.slowed = system_.group_of(strike.began.peer);
+      is_of_surge = verb == name_id("overload") && main->faults.size() == 1;
+    }
     if (!main->faults.empty()) question.begin = std::max(question.begin, strikes().front().began.time);
     if (main->amount > 0 || finding.resolution > Duration()) question.end = main->last;
     // Clues from separate incidents would read as one story.
@@ -317,6 +321,8 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
     question.begin = strikes().front().began.time;
   }
   finding.mechanism = mechanisms_.mechanism(question, end);
+  if (finding.kind == Harm::backlog && finding.mechanism.empty() && subject->kind->consumer && is_of_surge)
+    finding.mechanism = {fmt::format("during the surge, events came faster than {} processed them", subject->name)};
   for (const RunFinding& lag : all)
     if (finding.kind == Harm::stale_reads && lag.evidence == "projection_lag" && !lag.is_minor &&
         path.contains(system_.find(lag.subject)) && lag.part <= 1)
@@ -366,9 +372,6 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
   for (RunFinding& finding : findings) metric_episodes_.date(finding, started);
   std::erase_if(findings, [](const RunFinding& one) { return one.resolution > Duration() && one.amount == 0; });
   merge_violations(findings);
-  for (RunFinding& jobs : findings)
-    if (jobs.kind == Harm::failed_requests && jobs.total == 0 && !jobs.episodes.empty())
-      jobs.is_minor |= jobs.episodes.back().last < std::min(started, Instant::at(kAftermath));
   // A consumer is also owed what still waits at an earlier one.
   for (RunFinding& later : findings)
     for (const RunFinding& earlier : findings)
@@ -388,7 +391,10 @@ std::vector<RunFinding> FindingWatch::finish(const RunResult& result, const std:
     std::ranges::move(split(whole), std::back_inserter(findings));
   }
   for (std::size_t i = 0; i < findings.size(); ++i) {
-    if (!findings[i].profile.empty()) mark_minor_requests(findings[i], findings);
+    if (RunFinding& one = findings[i]; one.total > 0 && !one.profile.empty())
+      mark_minor_requests(one, findings);
+    else if (one.kind == Harm::failed_requests && one.total == 0 && !one.episodes.empty())  // job runs
+      one.is_minor |= one.episodes.back().last < std::min(started, Instant::at(kAftermath));
     if (i == 0 || findings[i].episodes.empty() || !findings[i].is_same_harm(findings[i - 1])) continue;
     findings[i - 1].part = std::max(1, findings[i - 1].part);
     findings[i].part = findings[i - 1].part + 1;

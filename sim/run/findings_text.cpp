@@ -36,10 +36,14 @@ bool tells_total(const RunFinding& finding) {
   return finding.kind == Harm::failed_requests && finding.total > 0 && finding.amount > 1 && finding.part == 0;
 }
 
-// Rounded up, so that the period includes its last case.
-std::string end_text(Instant time) {
-  return when_text(time + Duration::milliseconds(time.seconds() < 1 ? 10 : 100) - Duration::nanoseconds(1));
+Duration time_unit(Instant time) { return Duration::milliseconds(time.seconds() < 1 ? 10 : 100); }
+
+// A period is rounded outwards, so that it includes its first and last case.
+std::string begin_text(Instant time) {
+  const Instant cut = time - time.since_start() % time_unit(time);
+  return fmt::format("{} s", static_cast<double>(cut.nanoseconds() / 10'000'000) / 100);
 }
+std::string end_text(Instant time) { return begin_text(time + time_unit(time) - Duration::nanoseconds(1)); }
 
 std::string extent_text(const RunFinding& finding) {
   const Episode* main = finding.largest_episode();
@@ -50,22 +54,22 @@ std::string extent_text(const RunFinding& finding) {
                                         ? "; the longest episode was from {} to {}"
                                     : finding.kind == Harm::stale_reads ? ", all between {} and {}"
                                                                         : ", between {} and {}"),
-                       when_text(std::max(Instant::start(), main->begin - finding.resolution)),
-                       reaches_end ? "the end" : when_text(main->last));
+                       begin_text(std::max(Instant::start(), main->begin - finding.resolution)),
+                       reaches_end ? "the end" : end_text(main->last));
   if (is_scattered(finding))
     // Polling cannot tell a pause in the harm from one in the work.
     return fmt::format(
         fmt::runtime(finding.resolution > Duration() ? ", all between {} and {}" : ", on and off from {} to {}"),
-        when_text(std::max(Instant::start(), finding.episodes.front().begin - finding.resolution)),
+        begin_text(std::max(Instant::start(), finding.episodes.front().begin - finding.resolution)),
         end_text(finding.episodes.back().last));
-  const std::string from = when_text(main->begin);
-  if (main->amount == 0) return (finding.amount > 1 ? ", first at " : " at ") + from;
+  const std::string from = begin_text(main->begin), at = when_text(main->begin);
+  if (main->amount == 0) return (finding.amount > 1 ? ", first at " : " at ") + at;
   // The total is that of the run, not that of the period.
   const std::string part = finding.episodes.size() > 1 ? fmt::format(", {} of them", grouped_count(main->amount))
                            : tells_total(finding)      ? ", all"
                                                        : "";
   if (reaches_end) return fmt::format("{} from {} to the end", part, from);
-  if (from == when_text(main->last)) return fmt::format("{} at {}", part, from);
+  if (at == when_text(main->last)) return fmt::format("{} at {}", part, at);
   return fmt::format("{} between {} and {}", part, from, end_text(main->last));
 }
 
@@ -126,10 +130,7 @@ const Episode* main_episode(const RunFinding& finding) {
   return finding.resolution > Duration() && struck != finding.episodes.end() ? &*struck : finding.episodes.data();
 }
 
-std::string when_text(Instant time) {
-  const std::int64_t hundredths = time.nanoseconds() / 10'000'000;
-  return fmt::format("{} s", static_cast<double>(hundredths < 100 ? hundredths : hundredths - hundredths % 10) / 100);
-}
+std::string when_text(Instant time) { return begin_text(time + time_unit(time) / 2); }
 
 std::string amount_text(const RunFinding& finding) {
   const Metric* metric = metric_of_amount(finding);
@@ -140,7 +141,7 @@ std::string label_text(const RunFinding& finding) {
   const bool is_one = finding.amount == 1;
   // Only consumers have this finding, and their queue begins at the writer.
   if (finding.evidence == "max_queue_length")
-    return fmt::format("events in transit or queued for {}, at the peak", finding.subject);
+    return fmt::format("events not yet processed by {}, at the peak", finding.subject);
   if (const Metric* metric = metric_of_amount(finding))
     return caption_text(*metric, metric->form == MetricForm::histogram ? "max" : "", finding.subject, is_one) +
            (finding.usual > Duration()            ? " after start-up"
@@ -231,7 +232,7 @@ std::string summary_text(std::span<const RunFinding> findings) {
       text += occasion_text(one).empty() ? extent_text(one) : occasion_text(one);
     const bool is_severe = one.kind <= Harm::failed_requests, is_first = told.insert(one.kind).second;
     const bool has_other_fault = is_notable(one) && !one.occasion.empty() && one.occasion != main->occasion;
-    const std::size_t left = room(kLengthMax + (is_severe || one.is_same_harm(*main) || has_other_fault ? 60 : 0));
+    const std::size_t left = room(kLengthMax + (is_severe ? 110 : one.is_same_harm(*main) || has_other_fault ? 60 : 0));
     // A harm without its occasion says more than none.
     if (!(is_severe && is_first) && !is_rest && text.size() >= left) text.resize(bare_length);
     const bool fits = text.size() < left;

@@ -127,6 +127,7 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
       {"zone", remote_zone(scenario_, *group, target)},
       {"level", is_changed(scenario_, "consistency") ? "" : level_text(*group, target)},
       {"overloaded", adds_load ? overloaded->name : ""},
+      {"loaded", adds_load && target != nullptr ? target->name : ""},  // a pool of workers may shield what lies behind
       {"storm", adds_load && record.time > question.calm ? "a retry storm" : ""}};
   return fill_phrase(clue.told, [&](std::string_view gap) -> std::optional<std::string> {
     if (gap.find_first_of("=>~") == 0) return setting_text(gap, group, target, question, record.time, scenario_);
@@ -310,9 +311,6 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
     std::ranges::stable_sort(stages[stage], {}, [&](const auto& one) {
       return std::pair(system_.group_of(one.second.sample.node)->reach.size(), -one.second.count);
     });
-  // Of the callers that retry, the busiest adds the most load, wherever it stands.
-  if (finding.total > 0)
-    std::ranges::stable_sort(stages[Clue::reaction], {}, [](const auto& one) { return -one.second.count; });
   std::ranges::stable_sort(stages[Clue::origin], {},
                            [](const auto& one) { return std::pair(one.first, -one.second.count); });
   Found& queues = stages[Clue::overload];
@@ -323,6 +321,12 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
   while (queues.size() > 1 && length(queues[0]) > 0 && 8 * length(queues[0]) < length(queues[1]))
     queues.erase(queues.begin());
   const GroupSpec* overloaded = queues.empty() ? nullptr : system_.group_of(queues[0].second.sample.node);
+  // Of the callers that retry, those of the overloaded group come first, then the busiest.
+  if (finding.total > 0)
+    std::ranges::stable_sort(stages[Clue::reaction], {}, [&](const auto& one) {
+      return std::pair(overloaded != nullptr && system_.group_of(one.second.sample.peer) != overloaded,
+                       -one.second.count);
+    });
   // A slow group with enough workers has no queue of its own.
   const bool is_behind =
       overloaded != nullptr && question.slowed != nullptr && find_reach(*overloaded, *question.slowed) != nullptr;

@@ -40,9 +40,12 @@ void MetricEpisodes::poll(Instant now) {
     if (!figure && !is_lag) continue;
     const bool is_harmed = figure > queries_[i].metric->harmless;
     const Instant begin = std::exchange(harmed_at_[i], is_harmed ? now : Instant::max());
-    if (is_harmed)
-      extents_[i].add(
-          {std::min(begin, now), now, 0, {}, {}, Duration::nanoseconds(is_lag ? std::llround(figure.value_or(0)) : 0)});
+    if (!is_harmed) continue;
+    const std::int64_t amount = std::llround(figure.value_or(0));
+    const bool is_failure = queries_[i].metric->harm == Harm::failed_requests;
+    if (is_failure) extents_[i].profile[now.since_start() / Duration::seconds(1)] += amount;
+    extents_[i].add(
+        {std::min(begin, now), now, is_failure ? amount : 0, {}, {}, Duration::nanoseconds(is_lag ? amount : 0)});
   }
 }
 
@@ -54,6 +57,8 @@ void MetricEpisodes::date(RunFinding& finding, Instant started) const {
       continue;
     finding.episodes = extents_[i].episodes;
     finding.resolution = step_;
+    // Parts must add up to the metric.
+    if (extents_[i].amount == finding.amount) finding.profile = extents_[i].profile;
     finding.is_ongoing = !finding.episodes.empty() && finding.episodes.back().last == polled_;
     if (finding.kind != Harm::backlog || finding.episodes.empty()) continue;
     std::erase_if(finding.episodes, [&](const Episode& one) { return one.last < started; });

@@ -80,7 +80,9 @@ std::vector<Judged> judged(std::span<const RunResult> results, std::span<const E
       add(result.variant, found.line, found.finding.verdict, found.claim, found.finding.figure);
     for (const InvariantFinding& invariant : result.invariants) {
       if (invariant.breach_count > 0 && !invariant.breach_is_expected)
-        add(result.variant, kLast, Verdict::failed, invariant.name, breach_text(invariant.breaches.front()))->is_detail = has_expectation_on(result, invariant);
+        add(result.variant, kLast, Verdict::failed, invariant.name,
+            (invariant.breach_count > 1 ? "first " : "") + breach_text(invariant.breaches.front()))
+            ->is_detail = has_expectation_on(result, invariant);
       else if (invariant.doubt_count > 0)
         add(result.variant, kLast, Verdict::undecided, invariant.name, doubt_text(invariant.doubts.front()))->is_detail = has_expectation_on(result, invariant);
     }

@@ -55,7 +55,8 @@ RunFinding whole_harm(const RunFinding& like, std::span<const RunFinding> all) {
   for (const RunFinding& one : all) {
     if (!one.is_same_harm(like)) continue;
     if (one.part == 0) return one;
-    whole.amount = one.total > 0 ? whole.amount + one.amount : std::max(whole.amount, one.amount);
+    whole.amount =
+        one.total > 0 || !one.profile.empty() ? whole.amount + one.amount : std::max(whole.amount, one.amount);
     whole.total = one.total;
     whole.is_minor &= one.is_minor;
     if (one.longest > whole.longest) std::tie(whole.longest, whole.usual) = std::pair(one.longest, one.usual);

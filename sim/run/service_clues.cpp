@@ -54,7 +54,7 @@ std::vector<Clue> service_clues() {
       {calls::kHedged, reaction, of(Harm::mechanism), "{group} hedged its calls to {target}"},
       {calls::kPartAnswered, reaction, of(Harm::mechanism), "{group} got fallback answers"},
       {client::kRetried, reaction, kStalls | kRepeats,
-       "[{group} retried its calls to {repeater}][retries by {group} added load on {overloaded}]"
+       "[{group} retried its calls to {repeater}][retries by {group} added load on {loaded}]"
        "[ even after the fault ({storm})]"},
       {database::kPromoted, recovery, kStalls | kLoss,
        "{node} became primary {when}[ {b|by failover} ({=failover.after})]"},

@@ -76,6 +76,32 @@ class Explain(ProgramTest):
             faults: [{ during: 2s..9s, isolate: screen }] }""")["findings"][0]
         self.assertRegex(lines(finding, "helps")[0]["text"], "^qos 2 .* session_expiry 1h .*: none")
 
+    def test_a_configured_share_of_errors_is_a_cause_and_no_remedy(self):
+        finding = self.explain(SYSTEM, "--set", "system.api.error_rate=20%")["findings"][0]
+        self.assertEqual([(line["option"], line["amount"]) for line in lines(finding, "cause")],
+                         [("--set system.api.error_rate=0%", 0)])
+        self.assertNotIn("error_rate", str(lines(finding, "helps")))
+
+    def test_a_surge_outruns_a_projection(self):
+        finding = self.explain("""{ orrery: 1, title: Import, run_for: 12s, system: {
+            user: { kind: client, arrivals: constant rate=40/s, mix: { put: 100% }, calls: { db: { timeout: 1s } } },
+            db: { kind: service, data: key-value, workers: 9, service_time: 1ms },
+            view: { kind: read-model, follows: db, projection: { time: uniform 10ms..20ms } } },
+            faults: [{ during: 2s..5s, overload: user, factor: 4 }] }""")["findings"][0]
+        self.assertIn("events came faster than view processed them", lines(finding, "how")[0]["text"])
+        self.assertIn("projection.time=uniform 2.5ms..5ms", str(lines(finding, "helps")))
+
+    def test_layers_of_retries_are_removed_together(self):
+        finding = self.explain("""{ orrery: 1, title: Layers, run_for: 4s, system: {
+            user: { kind: client, mix: { put: 100% }, calls: { api: { timeout: 9s, retry: { max_attempts: 2 } } } },
+            api: { kind: service, workers: 99, calls: { db: { timeout: 200ms, retry: { max_attempts: 2 } } } },
+            db: { kind: service, data: key-value, workers: 99 } },
+            faults: [{ during: 1s..3s, loss: db -> api, probability: 100% }] }""")["findings"][0]
+        self.assertIn("no retry on any of 2 calls: none", str(lines(finding, "helps")))
+
+    def test_more_nodes_are_no_remedy_for_a_partition_of_named_ones(self):
+        self.assertNotIn("system.db.count", str(self.explain(DATABASE)))
+
     def test_faults_that_each_suffice(self):
         scenario = with_faults(FIRST, "{ at: 1s, crash: idle }", "{ id: second, at: 1s, outage: api-1, for: 1s }")
         self.assertEqual(self.causes(scenario), [(["first", "second"], 0)])
@@ -111,7 +137,7 @@ class Explain(ProgramTest):
         self.assertEqual(lines(overloaded, "cause")[0]["option"], "--set system.user.arrivals.rate=20/s")
         self.assertIn("the queue for workers at api", lines(overloaded, "how")[-1]["text"])
         self.assertEqual(lines(overloaded, "helps")[0]["option"], "--set system.api.workers=4")
-        broken = self.explain(scenario, "--set", "system.api.error_rate=100%")["findings"][0]
+        broken = self.explain(scenario, "--set", "system.api.service_time=1h")["findings"][0]
         self.assertIn("without any fault", lines(broken, "cause")[0]["text"])
         self.assertIn("no remedy found", broken["lines"][-1]["text"])
 

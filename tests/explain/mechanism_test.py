@@ -54,6 +54,24 @@ class Mechanisms(ProgramTest):
         self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db, factor: 5 }", retry), "at db-. grew.*retry storm")
         self.assertRegex(self.mechanism("{ during: 2s..19s, slow: db, factor: 5 }", retry), "added load on db$")
 
+    def test_retries_load_only_the_group_that_they_call(self):
+        outer = "api.workers=4", "user.calls.api={ timeout: 300ms, retry: { max_attempts: 4 } }"
+        text = self.mechanism("{ during: 2s..19s, slow: db, factor: 9 }", *outer)
+        self.assertIn("retries by user added load on api", text)
+
+    def test_an_instant_is_rounded_and_a_period_includes_its_cases(self):
+        finding = self.findings("{ during: 2s..3980ms, crash: db-1 }")[0]
+        self.assertIn("until 4 s", finding["mechanism"][-1])
+        begin, end = map(float, re.search(r"between (\S+) s and (\S+) s", finding["text"]).groups())
+        episode = finding["episodes"][0]
+        self.assertTrue(begin * 1e9 <= episode["begin_ns"] < episode["last_ns"] <= end * 1e9)
+
+    def test_a_saga_breaks_when_a_crash_interrupts_it(self):
+        file = Path(__file__).parents[1] / "findings/systems/interrupted-sagas.yaml"
+        violation = next(one for one in self.json("run", file, codes=(1,))["runs"][0]["findings"]
+                         if one["evidence"] == "sagas_broken")
+        self.assertEqual(violation["episodes"][0]["begin_ns"], 12 * 10**9)
+
     def test_trouble_that_the_failed_requests_did_not_meet_is_left_out(self):
         faults = CRASH + ", { during: 2s..4s, delay: user -> api, by: 300ms }"
         self.assertNotIn("held up", self.mechanism(faults))
@@ -227,11 +245,18 @@ system:
         found = self.findings("{ during: 8s..24s, isolate: leader of job }", system=system)
         timed_out = {one["evidence"]: "timed out" in str(one["mechanism"]) for one in found}
         self.assertEqual((timed_out["missed_job_runs"], timed_out["failed_job_runs"]), (False, True))
-        self.assertIn("untested: election.lease_duration 3s", self.orrery("explain", "scenario.yaml").stdout)
-        self.assertIn("a silent leader", str(found))
+        self.assertRegex(self.orrery("explain", "scenario.yaml").stdout, "lease_duration=3s .*renew_deadline=2s")
+        self.assertRegex(str(found), r"acquired the lease only at \S+ s \(election.lease_duration 10s\)")
         found = self.findings("{ at: 2s, crash: etcd, for: 25s }", system=system.replace("25s", "50s"))
         self.assertRegex(str(found), r"acquired the lease [^(]*'")
-        self.assertNotIn("a silent leader", str(found))
+
+    def test_missed_job_runs_are_divided_among_their_faults(self):
+        faults = "{ at: 10s, crash: leader of cron, for: 20s }, { at: 50s, crash: leader of cron }"
+        parts = [one for one in self.findings(faults, system=JOBS) if one["evidence"] == "missed_job_runs"]
+        self.assertEqual([one["occasion"].count("crash") for one in parts if not one["minor"]], [1, 1])
+        metrics = self.json("run", "scenario.yaml")["runs"][0]["metrics"]
+        self.assertEqual(sum(one["amount"] for one in parts),
+                         next(one["figure"] for one in metrics if one["name"] == "missed_job_runs"))
 
     def test_the_queue_of_a_slow_shard(self):
         system = """orrery: 1
@@ -293,8 +318,8 @@ system:
         self.assertEqual([one["evidence"] for one in found if not one["minor"]], ["stale_writes", "missed_job_runs"])
         self.assertIn("overwrote key", found[0]["example"])
         both = self.findings(faults + ", { at: 55s, kill: etcd, for: 12s }", system=JOBS)
-        missed = next(one for one in both if one["evidence"] == "missed_job_runs")
-        self.assertRegex(missed["text"], "following the pause of cron-., and later the kill of etcd")
+        missed, later = [one for one in both if one["evidence"] == "missed_job_runs"][:2]
+        self.assertRegex(missed["text"] + later["text"], "following the pause of cron-.*following the kill of etcd")
         self.assertNotIn("renew", str(missed["mechanism"]))
         self.assertIn("LeaseDuration 15s", str(missed["mechanism"]))
 

@@ -190,9 +190,13 @@ network: { zones: { east: {}, west: {} }, links: [{ between: east <-> west, late
 
     def test_duplicates_are_blamed_on_a_crash_only_if_it_is_the_only_fault(self):
         crash = "{ at: 7s, crash: reader, for: 500ms }"
-        self.assertIn("duplicates, because a crash", self.scene(KAFKA, crash, 11800)["said"])
+        self.assertIn("duplicates, after a crash", self.scene(KAFKA, crash, 11800)["said"])
         self.assertIn("duplicates, because their offsets",
                       self.scene(KAFKA, crash + ", { at: 4s, pause: kafka, for: 100ms }", 11800)["said"])
+
+    def test_an_overloaded_primary_shows_its_queue(self):
+        system = client("user", "db") + "\n  db: { kind: database, count: 2, workers: 1, service_time: 200ms }"
+        self.assertRegex(self.scene(system, "", 6000)["db-1"], r"\d+ waiting")
 
     def test_a_standby_that_hears_no_primary_is_not_up_to_date(self):
         system = client("user", "db") + "\n  db: { kind: database, count: 2 }"

@@ -88,7 +88,7 @@ TEST_CASE("the badge warns of repeated data, and an Explain that cannot run says
                           .replace("workers: 1", "workers: 32, effects: true") +
                       "expect: [{ metric: success_rate, at_least: 1% }]\n",
                   15);
-  CHECK(one.window.findChild<VerdictButton*>()->text().toStdString() == "⚠ 1 held, but data was repeated");
+  CHECK(one.window.findChild<VerdictButton*>()->text().toStdString() == "⚠ 1 held, but the run repeats data");
 
   Explainer broken(ORRERY_PROGRAM, {"new.yaml", 1, {}, {}, kOneWorker + "colour: red\n"}, one.window.room()->session());
   QSignalSpy ended(&broken, &Explainer::ended);

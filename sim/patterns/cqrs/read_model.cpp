@@ -33,7 +33,8 @@ constexpr Parameter kRows[] = {
          "this "
          "or `follows`"}),
     {"projection.time", ParameterType::distribution, "100us", "0ns..1h",
-     "Time that the read model takes to apply one change to its copy of the data"},
+     "Time that the read model takes to apply one change to its copy of the data",
+     against(harms::kStale | harms::kBacklog, "<projection.time/4>")},
     {"projection.batch", ParameterType::integer, "100", "1..100000",
      "Maximum number of changes that the read model applies to its copy of the data in one write",
      against(harms::kStale | harms::kBacklog, "<projection.batch*4>")},

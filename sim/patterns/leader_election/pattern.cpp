@@ -189,7 +189,7 @@ std::vector<Clue> leader_election_clues() {
           {election::kLeadershipLost, Clue::failure, kStalls,
            "[{node} {b|could not renew its lease|outlived its lease|was fenced off}]"},
           {election::kLeadershipAcquired, Clue::recovery, kStalls,
-           "{node} acquired the lease {when}[ (a silent leader keeps it for its {~election.lease_duration})]"},
+           "{node} acquired the lease {when}[ ({~election.lease_duration})]"},
           {election::kBecameLeader, Clue::recovery, kStalls, "{node} was elected leader {when}"}};
 }
 

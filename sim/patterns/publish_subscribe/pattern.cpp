@@ -277,12 +277,13 @@ std::vector<Clue> publish_subscribe_clues() {
           {kMemberEvicted, Clue::origin, harms::kBacklog | kRepeats,
            "[{peer} stayed in its group until its session timed out at {time}]"},
           {kTakenBack, Clue::origin, harms::kBacklog | kRepeats,
-           "messages that {peers} had not acknowledged were requeued",
+           "messages were requeued when their lease at {peers} expired[ ({>ack_deadline})]",
            [](const Record& requeued) { return requeued.b == 1; }},
           {kCoordinates, Clue::origin, harms::kBacklog, "{node} took over as group coordinator at {time}",
            [](const Record& moved) { return moved.a > 1; }},
           {kConnectionLost, Clue::origin, kStalls | kLoss | kRepeats, "{group} lost its connection to {peers}"},
-          {kWorkFailed, Clue::reaction, harms::kBacklog, "{nodes} retried failing messages",
+          {kWorkFailed, Clue::reaction, harms::kBacklog,
+           "{nodes} retried failing messages[ without limit ({=max_attempts=0})]",
            [](const Record& failure) { return failure.b > 3; }},
           {kRebalanceBegan, Clue::reaction, harms::kBacklog,
            "a rebalance of {target} began at {time}[; after {crashed_peer} stopped, its partitions "
@@ -293,8 +294,7 @@ std::vector<Clue> publish_subscribe_clues() {
           {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}"},
           {kClientConnected, Clue::recovery, kStalls | kLoss, "{peers} reconnected[{several||, one}] at {time}",
            [](const Record& connected) { return connected.time.seconds() > 1; }},
-          {kPartitionLed, Clue::recovery, kStalls,
-           "{node} took over partitions {when}[ (a silent broker stays leader and in sync for its {~session})]",
+          {kPartitionLed, Clue::recovery, kStalls, "{node} took over partitions {when}[ ({~session})]",
            [](const Record& led) { return led.b > 1; }}};
 }
 

@@ -52,7 +52,8 @@ const Parameters Facade::parameters{
      "anti-corruption layer)"},
     {"translation.wrong", ParameterType::percent, "0%", "",
      "Percentage of entities for which a new service returns incorrect responses. The same entities are affected "
-     "throughout the run"},
+     "throughout the run",
+     against(harms::kWrong, "0%")},
     {"translation.wrong_above", ParameterType::size, "none", "1B..1GiB",
      "Request size above which a new service returns incorrect responses. If unset, request size causes no incorrect "
      "responses"},

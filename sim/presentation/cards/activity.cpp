@@ -72,6 +72,13 @@ double Endings::share(std::int64_t count) const {
   return static_cast<double>(count) / static_cast<double>(std::max<std::int64_t>(1, total()));
 }
 
+Endings Endings::without_declines() const {
+  Endings rest = *this;
+  rest.add(Ending::conflict, -of(Ending::conflict));
+  rest.add(Ending::ok, of(Ending::conflict));
+  return rest;
+}
+
 Ending Endings::main_failure() const {
   const auto most = std::max_element(counts.begin() + static_cast<std::ptrdiff_t>(Ending::timeout), counts.end());
   return 10 * *most >= 9 * failed() ? static_cast<Ending>(most - counts.begin()) : Ending::error;

@@ -98,15 +98,12 @@ void add_traffic(const CardInput& input, Content& content) {
     if (!input.state(to).up && (link.latest <= input.state(to).since || (!are_calls && link.messages.failed() < 3)))
       continue;
     const bool is_broken = !input.state(to).up || is_cut(from, to) || (are_calls && is_cut(to, from));
-    // A service that declines some requests works as it should, but its clients count them as failed.
+    // Only clients count declined requests as failed.
     const CardGroup& callers = group_of(from);
     const bool is_client = callers.kind != nullptr && callers.kind->has_operations;
     Endings endings = are_calls ? link.endings : link.messages;
-    if (const std::int64_t declined = endings.of(Ending::conflict);
-        !is_client && declined > 0 && !declines_all(callers, group_of(to))) {
-      endings.add(Ending::conflict, -declined);
-      endings.add(Ending::ok, declined);
-    }
+    if (!is_client && endings.of(Ending::conflict) > 0 && !declines_all(callers, group_of(to)))
+      endings = endings.without_declines();
     // That a publisher's message arrives does not complete its request.
     const NodeActivity& sender = input.activity.nodes[index(from)];
     const bool is_waiting = are_calls ? endings.total() + link.late_answers == 0

@@ -88,7 +88,7 @@ void show_server(const CardInput& input, const CardGroup& group, const ServerLoa
                    {fmt::format("{} waiting", load.waiting), load.is_overloaded() ? Ink::slow : Ink::quiet},
                    static_cast<double>(load.waiting)};
   if (load.is_overloaded()) card.parts.push_back(queue);
-  const Endings& endings = load.incoming.endings;
+  const Endings endings = load.incoming.endings.without_declines();
   // A line to a whole group does not say which of its nodes fails. Under a network fault, it may be none.
   const bool is_network = endings.main_failure() == Ending::timeout &&
                           std::ranges::any_of(input.faults, [](const auto* one) { return !one->fromSide.empty(); });

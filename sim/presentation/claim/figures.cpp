@@ -104,7 +104,8 @@ std::vector<Reading> closing_readings(const Claim& claim) {
         !shown.insert(part.kind).second)
       continue;
     const RunFinding whole = whole_harm(part, claim.findings);
-    readings.push_back({amount_text(whole), label_text(whole) + (part.part > 0 && part.total > 0 ? " in all" : ""),
+    readings.push_back({amount_text(whole),
+                        label_text(whole) + (part.part > 0 && part.kind != Harm::backlog ? " in all" : ""),
                         claim.has_failed || is_severe ? Ink::refusing : Ink::slow});
     if (follows_failures) readings.back().caption = "overdue (failed or not)";
   }

@@ -46,7 +46,8 @@ const Parameters Service::parameters{
      "Time that queueing delay must stay above queue.target before the service starts dropping requests. Applies only "
      "if queue.discipline is codel (Controlled Delay)"},
     {"error_rate", ParameterType::percent, "0%", "",
-     "Percentage of processed requests that fail with an error, chosen at random"},
+     "Percentage of processed requests that fail with an error, chosen at random",
+     against(harms::kFailures | harms::kLoss, "0%")},
     {"calling", ParameterType::choice, "chain", "chain|fan-out|by-key",
      "How the service calls its dependencies (the groups under `calls`) for each request: chain calls them in "
      "sequence; fan-out calls them in parallel; by-key calls one, chosen by the request's key"},

@@ -132,7 +132,8 @@ const Parameters Subscriber::parameters{
      "two channels on one connection)",
      described_as("acknowledges on the connection of {0}")},
     {"poison_rate", ParameterType::percent, "0%", "",
-     "Percentage of keys whose messages always fail processing (poison messages)"},
+     "Percentage of keys whose messages always fail processing (poison messages)",
+     against(harms::kBacklog | harms::kLoss, "0%")},
 };
 const std::vector<Field> Subscriber::fields{kHeld, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                             calls::kProbesFailed};

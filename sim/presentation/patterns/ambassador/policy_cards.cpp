@@ -358,16 +358,17 @@ class PolicyCards final : public Contributor {
       });
     for (const auto& [key, operation] : undoing) {
       const GroupSpec& target = *now.group.links[key.first].to;
-      std::int64_t count = 0;
-      for (const NodeId from : now.group.nodes)
-        for (const NodeId to : target.nodes)
-          if (const auto found = now.activity.operations.find({from, to, key.second});
-              found != now.activity.operations.end())
-            count += found->second;
-      if (count == 0 || ordinary[key] > 0) continue;
-      now.note({fmt::format("{}compensates {} at {}", now.group.nodes.size() > 1 ? "the group " : "", now.rate(count),
-                            target.name),
-                Ink::undecided});
+      const auto count_from = [&, name = key.second](std::span<const NodeId> callers) {
+        std::int64_t count = 0;
+        for (const NodeId from : callers)
+          for (const NodeId to : target.nodes)
+            if (const auto found = now.activity.operations.find({from, to, name});
+                found != now.activity.operations.end())
+              count += found->second;
+        return count;
+      };
+      if (count_from(now.group.nodes) == 0 || ordinary[key] > 0) continue;
+      now.show(now.group, "compensates {} at " + target.name, Ink::undecided, count_from);
       if (now.activity.between(now.group.nodes, target.nodes).endings.of(Ending::timeout) == 0) {
         now.say(fmt::format("{} undoes the steps of failed sagas at {}", now.group.name, target.name),
                 Condition::Rank::routine);

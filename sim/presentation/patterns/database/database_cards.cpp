@@ -92,7 +92,7 @@ Part DatabaseCards::slot_part(const GroupScene& scene, NodeId primary, const Gro
   }
   if (is(slot, database::kSlotInvalidated))
     return {.label = {fmt::format("slot of {} invalidated", capture.name), Ink::refusing}};
-  return {.label = {fmt::format("{}slot for {}, {} of log kept", exists(slot) ? "new " : "", capture.name,
+  return {.label = {fmt::format("{}slot for {}; log size {}", exists(slot) ? "new " : "", capture.name,
                                 bytes_text(records_.latest({database::kLogMeasured}, primary, scene.now).a))}};
 }
 
@@ -154,14 +154,12 @@ void DatabaseCards::describe(const GroupScene& scene) {
       scene.say(Rank::loss, fmt::format("The failover lost {} that {} had not passed to its successor",
                                         counted(lost, "commit"), scene.name(node)));
     }
-    // The load of a single server says more than its log.
+    // The load of a single server, or an overload, says more than the log.
     std::vector<Part>& shown = scene.card(node).parts;
     if (group_.nodes.size() == 1 && scene.card(node).state.ink == Ink::quiet)
       scene.card(node).state = {group_.name == "database" ? "" : "database"};
-    if (group_.nodes.size() == 1)
-      shown.insert(shown.end(), parts.begin(), parts.end());
-    else
-      scene.set_parts(node, std::move(parts));
+    if (group_.nodes.size() > 1) std::erase_if(shown, [](const Part& load) { return load.label.ink != Ink::slow; });
+    shown.insert(shown.end(), parts.begin(), parts.end());
   }
   scene.set_summary(group_, std::move(summary));
   if (primaries.size() > 1)

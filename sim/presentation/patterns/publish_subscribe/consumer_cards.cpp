@@ -162,6 +162,8 @@ struct ConsumerCards {
     const bool has_crashed = follow_crash(group);
     if (const std::int64_t refused = count(pubsub::kCommitRefused, group.nodes); refused > 0)
       return fmt::format(", and {} has rejected {} after a rebalance", broker, counted(refused, "offset commit"));
+    // Only an author knows that nothing else has repeated messages since.
+    if (!has_own_claim(out.run.scenario) && has_crashed) return ", after a crash";
     if (has_offsets)
       return has_crashed ? ", because a crash came before the offset commit"
                          : ", because their offsets were not committed";

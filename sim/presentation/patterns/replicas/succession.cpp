@@ -41,7 +41,7 @@ Card Succession::summary(const GroupScene& scene, NodeSpan leaders) const {
   if (!scene.is_running(leaders.front())) return {{"no running leader", Ink::undecided}};
   Card card{{scene.name(leaders.front()) + " leads"}};
   if (const Tenure held = tenure(leaders.front(), scene.now); held.predecessor != kNoNode && held.vacancy > Duration())
-    card.parts.push_back({.label = {fmt::format("{} {} in {}", scene.name(leaders.front()),
+    card.parts.push_back({.label = {fmt::format("{} {} after {} without a leader", scene.name(leaders.front()),
                                                 held.predecessor == leaders.front() ? "re-elected" : "took over",
                                                 phrase::duration(held.vacancy)),
                                     Ink::text}});
