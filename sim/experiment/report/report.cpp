@@ -20,22 +20,28 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr const char* kStyle = R"(
-body { background:#FAFAF8; color:#1F2430; font:15px/1.55 Inter, Helvetica, Arial, sans-serif; margin:0; }
-main { max-width:900px; overflow-wrap:anywhere; margin:0 auto; padding:40px 20px 64px; }
-h1 { font-size:26px; line-height:1.25; margin:0 0 4px; font-weight:650; letter-spacing:-0.01em; }
-h2 { font-size:16px; margin:40px 0 6px; font-weight:650; }
-p { margin:8px 0; } .quiet, figcaption, th { color:#6B7280; } .lead { font-size:17px; line-height:1.5; margin:18px 0 6px; }
-figure { margin:14px 0 18px; } figure svg { display:block; width:100%; height:auto; border:1px solid #E3E5E8; border-radius:6px; }
-figcaption { font-size:13px; margin-top:8px; }
-table { border-collapse:collapse; width:100%; font-size:13.5px; font-variant-numeric:tabular-nums; margin:10px 0; }
-th { font-weight:500; overflow-wrap:break-word; vertical-align:bottom; text-align:right; padding:4px 0 4px 14px; border-bottom:1px solid #1F2430; }
-td small { display:block; color:#6B7280; }
-td { text-align:right; vertical-align:top; white-space:nowrap; padding:4px 0 4px 14px; border-bottom:1px solid #E3E5E8; }
+:root { --ground:#FAFAF8; --panel:#FFFFFF; --ink:#1F2430; --quiet:#6B7280; --line:#E3E5E8; --red:#B1230F; color-scheme:light dark; }
+@media screen and (prefers-color-scheme:dark) {
+  :root { --ground:#14171C; --panel:#1B1F26; --ink:#E6E8EB; --quiet:#9AA3AF; --line:#2B313A; --red:#FF7565; }
+  [fill="#FFFFFF"] { fill:var(--panel); } [fill="#1F2430"] { fill:var(--ink); } [fill="#6B7280"] { fill:var(--quiet); }
+  [stroke="#FFFFFF"] { stroke:var(--panel); } [stroke="#1F2430"] { stroke:var(--ink); } [stroke="#E3E5E8"] { stroke:var(--line); }
+}
+body { background:var(--ground); color:var(--ink); font:15px/1.55 Inter, Helvetica, Arial, sans-serif; margin:0; }
+main { max-width:900px; overflow-wrap:anywhere; margin:0 auto; padding:40px 16px 64px; }
+h1 { font-size:28px; line-height:1.25; margin:0 0 4px; font-weight:600; }
+h2 { font-size:19px; margin:44px 0 4px; font-weight:600; } h2::first-letter { text-transform:uppercase; }
+p { margin:8px 0; } .quiet, figcaption, th { color:var(--quiet); } .lead { font-size:18px; line-height:1.45; margin:18px 0 10px; }
+figure, main > table, details, pre { background:var(--panel); border:1px solid var(--line); border-radius:12px; box-sizing:border-box; margin:14px 0; padding:10px 18px; }
+figure svg { display:block; width:100%; height:auto; }
+figcaption { font-size:13px; margin:4px 0; }
+table { border-spacing:0; width:100%; font-size:13.5px; font-variant-numeric:tabular-nums; }
+th { font-weight:500; overflow-wrap:break-word; vertical-align:bottom; text-align:right; padding:6px 0 6px 14px; }
+td small { display:block; color:var(--quiet); }
+td { text-align:right; vertical-align:top; white-space:nowrap; padding:6px 0 6px 14px; border-top:1px solid var(--line); }
 th:first-child, td:first-child { text-align:left; padding-left:0; white-space:normal; min-width:10em; } td.words { text-align:left; white-space:normal; }
-code { font:12.5px/1.5 "JetBrains Mono", ui-monospace, monospace; } pre { background:#FFFFFF; border:1px solid #E3E5E8;
-  border-radius:6px; padding:10px 12px; white-space:pre-wrap; margin:8px 0; } .off { color:#A84A00; font-weight:600; }
-details { border-bottom:1px solid #E3E5E8; padding:5px 0; font-size:13.5px; } summary { cursor:pointer; }
-@media (max-width:860px) { table { display:block; overflow-x:auto; } }
+code { font:12.5px/1.5 "JetBrains Mono", ui-monospace, monospace; } pre { white-space:pre-wrap; } .off { color:var(--red); font-weight:600; }
+details { font-size:13.5px; } summary { cursor:pointer; } summary::marker { color:var(--quiet); }
+@media (max-width:860px) { table { display:block; overflow-x:auto; } h1 { font-size:22px; } .lead { font-size:16px; } main { padding-top:20px; } figure { padding-inline:8px; } }
 @media print { body { background:#FFFFFF; } main { padding:0; } }
 )";
 

@@ -24,10 +24,10 @@ std::string dash_attribute(std::string_view dashes) {
 Stroke stroke_of(std::size_t i, std::size_t count) {
   if (count > kStrokeCount) return {ramp_color(0.25 + 0.75 * static_cast<double>(i) / static_cast<double>(count - 1))};
   constexpr std::array<std::pair<const char*, const char*>, kStrokeCount> kStrokes{{{"#0072B2", ""},
-                                                                                    {"#D55E00", "7 3"},
+                                                                                    {"#E69F00", "7 3"},
                                                                                     {"#009E73", "2 2.5"},
                                                                                     {"#CC79A7", "9 3 2 3"},
-                                                                                    {"#E69F00", "12 4"},
+                                                                                    {"#9C755F", "12 4"},
                                                                                     {"#56B4E9", "5 2 1 2 1 2"},
                                                                                     {"#1F2430", "1 3"}}};
   return {kStrokes[i % kStrokeCount].first, kStrokes[i % kStrokeCount].second};

@@ -14,7 +14,8 @@ namespace orrery::experiment::svg {
 inline constexpr std::string_view kInk = "#1F2430", kQuiet = "#6B7280", kHairline = "#E3E5E8", kPanel = "#FFFFFF";
 inline constexpr double kWidth = 720, kLeft = 62, kTop = 16, kBottom = 46;
 
-// Okabe and Ito's colours, each with its own dashes, so that colour is never the only cue.
+// Okabe and Ito's colours, with brown for their vermilion, which would read as failure. Each has its own dashes, so
+// that colour is never the only cue.
 struct Stroke {
   std::string color;
   std::string_view dashes = {};
