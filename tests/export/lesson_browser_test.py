@@ -50,6 +50,8 @@ class BrowserTest(ProgramTest):
             text, spoken = browser.text(), browser.text("#announcement")
             self.assertIn(step["say"].strip(), text)
             self.assertIn(" ".join(step["say"].split()), spoken)
+            self.assertEqual(browser.value("document.querySelectorAll('.points code').length"),
+                             sum(": orrery " in point for point in step["points"]))
             if question := step.get("question"):
                 self.assertNotIn(step["explanation"].strip(), text + spoken)
                 is_right = len(verdicts) % 2 == by_touch

@@ -81,7 +81,7 @@ void SketchPage::paintEvent(QPaintEvent* /*event*/) {
                   isBlank_ ? tr("Connect two parts, and the system runs at once.")
                            : tr("Press F8 to go to the marked line. Correct it to see the system here."));
   if (!isBlank_) return;
-  static const picture::Diagram example = picture::emblems().front().picture;
+  const picture::Diagram& example = picture::emblems().front().picture;
   paintShapes(painter, example.shapes,
               fittedMapping(example, QRectF(card.center() - QPoint(130, 160), QSize(260, 120))));
 }

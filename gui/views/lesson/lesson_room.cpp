@@ -55,8 +55,7 @@ LessonRoom::LessonRoom(std::unique_ptr<LessonExport> prepared, QWidget* parent)
   blank_->setAutoFillBackground(true);
   blank_->hide();
   for (const auto& entry : lesson::find_lessons(script_.lesson().name))
-    for (const picture::Emblem& one : picture::emblems())
-      if (entry.pattern == one.pattern) emblem_ = one.picture;
+    if (const picture::Emblem* emblem = picture::emblem_of(entry.pattern)) emblem_ = emblem->picture;
   makeActions();
   connect(&script_, &LessonScript::changed, this, [this] {
     blank_->hide();

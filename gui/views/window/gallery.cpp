@@ -113,10 +113,12 @@ Gallery::Gallery(QString program, const QStringList& recent, const QString& cour
   words_->installEventFilter(this);
 }
 
-void Gallery::showShelf(const QString& name) {
+QString Gallery::query() const { return words_->text(); }
+
+void Gallery::showShelf(const QString& name, const QString& query) {
   shelf_ = name;
   scroll_->setFocus();
-  words_->text().isEmpty() ? fill() : words_->clear();
+  words_->text() == query ? fill() : words_->setText(query);
 }
 
 std::function<void()> Gallery::goingTo(const QString& name) {
@@ -147,10 +149,7 @@ void Gallery::fill() {
   } else if (shelf_ == kRecentShelf) {
     addRecent();
   } else if (isTask) {
-    QLabel& task = addText({});
-    task.setObjectName(QStringLiteral("card"));
-    task.setMargin(scaledPixels(28));
-    task.setText(taskHtml(shelf_.mid(kExerciseShelves.size())));
+    makeTaskCard(shelf_.mid(kExerciseShelves.size()), scroll_->widget());
   } else {
     addPatterns();
   }
@@ -162,10 +161,9 @@ void Gallery::fill() {
 }
 
 void Gallery::addPatterns() {
-  static const std::vector<picture::Emblem> emblems = picture::emblems();
   for (const reference::Shelf& one : reference::shelves()) {
-    const auto emblem = std::ranges::find(emblems, one.name, &picture::Emblem::pattern);
-    if (emblem == emblems.end()) {
+    const picture::Emblem* emblem = picture::emblem_of(one.name);
+    if (emblem == nullptr) {
       addCard(qt(one.title), qt(one.about), goingTo(qt(one.name)));
       continue;
     }
@@ -245,7 +243,7 @@ void Gallery::addResults(const QString& query) {
     addCard(qt(term->name), firstSentence(qt(term->summary)), [this, term] { words_->setText(qt(term->name)); });
 }
 
-QLabel& Gallery::addText(const QString& heading, const QString& text) {
+void Gallery::addText(const QString& heading, const QString& text) {
   QString html = QStringLiteral("<div style='font-size:%1px; font-weight:600'>%2</div>")
                      .arg(scaledPixels(19))
                      .arg(heading.toHtmlEscaped());
@@ -257,7 +255,6 @@ QLabel& Gallery::addText(const QString& heading, const QString& text) {
   label->setTextFormat(Qt::RichText);
   label->setWordWrap(true);
   label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-  return *label;
 }
 
 GalleryCard& Gallery::addCard(const QString& title, const QString& about, const std::function<void()>& act,
@@ -286,7 +283,10 @@ void Gallery::addEntries(const reference::Entries& entries) {
                   title = entry->question.empty() ? QFileInfo(name).fileName() : qt(entry->question);
     const auto* diagram =
         reference::contains(shipped, entry) ? &thumbnails_.try_emplace(name, name).first->second.diagram() : nullptr;
-    addSubject(name, title, qt(entry->summary), diagram).setToolTip(name);
+    GalleryCard& card = addSubject(name, title, qt(entry->summary), diagram);
+    card.setToolTip(name);
+    const picture::Emblem* emblem = picture::emblem_of(name.section(u'/', 0, 0).toStdString());
+    card.setPlaceholder((emblem != nullptr ? *emblem : picture::emblems().front()).picture);
   }
 }
 
@@ -304,12 +304,12 @@ void Gallery::arrange() {
         (!row.isEmpty() && row.last()->layout() != nullptr && item->layout() == nullptr))
       row.clear();
     if (row.isEmpty()) top = bottom + gap;
-    const int wide = isCard                                        ? cardWidth
-                     : isLink                                      ? item->sizeHint().width()
-                     : item->objectName() == QLatin1String("card") ? room
-                                                                   : std::min(room, scaledPixels(960));
+    const int wide = isCard ? cardWidth : isLink ? item->sizeHint().width() : std::min(room, scaledPixels(900));
+    // An exercise stands in the middle, beside the way back if there is room.
+    const int indent = item->objectName() == QLatin1String("card") ? (room - wide) / 2 : 0;
+    if (indent > scaledPixels(140)) top = 0;
     bottom = std::max(bottom, top + (isLink ? item->sizeHint().height() : item->heightForWidth(wide)));
-    item->move(left + static_cast<int>(row.size()) * (cardWidth + gap), top);
+    item->move(left + indent + static_cast<int>(row.size()) * (cardWidth + gap), top);
     for (QWidget* member : row << item) member->resize(wide, bottom - top);
     if (!isCard) row.clear();
   }

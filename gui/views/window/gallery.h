@@ -12,7 +12,6 @@
 #include "views/window/key_help.h"
 
 class QKeyEvent;
-class QLabel;
 class QLineEdit;
 class QScrollArea;
 
@@ -31,7 +30,9 @@ class Gallery final : public QWidget {
   TopBar& topBar() { return *bar_; }
   // A folder of the library, "course", "recent" or "exercises/NAME"; empty for the patterns.
   const QString& shelf() const { return shelf_; }
-  void showShelf(const QString& name);
+  QString query() const;
+  // The results of a query cover the shelf until it is cleared.
+  void showShelf(const QString& name, const QString& query = {});
   void focusSearch();
   void editCurrent();
   static QList<KeyHelp> keys();
@@ -51,7 +52,7 @@ class Gallery final : public QWidget {
   void addCourse();
   void addRecent();
   void addResults(const QString& query);
-  QLabel& addText(const QString& heading, const QString& text = {});
+  void addText(const QString& heading, const QString& text = {});
   GalleryCard& addCard(const QString& title, const QString& about, const std::function<void()>& act,
                        const picture::Diagram* diagram = nullptr);
   GalleryCard& addSubject(const QString& subject, const QString& title, const QString& about,

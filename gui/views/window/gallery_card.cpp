@@ -59,7 +59,6 @@ int GalleryCard::heightForWidth(int cardWidth) const {
 
 void GalleryCard::paintEvent(QPaintEvent*) {
   const Look& look = Look::instance();
-  const QColor wash = colourOf({picture::Ink::quiet, 0, 0.09});
   const double padding = scaledPixels(kGalleryPadding), line = scaledPixels(kGalleryLine);
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
@@ -69,14 +68,10 @@ void GalleryCard::paintEvent(QPaintEvent*) {
   const double inset = hasFocus() ? 1 : 0.5;
   painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), 14, 14);
   QRectF area(padding, scaledPixels(14), width() - 2 * padding, pictureHeight(width()) - 12);
-  if (diagram_ != nullptr && diagram_->shapes.empty()) {
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(wash);
-    painter.drawRoundedRect(area, 8, 8);
-    painter.setPen(look.quietInk());
-    painter.drawText(area, Qt::AlignCenter, tr("Simulating…"));
-  } else if (diagram_ != nullptr) {
-    paintShapes(painter, diagram_->shapes, fittedMapping(*diagram_, area));
+  if (diagram_ != nullptr) {
+    const picture::Diagram& shown = diagram_->shapes.empty() ? *placeholder_ : *diagram_;
+    paintShapes(painter, shown.shapes, fittedMapping(shown, area));
+    if (&shown != diagram_) painter.fillRect(area, colourOf({picture::Ink::surface, 0, 0.55}));
   }
   area = {area.left(), area.top() + pictureHeight(width()), area.width(), line};
   for (const bool isTitle : {true, false}) {

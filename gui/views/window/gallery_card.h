@@ -10,11 +10,13 @@ namespace orrery::gui {
 class GalleryCard final : public QAbstractButton {
   Q_OBJECT
  public:
-  // `diagram` must outlive it; while that has no shapes, a placeholder is shown.
+  // `diagram` must outlive it.
   GalleryCard(const QString& title, const QString& about, const picture::Diagram* diagram, QWidget* parent);
 
   // A button in a row at the bottom. The first is emphasised.
   void addLink(const QString& label, const std::function<void()>& act);
+  // Shown faintly while the diagram has no shapes. It must outlive the card.
+  void setPlaceholder(const picture::Diagram& placeholder) { placeholder_ = &placeholder; }
   int heightForWidth(int cardWidth) const override;
 
  protected:
@@ -26,7 +28,7 @@ class GalleryCard final : public QAbstractButton {
   QFont fontOf(bool isTitle) const;
   int pictureHeight(int cardWidth) const;
 
-  const picture::Diagram* diagram_;
+  const picture::Diagram *diagram_, *placeholder_ = diagram_;
 };
 
 }  // namespace orrery::gui

@@ -271,12 +271,13 @@ void MainWindow::showGallery(const QString& course) {
   branches_.reset();
   closeLesson();
   const QString shelf = gallery_ != nullptr && course.isEmpty() ? gallery_->shelf() : QString();
+  const QString query = gallery_ != nullptr && course.isEmpty() ? gallery_->query() : QString();
   if (gallery_ != nullptr) {
     rooms_->removeWidget(gallery_);
     gallery_->deleteLater();
   }
   gallery_ = new Gallery(program_, recent(), course, this);
-  if (!shelf.isEmpty()) gallery_->showShelf(shelf);
+  if (!shelf.isEmpty() || !query.isEmpty()) gallery_->showShelf(shelf, query);
   for (QAction* action : ofGallery_) gallery_->topBar().addButton(new Pill(action, Pill::Style::flat, gallery_));
   gallery_->topBar().setMenus(menuBar()->actions());
   connectLater(gallery_, &Gallery::opened, [this](const QString& subject) {

@@ -1,5 +1,7 @@
 #include "views/window/task_text.h"
 
+#include <QBoxLayout>
+#include <QLabel>
 #include <QTextBlock>
 #include <QTextCursor>
 #include <QTextDocument>
@@ -21,16 +23,29 @@ QString taskMarkdown(const QString& exercise) {
   return qt(read_text_file(file.string()).value_or(""));
 }
 
-void styleCode(const QTextBlock& block, bool isListing) {
-  QTextCharFormat code;
-  code.setFontFamilies({Look::instance().figures().family()});
-  code.setProperty(QTextFormat::FontPixelSize, scaledPixels(13.5));
+bool isListing(const QTextBlock& block) { return block.blockFormat().hasProperty(QTextFormat::BlockCodeLanguage); }
+
+void styleBlock(const QTextBlock& block) {
+  QTextBlockFormat format = block.blockFormat();
+  const int level = format.headingLevel();
+  const bool isInTable = QTextCursor(block).currentTable() != nullptr;
+  format.setTopMargin(scaledPixels(isInTable ? 0 : level > 1 ? 26 : 8));
+  format.setBottomMargin(0);
+  format.setLineHeight(isInTable ? 100 : 118, QTextBlockFormat::ProportionalHeight);
+  QTextCursor(block).setBlockFormat(format);
   for (const QTextLayout::FormatRange& range : block.textFormats()) {
-    if (!isListing && !range.format.fontFixedPitch()) continue;
+    QTextCharFormat style = range.format;
+    if (level > 0) style.setFont(shapeFont(scaledPixels(level > 1 ? 19 : 26), true));
+    style.clearProperty(QTextFormat::FontSizeAdjustment);
+    if (style.fontFixedPitch()) {
+      style.setFontFamilies({Look::instance().figures().family()});
+      style.setProperty(QTextFormat::FontPixelSize, scaledPixels(13.5));
+      style.setBackground(colourOf({picture::Ink::quiet, 0, 0.1}));
+    }
     QTextCursor cursor(block);
     cursor.setPosition(block.position() + range.start);
     cursor.setPosition(cursor.position() + range.length, QTextCursor::KeepAnchor);
-    cursor.mergeCharFormat(code);
+    cursor.setCharFormat(style);
   }
 }
 
@@ -45,51 +60,44 @@ void styleTable(QTextTable& table) {
   for (int row = 0; row < table.rows(); row += 2)
     for (int column = 0; column < table.columns(); ++column) {
       QTextCharFormat cell = table.cellAt(row, column).format();
-      cell.setBackground(row == 0 ? Look::instance().hairline() : Look::instance().ground());
+      cell.setBackground(Look::instance().ground());
       table.cellAt(row, column).setFormat(cell);
     }
 }
 
-// A paragraph cannot have padding, so each listing moves into a table.
-void frameListing(const QTextBlock& first, const QTextBlock& last) {
+// Rich text cannot have round corners, so each listing is a label of its own.
+QLabel* labelOf(const QTextBlock& first, const QTextBlock& last) {
   QTextCursor cursor(first);
   cursor.setPosition(last.position() + last.length() - 1, QTextCursor::KeepAnchor);
-  const QTextDocumentFragment listing = cursor.selection();
-  cursor.removeSelectedText();
-  // An empty paragraph remains on either side of the table.
-  QTextBlockFormat spacer;
-  spacer.setLineHeight(scaledPixels(4), QTextBlockFormat::FixedHeight);
-  cursor.setBlockFormat(spacer);
-  QTextTable& table = *cursor.insertTable(1, 1);
-  styleTable(table);
-  table.cellAt(0, 0).firstCursorPosition().insertFragment(listing);
+  auto* label = new QLabel(isListing(first) ? cursor.selection().toPlainText() : cursor.selection().toHtml());
+  label->setTextFormat(isListing(first) ? Qt::PlainText : Qt::RichText);
+  label->setFont(isListing(first) ? Look::instance().figures() : shapeFont(scaledPixels(15), false));
+  if (isListing(first)) label->setObjectName(QStringLiteral("command"));
+  if (first.blockFormat().headingLevel() > 1) label->setContentsMargins(0, scaledPixels(12), 0, 0);
+  label->setWordWrap(true);
+  label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+  return label;
 }
 
 }  // namespace
 
-QString taskHtml(const QString& exercise) {
+QWidget* makeTaskCard(const QString& exercise, QWidget* parent) {
   QTextDocument document;
   document.setDefaultFont(shapeFont(scaledPixels(15), false));
   document.setMarkdown(taskMarkdown(exercise));
   for (QTextFrame* frame : document.rootFrame()->childFrames())
     if (auto* table = qobject_cast<QTextTable*>(frame)) styleTable(*table);
-  const auto isListing = [](const QTextBlock& block) {
-    return block.isValid() && block.blockFormat().hasProperty(QTextFormat::BlockCodeLanguage);
-  };
-  std::vector<std::pair<QTextBlock, QTextBlock>> listings;
-  for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
-    styleCode(block, isListing(block));
-    if (isListing(block) && !isListing(block.previous())) listings.emplace_back(block, block);
-    if (isListing(block)) listings.back().second = block;
-    QTextBlockFormat format = block.blockFormat();
-    const bool isInBox = isListing(block) || QTextCursor(block).currentTable() != nullptr;
-    format.setTopMargin(scaledPixels(isInBox ? 0 : format.headingLevel() > 1 ? 24 : 8));
-    format.setBottomMargin(0);
-    QTextCursor(block).setBlockFormat(format);
+  auto* card = new QFrame(parent);
+  card->setObjectName(QStringLiteral("card"));
+  auto* column = new QVBoxLayout(card);
+  column->setContentsMargins(QMargins(5, 4, 5, 5) * scaledPixels(8));
+  column->setSpacing(scaledPixels(14));
+  for (QTextBlock first = document.begin(), block = first; block.isValid(); block = block.next()) {
+    styleBlock(block);
+    if (block.next().isValid() && isListing(block.next()) == isListing(block)) continue;
+    column->addWidget(labelOf(std::exchange(first, block.next()), block));
   }
-  for (auto listing = listings.rbegin(); listing != listings.rend(); ++listing)
-    frameListing(listing->first, listing->second);
-  return document.toHtml();
+  return card;
 }
 
 QString taskSummary(const QString& exercise) {

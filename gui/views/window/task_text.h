@@ -1,12 +1,12 @@
 // An exercise's task.md as the gallery shows it.
 #pragma once
 
-#include <QString>
+#include <QWidget>
 
 namespace orrery::gui {
 
-// Rich text in the present look.
-QString taskHtml(const QString& exercise);
+// A card in the present look.
+QWidget* makeTaskCard(const QString& exercise, QWidget* parent);
 // Its first sentence after the title.
 QString taskSummary(const QString& exercise);
 

@@ -10,6 +10,7 @@
 #include "export/lesson/page_parts.h"
 #include "export/page/scene.h"
 #include "export/player_page.h"
+#include "presentation/patterns/emblems.h"
 
 namespace orrery {
 
@@ -96,10 +97,11 @@ Json terms_json(const lesson::Lesson& lesson, const lesson::Entry& entry) {
   return terms;
 }
 
-// The scenes and the tables that they refer to, as members of a JSON object. Without `bytes`, no scene plays.
+// The scenes, the pattern's emblem and the tables that they refer to, as members of a JSON object. Without `bytes`, no
+// scene plays.
 tl::expected<std::string, std::string> scenes_text(const lesson::Lesson& lesson, const std::string& folder,
                                                    const std::vector<StepWriter::PlannedScene>& planned,
-                                                   std::size_t bytes) {
+                                                   std::string_view pattern, std::size_t bytes) {
   constexpr std::size_t kMostSceneBytes = 120'000;
   std::size_t weights = 0;
   std::map<std::size_t, std::vector<std::size_t>> by_run;
@@ -126,7 +128,13 @@ tl::expected<std::string, std::string> scenes_text(const lesson::Lesson& lesson,
       scenes[i]["title"] = planned[i].is_attempt ? "" : lesson.runs[run].title;
     }
   }
-  return fmt::format(R"("scenes":{},{})", page::script_text(scenes), shapes.members_text());
+  Json emblem;
+  if (const picture::Emblem* found = picture::emblem_of(pattern))
+    emblem = {{"width", found->picture.width},
+              {"height", found->picture.height},
+              {"shapes", shapes.add(found->picture.shapes)}};
+  return fmt::format(R"("scenes":{},"emblem":{},{})", page::script_text(scenes), page::script_text(emblem),
+                     shapes.members_text());
 }
 
 }  // namespace
@@ -146,7 +154,7 @@ tl::expected<std::string, std::string> lesson_page(const lesson::Lesson& lesson,
   constexpr std::size_t kBudgets[] = {2'400'000, 600'000, 0};
   std::string html;
   for (const std::size_t bytes : kBudgets) {
-    const auto scenes = scenes_text(lesson, folder, writer.scenes(), bytes);
+    const auto scenes = scenes_text(lesson, folder, writer.scenes(), place.entry.pattern, bytes);
     if (!scenes) return tl::unexpected(scenes.error());
     html = page::filled_page(
         kLessonPage, lesson.title,

@@ -1,5 +1,6 @@
 #include "presentation/patterns/emblems.h"
 
+#include <algorithm>
 #include <cmath>
 
 #include "presentation/scene/sheet.h"
@@ -60,9 +61,7 @@ class EmblemSheet {
   scene::Sheet sheet_{{0, 0, 270, 120}};
 };
 
-}  // namespace
-
-std::vector<Emblem> emblems() {
+std::vector<Emblem> drawn_emblems() {
   using enum Ink;
   EmblemSheet election, breaker, ambassador, sharding, topic, views, events, strangler;
   for (const Point follower : {Point{56, 30}, Point{56, 90}, Point{214, 90}})
@@ -91,6 +90,18 @@ std::vector<Emblem> emblems() {
           {"cqrs", "Why can you not read your own write?", views.finish()},
           {"event-sourcing", "How is state rebuilt from its history?", events.finish()},
           {"strangler-fig", "How do you leave a monolith without an outage?", strangler.finish()}};
+}
+
+}  // namespace
+
+const std::vector<Emblem>& emblems() {
+  static const std::vector<Emblem> all = drawn_emblems();
+  return all;
+}
+
+const Emblem* emblem_of(std::string_view pattern) {
+  const auto found = std::ranges::find(emblems(), pattern, &Emblem::pattern);
+  return found != emblems().end() ? &*found : nullptr;
 }
 
 }  // namespace orrery::picture

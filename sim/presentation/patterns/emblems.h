@@ -14,6 +14,8 @@ struct Emblem {
 };
 
 // In the order of the start screen.
-std::vector<Emblem> emblems();
+const std::vector<Emblem>& emblems();
+// nullptr if the pattern has none.
+const Emblem* emblem_of(std::string_view pattern);
 
 }  // namespace orrery::picture

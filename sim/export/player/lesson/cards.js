@@ -1,5 +1,7 @@
 // Lists and tables, and the result at the end of the lesson.
-import { make } from "../support.js";
+import { page, shapesOf } from "../data.js";
+import { paintDiagram } from "../diagram.js";
+import { element, make } from "../support.js";
 import { exerciseName, isAnsweredRight, lesson, progress, stepsWith } from "./progress.js";
 import { verdictOf } from "./question.js";
 import { link, termList, withTerms } from "./terms.js";
@@ -17,9 +19,21 @@ function cardTable([headings, ...rows]) {
     make("tbody", "", ...rows.map(row => make("tr", "", ...row.map(cell))))));
 }
 
+/** @param {string} point a command of Orrery after its colon gets a line of its own */
+function cardPoint(point) {
+  const [text, command] = point.split(/: (?=orrery )/);
+  return make("li", "", ...withTerms(text), command ? make("code", "", command) : "");
+}
+
+export function drawEmblem() {
+  const { emblem } = /** @type {import("./types.js").LessonPage} */ (page), canvas = /** @type {HTMLCanvasElement} */ (element("emblem"));
+  canvas.hidden = !emblem;
+  if (emblem) paintDiagram(canvas, { ...emblem, shapes: shapesOf(emblem.shapes), time: 0, summary: "" }, Math.max(1, innerWidth / 1000));
+}
+
 /** @param {import("./types.js").Step} step */
 export const cardParts = ({ points, table }) => [
-  ...points.length ? [make("ul", "", ...points.map(point => make("li", "", ...withTerms(point))))] : [],
+  ...points.length ? [make("ol", "points", ...points.map(cardPoint))] : [],
   ...table.length ? [cardTable(table)] : []];
 
 /** @param {unknown[]} list @param {string} noun */

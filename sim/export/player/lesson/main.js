@@ -1,7 +1,7 @@
 // Shows the current step and connects the keys and buttons.
 import { forgetColours } from "../colours.js";
 import { clamp, element, make, setText } from "../support.js";
-import { cardParts, resultParts, scoreText } from "./cards.js";
+import { cardParts, drawEmblem, resultParts, scoreText } from "./cards.js";
 import { liveDialog, openLive } from "./live.js";
 import { exerciseName, isUnanswered, lesson, progress, restoreProgress, saveProgress, stepOfAddress } from "./progress.js";
 import { choiceInputs, chosenChoices, questionForm, rightAnswerText, verdictOf } from "./question.js";
@@ -54,6 +54,7 @@ function drawStep(plays) {
   hideDefinition();
   element("tip").hidden = true;
   element("step").classList.toggle("card", isCard);
+  element("step").classList.toggle("split", isCard && (step.table[0]?.length ?? 0) < 3);
   element("body").hidden = isCard;
   setText(element("heading"), step.title);
   element("say").replaceChildren(...step.say ? withTerms(step.say) : []);
@@ -63,6 +64,7 @@ function drawStep(plays) {
   if (task) updateTask(index, task);
   document.body.style.setProperty("--progress", 100 * index / Math.max(1, lastStep) + "%");
   drawContents();
+  drawEmblem();
   showScenes(scenes, plays);
   if (document.activeElement === document.body || document.activeElement?.matches(":disabled")) element("step").focus({ preventScroll: true });
   saveProgress();
@@ -133,6 +135,7 @@ function actionOfKey({ key, target }) {
 
 function fitToScreen() {
   document.body.classList.toggle("flowing", smallScreen.matches);
+  drawEmblem();
   drawScenes();
 }
 
@@ -155,7 +158,7 @@ element("print").onclick = () => {
 contents.onchange = () => goTo(contents.selectedIndex);
 matchMedia("(prefers-color-scheme: dark)").onchange = () => {
   forgetColours();
-  drawScenes();
+  fitToScreen();
 };
 addEventListener("resize", fitToScreen);
 addEventListener("scroll", () => { element("tip").hidden = true; }, true);

@@ -71,6 +71,6 @@
  * @property {Site} [site]
  */
 
-/** @typedef {import("../types.js").Page & {lesson: Lesson, scenes: Scene[]}} LessonPage */
+/** @typedef {import("../types.js").Page & {lesson: Lesson, scenes: Scene[], emblem: {width: number, height: number, shapes: number[]} | null}} LessonPage */
 
 export {};
