@@ -101,7 +101,7 @@ test("the start screen leads to every shipped scenario and the lessons, and sear
   assert.ok((await links("scenario")).includes("#scenario=composed/metastable-failure"));
   await user.page.$eval("#search", field => field.select());
   await user.page.type("#search", "first-trip");
-  await user.page.waitForSelector('#shelf a[href$="first-trip"] canvas[style]');
+  await user.page.waitForSelector('#shelf a[href$="first-trip"] canvas:not(.placeholder)');
   await user.press("‹ All patterns");
   await user.press("Lesson");
   await user.page.waitForFunction(() => document.title.startsWith("Leader election"));
@@ -145,7 +145,7 @@ test("the load slider reruns until something breaks, one Undo reverts it, and Co
   assert.equal(heavy, fingerprintOf(SERVICE.replace("50/s", rate)));
   await user.sees("#verdict", /Failed/);
   await user.press("Compare");
-  await user.sees("#differences", /success_rate of users\s+100.00%\s+\d+.\d+%\s+worse/);
+  await user.sees("#differences", /success rate of users\s+100.00%\s+\d+.\d+%\s+worse/);
   await user.sees("#other-headline", /\w/);
   await user.press("Undo");
   assert.equal(await user.ran(heavy), usual);
@@ -227,7 +227,7 @@ test("Explain agrees with orrery explain, can be cancelled, and compares a remed
   await user.press(finding.text);
   await user.sees("#here", /^1\./);
   await user.press(finding.lines.find(({ type }) => type === "helps").text);
-  await user.sees("#differences", /success_rate of users.*worse/);
+  await user.sees("#differences", /success rate of users.*worse/);
 
   await user.enter("#seed", "2");
   await user.ran(first);

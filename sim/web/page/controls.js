@@ -52,7 +52,10 @@ export function textField(value, choices) {
 
 /** @param {string[]} headings @param {string[][]} rows */
 export const table = (headings, rows) => !rows.length ? "" : make("table", "figures",
-  make("tr", "", ...headings.map(text => make("th", "", text))), ...rows.map(row => make("tr", "", ...row.map(text => make("td", "", text)))));
+  make("tr", "", ...headings.map(text => make("th", "", text))), ...rows.map(row => make("tr", "", ...row.map(text => make("td", "", inWords(text))))));
+
+/** @param {string} text with names of metrics, such as "success_rate of users" */
+export const inWords = text => text.replace(/_/g, " ");
 
 /** @param {string} verdict */
 export const markOf = verdict => verdict === "held" ? "✓" : verdict === "undecided" ? "?" : "✗";

@@ -17,8 +17,10 @@ const tile = (href, title, text) => anchor(href, "tile", make("b", "", title), m
 /** @param {string} shelf */
 const scenariosOf = shelf => gallery.scenarios.filter(({ name }) => name.startsWith(shelf + "/"));
 /** @param {typeof gallery.scenarios[0]} scenario */
-const scenarioTile = ({ name, title, question }) =>
-  anchor("#scenario=" + name, "tile", thumbnailOf(name), make("b", "", question), make("span", "", title));
+function scenarioTile({ name, title, question }) {
+  const emblem = emblems.find(one => name.startsWith(one.name + "/")) ?? emblems[0];
+  return anchor("#scenario=" + name, "tile", thumbnailOf(name, emblem.canvas), make("b", "", question), make("span", "", title));
+}
 /** @param {string} name of a shipped scenario or of the course's */
 const foundTiles = name => [...gallery.scenarios.filter(one => one.name === name).map(scenarioTile),
   ...courseItems.filter(item => item.name === name).map(({ href, title, summary }) => tile(href, title, summary))].slice(0, 1);

@@ -28,7 +28,7 @@ async function draw(scenario, engine, canvas) {
   await Promise.allSettled([engine.ask("run", { scenario, trace, mostEvents: EVENTS_PER_PICTURE })]);
   const { picture, tables } = await engine.ask("thumbnail", { trace }), before = structuredClone(page);
   extendTables(JSON.parse(tables), true);
-  if (picture.shapes.length) canvasOf(picture, canvas);
+  if (picture.shapes.length) canvasOf(picture, canvas).className = "";
   extendTables(before, true);
   paintPictures();
 }
@@ -51,9 +51,10 @@ function followView() {
 
 const observer = new IntersectionObserver(() => setTimeout(followView, DELAY_MS));
 
-/** @param {string} scenario a shipped one */
-export function thumbnailOf(scenario) {
-  const one = thumbnails.get(scenario) ?? { canvas: make("canvas", "") };
+/** @param {string} scenario a shipped one @param {HTMLCanvasElement} emblem whose picture stands in until the run has ended */
+export function thumbnailOf(scenario, emblem) {
+  const one = thumbnails.get(scenario) ?? { canvas: make("canvas", "placeholder") }, placeholder = pictures.get(emblem);
+  if (placeholder && !pictures.has(one.canvas)) pictures.set(one.canvas, placeholder);
   // Runs start in the order of the latest tiles.
   thumbnails.delete(scenario);
   thumbnails.set(scenario, one);
