@@ -35,6 +35,7 @@ SystemBuilder::SystemBuilder(ScenarioText source, std::string variant)
     : source_(std::move(source)),
       variant_(std::move(variant)),
       root_(treeOf(source_.text, variant_).value_or(empty_map())),
+      diagnostics_(diagnosticsOf(source_.text)),
       errors_(errorsOf(source_.text)) {}
 
 SystemBuilder SystemBuilder::with(std::string text) const {
@@ -43,7 +44,7 @@ SystemBuilder SystemBuilder::with(std::string text) const {
   return {std::move(edited), variant_};
 }
 
-std::vector<std::string> SystemBuilder::errorsOf(const std::string& text) const {
+const Diagnostics& SystemBuilder::diagnosticsOf(const std::string& text) const {
   if (lastChecked_ && lastChecked_->first == text) return lastChecked_->second;
   ScenarioText edited = source_;
   edited.text = text;
@@ -51,12 +52,12 @@ std::vector<std::string> SystemBuilder::errorsOf(const std::string& text) const 
   // Each value of a knob costs a validation, and a menu of links needs many. The editor still checks them.
   parsed.drop_knobs();
   const auto scenario = parsed.load();
+  return lastChecked_.emplace(text, scenario ? Diagnostics() : scenario.error()).second;
+}
+
+std::vector<std::string> SystemBuilder::errorsOf(const std::string& text) const {
   std::vector<std::string> errors;
-  if (!scenario) {
-    errors.reserve(scenario.error().size());
-    for (const Diagnostic& error : scenario.error()) errors.push_back(error.text);
-  }
-  lastChecked_.emplace(text, errors);
+  std::ranges::transform(diagnosticsOf(text), std::back_inserter(errors), &Diagnostic::text);
   return errors;
 }
 

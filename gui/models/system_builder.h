@@ -21,7 +21,8 @@ class SystemBuilder {
   const std::string& text() const { return source_.text; }
   const std::string& variant() const { return variant_; }
   const YamlNode& root() const { return root_; }  // with the variant's settings
-  const std::vector<std::string>& errors() const { return errors_; }
+  const Diagnostics& diagnostics() const { return diagnostics_; }
+  const std::vector<std::string>& errors() const { return errors_; }  // their texts
 
   // In the order of the text. None if it is not valid YAML.
   std::vector<std::string> groups() const;
@@ -58,6 +59,7 @@ class SystemBuilder {
   std::string newError(const std::string& edited) const;
 
  private:
+  const Diagnostics& diagnosticsOf(const std::string& text) const;
   std::vector<std::string> errorsOf(const std::string& text) const;
   EditedText withEntry(const std::string& name, const std::string& yaml) const;
   std::vector<GroupLink> candidates(const std::string& from, const std::string& to) const;
@@ -69,7 +71,8 @@ class SystemBuilder {
   ScenarioText source_;
   std::string variant_;
   YamlNode root_;
-  mutable std::optional<std::pair<std::string, std::vector<std::string>>> lastChecked_;  // a text and its errors
+  mutable std::optional<std::pair<std::string, Diagnostics>> lastChecked_;  // a text and its errors
+  Diagnostics diagnostics_;
   std::vector<std::string> errors_;
 };
 

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "core/value_text.h"
 #include "editing/knob_values.h"
 #include "models/qt_text.h"
 #include "presentation/run_scenario.h"
@@ -15,21 +14,27 @@ namespace orrery::gui {
 
 namespace {
 
-std::string errorOfGroup(const SystemBuilder& system, const std::string& group) {
-  for (const std::string& error : system.errors())
-    if (error.starts_with("group " + in_quotes(group))) return error;
-  return {};
+// An error belongs to the last group or top-level key that begins at or before its place.
+bool hasError(const SystemBuilder& system, const std::string& group) {
+  const YamlNode& groups = *yaml_at(system.root(), {"system"});
+  const Place begin = groups.find(group)->key_place;
+  return std::ranges::any_of(system.diagnostics(), [&](const Diagnostic& error) {
+    const Place at{begin.source, error.line, error.column};
+    const auto isBetween = [&](const YamlEntry& other) { return begin < other.key_place && other.key_place <= at; };
+    return begin <= at && std::ranges::none_of(groups.entries, isBetween) &&
+           std::ranges::none_of(system.root().entries, isBetween);
+  });
 }
 
-// Its error asks for a call, or for a setting that names a group.
+// It lacks a required setting that names a group, or its kind is invalid without a call.
 bool lacksLink(const SystemBuilder& system, const std::string& group) {
-  const std::string error = errorOfGroup(system, group);
-  return linksOf(system.root(), group).empty() &&
-         (error.find("calls") != std::string::npos ||
-          std::ranges::any_of(*system.kindOf(group)->parameters, [&](const Parameter& setting) {
-            return setting.type == ParameterType::group_name &&
-                   error.find(in_quotes(setting.path)) != std::string::npos;
-          }));
+  if (!hasError(system, group) || !linksOf(system.root(), group).empty()) return false;
+  const GroupSpec spec = system.specOf(group);
+  for (const std::string_view path : spec.values.missing())
+    if (spec.kind->parameters->find(path)->type == ParameterType::group_name) return true;
+  const auto alone =
+      fmt::format("{{ orrery: 1, title: a, run_for: 1s, system: {{ a: {{ kind: {} }} }} }}", spec.kind->name);
+  return spec.kind->caller && !system.with(alone).errors().empty();
 }
 
 }  // namespace
@@ -49,7 +54,7 @@ picture::Diagram sketchOf(const SystemBuilder& system, scene::View view) {
     const scene::Text what{fmt::format("{}{} instance{}",
                                        group.starts_with(kind.name) ? "" : fmt::format("{}, ", kind.name), count,
                                        count == "1" ? "" : "s")};
-    if (errorOfGroup(system, group).empty())
+    if (!hasError(system, group))
       cards.push_back({{}, {{.label = what}}});
     else
       cards.push_back({{lacksLink(system, group) ? "needs a connection" : "incomplete", picture::Ink::undecided},
@@ -73,8 +78,11 @@ std::string adviceFor(const SystemBuilder& system) {
                  ? fmt::format("{} needs a group to work with. Drag another one onto the stage.", group)
                  : fmt::format("{} needs a connection. Drag from its dot to the group that it uses.", group);
   if (system.errors().empty()) return "Starting the run…";
-  const std::string& error = system.errors().front();
-  const QString reason = capitalised(qt(error.substr(0, error.size() > 100 ? error.find("; ") : error.size())));
+  constexpr std::size_t kLongestQuoted = 140;
+  const Diagnostic& error = system.diagnostics().front();
+  if (error.text.size() > kLongestQuoted)
+    return fmt::format("The system cannot run yet. Press F8 to see the error in line {} of its text.", error.line);
+  const QString reason = capitalised(qt(error.text));
   return "The system cannot run yet. " + reason.toStdString() + (reason.endsWith(u'?') ? "" : ".");
 }
 

@@ -4,6 +4,7 @@
 
 #include <catch2/catch.hpp>
 
+#include "models/system_sketch.h"
 #include "models/templates.h"
 #include "models/variant_edit.h"
 #include "patterns/registry.h"
@@ -51,6 +52,17 @@ TEST_CASE("a client, an ambassador and a service are connected in either order")
   }
   CHECK(system.errors().empty());
   CHECK_FALSE(system.offers({"web", "", "proxy"}));
+}
+
+TEST_CASE("the sketch asks for a connection only where one is missing") {
+  SystemInTheMaking system;
+  system.add("web", "service");
+  system.add("app", GENERATE("client", "ambassador", "consumer"));
+  CHECK_THAT(adviceFor(system.builder()), Catch::StartsWith("app needs a connection"));
+  system.take(system.builder().without({ScenarioPart::Type::group, "app"}));
+  system.take(with_yaml_value(system.text, {"system", "web", "workers"}, "calls"));
+  CHECK_THAT(adviceFor(system.builder()), Catch::StartsWith("The system cannot run yet"));
+  CHECK_THAT(sketchOf(system.builder(), {900, 400}).summary, Catch::Contains("incomplete"));
 }
 
 TEST_CASE("a call's form shows the default policies, and switches one off") {

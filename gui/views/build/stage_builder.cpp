@@ -264,11 +264,18 @@ void StageBuilder::link(const std::string& from, const std::string& to, QPoint o
         partOf(from, to).type == PartType::link ? "they are connected already" : system.whyNoLink(from, to);
     return refuse(tr("%1 cannot be connected to %2: %3.").arg(qt(from), qt(to), qt(why)));
   }
-  if (links.size() == 1) return take(system.withLink(links.front()), qt(links.front().text()));
+  if (links.size() == 1) return addLink(links.front());
   QMenu* menu = makeMenu();
-  for (const GroupLink& one : links)
-    menu->addAction(menuText(one.text()), this, [this, one] { take(desk_.system().withLink(one), qt(one.text())); });
+  for (const GroupLink& one : links) menu->addAction(menuText(one.text()), this, [this, one] { addLink(one); });
   popUpMenu(menu, onScreen);
+}
+
+// The layout depends on the links, so the cards get the places that they have now.
+void StageBuilder::addLink(const GroupLink& link) {
+  EditedText edited = desk_.system().withLink(link);
+  if (edited && layer() != nullptr)
+    edited = withKnownPlaces(desk_.system().with(*edited), room(), {}, layer()->placesWith({}, {}));
+  take(edited, qt(link.text()));
 }
 
 void StageBuilder::remove(const ScenarioPart& part) {
@@ -378,7 +385,10 @@ QMenu* StageBuilder::makeMenu() {
 
 void StageBuilder::popUp(QMenu* menu, const QString& ifEmpty) {
   if (menu->isEmpty()) menu->addAction(ifEmpty)->setEnabled(false);
-  popUpMenu(menu, centre_.mapToGlobal(QPoint(palette_->width() + 12, centre_.height() / 5)));
+  QPoint at = centre_.mapToGlobal(QPoint(palette_->width() + 12, centre_.height() / 5));
+  for (const auto* tile : palette_->findChildren<QAbstractButton*>())
+    if (tile->underMouse()) at = tile->mapToGlobal(tile->rect().topRight());
+  popUpMenu(menu, at);
 }
 
 void StageBuilder::fillKinds(QMenu& menu) {
@@ -409,7 +419,7 @@ void StageBuilder::fillLinks(QMenu& menu, const std::string& group) {
   const auto fill = [this, &menu, group] {
     for (const std::string& other : desk_.system().groups())
       for (const GroupLink& one : desk_.system().possibleLinks(group, other))
-        menu.addAction(menuText(one.text()), this, [this, one] { take(desk_.system().withLink(one), qt(one.text())); });
+        menu.addAction(menuText(one.text()), this, [this, one] { addLink(one); });
     if (menu.isEmpty()) menu.addAction(tr("No further connection is valid"))->setEnabled(false);
   };
   connect(&menu, &QMenu::aboutToShow, this, fill, Qt::SingleShotConnection);

@@ -53,6 +53,7 @@ class StageBuilder final : public QObject {
   void addFault(const Block& block, NodeId node);
   void addExpectation();
   void link(const std::string& from, const std::string& to, QPoint onScreen);
+  void addLink(const GroupLink& link);
   void remove(const ScenarioPart& part);
   void keepAsVariant();
   ScenarioPart partOf(const std::string& group, const std::string& other);

@@ -157,6 +157,23 @@ TEST_CASE("a breaker and a failover act after eight mouse actions, and further e
   QApplication::activeModalWidget()->close();
 }
 
+TEST_CASE("cards that were added by a click keep their order when they are connected", "[build]") {
+  Workshop shop;
+  Workshop::press(*shop.window.gallery(), "New system");
+  REQUIRE(test::waitUntil([&] { return shop.window.sketch() != nullptr; }));
+  BlockPalette& palette = shop.window.builder().palette();
+  for (const char* part : {"Service", "Client", "Cache"}) shop.edit([&] { Workshop::press(palette, part); });
+  const auto before = shop.layer().areas();
+  shop.edit([&] { shop.dragLink("client", "service"); });
+  for (const auto& [group, area] : before) CHECK(area.contains(shop.centreOf(group)));
+
+  Workshop::press(palette, "All settings…");
+  REQUIRE(test::waitUntil([] { return QApplication::activePopupWidget() != nullptr; }));
+  const QWidget& tile = Workshop::button(palette, "All settings…");
+  CHECK(QApplication::activePopupWidget()->geometry().contains(tile.mapToGlobal(QPoint(tile.width() + 2, 2))));
+  QApplication::activePopupWidget()->close();
+}
+
 TEST_CASE("a system is built by mouse, fails its expectation, and holds it with a breaker", "[build]") {
   Workshop shop;
   Workshop::press(*shop.window.gallery(), "New system");
