@@ -39,6 +39,7 @@ void rewordWindows(experiment::Experiment& experiment) {
 experiment::Experiment withRangesInWords(experiment::Experiment experiment) {
   for (experiment::Level& level : experiment.levels)
     if (level.name.find("..") != std::string::npos) level.name = valueInWords(level.name).toStdString();
+  if (!experiment.levels.empty()) rewordWindows(experiment);
   return experiment;
 }
 
@@ -48,7 +49,6 @@ tl::expected<BatchResults, std::string> readResults(const std::filesystem::path&
   BatchResults results{std::move(stored->experiment), {}, {}};
   const experiment::Experiment& experiment = results.experiment;
   results.summary = experiment::summarise(experiment, stored->store);
-  rewordWindows(results.experiment);
   results.runs.resize(experiment.scalar_measures());
   for (std::size_t measure = 0; measure < results.runs.size(); ++measure)
     results.charts.push_back(

@@ -23,7 +23,7 @@ struct BatchResults {
   std::vector<std::vector<experiment::ReportChart>> charts = {};       // by measure, as in the report
 };
 
-// A copy for display, whose levels read "1 s to 2 s" in place of "1s..2s".
+// A copy for display, whose levels and measures read "1 s to 2 s" in place of "1s..2s".
 experiment::Experiment withRangesInWords(experiment::Experiment experiment);
 
 // From a results folder or its database, which stays unchanged. The error is one line.

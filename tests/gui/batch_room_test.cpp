@@ -73,6 +73,15 @@ struct BatchWindow : GalleryWindow {
   QTemporaryDir folder;
 };
 
+TEST_CASE("the rows of a batch have the titles of its variants") {
+  BatchWindow one;
+  one.window.open(one.write("rings.experiment.yaml",
+                            "experiment: 1\ntitle: Rings\nscenario: sharding/first-rebalance\nseeds: 1..2\n"));
+  REQUIRE(one.window.showsBatch());
+  one.finish();
+  CHECK(one.page().chart().textEquivalent().contains("Modulo hashing"));
+}
+
 QByteArray bytesOfFile(const QString& path) {
   QFile file(path);
   REQUIRE(file.open(QIODevice::ReadOnly));

@@ -76,6 +76,12 @@ QString conclusionOf(experiment::Experiment experiment, const experiment::Summar
              .arg(text.mid(lead.size()));
 }
 
+QString rowName(const experiment::Level& level) {
+  for (const Variant& variant : level.scenario.variants)
+    if (variant.id == level.name && !variant.title.empty()) return qt(variant.title);
+  return valueInWords(level.label());
+}
+
 QString rowText(MetricUnit unit, const experiment::LevelFigures& figures) {
   QStringList parts;
   if (figures.never > 0) parts << QObject::tr("%1 never").arg(figures.never);
@@ -117,8 +123,8 @@ BatchRoom::BatchRoom(const QString& program, QWidget* parent)
   go_->setDefault(true);
   bar_->addButton(save_);
   measure_->setAccessibleName(tr("Measure"));
-  measure_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-  measure_->setMinimumContentsLength(40);
+  measure_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+  measure_->setMinimumWidth(1);
   progress_->setFormat(tr("%v of %m runs"));
   answer_->setTextFormat(Qt::RichText);
   outcomes_->setTextFormat(Qt::RichText);
@@ -166,6 +172,7 @@ BatchRoom::BatchRoom(const QString& program, QWidget* parent)
   followLook(*this, [this] {
     answer_->setFont(Look::instance().words(18));
     answer_->setMaximumWidth(scaledPixels(940));
+    measure_->setMaximumWidth(scaledPixels(620));
     showResults();
   });
 }
@@ -234,7 +241,7 @@ std::size_t BatchRoom::measure() const { return static_cast<std::size_t>(std::ma
 
 void BatchRoom::showResults() {
   const BatchResults& results = batch_.results();
-  const experiment::Experiment& experiment = results.experiment;
+  const experiment::Experiment experiment = withRangesInWords(results.experiment);
   const bool isRunning = batch_.isRunning();
   bar_->setTitle(title());
   go_->setText(isRunning ? tr("Cancel") : tr("Run"));
@@ -243,7 +250,9 @@ void BatchRoom::showResults() {
   progress_->setVisible(isRunning);
   progress_->setRange(0, results.summary ? 0 : static_cast<int>(batch_.total()));
   progress_->setValue(static_cast<int>(batch_.done()));
-  outcomes_->setText((origin_ ? tr("Scenario ") : QString()) +
+  outcomes_->setText((origin_  ? tr("Scenario ")
+                      : start_ ? tr("Experiment ")
+                               : tr("Results in ")) +
                      QFileInfo(QDir::cleanPath(subject_)).fileName().toHtmlEscaped() +
                      (results.summary ? outcomesText(experiment, *results.summary) : QString()));
   QStringList names, shown;
@@ -274,7 +283,7 @@ void BatchRoom::showChart() {
   const MetricUnit unit = results.experiment.measures[measure()].unit;
   std::vector<RunsChart::Level> levels(results.experiment.levels.size());
   for (std::size_t i = 0; i < levels.size(); ++i) {
-    levels[i].name = qt(worded.levels[i].label());
+    levels[i].name = rowName(worded.levels[i]);
     levels[i].runs = results.runs[measure()][i];
     if (!results.summary) continue;
     levels[i].figures = results.summary->figures[measure()][i];

@@ -64,6 +64,8 @@ void RunsChart::show(MetricUnit unit, std::vector<Level> levels) {
   if (!(low_ <= high_)) low_ = 0, high_ = 1;
   if (low_ > 0 && low_ < 0.4 * high_) low_ = 0;
   if (high_ - low_ <= 1e-9 * std::fabs(high_)) low_ = std::min(low_, 0.0), high_ = high_ > 0 ? high_ : 1;
+  // No point touches a level's name.
+  if (low_ != 0) low_ -= 0.04 * (high_ - low_);
   measureTexts();
 }
 

@@ -40,7 +40,7 @@ VariationForm::VariationForm(const Scenario& scenario, const YamlNode& root, QWi
   question_->addItem(tr("Compare all values"));
   question_->addItem(tr("Find the largest value that meets a target"), QStringLiteral("largest"));
   question_->addItem(tr("Find the smallest value that meets a target"), QStringLiteral("smallest"));
-  for (const Target& one : targets_) target_->addItem(qt(one.label));
+  for (const Target& one : targets_) target_->addItem(capitalised(qt(one.label).replace(u'_', u' ')));
   auto* grid = new QGridLayout(this);
   grid->setContentsMargins(0, 0, 0, 8);
   grid->setSpacing(10);
