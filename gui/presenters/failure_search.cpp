@@ -19,7 +19,7 @@ FoundFailure failureOf(const QJsonObject& finding, const QString& scenario) {
                      .record = RecordId{finding[u"record"].toVariant().toULongLong()},
                      .faults = example[u"after"][u"faults"].toInt()};
   if (kind == u"invariant")
-    found.headline = QObject::tr("the invariant %1 is violated").arg(finding[u"name"].toString());
+    found.headline = QObject::tr("the invariant “%1” is violated").arg(finding[u"name"].toString().replace(u'-', u' '));
   else if (kind == u"expectation")
     found.headline = QObject::tr("an expectation fails");
   else if (kind == u"recovery")
@@ -78,7 +78,7 @@ void FailureSearch::readProgress(const QByteArray& line) {
   if (progress[u"phase"] == QLatin1String("search"))
     emit progressed(progress[u"runs"].toInt());
   else if (progress[u"phase"] == QLatin1String("shrink"))
-    emit shrinking(progress[u"name"].toString());
+    emit shrinking();
   else
     complaint_ += QString::fromUtf8(line);
 }

@@ -43,7 +43,7 @@ class FailureSearch final : public QObject {
 
  signals:
   void progressed(int runs);
-  void shrinking(const QString& failure);
+  void shrinking();
   void ended(const orrery::gui::SearchOutcome& outcome);
 
  private:

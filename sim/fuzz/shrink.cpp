@@ -85,7 +85,12 @@ std::string fault_phrase(const YamlNode& fault) {
 void explain(Draft& draft, const Failure& failure, const std::string& original, std::uint64_t seed) {
   constexpr std::size_t kFaultsNamed = 4;
   const std::size_t count = draft.faults.size();
-  std::string title = fmt::format("A small failing run: {} ", headline(failure));
+  Failure in_words = failure;
+  if (failure.kind == Failure::Kind::invariant) {
+    std::ranges::replace(in_words.name, '-', ' ');
+    in_words.name = "“" + in_words.name + "”";
+  }
+  std::string title = fmt::format("A small failing run: {} ", headline(in_words));
   title += count == 0 ? "without any fault" : count == 1 ? "after one fault" : fmt::format("after {} faults", count);
   std::vector<std::string> phrases;
   for (std::size_t i = 0; i < count && count <= kFaultsNamed; ++i) phrases.push_back(fault_phrase(draft.faults[i]));

@@ -1,4 +1,5 @@
 // The start screen, by mouse and keyboard.
+#include "views/common/top_bar.h"
 #include "views/window/gallery.h"
 
 #include <QLabel>
@@ -57,6 +58,28 @@ TEST_CASE("typing and Return open a scenario about a lost write") {
   one.type("lost write");
   one.press(Qt::Key_Return);
   CHECK(one.played() == "publish-subscribe/fail-over");
+}
+
+TEST_CASE("the way back from a run leads to the results of the search") {
+  StartScreen one;
+  one.type("lost write");
+  one.press(Qt::Key_Return);
+  REQUIRE(one.settles());
+  one.window.showGallery();
+  CHECK(one.window.gallery()->query() == "lost write");
+}
+
+TEST_CASE("the buttons of the top bar stay where they are when Save appears") {
+  StartScreen one;
+  one.card("Circuit breaker").click();
+  REQUIRE(one.settles());
+  const auto buttons = one.window.room()->topBar().findChildren<Pill*>();
+  const Pill* edit = *std::ranges::find(buttons, "Edit", &Pill::text);
+  const QPoint before = edit->mapTo(&one.window, QPoint());
+  QAction save("Save");
+  one.window.room()->setUnsaved(&save);
+  QTest::qWait(1);
+  CHECK(edit->mapTo(&one.window, QPoint()) == before);
 }
 
 TEST_CASE("letters search although they are keys of the window, and arrows move among the cards") {

@@ -59,7 +59,9 @@ TEST_CASE("a dialog dims its window only while it is open, and shows all of a lo
   const auto lightness = [&] { return window.grab().toImage().pixelColor(5, 5).lightness(); };
   const int before = lightness();
   QMessageBox box(QMessageBox::NoIcon, "Title", QString("A long text. ").repeated(30), QMessageBox::Ok, &window);
-  box.open();
+  box.setModal(GENERATE(true, false));
+  box.setAttribute(Qt::WA_ShowWithoutActivating);
+  box.show();
   CHECK(lightness() < before);
   const auto* text = box.findChild<QLabel*>("qt_msgbox_label");
   CHECK(text->wordWrap());

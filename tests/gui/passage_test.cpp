@@ -2,7 +2,9 @@
 
 #include <gif_lib.h>
 
+#include <QApplication>
 #include <QFile>
+#include <QLineEdit>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 
@@ -12,6 +14,7 @@
 #include "presentation/slow_motion.h"
 #include "presenters/playback.h"
 #include "views/stage/stage.h"
+#include "views/window/passage_dialog.h"
 
 namespace orrery::gui {
 namespace {
@@ -66,6 +69,17 @@ struct FilmedStage {
   Stage stage{*session, marks, playback, scenario.value().show};
   QTemporaryDir folder;
 };
+
+TEST_CASE("the dialog proposes round times") {
+  FilmedStage one;
+  QStringList proposed;
+  QTimer::singleShot(0, [&] {
+    for (const QLineEdit* field : one.stage.findChildren<QLineEdit*>()) proposed << field->text();
+    QApplication::activeModalWidget()->close();
+  });
+  filmPassage(one.stage, *one.session, one.playback, TimeSpan{Instant::nanoseconds(3'086'373'783), 500_ms}, {});
+  CHECK(proposed.join(' ').toStdString() == "3.086s 3.586s");
+}
 
 TEST_CASE("a film holds what was played, at twenty frames a second, and ends as the view did (long)") {
   FilmedStage on;

@@ -42,7 +42,7 @@ class Fuzz(SearchTest):
         self.assertEqual(finding["example"]["after"]["faults"], 1)
         self.assertLess(finding["example"]["after"]["nodes"], 22)
         self.assertRegex(finding["example"]["scenario_text"], r"(crash|kill|stop): orders")
-        self.assertIn("view-is-fold is violated", self.reproduce(finding)["title"])
+        self.assertIn("“view is fold” is violated", self.reproduce(finding)["title"])
 
     def test_a_sound_design_has_no_finding_and_leaves_no_file(self):
         report = self.fuzz("dual.yaml", "--set", "system.orders.feed.outbox=true", runs=30, codes=(0,))

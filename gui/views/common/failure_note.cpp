@@ -6,6 +6,7 @@
 #include <QVBoxLayout>
 
 #include "views/common/look.h"
+#include "views/common/shape_painter.h"
 
 namespace orrery::gui {
 
@@ -15,12 +16,14 @@ constexpr int kLines = 3;
 constexpr int kLongestLine = 160;  // characters
 
 QString link(const QString& target, const QString& words) {
-  return QStringLiteral(" &nbsp; <a href='%1' style='text-decoration:none'>%2</a>").arg(target, words);
+  return QStringLiteral(" &nbsp; &nbsp; <a href='%1' style='text-decoration:none'>%2</a>").arg(target, words);
 }
 
-QString noteHtml(const QString& text, const QString& links = {}) {
-  return QStringLiteral("<table width='100%'><tr><td>%1</td><td align=right valign=middle><nobr>%2</nobr></td></tr></table>")
-      .arg(text, links + link(QStringLiteral("close"), QObject::tr("Close (Ctrl+D)")));
+// The links stand beside the heading, so that the details have the whole width.
+QString noteHtml(const QString& heading, const QString& details = {}, const QString& links = {}) {
+  return QStringLiteral(
+             "<table width='100%' cellspacing=0><tr><td>%1</td><td align=right><nobr>%2</nobr></td></tr></table>%3")
+      .arg(heading, links + link(QStringLiteral("close"), QObject::tr("Close (Ctrl+D)")), details);
 }
 
 }  // namespace
@@ -42,8 +45,8 @@ FailureNote::FailureNote(QWidget* parent) : QLabel(parent) {
 }
 
 void FailureNote::restyle() {
-  const QColor tint = Look::instance().tint(hasFailed_ ? Tone::failing : Tone::serving);
-  setStyleSheet(QStringLiteral("orrery--gui--FailureNote { background: %1 }").arg(tint.name()));
+  const QColor edge = colourOf({hasFailed_ ? picture::Ink::refusing : picture::Ink::serving});
+  setStyleSheet(QStringLiteral("orrery--gui--FailureNote { border-color: %1 }").arg(edge.name()));
 }
 
 void FailureNote::tellDone(const QString& what) {
@@ -63,10 +66,12 @@ void FailureNote::tell(const QString& why, const QString& mend, const QString& h
   for (const QString& line : lines.mid(0, kLines)) {
     isCut = isCut || line.size() > kLongestLine;
     const QString part = line.size() > kLongestLine ? line.left(kLongestLine) + QString::fromUtf8("…") : line;
-    shown += QStringLiteral("<br>") + part.toHtmlEscaped();
+    shown += QStringLiteral("<div style='margin-top:6px'>%1</div>").arg(part.toHtmlEscaped());
   }
-  setText(noteHtml(QStringLiteral("<b>%1</b>").arg(heading) + shown,
-                   (mend.isEmpty() ? QString() : link("mend", mend)) + (isCut ? link("all", tr("Show all")) : QString())));
+  setText(noteHtml(
+      QStringLiteral("<span style='font-weight:600; color:%1'>%2</span>")
+          .arg(Look::instance().of(Tone::failing).name(), heading),
+      shown, (mend.isEmpty() ? QString() : link("mend", mend)) + (isCut ? link("all", tr("Show all")) : QString())));
   show();
 }
 

@@ -35,15 +35,16 @@ class PopupFrame final : public QObject {
     if (type == QEvent::Show) popup_.windowHandle()->setFlag(Qt::FramelessWindowHint);
     if (type == QEvent::MouseButtonPress && popup_.layout()->menuBar()->underMouse())
       popup_.windowHandle()->startSystemMove();
-    if (type == QEvent::Show || type == QEvent::Hide || type == QEvent::ActivationChange) dimWindow();
+    if (type == QEvent::Show || type == QEvent::Hide || type == QEvent::ActivationChange)
+      dimWindow(type == QEvent::Show || popup_.isModal() || popup_.isActiveWindow());
     return false;
   }
 
  private:
-  void dimWindow() {
+  // A modeless dialog dims it until the user returns to the window.
+  void dimWindow(bool isInUse) {
     delete scrim_;
-    if (popup_.parentWidget() == nullptr || !popup_.isVisible() || !(popup_.isModal() || popup_.isActiveWindow()))
-      return;
+    if (popup_.parentWidget() == nullptr || !popup_.isVisible() || !isInUse) return;
     scrim_ = new QWidget(popup_.parentWidget()->window());
     scrim_->setObjectName(QStringLiteral("scrim"));
     scrim_->setAttribute(Qt::WA_TransparentForMouseEvents);

@@ -70,9 +70,9 @@ void TopBar::setVariants(const std::vector<Variant>& variants, const std::string
   }
 }
 
-void TopBar::setVerdict(Pill* verdict) {
-  verdict->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-  static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(buttons_), verdict);
+void TopBar::addStatus(Pill* status) {
+  status->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+  static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(buttons_), status);
 }
 
 void TopBar::addButton(Pill* button) { buttons_->layout()->addWidget(button); }

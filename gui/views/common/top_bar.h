@@ -17,7 +17,8 @@ class TopBar final : public QWidget {
   void setTitle(const QString& title);
   // As pills if they fit beside the whole title, otherwise as a drop-down. Call it once.
   void setVariants(const std::vector<Variant>& variants, const std::string& current);
-  void setVerdict(Pill* verdict);
+  // Left of the buttons, so that these stay where they are when it appears or grows.
+  void addStatus(Pill* status);
   void addButton(Pill* button);
   // The actions of a menu bar. Their Alt keys work while this bar is shown.
   void setMenus(const QList<QAction*>& menus);

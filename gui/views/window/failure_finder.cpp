@@ -55,8 +55,8 @@ FailureFinder::FailureFinder(MainWindow& window, const QString& program)
   });
   connect(buttons, &QDialogButtonBox::rejected, this, &FailureFinder::reject);
   connect(&search_, &FailureSearch::progressed, this, [this](int runs) { progress_->setValue(seedsDone_ + runs); });
-  connect(&search_, &FailureSearch::shrinking, this, [this](const QString& failure) {
-    setWindowTitle(tr("Found a failure: %1").arg(failure));
+  connect(&search_, &FailureSearch::shrinking, this, [this] {
+    setWindowTitle(tr("Found a failure"));
     text_->setText(tr("Removing the faults, nodes and time that the failure does not need…"));
     progress_->setRange(0, 0);
   });
@@ -180,7 +180,7 @@ void FailureFinder::showViolation(RunRoom& room, const FoundFailure& found) {
                          : found.faults == 1 ? tr("with one fault")
                                              : tr("with %1 faults").arg(found.faults);
   room.note().tell(found.detail, tr("Save the scenario (Ctrl+B)"),
-                   tr("✗ Found: %1 %2").arg(found.headline.toHtmlEscaped(), faults));
+                   tr("✗ Found %1: %2").arg(faults, found.headline.toHtmlEscaped()));
   connect(&room.note(), &FailureNote::mendWanted, &room, [&room] { emit room.saveWanted(room.branch()); });
 }
 

@@ -11,6 +11,8 @@
 #include <QPushButton>
 
 #include "core/value_text.h"
+#include "models/qt_text.h"
+#include "models/timeline_edits.h"
 #include "presenters/passage.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
@@ -33,7 +35,9 @@ std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const TimeS
   QDialog dialog(view.window());
   dialog.setWindowTitle(QObject::tr("Record a GIF"));
   auto* form = new QFormLayout(&dialog);
-  const auto text = [](Instant time) { return QString::fromStdString(duration_text(time.since_start())); };
+  const auto text = [&](Instant time) {
+    return qt(duration_text(roundedTime(time, (proposed.to() - proposed.from) / 5).since_start()));
+  };
   auto* from = new QLineEdit(text(proposed.from), &dialog);
   auto* until = new QLineEdit(text(proposed.to()), &dialog);
   auto* hint = new QLabel(&dialog);

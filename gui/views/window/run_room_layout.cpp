@@ -138,20 +138,20 @@ void RunRoom::makeFrame() {
 void RunRoom::makeTopBar() {
   if (scenario_) bar_->setVariants(scenario_->variants, session_->file().head().variant);
   connect(bar_, &TopBar::variantWanted, this, &RunRoom::chooseVariant);
+  saveButton_ = new Pill(tr("Save"), Pill::Style::flat, bar_);
+  saveButton_->setInk(picture::Ink::serving);
+  saveButton_->hide();
+  bar_->addStatus(saveButton_);
   auto* verdict = new VerdictButton(*session_, scenario_, bar_);
   verdict->setToolTip(verdict_->toolTip());
   connect(verdict, &Pill::clicked, verdict_, &QAction::trigger);
-  bar_->setVerdict(verdict);
+  bar_->addStatus(verdict);
   for (QAction* drawer : drawerActions_.first(2)) bar_->addButton(new Pill(drawer, Pill::Style::flat, bar_));
   editButton_ = new Pill(tr("Edit"), Pill::Style::flat, bar_);
   editButton_->setToolTip(tr("Show or hide the tools that change the system, its faults and its expectations (E)"));
   editButton_->setCheckable(true);
   connect(editButton_, &Pill::clicked, this, &RunRoom::editorWanted);
   bar_->addButton(editButton_);
-  saveButton_ = new Pill(tr("Save"), Pill::Style::flat, bar_);
-  saveButton_->setInk(picture::Ink::serving);
-  saveButton_->hide();
-  bar_->addButton(saveButton_);
   bar_->addButton(new Pill(details_, Pill::Style::flat, bar_));
 }
 
