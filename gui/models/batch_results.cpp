@@ -1,5 +1,7 @@
 #include "models/batch_results.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "experiment/storage/stored_results.h"
@@ -36,9 +38,12 @@ void rewordWindows(experiment::Experiment& experiment) {
 
 }  // namespace
 
-experiment::Experiment withRangesInWords(experiment::Experiment experiment) {
-  for (experiment::Level& level : experiment.levels)
+experiment::Experiment inWords(experiment::Experiment experiment) {
+  for (experiment::Level& level : experiment.levels) {
     if (level.name.find("..") != std::string::npos) level.name = valueInWords(level.name).toStdString();
+    const auto variant = std::ranges::find(level.scenario.variants, level.name, &Variant::id);
+    if (variant != level.scenario.variants.end() && !variant->title.empty()) level.name = variant->title;
+  }
   if (!experiment.levels.empty()) rewordWindows(experiment);
   return experiment;
 }
@@ -51,8 +56,7 @@ tl::expected<BatchResults, std::string> readResults(const std::filesystem::path&
   results.summary = experiment::summarise(experiment, stored->store);
   results.runs.resize(experiment.scalar_measures());
   for (std::size_t measure = 0; measure < results.runs.size(); ++measure)
-    results.charts.push_back(
-        experiment::charts_of(withRangesInWords(experiment), *results.summary, stored->store, measure));
+    results.charts.push_back(experiment::charts_of(inWords(experiment), *results.summary, stored->store, measure));
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     const std::vector<experiment::KeptRun> runs = stored->store.runs(level, experiment.seeds);
     for (std::size_t measure = 0; measure < results.runs.size(); ++measure)

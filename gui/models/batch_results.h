@@ -23,8 +23,8 @@ struct BatchResults {
   std::vector<std::vector<experiment::ReportChart>> charts = {};       // by measure, as in the report
 };
 
-// A copy for display, whose levels and measures read "1 s to 2 s" in place of "1s..2s".
-experiment::Experiment withRangesInWords(experiment::Experiment experiment);
+// A copy for display, with "1 s to 2 s" in place of "1s..2s", and the titles of variants in place of their ids.
+experiment::Experiment inWords(experiment::Experiment experiment);
 
 // From a results folder or its database, which stays unchanged. The error is one line.
 tl::expected<BatchResults, std::string> readResults(const std::filesystem::path& path);

@@ -80,6 +80,7 @@ TEST_CASE("the rows of a batch have the titles of its variants") {
   REQUIRE(one.window.showsBatch());
   one.finish();
   CHECK(one.page().chart().textEquivalent().contains("Modulo hashing"));
+  CHECK(one.answer().contains("“Modulo hashing”"));
 }
 
 QByteArray bytesOfFile(const QString& path) {

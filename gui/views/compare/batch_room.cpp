@@ -60,9 +60,11 @@ QString outcomesText(const experiment::Experiment& experiment, const experiment:
 
 // A target's answer comes first, as in the report.
 QString conclusionOf(experiment::Experiment experiment, const experiment::Summary& summary, std::size_t measure) {
-  // A bare range would read like a result.
+  // A bare title would read like a part of the sentence, and a bare range like a result.
   for (experiment::Level& level : experiment.levels)
-    if (experiment.factors.size() == 1 && qt(level.name).contains(QRegularExpression("^\\d.* to \\d")))
+    if (std::ranges::count(level.scenario.variants, level.name, &Variant::title) > 0)
+      level.name = "“" + level.name + "”";
+    else if (experiment.factors.size() == 1 && qt(level.name).contains(QRegularExpression("^\\d.* to \\d")))
       level.name.insert(0, qt(experiment.factors[0].name).section(u'.', -1).replace(u'_', u' ').toStdString() + " ");
   QStringList parts{qt(experiment.target.empty() ? experiment::answer_text(experiment, summary, measure)
                                                  : experiment::target_text(experiment, summary)),
@@ -74,12 +76,6 @@ QString conclusionOf(experiment::Experiment experiment, const experiment::Summar
          QStringLiteral("<div style='font-size:%1px; margin-top:6px'>%2</div>")
              .arg(scaledPixels(14))
              .arg(text.mid(lead.size()));
-}
-
-QString rowName(const experiment::Level& level) {
-  for (const Variant& variant : level.scenario.variants)
-    if (variant.id == level.name && !variant.title.empty()) return qt(variant.title);
-  return valueInWords(level.label());
 }
 
 QString rowText(MetricUnit unit, const experiment::LevelFigures& figures) {
@@ -241,7 +237,7 @@ std::size_t BatchRoom::measure() const { return static_cast<std::size_t>(std::ma
 
 void BatchRoom::showResults() {
   const BatchResults& results = batch_.results();
-  const experiment::Experiment experiment = withRangesInWords(results.experiment);
+  const experiment::Experiment experiment = inWords(results.experiment);
   const bool isRunning = batch_.isRunning();
   bar_->setTitle(title());
   go_->setText(isRunning ? tr("Cancel") : tr("Run"));
@@ -273,7 +269,7 @@ void BatchRoom::showResults() {
 // No conclusion is shown while runs arrive: stopping as soon as one looks significant would make it false.
 void BatchRoom::showChart() {
   const BatchResults& results = batch_.results();
-  const experiment::Experiment worded = withRangesInWords(results.experiment);
+  const experiment::Experiment worded = inWords(results.experiment);
   plots_->setCharts(measure() < results.charts.size() ? results.charts[measure()]
                                                       : std::vector<experiment::ReportChart>());
   answer_->setText(batch_.isRunning() ? tr("The conclusion follows when the runs have finished.")
@@ -283,7 +279,7 @@ void BatchRoom::showChart() {
   const MetricUnit unit = results.experiment.measures[measure()].unit;
   std::vector<RunsChart::Level> levels(results.experiment.levels.size());
   for (std::size_t i = 0; i < levels.size(); ++i) {
-    levels[i].name = rowName(worded.levels[i]);
+    levels[i].name = qt(worded.levels[i].label());
     levels[i].runs = results.runs[measure()][i];
     if (!results.summary) continue;
     levels[i].figures = results.summary->figures[measure()][i];

@@ -141,9 +141,9 @@ void CompareRoom::makeTable() {
   metrics_->setHorizontalHeaderLabels(
       {tr("Whole run (select a row for its chart)"), tr("Left"), tr("Right"), QString()});
   QHeaderView& header = *metrics_->horizontalHeader();
-  header.setDefaultSectionSize(scaledPixels(130));
+  header.setMinimumSectionSize(scaledPixels(80));
+  header.setSectionResizeMode(QHeaderView::ResizeToContents);
   header.setSectionResizeMode(0, QHeaderView::Stretch);
-  header.setSectionResizeMode(3, QHeaderView::ResizeToContents);
   header.setDefaultAlignment(Qt::AlignLeft);
   metrics_->setSelectionBehavior(QAbstractItemView::SelectRows);
   metrics_->setSelectionMode(QAbstractItemView::SingleSelection);
