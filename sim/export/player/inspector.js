@@ -1,8 +1,11 @@
 // The state of the selected node, or a summary of all nodes and the run's expectations.
 import { OMITTED } from "./events.js";
 import { sceneSummary } from "./run_scene.js";
-import { element, make, seconds } from "./support.js";
+import { element, make, seconds, setText } from "./support.js";
 import { view } from "./view.js";
+
+// One element for all moments, so that it stays open.
+const cardsText = make("p", "quiet"), cardsFolded = make("details", "", make("summary", "", "The scene as text"), cardsText);
 
 /** @param {string[][]} rows of name, value and remark */
 const inspectorTable = rows => make("table", "", ...rows.map(([name, value, remark = ""]) =>
@@ -12,7 +15,8 @@ function systemSummary() {
   const { expectations, end } = view.run;
   const verdicts = view.now < end ? [] : expectations.map(({ claim, figure, verdict }) =>
     make("div", "", `${verdict === "held" ? "✓" : verdict === "failed" ? "✗" : "?"} ${claim} `, make("span", "quiet", figure)));
-  return [...verdicts, make("p", "", sceneSummary())];
+  setText(cardsText, sceneSummary());
+  return [...verdicts, cardsFolded];
 }
 
 /** @param {number} node */

@@ -5,7 +5,7 @@ import { diagramAt, paintDiagram } from "./diagram.js";
 import { frameAt, sceneScale } from "./frames.js";
 import { watchedAt } from "./playback.js";
 import { makeShapesClickable } from "./pointing.js";
-import { canvasOf, countUpTo, element, isNarrow, seconds, setText, valueAt } from "./support.js";
+import { canvasOf, countUpTo, element, isNarrow, make, seconds, setText, valueAt } from "./support.js";
 import { view } from "./view.js";
 
 const DIAGRAM_MARGIN = 8;
@@ -24,10 +24,16 @@ export function sceneSummary() {
   return `At ${seconds(at[latest])}: ${page.strings[values[latest]]}`;
 }
 
+/** @param {string} text @returns {(Node | string)[]} with the names of nodes and groups in bold, which also keeps each on one line */
+function withNames(text) {
+  const names = new Set(view.run.nodes.flatMap(({ name }) => [name, name.replace(/-\d+$/, "")]));
+  return text.split(/([\w-]+)/).map(word => names.has(word) ? make("b", "", word) : word);
+}
+
 export function drawHeadline() {
   const { scene, timeline } = view.run, [value, caption, role] = valueAt(timeline.readings, view.now);
   const headline = page.strings[valueAt(scene.headlines, view.now)];
-  setText(element("headline"), headline);
+  if (element("headline").textContent !== headline) element("headline").replaceChildren(...withNames(headline));
   setText(element("value"), value);
   setText(element("measure"), value ? page.strings[caption] : "");
   element("value").style.color = textColour(role);

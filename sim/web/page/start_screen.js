@@ -74,7 +74,8 @@ async function drawStartScreen() {
     document.title = course.title;
     fill(course.title, course.summary, courseSections());
   } else if (shownShelf === DRAFTS) {
-    fill("Your drafts", "Each scenario that you edit is kept here, in this browser only. Download what you must not lose.", drafts.map(draftTile));
+    fill("Your drafts", "Each scenario that you edit is kept here, in this browser only. Download what you must not lose.",
+      drafts.length ? drafts.map(draftTile) : [make("h2", "", "No drafts yet. Begin with a starter"), ...emblems.map(({ name }) => scenarioTile(scenariosOf(name)[0]))]);
   } else {
     const extent = ["lesson", "exercise", "scenario"].flatMap(type => {
       const count = courseItems.filter(item => item.type === type).length;
