@@ -138,8 +138,7 @@ void CompareRoom::makeTable() {
   metrics_->setShowGrid(false);
   metrics_->verticalHeader()->hide();
   metrics_->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-  metrics_->setHorizontalHeaderLabels(
-      {tr("Whole run (select a row for its chart)"), tr("Left"), tr("Right"), QString()});
+  metrics_->setHorizontalHeaderLabels({tr("Whole run (click for a chart)"), tr("Left"), tr("Right"), QString()});
   QHeaderView& header = *metrics_->horizontalHeader();
   header.setMinimumSectionSize(scaledPixels(80));
   header.setSectionResizeMode(QHeaderView::ResizeToContents);
