@@ -60,9 +60,11 @@ QString outcomesText(const experiment::Experiment& experiment, const experiment:
 
 // A target's answer comes first, as in the report.
 QString conclusionOf(experiment::Experiment experiment, const experiment::Summary& summary, std::size_t measure) {
-  // A bare range would read like a result.
+  // A bare title would read like a part of the sentence, and a bare range like a result.
   for (experiment::Level& level : experiment.levels)
-    if (experiment.factors.size() == 1 && qt(level.name).contains(QRegularExpression("^\\d.* to \\d")))
+    if (std::ranges::count(level.scenario.variants, level.name, &Variant::title) > 0)
+      level.name = "“" + level.name + "”";
+    else if (experiment.factors.size() == 1 && qt(level.name).contains(QRegularExpression("^\\d.* to \\d")))
       level.name.insert(0, qt(experiment.factors[0].name).section(u'.', -1).replace(u'_', u' ').toStdString() + " ");
   QStringList parts{qt(experiment.target.empty() ? experiment::answer_text(experiment, summary, measure)
                                                  : experiment::target_text(experiment, summary)),
@@ -117,8 +119,8 @@ BatchRoom::BatchRoom(const QString& program, QWidget* parent)
   go_->setDefault(true);
   bar_->addButton(save_);
   measure_->setAccessibleName(tr("Measure"));
-  measure_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-  measure_->setMinimumContentsLength(40);
+  measure_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+  measure_->setMinimumWidth(1);
   progress_->setFormat(tr("%v of %m runs"));
   answer_->setTextFormat(Qt::RichText);
   outcomes_->setTextFormat(Qt::RichText);
@@ -166,6 +168,7 @@ BatchRoom::BatchRoom(const QString& program, QWidget* parent)
   followLook(*this, [this] {
     answer_->setFont(Look::instance().words(18));
     answer_->setMaximumWidth(scaledPixels(940));
+    measure_->setMaximumWidth(scaledPixels(620));
     showResults();
   });
 }
@@ -234,7 +237,7 @@ std::size_t BatchRoom::measure() const { return static_cast<std::size_t>(std::ma
 
 void BatchRoom::showResults() {
   const BatchResults& results = batch_.results();
-  const experiment::Experiment& experiment = results.experiment;
+  const experiment::Experiment experiment = inWords(results.experiment);
   const bool isRunning = batch_.isRunning();
   bar_->setTitle(title());
   go_->setText(isRunning ? tr("Cancel") : tr("Run"));
@@ -243,7 +246,9 @@ void BatchRoom::showResults() {
   progress_->setVisible(isRunning);
   progress_->setRange(0, results.summary ? 0 : static_cast<int>(batch_.total()));
   progress_->setValue(static_cast<int>(batch_.done()));
-  outcomes_->setText((origin_ ? tr("Scenario ") : QString()) +
+  outcomes_->setText((origin_  ? tr("Scenario ")
+                      : start_ ? tr("Experiment ")
+                               : tr("Results in ")) +
                      QFileInfo(QDir::cleanPath(subject_)).fileName().toHtmlEscaped() +
                      (results.summary ? outcomesText(experiment, *results.summary) : QString()));
   QStringList names, shown;
@@ -264,7 +269,7 @@ void BatchRoom::showResults() {
 // No conclusion is shown while runs arrive: stopping as soon as one looks significant would make it false.
 void BatchRoom::showChart() {
   const BatchResults& results = batch_.results();
-  const experiment::Experiment worded = withRangesInWords(results.experiment);
+  const experiment::Experiment worded = inWords(results.experiment);
   plots_->setCharts(measure() < results.charts.size() ? results.charts[measure()]
                                                       : std::vector<experiment::ReportChart>());
   answer_->setText(batch_.isRunning() ? tr("The conclusion follows when the runs have finished.")
