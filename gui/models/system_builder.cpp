@@ -25,8 +25,9 @@ namespace {
 constexpr std::pair<std::string_view, std::string_view> kStartingSettings[] = {
     {"service", "workers: 16"}, {"database", "count: 3, failover: { after: 500ms }"}};
 
-bool mentionsGroup(const std::string& error, const std::string& group) {
-  return error.find(in_quotes(group)) != std::string::npos;
+// Diagnostics quote the names of groups and keys, whatever their wording.
+bool mentions(const std::string& error, std::string_view name) {
+  return error.find(in_quotes(name)) != std::string::npos;
 }
 
 }  // namespace
@@ -193,8 +194,7 @@ std::vector<GroupLink> SystemBuilder::possibleLinks(const std::string& from, con
 std::string SystemBuilder::whyNoLink(const std::string& from, const std::string& to) const {
   for (const GroupLink& link : candidates(from, to))
     if (const EditedText edited = withLink(link); !edited) {
-      // The rest says how to write it in YAML.
-      std::string why = edited.error().substr(0, edited.error().find(": specify"));
+      std::string why = edited.error();
       if (!linksOf(root_, from).empty() && kindOf(linksOf(root_, from).front().target()) == kindOf(to))
         why += ". For several instances, click the group's card and raise its count";
       return why;
@@ -251,8 +251,7 @@ std::string SystemBuilder::completed(std::string text) const {
   for (const std::string& error : errorsOf(text))
     for (const std::string& group : groups())
       for (const Parameter& parameter : *kindOf(group)->parameters) {
-        if (parameter.type != ParameterType::shares || !mentionsGroup(error, group) ||
-            error.find("lacks the key " + in_quotes(parameter.path)) == std::string::npos)
+        if (parameter.type != ParameterType::shares || !mentions(error, group) || !mentions(error, parameter.path))
           continue;
         const auto words = choice_words(parameter);
         text = gui::withSetting(text, variant_, fmt::format("system.{}.{}", group, parameter.path),
@@ -286,12 +285,12 @@ std::string SystemBuilder::textOfGroups(const std::string& text, const GroupLink
 std::string SystemBuilder::objection(const GroupLink& link, const std::string& edited) const {
   const auto addedError = [&](const std::vector<std::string>& before, const std::vector<std::string>& after) {
     const bool wasIncomplete =
-        std::ranges::any_of(before, [&](const std::string& error) { return mentionsGroup(error, link.from); });
+        std::ranges::any_of(before, [&](const std::string& error) { return mentions(error, link.from); });
     const auto added = std::ranges::find_if(after, [&](const std::string& error) {
       return std::ranges::count(before, error) == 0 &&
-             (before.empty() || mentionsGroup(error, link.target()) ||
+             (before.empty() || mentions(error, link.target()) ||
               (!link.setting.empty() && error.starts_with(link.setting + ":")) ||
-              (!wasIncomplete && mentionsGroup(error, link.from)));
+              (!wasIncomplete && mentions(error, link.from)));
     });
     return added == after.end() ? std::string() : *added;
   };

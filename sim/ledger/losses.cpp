@@ -197,7 +197,9 @@ DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
             ? fmt::format("a write that {} had processed, {}", incident.place, happened)
             : fmt::format("a write of key {} from before {}, {}", write.key, kTurnClock.text(write.invoked), happened);
   if (act == nullptr) return incident;
-  incident.text += fmt::format(" by {} at {}", info.nodes[index(act->node)].name, kTurnClock.text(act->time));
+  incident.text += " by " + info.nodes[index(act->node)].name;
+  // An act that doomed the write well before its acknowledgement would read as if it had removed it then.
+  if (incident.time - act->time < Duration::milliseconds(1)) incident.text += " at " + kTurnClock.text(act->time);
   incident.is_dated = act->time >= write.invoked;
   incident.time = act->time;
   incident.record = act->id;

@@ -230,7 +230,8 @@ std::string summary_text(std::span<const RunFinding> findings) {
     const std::size_t bare_length = text.size();
     if (!is_absorbed(one) && !one.is_declined && (one.part > 0 || one.occasion != main->occasion) && !is_summed)
       text += occasion_text(one).empty() ? extent_text(one) : occasion_text(one);
-    const bool is_severe = one.kind <= Harm::failed_requests, is_first = told.insert(one.kind).second;
+    const bool is_severe = one.kind <= Harm::failed_requests;
+    const bool is_first = told.insert(one.kind).second || (!has_more && one.total > 0 && one.kind == main->kind);
     const bool has_other_fault = is_notable(one) && !one.occasion.empty() && one.occasion != main->occasion;
     const std::size_t left = room(kLengthMax + (is_severe ? 110 : one.is_same_harm(*main) || has_other_fault ? 60 : 0));
     // A harm without its occasion says more than none.

@@ -116,7 +116,7 @@ std::string MechanismWatch::clause(const Clue& clue, const Tally& tally, const Q
       {"a", short_figure(MetricUnit::count, static_cast<double>(record.a))},
       {"b", std::to_string(record.b)},
       {"duration", short_figure(MetricUnit::duration, static_cast<double>(record.a))},
-      {"timeout", record.c == 0 || tally.has_several_timeouts
+      {"timeout", record.c <= 0 || tally.has_several_timeouts
                       ? ""
                       : short_figure(MetricUnit::duration, static_cast<double>(record.c))},
       {"time", when_text(record.time)},

@@ -225,7 +225,8 @@ void MechanismWatch::note(NameId event, const Record& record, Duration timeout) 
                            is_absence(clues_[std::get<0>(known)]) && earlier.node == record.node &&
                            std::get<2>(known) == std::get<2>(source);
     if (known != source && !ends_call) continue;
-    earlier.c = sample.c;
+    // After a failed connection, a later timeout is that of another attempt.
+    earlier.c = known != source && clue.event == kCallReset ? -1 : sample.c;
     if (is_absence(clue)) earlier.time = sample.time;
     return;
   }

@@ -95,9 +95,9 @@ class Explain(ProgramTest):
         finding = self.explain("""{ orrery: 1, title: Layers, run_for: 4s, system: {
             user: { kind: client, mix: { put: 100% }, calls: { api: { timeout: 9s, retry: { max_attempts: 2 } } } },
             api: { kind: service, workers: 99, calls: { db: { timeout: 200ms, retry: { max_attempts: 2 } } } },
-            db: { kind: service, data: key-value, workers: 99 } },
-            faults: [{ during: 1s..3s, loss: db -> api, probability: 100% }] }""")["findings"][0]
-        self.assertIn("no retry on any of 2 calls: none", str(lines(finding, "helps")))
+            db: { kind: service, workers: 999, effects: true } },
+            faults: [{ during: 1s..3s, slow: db, factor: 60 }] }""")
+        self.assertIn("no retry on any of 2 calls: none repeated", str(finding))
 
     def test_more_nodes_are_no_remedy_for_a_partition_of_named_ones(self):
         self.assertNotIn("system.db.count", str(self.explain(DATABASE)))

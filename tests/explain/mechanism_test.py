@@ -49,6 +49,13 @@ class Mechanisms(ProgramTest):
         self.assertIn("connections from api to db failed",
                       self.mechanism("{ during: 2s..4s, isolate: db }", "api.calls.db.connect_timeout=50ms"))
 
+    def test_a_later_timeout_is_not_that_of_a_failed_connection(self):
+        system = SYSTEM.replace("api: { kind: service, workers: 200, calls: { db: { timeout: 200ms } } }", """api: {
+    kind: ambassador, like: envoy, calls: { db: { timeout: 1s, connect_timeout: 50ms, retry: { max_attempts: 3 } } } }""")
+        found = self.findings(CRASH + ", { at: 2s, slow: db-2, factor: 50, for: 2s }", system=system)[0]
+        self.assertIn("from db-1, which was down", str(found["mechanism"]))
+        self.assertNotIn("within 1 s from db-1", str(found["mechanism"]))
+
     def test_retries_are_a_storm_only_if_the_overload_outlasts_the_fault(self):
         retry = "api.calls.db.retry={ max_attempts: 4 }"
         self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db, factor: 5 }", retry), "at db-. grew.*retry storm")

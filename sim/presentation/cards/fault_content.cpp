@@ -271,7 +271,7 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
       const bool is_draining = input.state(node).since <= fault->from &&
                                (is_rolling ? has_begun_to_stop(input, node) : input.file.name(fault->verb) == "stop");
       if (is_rolling && input.state(node).up && input.state(node).since > fault->from)
-        mark_card(content.nodes[index(node)], {"restarted", Ink::good});
+        mark_card(content.nodes[index(node)], {"restarted", input.has_own_claim ? Ink::good : Ink::quiet});
       if (!input.state(node).up || (label.text.empty() && !is_draining)) continue;
       labels[node] = is_draining ? Text{"shutting down", Ink::undecided} : label;
       if (marked.emplace(node, labels[node].text).second) mark_card(content.nodes[index(node)], labels[node]);

@@ -390,7 +390,9 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
       show_waiting(input, all_waiting, card);
     }
     if (group.nodes.size() > 1) show_outcomes(input, group.name, all, all_waiting, is_late, content.groups[group.name]);
-    if (all.endings.total() == 0 && all_waiting > 1) sentence = fmt::format("Requests{} wait for an answer", whose);
+    if (all.endings.total() == all.endings.failed() && all.endings.total() < 2 &&
+        all_waiting > 1 + 10 * all.endings.total())
+      sentence = fmt::format("Requests{} wait for an answer", whose);
     if (sentence.empty() && !input.has_own_claim && (is_late || is_affected(input, group.name, Harm::high_latency)))
       sentence = fmt::format("{}{} take much longer than usual", all.endings.total() > 0 ? "Some requests" : "Requests",
                              whose);

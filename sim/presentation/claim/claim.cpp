@@ -412,6 +412,13 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
     return {"–", fmt::format("{} (warm-up until {})", caption, text_of(claim.begin))};
   if (!value && claim.is_found && claim.metric->name == "lag_time")
     return {"0", fmt::format("new messages processed{}{}{}", claim.scope.empty() ? "" : " by ", claim.scope, period)};
+  // The headline dates damage in hindsight, before its metric can count it.
+  const auto has_begun = [&](const RunFinding& one) {
+    return one.series == claim.metric->name && is_of_data(one.kind) && one.resolution == Duration() &&
+           !one.episodes.empty() && one.episodes.front().begin <= time;
+  };
+  if (claim.is_found && value == 0.0 && std::ranges::any_of(claim.findings, has_begun))
+    return {"–", caption + " (not yet counted)", picture::Ink::refusing};
   if (!value) return {"–", caption + (claim.trailing ? " (no recent sample)" : " (no sample yet)")};
   constexpr double kNotable = 0.05;
   Reading reading{short_figure(claim.metric->unit, *value), caption, ink_of_value(claim, *value, time),

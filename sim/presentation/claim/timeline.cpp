@@ -97,7 +97,9 @@ class TimelineDrawing {
                          .tip = mark.text,
                          .event = mark.event});
       taken_.emplace_back(Point{at.x - 3, at.y}, 6);
-      if (previous < 0) add_plot_label("first violation", at, {Ink::refusing}, true);
+      if (previous < 0)
+        add_plot_label(mark.time < view_.span.to() ? "first violation" : "final check fails", at, {Ink::refusing},
+                       true);
       previous = at.x;
     }
     tag("line");

@@ -1,8 +1,7 @@
 // The story and the verdict of the run. The other variants run afterwards, for their lines and for what compares them.
-import { goToEvent } from "../../export/player/pointing.js";
 import { element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
-import { button, inWords, markOf, messageOf, notify } from "./controls.js";
+import { inWords, markOf, messageOf, notify } from "./controls.js";
 import { runAside } from "./engine.js";
 import { showFindings } from "./findings.js";
 import { refreshStage } from "./stage.js";
@@ -25,9 +24,8 @@ async function drawVerdict({ engine, order }, results, isComplete) {
   setText(element("verdict"), badge[1]);
   setText(element("outcome"), view.run.result = sentence);
   element("checks").replaceChildren(...checks.map(({ verdict, text }) => make("li", "", make("b", verdict, `${markOf(verdict)} ${verdict} `), inWords(text))));
-  // The text is the terminal's, where a command explains a lost write.
-  const parts = data.replace(/^(\w+) +/gm, "$1: ").split(/\(orrery why RUN (\d+)\)/);
-  element("accounts").replaceChildren(...parts.map((part, i) => i % 2 ? button("Why?", () => goToEvent(+part - 1), "plain") : part));
+  // The terminal sets its labels in a column.
+  element("accounts").replaceChildren(data.replace(/^(\w+) +/gm, "$1: "));
   refreshStage();
 }
 
