@@ -29,7 +29,14 @@ void SharedAxis::set(TimeSpan span) {
   emit changed();
 }
 
-void SharedAxis::follow(const std::optional<TimeSpan>& passage, bool glides) {
+void SharedAxis::setFollowsPassages(bool follows) {
+  followsPassages_ = follows;
+  follow(passage_, false);
+}
+
+void SharedAxis::follow(const std::optional<TimeSpan>& played, bool glides) {
+  passage_ = played;
+  const std::optional<TimeSpan> passage = followsPassages_ ? played : std::nullopt;
   if (!passage) isPassageLeft_ = false;
   if (isPassageLeft_ || (!passage && !before_)) return;
   if (!before_) before_ = span_;

@@ -29,7 +29,9 @@ class SharedAxis final : public QObject {
   void fitEvents();
   // Shows the passage that is played slowly, and once there is none what was shown before. `glides`: a step of the way
   // there with each call. Whoever zooms meanwhile keeps what he chose until the next passage.
-  void follow(const std::optional<TimeSpan>& passage, bool glides);
+  void follow(const std::optional<TimeSpan>& played, bool glides);
+  // A passage lasts milliseconds, which only a view of single messages can fill.
+  void setFollowsPassages(bool follows);
 
   // The run's faults stand as bands in every view of the axis. They must outlive the views; nullptr: none are known.
   void setMarks(const Marks* marks) { marks_ = marks; }
@@ -47,6 +49,8 @@ class SharedAxis final : public QObject {
   const Marks* marks_ = nullptr;
   bool showsAll_ = true;            // and goes on to as the run goes on
   std::optional<TimeSpan> before_;  // what was shown before the passage
+  std::optional<TimeSpan> passage_;
+  bool followsPassages_ = true;
   bool isPassageLeft_ = false;      // by whoever zoomed
 };
 

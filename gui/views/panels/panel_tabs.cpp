@@ -70,8 +70,11 @@ void PanelTabs::setOpen(bool open) {
 
 void PanelTabs::makeCurrent() {
   QWidget* page = currentWidget();
-  if (isHidden() || page == nullptr || page->focusProxy() != nullptr) return;
-  QWidget* view = panels_[static_cast<std::size_t>(currentIndex())]->make(session_, page);
+  if (isHidden() || page == nullptr) return;
+  const Panel& panel = *panels_[static_cast<std::size_t>(currentIndex())];
+  if (panel.place == Panel::Place::belowStage) SharedAxis::of(session_).setFollowsPassages(panel.id == u"spacetime");
+  if (page->focusProxy() != nullptr) return;
+  QWidget* view = panel.make(session_, page);
   if (auto* timed = qobject_cast<TimeView*>(view)) timed->setGutterWidth(Transport::kAxisLeft);
   page->layout()->addWidget(view);
   page->setFocusProxy(view);
