@@ -266,7 +266,7 @@ void TimeView::paintCover(QPainter& painter, const TimelineAxis& shown) {
   if (isPassive_) return;
   painter.setFont(look.words(12));
   painter.setPen(look.quietInk());
-  const QString text = tr("Not played yet. Press Space to play or U to reveal.");
+  const QString text = tr("The rest appears as the run plays. Press U to reveal it.");
   const QRectF words = painter.fontMetrics().boundingRect(text);
   if (words.width() + 24 * scale() > area.width() || words.height() > area.height()) return;
   // Away from the captions at the playhead.
