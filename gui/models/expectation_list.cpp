@@ -38,6 +38,23 @@ std::string ExpectationList::summary() const {
   return {};
 }
 
+namespace {
+
+// The claim names the invariant, so the figure says how it was violated.
+std::string figureOf(const ExpectationFinding& found, const RunResult& result,
+                     const std::optional<Scenario>& scenario) {
+  if (!scenario || found.finding.verdict != Verdict::failed) return found.finding.figure;
+  for (const Expectation& one : scenario->expectations) {
+    if (one.kind != ExpectationKind::invariants || claim_text(one) != found.claim) continue;
+    const auto invariant = std::ranges::find(result.invariants, one.subject, &InvariantFinding::name);
+    if (invariant != result.invariants.end() && !invariant->breaches.empty())
+      return with_hint({Verdict::failed, invariant->breaches.front().text}, one).figure;
+  }
+  return found.finding.figure;
+}
+
+}  // namespace
+
 ExpectationList expectationsOf(const RunSession& session, const std::optional<Scenario>& scenario) {
   ExpectationList list;
   std::optional<RunResult> result;
@@ -50,7 +67,7 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
   if (result) {
     list.findings = listed_findings(*result, faults);
     for (const ExpectationFinding& one : result->expectations)
-      list.lines.push_back({one.finding.verdict, one.claim, one.finding.figure});
+      list.lines.push_back({one.finding.verdict, one.claim, figureOf(one, *result, scenario)});
     // As in the terminal, so that both count the same.
     for (const InvariantFinding& one : result->invariants)
       if (one.breach_count > 0 && !one.breach_is_expected && !has_expectation_on(*result, one))
@@ -71,7 +88,8 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
   } else if (scenario) {
     for (const Expectation& one : scenario->expectations)
       if (one.variant.empty() || one.variant == session.file().head().variant)
-        list.lines.push_back({std::nullopt, claim_text(one), bounds_text(one)});
+        list.lines.push_back(
+            {std::nullopt, claim_text(one), one.kind == ExpectationKind::invariants ? "" : bounds_text(one)});
   }
   for (auto& line : list.lines) {
     line.claim = faults.claim(line.claim);

@@ -68,6 +68,7 @@ TEST_CASE("a finding leads to its beginning, and a remedy to the comparison with
   room.bringToFront("verdict");
   CHECK_THAT(one.list().toPlainText().toStdString(), Catch::Contains("CAUSE\nThe slowdown of web"));
   CHECK_FALSE(one.list().toPlainText().contains("In the rerun"));
+  CHECK(one.list().toPlainText().section("CAUSE", 1, 1).count("HELPS") == 1);
 
   QSignalSpy compared(&one.window, &MainWindow::compareOpened);
   for (const char* label : {"helps", "cause", "helps"}) {

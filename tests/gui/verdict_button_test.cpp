@@ -1,6 +1,8 @@
 // The verdict above the stage, whatever columns are shown.
 #include "views/common/verdict_button.h"
 
+#include <fstream>
+
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTest>
@@ -9,8 +11,9 @@
 
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
-#include "views/stage/stage.h"
+#include "run_file/closing.h"
 #include "views/editor/editor_desk.h"
+#include "views/stage/stage.h"
 #include "views/window/main_window.h"
 #include "views/window/run_room.h"
 
@@ -39,6 +42,26 @@ TEST_CASE("a verdict in a word: how many failed, else how many are undecided, el
   open.whole.reset();
   open.lines.push_back({std::nullopt, "claim", "at most 1"});
   CHECK(open.summary() == "○ 1 pending");
+}
+
+TEST_CASE("an invariant that was expected to hold says how it was violated, without repeating its name") {
+  const QTemporaryDir folder;
+  const std::string path = folder.filePath("lost.yaml").toStdString();
+  std::ofstream(path) << R"(orrery: 1
+title: Lost disk
+run_for: 2s
+system:
+  user: { kind: client, mix: { put: 100% }, arrivals: constant rate=50/s, calls: { store: { timeout: 100ms } } }
+  store: { kind: service, data: key-value }
+faults: [{ at: 1s, crash: store, disk: lose, for: 10ms }]
+expect: [{ invariants: nothing-lost }]
+)";
+  const test::MadeRun run(path);
+  const auto session = run.session();
+  const ExpectationLine line = expectationsOf(*session, run_file::scenario_of(session->file())).lines.at(0);
+  CHECK(line.claim == "invariant nothing-lost");
+  CHECK(line.verdict == Verdict::failed);
+  CHECK_THAT(line.figure, !Catch::Contains("nothing-lost"));
 }
 
 TEST_CASE("a failed expectation is seen in the top bar, and explained by a click or by V") {

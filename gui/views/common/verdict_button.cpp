@@ -93,12 +93,6 @@ QString overallHtml(const ExpectationList& list, const QString& caveat) {
                   colourOf({style.ink, 0, 0.12}));
 }
 
-// The figure of one invariant can end with its name, which the claim has already given.
-QString withoutEcho(const ExpectationLine& line) {
-  const QString figure = qt(line.figure), echo = QStringLiteral(": ") + qt(line.claim).section(u' ', -1);
-  return figure.endsWith(echo) ? figure.chopped(echo.size()) : figure;
-}
-
 QString expectationsHtml(const ExpectationList& list, std::initializer_list<std::optional<Verdict>> verdicts) {
   QString all;
   for (const std::optional<Verdict>& verdict : verdicts) {
@@ -107,7 +101,7 @@ QString expectationsHtml(const ExpectationList& list, std::initializer_list<std:
     for (const ExpectationLine& one : list.lines)
       if (one.verdict == verdict)
         items += itemHtml(style.sign, style.ink,
-                          htmlOf(capitalised(qt(one.claim).replace(u'_', u' '))) + remarkHtml(withoutEcho(one)));
+                          htmlOf(capitalised(qt(one.claim).replace(u'_', u' '))) + remarkHtml(qt(one.figure)));
     if (!items.isEmpty()) all += QStringLiteral("<h4>%1</h4>%2").arg(style.heading, items);
   }
   return all;
@@ -125,8 +119,9 @@ QString explanationHtml(const QJsonArray& explained, qsizetype position) {
     if (!lines[i][u"overrides"].toArray().isEmpty())
       text = linkHtml(QStringLiteral("compare:%1#%2").arg(position).arg(i), text, QObject::tr("Compare"));
     for (const auto& harm : lines[i][u"adds"].toArray())
-      text += remarkHtml(QObject::tr("but %1").arg(harm.toString()), Look::instance().of(Tone::failing));
-    if (const QString label = lines[i][u"label"].toString(); !label.isEmpty())
+      text += remarkHtml(QObject::tr("but %1").arg(harm.toString().replace(u'_', u' ')),
+                         Look::instance().of(Tone::failing));
+    if (const QString label = lines[i][u"label"].toString(); i == 0 || lines[i - 1][u"label"] != label)
       rows += QStringLiteral("<p style='color:%1; font-size:%2px'>%3</p>")
                   .arg(Look::instance().quietInk().name(), QString::number(scaledPixels(11)), htmlOf(label.toUpper()));
     rows += QStringLiteral("<div style='margin-top:3px'>%1</div>").arg(text);
