@@ -3,6 +3,7 @@
 #include <catch2/catch.hpp>
 
 #include "presentation/scene/layout.h"
+#include "presentation/scene/sheet.h"
 #include "presentation/scene_checks.h"
 #include "scenario/load.h"
 #include "support/traced_run.h"
@@ -255,6 +256,17 @@ TEST_CASE("text loses whole clauses, and a name its middle") {
   CHECK(picture::clauses_within("3 lost (v1, v2, v3)", text_width("3 lost (v1, v2")) == "3 lost");
   CHECK(picture::clauses_within("3 entries are not committed", 60).empty());
   CHECK(picture::elided("ääääääää-12", text_width("ää…-12")) == "ää…-12");
+}
+
+TEST_CASE("a label stays off a group's frame, unless it has no other place") {
+  const auto right_end = [](const Polyline& way) {
+    Sheet sheet({0, 0, 600, 200});
+    sheet.add_frame({300, 0, 300, 200});
+    sheet.label(way, {"breaker closed"});
+    return sheet.finish(1).shapes.at(0).points.at(1).x;
+  };
+  CHECK(right_end({{180, 100}, {380, 100}}) <= 300);
+  CHECK(right_end({{290, 100}, {310, 100}}) > 300);
 }
 
 }  // namespace

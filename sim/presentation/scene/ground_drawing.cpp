@@ -19,6 +19,7 @@ bool includes_all(const std::vector<NodeId>& side, std::span<const NodeId> nodes
 void draw_ground(Sheet& sheet, const Rect& area, const SceneGroup& group, const Text& heading) {
   sheet.box(area, kGroundRadius, tinted(heading.ink, is_emphasised(heading.ink) ? 0.08 : 0.06),
             tinted(heading.ink, 0.25));
+  sheet.add_frame(area);
   const std::string text = clauses_within(heading.text, area.width - 24, kStrong);
   if (text.empty()) return;
   const Rect line{area.x + 12, area.y + 5, text_width(text, kStrong), kLineHeight};

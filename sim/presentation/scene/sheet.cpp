@@ -104,7 +104,8 @@ Rect Sheet::shorten(Rect card, double height) {
   return {card.x, card.y, card.width, height};
 }
 
-bool Sheet::try_label(const Polyline& way, const std::vector<std::string>& lines, Ink ink, double offset) {
+bool Sheet::try_label(const Polyline& way, const std::vector<std::string>& lines, Ink ink, double offset,
+                      bool may_cross_frames) {
   double width = 0;
   for (const std::string& one : lines) width = std::max(width, text_width(one, kStrong) + 2 * kPillPadding);
   const double height = kPillHeight + (kLineHeight - 2) * static_cast<double>(lines.size() - 1);
@@ -118,6 +119,11 @@ bool Sheet::try_label(const Polyline& way, const std::vector<std::string>& lines
       const Vec2 centre = offset > 0 ? anchor + aside * side : anchor;
       const Rect area{std::round(centre.x - width / 2), std::round(centre.y - height / 2), width, height};
       if (!is_free(area.grown(2)) || !is_clear(area.grown(1), way)) continue;
+      const auto is_crossed = [&](const Rect& frame) {
+        return frame.overlaps(area) &&
+               !(frame.contains({area.x, area.y}) && frame.contains({area.right(), area.bottom()}));
+      };
+      if (!may_cross_frames && std::ranges::any_of(frames_, is_crossed)) continue;
       take(area);
       labels_.push_back({area, lines, ink, anchor});
       return true;
@@ -132,16 +138,17 @@ void Sheet::place_label(const Request& request) {
   for (std::string rest = text.text; !rest.empty();
        rest = clauses_within(rest, text_width(rest, kStrong) - 1, kStrong)) {
     const double width = text_width(rest, kStrong);
-    for (int step = 0; step * kStep <= reach; ++step)
-      for (const double share : {1.0, 0.66, 0.45}) {
-        const std::vector<std::string> lines = wrapped_lines(rest, width * share + 1, kStrong);
-        const auto is_whole = [&](const std::string& one) {
-          return rest.find(one) != std::string::npos && !one.empty();
-        };
-        if (lines.size() <= (width > 140 ? 3 : 2) && std::ranges::all_of(lines, is_whole) &&
-            try_label(way, lines, text.ink, step * kStep))
-          return;
-      }
+    std::vector<std::vector<std::string>> wrappings;
+    for (const double share : {1.0, 0.66, 0.45}) {
+      std::vector<std::string> lines = wrapped_lines(rest, width * share + 1, kStrong);
+      const auto is_whole = [&](const std::string& one) { return rest.find(one) != std::string::npos && !one.empty(); };
+      if (lines.size() <= (width > 140 ? 3 : 2) && std::ranges::all_of(lines, is_whole))
+        wrappings.push_back(std::move(lines));
+    }
+    for (const bool may_cross_frames : {false, true})
+      for (int step = 0; step * kStep <= (may_cross_frames ? reach : std::min(reach, 3 * kStep)); ++step)
+        for (const std::vector<std::string>& lines : wrappings)
+          if (try_label(way, lines, text.ink, step * kStep, may_cross_frames)) return;
   }
 }
 

@@ -34,6 +34,8 @@ class Sheet {
   void pill(const Rect& area, const std::vector<std::string>& lines, Ink ink);
 
   void take(const Rect& area) { taken_.push_back(area); }
+  // Labels stay inside or outside the area, where they have room to.
+  void add_frame(const Rect& area) { frames_.push_back(area); }
   bool is_free(const Rect& area) const;
   // No line passes through the area, except those that run along `own`.
   bool is_clear(const Rect& area, const Polyline& own = {}) const;
@@ -62,11 +64,12 @@ class Sheet {
     double reach;
   };
   void place_label(const Request& request);
-  bool try_label(const Polyline& way, const std::vector<std::string>& lines, Ink ink, double offset);
+  bool try_label(const Polyline& way, const std::vector<std::string>& lines, Ink ink, double offset,
+                 bool may_cross_frames);
 
   Rect bounds_;
   std::vector<Shape> shapes_;
-  std::vector<Rect> taken_;
+  std::vector<Rect> taken_, frames_;
   std::vector<std::pair<Rect, Polyline>> lines_;    // with their bounds
   std::vector<std::pair<Rect, double>> shortened_;  // with the new bottom
   std::vector<Vec2> crosses_;                       // drawn above the cards
