@@ -4,6 +4,7 @@
 #include <array>
 
 #include "models/qt_text.h"
+#include "presentation/cards/phrases.h"
 #include "presenters/run_session.h"
 #include "services/clients/client_events.h"
 
@@ -60,7 +61,8 @@ Rate Playback::effectiveRate() const {
 QString Playback::slowFor() const {
   if (effectiveRate() == rate()) return {};
   const PacedStretch* stretch = slowest(session_.time());
-  if (stretch->message) return tr("%1 in flight").arg(qt(session_.file().name(stretch->message->name)));
+  if (stretch->message)
+    return tr("%1 in flight").arg(qt(scene::phrase::spaced(session_.file().name(stretch->message->name))));
   if (!stretch->wait) return tr("waiting");
   switch (stretch->wait->what) {
     case FollowedWait::For::patience: {

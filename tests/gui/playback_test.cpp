@@ -157,7 +157,7 @@ TEST_CASE("playback says what is on its way or waited for where it slows down, a
   const Name leads("became_leader");
   const auto leader = player.session->file().events_of(RecordKind::event, leads.id(), player.session->event(), 1).at(0);
   player.session->seek(leader.record.time - 1_us);
-  CHECK(player.playback.slowFor() == "RequestVoteReply in flight");
+  CHECK(player.playback.slowFor() == "request vote reply in flight");
   player.session->seek(Instant::at(1_s));
   CHECK(player.playback.slowFor().isEmpty());
   player.session->seek(Instant::at(2100_ms));

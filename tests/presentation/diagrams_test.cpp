@@ -195,6 +195,7 @@ TEST_CASE("the monolith empties, bands have one scale, shadow traffic is dashed 
            one.record.time.seconds() > 5 && one.record.time.seconds() < 7;
   });
   CHECK(served == 3);
+  CHECK(split[1].tip == "3 of 4");
   CHECK(split[1].stroke_width == Approx(3 * split[0].stroke_width));
   CHECK(split[0].stroke_width + split[1].stroke_width == Approx(bands(7000, "checkout").at(0).stroke_width));
   CHECK(bands(19'000, "catalog").size() == 1);
@@ -239,10 +240,10 @@ TEST_CASE("the state is the fold of the events beside it, also after a crash") {
 
 TEST_CASE("a query is marked stale while the read side lacks a version") {
   DrawnRun run("cqrs/first-stale-read");
-  CHECK_THAT(run.at(6500).summary, Contains("STALE READ") && Contains("got v1, but v2 was written") &&
+  CHECK_THAT(run.at(6500).summary, Contains(": stale read") && Contains("got v1, but v2 was written") &&
                                        Contains("write-model: key 1 is at v2") &&
                                        Contains("read-model: key 1 is at v1") && Contains("1 behind"));
-  CHECK_THAT(run.at(10'900).summary, !Contains("STALE READ") && Contains("got v3, up to date") &&
+  CHECK_THAT(run.at(10'900).summary, !Contains(": stale read") && Contains("got v3, up to date") &&
                                          Contains("caught up") && Contains("Stale queries so far: 4 of 9"));
 }
 

@@ -159,6 +159,23 @@ TEST_CASE("the breaker panel says why a breaker opened") {
   CHECK(run.source->probe(0, Instant::at(3_s)).event.has_value());
 }
 
+TEST_CASE("the breaker panel shows the calls of a breaker that never opens") {
+  PanelRun run("breaker", "circuit-breaker/first-trip", {"--until", "1500ms"});
+  CHECK(run.summary(1_s) == "caller-1: closed since the start\n");
+  CHECK(run.lanes().at(0).shapes.size() == 2);
+}
+
+TEST_CASE("the migration panel counts the first requests of a canary instead of giving their share") {
+  PanelRun run("migration", "strangler-fig/first-migration");
+  CHECK_THAT(run.source->captions(Instant::at(15_s)).at(1), StartsWith("2 of 2 to the new service"));
+}
+
+TEST_CASE("the event store panel has the lag of each reader on the time axis") {
+  PanelRun run("events", ORRERY_SOURCE_DIR "/tests/presentation/several-stores.yaml");
+  CHECK(subjects_of(run.lanes(), "projection") == std::vector<std::string>{"auditor"});
+  CHECK_THAT(run.source->captions(Instant::at(2_s)).at(2), StartsWith("auditor "));
+}
+
 TEST_CASE("the ambassador panel counts dense attempts, draws sparse ones, and details the selected request") {
   PanelRun run("ambassador", "ambassador/slow-replica", {"--variant", "per-try", "--until", "12s"});
   CHECK_THAT(texts_of(run.lanes()), !Contains("attempt 1"));

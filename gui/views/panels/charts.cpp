@@ -8,6 +8,7 @@
 #include "models/label_place.h"
 #include "models/qt_text.h"
 #include "patterns/registry.h"
+#include "presentation/cards/phrases.h"
 #include "run/captions.h"
 #include "run/metrics.h"
 #include "views/common/look.h"
@@ -294,7 +295,8 @@ void ChartsView::paintOnTop(QPainter& painter, const TimelineAxis& axis, const Q
     if (scale_of.plot.bottom() < visible.top() || scale_of.plot.top() > visible.bottom()) continue;
     painter.setFont(look.words(11));
     const Series& series = table_->series[i];
-    const QString text = figureOf(series, series.values[bucket]);
+    if (!series.values[bucket]) continue;
+    const QString text = qt(short_figure(series.unit, series.values[bucket].value_or(0)));
     const double width = painter.fontMetrics().horizontalAdvance(text) + 14 * s;
     const double x = besidePlayhead(axis, width);
     const double y = scale_of.yOf(series.values[bucket].value_or(0));
@@ -328,7 +330,12 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
     };
     write(capitalised(nameOf(series)), look.ink());
     painter.setFont(look.words(11));
-    write(series.of.empty() ? tr("whole system") : qt(series.of), look.quietInk());
+    const QString subject = series.of.empty() ? tr("whole system") : qt(series.of);
+    const bool isPerBucket = series.statistic.empty() && !series.isRunningTotal &&
+                             (series.unit == MetricUnit::count || series.unit == MetricUnit::duration);
+    write(isPerBucket ? tr("%1, every %2").arg(subject, qt(scene::phrase::duration(table_->startOf(1).since_start())))
+                      : subject,
+          look.quietInk());
     if (!other_.series.empty()) {
       write("╌╌ " + figureOf(series, other_.series[i].whole), look.quietInk());
       write("━━ " + figureOf(series, series.whole), look.of(Tone::serving));

@@ -52,12 +52,9 @@ class StateDelegate final : public QStyledItemDelegate {
       painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
     }
     if (isChanged && index.column() == StateModel::valueColumn) {
-      // A bar and weight, so that it is seen without colour too.
-      font.setWeight(QFont::Bold);
-      painter->fillRect(QRect(option.rect.left(), option.rect.top() + qRound(3 * s), qRound(3 * s),
+      painter->fillRect(QRect(option.rect.left(), option.rect.top() + qRound(3 * s), qRound(2 * s),
                               option.rect.height() - qRound(6 * s)),
                         look.of(Standing::in_charge));
-      text.setLeft(text.left() + qRound(4 * s));
     }
     painter->setFont(font);
     painter->setPen(ink);
@@ -68,11 +65,17 @@ class StateDelegate final : public QStyledItemDelegate {
   }
 
   QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
-    const double s = Look::instance().scale();
+    const Look& look = Look::instance();
+    const double s = look.scale();
+    if (!index.parent().isValid()) return {10, qRound(42 * s)};
+    const auto& tree = *static_cast<const QTreeView*>(parent());
     const bool hasTime = !index.siblingAtColumn(StateModel::sinceColumn).data().toString().isEmpty();
-    const qsizetype length = index.siblingAtColumn(StateModel::valueColumn).data().toString().size();
-    const auto lines = static_cast<double>(std::clamp<qsizetype>(1 + length / (hasTime ? 15 : 26), 1, 4));
-    return {10, qRound((index.parent().isValid() ? 12 + 16 * lines : 42) * s)};
+    const int width =
+        tree.columnWidth(StateModel::valueColumn) + (hasTime ? 0 : tree.columnWidth(StateModel::sinceColumn));
+    const QString value = index.siblingAtColumn(StateModel::valueColumn).data().toString();
+    const qsizetype lines =
+        std::max<qsizetype>(1, linesWithin(value, look.words(12.5), {width - 8 * s, 70 * s}).size());
+    return {10, qRound((10 + 16 * static_cast<double>(lines)) * s)};
   }
 };
 
@@ -129,6 +132,7 @@ void InspectorView::makeTree() {
   tree_->header()->setSectionResizeMode(QHeaderView::Fixed);
   tree_->header()->setStretchLastSection(false);
   tree_->header()->setSectionResizeMode(StateModel::valueColumn, QHeaderView::Stretch);
+  connect(tree_->header(), &QHeaderView::sectionResized, tree_, &QTreeView::doItemsLayout, Qt::QueuedConnection);
   connect(&model_, &QAbstractItemModel::modelReset, this, [this] {
     tree_->expandAll();
     for (int i = 0; i < model_.rowCount(); ++i) tree_->setFirstColumnSpanned(i, {}, true);

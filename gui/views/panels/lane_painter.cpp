@@ -22,6 +22,12 @@ void drawOnPlate(QPainter& painter, const QRectF& where, const QString& text, co
   painter.drawText(where, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextDontClip, text);
 }
 
+// The rows of a list are too low to be ruled.
+void drawRuleAbove(QPainter& painter, const picture::Lane& lane, double top, double width) {
+  if (top > 0 && (lane.is_heading || (!lane.label.empty() && lane.height >= 19)))
+    painter.fillRect(QRectF(0, std::ceil(top), width, 1), Look::instance().hairline());
+}
+
 bool isVerticalLine(const picture::Shape& shape) {
   return shape.form == picture::Form::series && shape.points.size() == 2 && shape.points[0].x == shape.points[1].x;
 }
@@ -77,8 +83,7 @@ void LanePainter::forVisible(QPainter& painter, const QRect& visible,
 
 void LanePainter::paintShapes(QPainter& painter, const QRect& visible) const {
   forVisible(painter, visible, [&](std::size_t lane) {
-    if (lanes_[lane].is_heading)
-      painter.fillRect(QRectF(0, tops_[lane], visible.width(), 1), Look::instance().hairline());
+    drawRuleAbove(painter, lanes_[lane], tops_[lane], visible.width());
     gui::paintShapes(painter, lanes_[lane].shapes, mappingOf(lane));
   });
 }
@@ -152,7 +157,7 @@ void LanePainter::paintCaptions(QPainter& painter, const QRect& visible, std::sp
     if (lane >= captions.size() || captions[lane].empty() || height < 8) return;
     painter.setFont(look.words(std::min(12.0, height)));
     const QFontMetricsF metrics(painter.font());
-    QString text = qt(captions[lane]);
+    QString text = typeset(qt(captions[lane]));
     if (metrics.horizontalAdvance(text) > width_ - 6 * s) text = text.section("; ", 0, 0);
     text = metrics.elidedText(text, Qt::ElideRight, width_ - 6 * s);
     const double width = metrics.horizontalAdvance(text);
@@ -176,7 +181,7 @@ void LanePainter::paintGutter(QPainter& painter, const QRect& visible, std::opti
     const QRectF area(0, tops_[at], visible.width() - 1, tops_[at + 1] - tops_[at]);
     if (selected == lane.subject.node && lane.subject.type != "stream")
       painter.fillRect(area, QApplication::palette().color(QPalette::Highlight));
-    if (lane.is_heading) painter.fillRect(QRectF(area.topLeft(), QSizeF(area.width(), 1)), look.hairline());
+    drawRuleAbove(painter, lane, area.top(), area.width());
     const double labelHeight = lane.label.empty() ? 0 : std::min(kLabelHeight, lane.height);
     const auto entries =
         std::min(lane.legend.size(), static_cast<std::size_t>((lane.height - labelHeight) / kEntryHeight));

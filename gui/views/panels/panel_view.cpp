@@ -93,6 +93,7 @@ void PanelView::refresh() {
         invalidate();
       }
       picture::PanelMoment moment = source_->at(session().frame(), room);
+      if (details_.lanes().empty() != moment.details.empty()) invalidate();
       details_.setLanes(std::move(moment.details), lanes_.bottom(), [s = scale()](double x) { return x * s; }, width);
       marked_ = std::move(moment.marked);
       captions_ = source_->captions(session().time());
@@ -249,12 +250,21 @@ void PanelView::paintContent(QPainter& painter, const TimelineAxis& /*axis*/, co
   lanes_.paintShapes(painter, visible);
 }
 
+void PanelView::paintDetailsGround(QPainter& painter, const QRect& visible) const {
+  if (details_.lanes().empty()) return;
+  const double top = std::round(lanes_.bottom());
+  painter.fillRect(QRectF(0, top, visible.width(), std::max(0.0, visible.bottom() + 1 - top)),
+                   Look::instance().ground());
+  painter.fillRect(QRectF(0, top, visible.width(), 1), Look::instance().hairline());
+}
+
 void PanelView::paintMoment(QPainter& painter, const TimelineAxis& /*axis*/, const QRect& visible) {
   const auto isSelected = [this](RecordId event) {
     return session().selectedEvent() == event || session().isInChain(event);
   };
   lanes_.paintOutlines(painter, visible,
                        [&](RecordId event) { return isSelected(event) || std::ranges::count(marked_, event) > 0; });
+  paintDetailsGround(painter, visible);
   details_.paintShapes(painter, visible);
   details_.paintOutlines(painter, visible, isSelected);
   details_.paintTexts(painter, visible, visible.width(), std::nullopt);
@@ -271,6 +281,7 @@ void PanelView::paintGutter(QPainter& painter, const QRect& visible) {
 }
 
 void PanelView::paintGutterMoment(QPainter& painter, const QRect& visible) {
+  paintDetailsGround(painter, visible);
   details_.paintGutter(painter, visible, session().selectedNode());
 }
 

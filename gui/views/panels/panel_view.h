@@ -26,7 +26,7 @@ class PanelView final : public TimeView {
 
  protected:
   int contentHeight() const override { return static_cast<int>(details_.bottom()); }
-  double axisBottom() const override { return lanes_.bottom(); }
+  double axisBottom() const override { return details_.lanes().empty() ? 1e9 : lanes_.bottom(); }
   void paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
   void paintMoment(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
   void paintOnTop(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
@@ -49,6 +49,8 @@ class PanelView final : public TimeView {
   picture::Viewport sourceViewport() const;
   void followSelection();
 
+  // The details stand on a ground of their own, since they are not on the time axis.
+  void paintDetailsGround(QPainter& painter, const QRect& visible) const;
   void showHeader(const std::vector<picture::Headline>& headlines);
   void showButtons();
   void placeHeader();

@@ -37,6 +37,58 @@ bool tells(NameId event) {
   return known != nullptr && known->weight == Weight::story;
 }
 
+void drawArrow(QPainter& painter, const Arrow& arrow, QPointF start, QPointF tip, bool isSelected, bool isQuiet) {
+  const double s = Look::instance().scale();
+  QColor color = colorOf(arrow.look);
+  if (isQuiet) color.setAlphaF(0.35F);
+  if (arrow.isLost || arrow.isRefusal) color = Look::instance().of(Tone::failing);
+  const double width = isSelected ? 3 * s : 1;
+  painter.setPen(QPen(isSelected ? Look::instance().ink() : color, width,
+                      arrow.isLost        ? Qt::DashLine
+                      : arrow.attempt > 1 ? Qt::DashDotLine
+                                          : Qt::SolidLine));
+  if (arrow.isLost) {
+    const QPointF lost = start + (tip - start) * 0.6;
+    painter.drawLine(start, lost);
+    painter.setPen(QPen(color, 1.6 * s));
+    drawCross(painter, lost, 4 * s);
+    return;
+  }
+  painter.drawLine(start, tip);
+  if (isQuiet) return;
+  drawHead(painter, arrow.look, start, tip, 6 * s);
+  if (!arrow.isRefusal) return;
+  // A bar above its head, as across the message on the stage.
+  painter.setPen(QPen(color, 2 * s));
+  const QLineF unit = QLineF(tip, start).unitVector();
+  const QPointF back(unit.dx() * s, unit.dy() * s), across(-back.y(), back.x());
+  painter.drawLine(tip + 9 * back - 4 * across, tip + 9 * back + 4 * across);
+}
+
+// An example of each kind of arrow in view.
+void paintKey(QPainter& painter, QRectF room, const std::vector<Arrow>& arrows) {
+  constexpr const char* kLooks[] = {"request", "response", "vote request", "vote", "heartbeat", "bulk transfer"};
+  std::map<std::size_t, std::pair<const char*, const Arrow*>> examples;
+  for (const Arrow& arrow : arrows) {
+    const auto look = static_cast<std::size_t>(arrow.look);
+    const std::size_t rank = arrow.isLost ? 8 : arrow.isRefusal ? 7 : arrow.attempt > 1 ? 6 : look;
+    examples.try_emplace(rank,
+                         rank == 8   ? "lost"
+                         : rank == 7 ? "rejected or failed"
+                         : rank == 6 ? "retry"
+                                     : kLooks[look],
+                         &arrow);
+  }
+  const double s = Look::instance().scale(), y = room.center().y();
+  for (const auto& [rank, example] : examples) {
+    drawArrow(painter, *example.second, {room.left(), y}, {room.left() + 26 * s, y}, false, false);
+    painter.setPen(Look::instance().quietInk());
+    QRectF used;
+    painter.drawText(room.adjusted(32 * s, 0, 0, 0), Qt::AlignVCenter, QObject::tr(example.first), &used);
+    room.setLeft(used.right() + 18 * s);
+  }
+}
+
 }  // namespace
 
 SpaceTimeView::SpaceTimeView(RunSession& session, QWidget* parent)
@@ -223,33 +275,8 @@ void SpaceTimeView::paintArrow(QPainter& painter, const TimelineAxis& axis, cons
   const auto from = yOf(arrow.from);
   const auto to = yOf(arrow.to);
   if (!from || !to) return;
-  const double s = scale();
-  const QPointF start(axis.xOf(arrow.sent), *from);
-  const QPointF tip(axis.xOf(arrow.arrives), *to);
-  const bool isSelected = session().selectedEvent() == arrow.ends;
-  QColor color = colorOf(arrow.look);
-  if (isQuiet) color.setAlphaF(0.35F);
-  if (arrow.isLost || arrow.isRefusal) color = Look::instance().of(Tone::failing);
-  const double width = isSelected ? 3 * s : 1;
-  painter.setPen(QPen(isSelected ? Look::instance().ink() : color, width,
-                      arrow.isLost        ? Qt::DashLine
-                      : arrow.attempt > 1 ? Qt::DashDotLine
-                                          : Qt::SolidLine));
-  if (arrow.isLost) {
-    const QPointF lost = start + (tip - start) * 0.6;
-    painter.drawLine(start, lost);
-    painter.setPen(QPen(color, 1.6 * s));
-    drawCross(painter, lost, 4 * s);
-    return;
-  }
-  painter.drawLine(start, tip);
-  if (isQuiet) return;
-  drawHead(painter, arrow.look, start, tip, 6 * s);
-  if (!arrow.isRefusal) return;
-  // A bar above its head, as across the message on the stage.
-  painter.setPen(QPen(color, 2 * s));
-  const double off = (start.y() < tip.y() ? -9 : 9) * s;
-  painter.drawLine(tip + QPointF(-4 * s, off), tip + QPointF(4 * s, off));
+  drawArrow(painter, arrow, {axis.xOf(arrow.sent), *from}, {axis.xOf(arrow.arrives), *to},
+            session().selectedEvent() == arrow.ends, isQuiet);
 }
 
 void SpaceTimeView::paintMark(QPainter& painter, const TimelineAxis& axis, const EventMark& mark) const {
@@ -328,13 +355,12 @@ void SpaceTimeView::paintMoment(QPainter& painter, const TimelineAxis& axis, con
   painter.drawLine(strip.topLeft(), strip.topRight());
   painter.setFont(look.words(11));
   painter.setPen(look.quietInk());
-  const QString told = model_.between(axis.span()).isGathered
-                           ? tr("The height of a band shows the event rate. Press + to zoom in to single messages.")
-                           : tr("filled: request; hollow: response; diamond: vote; small: heartbeat; barred: rejected "
-                                "or failed; cross: lost");
-  const QRectF text = strip.adjusted(6 * scale(), 0, -6 * scale(), 0);
-  painter.drawText(text, Qt::AlignVCenter | Qt::AlignLeft,
-                   painter.fontMetrics().elidedText(told, Qt::ElideRight, qRound(text.width())));
+  const SpaceTimePicture& picture = model_.between(axis.span());
+  const QRectF room = strip.adjusted(6 * scale(), 0, -6 * scale(), 0);
+  if (!picture.isGathered) return paintKey(painter, room, picture.arrows);
+  const QString told = tr("The height of a band shows the event rate. Press + to zoom in to single messages.");
+  painter.drawText(room, Qt::AlignVCenter,
+                   painter.fontMetrics().elidedText(told, Qt::ElideRight, qRound(room.width())));
 }
 
 TimeView::Hit SpaceTimeView::arrowOrMarkAt(const QPointF& at) {

@@ -50,7 +50,8 @@ StoryPanel::StoryPanel(const run_file::Head& head, QAction* play, QWidget* paren
   QVBoxLayout& column = columnOf(*this);
   addParagraph(column, qt(head.title.empty() ? head.scenario : head.title), 18, QFont::DemiBold)
       ->setContentsMargins(0, 0, 24, 0);
-  name_ = addParagraph(column, qt(head.scenario), 12);
+  name_ = addParagraph(column, {}, 12);
+  name_->hide();
   name_->setForegroundRole(QPalette::PlaceholderText);
   if (!head.overrides.empty())
     addParagraph(column, tr("Changed run: the story and the expectations describe the original."), 12, QFont::DemiBold);
@@ -63,7 +64,10 @@ StoryPanel::StoryPanel(const run_file::Head& head, QAction* play, QWidget* paren
   column.addStretch(1);
 }
 
-void StoryPanel::showSavedAs(const QString& file) { name_->setText(tr("saved as %1").arg(file)); }
+void StoryPanel::showSavedAs(const QString& file) {
+  name_->setText(tr("saved as %1").arg(file));
+  name_->show();
+}
 
 KnobPanel::KnobPanel(const run_file::Head& head, const std::vector<Knob>& knobs, QWidget* parent)
     : QScrollArea(parent), order_(orderOf(head)) {

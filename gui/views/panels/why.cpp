@@ -41,7 +41,8 @@ class WhyDelegate final : public QStyledItemDelegate {
     painter->setPen(QPen(look.hairline(), 2 * s));
     painter->drawLine(QPointF(x, isFirst ? y : where.top()), QPointF(x, isLast ? y : where.bottom()));
     const int hop = index.data(WhyModel::hopRole).toInt();
-    const QColor ink = look.ofSentence(static_cast<Tone>(index.data(WhyModel::toneRole).toInt()));
+    const auto tone = static_cast<Tone>(index.data(WhyModel::toneRole).toInt());
+    const QColor ink = look.ofSentence(tone);
     const double radius = (hop > 0 ? 10 : 4) * s;
     const QRectF disc(x - radius, y - radius, 2 * radius, 2 * radius);
     painter->setPen(QPen(hop > 0 ? textColourOf(picture::Ink::good) : ink, 1.5 * s));
@@ -69,7 +70,7 @@ class WhyDelegate final : public QStyledItemDelegate {
     QRectF text(head.bottomLeft(), QPointF(right, where.bottom())), used;
     for (const auto& [role, pixels] : kParagraphs) {
       painter->setFont(look.words(pixels));
-      painter->setPen(role == WhyModel::whatRole ? ink : look.quietInk());
+      painter->setPen(role != WhyModel::whatRole ? look.quietInk() : tone == Tone::failing ? ink : look.ink());
       painter->drawText(text, Qt::TextWordWrap, typeset(index.data(role).toString()), &used);
       text.setTop(used.bottom() + s);
     }
@@ -101,7 +102,7 @@ WhyView::WhyView(RunSession& session, QWidget* parent) : QWidget(parent), sessio
   rows->setSpacing(4);
   auto* head = new QWidget(this);
   auto* line = new QHBoxLayout(head);
-  line->setContentsMargins(12, 10, 12, 8);
+  line->setContentsMargins(12, 14, 12, 8);
   question_ = new QLabel(head);
   question_->setWordWrap(true);
   question_->setTextFormat(Qt::RichText);
@@ -119,6 +120,16 @@ WhyView::WhyView(RunSession& session, QWidget* parent) : QWidget(parent), sessio
   list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   rows->addWidget(head);
   rows->addWidget(list_, 1);
+  auto* ask = new Pill(tr("Show the causes of the current event"), Pill::Style::outlined, this);
+  auto* offer = new QHBoxLayout;
+  offer->setContentsMargins(12, 0, 12, 0);
+  offer->addWidget(ask, 0, Qt::AlignLeft);
+  rows->addLayout(offer);
+  const auto enable = [this, ask] { ask->setEnabled(session_.event() != RecordId{}); };
+  enable();
+  connect(&session_, &RunSession::moved, ask, enable);
+  connect(ask, &Pill::clicked, this, [this] { session_.askWhy(session_.selectedEvent().value_or(session_.event())); });
+  connect(&model_, &QAbstractItemModel::modelReset, ask, [this, ask] { ask->setVisible(model_.rowCount() == 0); });
   rows->addStretch();
   connect(clear_, &QToolButton::clicked, this, [this] { session_.askWhy(std::nullopt); });
   connect(list_->selectionModel(), &QItemSelectionModel::currentChanged, this, [this] {
@@ -166,8 +177,9 @@ void WhyView::refresh() {
   list_->setVisible(rows > 0);
   const QString heading = QStringLiteral("<big style='font-weight:600'>%1</big><br>%2");
   if (rows == 0)
-    return question_->setText(
-        heading.arg(tr("What caused an event?"), tr("Choose “Why?” on a node's card, or select an event and press W.")));
+    return question_->setText(heading.arg(tr("What caused an event?"),
+                                          tr("Follow any event back through the messages and timers that led to it. "
+                                             "Choose “Why?” on a node's card, or select an event and press W.")));
   const QString time = model_.index(rows - 1).data(WhyModel::timeRole).toString();
   question_->setText(heading.arg(tr("Causes of the event at %1").arg(time), tr("Messages are numbered as on the stage.")));
   // What was asked about, with what led to it directly.

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "presentation/cards/phrases.h"
 #include "presentation/patterns/ambassador/endpoint_history.h"
 #include "presentation/patterns/ambassador/proxy_requests.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
@@ -16,7 +17,7 @@ namespace {
 constexpr Box kSidecarHost{1, kTop + 2, 330, 138};
 constexpr Box kApplication{11, kTop + 28, 138, 102}, kSidecar{187, kTop + 28, 134, 102};
 constexpr Box kEndpoints{478, kTop + 8, 160, 132};
-constexpr double kAttemptsTop = kSidecarHost.y + kSidecarHost.height + 6, kHistoryTop = kBottom - 46;
+constexpr double kHistoryTop = kTop + 148, kAttemptsTop = kHistoryTop + 54;
 constexpr std::size_t kEndpointsMax = 6, kAttemptRows = 4, kRecentRequests = 20;
 
 class AmbassadorDiagram final : public RecordedDiagram {
@@ -129,9 +130,9 @@ void AmbassadorDiagram::draw_host(Canvas& canvas, const Request* request, Record
   const NodeId caller = request != nullptr ? request->caller : first_caller_;
   const auto& nodes = file().info().nodes;
   const bool is_shared = index(caller) < nodes.size() && nodes[index(caller)].host == nodes[index(sidecar)].host;
-  canvas.cell(kSidecarHost, {}, {Ink::quiet}).is_dashed = !is_shared;
+  canvas.cell(kSidecarHost, {Ink::hairline, 0, 0.4}, {Ink::quiet, 0, 0.4}).is_dashed = !is_shared;
   const std::string_view place = is_shared ? "One host" : "Two hosts";
-  canvas.text(kSidecarHost.line(0),
+  canvas.text({kSidecarHost.x + 7, kSidecarHost.y + 4, kSidecarHost.width - 10},
               callers_ <= 1 ? std::string(place) : fmt::format("{}; the counts are of all {} callers", place, callers_),
               Ink::quiet);
   const std::int64_t failed = failed_.at(now), retries = retries_.at(now);
@@ -186,12 +187,13 @@ void AmbassadorDiagram::draw_endpoints(Canvas& canvas, const Request* request, R
               .is_vacant = !exclusions.empty(),
               .subject = {.node = node}};
     for (const std::string_view reason : exclusions) card.lines.push_back({std::string(reason)});
+    if (exclusions.empty()) card.lines.push_back({"endpoint", Ink::quiet});
     canvas.card(box, card);
 
     const Point from = kSidecar.right_middle(), bend{kSidecarHost.right() + 26, box.centre().y};
     const auto attempt = last_attempt_at(node);
     if (attempt == attempts.rend()) {
-      canvas.line({from, bend, box.left_middle()}, {Ink::hairline}).is_dashed = !exclusions.empty();
+      canvas.line({from, bend, box.left_middle()}, {Ink::quiet, 0, 0.35}).is_dashed = !exclusions.empty();
       if (!exclusions.empty())
         canvas.text({bend.x, bend.y - kLine, box.x - bend.x}, std::string(*exclusions.begin()), Ink::refusing,
                     Align::centre);
@@ -201,8 +203,8 @@ void AmbassadorDiagram::draw_endpoints(Canvas& canvas, const Request* request, R
     const Ink ink = has_ended ? outcome_ink(attempt->outcome) : Ink::text;
     canvas.arrow({from, bend, box.left_middle()}, {ink}, 3).event = attempt->event;
     canvas.text({bend.x, bend.y - kLine - 1, box.x - bend.x - 6},
-                fmt::format("{}. {}", attempts.rend() - attempt, has_ended ? attempt->outcome.text() : "waiting"),
-                ink == Ink::refusing ? ink : Ink::text, Align::centre);
+                std::string(has_ended ? attempt->outcome.text() : "waiting"), ink == Ink::refusing ? ink : Ink::text,
+                Align::centre);
   }
 }
 
@@ -212,44 +214,48 @@ void AmbassadorDiagram::draw_attempts(Canvas& canvas, const Request& request, Re
   const Instant start = request.from;
   std::string state = "in progress";
   if (request.outcome.isKnown(now)) {
-    state = fmt::format("{} after {} and {}", request.outcome.text(), to_text(request.outcome.time - start),
-                        counted(std::ssize(attempts), "attempt"));
+    state =
+        fmt::format("{} after {} and {}", request.outcome.text(), scene::phrase::duration(request.outcome.time - start),
+                    counted(std::ssize(attempts), "attempt"));
     if (!request.remark.empty()) state += fmt::format(" ({})", request.remark);
   }
-  Shape& heading = canvas.statement({0, kAttemptsTop, kWidth},
+  const std::size_t rows = std::min(attempts.size(), kAttemptRows);
+  canvas.cell({1, kAttemptsTop, kWidth - 2, 32 + kLine * static_cast<double>(rows)}, {Ink::surface}, {Ink::hairline});
+  Shape& heading = canvas.statement({8, kAttemptsTop + 5, kWidth - 12},
                                     fmt::format("Request {} at {}: {}", request.operation, time_text(start), state));
   heading.is_bold = true;
   heading.event = request.accepted;
 
-  constexpr double kAxis = 196, kAxisWidth = 220, kStub = 24;
+  constexpr double kAxis = 186, kAxisWidth = 230, kStub = 24;
   Duration length = Duration::milliseconds(1);
   for (const Attempt& attempt : attempts)
     length = std::max(length, (attempt.outcome.isKnown(now) ? attempt.outcome.time : attempt.from) - start);
   // Requests share one scale, so that their bars can be compared, unless these would be too short to see.
   if (length * 25 >= common_scale_) length = std::max(length, common_scale_);
   const auto x_of = [&](Instant time) { return kAxis + kAxisWidth * (time - start).seconds() / length.seconds(); };
-  const std::size_t first = attempts.size() - std::min(attempts.size(), kAttemptRows);
+  const std::size_t first = attempts.size() - rows;
   for (std::size_t n = first; n < attempts.size(); ++n) {
     const Attempt& attempt = attempts[n];
     const Outcome& outcome = attempt.outcome;
-    const double y = kAttemptsTop + (kLine + 3) * static_cast<double>(n - first + 1), x = x_of(attempt.from);
+    const double y = kAttemptsTop + 6 + kLine * static_cast<double>(n - first + 1), x = x_of(attempt.from);
     const std::string_view kind = n == 0 ? "attempt" : attempt.isHedge ? "hedge" : "retry";
     canvas.statement({8, y, kAxis - 10}, fmt::format("{}. {} to {}", n + 1, kind, name_of(attempt.host)));
     const bool has_ended = outcome.isKnown(now);
-    Shape& bar = canvas.cell({x, y + 2, has_ended ? std::max(2.0, x_of(outcome.time) - x) : kStub, kLine - 4},
+    canvas.cell({kAxis, y + 4, kAxisWidth + kStub, kLine - 8}, {Ink::hairline, 0, 0.5});
+    Shape& bar = canvas.cell({x, y + 4, has_ended ? std::max(2.0, x_of(outcome.time) - x) : kStub, kLine - 8},
                              {has_ended ? outcome_ink(outcome) : Ink::quiet});
     bar.is_hatched = !has_ended;
     bar.event = attempt.event;
     canvas.statement(
-        {kAxis + kAxisWidth + kStub + 2, y, kWidth - kAxis - kAxisWidth - kStub - 2},
-        has_ended ? fmt::format("{} after {}", outcome.text(), to_text(outcome.time - attempt.from)) : "waiting",
+        {kAxis + kAxisWidth + kStub + 6, y, kWidth - kAxis - kAxisWidth - kStub - 10},
+        has_ended ? fmt::format("{} after {}", outcome.text(), scene::phrase::duration(outcome.time - attempt.from))
+                  : "waiting",
         has_ended && outcome_ink(outcome) == Ink::refusing ? Ink::refusing : Ink::text);
   }
 }
 
 void AmbassadorDiagram::draw_history(Canvas& canvas, RecordId now) const {
   const auto recent = ended_.last(kRecentRequests, now);
-  if (recent.empty()) return;
   canvas.text({0, kHistoryTop, kWidth}, "Attempts of each recent request (✓ it succeeded, × it failed)", Ink::quiet);
   double x = 3;
   for (const auto& entry : recent) {
@@ -260,7 +266,7 @@ void AmbassadorDiagram::draw_history(Canvas& canvas, RecordId now) const {
               {!is_ok                ? Ink::refusing
                : is_notable(request) ? Ink::in_charge
                                      : Ink::serving,
-               0, 0.5},
+               0, 0.3},
               {}, fmt::format("{}{}", request.attempts.size(), is_ok ? "✓" : "×"))
         .event = request.accepted;
     x += 31.7;

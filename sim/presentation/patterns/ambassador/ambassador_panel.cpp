@@ -10,7 +10,6 @@
 #include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/panels/panel_kinds.h"
 #include "presentation/patterns/recording_groups.h"
-#include "presentation/timeline_axis.h"
 
 namespace orrery::picture::panels {
 
@@ -40,14 +39,12 @@ class AmbassadorPanel final : public PanelSource {
 
   std::vector<Lane> lanes(const Viewport& viewport) override {
     const Axis axis(viewport, file_);
-    const double room = (viewport.height - 90) / static_cast<double>(std::max<std::size_t>(1, hosts_.size()));
-    const double height = std::clamp(room, 20.0, 36.0);
+    const double room = (viewport.height - 92) / static_cast<double>(std::max<std::size_t>(1, hosts_.size()));
+    const double height = std::clamp(room, 19.0, 44.0);
     std::vector<Lane> all;
     all.reserve(hosts_.size());
     for (const NodeId host : hosts_) {
       Lane& lane = all.emplace_back(node_lane(file_, host, height));
-      lane.shapes.push_back(
-          line_through({{axis.x(axis.from()), height - 0.5}, {axis.x(axis.to()), height - 0.5}}, {Ink::hairline}));
       for (const gui::ProxySpan& outage : outages_) {
         if (outage.host != host) continue;
         const Colour fill{outage.state == gui::ProxyState::ejected ? Ink::refusing : Ink::quiet};
@@ -65,9 +62,10 @@ class AmbassadorPanel final : public PanelSource {
   std::vector<std::string> captions(Instant /*time*/) override { return {}; }
 
   PanelMoment at(const run_file::Frame& frame, const Viewport& viewport) override {
+    PanelMoment moment{.details = {key(viewport.pixels)}};
     const gui::ProxyRequest* request = chosen(frame);
-    if (request == nullptr) return {};
-    PanelMoment moment{.details = waterfall(*request, viewport.pixels)};
+    if (request == nullptr) return moment;
+    add_waterfall(moment.details, *request, viewport.pixels);
     for (const gui::ProxyAttempt& attempt : request->attempts) moment.marked.push_back(attempt.event);
     return moment;
   }
@@ -120,6 +118,17 @@ class AmbassadorPanel final : public PanelSource {
     RecordId example = {};  // an attempt that failed, if there is one
   };
 
+  static Lane key(double pixels) {
+    const KeyEntry entries[] = {{{"succeeded", kEnds[1]}},
+                                {{"failed", kEnds[0]}},
+                                {{"abandoned", kEnds[2]}},
+                                {{"unanswered", kEnds[3]}},
+                                {{"endpoint excluded", {Ink::quiet}, true}}};
+    Lane lane = key_lane(entries, pixels);
+    lane.legend = {{"attempts"}};
+    return lane;
+  }
+
   static std::size_t layer_of(const gui::ProxyOutcome& outcome) {
     if (outcome.isFailure()) return 0;
     return outcome.end == gui::AttemptEnd::answered ? 1 : outcome.end == gui::AttemptEnd::givenUp ? 2 : 3;
@@ -141,9 +150,12 @@ class AmbassadorPanel final : public PanelSource {
                        request.attempts.size(), request.attempts.size() == 1 ? "" : "s");
   }
 
+  static std::string name_of(const gui::ProxyAttempt& attempt) {
+    return attempt.isHedge ? "hedge" : fmt::format("attempt {}", attempt.number);
+  }
+
   std::string describe(const gui::ProxyAttempt& attempt) const {
-    return fmt::format("{} at {}: {} after {}", attempt.isHedge ? "hedge" : fmt::format("attempt {}", attempt.number),
-                       file_.node_name(attempt.host), attempt.outcome.text(),
+    return fmt::format("{} at {}: {} after {}", name_of(attempt), file_.node_name(attempt.host), attempt.outcome.text(),
                        to_text(end_time(attempt.outcome) - attempt.from));
   }
 
@@ -173,7 +185,7 @@ class AmbassadorPanel final : public PanelSource {
   }
 
   void add_counts(std::vector<Lane>& lanes, const Axis& axis) {
-    std::vector<std::vector<Column>> by_host(hosts_.size(), axis.columns(bucket_, kBuckets + 1, 4));
+    std::vector<std::vector<Column>> by_host(hosts_.size(), axis.bars(bucket_, kBuckets + 1));
     double most = 0;
     for (std::size_t row = 0; row < hosts_.size(); ++row)
       for (Column& column : by_host[row]) {
@@ -183,20 +195,18 @@ class AmbassadorPanel final : public PanelSource {
         most = std::max(most, column.values[0] + column.values[1] + column.values[2] + column.values[3]);
       }
     for (std::size_t row = 0; row < hosts_.size(); ++row)
-      add_stack(lanes[row], by_host[row], kEnds, {2, lanes[row].height - 3}, most);
+      add_stack(lanes[row], by_host[row], kEnds, {4, lanes[row].height - 5}, most);
   }
 
-  // A hedge is hollow, and a failure ends in a cross.
-  void add_attempt(Lane& lane, const gui::ProxyAttempt& attempt, Shape bar, std::string tip) const {
+  // A hedge is hollow.
+  static void add_attempt(Lane& lane, const gui::ProxyAttempt& attempt, Shape bar, std::string tip) {
     const Colour colour = kEnds[layer_of(attempt.outcome)];
     bar.fill = attempt.isHedge ? Colour{Ink::surface} : colour;
     bar.stroke = colour;
     bar.tip = std::move(tip);
     bar.event = attempt.event;
     bar.subject.node = attempt.host;
-    const Point end{bar.points[1].x, (bar.points[0].y + bar.points[1].y) / 2};
     lane.shapes.push_back(std::move(bar));
-    if (layer_of(attempt.outcome) == 0) lane.shapes.push_back(marker_at(end, Symbol::cross, 3, {Ink::text}));
   }
 
   // By attempt: the first track of its host that is free when it begins, or else the one that is free first.
@@ -222,52 +232,43 @@ class AmbassadorPanel final : public PanelSource {
     std::span<const gui::ProxyRequest> shown = requests_.between(from, axis.to());
     shown = shown.last(std::min(shown.size(), kRequestsMax));
     const std::map<RecordId, int> track_of = tracks_of(shown);
-    int tracks = 2;
+    int tracks = 1;
     for (const auto& [event, track] : track_of) tracks = std::max(tracks, track + 1);
     for (const gui::ProxyRequest& request : shown)
       for (const gui::ProxyAttempt& attempt : request.attempts) {
         const auto host = std::ranges::find(hosts_, attempt.host);
         if (host == hosts_.end() || !axis.meets(attempt.from, end_time(attempt.outcome))) continue;
         Lane& lane = lanes[static_cast<std::size_t>(host - hosts_.begin())];
-        const double track = (lane.height - 6) / tracks;
-        const Band band{4 + track_of.at(attempt.event) * track, std::max(1.0, track - 2)};
+        const double track = std::min(20.0, (lane.height - 4) / tracks), top = (lane.height - tracks * track) / 2 + 1;
+        const Band band{top + track_of.at(attempt.event) * track, std::max(1.0, track - 2)};
         add_attempt(lane, attempt, cell_between(axis.x(attempt.from), axis.x(end_time(attempt.outcome)), band, {}),
                     fmt::format("{}\n{}", describe(request), describe(attempt)));
       }
   }
 
-  // It has a time axis of its own, from the request's arrival to its end.
-  std::vector<Lane> waterfall(const gui::ProxyRequest& request, double pixels) const {
-    const Duration length = std::max(end_time(request.outcome) - request.from, Duration::nanoseconds(1000));
-    const gui::TimelineAxis own({Instant::start(), length}, std::max(10.0, pixels - 60));
-    const auto x = [&](Instant time) { return 4 + own.xOf(Instant::at(time - request.from)); };
-    Lane head{.label = "one request", .height = 36, .subject = {.node = request.proxy}, .is_heading = true};
-    head.shapes = {label_at({4, 11}, describe(request))};
-    head.shapes[0].is_bold = true;
-    for (const gui::TimelineAxis::Tick& tick : own.ticks(80)) {
-      if (!tick.isMajor) continue;
-      head.shapes.push_back(line_through({{4 + tick.x, 22}, {4 + tick.x, 36}}, {Ink::quiet}));
-      head.shapes.push_back(label_at({7 + tick.x, 27}, to_text(tick.time.since_start()), Ink::quiet));
-    }
-    if (request.forwarded) {
-      head.shapes.push_back(cell_between(4, x(*request.forwarded), {33, 3}, {Ink::quiet}));
-      head.shapes.back().tip = "time in the proxy before the first attempt";
-    }
-    std::vector<Lane> all{head};
+  // A row for each attempt: its outcome, and its place on a track that stands for the whole request.
+  void add_waterfall(std::vector<Lane>& lanes, const gui::ProxyRequest& request, double pixels) const {
+    constexpr Band kTrack{6, 10};
+    const double length = std::max(1e-6, (end_time(request.outcome) - request.from).seconds());
+    const double left = std::min(280.0, pixels / 2), width = std::min(420.0, pixels - left - 8);
+    const auto x = [&](Instant time) { return left + width * std::min(1.0, (time - request.from).seconds() / length); };
+    lanes.push_back({.label = selected_ ? "Selected request" : "Latest request",
+                     .height = 25,
+                     .shapes = {label_at({4, 13}, describe(request))},
+                     .subject = {.node = request.proxy},
+                     .is_heading = true});
+    lanes.back().shapes[0].is_bold = true;
     for (const gui::ProxyAttempt& attempt : request.attempts) {
-      Lane& lane = all.emplace_back(node_lane(file_, attempt.host, 19));
-      const std::string text = describe(attempt);
-      const double left = x(attempt.from), right = x(end_time(attempt.outcome)), width = text_width(text) + 8;
-      Shape bar = cell_between(left, right, {2, 15}, {});
-      if (right + width < pixels)
-        lane.shapes.push_back(label_at({right + 8, 9.5}, text));
-      else if (left > width)
-        lane.shapes.push_back(label_at({left - 6, 9.5}, text, Ink::text, Align::right));
-      else
-        bar.text = text;
-      add_attempt(lane, attempt, std::move(bar), text);
+      const std::string outcome = fmt::format("{}: {} after {}", file_.node_name(attempt.host), attempt.outcome.text(),
+                                              to_text(end_time(attempt.outcome) - attempt.from));
+      Lane& lane = lanes.emplace_back(Lane{.height = 22,
+                                           .legend = {{name_of(attempt)}},
+                                           .shapes = {label_at({4, kTrack.middle()}, outcome),
+                                                      cell_between(left, left + width, kTrack, {Ink::hairline})},
+                                           .subject = {.node = attempt.host}});
+      add_attempt(lane, attempt, cell_between(x(attempt.from), x(end_time(attempt.outcome)), kTrack, {}),
+                  describe(attempt));
     }
-    return all;
   }
 
   // The request of the selected event, or else the latest one.

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "presentation/patterns/circuit_breaker/breaker_history.h"
-#include "presentation/patterns/panels/lane_parts.h"
+#include "presentation/patterns/panels/outage_spans.h"
 #include "presentation/patterns/panels/panel_kinds.h"
 #include "presentation/timeline_axis.h"
 #include "services/calls/call_events.h"
@@ -15,33 +15,43 @@ namespace {
 
 class BreakerPanel final : public PanelSource {
  public:
-  explicit BreakerPanel(const run_file::RunFile& file) : file_(file), history_(file) {}
+  explicit BreakerPanel(const run_file::RunFile& file) : file_(file), history_(file), outages_(file) {}
 
   static bool applies(const run_file::RunFile& file) {
     return !file.events_of(RecordKind::state, calls::kBreaker.name.id(), RecordId{1}, 1).empty();
   }
 
-  bool read(std::size_t events) override { return history_.readOn(events); }
+  bool read(std::size_t events) override {
+    const bool has_more = history_.readOn(events);
+    outages_.update();
+    breakers_ = history_.lanes();
+    for (std::uint32_t i = 0; i < file_.info().nodes.size(); ++i)
+      if (const NodeId node{i};
+          !history_.counts(node).empty() && std::ranges::count(breakers_, node, &gui::BreakerLane::node) == 0)
+        breakers_.push_back(always_closed(node));
+    return has_more;
+  }
 
   std::vector<Lane> lanes(const Viewport& viewport) override {
     const Axis axis(viewport, file_);
     const double height =
-        std::clamp(viewport.height / std::max(1.0, static_cast<double>(history_.lanes().size())), 88.0, 150.0);
+        std::clamp(viewport.height / std::max(1.0, static_cast<double>(breakers_.size())), 88.0, 240.0);
     std::vector<Lane> all;
-    for (const gui::BreakerLane& breaker : history_.lanes()) {
+    for (const gui::BreakerLane& breaker : breakers_) {
       // Rejections name no breaker, so calls are counted by node.
       const bool has_counts = all.empty() || all.back().subject.node != breaker.node;
       Lane& lane = all.emplace_back(node_lane(file_, breaker.node, has_counts ? height : 50));
       lane.caption_y = 39;
-      lane.legend = {{breaker.on.empty() ? "on all targets" : fmt::format("on {}", breaker.on)}};
+      lane.legend = {{breaker.on.empty() ? "on its targets" : fmt::format("on {}", breaker.on)}};
       for (const gui::BreakerPiece& piece : breaker.pieces) {
         const Standing standing = calls::kBreakerStates[static_cast<std::size_t>(piece.state)].standing;
         const std::string word(breaker_state_text(piece.state));
-        if (Shape* shape = axis.add_state(lane, piece.from, piece.to, {6, 22}, standing, word)) {
+        if (Shape* shape = axis.add_state(lane, piece.from, piece.to, kStates, standing, word)) {
           shape->tip = describe(piece);
           shape->event = event_or_none(piece.event);
         }
       }
+      add_outages(lane, axis, outages_.of(breaker.node), kStates);
       if (has_counts) add_counts(lane, axis, history_.counts(breaker.node));
     }
     return all;
@@ -49,27 +59,22 @@ class BreakerPanel final : public PanelSource {
 
   std::vector<std::string> captions(Instant time) override {
     std::vector<std::string> all;
-    all.reserve(history_.lanes().size());
-    for (const gui::BreakerLane& breaker : history_.lanes()) all.push_back(state_at(breaker, time));
+    all.reserve(breakers_.size());
+    for (const gui::BreakerLane& breaker : breakers_) all.push_back(state_at(breaker, time));
     return all;
-  }
-
-  PanelMoment at(const run_file::Frame& /*frame*/, const Viewport& /*viewport*/) override {
-    if (!history_.lanes().empty()) return {};
-    return {.headlines = {{"No breaker has opened yet"}}};
   }
 
   std::string summary(const run_file::Frame& frame) override {
     std::string text;
-    for (const gui::BreakerLane& breaker : history_.lanes())
+    for (const gui::BreakerLane& breaker : breakers_)
       text += fmt::format("{}{}{}: {}\n", file_.node_name(breaker.node), breaker.on.empty() ? "" : " on ", breaker.on,
                           state_at(breaker, frame.time));
     return text;
   }
 
   Probe probe(std::size_t lane, Instant time) override {
-    if (lane >= history_.lanes().size()) return {};
-    const gui::BreakerLane& breaker = history_.lanes()[lane];
+    if (lane >= breakers_.size()) return {};
+    const gui::BreakerLane& breaker = breakers_[lane];
     const std::vector<gui::CallCounts>& counts = history_.counts(breaker.node);
     const gui::BreakerPiece* piece = piece_at(breaker, time);
     if (piece == nullptr || counts.empty()) return {state_at(breaker, time)};
@@ -81,15 +86,29 @@ class BreakerPanel final : public PanelSource {
   }
 
  private:
+  static constexpr Band kStates{6, 22};
+
+  // The history has lanes only for breakers that changed their state.
+  gui::BreakerLane always_closed(NodeId node) const {
+    gui::BreakerLane lane{node, {}, {{Instant::start(), Instant::max()}}};
+    for (const gui::Outage& outage : outages_.of(node)) {
+      if (outage.kind != gui::Outage::Kind::down) continue;
+      lane.pieces.back().to = outage.from;
+      if (outage.to != Instant::max()) lane.pieces.push_back({outage.to, Instant::max()});
+    }
+    return lane;
+  }
+
   static const gui::BreakerPiece* piece_at(const gui::BreakerLane& breaker, Instant time) {
     const auto piece = std::ranges::upper_bound(breaker.pieces, time, {}, &gui::BreakerPiece::to);
     return piece != breaker.pieces.end() && piece->from <= time ? &*piece : nullptr;
   }
 
   static std::string describe(const gui::BreakerPiece& piece) {
-    std::string text = fmt::format("{} since {}", breaker_state_text(piece.state), gui::instantText(piece.from));
-    if (piece.calls > 0)
-      text += fmt::format(": {} of {} calls failed, {} were slow", piece.failed, piece.calls, piece.slow);
+    std::string text(breaker_state_text(piece.state));
+    text += piece.from == Instant::start() ? " since the start" : " since " + gui::instantText(piece.from);
+    if (piece.calls > 0) text += fmt::format(": {} of {} calls failed", piece.failed, piece.calls);
+    if (piece.slow > 0) text += fmt::format(", {} were slow", piece.slow);
     return piece.why.empty() ? text : text + "; " + piece.why;
   }
 
@@ -102,18 +121,23 @@ class BreakerPanel final : public PanelSource {
     constexpr Colour kLayers[] = {{Ink::refusing}, {Ink::good}, {Ink::down}};
     lane.legend.insert(lane.legend.end(),
                        {{"rejected", kLayers[2]}, {"succeeded", kLayers[1]}, {"failed", kLayers[0]}});
-    std::vector<Column> columns = axis.columns(history_.bucket(), counts.size(), 2);
-    for (Column& column : columns)
+    std::vector<Column> columns = axis.bars(history_.bucket(), counts.size());
+    double full = 2;  // single calls do not fill the lane
+    for (Column& column : columns) {
       for (std::size_t i = column.first; i < column.end; ++i) {
         column.values[0] += counts[i].failed;
         column.values[1] += counts[i].heard - counts[i].failed;
         column.values[2] += counts[i].refused;
       }
-    add_stack(lane, columns, kLayers, {50, lane.height - 56});
+      full = std::max(full, column.values[0] + column.values[1] + column.values[2]);
+    }
+    add_stack(lane, columns, kLayers, {50, lane.height - 56}, full);
   }
 
   const run_file::RunFile& file_;
   gui::BreakerHistory history_;
+  gui::Outages outages_;
+  std::vector<gui::BreakerLane> breakers_;
 };
 
 }  // namespace

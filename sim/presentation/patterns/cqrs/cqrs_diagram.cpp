@@ -13,8 +13,8 @@ namespace orrery::picture::diagrams {
 namespace {
 
 constexpr Box kCommandCard{1, kTop, 260, 62}, kQueryCard{364, kTop, 275, 62};
-constexpr Box kWriteSide{1, kTop + 86, 260, 138}, kReadSide{364, kTop + 86, 275, 138};
-constexpr double kOperationsTop = kWriteSide.y + kWriteSide.height + 6;
+constexpr Box kWriteSide{1, kTop + 86, 260, 134}, kReadSide{364, kTop + 86, 275, 134};
+constexpr double kOperationsTop = kWriteSide.y + kWriteSide.height + 12;
 constexpr std::size_t kViewsMax = 5, kRecentOperations = 8;
 
 class CqrsDiagram final : public RecordedDiagram {
@@ -108,7 +108,7 @@ void CqrsDiagram::draw_command(Canvas& canvas, RecordId now) const {
   }
   canvas.card(kCommandCard, card);
   const double x = kCommandCard.centre().x;
-  canvas.arrow({{x, kCommandCard.bottom()}, {x, kWriteSide.y}}, {Ink::in_charge}, 6);
+  canvas.arrow({{x, kCommandCard.bottom()}, {x, kWriteSide.y}}, {Ink::in_charge}, 3);
 }
 
 void CqrsDiagram::draw_query(Canvas& canvas, RecordId now) const {
@@ -118,7 +118,7 @@ void CqrsDiagram::draw_query(Canvas& canvas, RecordId now) const {
             .subject = {.node = query.client}};
   const bool is_from_write_side = query.event != RecordId{} && !contains(model_.group(), query.server);
   if (query.event != RecordId{}) {
-    card.title = fmt::format("Query at {}{}", time_text(query.time), query.is_stale ? ": STALE READ" : "");
+    card.title = fmt::format("Query at {}{}", time_text(query.time), query.is_stale ? ": stale read" : "");
     card.lines.push_back({fmt::format("{}: get key {}", name_of(query.client), query.key)});
     const std::string got = query.version > 0 ? fmt::format("got v{}", query.version) : "got nothing";
     if (query.is_stale)
@@ -129,8 +129,7 @@ void CqrsDiagram::draw_query(Canvas& canvas, RecordId now) const {
   canvas.card(kQueryCard, card);
   const double x = kQueryCard.centre().x;
   const Point from = is_from_write_side ? Point{kWriteSide.right(), kWriteSide.y + 4} : Point{x, kReadSide.y};
-  canvas.arrow({from, is_from_write_side ? kQueryCard.left_middle() : Point{x, kQueryCard.bottom()}}, card.colour, 3)
-      .is_dashed = true;
+  canvas.arrow({from, is_from_write_side ? kQueryCard.left_middle() : Point{x, kQueryCard.bottom()}}, card.colour, 3);
 }
 
 void CqrsDiagram::draw_write_side(Canvas& canvas, std::int64_t key, RecordId now) const {
@@ -148,7 +147,7 @@ void CqrsDiagram::draw_write_side(Canvas& canvas, std::int64_t key, RecordId now
                                      {fmt::format("{} in all", counted(model_.written(now), "change")), Ink::quiet}},
                            .colour = {Ink::in_charge},
                            .subject = {.node = nodes.empty() ? kNoNode : nodes.front()}});
-  draw_versions(canvas, {kWriteSide.x + 8, kWriteSide.bottom() - 44, kWriteSide.width - 12, 30}, nullptr, key, now);
+  draw_versions(canvas, {kWriteSide.x + 10, kWriteSide.bottom() - 44, kWriteSide.width - 12, 30}, nullptr, key, now);
 }
 
 void CqrsDiagram::draw_read_side(Canvas& canvas, std::int64_t key, RecordId now) const {
@@ -194,11 +193,11 @@ void CqrsDiagram::draw_read_side(Canvas& canvas, std::int64_t key, RecordId now)
       else if (version < newest && model_.fate_of(view, key, newest, now) == ProjectionModel::Fate::pending)
         side.lines.push_back({fmt::format("v{} is not applied yet", newest), Ink::refusing});
       canvas.card(kReadSide, side);
-      draw_versions(canvas, {kReadSide.x + 8, kReadSide.bottom() - 44, kReadSide.width - 12, 30}, &view, key, now);
+      draw_versions(canvas, {kReadSide.x + 10, kReadSide.bottom() - 44, kReadSide.width - 12, 30}, &view, key, now);
       continue;
     }
     const Box row =
-        row_of({kReadSide.x + 4, kReadSide.y + kLine + 5, 150, kReadSide.height - kLine - 10}, n, shown, 32, 3);
+        row_of({kReadSide.x + 7, kReadSide.y + kLine + 8, 147, kReadSide.height - kLine - 14}, n, shown, 32, 3);
     const std::string state = !condition.empty() ? condition : is_rebuilding ? "rebuilding" : "";
     Shape& label =
         canvas.text(row, fmt::format("{}: {}", name_of(node), state.empty() ? fmt::format("v{}", version) : state),
@@ -220,23 +219,21 @@ void CqrsDiagram::draw_operations(Canvas& canvas, RecordId now) const {
   constexpr double kPitch = kWidth / kRecentOperations;
   double x = 1;
   for (const auto& [event, done] : recent) {
-    const Box box{x, kOperationsTop + kLine + 2, kPitch - 4, 3 * kLine};
+    const Box box{x, kOperationsTop + kLine + 2, kPitch - 6, 3 * kLine - 2};
     const Ink ink = done.is_stale ? Ink::refusing : done.is_query ? Ink::serving : Ink::in_charge;
-    Shape& shape = canvas.cell(box, tint(ink), {ink});
-    shape.size = done.is_query ? 14 : 0;
-    shape.stroke_width = done.is_stale ? 2.5 : 1.5;
-    shape.event = event;
+    canvas.cell(box, {ink, 0, 0.09}, {ink, 0, 0.8}).event = event;
     const auto line = [&](int n, std::string text, Ink text_ink) {
-      canvas.text({box.x, box.y + n * kLine, box.width}, std::move(text), text_ink, Align::centre);
+      canvas.text({box.x, box.y + 5 + n * 15, box.width, 15}, std::move(text), text_ink, Align::centre).is_bold =
+          n == 0;
     };
-    line(0, done.is_query ? "query" : "command", Ink::text);
+    line(0, done.is_stale ? "stale" : done.is_query ? "query" : "command", done.is_stale ? ink : Ink::text);
     const std::string_view verb = done.version >= 100 ? "" : done.is_query ? "read " : "wrote ";
     line(1,
          done.version > 0 ? fmt::format("{}v{}", verb, done.version)
          : done.is_query  ? "no value"
                           : "done",
          Ink::text);
-    line(2, done.is_stale ? "STALE" : fmt::format("key {}", done.key), done.is_stale ? Ink::refusing : Ink::quiet);
+    line(2, fmt::format("key {}", done.key), Ink::quiet);
     x += kPitch;
   }
 }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "presentation/cards/phrases.h"
 #include "presentation/patterns/cqrs/projection_model.h"
 #include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/panels/panel_kinds.h"
@@ -67,7 +68,7 @@ class CqrsPanel final : public PanelSource {
   struct ReadCounts {
     double all = 0, stale = 0, own_missed = 0;
   };
-  static constexpr double kReadsHeight = 62;
+  static constexpr double kReadsHeight = 68;
 
   std::vector<std::string> texts(RecordId now, Instant time) const {
     std::vector<std::string> all;
@@ -92,7 +93,7 @@ class CqrsPanel final : public PanelSource {
   Lane lag_lane(const Model& model, const Axis& axis, double height, Instant seen) const {
     Lane lane{.label = writers_of(model), .height = height};
     const Band band{20, height - 26};
-    const std::vector<Column> columns = axis.columns(samples_.interval(), SamplePoints::kCount, 2);
+    const std::vector<Column> columns = axis.columns(samples_.interval(), SamplePoints::kCount, 5);
     if (columns.empty()) return lane;
     std::int64_t most = 1;
     for (const Model::Follower& view : model.followers())
@@ -105,11 +106,13 @@ class CqrsPanel final : public PanelSource {
       for (const Column& column : columns) {
         std::int64_t lag = 0;
         for (std::size_t i = column.first; i < column.end; ++i) lag = std::max(lag, model.behind(view, samples_.at(i)));
-        curve.points.push_back(
-            {column.to, band.bottom() - band.height * static_cast<double>(lag) / static_cast<double>(most)});
+        const double y = band.bottom() - band.height * static_cast<double>(lag) / static_cast<double>(most);
+        if (y != curve.points.back().y)
+          curve.points.insert(curve.points.end(), {{column.from, curve.points.back().y}, {column.from, y}});
       }
-      curve.points.push_back({columns.back().to, band.bottom()});
-      curve.fill = {colour.ink, colour.index, 0.2};
+      const double end = columns.back().to;
+      curve.points.insert(curve.points.end(), {{end, curve.points.back().y}, {end, band.bottom()}});
+      curve.fill = {colour.ink, colour.index, 0.2 / static_cast<double>(model.followers().size())};
       curve.subject = {"projection", model.group().name, view.nodes.front()};
       if (&view == model.followers().data()) lane.subject = curve.subject;
       lane.shapes.push_back(std::move(curve));
@@ -123,13 +126,12 @@ class CqrsPanel final : public PanelSource {
     Lane lane{.label = "reads",
               .height = kReadsHeight,
               .legend = {{"fresh", kLayers[2]}, {"stale", kLayers[1]}, {"own write missed", kLayers[0]}}};
-    std::vector<Column> columns = axis.columns(samples_.interval(), SamplePoints::kCount);
+    std::vector<Column> columns = axis.bars(samples_.interval(), SamplePoints::kCount);
     for (Column& column : columns) {
       const ReadCounts sum = reads_between(samples_.before(column.first), samples_.before(column.end));
-      const double all = std::max(1.0, sum.all);
-      column.values = {sum.own_missed / all, (sum.stale - sum.own_missed) / all, (sum.all - sum.stale) / all};
+      column.values = {sum.own_missed, sum.stale - sum.own_missed, sum.all - sum.stale};
     }
-    add_stack(lane, columns, kLayers, {18, 42}, 1);
+    add_stack(lane, columns, kLayers, {20, kReadsHeight - 24});
     return lane;
   }
 
@@ -147,7 +149,8 @@ class CqrsPanel final : public PanelSource {
   }
 
   std::string lag_text(const Model& model, RecordId now) const {
-    std::string text = fmt::format("changes written by {}: {}", writers_of(model), model.written(now));
+    std::string text =
+        fmt::format("{} written by {}", scene::phrase::count(model.written(now), "change"), writers_of(model));
     for (const Model::Follower& view : model.followers()) {
       const std::int64_t lag = model.behind(view, now), missed = view.progress.at(now).missed;
       text += fmt::format("; {} {}", name_of(view.nodes),
@@ -160,9 +163,9 @@ class CqrsPanel final : public PanelSource {
   // Of the last tenth of a second.
   std::string reads_text(RecordId now, Instant time) const {
     const ReadCounts sum = reads_between(file_.last_until(time - Duration::milliseconds(100)), now);
-    if (sum.all <= 0) return "no reads";
-    return fmt::format("{} read{}: {} stale, {} missed the client's own write", sum.all, sum.all == 1 ? "" : "s",
-                       sum.stale, sum.own_missed);
+    if (sum.all <= 0) return {};
+    const std::string text = fmt::format("stale reads in the last 100 ms: {} of {}", sum.stale, sum.all);
+    return sum.own_missed > 0 ? fmt::format("{}; {} missed the client's own write", text, sum.own_missed) : text;
   }
 
   const run_file::RunFile& file_;

@@ -95,31 +95,31 @@ void Canvas::card(const Box& box, const Card& card) {
   const bool is_plain = card.colour.ink == Ink::quiet;
   const Colour fill = card.is_vacant ? Colour{}
                       : is_plain     ? Colour{Ink::surface}
-                                     : Colour{card.colour.ink, card.colour.index, 0.14};
+                                     : Colour{card.colour.ink, card.colour.index, 0.09};
   Shape& frame = cell(box, fill, is_faulty ? Colour{Ink::refusing} : card.colour);
-  if (is_plain && !is_faulty) frame.stroke.opacity = 0.5;
+  if (!is_faulty) frame.stroke.opacity = is_plain ? 0.5 : 0.8;
   frame.stroke_width = is_faulty ? 2 : 1;
   frame.is_dashed = card.is_vacant;
   frame.subject = card.subject;
   frame.tip = std::move(whole);
 
-  const int room = static_cast<int>((box.height - 2) / kLine);
+  constexpr double kPitch = 17, kInset = 7;
+  const int room = static_cast<int>((box.height - 4) / kPitch);
   if (room < 2) {
-    text({box.x + 3, box.y, box.width - 6, box.height}, heading, is_faulty ? Ink::refusing : Ink::text);
+    text({box.x + kInset, box.y, box.width - kInset - 2, box.height}, heading, is_faulty ? Ink::refusing : Ink::text);
     return;
   }
   // A condition that does not fit beside the title has its own line, unless that would displace all others.
   const bool has_condition_line =
       is_faulty && text_width(heading, {kTextSize, true}) > box.width - 20 && (room > 2 || card.lines.empty());
-  const double spare = box.height - 4 - kLine * static_cast<double>(card.lines.size() + (has_condition_line ? 2 : 1));
-  const double padding = std::clamp(spare / 2, 0.0, 4.0);
-  const Box inner{box.x + padding, box.y + padding, box.width - padding, box.height};
+  const int count = std::min(room, static_cast<int>(card.lines.size()) + (has_condition_line ? 2 : 1));
+  const double top = box.y + std::floor(std::min(8.0, (box.height - kPitch * count) / 2));
+  const auto row = [&](int n) { return Box{box.x + kInset, top + n * kPitch, box.width - kInset - 2, kPitch}; };
   int next = 0;
-  text(inner.line(next++), has_condition_line ? card.title : heading, is_faulty ? Ink::refusing : Ink::text).is_bold =
-      true;
-  if (has_condition_line) text(inner.line(next++), card.condition, Ink::refusing).is_bold = true;
+  text(row(next++), has_condition_line ? card.title : heading, is_faulty ? Ink::refusing : Ink::text).is_bold = true;
+  if (has_condition_line) text(row(next++), card.condition, Ink::refusing).is_bold = true;
   for (const Caption& caption : card.lines)
-    if (next < room) text(inner.line(next++), caption.text, caption.ink);
+    if (next < room) text(row(next++), caption.text, caption.ink);
 }
 
 void Canvas::say(std::string_view sentence) {

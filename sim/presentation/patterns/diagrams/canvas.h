@@ -15,7 +15,7 @@ inline constexpr double kWidth = 640, kHeight = 360;
 inline constexpr double kLine = 19;  // the height of a line of text
 // The title is above this area, and the latest fault below it.
 inline constexpr double kTop = 26, kBottom = kHeight - kLine - 2;
-inline constexpr double kTextSize = 14, kSmallTextSize = 12;
+inline constexpr double kTextSize = 13, kSmallTextSize = 12;
 
 struct Box {
   double x = 0, y = 0, width = 0, height = kLine;

@@ -112,18 +112,18 @@ void EventSourcingDiagram::draw_command(Canvas& canvas, RecordId now) const {
 void EventSourcingDiagram::draw_log(Canvas& canvas, std::span<const Commit> latest, RecordId now) const {
   const std::int64_t length = std::ssize(model_.log(now));
   const std::string condition = condition_of(store_.nodes, now);
-  Shape& frame = canvas.cell(kLog, {}, {condition.empty() ? Ink::quiet : Ink::refusing});
-  frame.stroke_width = condition.empty() ? 1.5 : 3;
+  Shape& frame = canvas.cell(kLog, {Ink::surface}, {condition.empty() ? Ink::hairline : Ink::refusing});
+  frame.stroke_width = condition.empty() ? 1 : 2;
   frame.subject.node = store_.nodes.front();
   canvas
-      .statement(kLog.line(0),
+      .statement({kLog.x + 7, kLog.y + 5, kLog.width - 10},
                  fmt::format("Event log in {}{}: {}", store_.name, condition.empty() ? "" : " (" + condition + ")",
                              counted(length, "event")),
                  condition.empty() ? Ink::text : Ink::refusing)
       .is_bold = true;
-  constexpr double kTime = 6, kEntity = 62, kEvent = 164, kState = 304, kEnd = 426, kPitch = 23;
+  constexpr double kTime = 8, kEntity = 66, kEvent = 164, kState = 304, kEnd = 426, kPitch = 22;
   const auto box = [&](double from, double to, std::size_t row) {
-    return Box{from, kLog.y + kLine + 3 + kPitch * static_cast<double>(row), to - from, kPitch - 3};
+    return Box{from, kLog.y + kLine + 8 + kPitch * static_cast<double>(row), to - from, kPitch - 3};
   };
   canvas.text(box(kTime, kEntity, 0), "time", Ink::quiet);
   canvas.text(box(kEntity, kEvent, 0), "stream", Ink::quiet);
@@ -136,7 +136,7 @@ void EventSourcingDiagram::draw_log(Canvas& canvas, std::span<const Commit> late
     canvas.text(box(kTime, kEntity, row), time_text(entry.time), Ink::quiet);
     canvas.text(box(kEntity, kEvent, row), entity);
     Shape& cell =
-        canvas.cell(box(kEvent, kState - 4, row), {Ink::in_charge, 0, row == latest.size() ? 0.55 : 0.22}, {}, what);
+        canvas.cell(box(kEvent, kState - 4, row), {Ink::in_charge, 0, row == latest.size() ? 0.4 : 0.14}, {}, what);
     cell.align = Align::left;
     cell.event = entry.made;
     cell.tip = fmt::format("Event {} of the log, version {} of {}", entry.position, entry.version, entity);
@@ -150,7 +150,6 @@ void EventSourcingDiagram::draw_state(Canvas& canvas, std::span<const Commit> la
   std::map<std::int64_t, const Commit*> current;  // by key
   for (auto entry = latest.rbegin(); entry != latest.rend() && current.size() < kAggregatesMax - readers / 2; ++entry)
     current.try_emplace(entry->entity, &*entry);
-  canvas.text({kFolded.x, kFolded.y, kFolded.width}, "State, computed by replay", Ink::quiet);
   const Box area{kFolded.x, kFolded.y + kLine + 3, kFolded.width,
                  kFolded.height - kLine - 3 - 46 * static_cast<double>(readers)};
   std::size_t row = 0;
@@ -163,9 +162,10 @@ void EventSourcingDiagram::draw_state(Canvas& canvas, std::span<const Commit> la
               .subject = {"stream", std::to_string(key), store_.nodes.front()}};
     if (const std::int64_t snapshot = model_.snapshot_of(key, now); snapshot > 0)
       card.lines.push_back({fmt::format("snapshot after {}", snapshot), Ink::quiet});
-    const Box box = row_of(area, row++, current.size(), 88, 4);
+    const Box box = row_of(area, row++, current.size(), 76, 4);
+    if (row == 1) canvas.text({box.x, box.y - kLine - 2, box.width}, "State, computed by replay", Ink::quiet);
     canvas.card(box, card);
-    canvas.arrow({{kLog.right(), box.centre().y}, box.left_middle()}, {Ink::serving}, 4);
+    canvas.arrow({{kLog.right(), box.centre().y}, box.left_middle()}, {Ink::serving}, 3);
   }
   for (std::size_t n = 0; n < readers; ++n) {
     const LogModel::Subscription& reader = model_.subscriptions()[n];

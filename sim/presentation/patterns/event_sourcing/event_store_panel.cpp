@@ -1,12 +1,13 @@
-// For each event store, its appends over time and its log at the moment shown. Then the events of one aggregate with
-// the state after each, and the state that a replay gives when one of them is removed or changed.
+// For each event store, its appends and the lag of its readers over time. Then the events of one aggregate with the
+// state after each, and the state that a replay gives when one of them is removed or changed.
 #include <algorithm>
 
 #include <fmt/format.h>
 
 #include "patterns/event_sourcing/event_domain.h"
 #include "patterns/event_sourcing/time_travel.h"
-#include "presentation/patterns/event_sourcing/log_strip.h"
+#include "presentation/cards/phrases.h"
+#include "presentation/patterns/event_sourcing/log_model.h"
 #include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/panels/panel_kinds.h"
 #include "presentation/patterns/recording_groups.h"
@@ -17,12 +18,19 @@ namespace orrery::picture::panels {
 
 namespace {
 
+// "account 7, version 24: withdrawn 5 (log position 205)"
+std::string stored_event_text(const Commit& stored) {
+  return fmt::format("{}, version {}: {} {} (log position {})", diagrams::entity_text(stored), stored.version,
+                     stored.event().what.text(), stored.value, stored.position);
+}
+
 class EventStorePanel final : public PanelSource {
  public:
   explicit EventStorePanel(const run_file::RunFile& file)
       : file_(file),
         scenario_(run_file::scenario_of(file)),
-        feed_(file, diagrams::LogModel::events(), {RecordKind::restarted}) {
+        feed_(file, diagrams::LogModel::events(), {RecordKind::restarted}),
+        samples_(file.info().end) {
     if (!scenario_) return;
     for (const Group& group : scenario_->groups)
       if (has_event_log(*group.kind)) stores_.emplace_back(system_of(group.values), file.info(), spec_of(group.values));
@@ -34,6 +42,7 @@ class EventStorePanel final : public PanelSource {
 
   bool read(std::size_t events) override {
     return feed_.read(events, [&](const run_file::Event& event) {
+      samples_.add(event.record);
       for (diagrams::LogModel& store : stores_) store.follow(event.record);
     });
   }
@@ -43,22 +52,31 @@ class EventStorePanel final : public PanelSource {
     std::vector<Lane> all;
     all.reserve(stores_.size());
     for (const diagrams::LogModel& store : stores_) all.push_back(appends_lane(store, axis));
+    for (const diagrams::LogModel& store : stores_)
+      for (const Reader& reader : store.subscriptions()) all.push_back(lag_lane(store, reader, axis));
     return all;
   }
 
-  std::vector<std::string> captions(Instant /*time*/) override { return {}; }
+  std::vector<std::string> captions(Instant time) override {
+    const RecordId now = file_.last_until(time);
+    std::vector<std::string> all;
+    all.reserve(stores_.size());
+    for (const diagrams::LogModel& store : stores_)
+      all.push_back(scene::phrase::count(std::ssize(store.log(now)), "event") + " in the log");
+    for (const diagrams::LogModel& store : stores_)
+      for (const Reader& reader : store.subscriptions()) all.push_back(lag_text(store, reader, now));
+    return all;
+  }
 
   PanelMoment at(const run_file::Frame& frame, const Viewport& viewport) override {
     replay(frame.event);
-    PanelMoment moment{.headlines = {{steps_.empty() ? "No events stored yet" : stream_text()}}};
-    double room = viewport.height - kAppendsHeight * static_cast<double>(stores_.size());
+    if (steps_.empty()) return {};
+    PanelMoment moment{.details = {heading_lane(viewport.pixels)}};
+    if (alteration_ || first_invalid() != nullptr) moment.headlines = {{stream_text()}};
+    double room = viewport.height;
     for (const diagrams::LogModel& store : stores_)
-      for (Lane& lane : strip_of(store, frame).lanes(viewport.pixels)) {
-        room -= lane.height;
-        moment.details.push_back(std::move(lane));
-      }
-    if (!steps_.empty()) moment.details.push_back(heading_lane(viewport.pixels));
-    rows_ = std::min(steps_.size(), static_cast<std::size_t>(std::max(3.0, room / kRow - 1)));
+      room -= kAppendsHeight + kLagHeight * static_cast<double>(store.subscriptions().size());
+    rows_ = std::min(steps_.size(), static_cast<std::size_t>(std::max(2.0, room / kRow - 1)));
     const std::size_t latest = steps_.size() - rows_;
     if (const TravelStep* step = selected_step(); step != nullptr && std::exchange(reveals_selection_, false)) {
       const auto at = static_cast<std::size_t>(step - steps_.data());
@@ -77,8 +95,7 @@ class EventStorePanel final : public PanelSource {
     for (const diagrams::LogModel& store : stores_) {
       text +=
           fmt::format("{} events in {}\n", store.log(frame.event).size(), file_.node_name(store.store().nodes.front()));
-      const LogStrip strip = strip_of(store, frame);
-      for (const auto& reader : store.subscriptions()) text += fmt::format("{}\n", strip.reader_text(reader));
+      for (const Reader& reader : store.subscriptions()) text += lag_text(store, reader, frame.event) + "\n";
     }
     if (!steps_.empty()) text += stream_text() + "\n";
     for (const TravelStep& step : steps_) text += fmt::format("{}: {}\n", step.commit.event().what.text(), step.state);
@@ -120,8 +137,7 @@ class EventStorePanel final : public PanelSource {
                                   .number = event.value}};
     if (alteration_)
       all.push_back({"Restore the original events", [this](std::int64_t) { return alter({}); }, 0, "What if…"});
-    const auto invalid = std::ranges::find_if(steps_, [](const TravelStep& step) { return !step.fault.empty(); });
-    if (invalid != steps_.end())
+    if (const TravelStep* invalid = first_invalid())
       all.push_back({"Select the first event that left the aggregate in an invalid state",
                      [record = invalid->commit.made](std::int64_t) { return PanelAction::Effect{.select = record}; }, 0,
                      fmt::format("First invalid at version {}", invalid->commit.version)});
@@ -138,7 +154,8 @@ class EventStorePanel final : public PanelSource {
   }
 
  private:
-  static constexpr double kAppendsHeight = 18, kRow = 19;
+  using Reader = diagrams::LogModel::Subscription;
+  static constexpr double kAppendsHeight = 52, kLagHeight = 26, kRow = 24;
 
   struct Stream {
     std::size_t store = 0;
@@ -147,40 +164,56 @@ class EventStorePanel final : public PanelSource {
   };
 
   Lane appends_lane(const diagrams::LogModel& store, const Axis& axis) const {
-    Lane lane{.height = kAppendsHeight, .subject = {.node = store.store().nodes.front()}};
-    lane.legend = {
-        {stores_.size() == 1 ? "appends" : std::string(file_.node_name(store.store().nodes.front())), {Ink::serving}}};
+    Lane lane = node_lane(file_, store.store().nodes.front(), kAppendsHeight);
+    lane.legend = {{"appends", {Ink::serving}}};
+    lane.caption_y = 11;
     const std::span<const Commit> log = store.log(file_.last());
-    const auto bucket = Duration::nanoseconds(std::max<std::int64_t>(1, static_cast<std::int64_t>(3e9 * axis.pixel())));
-    std::vector<Column> columns =
-        axis.columns(bucket, static_cast<std::size_t>(axis.to().since_start() / bucket) + 1, 1);
+    std::vector<Column> columns = axis.bars(samples_.interval(), SamplePoints::kCount);
     const auto events_before = [&](std::size_t at) {
-      return std::ranges::lower_bound(log, Instant::at(bucket * static_cast<std::int64_t>(at)), {}, &Commit::time);
+      return std::ranges::upper_bound(log, samples_.before(at), {}, &Commit::made);
     };
     for (Column& column : columns)
       column.values[0] = static_cast<double>(events_before(column.end) - events_before(column.first));
-    add_stack(lane, columns, std::array{Colour{Ink::serving}}, {2, kAppendsHeight - 3});
-    double drawn = -1;
-    for (const auto& [event, position] : store.invalid().until(file_.last())) {
-      if (position >= std::ssize(log)) continue;
-      const Commit& stored = log[static_cast<std::size_t>(position)];
-      if (!axis.meets(stored.time, stored.time) || (drawn >= 0 && axis.x(stored.time) < drawn + 8 * axis.pixel()))
-        continue;
-      drawn = axis.x(stored.time);
-      Shape& mark =
-          lane.shapes.emplace_back(marker_at({drawn, kAppendsHeight / 2}, Symbol::square, 4, {Ink::refusing}));
-      mark.tip = fmt::format("invalid state after {}", stored_event_text(stored));
-      mark.event = stored.made;
-    }
+    add_stack(lane, columns, std::array{Colour{Ink::serving}}, {22, kAppendsHeight - 26});
+    const auto mark = [&](const diagrams::LogModel::Positions& positions, Symbol symbol, const LegendEntry& what) {
+      double drawn = -1;
+      for (const auto& [event, position] : positions.until(file_.last())) {
+        if (position >= std::ssize(log)) continue;
+        const Commit& stored = log[static_cast<std::size_t>(position)];
+        if (!axis.meets(stored.time, stored.time) || (drawn >= 0 && axis.x(stored.time) < drawn + 12 * axis.pixel()))
+          continue;
+        if (drawn < 0) lane.legend.push_back(what);
+        drawn = axis.x(stored.time);
+        Shape& shape = lane.shapes.emplace_back(marker_at({drawn, 14}, symbol, 5, what.colour));
+        shape.tip = fmt::format("{}: {}", what.text, stored_event_text(stored));
+        shape.event = stored.made;
+      }
+    };
+    mark(store.invalid(), Symbol::disc, {"invalid state", {Ink::refusing}});
+    mark(store.parked(), Symbol::triangle, {"parked event", {Ink::slow}});
+    mark(store.snapshots(), Symbol::diamond, {"snapshot", {Ink::in_charge}});
     return lane;
   }
 
-  LogStrip strip_of(const diagrams::LogModel& store, const run_file::Frame& frame) const {
-    LogStrip strip{file_, store, frame.event};
-    if (!shown_ || &stores_[shown_->store] != &store) return strip;
-    strip.stream = shown_->key;
-    if (const TravelStep* step = selected_step()) strip.position = step->commit.position;
-    return strip;
+  Lane lag_lane(const diagrams::LogModel& store, const Reader& reader, const Axis& axis) const {
+    Lane lane{.label = "lag of " + reader.group->name,
+              .height = kLagHeight,
+              .subject = {"projection", reader.group->name, reader.group->nodes.front()},
+              .caption_y = kLagHeight / 2};
+    std::vector<Column> columns = axis.bars(samples_.interval(), SamplePoints::kCount);
+    for (Column& column : columns)
+      for (std::size_t i = column.first; i < column.end; ++i)
+        column.values[0] = std::max(column.values[0], static_cast<double>(store.behind(reader, samples_.at(i))));
+    // A lag of a few events is normal, and stays low.
+    double full = 10;
+    for (const Column& column : columns) full = std::max(full, column.values[0]);
+    add_stack(lane, columns, std::array{Colour{Ink::undecided}}, {4, kLagHeight - 6}, full);
+    return lane;
+  }
+
+  static std::string lag_text(const diagrams::LogModel& store, const Reader& reader, RecordId now) {
+    const std::int64_t lag = store.behind(reader, now);
+    return fmt::format("{} {}", reader.group->name, lag > 0 ? fmt::format("lags by {}", lag) : "is up to date");
   }
 
   // The stream that was selected last, or else the first that became invalid, or else the one shown so far.
@@ -220,6 +253,11 @@ class EventStorePanel final : public PanelSource {
     return step == steps_.end() ? nullptr : &*step;
   }
 
+  const TravelStep* first_invalid() const {
+    const auto step = std::ranges::find_if(steps_, [](const TravelStep& one) { return !one.fault.empty(); });
+    return step == steps_.end() ? nullptr : &*step;
+  }
+
   // "account 7: balance 40; without version 12: balance 90"
   std::string stream_text() const {
     const TravelStep& last = steps_.back();
@@ -234,12 +272,12 @@ class EventStorePanel final : public PanelSource {
 
   static void add_columns(Lane& lane, double pixels, const std::array<std::string, 5>& texts, Ink ink = Ink::text) {
     constexpr double kBounds[] = {0, 0.12, 0.32, 0.5, 0.75, 1};
-    lane.shapes.push_back(line_through({{0, kRow - 0.5}, {pixels, kRow - 0.5}}, {Ink::hairline}));
     for (std::size_t i = 0; i < texts.size(); ++i) {
       Shape& cell =
           lane.shapes.emplace_back(cell_between(kBounds[i] * pixels, kBounds[i + 1] * pixels, {2, kRow - 4}, {}));
       cell.text = texts[i];
       cell.text_colour = {ink};
+      cell.text_size = 12;
     }
   }
 
@@ -248,7 +286,6 @@ class EventStorePanel final : public PanelSource {
     Lane lane{.label = fmt::format("{} {}", find_event_domain(last.name)->entity, last.entity),
               .height = kRow,
               .is_heading = true};
-    lane.shapes.push_back(cell_between(0, pixels, {1, kRow - 1}, {Ink::hairline, 0, 0.5}));
     add_columns(lane, pixels, {"Time", "Event", "Written by", "State after it", ""}, Ink::quiet);
     return lane;
   }
@@ -260,7 +297,7 @@ class EventStorePanel final : public PanelSource {
     lane.subject = {"stream", std::to_string(event.key),
                     stores_[shown_.value_or(Stream()).store].store().nodes.front()};
     Shape& row = lane.shapes.emplace_back(
-        cell_between(1, pixels, {1, kRow - 2}, is_invalid ? Colour{Ink::refusing, 0, 0.3} : Colour{Ink::surface}));
+        cell_between(1, pixels, {1, kRow - 2}, is_invalid ? Colour{Ink::refusing, 0, 0.2} : Colour{Ink::ground}));
     row.tip = stored_event_text(step.commit);
     row.event = step.commit.made;
     add_columns(lane, pixels,
@@ -274,6 +311,7 @@ class EventStorePanel final : public PanelSource {
   const run_file::RunFile& file_;
   const std::optional<Scenario> scenario_;
   RecordFeed feed_;
+  SamplePoints samples_;
   std::vector<diagrams::LogModel> stores_;
   std::optional<RecordId> selected_;
   std::optional<Stream> chosen_, shown_;

@@ -274,24 +274,23 @@ class ElectionPanel final : public PanelSource {
 
   Lane log_lane(NodeId node, RecordId now, std::int64_t first, std::size_t columns, double width) const {
     const RaftModel::Log log = model_.log(node, now);
-    Lane lane = node_lane(file_, node, 20);
+    Lane lane = node_lane(file_, node, 17);
     for (std::size_t column = 0; column < columns; ++column) {
       const std::int64_t entry = first + static_cast<std::int64_t>(column), term = model_.term_of(log, entry);
       if (entry > log.last) break;
       const double left = 4 + width * static_cast<double>(column);
       const Colour hue = term > 0 ? Colour{Ink::term, term} : Colour{Ink::hairline};
       Shape& cell = lane.shapes.emplace_back(
-          cell_between(left, left + width - 3, {2, 16}, entry <= log.applied ? hue : Colour{Ink::surface}));
+          cell_between(left, left + width - 3, {1, 14}, entry <= log.applied ? hue : Colour{Ink::surface}));
       cell.stroke = hue;
       cell.text = std::to_string(entry);
       cell.text_size = 10;
       cell.align = Align::centre;
     }
-    if (log.last < first)
-      lane.shapes.push_back(
-          label_at({4, 10}, log.last > 0 ? fmt::format("ends at entry {}", log.last) : "empty", Ink::quiet));
-    lane.shapes.push_back(label_at({10 + width * static_cast<double>(columns), 10},
-                                   fmt::format("applied {} of {}", log.applied, log.last), Ink::quiet));
+    const double end = width * static_cast<double>(lane.shapes.size());
+    lane.shapes.push_back(label_at({end + (end > 0 ? 10 : 4), 8},
+                                   log.last > 0 ? fmt::format("applied {} of {}", log.applied, log.last) : "empty",
+                                   Ink::quiet));
     return lane;
   }
 
@@ -300,8 +299,9 @@ class ElectionPanel final : public PanelSource {
     constexpr std::size_t kMostLogs = 15;
     constexpr double kEntryWidth = 36;
     if (clusters_.empty()) return {};
-    std::vector<Lane> all{{.label = "logs", .height = 22, .is_heading = true}};
-    all[0].shapes = {label_at({4, 12}, "number: index; colour: term; filled: applied", Ink::quiet)};
+    std::vector<Lane> all{{.label = "Raft logs", .height = 20, .is_heading = true}};
+    all[0].shapes = {
+        label_at({4, 10}, "Entries have the colour of their term, and are filled once applied.", Ink::quiet)};
     std::vector<std::vector<NodeId>> clusters = clusters_;
     const auto has_selected = [&](const auto& nodes) { return std::ranges::count(nodes, selected_) > 0; };
     if (rows_.size() > kMostLogs) std::ranges::stable_partition(clusters, has_selected);
@@ -311,7 +311,7 @@ class ElectionPanel final : public PanelSource {
       if (cluster.size() > room) {
         std::ranges::stable_partition(cluster, [&](NodeId node) { return node == selected_; });
         cluster.resize(room);
-        all[0].shapes[0].text = "number: index; colour: term; filled: applied. Select a server to see its log";
+        all[0].shapes[0].text = "Only some logs are shown. Select a server to see its log.";
       }
       std::int64_t first = 1;
       for (const NodeId node : cluster)

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "presentation/text_metrics.h"
 #include "presentation/theme.h"
 
 namespace orrery::picture::panels {
@@ -92,6 +93,15 @@ std::vector<Column> Axis::columns(Duration bucket, std::size_t count, double wid
   return all;
 }
 
+std::vector<Column> Axis::bars(Duration bucket, std::size_t count) const {
+  constexpr double kPitchMin = 7, kGap = 2;
+  const double least = kPitchMin * pixel_ / bucket.seconds(), power = std::pow(10, std::floor(std::log10(least)));
+  const double group = std::max(1.0, power * (least <= 2 * power ? 2 : least <= 5 * power ? 5 : 10));
+  std::vector<Column> all = columns(bucket, count, (group - 0.5) * bucket.seconds() / pixel_);
+  for (Column& bar : all) bar.to = std::max(bar.from, bar.to - kGap * pixel_);
+  return all;
+}
+
 void add_stack(Lane& lane, std::span<const Column> columns, std::span<const Colour> layers, Band band, double full) {
   const auto sum = [](const Column& column, std::size_t count) {
     return std::accumulate(column.values.begin(), column.values.begin() + static_cast<std::ptrdiff_t>(count), 0.0);
@@ -121,22 +131,22 @@ void add_stack(Lane& lane, std::span<const Column> columns, std::span<const Colo
 }
 
 Lane key_lane(std::span<const KeyEntry> entries, double pixels) {
-  constexpr double kKeyRow = 16, kSwatch = 9, kGapAbove = 5;
-  Lane lane{.height = kKeyRow + kGapAbove};
+  constexpr double kKeyRow = 16, kSwatch = 9, kMargins = 5;
+  Lane lane{.height = kKeyRow + kMargins};
   double x = 4;
   for (const auto& [entry, subject] : entries) {
-    const double width = kSwatch + 4 + text_width(entry.text);
+    const double width = kSwatch + 4 + picture::text_width(entry.text, {11});
     if (x > 4 && x + width > pixels) {
       x = 4;
       lane.height += kKeyRow;
     }
-    const double middle = lane.height - kKeyRow / 2;
+    const double middle = lane.height - (kKeyRow + kMargins) / 2;
     Shape swatch = cell_between(x, x + kSwatch, {middle - kSwatch / 2, kSwatch}, entry.colour);
     swatch.is_hatched = entry.is_hatched;
     Shape label = label_at({x + kSwatch + 4, middle}, entry.text, Ink::quiet);
     swatch.subject = label.subject = subject;
     lane.shapes.insert(lane.shapes.end(), {swatch, label});
-    x += width + 10;
+    x += width + 12;
   }
   return lane;
 }

@@ -57,6 +57,9 @@ class Axis {
   Shape* add_state(Lane& lane, Instant from, Instant to, Band band, Standing standing, std::string text) const;
   // Groups `count` buckets into columns at least `width` pixels wide. Panning does not change the groups.
   std::vector<Column> columns(Duration bucket, std::size_t count, double width = 3) const;
+  // The same for a bar chart: a round number of buckets in each, so that periodic load gives even bars, and gaps
+  // between.
+  std::vector<Column> bars(Duration bucket, std::size_t count) const;
 
  private:
   Instant from_, to_;

@@ -42,10 +42,12 @@ class StatesPanel final : public PanelSource {
 
   std::vector<Lane> lanes(const Viewport& viewport) override {
     const Axis axis(viewport, file_);
+    has_captions_ = kCaptionedHeight * static_cast<double>(rows_.size()) <= viewport.height;
     std::vector<Lane> all;
     all.reserve(rows_.size());
     for (const Row& row : rows_) {
-      Lane& lane = all.emplace_back(node_lane(file_, row.node, 35));
+      Lane& lane = all.emplace_back(node_lane(file_, row.node, has_captions_ ? kCaptionedHeight : 35));
+      lane.caption_y = kRibbon.bottom() + 12;
       std::string field(fields_[row.field].text());
       std::ranges::replace(field, '_', ' ');
       lane.legend = {{field}};
@@ -62,14 +64,15 @@ class StatesPanel final : public PanelSource {
     return all;
   }
 
-  std::vector<std::string> captions(Instant /*time*/) override { return {}; }
+  std::vector<std::string> captions(Instant time) override {
+    std::vector<std::string> all;
+    for (const Row& row : std::span(rows_).first(has_captions_ ? rows_.size() : 0)) all.push_back(state_at(row, time));
+    return all;
+  }
 
   std::string summary(const run_file::Frame& frame) override {
     std::string text;
-    for (const Row& row : rows_) {
-      const gui::RibbonPiece* piece = gui::pieceAt(pieces_of(row), frame.time);
-      text += fmt::format("{}: {}\n", file_.node_name(row.node), piece == nullptr ? "down" : describe(row, *piece));
-    }
+    for (const Row& row : rows_) text += fmt::format("{}: {}\n", file_.node_name(row.node), state_at(row, frame.time));
     return text;
   }
 
@@ -81,6 +84,7 @@ class StatesPanel final : public PanelSource {
   };
 
   static constexpr Band kRibbon{6, 23};
+  static constexpr double kCaptionedHeight = 56;
 
   // A dot that would cover the previous one is omitted.
   void add_events(Lane& lane, const Axis& axis, NodeId node) {
@@ -105,6 +109,11 @@ class StatesPanel final : public PanelSource {
                        gui::instantText(piece.from));
   }
 
+  std::string state_at(const Row& row, Instant time) const {
+    const gui::RibbonPiece* piece = gui::pieceAt(pieces_of(row), time);
+    return piece == nullptr ? "down" : describe(row, *piece);
+  }
+
   const run_file::RunFile& file_;
   std::vector<Field> fields_;
   std::vector<gui::Ribbons> ribbons_;  // by field
@@ -112,6 +121,7 @@ class StatesPanel final : public PanelSource {
   gui::StoryEvents events_;
   run_file::EventTeller teller_;
   std::vector<Row> rows_;
+  bool has_captions_ = false;  // the latest lanes have room for them
 };
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
 #include "presentation/patterns/publish_subscribe/topic_model.h"
+#include "presentation/text_metrics.h"
 
 namespace orrery::picture::diagrams {
 
@@ -96,12 +97,17 @@ void TopicDiagram::draw(Canvas& canvas, RecordId now) const {
   frame.subject.node = broker_.nodes.front();
   draw_partitions(canvas, topic, now);
   draw_subscriptions(canvas, topic, now);
-  canvas
-      .text({0, kBottom - kLine, kWidth},
-            has_offsets_ ? "Numbers are offsets. Coloured: processed. ▶ next to read. Red: skipped or dead letter"
-                         : "Numbered messages. Coloured: delivered. ▶ next to deliver. Red: dropped or dead letter",
-            Ink::quiet)
-      .text_size = kSmallTextSize;
+  const std::pair<Colour, std::string_view> key[] = {
+      {tint(Ink::serving), has_offsets_ ? "stored, by offset" : "stored"},
+      {colour_of_reader(0), has_offsets_ ? "processed" : "delivered"},
+      {{Ink::refusing}, has_offsets_ ? "skipped or dead letter" : "dropped or dead letter"},
+      {{}, has_offsets_ ? "▶ next to read" : "▶ next to deliver"}};
+  double x = 3;
+  for (const auto& [colour, text] : key) {
+    const double width = text_width(text, {kSmallTextSize}) + 16;
+    if (colour != Colour{}) canvas.cell({std::exchange(x, x + 11), kBottom - 13, 10, 10}, colour);
+    canvas.text({std::exchange(x, x + width), kBottom - 16, width, 16}, std::string(text), Ink::quiet);
+  }
 }
 
 void TopicDiagram::draw_partitions(Canvas& canvas, const Box& area, RecordId now) const {
@@ -208,7 +214,7 @@ void TopicDiagram::draw_subscriptions(Canvas& canvas, const Box& topic, RecordId
     if (group.is_rebalancing(now)) card.lines.push_back({"rebalancing"});
     if (reader.nodes.size() > 1) card.lines.push_back({counted(std::ssize(reader.nodes), "consumer"), Ink::quiet});
     const double y = box.centre().y;
-    const double height = std::min(box.height, kLine * static_cast<double>(card.lines.size() + 2) + 2);
+    const double height = std::min(box.height, kLine * static_cast<double>(card.lines.size() + 1) + 10);
     canvas.card({box.x, y - height / 2, box.width, height}, card);
     canvas.arrow({{topic.right(), std::min(y, topic.bottom() - 8)}, {box.x - 3, y}}, colour_of_reader(n), 2).is_dashed =
         card.condition == "down";

@@ -161,17 +161,17 @@ void ShardingDiagram::draw_shards(Canvas& canvas, const KeyMap& map, RecordId no
     Shape& frame = canvas.cell(box,
                                is_vacant ? Colour{}
                                : is_tile ? colour
-                                         : tint(Ink::owner, colour.index),
+                                         : Colour{Ink::owner, colour.index, 0.12},
                                !condition.empty() ? Colour{Ink::refusing}
                                : is_vacant        ? Colour{Ink::quiet}
                                                   : colour);
-    frame.stroke_width = condition.empty() ? 1.5 : 3;
+    frame.stroke_width = condition.empty() ? 1 : 2;
     frame.is_dashed = is_vacant;
     frame.tip = whole;
     frame.subject = {"shard", name_of(node), node};
     if (is_tile && box.height >= 14) frame.text = std::to_string(shard + 1);
     if (is_tile) continue;
-    canvas.statement(box.height < 2 * kLine ? box : box.line(0), whole,
+    canvas.statement(box.height < 2 * kLine ? Box{box.x + 4, box.y, box.width - 4, box.height} : box.line(0), whole,
                      !condition.empty() ? Ink::refusing
                      : is_vacant        ? Ink::quiet
                                         : Ink::text);
@@ -226,10 +226,11 @@ void ShardingDiagram::draw_transfers(Canvas& canvas, const KeyMap& map) const {
     const Point from = has_lane ? Point{lane, source.centre().y} : source.centre();
     const Point to = has_lane ? Point{lane, target.centre().y} : target.centre();
     canvas.arrow(has_lane ? std::vector{source.right_middle(), from, to, target.right_middle()} : std::vector{from, to},
-                 {Ink::text});
+                 {Ink::quiet}, transfers.size() > 2 ? 1 : 2);
     const Chunk& chunk = map.chunks[moving.front()];
     const bool is_numbered = moving.size() == 1 && map.chunks.size() <= kNumberedChunks;
-    Shape& shape = canvas.marker(from, Symbol::square, 12, model_.colour_of(chunk.owner));
+    Shape& shape =
+        canvas.marker(from, Symbol::square, is_numbered || moving.size() > 1 ? 12 : 4, model_.colour_of(chunk.owner));
     shape.stroke = {Ink::text};
     shape.text = is_numbered         ? std::to_string(moving.front())
                  : moving.size() > 1 ? fmt::format("×{}", moving.size())
@@ -260,7 +261,8 @@ std::string ShardingDiagram::draw_trace(Canvas& canvas, const KeyMap& map, Point
     // The arrow begins at the edge of the key's disc.
     const double part =
         model_.placement == "modulo" ? 0 : 13 / std::max(13.0, std::hypot(to.x - from.x, to.y - from.y));
-    canvas.arrow({{from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part}, to}, {Ink::text}, 1.5);
+    canvas.arrow({{from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part}, to}, {Ink::quiet}, 1.5)
+        .is_dashed = true;
   }
   return fmt::format(
       "Request: {} key {} → {} {} → {}", request.operation == kNoName ? "write" : file().name(request.operation),

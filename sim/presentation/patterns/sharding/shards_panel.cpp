@@ -130,7 +130,8 @@ class ShardedStore {
     for (const gui::KeyStrip& strip : space_.strips())
       for (const gui::KeyStay& stay : strip.moving) {
         const Band band{std::round(strip.top * height), std::max(2.0, std::round((strip.bottom - strip.top) * height))};
-        if (!axis.meets(stay.from, stay.to)) continue;
+        // The marks of strips that are thinner than a pixel would hide their neighbours.
+        if (!axis.meets(stay.from, stay.to) || (strip.bottom - strip.top) * height < 1) continue;
         if (!drawn.emplace(std::llround(band.top / kGrid), std::llround(axis.x(stay.from) / axis.pixel() / kGrid))
                  .second)
           continue;
@@ -199,6 +200,7 @@ class ShardsPanel final : public PanelSource {
 
   bool read(std::size_t /*events*/) override {
     for (ShardedStore& store : stores_) store.read();
+    arrange();
     waits_.update();
     return false;
   }
@@ -250,15 +252,23 @@ class ShardsPanel final : public PanelSource {
 
   std::vector<PanelAction> actions(const run_file::Frame& /*frame*/) override {
     const auto toggle = [this](std::int64_t) {
-      is_sorted_ = !is_sorted_;
-      for (ShardedStore& store : stores_)
-        store.space().setOrder(is_sorted_ ? gui::KeySpace::Order::shards : gui::KeySpace::Order::placement);
+      chooses_sorted_ = !is_sorted_;
+      arrange();
       return PanelAction::Effect();
     };
     return {{"Order the key space by shard instead of by key or hash", toggle, 'O', "Sort by shard", is_sorted_}};
   }
 
  private:
+  // In the order of their keys, very thin strips are only noise.
+  void arrange() {
+    constexpr std::size_t kLegibleStrips = 32;
+    is_sorted_ = chooses_sorted_.value_or(std::ranges::any_of(
+        stores_, [](ShardedStore& store) { return store.space().strips().size() > kLegibleStrips; }));
+    for (ShardedStore& store : stores_)
+      store.space().setOrder(is_sorted_ ? gui::KeySpace::Order::shards : gui::KeySpace::Order::placement);
+  }
+
   // Colours repeat after twelve shards, so a longer key would not help.
   Lane key(double pixels) {
     constexpr std::size_t kMostShards = 12;
@@ -282,11 +292,11 @@ class ShardsPanel final : public PanelSource {
     std::vector<Duration> means;
     for (const gui::UserWaits::Wait& wait : waits)
       if (wait.count > 0) means.push_back(wait.mean());
-    Lane lane{.label = "requests", .height = height};
+    Lane lane{.label = "latency", .height = height};
     if (means.empty()) return lane;
     std::ranges::sort(means);
-    if (seen >= file_.reached()) lane.legend = {{"latency up to " + to_text(means.back())}};
-    std::vector<Column> latency = axis.columns(gui::UserWaits::kBucket, waits.size(), 2), errors = latency;
+    if (seen >= file_.reached()) lane.legend = {{"up to " + to_text(means.back())}};
+    std::vector<Column> latency = axis.bars(gui::UserWaits::kBucket, waits.size()), errors = latency;
     for (std::size_t n = 0; n < latency.size(); ++n) {
       std::int64_t count = 0, failed = 0;
       for (std::size_t i = latency[n].first; i < latency[n].end; ++i) {
@@ -298,7 +308,7 @@ class ShardsPanel final : public PanelSource {
     }
     // The scale is at least three times a good latency, so that a small increase looks small.
     const Duration full = std::max(means.back(), means[means.size() / 10] * 3);
-    add_stack(lane, latency, std::array{Colour{Ink::slow}}, {1, height - 1}, full.seconds());
+    add_stack(lane, latency, std::array{Colour{Ink::slow}}, {4, height - 4}, full.seconds());
     const std::size_t bars = lane.shapes.size();
     add_stack(lane, errors, std::array{Colour{Ink::refusing}}, {0, height - 1}, 1);
     // Errors hang from the top.
@@ -311,6 +321,7 @@ class ShardsPanel final : public PanelSource {
   std::vector<ShardedStore> stores_;
   gui::UserWaits waits_;
   bool is_sorted_ = false;
+  std::optional<bool> chooses_sorted_;  // the user
 };
 
 }  // namespace

@@ -37,9 +37,9 @@ class MigrationPanel final : public PanelSource {
   std::vector<Lane> lanes(const Viewport& viewport) override {
     const Axis axis(viewport, file_);
     const double room = viewport.height - key(viewport.pixels).height;
-    const double height = std::clamp(room / static_cast<double>(std::max<std::size_t>(1, routes_.size())), 19.0, 110.0);
-    const double names = height < 40 ? 0 : 15;  // above the band, where there is room
-    const Band whole{2, height - 8}, band{whole.top + names, whole.height - names};
+    const double height = std::clamp(room / static_cast<double>(std::max<std::size_t>(1, routes_.size())), 31.0, 110.0);
+    const double names = height < 40 ? 13 : 16;  // above the band
+    const Band whole{1, height - 5}, band{whole.top + names, whole.height - names};
     const double full_mismatch = highest_mismatch();
     std::vector<Lane> all;
     all.reserve(routes_.size());
@@ -101,11 +101,16 @@ class MigrationPanel final : public PanelSource {
     return fmt::format("{:.{}f}%", 100 * share, share > 0 && share < 0.1 ? 1 : 0);
   }
 
+  // A percentage of a few requests would contradict the share of a canary.
+  static std::string share_text(std::uint32_t part, std::uint32_t all) {
+    return all < gui::RouteHistory::kEnough ? fmt::format("{} of {}", part, all) : percent(rate(part, all));
+  }
+
   static std::string word_of(const strangler::Step& step) {
     switch (step.stage) {
       case Stage::legacy: return "legacy";
       case Stage::shadow: return "shadow";
-      case Stage::canary: return to_text(step);
+      case Stage::canary: return to_text(step) + " canary";
       case Stage::primary: return "new, legacy on standby";
       case Stage::retired: break;
     }
@@ -146,7 +151,7 @@ class MigrationPanel final : public PanelSource {
     for (Column& column : differing)
       for (std::size_t i = column.first; i < column.end; ++i)
         column.values[0] = std::max<double>(column.values[0], route.dataAt(start_of(i + 1)).differing);
-    add_stack(lane, differing, std::array{Colour{Ink::refusing}}, {band.bottom() + 1, 4});
+    add_stack(lane, differing, std::array{Colour{Ink::refusing}}, {band.bottom() + 1, 3});
   }
 
   // A column stays within one stage, and is as wide as it takes to measure a share. It never bridges a silence.
@@ -202,8 +207,8 @@ class MigrationPanel final : public PanelSource {
       line.tip = fmt::format("{} at {}", name.text, gui::instantText(piece.from));
       line.event = event_or_none(piece.event);
     }
-    if (piece.isRollback && text_width(name.text) + 8 > axis.pixels_between(piece.from, piece.to))
-      name.text = "rollback";
+    if (text_width(name.text) + 8 > axis.pixels_between(piece.from, piece.to))
+      name.text = piece.isRollback ? "rollback" : piece.step.stage == Stage::canary ? to_text(piece.step) : name.text;
     lane.shapes.push_back(std::move(name));
   }
 
@@ -236,8 +241,9 @@ class MigrationPanel final : public PanelSource {
     const gui::RouteCounts sum = recent_counts(route, time);
     const std::uint32_t all = sum.toOld + sum.toNew, hurt = sum.wrong + sum.failed;
     if (all == 0) return "no requests";
-    const std::string share = percent(rate(sum.toNew, all));
-    return hurt == 0 ? share : fmt::format("{}, {} failed or wrong", share, percent(std::min(1.0, rate(hurt, all))));
+    if (stage != Stage::canary && sum.toOld + hurt == 0) return {};  // the band says as much
+    const std::string share = share_text(sum.toNew, all) + " to the new service";
+    return hurt == 0 ? share : fmt::format("{}; {} failed or wrong", share, share_text(std::min(hurt, all), all));
   }
 
   std::string describe(const gui::RouteLane& route, Instant time) const {
@@ -245,7 +251,7 @@ class MigrationPanel final : public PanelSource {
     const gui::RouteCounts recent = recent_counts(route, time);
     std::string text = fmt::format("{} since {}", word_of(piece.step), gui::instantText(piece.from));
     if (const std::uint32_t all = recent.toOld + recent.toNew; all > 0)
-      text += fmt::format("; {} of the requests go to the new service", percent(rate(recent.toNew, all)));
+      text += fmt::format("; {} of the requests go to the new service", share_text(recent.toNew, all));
     if (piece.step.stage == Stage::shadow) {
       const gui::RouteCounts sum = stage_counts(route, time);
       text += fmt::format("; {} of responses differ, baseline noise {}", percent(rate(sum.differed, sum.compared)),

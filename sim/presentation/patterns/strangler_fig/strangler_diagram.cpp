@@ -97,10 +97,10 @@ void StranglerDiagram::draw(Canvas& canvas, RecordId now) const {
   canvas.text({kFacade.x - 40, kTop, kFacade.width + 80}, "client requests", Ink::quiet, Align::centre);
   canvas.arrow({{kFacade.centre().x, kTop + kLine + 1}, {kFacade.centre().x, kFacade.y}}, {Ink::quiet}, 5);
   const std::string facade_condition = condition_of(facade_.nodes, now);
-  Shape& facade = canvas.cell(kFacade, tint(Ink::quiet), {facade_condition.empty() ? Ink::quiet : Ink::refusing});
+  Shape& facade = canvas.cell(kFacade, {Ink::surface}, {facade_condition.empty() ? Ink::quiet : Ink::refusing});
   facade.subject.node = facade_.nodes.front();
   facade.tip = facade_.name;
-  canvas.text({kFacade.x, kFacade.y + 1, kFacade.width}, "facade", Ink::text, Align::centre).is_bold = true;
+  canvas.text({kFacade.x, kFacade.y + 6, kFacade.width}, "facade", Ink::text, Align::centre).is_bold = true;
   if (!facade_condition.empty())
     canvas.statement({kFacade.right() - 14, kTop + 25, 124}, facade_condition, Ink::refusing).is_bold = true;
 
@@ -123,7 +123,7 @@ void StranglerDiagram::draw_slot(Canvas& canvas, const gui::RouteLane& route, co
   const Step step = route.piecesUntil(now).back().step;
   const Box slot{kMonolith.x + 8, row.y, kMonolith.width - 16, row.height};
   const double left = 1 - new_share_of(step);
-  if (left > 0) canvas.cell({slot.x, slot.y, slot.width * left, slot.height}, {Ink::in_charge, 0, 0.45});
+  if (left > 0) canvas.cell({slot.x, slot.y, slot.width * left, slot.height}, tint(Ink::in_charge));
   const bool is_retired = step.stage == Stage::retired;
   Shape& frame = canvas.cell(slot, {}, {is_retired ? Ink::quiet : Ink::in_charge});
   frame.is_dashed = is_retired;
@@ -153,9 +153,14 @@ void StranglerDiagram::draw_bands(Canvas& canvas, const gui::RouteLane& route, c
     shape.subject = subject_of(route);
     return shape;
   };
-  const auto percent = [](double part) { return fmt::format("{:.0f}%", 100 * part); };
-  if (share < 1) band(kFacade.x, kMonolith.right() - 8, 1 - share, {Ink::in_charge}, percent(1 - share));
-  if (share > 0) band(kFacade.right(), row.x, share, {Ink::serving}, percent(share));
+  // A percentage of a few requests would contradict the share of a canary.
+  const auto amount = [&, all = recent.toOld + recent.toNew](double part) {
+    return step.stage == Stage::canary && all < gui::RouteHistory::kEnough
+               ? fmt::format("{:.0f} of {}", part * all, all)
+               : fmt::format("{:.0f}%", 100 * part);
+  };
+  if (share < 1) band(kFacade.x, kMonolith.right() - 8, 1 - share, {Ink::in_charge}, amount(1 - share));
+  if (share > 0) band(kFacade.right(), row.x, share, {Ink::serving}, amount(share));
   if (step.stage == Stage::shadow) band(kFacade.right(), row.x, 0.2, {Ink::quiet}, "shadow copies").is_dashed = true;
 }
 
