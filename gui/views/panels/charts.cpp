@@ -11,6 +11,7 @@
 #include "presentation/cards/phrases.h"
 #include "run/captions.h"
 #include "run/metrics.h"
+#include "views/common/elided_lines.h"
 #include "views/common/look.h"
 #include "views/common/shape_painter.h"
 
@@ -325,7 +326,7 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
     QRectF rest = where, used;
     const auto write = [&](const QString& text, const QColor& ink) {
       painter.setPen(ink);
-      painter.drawText(rest, Qt::TextWordWrap, text, &used);
+      painter.drawText(rest, Qt::TextWordWrap, typeset(text), &used);
       rest.setTop(used.bottom() + s);
     };
     write(capitalised(nameOf(series)), look.ink());

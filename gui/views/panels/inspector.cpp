@@ -60,7 +60,7 @@ class StateDelegate final : public QStyledItemDelegate {
     painter->setPen(ink);
     painter->drawText(text,
                       Qt::AlignVCenter | (index.column() == StateModel::sinceColumn ? Qt::AlignRight : Qt::AlignLeft),
-                      linesWithin(index.data().toString(), font, text.size()).join(u'\n'));
+                      linesWithin(typeset(index.data().toString()), font, text.size()).join(u'\n'));
     painter->restore();
   }
 
