@@ -36,6 +36,8 @@ Price price_of(const RunResult& changed, const Reruns& reruns) {
     if (part.part > 1) continue;
     const RunFinding found = whole_harm(part, changed.findings), known = whole_harm(part, original.findings);
     if (!is_notable(found) && found.kind != Harm::missed_expectation && found.evidence != "fallback_rate") continue;
+    // A peak has no date, and can be that of the start-up, which a run that loses events does not report.
+    if (known.amount == 0 && found.evidence == "max_queue_length") continue;
     // Requests that used to fail after a wait may now only wait.
     if (known.amount == 0 || (found.kind == Harm::overdue_requests && known.is_minor))
       price.add(found.kind, (found.amount <= known.amount ? "still " : "") + harm_text(found),

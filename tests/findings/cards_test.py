@@ -194,6 +194,15 @@ network: { zones: { east: {}, west: {} }, links: [{ between: east <-> west, late
         self.assertIn("duplicates, because their offsets",
                       self.scene(KAFKA, crash + ", { at: 4s, pause: kafka, for: 100ms }", 11800)["said"])
 
+    def test_dead_letters_that_a_topic_forwards_are_on_the_line_of_their_subscriber(self):
+        system = """
+  source: { kind: publisher, arrivals: constant rate=20/s, publishes_to: jobs }
+  jobs: { kind: topic }
+  worker: { kind: subscriber, subscribes_to: jobs, poison_rate: 50%, max_attempts: 5, dead_letters_to: failed }
+  failed: { kind: topic }"""
+        self.scene(system, "", 15000)
+        self.assertIn("dead letters", self.picture(15000))
+
     def test_an_overloaded_primary_shows_its_queue(self):
         system = client("user", "db") + "\n  db: { kind: database, count: 2, workers: 1, service_time: 200ms }"
         self.assertRegex(self.scene(system, "", 6000)["db-1"], r"\d+ waiting")

@@ -74,6 +74,7 @@ double Endings::share(std::int64_t count) const {
 
 Endings Endings::without_declines() const {
   Endings rest = *this;
+  if (failed() > of(Ending::conflict)) return rest;
   rest.add(Ending::conflict, -of(Ending::conflict));
   rest.add(Ending::ok, of(Ending::conflict));
   return rest;

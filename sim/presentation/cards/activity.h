@@ -32,7 +32,8 @@ struct Endings {
   std::int64_t failed() const { return total() - of(Ending::ok) - of(Ending::fallback); }
   double share(std::int64_t count) const;  // of the total; 0 if that is 0
   double failing() const { return share(failed()); }
-  // A service that declines a request works as it should.
+  // A service that only declines requests works as it should. Beside other failures, declines count as clients see
+  // them.
   Endings without_declines() const;
   // The reason of nearly all failures, or else Ending::error.
   Ending main_failure() const;

@@ -80,9 +80,9 @@ void add_traffic(const CardInput& input, Content& content) {
     return *std::ranges::find(input.groups, input.file.info().nodes[index(node)].group, &CardGroup::name);
   };
   // Of whole groups, because a line adds up many pairs of nodes.
-  const auto declines_all = [&](const CardGroup& callers, const CardGroup& targets) {
+  const auto counts_declines = [&](const CardGroup& callers, const CardGroup& targets) {
     const Endings all = input.activity.between(callers.nodes, targets.nodes).endings;
-    return all.share(all.of(Ending::conflict)) >= 0.9;
+    return all.share(all.of(Ending::conflict)) >= 0.9 || all.without_declines().failed() > 0;
   };
   for (const auto& [ends, link] : input.activity.links) {
     const auto [from, to] = ends;
@@ -98,11 +98,10 @@ void add_traffic(const CardInput& input, Content& content) {
     if (!input.state(to).up && (link.latest <= input.state(to).since || (!are_calls && link.messages.failed() < 3)))
       continue;
     const bool is_broken = !input.state(to).up || is_cut(from, to) || (are_calls && is_cut(to, from));
-    // Only clients count declined requests as failed.
     const CardGroup& callers = group_of(from);
     const bool is_client = callers.kind != nullptr && callers.kind->has_operations;
     Endings endings = are_calls ? link.endings : link.messages;
-    if (!is_client && endings.of(Ending::conflict) > 0 && !declines_all(callers, group_of(to)))
+    if (!is_client && endings.of(Ending::conflict) > 0 && !counts_declines(callers, group_of(to)))
       endings = endings.without_declines();
     // That a publisher's message arrives does not complete its request.
     const NodeActivity& sender = input.activity.nodes[index(from)];

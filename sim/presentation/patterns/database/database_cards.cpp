@@ -125,7 +125,10 @@ Part DatabaseCards::standby_part(const GroupScene& scene, NodeId node) const {
   if (lag.a < kInFlight.nanoseconds()) lag.b = 0;
   const bool is_current = exists(lag) && scene.is_running(node) && scene.reachable(node, {&lag.node, 1}) > 0;
   Text label{is_current ? "log: up to date" : "copy of the log"};
-  if (lag.b > 0) label = {counted(lag.b, "log record") + " behind", lag.b > kMarkedCells ? Ink::undecided : Ink::quiet};
+  // The figure is as old as the last heartbeat.
+  if (lag.b > 0)
+    label = {(scene.is_running(lag.node) ? "about " : "") + counted(lag.b, "log record") + " behind",
+             lag.b > kMarkedCells ? Ink::undecided : Ink::quiet};
   if (lag.b > 0 && !scene.is_running(lag.node)) label.text += " at " + time_text(lag.time);
   return commits_part(std::move(label), commits(group_.nodes, scene.now), lag.b);
 }

@@ -289,6 +289,18 @@ struct ConsumerCards {
     out.say(Rank::transition, group, fmt::format("{} is {} behind{}", group.name, counted(lag, "message"), trend));
   }
 
+  // The line belongs to the consumer that declares it, although some brokers forward the dead letters themselves.
+  void show_dead_letters() const {
+    const GroupSpec* target = group.linked(LinkType::dead_letters);
+    if (target == nullptr || target == &model.broker() || count(pubsub::kDeadLettered, group.nodes) == 0) return;
+    for (Traffic& one : out.content.traffic)
+      if (std::ranges::binary_search(model.broker().nodes, one.from) &&
+          std::ranges::binary_search(target->nodes, one.to)) {
+        one.from = group.nodes.front();
+        out.name_link(group, *target, "dead letters, sent by " + model.broker().name);
+      }
+  }
+
   void say_history() const {
     if (const std::int64_t letters = count(pubsub::kDeadLettered, group.nodes); letters > 0)
       out.say(Rank::steady, group,
@@ -351,6 +363,7 @@ void add_consumer_cards(const CardWriter& out, const TopicModel& model) {
     out.show(cards.group, [&](Nodes nodes, Card& card) { return cards.parts_of(nodes, card); });
 
     if (cards.has_offsets && subscription.is_counted()) cards.say_rebalance();
+    cards.show_dead_letters();
     cards.say_history();
     cards.say_problems();
     cards.say_lag();
