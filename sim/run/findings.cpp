@@ -317,6 +317,8 @@ void FindingWatch::add_mechanism(RunFinding& finding, std::span<const RunFinding
       if (is_scattered(finding) && (main->faults.empty() || one.faults.empty() ||
                                     std::ranges::find_first_of(one.faults, main->faults) != one.faults.end()))
         question.end = one.last;
+  } else if (finding.evidence == "queue_growth") {
+    question.begin = end - end.since_start() / 8;  // the period that the metric covers at least
   } else if (!strikes().empty()) {
     question.begin = strikes().front().began.time;
   }

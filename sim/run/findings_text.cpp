@@ -132,6 +132,12 @@ const Episode* main_episode(const RunFinding& finding) {
 
 std::string when_text(Instant time) { return begin_text(time + time_unit(time) / 2); }
 
+std::string onset_text(const RunFinding& finding) {
+  const Episode& first = finding.episodes.front();
+  const bool is_period = first.amount > 0 && when_text(first.begin) != when_text(first.last);
+  return is_period ? " since " + begin_text(first.begin) : ", first at " + when_text(first.begin);
+}
+
 std::string amount_text(const RunFinding& finding) {
   const Metric* metric = metric_of_amount(finding);
   return short_figure(metric != nullptr ? metric->unit : MetricUnit::count, finding.amount);

@@ -8,7 +8,9 @@
 
 namespace orrery {
 
-std::string when_text(Instant time);                 // "11.4 s", rounded down
+std::string when_text(Instant time);  // "11.4 s", rounded
+// ", first at 11.4 s", or " since 11.3 s" if dated_text gives a period. The finding must have an episode.
+std::string onset_text(const RunFinding& finding);
 std::string amount_text(const RunFinding& finding);  // "233", "12%", "8.1 s"
 std::string label_text(const RunFinding& finding);   // what the amount counts: "requests from web failed"
 std::string harm_text(const RunFinding& finding);    // "233 of 4,260 requests from web failed"

@@ -138,8 +138,7 @@ class FindingCards final : public Contributor {
       content.conditions.push_back({Rank::choice, finding.blamed + " " + finding.risk, finding.blamed});
     if (is_told) return;
     const auto text_of = [&](const RunFinding& one) { return is_over ? harm_text(one) : label_text(one); };
-    const std::string since =
-        is_over || finding.resolution > Duration() ? "" : ", first at " + when_text(finding.episodes.front().begin);
+    const std::string since = is_over || finding.resolution > Duration() ? "" : onset_text(finding);
     content.conditions.push_back({Rank::loss, text_of(finding) + since, finding.subject, !since.empty()});
 
     RunFinding unnamed = finding;
