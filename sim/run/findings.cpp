@@ -35,12 +35,12 @@ void add_data_findings(const DataAccount& account, std::vector<RunFinding>& find
   if (const auto own = std::ranges::find(account.losses, account.group, &DataIncident::place);
       own != account.losses.end())
     add(Harm::lost_data, "data_lost", *own);
+  if (account.broken_saga) add(Harm::wrong_data, "sagas_broken", *account.broken_saga);
   for (const DataAnomaly& one : account.anomalies) {
     if (one.anomaly == Anomaly::ignored) add(Harm::lost_data, "data_ignored", one);
     if (one.anomaly == Anomaly::not_isolated) add(Harm::wrong_data, "sagas_overwritten", one);
     if (one.anomaly == Anomaly::set_aside && account.set_aside > 0) add(Harm::backlog, "data_set_aside", one);
   }
-  if (account.broken_saga) add(Harm::wrong_data, "sagas_broken", *account.broken_saga);
   // A difference that only follows from a loss adds little to it.
   if (!account.differences.empty())
     add(Harm::wrong_data, "data_differing", account.differences.front()).is_minor = std::ranges::all_of(

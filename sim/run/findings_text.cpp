@@ -51,15 +51,15 @@ std::string extent_text(const RunFinding& finding) {
   const bool reaches_end = finding.is_ongoing && main == &finding.episodes.back();
   if (finding.resolution > Duration() && !is_scattered(finding))
     return fmt::format(fmt::runtime(finding.episodes.size() > 1 && finding.kind != Harm::backlog
-                                        ? "; the longest episode was from {} to {}"
-                                    : finding.kind == Harm::stale_reads ? ", all between {} and {}"
-                                                                        : ", between {} and {}"),
+                                        ? "; the longest episode was from about {} to {}"
+                                    : finding.kind == Harm::stale_reads ? ", all between about {} and {}"
+                                                                        : ", between about {} and {}"),
                        begin_text(std::max(Instant::start(), main->begin - finding.resolution)),
                        reaches_end ? "the end" : end_text(main->last));
   if (is_scattered(finding))
     // Polling cannot tell a pause in the harm from one in the work.
     return fmt::format(
-        fmt::runtime(finding.resolution > Duration() ? ", all between {} and {}" : ", on and off from {} to {}"),
+        fmt::runtime(finding.resolution > Duration() ? ", all between about {} and {}" : ", on and off from {} to {}"),
         begin_text(std::max(Instant::start(), finding.episodes.front().begin - finding.resolution)),
         end_text(finding.episodes.back().last));
   const std::string from = begin_text(main->begin), at = when_text(main->begin);

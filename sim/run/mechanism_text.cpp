@@ -156,8 +156,8 @@ std::optional<MechanismWatch::Tally> MechanismWatch::unusual(const Clue& clue, s
     std::erase_if(steps, [&](const Tally& one) {
       return question.end - one.sample.time > std::max(kEpisodeGap * 2, (one.sample.time - begin) / 2);
     });
-  while (is_of_requests && clue.stage == Clue::recovery && steps.size() > 1 &&
-         steps[1].begin - question.end < kEpisodeGap / 4)
+  while ((is_of_requests || question.finding.kind == Harm::backlog) && clue.stage == Clue::recovery &&
+         steps.size() > 1 && steps[1].begin - question.end < kEpisodeGap / 4)
     steps.erase(steps.begin());
   if (steps.empty()) return std::nullopt;
   if (is_of_requests && (clue.stage == Clue::failure || clue.stage == Clue::overload) &&
@@ -264,6 +264,9 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
   const auto is_in_place = [&](const Clue& clue, const GroupSpec* group, const GroupSpec* target) {
     if (clue.stage == Clue::recovery)
       return absent.contains(group) || absent.contains(target) || places.contains(group) || places.contains(target);
+    // Beside a node that is down, trouble between a group's own nodes says little about its callers.
+    if ((clue.event == kSlowMessage || clue.event == kLostMessage) && group == target && absent.contains(group))
+      return false;
     if (clue.event == kNoMajority && absent.contains(group)) return true;
     // These say themselves which queue or link they load.
     if (clue.event.id() == client::kRetried.id() || clue.event.id() == kEntryMissing.id() ||

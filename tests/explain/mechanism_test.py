@@ -296,7 +296,7 @@ faults: [{ during: 3s..5s, delay: db <-> db, by: 3s }]
 
     def test_a_period_includes_its_last_failure(self):
         found = self.findings(CRASH)[0]
-        end = float(re.search(r"all between \S+ s and (\S+) s", found["text"])[1])
+        end = float(re.search(r"all between about \S+ s and (\S+) s", found["text"])[1])
         self.assertTrue(0 <= end - found["episodes"][0]["last_ns"] / 1e9 < 0.1, found)
 
     def test_a_queue_grows_at_the_rate_of_the_end(self):
@@ -320,7 +320,7 @@ system:
         faults = "{ at: 16.3s, pause: leader of cron, for: 25s }"
         found = self.findings(faults, system=JOBS)
         missed = next(one for one in found if one["evidence"] == "missed_job_runs")
-        first, last = map(float, re.search(r"all between (\S+) s and (\S+) s", missed["text"]).groups())
+        first, last = map(float, re.search(r"all between about (\S+) s and (\S+) s", missed["text"]).groups())
         self.assertAlmostEqual(last - first, 2 * (missed["amount"] - 1), delta=1.7)
         self.assertEqual([one["evidence"] for one in found if not one["minor"]], ["stale_writes", "missed_job_runs"])
         self.assertIn("overwrote key", found[0]["example"])

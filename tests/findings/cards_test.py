@@ -203,6 +203,11 @@ network: { zones: { east: {}, west: {} }, links: [{ between: east <-> west, late
         self.scene(system, "", 15000)
         self.assertIn("dead letters", self.picture(15000))
 
+    def test_a_rebalance_names_no_member_if_several_have_crashed(self):
+        system = KAFKA.replace("commit_every: 9s", "count: 3").replace("session: 1s", "session: 5s")
+        said = self.scene(system, "{ at: 8s, kill: reader-1, for: 1s }, { at: 10s, kill: reader-2, for: 1s }", 12000)
+        self.assertIn("session that each crashed member left behind", said["said"])
+
     def test_an_overloaded_primary_shows_its_queue(self):
         system = client("user", "db") + "\n  db: { kind: database, count: 2, workers: 1, service_time: 200ms }"
         self.assertRegex(self.scene(system, "", 6000)["db-1"], r"\d+ waiting")

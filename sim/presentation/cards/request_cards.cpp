@@ -41,7 +41,8 @@ std::string failure_text(const Endings& endings, std::string_view whose = {}) {
 
 Text failure_label(const Endings& endings) {
   const bool fails_fast = endings.main_failure() == Ending::breaker;
-  const std::string few = fmt::format("{} of {} failed", endings.failed(), phrase::count(endings.total(), "request"));
+  const std::string few = fmt::format("{} of {} {}", endings.failed(), phrase::count(endings.total(), "request"),
+                                      endings.main_failure() == Ending::timeout ? "timed out" : "failed");
   return {endings.total() < 3 ? few : failure_text(endings), Ink::refusing,
           fails_fast ? Fact::failing_fast : Fact::other};
 }

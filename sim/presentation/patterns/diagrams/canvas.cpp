@@ -23,7 +23,8 @@ std::string counted(std::int64_t count, std::string_view noun) {
 
 std::string time_text(Instant time) {
   const std::int64_t milliseconds = time.nanoseconds() / 1'000'000, step = milliseconds < 1000 ? 1 : 100;
-  return fmt::format("{} s", static_cast<double>(milliseconds - milliseconds % step) / 1000);  // as findings round
+  const std::int64_t rounded = milliseconds + step / 2 - (milliseconds + step / 2) % step;
+  return fmt::format("{} s", static_cast<double>(rounded) / 1000);  // as findings round
 }
 
 Shape& Canvas::cell(const Box& box, Colour fill, Colour stroke, std::string text) {

@@ -239,13 +239,17 @@ struct ConsumerCards {
       reason = awaited.size() == 1 ? ", while the rebalance waits for " + out.name(awaited[0])
                                    : ", while the group rebalances";
     const Record* formed = latest(pubsub::kRebalanceEnded, group.nodes);
+    const Duration session = group.values.duration("session");
+    std::vector<Record> crashes;  // since the group was formed
     for (const NodeId node : group.nodes)
       for (const auto& [crash, details] : out.run.file.latest_of(RecordKind::crashed, kNoName, node, now, 1))
         if (formed != nullptr && crash.id > formed->id &&
-            static_cast<life_cycle::End>(crash.c) != life_cycle::End::stop &&
-            out.frame.time - crash.time < group.values.duration("session") - group.values.duration("heartbeat"))
-          reason = fmt::format(", while it waits out the {} session that {} left behind",
-                               phrase::duration(group.values.duration("session")), out.name(node));
+            static_cast<life_cycle::End>(crash.c) != life_cycle::End::stop)
+          crashes.push_back(crash);
+    for (const Record& crash : crashes)
+      if (out.frame.time - crash.time < session - group.values.duration("heartbeat"))
+        reason = fmt::format(", while it waits out the {} session that {} left behind", phrase::duration(session),
+                             crashes.size() == 1 ? out.name(crash.node) : "each crashed member");
     out.say(reason.empty() || formed == nullptr ? Rank::transition : Rank::failing, group,
             fmt::format("{} reads {} of {}{}", group.name,
                         idle == std::ssize(partitions) ? "none" : fmt::format("only {}", std::ssize(partitions) - idle),
