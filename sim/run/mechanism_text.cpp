@@ -342,7 +342,7 @@ std::vector<std::string> MechanismWatch::mechanism(const Question& question, Ins
       finding.kind == Harm::backlog && subject != nullptr && subject->kind->consumer && question.slowed != nullptr &&
       question.slowed != subject && find_reach(*subject, *question.slowed) != nullptr)
     clauses.push_back(
-        fmt::format("{} waits for its calls to {}, which was slowed", subject->name, question.slowed->name));
+        fmt::format("{} waited for its calls to {}, which was slowed", subject->name, question.slowed->name));
   for (const auto& [stage, found] : stages)
     for (const auto& [clue, tally] : found) {
       const std::string text = clause(*clue, tally, question, overloaded);

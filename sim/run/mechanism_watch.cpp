@@ -197,8 +197,8 @@ void MechanismWatch::Tally::add(const Tally& other, const Clue& clue) {
   last = std::max(last, other.last);
   has_several_nodes |= other.has_several_nodes || other.sample.node != sample.node;
   has_several_peers |= other.has_several_peers || other.sample.peer != sample.peer;
-  if (sample.c == 0) sample.c = other.sample.c;
-  has_several_timeouts |= other.has_several_timeouts || (other.sample.c != 0 && other.sample.c != sample.c);
+  if (sample.c <= 0) sample.c = other.sample.c;
+  has_several_timeouts |= other.has_several_timeouts || (other.sample.c > 0 && other.sample.c != sample.c);
   const bool has_peak = clue.stage == Clue::overload || clue.event == kSlowSync || clue.event == kSlowMessage;
   if (has_peak && other.sample.a > sample.a) sample = other.sample;
 }

@@ -70,7 +70,9 @@ TEST_CASE("clues name distinct events and known gaps") {
       INFO(clue.told);
       CHECK(events.insert(clue.event.id()).second);
       fill_phrase(clue.told, [&](std::string_view gap) {
-        const auto declares = [&](const NodeKind& kind) { return kind.parameters->find(gap.substr(1)) != nullptr; };
+        const auto declares = [&](const NodeKind& kind) {
+          return kind.parameters->find(gap.substr(0, gap.find('=', 1)).substr(1)) != nullptr;
+        };
         CHECK((gap.find_first_of("=>~") == 0 ? std::ranges::any_of(node_kinds(), declares)
                                              : std::ranges::count(gaps, gap) == 1));
         return "0";

@@ -350,7 +350,7 @@ system:
         faults = "{ during: 11s..19s, slow: idle, factor: 300 }, { during: 17s..19s, pause: idle }"
         found = self.findings(faults, "sink.calls={ idle: { timeout: 1s } }", system=WITH_BROKER)
         self.assertEqual(next(one for one in found if one["evidence"] == "lag_time")["mechanism"][0],
-                         "sink waits for its calls to idle, which was slowed")
+                         "sink waited for its calls to idle, which was slowed")
 
     def test_a_missed_expectation_has_its_figure_without_a_fault_that_only_worsens_it(self):
         file = self.write("missed.yaml", SYSTEM + """faults:

@@ -24,7 +24,7 @@ constexpr EndingWords kEndingWords[kEndingCount] = {{"succeed", "succeeded"},
                                                     {"time out", "timed out"},
                                                     {"fail", "failed"},
                                                     {"are rejected", "was rejected"},
-                                                    {"are declined or undone", "was declined or undone"},
+                                                    {"are declined or aborted", "was declined or aborted"},
                                                     {"cannot connect", "lost its connection"},
                                                     {"fail fast", "failed fast"},
                                                     {"are throttled", "was throttled"}};
