@@ -101,10 +101,14 @@ export class Visitor {
     return this.until(`${pattern} in ${selector}`, async () => (await this.text(selector)).match(pattern));
   }
 
+  fingerprint() {
+    return this.page.evaluate(() => document.querySelector("#fingerprint")?.textContent ?? "");
+  }
+
   /** Waits for a run, and returns its fingerprint. */
   ran(previous = "") {
     return this.until("a new run", async () => {
-      const fingerprint = await this.text("#fingerprint");
+      const fingerprint = await this.fingerprint();
       assert.equal(await this.text("#notice.error"), "");
       return fingerprint !== previous && await this.text("#verdict") && fingerprint;
     });

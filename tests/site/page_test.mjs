@@ -187,7 +187,7 @@ test("the editor marks errors at their lines and completes keys, and a draft sur
   assert.equal(await user.ran(), edited);
   await user.openFile("picture.png", Buffer.from([137, 80, 78, 71, 0, 0, 1]));
   await user.sees("#notice", /picture.png.*error/);
-  assert.equal(await user.text("#fingerprint"), edited);
+  assert.equal(await user.fingerprint(), edited);
 });
 
 test("100 seeds agree with --seeds, and can be cancelled", async t => {
