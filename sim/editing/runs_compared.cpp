@@ -60,8 +60,11 @@ void addChecks(std::vector<RunsCompared::Metric>& checks, const RunResult& resul
   };
   for (const ExpectationFinding& one : result.expectations)
     add(one.claim, one.finding.figure, one.finding.verdict == Verdict::failed);
-  for (const InvariantFinding& one : result.invariants)
-    add(one.name, one.state_text(), one.breach_count > 0 && !one.breach_is_expected);
+  for (const InvariantFinding& one : result.invariants) {
+    std::string words = one.name;
+    std::ranges::replace(words, '-', ' ');
+    add(fmt::format("invariant “{}”", words), one.state_text(), one.breach_count > 0 && !one.breach_is_expected);
+  }
 }
 
 std::vector<RunsCompared::Metric> metricsOf(const RunResult& a, const RunResult& b, const FaultNames& faults) {

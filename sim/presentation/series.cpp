@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <deque>
 
 #include "patterns/registry.h"
 #include "presentation/run_scenario.h"
@@ -87,6 +88,42 @@ std::size_t seriesFor(std::vector<SummaryQuery>& asked, const Scenario& scenario
 struct Row {
   SummaryQuery asked;
   std::optional<Window> totalOf = {};
+
+  bool isFinal() const { return asked.query.metric->is_final; }
+};
+
+// A final metric ignores its window, so its figure is read at the end of each bucket while the run is replayed.
+class FinalSampler final : public Sink {
+ public:
+  FinalSampler(const SeriesTable& table, std::size_t nodes, const MetricQuery& query)
+      : table_(table), metrics_(nodes, {query}) {}
+
+  void on_start(const RunInfo& info) override { metrics_.on_start(info); }
+  void on_batch(const RecordBatch& batch) override {
+    for (std::span<const Record> rest = batch.records; !rest.empty() && !isComplete();) {
+      const auto count =
+          static_cast<std::size_t>(std::ranges::lower_bound(rest, next(), {}, &Record::time) - rest.begin());
+      metrics_.on_batch({rest.first(count), batch.descriptions});
+      rest = rest.subspan(count);
+      if (rest.empty()) return;
+      metrics_.on_finish(next());
+      values_.push_back(metrics_.figure(0));
+    }
+  }
+  void on_finish(Instant /*end*/) override {}
+  // The buckets from the last event on have the figure of the whole run.
+  std::vector<std::optional<double>> valuesUpTo(std::optional<double> whole) {
+    values_.resize(table_.buckets, whole);
+    return values_;
+  }
+
+ private:
+  Instant next() const { return table_.startOf(values_.size() + 1); }
+  bool isComplete() const { return values_.size() + 1 >= table_.buckets; }
+
+  const SeriesTable& table_;
+  Metrics metrics_;
+  std::vector<std::optional<double>> values_;
 };
 
 // What is asked for, in order; each running total below the buckets that it adds up. Moves the bounds to their rows.
@@ -100,7 +137,7 @@ std::vector<Row> rowsOf(std::vector<SummaryQuery> asked, std::vector<ExpectedBou
     for (std::size_t b = 0; b < bounds.size(); ++b) {
       if (bounds[b].series != i) continue;
       row[b] = buckets;
-      if (!isSummed || !bounds[b].bound) continue;
+      if (!isSummed || !bounds[b].bound || rows[buckets].isFinal()) continue;
       const Window window{bounds[b].from, bounds[b].to};
       const auto known =
           std::find_if(rows.begin() + static_cast<std::ptrdiff_t>(buckets), rows.end(), [&](const Row& one) {
@@ -116,6 +153,7 @@ std::vector<Row> rowsOf(std::vector<SummaryQuery> asked, std::vector<ExpectedBou
 
 // What a row measures by the bucket; nothing of one that lies outside of its window.
 std::optional<Window> windowOf(const Row& row, const SeriesTable& table, std::size_t bucket) {
+  if (row.isFinal()) return std::nullopt;
   const bool isLast = bucket + 1 == table.buckets;
   const Window whole{table.startOf(bucket), isLast ? Instant::max() : table.startOf(bucket + 1)};
   if (!row.totalOf) return whole;
@@ -146,21 +184,25 @@ SeriesTable read(const run_file::RunFile& file, const Scenario& scenario, std::s
   const std::vector<Row> rows = rowsOf(std::move(asked), table.bounds);
 
   std::vector<MetricQuery> queries;
+  std::deque<FinalSampler> samplers;
+  std::vector<Sink*> sinks;
   const auto ask = [&](const Row& row, const std::optional<Window>& window) {
     MetricQuery& query = queries.emplace_back(row.asked.query);
     query.window = window.value_or(Window{Instant::at(warm_up_of(*query.metric, scenario.warm_up))});
   };
   for (const Row& row : rows) {
     ask(row, row.totalOf);
+    if (row.isFinal()) sinks.push_back(&samplers.emplace_back(table, file.info().nodes.size(), queries.back()));
     for (std::size_t i = 0; i < buckets; ++i)
       if (const auto window = windowOf(row, table, i)) ask(row, window);
   }
   Metrics metrics(file.info().nodes.size(), queries);
-  Sink* const sinks[] = {&metrics};
+  sinks.push_back(&metrics);
   run_file::replay(file, sinks, progress);
   if (result) metrics.read(result->data);
 
   std::size_t next = 0;
+  auto sampler = samplers.begin();
   for (const Row& row : rows) {
     const MetricQuery& query = row.asked.query;
     Series& series = table.series.emplace_back(Series{std::string(query.metric->name),
@@ -169,9 +211,10 @@ SeriesTable read(const run_file::RunFile& file, const Scenario& scenario, std::s
                                                       query.metric->unit,
                                                       {},
                                                       metrics.figure(next++),
-                                                      row.totalOf.has_value()});
+                                                      row.totalOf || row.isFinal()});
     for (std::size_t i = 0; i < buckets; ++i)
       series.values.push_back(windowOf(row, table, i) ? metrics.figure(next++) : std::nullopt);
+    if (row.isFinal()) series.values = (sampler++)->valuesUpTo(series.whole);
   }
   return table;
 }

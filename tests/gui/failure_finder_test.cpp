@@ -14,8 +14,11 @@
 #include "gui/patience.h"
 #include "presenters/branches.h"
 #include "views/common/failure_note.h"
+#include "views/compare/compare_room.h"
 #include "views/editor/editor_desk.h"
 #include "views/editor/scenario_editor.h"
+#include "views/panels/charts.h"
+#include "views/stage/stage.h"
 #include "views/window/run_room.h"
 
 namespace orrery::gui {
@@ -69,6 +72,31 @@ struct FinderWindow : GalleryWindow {
   QTemporaryDir folder;
   FailureFinder& finder = *window.findChild<FailureFinder*>();
 };
+
+TEST_CASE("a variant and its found failure are compared by name, each with a curve of its losses (long)") {
+  FinderWindow one;
+  one.window.open("publish-subscribe/fail-over");
+  REQUIRE(test::comes(one.opened));
+  one.finder.action()->trigger();
+  RunRoom& room = one.roomOfFinding();
+  emit room.comparisonWanted(0, room.branch());
+  REQUIRE(QTest::qWaitFor([&] { return one.window.compareRoom() != nullptr; }, test::kPatienceMs));
+  CompareRoom& compared = *one.window.compareRoom();
+  const auto& charts = *compared.findChild<ChartsView*>();
+  REQUIRE(QTest::qWaitFor([&] { return charts.isReady(); }, test::kPatienceMs));
+  CHECK(compared.stage(0).accessibleName() == "Stage of Leader only (acks=1)");
+  CHECK(compared.stage(1).accessibleName().startsWith("Stage of Found: "));
+  CHECK(compared.summary().contains("invariant “nothing lost”"));
+  for (const Comparison::Side& side : compared.comparison().sides()) {
+    const auto table = readSeries(side.session->file().path(), 20, [](double) { return true; });
+    REQUIRE(table);
+    const auto lost = std::ranges::find(table->series, "lost_messages", &Series::metric);
+    REQUIRE(lost != table->series.end());
+    CHECK(lost->isRunningTotal);
+    CHECK(lost->values.front().value_or(0) == 0);
+    CHECK(lost->values.back().value_or(0) > 0);
+  }
+}
 
 TEST_CASE("a found failure opens as a branch at its violation, with the causal chain") {
   FinderWindow one;

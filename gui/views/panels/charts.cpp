@@ -137,9 +137,11 @@ void ChartsView::scrollToFirstOf(std::vector<std::string> names) {
         bound != table_->bounds.end()) {
       row = rows.begin() + static_cast<std::ptrdiff_t>(bound->series);
       // A run without this expectation has the metric only in its summary, whose rows come first.
-      const auto figure = [](const Series& one) { return std::pair(one.metric, one.statistic); };
-      if (row->of.empty() && !other_.series.empty() && !other_.series[bound->series].whole)
-        row = std::ranges::find(rows, figure(*row), figure);
+      const auto isAlike = [&bounded = *row](const Series& one) {
+        return one.metric == bounded.metric && one.statistic == bounded.statistic &&
+               (bounded.of.empty() || one.of == bounded.of);
+      };
+      if (!other_.series.empty() && !other_.series[bound->series].whole) row = std::ranges::find_if(rows, isAlike);
     }
     if (row != rows.end())
       return verticalScrollBar()->setValue(static_cast<int>(row - rows.begin()) * qRound(rowHeight()));
@@ -338,8 +340,9 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
                       : subject,
           look.quietInk());
     if (!other_.series.empty()) {
-      write("╌╌ " + figureOf(series, other_.series[i].whole), look.quietInk());
-      write("━━ " + figureOf(series, series.whole), look.of(Tone::serving));
+      const auto wholeOf = [](const Series& one) { return one.whole ? figureOf(one, one.whole) : tr("no data"); };
+      write("╌╌ " + wholeOf(other_.series[i]), look.quietInk());
+      write("━━ " + wholeOf(series), look.of(Tone::serving));
     } else if (!session().isCovered()) {
       write((series.isRunningTotal ? tr("reaches %1") : tr("%1 overall")).arg(figureOf(series, series.whole)),
             look.quietInk());

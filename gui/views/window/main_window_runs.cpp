@@ -192,20 +192,26 @@ void MainWindow::compare(int a, int b) {
   const Instant time = room_->session().time();
   room_->playback().pause();
   leaveComparison();
-  // Two variants by their names, otherwise what was done.
-  const bool areVariants = branches_->order(a).variant != branches_->order(b).variant;
-  const auto scenario = run_file::scenario_of(room_->session().file());
+  // The settings that differ; the variant, where that is what sets a run apart; otherwise what was done.
+  const auto& sides = (*comparison)->sides();
+  const bool areVariants = sides[0].session->file().head().variant != sides[1].session->file().head().variant;
   const Branches::Series series = branches_->seriesOf(b);
-  const auto nameOf = [&](int branch) {
+  const auto nameOf = [&](int branch, const run_file::RunFile& file) {
     QStringList values;
     for (const DifferenceWords& one : series.changes)
       values << qt(one.part + ": " + one.setting + " " + (branch == a ? one.before : one.after));
     if (a == series.start && !values.isEmpty()) return values.join(QLatin1String(", "));
-    for (const Variant& variant : areVariants && scenario ? scenario->variants : std::vector<Variant>())
-      if (qt(variant.id) == branches_->order(branch).variant && !variant.title.empty()) return qt(variant.title);
-    return areVariants ? branches_->order(branch).variant : branches_->name(branch);
+    const RunOrder& order = branches_->order(branch);
+    const auto parent = branches_->parentOf(branch);
+    const bool beginsVariant = parent ? branches_->order(*parent).variant != order.variant : order.results.isEmpty();
+    if (const auto scenario = run_file::scenario_of(file); scenario && (areVariants || beginsVariant))
+      for (const Variant& variant : scenario->variants)
+        if (variant.id == file.head().variant) return qt(variant.title.empty() ? variant.id : variant.title);
+    return branches_->name(branch);
   };
-  compareRoom_ = new CompareRoom(*std::move(comparison), nameOf(a), nameOf(b), this);
+  QStringList names{nameOf(a, sides[0].session->file()), nameOf(b, sides[1].session->file())};
+  if (names[0] == names[1]) names = {branches_->name(a), branches_->name(b)};
+  compareRoom_ = new CompareRoom(*std::move(comparison), names[0], names[1], this);
   connectLater(compareRoom_, &CompareRoom::left, [this] { leaveComparison(); });
   compareRoom_->topBar().setMenus(menuBar()->actions());
   rooms_->addWidget(compareRoom_);

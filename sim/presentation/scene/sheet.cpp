@@ -135,8 +135,7 @@ bool Sheet::try_label(const Polyline& way, const std::vector<std::string>& lines
 void Sheet::place_label(const Request& request) {
   const auto& [way, text, reach] = request;
   constexpr double kStep = 12;
-  for (std::string rest = text.text; !rest.empty();
-       rest = clauses_within(rest, text_width(rest, kStrong) - 1, kStrong)) {
+  const auto try_places = [&](const std::string& rest, int first_step, double distance, bool may_cross_frames) {
     const double width = text_width(rest, kStrong);
     std::vector<std::vector<std::string>> wrappings;
     for (const double share : {1.0, 0.66, 0.45}) {
@@ -145,11 +144,21 @@ void Sheet::place_label(const Request& request) {
       if (lines.size() <= (width > 140 ? 3 : 2) && std::ranges::all_of(lines, is_whole))
         wrappings.push_back(std::move(lines));
     }
-    for (const bool may_cross_frames : {false, true})
-      for (int step = 0; step * kStep <= (may_cross_frames ? reach : std::min(reach, 3 * kStep)); ++step)
-        for (const std::vector<std::string>& lines : wrappings)
-          if (try_label(way, lines, text.ink, step * kStep, may_cross_frames)) return;
-  }
+    for (int step = first_step; step * kStep <= distance; ++step)
+      for (const std::vector<std::string>& lines : wrappings)
+        if (try_label(request.way, lines, request.text.ink, step * kStep, may_cross_frames)) return true;
+    return false;
+  };
+  const auto shorter = [](const std::string& rest) {
+    return clauses_within(rest, text_width(rest, kStrong) - 1, kStrong);
+  };
+  // A cut must stay visible: its label stands beside the line, and is shortened before it crosses a frame.
+  const Rect middle = Rect{pose_at(way, 0.5).at.x, pose_at(way, 0.5).at.y}.grown(1);
+  if (std::ranges::any_of(crosses_, [&](Vec2 at) { return middle.contains(at); }))
+    for (std::string rest = text.text; !rest.empty(); rest = shorter(rest))
+      if (try_places(rest, 1, reach, false)) return;
+  for (std::string rest = text.text; !rest.empty(); rest = shorter(rest))
+    if (try_places(rest, 0, std::min(reach, 3 * kStep), false) || try_places(rest, 0, reach, true)) return;
 }
 
 void Sheet::badge(const Polyline& way, const std::string& text) {
