@@ -226,7 +226,9 @@ void SettingsCard::arrange() {
   filter_->setVisible(more_->isChecked());
   for (const Row& row : rows_) {
     row.line->setVisible(isShown(row));
-    row.help->setText(rowHelp(row.field, row.editor == explained_));
+    QString help = rowHelp(row.field, row.editor == explained_);
+    if (row.field.path == "count") help.replace("GROUP", qt(part_.name));
+    row.help->setText(help);
     int start = 0;
     for (Pill* stepper : row.steppers) stepper->setVisible(!steppedValue(row.field, 1, start).empty());
   }

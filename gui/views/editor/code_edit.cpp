@@ -101,7 +101,6 @@ CodeEdit::CodeEdit(QWidget* parent) : QPlainTextEdit(parent), gutter_(new Gutter
   auto* text = new QTextDocument(this);
   text->setDocumentLayout(new MessageLayout(text));
   setDocument(text);
-  setLineWrapMode(QPlainTextEdit::NoWrap);
   setFrameShape(QFrame::NoFrame);
   setTabChangesFocus(false);
   connect(this, &QPlainTextEdit::blockCountChanged, this, &CodeEdit::placeGutter);

@@ -171,6 +171,8 @@ void FailureFinder::showViolation(RunRoom& room, const FoundFailure& found) {
   session.setCovered(false);
   const bool hasRecord = found.record != RecordId{} && found.record <= session.last();
   session.seekEvent(hasRecord ? found.record : session.last());
+  // The note takes the height that the lower panels would leave to the stage.
+  room.bringToFront(QStringLiteral("stage"));
   if (hasRecord) {
     session.selectEvent(found.record);
     session.askWhy(found.record);

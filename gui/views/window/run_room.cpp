@@ -215,7 +215,11 @@ void RunRoom::readClaims(const QString& program) {
 
 void RunRoom::showStatus() {
   const QString reason = playback_->isPlaying() ? playback_->slowFor() : QString();
-  status_->setText(reason.isEmpty() ? claims_.status() : tr("Slow motion: %1").arg(reason));
+  // The speed beside the play button says "slow motion" too, so what does not fit is left out.
+  QStringList texts{tr("Slow motion: %1").arg(reason), capitalised(reason)};
+  texts.removeIf(
+      [&](const QString& text) { return status_->fontMetrics().horizontalAdvance(text) > status_->width(); });
+  status_->setText(reason.isEmpty() ? claims_.status() : texts.value(0));
 }
 
 // The run is repeated with one fault more: up to there it is the same, event for event.

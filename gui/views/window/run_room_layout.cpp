@@ -45,6 +45,8 @@ QSplitter* makeSplitter(Qt::Orientation orientation, QWidget* parent) {
   return splitter;
 }
 
+bool isNarrow(const QWidget& room) { return room.window()->width() < scaledPixels(1600); }
+
 // nullptr where the view does not scroll.
 QScrollBar* scrollBarOf(QWidget* view) {
   auto* area = qobject_cast<QAbstractScrollArea*>(view);
@@ -317,6 +319,7 @@ void RunRoom::introduce() {
   // After the nodes have started, so that their cards have content.
   session_->seek(Instant::start());
   if (isPresenting_ || hideNarration_->isChecked() || session_->file().head().story.empty()) return;
+  if (!beside_->isHidden() && isNarrow(*this)) return;
   showDrawer(Drawer::story);
   isIntroducing_ = true;
 }
@@ -355,10 +358,8 @@ void RunRoom::setUnsaved(QAction* save) {
   saveButton_->setVisible(save != nullptr && !isEditing_);
 }
 
-// Beside the palette, a laptop has room for a drawer or the side panels, but not for both.
-bool RunRoom::isCrowded() const {
-  return isEditing_ && !drawers_->isHidden() && !beside_->isHidden() && window()->width() < scaledPixels(1600);
-}
+// A laptop has room for a drawer or the side panels, but not for both.
+bool RunRoom::isCrowded() const { return !drawers_->isHidden() && !beside_->isHidden() && isNarrow(*this); }
 
 void RunRoom::arrange() {
   if (isCrowded()) return showDrawer(Drawer::none);
