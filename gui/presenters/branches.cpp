@@ -228,7 +228,7 @@ Branches::Series Branches::seriesOf(int branch) const {
   Series series{parentOf(branch).value_or(branch)};
   std::optional<EditSort> sort;
   std::string before = last;
-  for (auto at = parentOf(branch); at && !isAside(branch); at = parentOf(*at)) {
+  for (auto at = parentOf(branch); at; at = isAside(branch) ? std::nullopt : parentOf(*at)) {
     if (order(*at).seed != order(branch).seed || order(*at).variant != order(branch).variant ||
         documentOf(*at) != documentOf(branch))
       break;
