@@ -296,7 +296,7 @@ faults: [{ during: 3s..5s, delay: db <-> db, by: 3s }]
 
     def test_a_period_includes_its_last_failure(self):
         found = self.findings(CRASH)[0]
-        end = float(re.search(r"all between about \S+ s and (\S+) s", found["text"])[1])
+        end = float(re.search(r"all between \S+ s and (\S+) s", found["text"])[1])
         self.assertTrue(0 <= end - found["episodes"][0]["last_ns"] / 1e9 < 0.1, found)
 
     def test_a_queue_grows_at_the_rate_of_the_end(self):

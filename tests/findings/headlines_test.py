@@ -119,7 +119,8 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         frozen, end = self.watch("frozen-scheduler", 15000, END)
         self.assertNotIn("succeed", frozen["headline"])
         self.assertRegex(end["headline"],
-                         r"^18 job runs missed by biller, all between .* following the")
+                         r"^16 job runs missed by biller, between .* following the pause")
+        self.assertEqual((end["value"], end["caption"]), ("18", "job runs missed by biller in all"))
 
     def test_a_bad_setting_is_named_and_its_repair_replaces_the_breakers(self):
         bad, repaired = self.watch("bad-config", 6000, 11000)
@@ -221,7 +222,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
             self.check_counts(header["headline"], until)
             known = " ".join(self.headers(time, trace="until.orrery")[0]["conditions"] +
                              [one["text"] for one in until["findings"]] +
-                             [f"{when // (100 * MS) / 10:g} {when // (10 * MS) / 100:g} {text}"
+                             [f"{(when + 50 * MS) // (100 * MS) / 10:g} {(when + 5 * MS) // (10 * MS) / 100:g} {text}"
                               for when, text in self.sql("until.orrery", "SELECT time, text FROM notes")[-20:]])
             # Lost messages are counted at intervals, and the headline then states a lower bound.
             for group, bound in re.findall(r"(\S+) has lost at least ([\d,]+)", header["headline"]):

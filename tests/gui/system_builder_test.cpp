@@ -58,10 +58,10 @@ TEST_CASE("the sketch asks for a connection only where one is missing") {
   SystemInTheMaking system;
   system.add("web", "service");
   system.add("app", GENERATE("client", "ambassador", "consumer"));
-  CHECK_THAT(adviceFor(system.builder()), Catch::StartsWith("app needs a connection"));
+  CHECK_THAT(adviceFor(system.builder()), Catch::Matchers::StartsWith("app needs a connection"));
   system.take(system.builder().without({ScenarioPart::Type::group, "app"}));
   system.take(with_yaml_value(system.text, {"system", "web", "workers"}, "calls"));
-  CHECK_THAT(adviceFor(system.builder()), Catch::StartsWith("The system cannot run yet"));
+  CHECK_THAT(adviceFor(system.builder()), Catch::Matchers::StartsWith("The system cannot run yet"));
   CHECK_THAT(sketchOf(system.builder(), {900, 400}).summary, Catch::Contains("incomplete"));
 }
 
