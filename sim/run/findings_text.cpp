@@ -40,8 +40,8 @@ Duration time_unit(Instant time) { return Duration::milliseconds(time.seconds() 
 
 // A period is rounded outwards, so that it includes its first and last case.
 std::string begin_text(Instant time) {
-  const Instant cut = time - time.since_start() % time_unit(time);
-  return fmt::format("{} s", static_cast<double>(cut.nanoseconds() / 10'000'000) / 100);
+  const std::int64_t hundredths = (time - time.since_start() % time_unit(time)).nanoseconds() / 10'000'000;
+  return fmt::format("{} s", static_cast<double>(hundredths) / 100);
 }
 std::string end_text(Instant time) { return begin_text(time + time_unit(time) - Duration::nanoseconds(1)); }
 

@@ -51,7 +51,8 @@ class Mechanisms(ProgramTest):
 
     def test_a_later_timeout_is_not_that_of_a_failed_connection(self):
         system = SYSTEM.replace("api: { kind: service, workers: 200, calls: { db: { timeout: 200ms } } }", """api: {
-    kind: ambassador, like: envoy, calls: { db: { timeout: 1s, connect_timeout: 50ms, retry: { max_attempts: 3 } } } }""")
+    kind: ambassador, like: envoy,
+    calls: { db: { timeout: 1s, connect_timeout: 50ms, retry: { max_attempts: 3 } } } }""")
         found = self.findings(CRASH + ", { at: 2s, slow: db-2, factor: 50, for: 2s }", system=system)[0]
         self.assertIn("from db-1, which was down", str(found["mechanism"]))
         self.assertNotIn("within 1 s from db-1", str(found["mechanism"]))
