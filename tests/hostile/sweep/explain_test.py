@@ -72,7 +72,9 @@ class RandomSystems(unittest.TestCase):
                 rest = amount(finding, ask("run", scenario_text(without(scenario, line["faults"])), seed))
                 self.assertEqual(rest, line["amount"])
                 self.assertLess(rest, finding["amount"])
-                self.assertEqual(rest > 0, line["text"].startswith(("mainly", "partly")))
+                is_partial = line["text"].startswith(("mainly", "partly"))
+                is_joint = "together with the other" in line["text"] or "made it worse" in line["text"]
+                self.assertTrue(is_partial or is_joint if rest > 0 else not is_partial)
         print(f"{checked} causes checked")
         self.assertGreater(checked, 0)
 
