@@ -3,8 +3,16 @@ enable_language(C)
 include(libraries.cmake)
 include(simgrid.cmake)
 
+# Emscripten compiles libc++ without inlining, which it leaves to wasm-opt. That is not run here (see below), so these
+# files replace the library's members.
+set(libcxx ${ORRERY_WEB_DEPS}/emscripten/share/emscripten/system/lib/libcxx/src)
+add_library(web_libcxx OBJECT ${libcxx}/algorithm.cpp ${libcxx}/new.cpp ${libcxx}/string.cpp)
+target_include_directories(web_libcxx PRIVATE ${libcxx})
+target_compile_options(web_libcxx PRIVATE -w -O2 -D_LIBCPP_BUILDING_LIBRARY -DLIBCXX_BUILDING_LIBCXXABI)
+set_target_properties(web_libcxx PROPERTIES UNITY_BUILD OFF)
+
 add_executable(orrery_module entry.cpp)
-target_link_libraries(orrery_module PRIVATE orrery_web)
+target_link_libraries(orrery_module PRIVATE orrery_web web_libcxx)
 file(GLOB_RECURSE scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*)
 set_target_properties(orrery_module PROPERTIES
   OUTPUT_NAME orrery RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/module LINK_DEPENDS "${scenarios}")

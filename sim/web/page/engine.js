@@ -114,8 +114,9 @@ export class Engine {
 /** @type {Engine | undefined} */
 let spare = new Engine();
 let desk = new Engine();
+const prepareEngine = () => spare = spare ?? new Engine();
 // The next engine starts after a run is shown, so that it does not compete with that run.
-addEventListener("ran", () => spare = spare ?? new Engine());
+addEventListener("ran", prepareEngine);
 
 /**
  * A new engine; if possible, one that was started in advance.
@@ -130,7 +131,7 @@ export function takeEngine(signal) {
 }
 
 /** Python takes seconds to start, so the next engine does that in advance. */
-export const preparePython = () => (spare = spare ?? new Engine()).startPython().catch(() => {});
+export const preparePython = () => prepareEngine().startPython().catch(() => {});
 
 /** For quick requests about a text. */
 export const deskEngine = () => desk = desk.ended ? new Engine() : desk;
@@ -164,5 +165,8 @@ let traces = 0;
  */
 export async function runAside(order, signal, wantsFile = true) {
   const trace = wantsFile ? `/tmp/${++traces}.orrery` : "";
-  return { trace, ...await withEngine(signal, engine => engine.ask("run", { ...order, trace, wantsFile, mostEvents: MOST_EVENTS })) };
+  const answer = withEngine(signal, engine => engine.ask("run", { ...order, trace, wantsFile, mostEvents: MOST_EVENTS }));
+  // The user's next change must not wait for a Worker to start.
+  if (!signal.aborted) prepareEngine();
+  return { trace, ...await answer };
 }

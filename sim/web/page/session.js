@@ -13,6 +13,7 @@ import { closeStage, makeCardsDraggable, openStage } from "./stage.js";
 const TYPING_MS = 500;
 // A run that is out of date gets this long to finish, so that a moving slider shows intermediate runs.
 const GRACE_MS = 1000;
+const IDLE_POLL_MS = 100;
 const TRACE = "/tmp/shown.orrery";
 
 /**
@@ -26,7 +27,7 @@ const TRACE = "/tmp/shown.orrery";
  */
 
 /**
- * The window gets the event "checked" when `outline` is new, and "ran" when `shown` is.
+ * The window gets the event "running" when a run begins, "checked" when `outline` is new, and "ran" when `shown` is.
  * @typedef {object} Session
  * @property {import("./link.js").Link & {text: string}} link what was opened
  * @property {string} variant
@@ -100,6 +101,7 @@ export function rerun() {
   attempt?.life.abort();
   const mine = attempt = { life: new AbortController(), began: performance.now() }, order = currentOrder();
   showState("running");
+  dispatchEvent(new Event("running"));
   if (session.shown || session.draft || order.text !== session.link.text) updateAddress();
   runAndShow(order, mine.life).then(() => isCurrent(order) && showState("ready"), error => {
     mine.life.abort();
@@ -107,6 +109,29 @@ export function rerun() {
   }).finally(() => {
     if (attempt === mine) attempt = undefined;
   });
+}
+
+/**
+ * Does work that must not slow down the run that the user waits for. Such a run interrupts it, and it then starts again.
+ * @template Result
+ * @param {AbortSignal} signal @param {(signal: AbortSignal) => Promise<Result>} work
+ * @returns {Promise<Result>}
+ */
+export async function whenIdle(signal, work) {
+  for (;;) {
+    while (attempt && !signal.aborted) await new Promise(resolve => setTimeout(resolve, IDLE_POLL_MS));
+    signal.throwIfAborted();
+    const turn = new AbortController(), interrupt = () => turn.abort();
+    signal.addEventListener("abort", interrupt, { signal: turn.signal });
+    addEventListener("running", interrupt, { signal: turn.signal });
+    try {
+      return await work(turn.signal);
+    } catch (error) {
+      if (!turn.signal.aborted) throw error;
+    } finally {
+      interrupt();
+    }
+  }
 }
 
 /** @param {string} why */

@@ -4,6 +4,7 @@ import { view } from "../../export/player/view.js";
 import { inWords, markOf, messageOf, notify } from "./controls.js";
 import { runAside } from "./engine.js";
 import { showFindings } from "./findings.js";
+import { whenIdle } from "./session.js";
 import { refreshStage } from "./stage.js";
 
 // Reading the line of a longer run would interrupt playback for too long.
@@ -43,7 +44,7 @@ export async function showVerdict(shown) {
   await new Promise(resolve => setTimeout(resolve, RIVAL_DELAY_MS));
   for (const { id, title } of others) {
     try {
-      const { result, trace, file } = await runAside({ ...order, variant: id }, life.signal, count <= MOST_RIVAL_EVENTS);
+      const { result, trace, file } = await whenIdle(life.signal, signal => runAside({ ...order, variant: id }, signal, count <= MOST_RIVAL_EVENTS));
       results.push(result);
       if (file) await engine.ask("rival", { trace, file });
     } catch (error) {
