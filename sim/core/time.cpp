@@ -34,6 +34,7 @@ std::string to_text(Duration duration) {
     std::int64_t steps_a_unit = 100;
     for (int decimals = 2; decimals >= 0; --decimals, steps_a_unit /= 10) {
       const Duration step = unit.length / steps_a_unit;
+      if (size >= step * 1000) continue;
       const std::int64_t steps = nearest_count(size, step);
       if (steps < 1000) return sign + decimal_text(steps, decimals) + ' ' + unit.symbol;
     }

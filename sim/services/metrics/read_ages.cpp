@@ -83,7 +83,8 @@ std::optional<ReadAge> ReadAges::follow(const Record& record) {
   const std::size_t write = identify(key, operation, record);
   if (const std::uint64_t id = knowledge_id(operation.session, operation.key, is_read); !known_keys_.contains(id))
     known_keys_.set(id, step_);
-  const PackedMap<4>::Key known{static_cast<std::int64_t>(write), operation.key, is_read, operation.session};
+  // The step at which a write was seen identifies it. Unlike its index, it grows with time, as PackedMap prefers.
+  const PackedMap<4>::Key known{key.writes[write].seen, operation.key, is_read, operation.session};
   if (!known_writes_.find(known)) known_writes_.set(known, {step_});
   if (is_read) return age_of(key, operation, write);
   if (operation.name == store_operations::kDelete.id()) {
@@ -152,7 +153,7 @@ ReadAge ReadAges::age_of(const Key& key, const Open& read, std::size_t returned)
 
 bool ReadAges::knew(const Open& read, bool by_reading, std::size_t write) const {
   if (write != kNoWrite) {
-    const auto since = known_writes_.find({static_cast<std::int64_t>(write), read.key, by_reading, read.session});
+    const auto since = known_writes_.find({keys_.at(read.key).writes[write].seen, read.key, by_reading, read.session});
     return since && since->front() < read.begun;
   }
   const Step* since = known_keys_.find(knowledge_id(read.session, read.key, by_reading));
