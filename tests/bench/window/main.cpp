@@ -8,6 +8,7 @@
 
 #include "bench/run_file.h"
 #include "bench/side_by_side.h"
+#include "bench/window/click.h"
 #include "bench/window/frames.h"
 #include "bench/window/long_run.h"
 #include "scenario/scenario.h"
@@ -74,6 +75,12 @@ void seeking_in_a_long_run(benchmark::State& state) {
   long_run(state, seeking, "a seek in 5 million events with all panels open, against a hundredth of them");
 }
 
+void click_on_crash(benchmark::State& state) {
+  run_contest(state, {"from a click on Crash to the new scene of composed/shop, against its run without a window",
+                      shop_without_window, crash_in_shop, 1});
+  state.counters["ms"] = state.counters["ours_ns"] / 1e6;
+}
+
 void memory_of_playback(benchmark::State& state) {
   const std::string path = Runs::instance().lengthy();
   constexpr int kFrames = 300;
@@ -92,6 +99,7 @@ void memory_of_playback(benchmark::State& state) {
 BENCHMARK(frame)->UseManualTime()->Iterations(kRounds);
 BENCHMARK(opening_a_long_run)->UseManualTime()->Iterations(kRounds);
 BENCHMARK(seeking_in_a_long_run)->UseManualTime()->Iterations(kRounds);
+BENCHMARK(click_on_crash)->UseManualTime()->Iterations(kRounds);
 BENCHMARK(memory_of_playback)->UseManualTime()->Iterations(1);
 
 }  // namespace

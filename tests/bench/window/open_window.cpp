@@ -34,10 +34,10 @@ OpenWindow::OpenWindow(const std::string& run_file) {
   QApplication::setApplicationName(QStringLiteral("orrery-bench"));
   gui::Look::instance().applyTo(*application_);
   gui::installTextEquivalents();
-  window_ = std::make_unique<gui::MainWindow>(QString());
+  window_ = std::make_unique<gui::MainWindow>(QStringLiteral(ORRERY_PROGRAM));
   window_->resize(1920, 1080);
-  window_->openRunFile(QString::fromStdString(run_file));
-  ORRERY_CHECK(window_->room() != nullptr, "a run file that the window opens");
+  if (!run_file.empty()) window_->openRunFile(QString::fromStdString(run_file));
+  ORRERY_CHECK(run_file.empty() || window_->room() != nullptr, "a run file that the window opens");
   window_->show();
   QApplication::processEvents();
 }

@@ -17,8 +17,8 @@ double thread_seconds();
 
 class OpenWindow {
  public:
-  // 1920 by 1080, as it is when it is opened for the first time.
-  explicit OpenWindow(const std::string& run_file);
+  // 1920 by 1080, as it is when it is opened for the first time. Without a run file, it shows the gallery.
+  explicit OpenWindow(const std::string& run_file = {});
 
   gui::MainWindow& window() { return *window_; }
   gui::RunRoom& room();
