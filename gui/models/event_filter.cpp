@@ -1,14 +1,11 @@
 #include "models/event_filter.h"
 
 #include <algorithm>
-#include <cctype>
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
+#include <map>
 
 #include "patterns/registry.h"
 #include "presentation/event_prose.h"
-#include "run_file/format.h"
+#include "run_file/run_file.h"
 #include "run_file/sqlite.h"
 
 namespace orrery::gui {
@@ -16,7 +13,7 @@ namespace orrery::gui {
 namespace {
 
 // So many events are looked at before it is told what was found.
-constexpr std::uint64_t kStep = 100'000;
+constexpr std::uint64_t kStep = 20'000;
 
 std::string lower(std::string_view text) {
   std::string out(text);
@@ -25,47 +22,58 @@ std::string lower(std::string_view text) {
   return out;
 }
 
-std::vector<std::int64_t> nodesWith(const Database& database, const std::string& needle) {
-  std::vector<std::int64_t> ids;
-  Statement rows(database, "SELECT id FROM nodes WHERE instr(lower(name), ?) > 0");
-  rows.bind(1, needle);
-  while (rows.step()) ids.push_back(rows.number(0));
-  return ids;
-}
-
-// Names that have the text themselves, or whose sentence has it.
-std::vector<std::int64_t> namesWith(const Database& database, const std::string& needle) {
-  std::vector<std::int64_t> ids;
-  Statement rows(database, "SELECT id, text FROM names");
-  while (rows.step()) {
-    const DomainEvent* event = find_event(NameId{static_cast<std::uint32_t>(rows.number(0))});
-    const bool isTold = event != nullptr && lower(event->told).find(needle) != std::string::npos;
-    if (isTold || spacedName(lower(rows.text(1))).find(spacedName(needle)) != std::string::npos)
-      ids.push_back(rows.number(0));
+class Matcher {
+ public:
+  Matcher(const run_file::RunFile& file, const EventFilter& filter)
+      : file_(file), filter_(filter), needle_(lower(filter.text)) {
+    for (const RunInfo::NodeInfo& node : file.info().nodes) nodes_.push_back(has(lower(node.name), needle_));
   }
-  return ids;
-}
 
-std::string condition(const Database& database, const EventFilter& filter, const std::string& needle) {
-  std::string sql;
-  if (filter.node) sql += fmt::format(" AND (node = {0} OR peer = {0})", index(*filter.node));
-  if (!filter.kinds.empty()) {
-    std::vector<std::int64_t> codes;
-    for (const RecordKind kind : filter.kinds) codes.push_back(run_file::code_of(kind));
-    sql += fmt::format(" AND kind IN ({})", fmt::join(codes, ","));
+  std::vector<RecordId> find(RecordId first, std::size_t count) {
+    std::map<RecordId, bool> narrated;  // true if a sentence has the text
+    for (const run_file::Note& note : file_.notes(first, RecordId{static_cast<std::uint64_t>(first) + count - 1}))
+      narrated[note.event] |= has(lower(note.text), needle_);
+    std::vector<RecordId> found;
+    for (const run_file::Event& event : file_.events(first, count)) {
+      const Record& record = event.record;
+      const auto note = narrated.find(record.id);
+      if ((filter_.node && record.node != filter_.node && record.peer != filter_.node) ||
+          (!filter_.kinds.empty() && std::ranges::count(filter_.kinds, record.kind) == 0) ||
+          (filter_.name != kNoName && record.name != filter_.name) || (filter_.storyOnly && note == narrated.end()))
+        continue;
+      if (needle_.empty() || (note != narrated.end() && note->second) || hasText(event)) found.push_back(record.id);
+    }
+    return found;
   }
-  if (filter.name != kNoName) sql += fmt::format(" AND name = {}", static_cast<std::uint32_t>(filter.name));
-  if (filter.storyOnly) sql += " AND id IN (SELECT event FROM notes WHERE event BETWEEN ?1 AND ?2)";
-  if (needle.empty()) return sql;
-  const std::string nodes = fmt::format("{}", fmt::join(nodesWith(database, needle), ","));
-  const std::string names = fmt::format("{}", fmt::join(namesWith(database, needle), ","));
-  return sql + fmt::format(
-                   " AND (node IN ({0}) OR peer IN ({0}) OR name IN ({1}) OR (kind = {2} AND c = 1 AND a IN ({1})) OR "
-                   "instr(replace(lower(details), '_', ' '), replace(?3, '_', ' ')) > 0 OR "
-                   "id IN (SELECT event FROM notes WHERE event BETWEEN ?1 AND ?2 AND "
-                   "instr(lower(text), ?3) > 0))",
-                   nodes, names, run_file::code_of(RecordKind::state));
-}
+
+ private:
+  static bool has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
+
+  bool hasText(const run_file::Event& event) {
+    const Record& record = event.record;
+    const bool setsName = record.kind == RecordKind::state && ValueType{record.c} == ValueType::name;
+    return hasText(record.node) || hasText(record.peer) || hasText(record.name) ||
+           (setsName && hasText(NameId{static_cast<std::uint32_t>(record.a)})) ||
+           has(spacedName(lower(event.details)), spacedNeedle_);
+  }
+  bool hasText(NodeId node) const { return node != kNoNode && nodes_[index(node)]; }
+  // In the name itself, or in its event's sentence.
+  bool hasText(NameId name) {
+    const auto [known, isNew] = names_.try_emplace(name, false);
+    if (isNew && name != kNoName) {
+      const DomainEvent* event = find_event(name);
+      known->second = (event != nullptr && has(lower(event->told), needle_)) ||
+                      has(spacedName(lower(file_.name(name))), spacedNeedle_);
+    }
+    return known->second;
+  }
+
+  const run_file::RunFile& file_;
+  const EventFilter& filter_;
+  const std::string needle_, spacedNeedle_ = spacedName(needle_);
+  std::vector<bool> nodes_;
+  std::map<NameId, bool> names_;
+};
 
 }  // namespace
 
@@ -87,26 +95,20 @@ void EventSearch::start(const EventFilter& filter, RecordId first, RecordId last
 }
 
 QString EventSearch::run(const EventFilter& filter, RecordId first, RecordId last) {
-  QString error;
+  const auto file = run_file::RunFile::open(path_);
+  if (!file) return QString::fromStdString(file.error());
+  Matcher matcher(*file, filter);
+  const auto end = static_cast<std::uint64_t>(last);
   try {
-    const Database database(path_, Database::Mode::read);
-    const std::string needle = lower(filter.text);
-    Statement rows(database, "SELECT id FROM events WHERE id BETWEEN ?1 AND ?2" + condition(database, filter, needle) +
-                                 " ORDER BY id");
-    const auto end = static_cast<std::uint64_t>(last);
     for (auto from = static_cast<std::uint64_t>(first); from <= end && job_.isWanted(); from += kStep) {
       const std::uint64_t to = std::min(end, from + kStep - 1);
-      rows.bind(1, static_cast<std::int64_t>(from)).bind(2, static_cast<std::int64_t>(to));
-      if (!needle.empty()) rows.bind(3, needle);
-      std::vector<RecordId> events;
-      while (job_.isWanted() && rows.step()) events.push_back(RecordId{static_cast<std::uint64_t>(rows.number(0))});
-      rows.reset();
-      job_.post([this, events = std::move(events), to] { emit found({events, RecordId{to}}); });
+      job_.post(
+          [this, events = matcher.find(RecordId{from}, to - from + 1), to] { emit found({events, RecordId{to}}); });
     }
   } catch (const SqliteError& failure) {
-    error = QString::fromStdString(path_ + ": " + failure.what());
+    return QString::fromStdString(path_ + ": " + failure.what());
   }
-  return error;
+  return {};
 }
 
 }  // namespace orrery::gui

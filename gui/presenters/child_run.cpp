@@ -14,7 +14,7 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr int kPollMs = 30;
+constexpr int kPollMs = 10;
 // The exit codes of `orrery run` that mean that there was a run: held, failed, undecided (frontend/exit_code.h).
 bool isVerdict(int exitCode) { return exitCode == 0 || exitCode == 1 || exitCode == 4; }
 
@@ -65,12 +65,15 @@ void ChildRun::start(bool mayAsk) {
   const bool isDraft = !order_.draft.isEmpty();
   const bool isStored = !order_.results.isEmpty();
   QStringList arguments{isStored ? QStringLiteral("rerun") : QStringLiteral("run"),
-                        isStored ? order_.results : isDraft ? QStringLiteral("-") : order_.scenario,
+                        isStored  ? order_.results
+                        : isDraft ? QStringLiteral("-")
+                                  : order_.scenario,
                         QStringLiteral("--seed"),
                         QString::number(order_.seed),
                         QStringLiteral("--quiet"),
                         QStringLiteral("--color"),
                         QStringLiteral("never"),
+                        QStringLiteral("--packed"),
                         QStringLiteral("--trace"),
                         path()};
   if (isStored) arguments << QStringLiteral("--level=") + order_.level;

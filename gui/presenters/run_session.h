@@ -34,6 +34,8 @@ class RunSession final : public QObject {
   // Empty where the run has that instant, or may yet come to it; otherwise one line that says where it ended.
   QString findBeyond(Instant time) const;
   bool isRecording() const { return file_->completeness() == run_file::Completeness::recording; }
+  // Reads how far a recording has come. A timer calls it too.
+  void lookAgain();
 
   // The moment shown. Valid until it moves.
   const run_file::Frame& frame() const { return *frame_; }
@@ -80,7 +82,6 @@ class RunSession final : public QObject {
 
  private:
   explicit RunSession(run_file::RunFile file);
-  void lookAgain();
   // Another moment is shown.
   void see();
   // Says what a damaged file says, instead of dying of it. False where it failed.

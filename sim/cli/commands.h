@@ -23,6 +23,7 @@ struct RunOptions {
   std::string until;             // a duration; empty: the scenario's own end
   std::string seeds;             // "1..300": a run of each, told as a table; empty: one run, of `seed`
   std::string trace;             // a run file to write; empty: none
+  bool is_packed = false;        // of that file
   unsigned jobs = 0;             // of `seeds`: runs at a time; 0: as many as there are processors
   bool json = false;
   bool quiet = false;

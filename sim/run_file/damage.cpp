@@ -11,14 +11,18 @@ namespace orrery::run_file {
 
 std::int64_t integer_within(const Statement& row, int column, std::int64_t least, std::int64_t most,
                             std::string_view what) {
-  if (!row.is_integer(column))
-    throw SqliteError::damage(row.is_null(column)
-                                  ? fmt::format("{} is missing", what)
-                                  : fmt::format("{} is {}, not an integer", what, in_quotes(row.text(column))));
+  if (!row.is_integer(column)) {
+    if (row.is_null(column)) throw_outside(std::nullopt, least, most, what);
+    throw SqliteError::damage(fmt::format("{} is {}, not an integer", what, in_quotes(row.text(column))));
+  }
   const std::int64_t value = row.number(column);
-  if (value < least || value > most)
-    throw SqliteError::damage(fmt::format("{} is {}, outside the range {} to {}", what, value, least, most));
+  if (value < least || value > most) throw_outside(value, least, most, what);
   return value;
+}
+
+void throw_outside(std::optional<std::int64_t> value, std::int64_t least, std::int64_t most, std::string_view what) {
+  throw SqliteError::damage(value ? fmt::format("{} is {}, outside the range {} to {}", what, *value, least, most)
+                                  : fmt::format("{} is missing", what));
 }
 
 std::string_view identifier_from(const Statement& row, int column) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "core/recoverable_checks.h"
@@ -12,6 +13,10 @@ namespace orrery::run_file {
 // The integer in a column, which must lie in [least, most]. `what` names it in the error: "the time of a note".
 std::int64_t integer_within(const Statement& row, int column, std::int64_t least, std::int64_t most,
                             std::string_view what);
+
+// Reports an integer that is absent, or not in [least, most].
+[[noreturn]] void throw_outside(std::optional<std::int64_t> value, std::int64_t least, std::int64_t most,
+                                std::string_view what);
 
 // The name of a node, group or kind. Exporters write such names unquoted, so they consist of letters, digits
 // and "-_" only.

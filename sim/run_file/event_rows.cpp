@@ -16,13 +16,46 @@ std::int64_t number_of(RecordId event) { return static_cast<std::int64_t>(event)
 namespace {
 
 constexpr std::int64_t kMaxInteger = std::numeric_limits<std::int64_t>::max();
+constexpr std::int64_t kMaxName = std::numeric_limits<std::uint32_t>::max();
 constexpr std::string_view kEventColumns = "id, time, kind, node, name, peer, cause, a, b, c, details";
 
 std::string select_events(std::string_view which) {
   return fmt::format("SELECT {} FROM events {}", kEventColumns, which);
 }
 const std::string kSelectOne = select_events("WHERE id = ?");
+
+// For errors, by EventCells::Column.
+constexpr std::string_view kCellNames[] = {"its id",   "its time",  "its kind",     "its node",     "its name",
+                                           "its peer", "its cause", "its column a", "its column b", "its column c"};
+
+EventCells cells_of(const Statement& row) {
+  EventCells cells{{}, row.text(EventCells::c + 1)};
+  for (int column = 0; column <= EventCells::c; ++column)
+    if (row.is_integer(column))
+      cells.values[column] = row.number(column);
+    else if (!row.is_null(column))
+      integer_within(row, column, 0, 0, kCellNames[column]);  // throws
+  return cells;
+}
+
+// An unfinished statement keeps the read transaction open. Otherwise each row would lock and examine the file.
+Statements::Loan begin_reading(Statements& statements) {
+  auto transaction = statements.lend("SELECT 1 FROM meta");
+  transaction->step();
+  return transaction;
+}
+
+[[noreturn]] void throw_for_event(std::int64_t id, const SqliteError& error) {
+  throw SqliteError::damage(fmt::format("event {}: {}", id, error.what()));
+}
+
 }  // namespace
+
+std::int64_t EventRows::find_last_stored() const {
+  if (blocks_) return blocks_->refresh();
+  auto row = statements_.lend("SELECT max(id) FROM events");
+  return row->step() ? row->number(0) : 0;
+}
 
 void EventRows::set_extent(RecordId last, Instant reached, bool is_final) {
   last_ = number_of(last);
@@ -36,7 +69,10 @@ NodeId EventRows::node_from(const Statement& row, int column, std::string_view w
 
 NameId EventRows::name_from(const Statement& row, int column, std::string_view what) const {
   if (row.is_null(column)) return kNoName;
-  const std::int64_t id = integer_within(row, column, 0, std::numeric_limits<std::uint32_t>::max(), what);
+  return known_name(integer_within(row, column, 0, kMaxName, what), what);
+}
+
+NameId EventRows::known_name(std::int64_t id, std::string_view what) const {
   const NameId name{static_cast<std::uint32_t>(id)};
   if (is_final_ && name != kNoName && !names_.contains(name))
     throw SqliteError::damage(fmt::format("{} is {}, which is not in the table of names", what, id));
@@ -55,46 +91,65 @@ ValueType EventRows::type_from(const Statement& row, int column, std::string_vie
   return ValueType{integer_within(row, column, 0, static_cast<std::int64_t>(ValueType::boolean), what)};
 }
 
-Record EventRows::read_record(const Statement& row) const {
-  const auto kind = kind_of(row.number(2));
-  if (!kind) throw SqliteError::damage("its kind is unknown");
-  const bool is_fault = kind == RecordKind::fault_began || kind == RecordKind::fault_ended;
-  const bool is_message = kind == RecordKind::delivered || kind == RecordKind::dropped;
-  const auto any_integer = [&](int column, std::string_view what) {
-    return integer_within(row, column, std::numeric_limits<std::int64_t>::min(), kMaxInteger, what);
+// A timer may be due long after the run has ended.
+Instant EventRows::due_from(const Statement& row, int column) {
+  return Instant::nanoseconds(integer_within(row, column, 0, Instant::max().nanoseconds(), "the due time of a timer"));
+}
+
+Record EventRows::read_record(const EventCells& cells) const {
+  using enum EventCells::Column;
+  const auto within = [&](EventCells::Column column, std::int64_t least, std::int64_t most,
+                          std::string_view what = {}) {
+    const std::optional<std::int64_t>& value = cells.values[column];
+    if (!value || *value < least || *value > most) [[unlikely]]
+      throw_outside(value, least, most, what.empty() ? kCellNames[column] : what);
+    return *value;
   };
+  const auto any_integer = [&](EventCells::Column column) { return within(column, -kMaxInteger - 1, kMaxInteger); };
+  const auto node_in = [&](EventCells::Column column) {
+    return NodeId{static_cast<std::uint32_t>(within(column, 0, std::ssize(info_.nodes) - 1))};
+  };
+  const auto known = kind_of(cells.values[kind].value_or(0));
+  if (!known) throw SqliteError::damage("its kind is unknown");
+  const bool is_fault = known == RecordKind::fault_began || known == RecordKind::fault_ended;
+  const bool is_message = known == RecordKind::delivered || known == RecordKind::dropped;
   Record record{};
-  record.kind = *kind;
-  record.id = event_from(row, 0, "its id");
+  record.kind = *known;
+  record.id = RecordId{static_cast<std::uint64_t>(within(id, 0, is_final_ ? last_ : kMaxInteger))};
   if (record.id == RecordId{}) throw SqliteError::damage("ids begin at 1");
-  record.time = time_from(row, 1, "its time");
-  if (!is_fault || !row.is_null(3)) record.node = node_from(row, 3, "its node");
-  record.name = name_from(row, 4, "its name");
-  if (is_message || !row.is_null(5)) record.peer = node_from(row, 5, "its peer");
-  if (!row.is_null(6))
-    record.cause =
-        RecordId{static_cast<std::uint64_t>(integer_within(row, 6, 0, number_of(record.id) - 1, "its cause"))};
-  record.a = is_traffic(*kind) ? integer_within(row, 7, 0, record.time.nanoseconds(), "its start time")
-                               : any_integer(7, "its column a");
+  record.time = Instant::nanoseconds(within(time, 0, latest_.nanoseconds()));
+  if (!is_fault || cells.values[node]) record.node = node_in(node);
+  if (cells.values[name]) record.name = known_name(within(name, 0, kMaxName), kCellNames[name]);
+  if (is_message || cells.values[peer]) record.peer = node_in(peer);
+  if (cells.values[cause]) record.cause = RecordId{static_cast<std::uint64_t>(within(cause, 0, *cells.values[id] - 1))};
+  record.a = is_traffic(*known) ? within(a, 0, record.time.nanoseconds(), "its start time") : any_integer(a);
   constexpr std::int64_t kMaxSize = std::int64_t{1} << 60;
-  record.b = is_message ? integer_within(row, 8, 0, kMaxSize, "its size") : any_integer(8, "its column b");
-  record.c = kind == RecordKind::state ? static_cast<std::int64_t>(type_from(row, 9, "its value type"))
-                                       : any_integer(9, "its column c");
+  record.b = is_message ? within(b, 0, kMaxSize, "its size") : any_integer(b);
+  record.c = known == RecordKind::state ? within(c, 0, static_cast<std::int64_t>(ValueType::boolean), "its value type")
+                                        : any_integer(c);
   return record;
 }
 
-Event EventRows::read_event(const Statement& row) const {
-  try {
-    return {read_record(row), std::string(row.text(10))};
-  } catch (const SqliteError& error) {
-    throw SqliteError::damage(fmt::format("event {}: {}", row.number(0), error.what()));
-  }
+Event EventRows::read_event(const EventCells& cells) const try {
+  return {read_record(cells), cells.details.empty() ? std::string() : std::string(cells.details)};
+} catch (const SqliteError& error) {
+  throw_for_event(cells.values[EventCells::id].value_or(0), error);
 }
 
-std::vector<Event> EventRows::read_events(Statement& rows) const {
-  std::vector<Event> events;
-  while (rows.step()) events.push_back(read_event(rows));
-  return events;
+Event EventRows::read_event(const Statement& row) const {
+  EventCells cells;
+  try {
+    cells = cells_of(row);
+  } catch (const SqliteError& error) {
+    throw_for_event(row.number(0), error);
+  }
+  return read_event(cells);
+}
+
+bool EventRows::holds(std::int64_t id) const {
+  if (!blocks_) return cache_.contains(id);
+  // Keyframes can refer to blocks that were written after the last refresh.
+  return id >= 1 && (id <= blocks_->last() || (!is_final_ && id <= blocks_->refresh()));
 }
 
 std::vector<Event> EventRows::from(RecordId first, std::size_t count) const {
@@ -102,9 +157,9 @@ std::vector<Event> EventRows::from(RecordId first, std::size_t count) const {
   std::vector<Event> events;
   constexpr std::size_t kReservedMax = 8192;
   events.reserve(std::min(count, kReservedMax));
-  std::int64_t id = number_of(first);
-  for (; events.size() < count && cache_.contains(id); ++id) events.push_back(cache_.at(id));
-  if (events.size() < count) {
+  std::int64_t id = std::max<std::int64_t>(number_of(first), 1);
+  for (; events.size() < count && holds(id); ++id) events.push_back(held(id));
+  if (events.size() < count && !blocks_) {
     auto rows = statements_.lend(sql);
     rows->bind(1, id).bind(2, static_cast<std::int64_t>(count - events.size()));
     while (rows->step()) events.push_back(read_event(*rows));
@@ -127,7 +182,8 @@ std::vector<Event> EventRows::from(RecordId first, std::size_t count) const {
 }
 
 std::optional<Event> EventRows::one(RecordId id) const {
-  if (cache_.contains(number_of(id))) return cache_.at(number_of(id));
+  if (holds(number_of(id))) return held(number_of(id));
+  if (blocks_) return std::nullopt;
   auto row = statements_.lend(kSelectOne);
   if (row->bind(1, number_of(id)).step()) return read_event(*row);
   if (number_of(id) >= 1 && number_of(id) <= last_)
@@ -136,14 +192,15 @@ std::optional<Event> EventRows::one(RecordId id) const {
 }
 
 std::vector<Event> EventRows::way_back(RecordId from, RecordId first) const {
-  static const std::string sql = fmt::format(
-      "WITH RECURSIVE way(step, at) AS (SELECT 0, ?1 UNION ALL SELECT step + 1, cause FROM way JOIN events ON id = at "
-      "WHERE kind = {} AND cause >= ?2 AND cause < at) "
-      "SELECT {} FROM way JOIN events ON id = at WHERE at >= ?2 ORDER BY step",
-      code_of(RecordKind::synced), kEventColumns);
-  auto rows = statements_.lend(sql);
-  rows->bind(1, number_of(from)).bind(2, number_of(first));
-  return read_events(*rows);
+  std::vector<Event> way;
+  auto transaction = begin_reading(statements_);
+  for (RecordId id = from; id >= first; id = way.back().record.cause) {
+    std::optional<Event> event = one(id);
+    if (!event) break;
+    way.push_back(*std::move(event));
+    if (way.back().record.kind != RecordKind::synced) break;
+  }
+  return way;
 }
 
 RecordId EventRows::last_until(Instant time, RecordId last) const {
@@ -170,14 +227,29 @@ void EventRows::fill_cache() const try {
     places_read_ = cache_.last();
     if (is_traffic(record.kind)) continue;
     const std::int64_t node = record.node == kNoNode ? kNowhere : std::int64_t{index(record.node)};
-    places_[{code_of(record.kind), static_cast<std::int64_t>(record.name), node}].push_back(places_read_);
+    add_place(places_read_, code_of(record.kind), static_cast<std::int64_t>(record.name), node);
   }
 } catch (const SqliteError& error) {
   // The cache ends before a damaged event, which is an error only for a reader of that event.
   if (!error.is_damage()) throw;
 }
 
+void EventRows::add_place(std::int64_t id, std::int64_t kind, std::int64_t name, std::int64_t node) const {
+  const Places::key_type key{kind, name, node};
+  const auto hash =
+      static_cast<std::uint32_t>(name) + 31 * static_cast<std::uint32_t>(node) + 7 * static_cast<std::uint32_t>(kind);
+  Places::value_type*& recent = recent_places_[hash % recent_places_.size()];
+  if (recent == nullptr || recent->first != key) recent = &*places_.try_emplace(key).first;
+  recent->second.push_back(id);
+}
+
 void EventRows::read_places() const {
+  for (; blocks_ && places_read_ < last_; ++places_read_) {
+    using enum EventCells::Column;
+    const auto values = blocks_->at(places_read_ + 1).values;
+    if (values[kind] >= first_code_apart_from_traffic())
+      add_place(*values[id], *values[kind], *values[name], values[node].value_or(kNowhere));
+  }
   if (places_read_ >= last_) return;
   static const std::string sql =
       fmt::format("SELECT id, kind, name, node FROM events WHERE id > ? AND id <= ? AND kind >= {}",
@@ -187,19 +259,18 @@ void EventRows::read_places() const {
   while (rows->step()) {
     places_read_ = rows->number(0);
     const std::int64_t node = rows->is_null(3) ? kNowhere : rows->number(3);
-    places_[{rows->number(1), rows->number(2), node}].push_back(places_read_);
+    add_place(places_read_, rows->number(1), rows->number(2), node);
   }
   places_read_ = last_;
 }
 
 std::vector<Event> EventRows::all_of(std::span<const std::int64_t> ids) const {
-  auto row = statements_.lend(kSelectOne);
   std::vector<Event> events;
   events.reserve(ids.size());
-  for (; !ids.empty() && cache_.contains(ids.front()); ids = ids.subspan(1)) events.push_back(cache_.at(ids.front()));
-  // An unfinished statement keeps the read transaction open. Otherwise each row would lock and examine the file.
-  auto transaction = statements_.lend("SELECT 1 FROM meta");
-  if (ids.size() > 1) transaction->step();
+  for (; !ids.empty() && holds(ids.front()); ids = ids.subspan(1)) events.push_back(held(ids.front()));
+  if (ids.empty() || blocks_) return events;
+  auto transaction = begin_reading(statements_);
+  auto row = statements_.lend(kSelectOne);
   for (const std::int64_t id : ids) {
     if (row->bind(1, id).step()) events.push_back(read_event(*row));
     row->reset();
@@ -218,7 +289,7 @@ std::span<const std::int64_t> EventRows::place(RecordKind kind, NameId name, Nod
 }
 
 std::vector<Event> EventRows::of_name(RecordKind kind, NameId name, RecordId first, std::size_t count) const {
-  if (cache_.last() < last_ && cache_.has_room_for(last_)) fill_cache();
+  if (!blocks_ && cache_.last() < last_ && cache_.has_room_for(last_)) fill_cache();
   read_places();
   const std::int64_t code = code_of(kind), wanted = static_cast<std::int64_t>(name);
   std::vector<std::int64_t> found;
@@ -235,6 +306,12 @@ std::vector<Event> EventRows::of_name(RecordKind kind, NameId name, RecordId fir
 
 void EventRows::for_each_of(RecordKind kind, const std::function<void(const Event&)>& visit) const {
   static const std::string sql = select_events("WHERE kind = ? ORDER BY id");
+  if (blocks_) {
+    const std::int64_t code = code_of(kind);
+    for (std::int64_t id = 1; id <= blocks_->last(); ++id)
+      if (const EventCells cells = blocks_->at(id); cells.values[EventCells::kind] == code) visit(read_event(cells));
+    return;
+  }
   if (is_final_ && cache_.contains(last_)) {
     for (std::int64_t id = 1; id <= last_; ++id)
       if (cache_.kind_at(id) == kind) visit(cache_.at(id));
@@ -274,11 +351,30 @@ std::vector<Event> EventRows::changes(NodeId node, NameId field, RecordId first,
 }
 
 std::vector<Event> EventRows::under_way(RecordId keyframe) const {
-  auto rows = statements_.lend(
-      "SELECT e.id, e.time, e.kind, e.node, e.name, e.peer, e.cause, e.a, e.b, e.c, e.details "
-      "FROM keyframe_messages k JOIN events e ON e.id = k.event WHERE k.keyframe = ? ORDER BY e.id");
+  auto rows = statements_.lend("SELECT event FROM keyframe_messages WHERE keyframe = ? ORDER BY event");
   rows->bind(1, number_of(keyframe));
-  return read_events(*rows);
+  std::vector<std::int64_t> ids;
+  while (rows->step()) ids.push_back(rows->number(0));
+  return all_of(ids);
+}
+
+std::vector<TimerChange> EventRows::timer_changes(RecordId first, RecordId last) const {
+  if (blocks_) return blocks_->timer_changes(number_of(first), number_of(last), info_.nodes.size());
+  std::vector<TimerChange> changes;
+  auto rows = statements_.lend(
+      "SELECT event, node, name, number, due, replaces FROM timers WHERE event >= ? AND event < ? "
+      "ORDER BY event, number");
+  rows->bind(1, number_of(first)).bind(2, number_of(last));
+  while (rows->step()) {
+    TimerChange& change = changes.emplace_back();
+    change.event = event_from(*rows, 0, "the event of a timer");
+    change.node = node_from(*rows, 1, "the node of a timer");
+    change.name = name_from(*rows, 2, "the name of a timer");
+    change.number = static_cast<std::uint64_t>(rows->number(3));
+    if (!rows->is_null(4)) change.due = due_from(*rows, 4);
+    if (!rows->is_null(5)) change.replaces = static_cast<std::uint64_t>(rows->number(5));
+  }
+  return changes;
 }
 
 }  // namespace orrery::run_file

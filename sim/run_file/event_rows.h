@@ -1,6 +1,7 @@
-// The rows of the table of events: how they are asked for, and read.
+// The events and timers of a run file, in rows or in blocks: how they are asked for, and read.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <map>
 #include <optional>
@@ -9,6 +10,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "run_file/blocks.h"
 #include "run_file/event_cache.h"
 #include "run_file/run_file.h"
 #include "run_file/statements.h"
@@ -23,6 +25,9 @@ class EventRows {
   // The arguments must outlive this. `info` has no nodes until the run has begun.
   EventRows(Statements& statements, const RunInfo& info, const std::unordered_set<NameId>& names)
       : statements_(statements), info_(info), names_(names) {}
+  // For a packed file, before anything is read.
+  void read_from_blocks() { blocks_.emplace(statements_); }
+  std::int64_t find_last_stored() const;
   // How far the file has come. One that is not final may already have rows beyond that.
   void set_extent(RecordId last, Instant reached, bool is_final);
 
@@ -32,6 +37,7 @@ class EventRows {
   RecordId event_from(const Statement& row, int column, std::string_view what) const;
   Instant time_from(const Statement& row, int column, std::string_view what) const;
   static ValueType type_from(const Statement& row, int column, std::string_view what);
+  static Instant due_from(const Statement& row, int column);
 
   std::vector<Event> from(RecordId first, std::size_t count) const;
   std::optional<Event> one(RecordId id) const;
@@ -42,11 +48,17 @@ class EventRows {
   std::vector<Event> latest_of(RecordKind kind, NameId name, NodeId node, RecordId until, std::size_t count) const;
   std::vector<Event> changes(NodeId node, NameId field, RecordId first, RecordId last) const;
   std::vector<Event> under_way(RecordId keyframe) const;
+  std::vector<TimerChange> timer_changes(RecordId first, RecordId last) const;
 
  private:
-  Record read_record(const Statement& row) const;
+  NameId known_name(std::int64_t id, std::string_view what) const;
+  Record read_record(const EventCells& cells) const;
+  Event read_event(const EventCells& cells) const;
   Event read_event(const Statement& row) const;
-  std::vector<Event> read_events(Statement& rows) const;
+  // Whether the event can be read without a statement of its own, by held().
+  bool holds(std::int64_t id) const;
+  Event held(std::int64_t id) const { return blocks_ ? read_event(blocks_->at(id)) : cache_.at(id); }
+  void add_place(std::int64_t id, std::int64_t kind, std::int64_t name, std::int64_t node) const;
   std::vector<Event> all_of(std::span<const std::int64_t> ids) const;
   void read_places() const;
   void fill_cache() const;
@@ -62,9 +74,12 @@ class EventRows {
   // The events apart from traffic by kind, name and node, read on before each use. An index in the file would cost its
   // writer more than the events themselves; here it is a tenth of that, and only for whoever asks.
   static constexpr std::int64_t kNowhere = -1;
-  mutable std::map<std::tuple<std::int64_t, std::int64_t, std::int64_t>, std::vector<std::int64_t>> places_;
+  using Places = std::map<std::tuple<std::int64_t, std::int64_t, std::int64_t>, std::vector<std::int64_t>>;
+  mutable Places places_;
+  mutable std::array<Places::value_type*, 1021> recent_places_{};  // by a hash of the key
   mutable std::int64_t places_read_ = 0;
   mutable EventCache cache_;  // filled by of_name(), which scenes use; other readers see each event only once
+  mutable std::optional<BlockReader> blocks_;
 };
 
 }  // namespace orrery::run_file

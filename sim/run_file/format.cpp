@@ -18,6 +18,16 @@ constexpr std::array kKinds = {
 constexpr std::int64_t kFirstApart = 6;
 static_assert(is_traffic(kKinds[kFirstApart - 2]) && !is_traffic(kKinds[kFirstApart - 1]));
 
+// The codes by a perfect hash of the kind: a search would be mispredicted at most events.
+constexpr std::size_t kSlots = 85;
+constexpr std::size_t slot_of(RecordKind kind) { return static_cast<std::uint32_t>(kind) % kSlots; }
+constexpr auto kCodes = [] {
+  std::array<std::uint8_t, kSlots> codes{};
+  for (std::size_t i = 0; i < kKinds.size(); ++i) codes[slot_of(kKinds[i])] = static_cast<std::uint8_t>(i + 1);
+  return codes;
+}();
+static_assert(std::ranges::count(kCodes, 0) == kSlots - kKinds.size(), "two kinds share a slot: change kSlots");
+
 constexpr Table kTables[] = {
     {"meta", "Run metadata and recording state, as key-value pairs",
      R"(  key TEXT PRIMARY KEY, -- scenario, title, story, source, variant, seed, overrides, planned_end, end, records,
@@ -69,7 +79,7 @@ constexpr Table kTables[] = {
   b INTEGER NOT NULL,
   c INTEGER NOT NULL,
   details TEXT              -- message contents or fault targets, as a JSON object)",
-     ""},
+     "", EventForm::rows},
     {"operations", "Client operations and their outcomes",
      R"(  invoked INTEGER PRIMARY KEY, -- events.id
   ended INTEGER,                 -- events.id; NULL if still in flight when the run ends
@@ -100,7 +110,16 @@ constexpr Table kTables[] = {
   due INTEGER,             -- ns; NULL if the timer is cancelled
   replaces INTEGER,        -- number of the timer that this one replaces
   PRIMARY KEY (event, number))",
-     "WITHOUT ROWID"},
+     "WITHOUT ROWID", EventForm::rows},
+    {"blocks", "With --packed, this table replaces the tables events and timers, and the views",
+     R"(  id INTEGER PRIMARY KEY,             -- from 1
+  last INTEGER NOT NULL,              -- id of the last event in this or an earlier block
+  first_timer_event INTEGER NOT NULL, -- no timer in this block belongs to an earlier event
+  "begin" INTEGER NOT NULL,           -- ns
+  ends BLOB NOT NULL,                 -- these three are encoded (sim/run_file/blocks.cpp)
+  events BLOB NOT NULL,
+  timers BLOB NOT NULL)",
+     "", EventForm::packed},
     {"keyframes", "Events after which a snapshot of the whole state is stored",
      R"(  event INTEGER PRIMARY KEY, -- events.id
   time INTEGER NOT NULL)",
@@ -203,7 +222,7 @@ SELECT log.* FROM log JOIN chain USING (id) ORDER BY id)"},
 
 }  // namespace
 
-std::int64_t code_of(RecordKind kind) { return std::find(kKinds.begin(), kKinds.end(), kind) - kKinds.begin() + 1; }
+std::int64_t code_of(RecordKind kind) { return kCodes[slot_of(kind)]; }
 
 std::optional<RecordKind> kind_of(std::int64_t code) {
   if (code < 1 || code > static_cast<std::int64_t>(kKinds.size())) return std::nullopt;
@@ -216,15 +235,18 @@ std::span<const Table> tables() { return kTables; }
 std::span<const View> views() { return kViews; }
 std::span<const ExampleQuery> example_queries() { return kExamples; }
 
-std::string schema_sql() {
+std::string schema_sql(EventForm form) {
   std::string sql;
   for (const Table& table : kTables)
-    sql += fmt::format("CREATE TABLE {} (\n{}\n) {};\n", table.name, table.columns, table.options);
+    if (table.only_in.value_or(form) == form)
+      sql += fmt::format("CREATE TABLE {} (\n{}\n) {};\n", table.name, table.columns, table.options);
   sql += "CREATE INDEX notes_by_event ON notes(event);\n";
-  for (const View& view : kViews) sql += fmt::format("CREATE VIEW {} AS\n{};\n", view.name, view.select);
+  if (form == EventForm::rows)
+    for (const View& view : kViews) sql += fmt::format("CREATE VIEW {} AS\n{};\n", view.name, view.select);
   for (const RecordKind kind : kKinds)
     sql += fmt::format("INSERT INTO kinds VALUES ({}, '{}');\n", code_of(kind), record_kind_text(kind));
-  sql += fmt::format("PRAGMA application_id = {};\nPRAGMA user_version = {};\n", kApplicationId, kVersion);
+  sql += fmt::format("PRAGMA application_id = {};\nPRAGMA user_version = {};\n", kApplicationId,
+                     form == EventForm::rows ? kRowsVersion : kPackedVersion);
   return sql;
 }
 

@@ -14,7 +14,11 @@ namespace orrery::run_file {
 
 // SQLite's application_id: "Orry". Its user_version is the version of the format.
 inline constexpr std::int32_t kApplicationId = 0x4f727279;
-inline constexpr std::int32_t kVersion = 2;
+inline constexpr std::int32_t kRowsVersion = 2, kPackedVersion = 3;
+
+// How events and timers are stored. A packed file has the table `blocks` in place of the tables `events` and `timers`
+// and of the views. It is much cheaper to write and read, but SQL cannot decode its events.
+enum class EventForm : std::uint8_t { rows, packed };
 
 // The number by which a kind of Record is stored; traffic comes first, so that it is easily left out.
 std::int64_t code_of(RecordKind kind);
@@ -27,6 +31,7 @@ struct Table {
   std::string_view help;     // what a row is
   std::string_view columns;  // SQL, one column a line, with its comment
   std::string_view options;  // SQL behind the columns
+  std::optional<EventForm> only_in = {};
 };
 std::span<const Table> tables();
 
@@ -44,7 +49,7 @@ struct ExampleQuery {
 std::span<const ExampleQuery> example_queries();
 
 // What makes the tables, indices and views of an empty database, and fills `kinds`.
-std::string schema_sql();
+std::string schema_sql(EventForm form = EventForm::rows);
 
 // How far the file came, as meta.state tells it; `recording` without a living writer means that the run was cut off.
 inline constexpr std::string_view kRecording = "recording";

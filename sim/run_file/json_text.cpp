@@ -75,6 +75,16 @@ void append_json(std::string& out, const Description& description) {
   out.append(buffer.data(), static_cast<std::size_t>(end - buffer.data()));
 }
 
+std::string_view scalar_in(std::string_view details, std::string_view key) {
+  for (std::size_t at = details.find(key, 1); at != std::string_view::npos; at = details.find(key, at + 1)) {
+    std::string_view rest = details.substr(at + key.size());
+    if (details[at - 1] != '"' || !rest.starts_with("\":")) continue;
+    rest.remove_prefix(rest.starts_with("\":\"") ? 3 : 2);
+    return rest.substr(0, rest.find_first_of("\",}"));
+  }
+  return {};
+}
+
 Description description_from(std::string_view json) {
   Description description;
   const auto object = parse_json(json);

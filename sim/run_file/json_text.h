@@ -14,5 +14,7 @@ void append_json(std::string& out, const Description& description);
 void append_json(std::string& out, std::string_view text);
 // The reverse; empty for what is no JSON object.
 Description description_from(std::string_view json);
+// The value of a key in an object from append_json(), without quotes; empty if the key is missing.
+std::string_view scalar_in(std::string_view details, std::string_view key);
 
 }  // namespace orrery::run_file

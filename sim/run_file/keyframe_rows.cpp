@@ -9,12 +9,13 @@ namespace {
 // A keyframe after so many events, or after as many as it has rows times the second number: what keyframes cost then
 // stays a fraction of what events do, however large the system is.
 constexpr std::uint64_t kLeastKeyframeDistance = 4096;
-constexpr std::uint64_t kKeyframeRowsPerEvent = 4;
+constexpr std::uint64_t kEventsPerRow = 4, kPackedEventsPerRow = 16;
 
 }  // namespace
 
-KeyframeRows::KeyframeRows(Database& database)
-    : keyframes_(database, "keyframes", 2),
+KeyframeRows::KeyframeRows(Database& database, EventForm form)
+    : events_per_row_(form == EventForm::packed ? kPackedEventsPerRow : kEventsPerRow),
+      keyframes_(database, "keyframes", 2),
       nodes_(database, "keyframe_nodes", 5),
       fields_(database, "keyframe_fields", 7),
       timers_(database, "keyframe_timers", 6),
@@ -40,7 +41,7 @@ void KeyframeRows::write(const SystemState& state, RecordId event, Instant when)
     timers_.add(static_cast<std::int64_t>(timer.name)).add(timer.set_at.nanoseconds()).add(timer.due.nanoseconds());
   }
   written_.push_back(event);
-  next_ = static_cast<std::uint64_t>(event) + std::max(kLeastKeyframeDistance, rows * kKeyframeRowsPerEvent);
+  next_ = static_cast<std::uint64_t>(event) + std::max(kLeastKeyframeDistance, rows * events_per_row_);
 }
 
 void KeyframeRows::note_under_way(const Record& record) {

@@ -7,13 +7,14 @@
 
 #include "core/record.h"
 #include "run_file/bulk_insert.h"
+#include "run_file/format.h"
 #include "run_file/system_state.h"
 
 namespace orrery::run_file {
 
 class KeyframeRows {
  public:
-  explicit KeyframeRows(Database& database);
+  KeyframeRows(Database& database, EventForm form);
 
   // Whether one belongs before this event.
   bool is_due(RecordId event) const { return static_cast<std::uint64_t>(event) - 1 >= next_; }
@@ -25,6 +26,7 @@ class KeyframeRows {
   void flush();
 
  private:
+  std::uint64_t events_per_row_;
   BulkInsert keyframes_, nodes_, fields_, timers_, messages_;
   std::vector<RecordId> written_;
   std::uint64_t next_ = 0;

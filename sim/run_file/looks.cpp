@@ -6,6 +6,7 @@
 
 #include "patterns/registry.h"
 #include "run/state_text.h"
+#include "run_file/json_text.h"
 
 namespace orrery::run_file {
 
@@ -13,7 +14,7 @@ namespace {
 
 bool is_keep_alive(const MessageType& type, const Event& end) {
   if (type.look == MessageLook::keep_alive) return true;
-  return !type.cargo.empty() && end.details.find(fmt::format("\"{}\":0", type.cargo)) != std::string::npos;
+  return !type.cargo.empty() && scalar_in(end.details, type.cargo) == "0";
 }
 
 }  // namespace
@@ -62,11 +63,7 @@ bool is_refusal(const Event& end) {
   const MessageType* type = find_message(end.record.name);
   if (type == nullptr) return false;
   return std::any_of(type->refusals.begin(), type->refusals.end(), [&](const Said& said) {
-    const std::string part = fmt::format("\"{}\":", said.part);
-    const std::size_t at = end.details.find(part);
-    if (at == std::string::npos) return false;
-    std::string_view value = std::string_view(end.details).substr(at + part.size());
-    if (value.starts_with('"')) value.remove_prefix(1);
+    const std::string_view value = scalar_in(end.details, said.part);
     // Details write a boolean as "yes" or "no".
     return value.starts_with(said.value) || (said.value == "false" && value.starts_with("no"));
   });

@@ -7,14 +7,18 @@
 
 namespace orrery::run_file {
 
-PortionRows::PortionRows(Database& database, std::size_t node_count)
-    : events_(database, "events", 11),
-      timers_(database, "timers", 6, "INSERT OR REPLACE"),
-      names_(database, "names", 2, "INSERT OR IGNORE"),
+PortionRows::PortionRows(Database& database, std::size_t node_count, EventForm form)
+    : names_(database, "names", 2, "INSERT OR IGNORE"),
       notes_(database, "notes(event, time, who, tone, text)", 5),
-      keyframes_(database),
+      keyframes_(database, form),
       operations_(database),
       state_(node_count) {
+  if (form == EventForm::packed) {
+    blocks_.emplace(database);
+  } else {
+    events_.emplace(database, "events", 11);
+    timers_.emplace(database, "timers", 6, "INSERT OR REPLACE");
+  }
   keyframes_.write(state_, reached_, now_);
   flush();
 }
@@ -53,33 +57,39 @@ void PortionRows::finish(Instant end) {
 }
 
 void PortionRows::flush() {
-  for (BulkInsert* rows : {&events_, &timers_, &names_, &notes_}) rows->flush();
+  if (blocks_)
+    blocks_->flush();
+  else
+    for (BulkInsert* rows : {&*events_, &*timers_}) rows->flush();
+  for (BulkInsert* rows : {&names_, &notes_}) rows->flush();
   keyframes_.flush();
   operations_.flush();
 }
 
 // Records are numbered from 1 without a gap, as SQLite numbers rows by itself, which saves it the search for the place.
 void PortionRows::write_event(const Record& record, std::string_view details) {
-  events_.add_null().add(record.time.nanoseconds()).add(code_of(record.kind));
-  events_.add_unless(index(kNoNode), index(record.node)).add_unless(0, static_cast<std::int64_t>(record.name));
-  events_.add_unless(index(kNoNode), index(record.peer)).add_unless(0, static_cast<std::int64_t>(record.cause));
-  events_.add(record.a).add(record.b).add(record.c);
-  if (details.empty())
-    events_.add_null();
-  else
-    events_.add(details);
   if (record.kind == RecordKind::delivered || record.kind == RecordKind::dropped) keyframes_.note_under_way(record);
+  if (blocks_) return blocks_->add(record, details);
+  events_->add_null().add(record.time.nanoseconds()).add(code_of(record.kind));
+  events_->add_unless(index(kNoNode), index(record.node)).add_unless(0, static_cast<std::int64_t>(record.name));
+  events_->add_unless(index(kNoNode), index(record.peer)).add_unless(0, static_cast<std::int64_t>(record.cause));
+  events_->add(record.a).add(record.b).add(record.c);
+  if (details.empty())
+    events_->add_null();
+  else
+    events_->add(details);
 }
 
 void PortionRows::write_timer(const TimerChange& change) {
-  timers_.add(static_cast<std::int64_t>(change.event)).add(static_cast<std::int64_t>(change.number));
-  timers_.add(std::int64_t{index(change.node)}).add(static_cast<std::int64_t>(change.name));
+  // Its event is the latest but for the Records that the same handler made at the same instant.
+  state_.apply(change, now_);
+  if (blocks_) return blocks_->add(change);
+  timers_->add(static_cast<std::int64_t>(change.event)).add(static_cast<std::int64_t>(change.number));
+  timers_->add(std::int64_t{index(change.node)}).add(static_cast<std::int64_t>(change.name));
   std::optional<std::int64_t> due, replaces;
   if (change.due) due = change.due->nanoseconds();
   if (change.replaces) replaces = static_cast<std::int64_t>(*change.replaces);
-  timers_.add(due).add(replaces);
-  // Its event is the latest but for the Records that the same handler made at the same instant.
-  state_.apply(change, now_);
+  timers_->add(due).add(replaces);
 }
 
 }  // namespace orrery::run_file

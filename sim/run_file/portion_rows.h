@@ -1,6 +1,7 @@
 // A part of a run as it is handed on to the thread that writes it, and the rows that it becomes.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -8,7 +9,9 @@
 #include "core/record.h"
 #include "core/sink.h"
 #include "run/story.h"
+#include "run_file/blocks.h"
 #include "run_file/bulk_insert.h"
+#include "run_file/format.h"
 #include "run_file/keyframe_rows.h"
 #include "run_file/operation_rows.h"
 #include "run_file/system_state.h"
@@ -32,7 +35,7 @@ struct Portion {
 // Tables that grow with the run. For one thread at a time.
 class PortionRows {
  public:
-  PortionRows(Database& database, std::size_t node_count);
+  PortionRows(Database& database, std::size_t node_count, EventForm form);
 
   void write(const Portion& portion);
   // The run is over.
@@ -47,7 +50,9 @@ class PortionRows {
   void write_timer(const TimerChange& change);
   void flush();
 
-  BulkInsert events_, timers_, names_, notes_;
+  std::optional<BlockWriter> blocks_;          // in a packed file
+  std::optional<BulkInsert> events_, timers_;  // in any other
+  BulkInsert names_, notes_;
   KeyframeRows keyframes_;
   OperationRows operations_;
   SystemState state_;

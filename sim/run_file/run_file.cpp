@@ -63,11 +63,6 @@ nlohmann::ordered_json meta_json(Statements& statements, std::string_view key) {
   return parse_json(meta_json_text(statements, key));
 }
 
-// A timer may be due long after the run has ended.
-Instant due_from(const Statement& row, int column) {
-  return Instant::nanoseconds(integer_within(row, column, 0, Instant::max().nanoseconds(), "the due time of a timer"));
-}
-
 // What can be told of a file that is none, before SQLite says it in its own words; empty where nothing is wrong.
 std::string find_fault(const std::string& path) {
   std::error_code ignored;
@@ -119,9 +114,10 @@ class RunFile::Impl {
     if (database_.number("PRAGMA application_id") != kApplicationId) return fmt::format("{} is not a run file", path_);
     const std::int64_t version = database_.number("PRAGMA user_version");
     if (version == 0) return fmt::format("{} {}", path_, kTooYoung);
-    if (version > kVersion)
+    if (version > kPackedVersion)
       return fmt::format("{} was written by a newer Orrery (format {}; this one reads up to {})", path_, version,
-                         kVersion);
+                         kPackedVersion);
+    if (version == kPackedVersion) events_.read_from_blocks();
     return is_replacement_ ? "" : find_truncation(path_, database_);
   }
 
@@ -226,13 +222,12 @@ class RunFile::Impl {
   }
 
   // What is read of a file relies on these.
-  void check_extent(std::int64_t last, Instant reached, bool is_complete) const {
+  void check_extent(std::int64_t last, Instant reached, bool is_complete) {
     if (reached > info_.end)
       throw SqliteError::damage(
           fmt::format("it ends at {}, after its planned end at {}", to_text(reached), to_text(info_.end)));
     if (last > 0 && info_.nodes.empty()) throw SqliteError::damage("it has no nodes");
-    if (const std::int64_t held = database_.number("SELECT max(id) FROM events");
-        held < last || (is_complete && held != last))
+    if (const std::int64_t held = events_.find_last_stored(); held < last || (is_complete && held != last))
       throw SqliteError::damage(fmt::format("its events end at {}, but its metadata lists {}", held, last));
     if (last > database_.number("PRAGMA page_count") * database_.number("PRAGMA page_size"))
       throw SqliteError::damage(fmt::format("it is too small for {} events", last));
@@ -348,21 +343,7 @@ std::vector<Event> RunFile::changes(NodeId node, NameId field, RecordId first, R
 std::vector<Event> RunFile::under_way(RecordId keyframe) const { return impl_->events_.under_way(keyframe); }
 
 std::vector<TimerChange> RunFile::timer_changes(RecordId first, RecordId last) const {
-  std::vector<TimerChange> changes;
-  auto rows = impl_->statements_.lend(
-      "SELECT event, node, name, number, due, replaces FROM timers WHERE event >= ? AND event < ? "
-      "ORDER BY event, number");
-  rows->bind(1, number_of(first)).bind(2, number_of(last));
-  while (rows->step()) {
-    TimerChange& change = changes.emplace_back();
-    change.event = impl_->events_.event_from(*rows, 0, "the event of a timer");
-    change.node = impl_->events_.node_from(*rows, 1, "the node of a timer");
-    change.name = impl_->events_.name_from(*rows, 2, "the name of a timer");
-    change.number = static_cast<std::uint64_t>(rows->number(3));
-    if (!rows->is_null(4)) change.due = due_from(*rows, 4);
-    if (!rows->is_null(5)) change.replaces = static_cast<std::uint64_t>(rows->number(5));
-  }
-  return changes;
+  return impl_->events_.timer_changes(first, last);
 }
 
 std::int64_t RunFile::note_count() const { return impl_->database_.number("SELECT count(*) FROM notes"); }
@@ -460,7 +441,7 @@ RunFile::Keyframe RunFile::keyframe_before(RecordId event) const {
   while (timers->step())
     keyframe.state.timers[static_cast<std::uint64_t>(timers->number(0))] = {
         events.node_from(*timers, 1, "the node of a timer"), events.name_from(*timers, 2, "the name of a timer"),
-        events.time_from(*timers, 3, "the start time of a timer"), due_from(*timers, 4)};
+        events.time_from(*timers, 3, "the start time of a timer"), EventRows::due_from(*timers, 4)};
   return keyframe;
 }
 

@@ -1,5 +1,6 @@
 #include "run_file/writer.h"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <optional>
@@ -11,6 +12,7 @@
 
 #include "core/life_cycle.h"
 #include "input/installation.h"
+#include "input/operating_system.h"
 #include "run/story.h"
 #include "run_file/background.h"
 #include "run_file/format.h"
@@ -27,23 +29,24 @@ namespace orrery::run_file {
 
 namespace {
 
-// How old what a reader sees may be.
-constexpr std::chrono::milliseconds kCommitEvery(100);
+// How old what a reader sees may be. The first commits come sooner, so that the window can open the run.
+constexpr std::chrono::milliseconds kFirstCommit(10), kCommitEvery(100);
 
 }  // namespace
 
 class Writer::Impl {
  public:
-  Impl(const std::string& path, TargetFile target, const Scenario& scenario, std::uint64_t seed)
+  Impl(const std::string& path, TargetFile target, const Scenario& scenario, std::uint64_t seed, EventForm form)
       : path_(path),
         target_(std::move(target)),
         database_(target_.path(), Database::Mode::create),
-        scenario_(scenario) {
+        scenario_(scenario),
+        form_(form) {
     // From its first page on the file says what it is. The journal begins only when there is something to read.
     database_.execute(
         fmt::format("PRAGMA page_size = 8192; PRAGMA synchronous = OFF; PRAGMA application_id = {}; BEGIN;",
                     kApplicationId) +
-        schema_sql());
+        schema_sql(form));
     add_column_aliases(database_);
     meta_.emplace(database_, "INSERT OR REPLACE INTO meta VALUES (?,?)");
     write_scenario(seed);
@@ -61,11 +64,13 @@ class Writer::Impl {
       write_meta("planned_end", info.end.nanoseconds());
       write_meta("end", std::int64_t{0});
       write_meta("records", std::int64_t{0});
-      rows_.emplace(database_, info.nodes.size());
+      rows_.emplace(database_, info.nodes.size(), form_);
       commit();
       thread_.emplace([this](const Portion& portion) {
         rows_->write(portion);
-        if (std::chrono::steady_clock::now() - committed_ >= kCommitEvery) commit();
+        if (!os::has_concurrency() || std::chrono::steady_clock::now() - committed_ < commit_after_) return;
+        commit();
+        commit_after_ = std::min(2 * commit_after_, kCommitEvery);
       });
     });
   }
@@ -237,6 +242,7 @@ class Writer::Impl {
   TargetFile target_;  // longer than the database: SQLite removes its journal by name
   Database database_;
   const Scenario& scenario_;
+  const EventForm form_;
   std::optional<Statement> meta_;
   std::optional<PortionRows> rows_;
 
@@ -247,6 +253,7 @@ class Writer::Impl {
   std::array<NameId, 256> recent_names_{};  // most names are asked for again and again
 
   std::chrono::steady_clock::time_point committed_;
+  std::chrono::milliseconds commit_after_ = kFirstCommit;
   Instant committed_time_;
   std::string error_;
   bool is_run_over_ = false;
@@ -260,11 +267,11 @@ Writer::Writer(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Writer::~Writer() = default;
 
 tl::expected<std::unique_ptr<Writer>, std::string> Writer::create(const std::string& path, const Scenario& scenario,
-                                                                  std::uint64_t seed) {
+                                                                  std::uint64_t seed, EventForm form) {
   auto target = TargetFile::claim(path);
   if (!target) return tl::unexpected(std::move(target.error()));
   try {
-    return std::unique_ptr<Writer>(new Writer(std::make_unique<Impl>(path, *std::move(target), scenario, seed)));
+    return std::unique_ptr<Writer>(new Writer(std::make_unique<Impl>(path, *std::move(target), scenario, seed, form)));
   } catch (const SqliteError& error) {
     return tl::unexpected(fmt::format("{}: {}", path, error.what()));
   }
@@ -278,10 +285,10 @@ bool Writer::has_cut_run() const { return impl_->has_cut_run(); }
 bool Writer::conclude(const RunResult& result) { return impl_->conclude(result); }
 void Writer::break_off(const std::string& why) { impl_->break_off(why); }
 
-tl::expected<RunResult, std::string> run_traced(const Scenario& scenario, RunRequest request,
-                                                const std::string& trace) {
+tl::expected<RunResult, std::string> run_traced(const Scenario& scenario, RunRequest request, const std::string& trace,
+                                                EventForm form) {
   if (trace.empty()) return run_scenario(scenario, request);
-  auto writer = Writer::create(trace, scenario, request.seed);
+  auto writer = Writer::create(trace, scenario, request.seed, form);
   if (!writer) return tl::unexpected(fmt::format("orrery run: {}\n", writer.error()));
   request.sinks.push_back(writer->get());
   auto result = run_scenario(scenario, request);

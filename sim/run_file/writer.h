@@ -8,6 +8,7 @@
 
 #include "core/sink.h"
 #include "run/run.h"
+#include "run_file/format.h"
 #include "scenario/scenario.h"
 
 namespace orrery::run_file {
@@ -19,7 +20,8 @@ class Writer final : public Sink {
   // Makes the file. An existing run file is replaced by conclude(); any other file is refused. The scenario must
   // outlive the writer. The error is one line that names the file. Not to be carried across a fork.
   static tl::expected<std::unique_ptr<Writer>, std::string> create(const std::string& path, const Scenario& scenario,
-                                                                   std::uint64_t seed);
+                                                                   std::uint64_t seed,
+                                                                   EventForm form = EventForm::rows);
   ~Writer() override;
 
   bool wants_descriptions() const override { return true; }
@@ -48,6 +50,7 @@ class Writer final : public Sink {
 };
 
 // Like run_scenario(), and writes the run file `trace` unless that is empty.
-tl::expected<RunResult, std::string> run_traced(const Scenario& scenario, RunRequest request, const std::string& trace);
+tl::expected<RunResult, std::string> run_traced(const Scenario& scenario, RunRequest request, const std::string& trace,
+                                                EventForm form = EventForm::rows);
 
 }  // namespace orrery::run_file

@@ -14,7 +14,7 @@ namespace {
 
 tl::expected<RunResult, std::string> record_run(const Scenario& scenario, RunRequest request, const std::string& path) {
   const auto failure = [](const std::string& why) { return tl::unexpected(fmt::format("orrery export: {}\n", why)); };
-  auto writer = run_file::Writer::create(path, scenario, request.seed);
+  auto writer = run_file::Writer::create(path, scenario, request.seed, run_file::EventForm::packed);
   if (!writer) return failure(writer.error());
   request.sinks.push_back(writer->get());
   auto result = run_scenario(scenario, request);

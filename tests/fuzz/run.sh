@@ -40,6 +40,7 @@ prepare() {
       gzip -dc "$released/first-election.v1.orrery.gz" >originals/v1.orrery
       for scenario in raft.yaml shards.yaml ledger.yaml publish-subscribe/last-will; do record "$scenario"; done
       record circuit-breaker/first-trip --until 4s
+      record leader-election/first-election --packed
       max_length=55
       ;;
     results)

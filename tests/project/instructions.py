@@ -1,4 +1,4 @@
-"""Three short runs, a scene and the start execute as many instructions as stored, within 10%.
+"""Short runs, recordings, scenes and the start execute as many instructions as stored, within 10%.
 
 Unlike a time, that depends on no machine. The counts in instructions.json are for release builds by one compiler each.
 ORRERY_UPDATE_GOLDENS=1 stores new ones.
@@ -17,7 +17,9 @@ STORED = Path(__file__).with_suffix(".json")
 BUILD = os.environ["ORRERY_BUILD_KIND"]
 RUNS = ["experiments/m-m-1 --quiet",
         "composed/shop --variant sale --until 15s",
-        "leader-election/leader-crash --json --set run_for=20s"]
+        "leader-election/leader-crash --json --set run_for=20s",
+        "circuit-breaker/cascade --variant with-breaker --until 5s --quiet --trace=r.orrery",
+        "circuit-breaker/cascade --variant with-breaker --until 5s --quiet --trace=r.orrery --packed"]
 GUARDED = """orrery: 1
 title: A migration that waits for a guard
 run_for: 20s
@@ -58,8 +60,10 @@ class Instructions(ProgramTest):
         self.check("--version", self.count([], "--version"))
 
     def test_scene(self):
-        self.orrery("run", "leader-election/leader-crash", "--until=4s", "--trace=r.orrery", codes=[0, 1, 4])
-        self.check("scene of leader-election/leader-crash", self.count(["r.orrery", "--to=svg"], "export"))
+        for run in ("leader-election/leader-crash", "leader-election/leader-crash --packed"):
+            with self.subTest(run):
+                self.orrery("run", *run.split(), "--until=4s", "--trace=r.orrery", codes=[0, 1, 4])
+                self.check(f"scene of {run}", self.count(["r.orrery", "--to=svg"], "export"))
 
     def test_no_run_does_more_or_less_work_than_stored(self):
         for run in RUNS:

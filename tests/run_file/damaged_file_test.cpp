@@ -43,7 +43,7 @@ TEST_CASE("a run file of a newer format is refused") {
   const std::string path = directory.file("run.orrery");
   run_traced(scenario_of("leader-election/first-election"), 1, path);
   Database(path, Database::Mode::create).execute("PRAGMA user_version = 99");
-  CHECK(error_of(path) == " was written by a newer Orrery (format 99; this one reads up to 2)");
+  CHECK(error_of(path) == " was written by a newer Orrery (format 99; this one reads up to 3)");
 }
 
 TEST_CASE("a run file that lost its end is refused") {

@@ -175,6 +175,8 @@ void MainWindow::seekWhenThere() {
     seekTo_.reset();
   };
   connect(&room_->session(), &RunSession::grew, room_, seek);
+  // The run has gone on while the room was built, so its first picture can often be the right one.
+  if (room_->session().isRecording()) room_->session().lookAgain();
   seek();
 }
 

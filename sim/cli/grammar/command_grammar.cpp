@@ -67,6 +67,15 @@ std::string available_examples() {
   return text;
 }
 
+void add_trace_options(CLI::App& command, RunOptions& options) {
+  CLI::Option* trace =
+      command.add_option("--trace", options.trace,
+                         "Record every event in this run file, for the window, `log`, `why`, `state` and `diff`");
+  trace->type_name("FILE");
+  command.add_flag("--packed", options.is_packed, "Write that file faster and smaller; SQL cannot read its events")
+      ->needs(trace);
+}
+
 }  // namespace
 
 std::string_view why_unavailable(std::string_view command) {
@@ -165,10 +174,7 @@ void CommandGrammar::add_run() {
   command.add_option("--variant", asked_.run.variant, "Run only this variant (default: all variants, side by side)")
       ->type_name("ID");
   command.add_option("--until", asked_.run.until, "End the run at this time, such as 2.5s")->type_name("TIME");
-  command
-      .add_option("--trace", asked_.run.trace,
-                  "Record every event in this run file, for the window, `log`, `why`, `state` and `diff`")
-      ->type_name("FILE");
+  add_trace_options(command, asked_.run);
   command.add_flag("--json", asked_.run.json, "Print the result as JSON; with --seeds, one line per run");
   command.add_flag("-q,--quiet", asked_.run.quiet,
                    "Print only the verdict, the fingerprint and the checks that did not hold");
@@ -280,10 +286,7 @@ void CommandGrammar::add_batch() {
       .add_option("--level", asked_.rerun.level,
                   "Level of the run, as named in the results table; optional if there is only one")
       ->type_name("NAME");
-  rerun_one
-      .add_option("--trace", asked_.rerun.run.trace,
-                  "Record every event in this run file, for the window, `log`, `why`, `state` and `diff`")
-      ->type_name("FILE");
+  add_trace_options(rerun_one, asked_.rerun.run);
   rerun_one.add_flag("--json", asked_.rerun.run.json, "Print the result as JSON");
   rerun_one.add_flag("-q,--quiet", asked_.rerun.run.quiet,
                      "Print only the verdict, the fingerprint and the checks that did not hold");

@@ -163,8 +163,9 @@ tl::expected<RunResult, RunError> run_in_child(const Scenario& scenario, const R
   constexpr std::size_t kRowsOfAll = 40, kFrameRows = 4, kRowsLeast = 5;
   const bool is_abridged = variant_count > 1 && !options.narration && !options.verbose;
   const std::string heading = heading_text(scenario, earlier.empty(), options, paint);
+  const auto form = options.is_packed ? run_file::EventForm::packed : run_file::EventForm::rows;
   return launch([&]() -> tl::expected<RunResult, std::string> {
-    if (options.json) return run_file::run_traced(scenario, request, trace);
+    if (options.json) return run_file::run_traced(scenario, request, trace, form);
     RunRequest told = request;
     Heading title(options.quiet || is_abridged ? heading : heading + "\n");
     told.sinks.push_back(&title);
@@ -178,7 +179,7 @@ tl::expected<RunResult, RunError> run_in_child(const Scenario& scenario, const R
     if (is_abridged)
       narrator.abridge(std::max(kRowsOfAll / variant_count, kRowsLeast + kFrameRows) - kFrameRows, earlier);
     if (!options.quiet) told.sinks.push_back(&narrator);
-    return run_file::run_traced(scenario, told, trace);
+    return run_file::run_traced(scenario, told, trace, form);
   });
 }
 

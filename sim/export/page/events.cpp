@@ -6,7 +6,6 @@
 #include <tuple>
 
 #include "export/page/event_choice.h"
-#include "presentation/event_blocks.h"
 #include "run/state_text.h"
 #include "run_file/event_text.h"
 #include "run_file/looks.h"
@@ -54,7 +53,7 @@ class Base64Output {
 class EventWriter {
  public:
   EventWriter(const Source& source, const TextOutput& out)
-      : source_(source), file_(source.file), teller_(source.file), blocks_(source.file), out_(out) {
+      : source_(source), file_(source.file), teller_(source.file), out_(out) {
     if (source.is_long()) told_ = narrated_causes(source);
   }
 
@@ -112,7 +111,8 @@ class EventWriter {
     bool refuses = false;
     NameId reason = kNoName;
     if (is_message) {
-      look = run_file::look_of(event, [this](RecordId id) { return blocks_.find(id); });
+      std::optional<run_file::Event> cause;
+      look = run_file::look_of(event, [&](RecordId id) { return (cause = file_.event(id)) ? &*cause : nullptr; });
       refuses = run_file::is_refusal(event);
       if (record.kind == RecordKind::dropped) reason = NameId{static_cast<std::uint32_t>(record.c)};
     }
@@ -149,7 +149,6 @@ class EventWriter {
   const Source& source_;
   const run_file::RunFile& file_;
   run_file::EventTeller teller_;
-  gui::EventBlocks blocks_;
   Base64Output out_;
   std::set<RecordId> told_;
   std::map<std::tuple<RecordKind, NameId, MessageLook, bool, NameId>, std::size_t> known_kinds_;

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "patterns/registry.h"
+#include "run_file/json_text.h"
 #include "services/calls/connect_timer.h"
 #include "services/clients/client_events.h"
 #include "services/protocol/service_call.h"
@@ -69,14 +70,7 @@ Ending ending_of_request(std::span<const run_file::Event> step) {
 }  // namespace
 
 std::string_view detail_of(const run_file::Event& event, std::string_view key) {
-  const std::string_view details = event.details;
-  for (std::size_t at = details.find(key, 1); at != std::string_view::npos; at = details.find(key, at + 1)) {
-    std::string_view rest = details.substr(at + key.size());
-    if (details[at - 1] != '"' || !rest.starts_with("\":")) continue;
-    rest.remove_prefix(rest.starts_with("\":\"") ? 3 : 2);
-    return rest.substr(0, rest.find_first_of("\",}"));
-  }
-  return {};
+  return run_file::scalar_in(event.details, key);
 }
 
 ObservationReader::ObservationReader(const run_file::RunFile& file, const SystemGraph* system) : file_(file) {

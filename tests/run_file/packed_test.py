@@ -1,0 +1,27 @@
+"""Every command reads a packed run file like one with rows."""
+import unittest
+
+from harness import VERDICTS, ProgramTest
+
+READERS = [["log", "--all"], ["log", "--json"], ["why", 900], ["state", "--at=2.5s"],
+           *(["export", "--to", name] for name in ("jsonl", "csv", "perfetto", "svg", "html"))]
+
+
+class Packed(ProgramTest):
+    def test_commands_print_the_same(self):
+        printed = []
+        for flags in ([], ["--packed"]):
+            self.orrery("run", "leader-election/leader-crash", "--until=3s", "--trace=r.orrery", *flags, codes=VERDICTS)
+            self.assertEqual(self.sql("r.orrery", "PRAGMA user_version"), [(3 if flags else 2,)])
+            printed.append([self.orrery(command, "r.orrery", *options).stdout for command, *options in READERS])
+        for command, of_rows, of_packed in zip(READERS, *printed):
+            self.assertGreater(len(of_rows), 100, command)
+            self.assertTrue(of_packed == of_rows, command)
+
+    def test_the_flag_needs_a_file(self):
+        error = self.orrery("run", "leader-election/leader-crash", "--packed", codes=[2]).stderr
+        self.assertIn("--packed requires --trace", error)
+
+
+if __name__ == "__main__":
+    unittest.main()
