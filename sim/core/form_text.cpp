@@ -158,16 +158,17 @@ Read<Shares> read_shares(std::string_view text, const std::vector<std::string_vi
     const std::size_t begin = std::min(part.find_first_not_of(' '), part.size());
     return part.substr(begin, part.find_last_not_of(' ') + 1 - begin);
   };
-  constexpr auto kExpected = "percentages such as { get: 80%, put: 20% }";
+  constexpr auto kExpectedShares = "percentages such as { get: 80%, put: 20% }";
   std::string_view rest = trimmed(text);
-  if (rest.size() < 2 || rest.front() != '{' || rest.back() != '}') return tl::unexpected(unexpected(kExpected, text));
+  if (rest.size() < 2 || rest.front() != '{' || rest.back() != '}')
+    return tl::unexpected(unexpected(kExpectedShares, text));
   rest = rest.substr(1, rest.size() - 2);
   std::vector<ShareText> given;
   while (!rest.empty()) {
     const std::size_t comma = std::min(rest.find(','), rest.size());
     const std::string_view part = rest.substr(0, comma);
     const std::size_t colon = part.find(':');
-    if (colon == std::string_view::npos) return tl::unexpected(unexpected(kExpected, text));
+    if (colon == std::string_view::npos) return tl::unexpected(unexpected(kExpectedShares, text));
     given.push_back({std::string(trimmed(part.substr(0, colon))), std::string(trimmed(part.substr(colon + 1)))});
     rest.remove_prefix(std::min(comma + 1, rest.size()));
   }
