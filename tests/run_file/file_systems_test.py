@@ -59,8 +59,9 @@ class FileSystems(ProgramTest):
         """Runs a script, in which $0 is the program, with a mount on the folder "local"."""
         if subprocess.run(["unshare", "-rm", "true"], check=False).returncode != 0 and not os.environ.get("ORRERY_CI"):
             self.skipTest("needs a mount namespace")
-        return self.orrery("-rm", "sh", "-c", f"mount {mount} local || exit 9; {script}", self.program,
-                           program="unshare", codes=(code,))
+        # In a build with sanitizers, the preloaded library cannot be loaded into other programs.
+        return self.orrery("-u", "LD_PRELOAD", "unshare", "-rm", "sh", "-c", f"mount {mount} local || exit 9; {script}",
+                           self.program, program="env", codes=(code,))
 
     def meta(self, file: str) -> tuple[int, str]:
         rows = dict(self.sql(file, "SELECT key, value FROM meta"))
