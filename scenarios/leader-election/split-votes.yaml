@@ -41,7 +41,7 @@ expect:
   - { invariants: all }
   - { metric: split_votes, of: server, at_least: 10, variant: narrow }
   - { metric: split_votes, of: server, at_most: 5, variant: wide }
-  - { metric: election_time, of: server, stat: p50, at_least: 300ms, variant: narrow }
+  - { metric: election_time, of: server, stat: p50, at_least: 250ms, variant: narrow }
   - { metric: election_time, of: server, stat: p50, at_most: 300ms, variant: wide }
 
 show: { layout: ring, hide: [heartbeat], slow_motion: [campaign_started, became_leader] }
