@@ -68,7 +68,7 @@ void check_same_reading(const RunFile& rows, const RunFile& packed, RandomStream
     const std::uint64_t drawn = random.below(count) + 1;
     const RecordId id{trial % 2 == 0 ? drawn : std::max<std::uint64_t>(1, drawn / 1024 * 1024)};
     CAPTURE(id);
-    const Record record = rows.event(id).value().record;
+    const Record record = rows.events(id, 1).at(0).record;
     const auto answers = [&](const RunFile& file) {
       std::vector<Event> crashes;
       file.for_each_of(RecordKind::crashed, [&](const Event& event) { crashes.push_back(event); });
@@ -97,7 +97,7 @@ TEST_CASE("a packed run file reads like one with rows, also when it is cut") {
   CHECK(packed.fingerprint() == rows.fingerprint());
   check_same_reading(rows, packed, random);
 
-  const Record cut = rows.event(RecordId{random.below(static_cast<std::uint64_t>(rows.last())) + 1}).value().record;
+  const Record cut = rows.events(RecordId{random.below(static_cast<std::uint64_t>(rows.last())) + 1}, 1).at(0).record;
   check_same_reading(cut_copy(rows, cut.id, cut.time, folder.file("rows.cut")).value(),
                      cut_copy(packed, cut.id, cut.time, folder.file("packed.cut")).value(), random);
 }

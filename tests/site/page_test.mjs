@@ -129,6 +129,27 @@ variants:
   assert.equal(await operator.ran(before), fingerprintOf(await operator.scenarioText()));
 });
 
+test("the run of another variant is interrupted by a new run, and starts again if that shows nothing", async t => {
+  const text = SERVICE + `  - { metric: success_rate, of: users, variant: one, at_least: 5 times two }
+variants: [{ id: one }, { id: two, set: { system.web.workers: 1 } }]\n`;
+  // The first request is withheld, so the run cannot end before the user types.
+  const prepare = () => {
+    const { postMessage } = Worker.prototype;
+    window.asked = 0;
+    Worker.prototype.postMessage = function (message, ...rest) {
+      if (message.do !== "run" || message.variant !== "two" || ++window.asked > 1) postMessage.call(this, message, ...rest);
+    };
+  };
+  const user = await visit(t, linkTo(text), { prepare });
+  await user.until("the other variant's run", () => user.page.evaluate(() => window.asked));
+  await user.press("Scenario");
+  await user.enter("#editor .cm-content", "orrery: 99");
+  await user.sees("#stopped-text", /previous run/);
+  await user.press("Story");
+  await user.sees("#checks", /failed/);
+  assert.equal(await user.page.evaluate(() => window.asked), 2);
+});
+
 test("the load slider reruns until something breaks, one Undo reverts it, and Compare says what changed", async t => {
   const user = await visit(t, linkTo(SERVICE)), usual = await user.ran();
   await user.sees("#verdict", /All held/);

@@ -42,9 +42,11 @@ export async function showVerdict(shown) {
   await drawVerdict(shown, results, !others.length);
   if (!others.length) return;
   await new Promise(resolve => setTimeout(resolve, RIVAL_DELAY_MS));
+  const runVariant = (/** @type {string} */ variant) =>
+    whenIdle(life.signal, signal => runAside({ ...order, variant }, signal, count <= MOST_RIVAL_EVENTS));
   for (const { id, title } of others) {
     try {
-      const { result, trace, file } = await whenIdle(life.signal, signal => runAside({ ...order, variant: id }, signal, count <= MOST_RIVAL_EVENTS));
+      const { result, trace, file } = await runVariant(id);
       results.push(result);
       if (file) await engine.ask("rival", { trace, file });
     } catch (error) {
