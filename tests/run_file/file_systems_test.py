@@ -6,6 +6,7 @@ import sqlite3
 import subprocess
 import unittest
 from collections.abc import Iterator
+from unittest import mock
 
 from harness import ProgramTest
 
@@ -60,8 +61,9 @@ class FileSystems(ProgramTest):
         if subprocess.run(["unshare", "-rm", "true"], check=False).returncode != 0 and not os.environ.get("ORRERY_CI"):
             self.skipTest("needs a mount namespace")
         # In a build with sanitizers, the preloaded library cannot be loaded into other programs.
-        return self.orrery("-u", "LD_PRELOAD", "unshare", "-rm", "sh", "-c", f"mount {mount} local || exit 9; {script}",
-                           self.program, program="env", codes=(code,))
+        with mock.patch.dict(self.environment, LD_PRELOAD=""):
+            return self.orrery("-rm", "sh", "-c", f"mount {mount} local || exit 9; {script}", self.program,
+                               program="unshare", codes=(code,))
 
     def meta(self, file: str) -> tuple[int, str]:
         rows = dict(self.sql(file, "SELECT key, value FROM meta"))
