@@ -98,6 +98,13 @@ std::vector<Entry> invariant_entries() {
           add_invariants(entries, pattern->make_checkers(group), kind, pattern->name);
     }
   }
+  // The ledger's check has the name of a pattern's checker.
+  const Entry of_services = run_invariant(kEffectsOnce, kEffectsOnceClaim, "", can_be_idempotent);
+  for (Entry& entry : entries) {
+    if (entry.name != of_services.name) continue;
+    entry.summary += ". " + of_services.summary;
+    for (const std::string& owner : of_services.owners) add_once(entry.owners, owner);
+  }
   entries.push_back(run_invariant(kCopiesAgree, kCopiesAgreeClaim, "settled keys that were compared",
                                   [](const NodeKind& kind) { return kind.store.has_value(); }));
   entries.push_back(run_invariant(kAllOrUndone, kAllOrUndoneClaim, "sagas that have ended",

@@ -37,7 +37,7 @@ std::vector<std::string> checker_names(const std::vector<ReadGroup>& groups) {
     for (const auto& checker : make_checkers(*group.kind, {group.name, group.nodes, &group.values}))
       add(checker->name());
     if (group.kind->store || group.kind->consumer) add(NothingLost({}).name());
-    if (group.kind->server && group.kind->store && group.kind->caller) add(std::string(kEffectsOnce));
+    if (can_be_idempotent(*group.kind)) add(std::string(kEffectsOnce));
     if (group.kind->store) add(std::string(kCopiesAgree));
     if (!group.handlers.empty()) add(std::string(kAllOrUndone));
     const GroupChecks checks = checks_of(system, group);

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/trace.h"
 #include "core/value_text.h"
 #include "kit/node_kind.h"
 #include "patterns/registry.h"
@@ -79,6 +80,19 @@ const GroupSpec* refusing(const GroupSpec& group, Name operation) {
   return nullptr;
 }
 
+// The setting whose trace has the operation; empty if there is none, or if `mix` has it too.
+std::string_view trace_with(const ParameterValues& values, Name operation) {
+  if (values.has("mix"))
+    for (const auto& [name, share] : values.shares("mix"))
+      if (name == operation.text()) return {};
+  for (const Parameter& setting : values.declared()) {
+    if (setting.forms == nullptr || !values.has(setting.path) || values.form(setting.path).name != "trace") continue;
+    for (const Trace::Arrival& arrival : values.form(setting.path).arguments->trace("file")->arrivals)
+      if (arrival.operation == operation.text()) return setting.path;
+  }
+  return {};
+}
+
 std::string operation_error(const SystemGraph& system, const GroupSpec& group, const Call& call) {
   const std::string_view named = operation_of(call);
   if (!group.handlers.empty()) return {};
@@ -90,6 +104,9 @@ std::string operation_error(const SystemGraph& system, const GroupSpec& group, c
     std::vector<std::string_view> supported;
     supported.reserve(store->operations.size());
     for (const Name name : store->operations) supported.push_back(name.text());
+    if (const std::string_view setting = trace_with(group.values, operation); named.empty() && !setting.empty())
+      return fmt::format("{}: the operations of its trace reach '{}', which supports {}, found {}", setting,
+                         store->name, one_of(supported), in_quotes(operation.text()));
     const bool has_mix = group.values.has("mix");
     if (!has_mix && group.values.declared().find("mix") != nullptr && std::ranges::count(supported, "put") > 0)
       return fmt::format(

@@ -28,6 +28,7 @@ struct GroupChecks {
 inline constexpr std::string_view kEffectsOnce = "effects-once";
 inline constexpr std::string_view kEffectsOnceClaim =
     "An idempotent service applies the side effect of a request at most once";
+inline bool can_be_idempotent(const NodeKind& kind) { return kind.server && kind.store && kind.caller; }
 inline constexpr std::string_view kAllOrUndone = "all-or-undone";
 inline constexpr std::string_view kAllOrUndoneClaim =
     "A saga ends with all of its steps in effect, or with none (Garcia-Molina & Salem 1987)";

@@ -97,6 +97,9 @@ class TreeBuilder final : public YAML::EventHandler {
     // yaml-cpp reports empty documents without end at a stray comma.
     if (place(mark) == document_place_) refuse(document_place_, "not valid YAML: remove this character");
     document_place_ = place(mark);
+    const std::size_t offset = offset_of(mark);
+    is_document_inside_line_ =
+        text_.find_first_not_of(" \t", offset - std::min(offset, static_cast<std::size_t>(mark.column))) < offset;
   }
   void OnDocumentEnd() override {}
 
@@ -162,7 +165,10 @@ class TreeBuilder final : public YAML::EventHandler {
     throw Refused();
   }
   void refuse_second_document() {
-    if (root_) refuse(document_place_, "a second YAML document begins here; only one is allowed");
+    if (!root_) return;
+    refuse(document_place_, is_document_inside_line_
+                                ? "text follows the end of the value; to include it, put the whole value in quotes"
+                                : "a second YAML document begins here; only one is allowed");
   }
 
   std::size_t offset_of(const YAML::Mark& mark) const {
@@ -296,6 +302,7 @@ class TreeBuilder final : public YAML::EventHandler {
   std::vector<Open> stack_;
   std::optional<YamlNode> root_;
   Place document_place_;
+  bool is_document_inside_line_ = false;
   YamlAnchors anchors_;
   std::set<YAML::anchor_t> block_anchors_;
 };

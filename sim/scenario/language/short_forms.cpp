@@ -149,7 +149,7 @@ constexpr Grammar kGrammars[] = {
      "`all` and 0% as `none`",
      kSentences},
     {"duration", "Length of time",
-     "NUMBER and a unit without a space: ns, us, ms, s, min or h; a duration range is X..X", kDurations},
+     "NUMBER and a unit: ns, us, ms, s, min or h; a duration range is X..X", kDurations},
     {"rate", "Number of occurrences per unit of time", "NUMBER and /s, /min or /h", kRates},
     {"size", "Amount of data", "NUMBER and B, kB, MB, GB (powers of 1000), KiB, MiB or GiB (powers of 1024)", kSizes},
     {"bandwidth", "Amount of data per second",

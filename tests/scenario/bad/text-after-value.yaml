@@ -1,0 +1,1 @@
+{ orrery: 1, title: A mistake } run_for
