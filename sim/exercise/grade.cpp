@@ -1,6 +1,7 @@
 #include "exercise/grade.h"
 
 #include <algorithm>
+#include <span>
 
 #include <fmt/format.h>
 
@@ -18,49 +19,6 @@ namespace {
 
 constexpr std::size_t kShrinkBudget = 30;
 constexpr double kRunCpuSeconds = 30;
-
-// Stops at the first seed that does not hold, with the stage itself as the example.
-tl::expected<StageGrade, std::string> run_stage(const Stage& stage, const GradeSettings& settings, bool gives_hints) {
-  const std::uint64_t public_count = stage.seeds.count();
-  const auto& secret = settings.private_seeds;
-  const auto seed_at = [&](std::size_t i) {
-    return i >= public_count && secret ? (*secret)[i - public_count] : stage.seeds[i];
-  };
-  StageGrade graded{&stage};
-  std::string error;
-  const auto body_of = [&](std::size_t i) -> RunBody {
-    return [&, i] {
-      RunRequest request;
-      request.seed = seed_at(i);
-      request.replays_programs = i == 0;
-      request.detail = RunDetail::verdict;
-      return run_naming_requests(stage.scenario, request);
-    };
-  };
-  const auto tell = [&](std::size_t i, tl::expected<RunResult, RunError> result) {
-    if (result && verdict_of(*result) == Verdict::held) return true;
-    graded.seed = seed_at(i);
-    graded.is_private = i >= public_count;
-    if (!result) {
-      if (result.error().kind == RunError::Kind::input) error = result.error().text;
-      graded.verdict = Verdict::undecided;
-      graded.reason = result.error().text;
-      return false;
-    }
-    // A run that is undecided for lack of answers is the same on every machine, so it fails.
-    const auto& failure = result->program_failure;
-    graded.verdict = failure && failure->is_undecided() ? Verdict::undecided : Verdict::failed;
-    graded.reason = failure_reason(*result, gives_hints);
-    if (graded.verdict == Verdict::failed) graded.example = fuzz::Shrunk{.scenario = stage.text, .seed = seed_at(i)};
-    // Each further run of an endless loop would cost seconds.
-    graded.can_shrink = graded.example && (!failure || failure->kind != "endless-loop");
-    return false;
-  };
-  launch_all(public_count + (secret ? secret->count() : 0), settings.jobs, body_of, tell, Telling::in_order,
-             settings.is_cancelled);
-  if (!error.empty()) return tl::unexpected(error);
-  return graded;
-}
 
 // Why a program of the stage is missing; empty if none is.
 std::string packaging_problem(const Stage& stage, const Unpacked& unpacked) {
@@ -80,6 +38,109 @@ tl::expected<void, std::string> bind_stage(const Stage& stage, const Unpacked& u
   }
   return bind_programs(std::move(bindings));
 }
+
+// Adds the stages of an exercise to a grade, in their order.
+class StageRuns {
+ public:
+  StageRuns(Grade& graded, const Sandbox& sandbox, const GradeSettings& settings)
+      : graded_(graded), sandbox_(sandbox), settings_(settings) {}
+
+  // Adds at least the first of these stages, and stops after one that does not hold. Their seeds share the jobs, so no
+  // processor waits for the last run of a stage.
+  tl::expected<void, std::string> grade_from(std::span<const Stage> stages) {
+    stages_ = stages;
+    std::size_t count = 0;
+    for (const Stage& stage : stages) {
+      if (!packaging_problem(stage, graded_.unpacked).empty()) break;
+      count += seed_count(stage);
+    }
+    if (count == 0)
+      add({&stages.front(), Verdict::undecided, true, {}, false, packaging_problem(stages.front(), graded_.unpacked)});
+    launch_all(
+        count, settings_.jobs, [this](std::size_t number) { return body_of(run_at(number)); },
+        [this](std::size_t number, const auto& result) { return judge(run_at(number), result); }, Telling::in_order,
+        settings_.is_cancelled);
+    if (!error_.empty()) return tl::unexpected(error_);
+    return {};
+  }
+
+ private:
+  struct Run {
+    const Stage& stage;
+    std::size_t position;  // among the stage's seeds
+    std::uint64_t seed;
+    bool is_private;
+  };
+
+  std::size_t seed_count(const Stage& stage) const {
+    return stage.seeds.count() + (settings_.private_seeds ? settings_.private_seeds->count() : 0);
+  }
+
+  Run run_at(std::size_t number) const {
+    auto stage = stages_.begin();
+    for (; number >= seed_count(*stage); ++stage) number -= seed_count(*stage);
+    if (const auto& secret = settings_.private_seeds; secret && number >= stage->seeds.count())
+      return {*stage, number, (*secret)[number - stage->seeds.count()], true};
+    return {*stage, number, stage->seeds[number], false};
+  }
+
+  // Runs start in their order, and each inherits the programs that are bound at that time.
+  RunBody body_of(const Run& run) {
+    if (run.position == 0) bound_ = bind_stage(run.stage, graded_.unpacked, sandbox_);
+    return [this, run]() -> tl::expected<RunResult, std::string> {
+      if (!bound_) return tl::unexpected(fmt::format("orrery grade: {}\n", bound_.error()));
+      RunRequest request;
+      request.seed = run.seed;
+      request.replays_programs = run.position == 0;
+      request.detail = RunDetail::verdict;
+      return run_naming_requests(run.stage.scenario, request);
+    };
+  }
+
+  // False at the first seed that does not hold, which has the stage itself as its example.
+  bool judge(const Run& run, const tl::expected<RunResult, RunError>& result) {
+    if (settings_.is_cancelled()) return false;
+    if (result && verdict_of(*result) == Verdict::held) {
+      if (run.position + 1 == seed_count(run.stage)) add({&run.stage});
+      return true;
+    }
+    if (!result && result.error().kind == RunError::Kind::input) {
+      error_ = result.error().text;
+      return false;
+    }
+    StageGrade one{&run.stage, Verdict::undecided, false, run.seed, run.is_private};
+    // A stage's hints are about what it adds to the earlier ones, so they would mislead about a bug that those found.
+    const bool gives_hints = std::ranges::count(graded_.stages, Verdict::failed, &StageGrade::verdict) == 0;
+    one.reason = result ? failure_reason(*result, gives_hints) : result.error().text;
+    // A run that is undecided for lack of answers is the same on every machine, so it fails.
+    if (const auto failure = result ? result->program_failure : std::nullopt;
+        result && !(failure && failure->is_undecided())) {
+      one.verdict = Verdict::failed;
+      one.example = fuzz::Shrunk{.scenario = run.stage.text, .seed = run.seed};
+      // Each further run of an endless loop would cost seconds.
+      one.can_shrink = !failure || failure->kind != "endless-loop";
+    }
+    add(std::move(one));
+    return false;
+  }
+
+  void add(StageGrade one) {
+    // Without a sandbox, tracebacks name the copy.
+    const std::string temporary = sandbox_.folder();
+    for (std::size_t at = one.reason.find(temporary); at != std::string::npos; at = one.reason.find(temporary))
+      one.reason.replace(at, temporary.size(), kSubmissionFolder);
+    one.reason.erase(one.reason.find_last_not_of('\n') + 1);
+    graded_.stages.push_back(std::move(one));
+    if (settings_.on_stage) settings_.on_stage(graded_);
+  }
+
+  Grade& graded_;
+  const Sandbox& sandbox_;
+  const GradeSettings& settings_;
+  std::span<const Stage> stages_;
+  tl::expected<void, std::string> bound_;  // for the latest stage that has started
+  std::string error_;
+};
 
 }  // namespace
 
@@ -134,26 +195,10 @@ tl::expected<Grade, std::string> grade(const Exercise& exercise, const Submissio
   if (!graded.unpacked.machine_error.empty())
     return tl::unexpected(fmt::format("orrery grade: {}\n", single_line(graded.unpacked.machine_error)));
   if (settings.restore && settings.restore(graded)) return graded;
-  for (const Stage& stage : exercise.stages) {
-    StageGrade one{&stage, Verdict::undecided, true, {}, false, packaging_problem(stage, graded.unpacked)};
-    if (one.reason.empty()) {
-      if (const auto bound = bind_stage(stage, graded.unpacked, sandbox); !bound)
-        return tl::unexpected(fmt::format("orrery grade: {}\n", bound.error()));
-      // A stage's hints are about what it adds to the earlier ones, so they would mislead about a bug that those found.
-      const bool gives_hints = std::ranges::count(graded.stages, Verdict::failed, &StageGrade::verdict) == 0;
-      auto ran = run_stage(stage, settings, gives_hints);
-      if (settings.is_cancelled()) break;
-      if (!ran) return tl::unexpected(ran.error());
-      one = *std::move(ran);
-    }
-    // Without a sandbox, tracebacks name the copy.
-    const std::string temporary = sandbox.folder();
-    for (std::size_t at = one.reason.find(temporary); at != std::string::npos; at = one.reason.find(temporary))
-      one.reason.replace(at, temporary.size(), kSubmissionFolder);
-    one.reason.erase(one.reason.find_last_not_of('\n') + 1);
-    graded.stages.push_back(std::move(one));
-    if (settings.on_stage) settings.on_stage(graded);
-  }
+  StageRuns runs(graded, sandbox, settings);
+  while (graded.stages.size() < exercise.stages.size() && !settings.is_cancelled())
+    if (const auto ran = runs.grade_from(std::span(exercise.stages).subspan(graded.stages.size())); !ran)
+      return tl::unexpected(ran.error());
   return graded;
 }
 

@@ -44,7 +44,7 @@ std::vector<std::string> program_environment() {
   return variables;
 }
 
-// Between fork and exec in a process with threads: it must not allocate.
+// It shares the memory of its parent until exec, so it must not allocate.
 [[noreturn]] void become_program(const int (&streams)[3], char** arguments, char** environment) {
   ::setsid();
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -56,6 +56,14 @@ std::vector<std::string> program_environment() {
   const char* const reason = ::strerrordesc_np(errno);
   [[maybe_unused]] const ssize_t ignored = ::write(STDERR_FILENO, reason, std::strlen(reason));
   ::_exit(kCannotExecute);
+}
+
+// Grading starts hundreds of processes, and fork() would copy the run's page tables for each. posix_spawn() cannot set
+// the signal for the parent's death.
+[[gnu::noinline]] pid_t start_program(const int (&streams)[3], char** arguments, char** environment) {
+  const pid_t id = ::vfork();                                    // NOLINT(*vfork,bugprone-unsafe-functions)
+  if (id == 0) become_program(streams, arguments, environment);  // NOLINT(clang-analyzer-unix.Vfork)
+  return id;
 }
 
 // Appends what is available, up to a little more than the limit of a step. Closes the descriptor at its end.
@@ -77,8 +85,7 @@ Process::Process(const BoundProgram& program, double& cpu_spent) : program_(prog
   std::vector<char*> arguments = c_strings(command), environment = c_strings(variables);
   int output[2] = {-1, -1}, errors[2] = {-1, -1};
   if (::pipe2(input_, O_CLOEXEC) == 0 && ::pipe2(output, O_CLOEXEC) == 0 && ::pipe2(errors, O_CLOEXEC) == 0)
-    id_ = ::fork();
-  if (id_ == 0) become_program({input_[0], output[1], errors[1]}, arguments.data(), environment.data());
+    id_ = start_program({input_[0], output[1], errors[1]}, arguments.data(), environment.data());
   const int error = errno;
   for (const int descriptor : {output[1], errors[1]}) ::close(descriptor);
   if (id_ < 0) {

@@ -86,6 +86,16 @@ class Grades(ExerciseTest):
         shrunk = (self.folder / watch[0]).read_text().partition("\n")[2]
         self.assertIn(shrunk, self.results("half")["tests"][1]["output"])
 
+    def test_stages_that_run_together_get_their_own_programs_and_verdicts(self):
+        files = self.use_two_groups()
+        self.write("task/exercise.yaml", (self.folder / "task/exercise.yaml").read_text()
+                   + "  - { id: again, title: Answer again, scenario: calm.yaml, points: 20, seeds: 2..3 }\n")
+        self.write("mine/front.py", files["front.py"])
+        for status, scores in (("'failed'", [3, 0, 20]), ("'ok'", [3, 7, 20])):
+            self.write("mine/back.py", files["back.py"].replace("'ok'", status))
+            self.orrery("grade", "task", "mine", "--out=out", "--no-sandbox", "--no-shrink", "--jobs=5", codes=(0, 1))
+            self.assertEqual([test["score"] for test in self.results()["tests"]], scores)
+
     @suite.long
     def test_a_private_seed_counts_and_stays_out_of_the_students_results(self):
         self.write("task/exercise.yaml", EXERCISE.replace("1..2", "1"))
