@@ -2,13 +2,14 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
+#include <list>
 #include <optional>
 #include <set>
 #include <utility>
 
 #include "core/check.h"
 #include "core/context.h"
+#include "core/flat_table.h"
 #include "services/calls/policies/rows.h"
 
 namespace orrery {
@@ -49,6 +50,11 @@ class AnswerCache {
   AnswerCache(Duration ttl, std::int64_t entries_max) : ttl_(ttl), entries_max_(static_cast<std::size_t>(entries_max)) {
     ORRERY_CHECK(entries_max >= 1, "a cache of an entry at least");
   }
+  AnswerCache(const AnswerCache& other)
+      : ttl_(other.ttl_), entries_max_(other.entries_max_), initial_(other.initial_), entries_(other.entries_) {
+    for (auto entry = entries_.begin(); entry != entries_.end(); ++entry) places_.set(entry->key, entry);
+  }
+  AnswerCache& operator=(AnswerCache&&) = default;
 
   // At the start of the run, fills the cache with the keys from 1 on, the lowest as the most recently used. Their ages
   // are uniform over the ttl, so that they do not expire together. Later it does nothing.
@@ -68,34 +74,33 @@ class AnswerCache {
     if (take_initial(key))
       put(key, initial_.value,
           Instant::nanoseconds(-RandomStream(initial_.seed, key).between(1, ttl_.nanoseconds())));
-    const auto found = entries_.find(key);
-    if (found == entries_.end()) return {};
-    use(key, found->second);
-    const Duration age = now - found->second.put_at;
-    return Answer{found->second.value, age, age < ttl_};
+    const Entry* entry = use(key);
+    if (entry == nullptr) return {};
+    const Duration age = now - entry->put_at;
+    return Answer{entry->value, age, age < ttl_};
   }
 
   void put(Key key, Value value, Instant now) {
     take_initial(key);
-    if (!entries_.contains(key) && std::cmp_equal(size(), entries_max_)) evict();
-    Entry& entry = entries_[key];
-    entry.value = std::move(value);
-    entry.put_at = now;
-    use(key, entry);
+    if (use(key) == nullptr) {
+      if (std::cmp_equal(size(), entries_max_)) evict();
+      places_.set(key, entries_.emplace(entries_.end()));
+    }
+    entries_.back() = {key, std::move(value), now};
   }
 
   void erase(Key key) {
     take_initial(key);
-    if (const auto known = entries_.extract(key)) keys_by_use_.erase(known.mapped().used);
+    if (const auto place = places_.take(key)) entries_.erase(*place);
   }
 
   std::int64_t size() const { return static_cast<std::int64_t>(entries_.size() + initial_.last - initial_.taken.size()); }
 
  private:
   struct Entry {
+    Key key = 0;
     Value value{};
     Instant put_at;
-    std::uint64_t used = 0;  // counts uses of the cache; 0 before the first
   };
   // The initial entries take no memory until they are used: they are the keys up to `last` that are not `taken`.
   struct Initial {
@@ -108,20 +113,21 @@ class AnswerCache {
   void evict() {
     while (initial_.last > 0)
       if (initial_.taken.erase(initial_.last--) == 0) return;
-    erase(keys_by_use_.begin()->second);
+    erase(entries_.front().key);
   }
-  void use(Key key, Entry& entry) {
-    keys_by_use_.erase(entry.used);
-    entry.used = ++uses_;
-    keys_by_use_.emplace(entry.used, key);
+  // Moves the key's entry to the back, and returns it; nullptr if there is none.
+  const Entry* use(Key key) {
+    const auto* place = places_.find(key);
+    if (place == nullptr) return nullptr;
+    entries_.splice(entries_.end(), entries_, *place);
+    return &entries_.back();
   }
 
   Duration ttl_;
   std::size_t entries_max_;
-  std::uint64_t uses_ = 0;
   Initial initial_;
-  std::map<Key, Entry> entries_;
-  std::map<std::uint64_t, Key> keys_by_use_;  // the least recent first
+  std::list<Entry> entries_;  // the least recently used first
+  FlatTable<typename std::list<Entry>::iterator> places_;
 };
 
 }  // namespace orrery
