@@ -80,13 +80,13 @@ class PackedMap {
   void set(const Key& key, const Value& value = {}) {
     buffer_.insert_or_assign(buffer_.end(), key, value);
     // Random keys rewrite every block, so the buffer grows with the map to keep the amortised cost constant.
-    if (buffer_.size() < kBlockSize + kBufferedPerBlock * blocks_.size()) return;
+    if (buffer_.size() < std::max(kBufferedLeast, kBufferedPerBlock * blocks_.size())) return;
     while (!buffer_.empty()) merge_next_block();
   }
 
  private:
   using Block = PackedRows<Keys + Values>;
-  static constexpr std::size_t kBlockSize = 256, kBufferedPerBlock = 8;
+  static constexpr std::size_t kBlockSize = 256, kBufferedLeast = 1024, kBufferedPerBlock = 8;
 
   // Rewrites the block of the buffer's first key. The last block also takes all keys beyond it.
   void merge_next_block() {

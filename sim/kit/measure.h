@@ -1,6 +1,7 @@
 // What turns Records into figures: one Measure computes a family of metrics over some nodes and one window.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <span>
@@ -64,6 +65,11 @@ class Measure {
   // Before on_start, where the run's scenario is known. The graph outlives the measure.
   virtual void on_system(const SystemGraph& /*system*/) {}
   virtual void on_start(const RunInfo& /*info*/) {}
+  // For a measure that reads all nodes. `first` is of the same family and system, and gets each Record before this one.
+  void share_history_of(Measure& first) {
+    first_ = &first;
+    first.history_end_ = std::max(first.history_end_, window_.end);
+  }
   // Brings the figures up to `time`. More Records may follow.
   void finish(Instant time) {
     end_ = time;
@@ -88,11 +94,19 @@ class Measure {
  protected:
   virtual void on_finish() {}
   Instant end() const { return end_; }  // of the latest finish()
+  // A history of all nodes depends on neither nodes() nor window(), so the first measure of a family keeps it for all.
+  bool keeps_history_at(Instant time) const { return first_ == this && time < history_end_; }
+  template <class Self>
+  const Self& history_keeper() const {
+    return static_cast<const Self&>(*first_);
+  }
 
  private:
   NodeSet nodes_;
   Window window_;
   Instant end_;
+  const Measure* first_ = this;
+  Instant history_end_ = window_.end;
 };
 
 // For MetricFamily::make.

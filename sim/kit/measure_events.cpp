@@ -11,22 +11,27 @@ EventMeasure::EventMeasure(NodeSet nodes, Window window, std::span<const Metric>
       metrics_(metrics),
       counts_(metrics.size(), Count(this->window())),
       samples_(metrics.size(), Samples(this->window())) {
+  const auto add = [this](NameId event, Row row) {
+    const auto key = static_cast<std::uint64_t>(event);
+    if (!rows_.contains(key)) rows_.set(key, {});
+    rows_.find(key)->push_back(row);
+  };
   for (std::size_t i = 0; i < metrics.size(); ++i) {
-    for (const NameId event : metrics[i].counts.ids()) rows_.push_back({event, i, nullptr});
-    if (metrics[i].samples.number != nullptr)
-      rows_.push_back({metrics[i].samples.event.id(), i, metrics[i].samples.number});
+    for (const NameId event : metrics[i].counts.ids()) add(event, {i, nullptr});
+    if (metrics[i].samples.number != nullptr) add(metrics[i].samples.event.id(), {i, metrics[i].samples.number});
   }
 }
 
 bool EventMeasure::reads(RecordKind kind, NameId name) const {
-  return kind == RecordKind::event && (std::ranges::count(rows_, name, &Row::event) > 0 || reads_event(name));
+  return kind == RecordKind::event && (rows_.contains(static_cast<std::uint64_t>(name)) || reads_event(name));
 }
 
 void EventMeasure::on_record(const Record& record) {
   on_event(record);
   if (!window().contains(record.time)) return;
-  for (const Row& row : rows_) {
-    if (row.event != record.name) continue;
+  const std::vector<Row>* rows = rows_.find(static_cast<std::uint64_t>(record.name));
+  if (rows == nullptr) return;
+  for (const Row& row : *rows) {
     if (row.sampled == nullptr)
       counts_[row.metric].add(record.time);
     else

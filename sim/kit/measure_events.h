@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/flat_table.h"
 #include "kit/measure.h"
 
 namespace orrery {
@@ -29,12 +30,11 @@ class EventMeasure : public Measure {
 
  private:
   struct Row {
-    NameId event;
     std::size_t metric;             // its position
     std::int64_t Record::*sampled;  // nullptr: the event is counted
   };
   std::span<const Metric> metrics_;
-  std::vector<Row> rows_;
+  FlatTable<std::vector<Row>> rows_;  // by event
   std::vector<Count> counts_;  // by metric, as are the samples
   std::vector<Samples> samples_;
 };

@@ -47,7 +47,10 @@ Measure& Metrics::measure_for(const MetricQuery& query, std::size_t node_count) 
   Measure& measure = *known;
   if (query.system != nullptr) measure.on_system(*query.system);
   reads_traffic_ = reads_traffic_ || measure.reads_traffic();
-  if (measure.reads_all_nodes()) readers_of_all_nodes_.push_back(&measure);
+  if (measure.reads_all_nodes()) {
+    readers_of_all_nodes_.push_back(&measure);
+    measure.share_history_of(*history_keepers_.try_emplace({&family, query.system}, &measure).first->second);
+  }
   if (measure.reads_loads() || &family == &link_metrics) load_readers_.resize(node_count);
   if (measure.reads_loads())
     for (const NodeId node : query.nodes) load_readers_[index(node)].push_back(&measure);

@@ -80,6 +80,7 @@ class Metrics final : public Sink {
   std::vector<Measure*> fault_readers_, link_readers_;
   std::vector<RunInfo::NodeInfo> nodes_;  // where somebody reads faults
   std::vector<Measure*> readers_of_all_nodes_;
+  std::map<std::pair<const MetricFamily*, const SystemGraph*>, Measure*> history_keepers_;
   std::vector<Readers> readers_;
   std::vector<std::size_t> readers_by_node_;  // positions in readers_; the last is for Records without a node
   bool reads_traffic_ = false;

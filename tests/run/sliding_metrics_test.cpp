@@ -19,6 +19,8 @@ namespace orrery::test {
 
 namespace {
 
+constexpr std::string_view kSharingMetrics[] = {"staleness", "projection_lag", "unrelayed_changes"};
+
 bool can_slide(const MetricFamily* family) {
   return family != &data_metrics && family != &load_metrics && family != &event_delay_metrics &&
          family != &link_metrics;
@@ -58,18 +60,38 @@ class SlidingComparison final : public Sink {
       sliding.on_finish(records_[fed - 1].time);
       compare(sliding, records_[first].time, std::span(records_).first(fed));
     }
+    compare_shared_histories();
   }
 
   std::string differences;
   std::set<std::string_view> positive;  // the metrics that had a figure above 0
 
  private:
+  // Measures of one family share their history, which must not depend on whose window ends first.
+  void compare_shared_histories() {
+    std::vector<MetricQuery> queries;
+    for (int i = 0; i < 3; ++i) {
+      const std::size_t last = random_.below(records_.size());
+      for (MetricQuery& query : every_query(system_, {records_[random_.below(last + 1)].time, records_[last].time}))
+        if (std::ranges::count(kSharingMetrics, query.metric->name) > 0) queries.push_back(std::move(query));
+    }
+    const Metrics together = measured(queries, records_);
+    for (std::size_t i = 0; i < queries.size(); ++i)
+      if (together.figure(i) != measured({queries[i]}, records_).figure(0))
+        differences += fmt::format("{} depends on the other queries\n", queries[i].metric->name);
+  }
+
+  Metrics measured(const std::vector<MetricQuery>& queries, std::span<const Record> history) const {
+    Metrics metrics(info_->nodes.size(), queries);
+    metrics.on_start(*info_);
+    metrics.on_batch({history, faults_});
+    metrics.on_finish(history.back().time);
+    return metrics;
+  }
+
   void compare(const Metrics& sliding, Instant begin, std::span<const Record> history) {
     const std::vector<MetricQuery> queries = every_query(system_, {begin});
-    Metrics fixed(info_->nodes.size(), queries);
-    fixed.on_start(*info_);
-    fixed.on_batch({history, faults_});
-    fixed.on_finish(history.back().time);
+    const Metrics fixed = measured(queries, history);
     for (std::size_t i = 0; i < queries.size(); ++i) {
       if (fixed.figure(i) > 0) positive.insert(queries[i].metric->name);
       if (fixed.figure(i) != sliding.figure(i))

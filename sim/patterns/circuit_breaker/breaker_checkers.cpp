@@ -8,12 +8,18 @@ namespace orrery {
 using What = BreakerFollower::What;
 using State = BreakerFollower::State;
 
+void BreakerChecker::on_start(const RunInfo& info) {
+  if (shared_->checkers.front() == this) shared_->follower.on_start(info);
+}
+
 void BreakerChecker::on_batch(const RecordBatch& batch) {
+  if (shared_->checkers.front() != this) return;
   for (const Record& record : batch.records) {
-    if (record.kind == RecordKind::state || is_of_operation(record.kind)) continue;
-    const BreakerFollower::Step step = follower_.look_at(record);
-    if (step.breaker != nullptr) judge(record, step);
-    follower_.apply(record, step);
+    if (record.kind == RecordKind::state || is_traffic(record.kind) || is_of_operation(record.kind)) continue;
+    const BreakerFollower::Step step = shared_->follower.look_at(record);
+    if (step.breaker != nullptr)
+      for (BreakerChecker* checker : shared_->checkers) checker->judge(record, step);
+    shared_->follower.apply(record, step);
   }
 }
 

@@ -2,6 +2,8 @@
 // against the Records of the nodes whose calls hold one.
 #pragma once
 
+#include <memory>
+
 #include "patterns/circuit_breaker/breaker_follower.h"
 
 namespace orrery {
@@ -9,22 +11,32 @@ namespace orrery {
 // Breakers that are followed, and one judgement on each step.
 class BreakerChecker : public Checker {
  public:
-  BreakerChecker(std::vector<NodeId> nodes, std::vector<CheckedBreaker> breakers)
-      : follower_(std::move(nodes), std::move(breakers)) {}
+  // The checkers of one group get the same Records, so the first follows the breakers, and lets each of them judge.
+  struct Shared {
+    BreakerFollower follower;
+    std::vector<BreakerChecker*> checkers = {};
+  };
+
+  explicit BreakerChecker(std::shared_ptr<Shared> shared) : shared_(std::move(shared)) {
+    shared_->checkers.push_back(this);
+  }
+  BreakerChecker(const BreakerChecker&) = delete;
+  BreakerChecker& operator=(const BreakerChecker&) = delete;
+  ~BreakerChecker() override { std::erase(shared_->checkers, this); }
 
   bool reads_traffic() const override { return false; }
-  void on_start(const RunInfo& info) override { follower_.on_start(info); }
+  void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
 
  protected:
   virtual void judge(const Record& record, const BreakerFollower::Step& step) = 0;
-  const BreakerFollower& follower() const { return follower_; }
+  const BreakerFollower& follower() const { return shared_->follower; }
   void require(bool holds, const Record& record, std::string_view text) {
-    if (!holds) violate(record, follower_.name(record) + " " + std::string(text));
+    if (!holds) violate(record, follower().name(record) + " " + std::string(text));
   }
 
  private:
-  BreakerFollower follower_;
+  std::shared_ptr<Shared> shared_;
 };
 
 // Only the edges of the diagram are taken.

@@ -35,10 +35,11 @@ std::vector<std::unique_ptr<Checker>> call_checkers(const CheckedGroup& group) {
     if (call.policies.has("breaker")) breakers.push_back(checked(call.target, CallStack(call.policies)));
   std::vector<std::unique_ptr<Checker>> checkers;
   if (breakers.empty()) return checkers;
-  checkers.push_back(std::make_unique<BreakerEdges>(group.nodes, breakers));
-  checkers.push_back(std::make_unique<BreakerBlocks>(group.nodes, breakers));
-  checkers.push_back(std::make_unique<HalfOpenPermits>(group.nodes, breakers));
-  checkers.push_back(std::make_unique<BreakerWindow>(group.nodes, std::move(breakers)));
+  const auto shared = std::make_shared<BreakerChecker::Shared>(BreakerChecker::Shared{{group.nodes, breakers}});
+  checkers.push_back(std::make_unique<BreakerEdges>(shared));
+  checkers.push_back(std::make_unique<BreakerBlocks>(shared));
+  checkers.push_back(std::make_unique<HalfOpenPermits>(shared));
+  checkers.push_back(std::make_unique<BreakerWindow>(shared));
   return checkers;
 }
 

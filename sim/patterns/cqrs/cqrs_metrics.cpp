@@ -127,6 +127,7 @@ bool ProjectionMeasure::reads(RecordKind kind, NameId name) const {
 }
 
 void ProjectionMeasure::on_record(const Record& record) {
+  if (keeps_history_at(record.time)) commits_.follow(record);
   if (record.time >= window().end) return;
   if (record.kind == RecordKind::restarted && nodes().contains(record.node)) {
     back_[record.node] = {record.time, false};
@@ -135,7 +136,6 @@ void ProjectionMeasure::on_record(const Record& record) {
   if (record.kind == RecordKind::state && record.name == cqrs::kBehind.name.id()) follow_behind(record);
   if (record.kind == RecordKind::state && record.name == cqrs::kHoles.name.id() && nodes().contains(record.node))
     holes_.add(record.time, record.a);
-  commits_.follow(record);
   if (record.kind != RecordKind::event) return;
   if (has_publishers_) follow_messages(record);
   if (!nodes().contains(record.node)) return;
@@ -144,14 +144,14 @@ void ProjectionMeasure::on_record(const Record& record) {
       record.name == cqrs::kRelayed.id())
     is_sampled_ = true;
   if (record.name != cqrs::kProjected.id()) return;
-  const Commit* change = commits_.find(record);
+  const Commit* change = commits().find(record);
   is_sampled_ = change != nullptr;
   if (change == nullptr) return;
   std::int64_t& latest = shown_[record.node][change->store];
   latest = std::max(latest, rank_of(*change));
   std::vector<bool>& is_shown = is_shown_[record.node];
-  is_shown.resize(commits_.all().size());
-  const auto position = static_cast<std::size_t>(change - commits_.all().data());
+  is_shown.resize(commits().all().size());
+  const auto position = static_cast<std::size_t>(change - commits().all().data());
   if (is_shown[position]) return;  // a redelivery
   is_shown[position] = true;
   lag_.add(record.time, (record.time - change->time).nanoseconds());
@@ -168,15 +168,15 @@ void ProjectionMeasure::follow_messages(const Record& record) {
 }
 
 std::optional<Instant> ProjectionMeasure::oldest_unapplied(NodeId view, const Shown& shown) {
-  std::set<NodeId> groups = commits_.origins_of(view);
+  std::set<NodeId> groups = commits().origins_of(view);
   const bool reads_all_stores = !groups.empty();
-  for (const auto& [node, rank] : shown) groups.insert(commits_.first_of_group(node));
+  for (const auto& [node, rank] : shown) groups.insert(commits().first_of_group(node));
   Search& search = searches_[view];
-  if (const std::size_t sources = commits_.origins_of(view).size() + shown.size(); search.sources != sources)
+  if (const std::size_t sources = commits().origins_of(view).size() + shown.size(); search.sources != sources)
     search = {sources};
-  for (; search.next < commits_.all().size(); ++search.next) {
-    const Commit& commit = commits_.all()[search.next];
-    if (commit.is_erased() || !groups.contains(commits_.first_of_group(commit.store))) continue;
+  for (; search.next < commits().all().size(); ++search.next) {
+    const Commit& commit = commits().all()[search.next];
+    if (commit.is_erased() || !groups.contains(commits().first_of_group(commit.store))) continue;
     const auto latest = shown.find(commit.store);
     if (latest == shown.end() ? reads_all_stores : rank_of(commit) > latest->second) return commit.time;
   }
@@ -212,20 +212,21 @@ Histogram ProjectionMeasure::histogram(std::string_view metric) const {
 }
 
 void BacklogMeasure::on_record(const Record& record) {
+  if (keeps_history_at(record.time)) committed_ = commits_.follow(record);
   if (record.time >= window().end) return;
   const auto key_of = [](const Commit& change) {
     return CommitHistory::key_of(change.store, change.entity, change.version);
   };
-  const Commit* committed = commits_.follow(record);
+  const Commit* committed = history_keeper<BacklogMeasure>().committed_;
   if (record.kind != RecordKind::event) return;
   if (record.name == cqrs::kRelayBegan.id() && nodes().contains(record.node))
-    backlogs_[commits_.first_of_group(record.node)].stores.insert(record.peer);
+    backlogs_[commits().first_of_group(record.node)].stores.insert(record.peer);
   for (auto& [relays, backlog] : backlogs_) {
     if (committed != nullptr && (backlog.stores.contains(committed->store) ||
-                                 commits_.origins_of(relays).contains(commits_.first_of_group(committed->store))))
+                                 commits().origins_of(relays).contains(commits().first_of_group(committed->store))))
       backlog.changes.set(key_of(*committed), true);
-    if (record.name == cqrs::kRelayed.id() && commits_.first_of_group(record.node) == relays)
-      if (const Commit* relayed = commits_.find(record)) backlog.changes.take(key_of(*relayed));
+    if (record.name == cqrs::kRelayed.id() && commits().first_of_group(record.node) == relays)
+      if (const Commit* relayed = commits().find(record)) backlog.changes.take(key_of(*relayed));
     lengths_.add(record.time, static_cast<std::int64_t>(backlog.changes.size()));
   }
 }

@@ -56,6 +56,7 @@ class ProjectionMeasure final : public Measure {
   void follow_behind(const Record& record);
   void follow_messages(const Record& record);
   std::optional<Instant> oldest_unapplied(NodeId view, const Shown& shown);
+  const FollowedCommits& commits() const { return history_keeper<ProjectionMeasure>().commits_; }
 
   FollowedCommits commits_;
   std::map<NodeId, Shown> shown_;  // by view
@@ -88,7 +89,10 @@ class BacklogMeasure final : public Measure {
     std::set<NodeId> stores;
     FlatTable<bool> changes;  // by store, entity and version
   };
+  const FollowedCommits& commits() const { return history_keeper<BacklogMeasure>().commits_; }
+
   FollowedCommits commits_;
+  const Commit* committed_ = nullptr;   // by the latest Record
   std::map<NodeId, Backlog> backlogs_;  // by the first node of a group of relays
   Count lengths_{window()};
 };

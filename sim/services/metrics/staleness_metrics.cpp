@@ -56,9 +56,9 @@ void StalenessMeasure::on_system(const SystemGraph& system) {
 }
 
 void StalenessMeasure::on_record(const Record& record) {
-  if (record.time >= window().end) return;
-  ReadAges& history = histories_[index(record.node) < history_of_.size() ? history_of_[index(record.node)] : 0];
-  const std::optional<ReadAge> read = history.follow(record);
+  if (keeps_history_at(record.time))
+    latest_ = histories_[index(record.node) < history_of_.size() ? history_of_[index(record.node)] : 0].follow(record);
+  const std::optional<ReadAge>& read = history_keeper<StalenessMeasure>().latest_;
   if (!read || !nodes().contains(record.node)) return;
   if (read->versions > 0) stale_.add(record.time);
   versions_.add(record.time, read->versions);

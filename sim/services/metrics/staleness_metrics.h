@@ -23,6 +23,7 @@ class StalenessMeasure final : public Measure {
  private:
   std::vector<ReadAges> histories_{1};
   std::vector<std::uint32_t> history_of_;  // by node; empty: all share one
+  std::optional<ReadAge> latest_;          // of the latest Record
   Count stale_{window()}, of_own_{window()}, own_missed_{window()}, gone_back_{window()};
   Samples age_{window()}, versions_{window()};
 };

@@ -18,7 +18,7 @@ BreakerBlocks blocks(CheckedBreaker::Per per) {
   CheckedBreaker breaker;
   breaker.target = "server";
   breaker.per = per;
-  return {first_nodes(1), {breaker}};
+  return BreakerBlocks(std::make_shared<BreakerChecker::Shared>(BreakerChecker::Shared{{first_nodes(1), {breaker}}}));
 }
 
 constexpr RecordStream::Figures kAttempt{7, 1, 0};
