@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <cstring>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -25,12 +26,30 @@ class Description {
   void add(std::string_view name, Duration value);
   void add(std::string_view name, Instant value);
 
-  const std::vector<Item>& items() const { return items_; }
+  // Calls `visit(name, value)` for each item, with views into this description.
+  template <class Visit>
+  void for_each(Visit visit) const {
+    for (const char *at = bytes_.data(), *end = at + size_; at != end;) {
+      Lengths lengths;
+      std::memcpy(&lengths, at, sizeof lengths);
+      at += sizeof lengths;
+      visit(std::string_view(at, lengths.name), std::string_view(at + lengths.name, lengths.value));
+      at += lengths.name + lengths.value;
+    }
+  }
+  std::vector<Item> items() const;
+  // The value of the first item with this name; empty if there is none.
+  std::string_view value_of(std::string_view name) const;
   // "term=3 granted=yes"
   std::string text() const;
 
  private:
-  std::vector<Item> items_;
+  struct Lengths {
+    std::uint32_t name, value;
+  };
+  // A recording describes every message, so all items share one buffer: Lengths, name and value of each.
+  std::vector<char> bytes_;
+  std::size_t size_ = 0;  // of the part that is in use
 };
 
 }  // namespace orrery

@@ -86,12 +86,11 @@ class RequestTrails final : public Sink {
   }
 
   OperationNumber follow_call(const Record& delivered, const Description& call) {
-    const std::map<std::string, std::string> fields(call.items().begin(), call.items().end());
-    const OperationNumber number = std::stoll(fields.at("number"));
+    const OperationNumber number = std::stoll(std::string(call.value_of("number")));
     RequestTrail& trail = trails_[number];
     if (trail.name.empty())
-      trail.name =
-          fmt::format("{}'s own {} of key {}", name_of(delivered.peer), fields.at("operation"), fields.at("key"));
+      trail.name = fmt::format("{}'s own {} of key {}", name_of(delivered.peer), call.value_of("operation"),
+                               call.value_of("key"));
     trail.calls.push_back(visit(delivered));
     return number;
   }

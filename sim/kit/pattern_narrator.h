@@ -20,7 +20,7 @@ class PatternNarrator {
   explicit PatternNarrator(RecordKind kind) : kind_(kind) {}
   virtual ~PatternNarrator() = default;
 
-  RecordKind kind() const { return kind_; }  // of the Records that it follows
+  RecordKind kind() const { return kind_; }  // of the Records that it follows; never is_traffic()
   // Called before `next` is narrated, while a sentence is pending. Returns it if it is complete.
   virtual std::optional<Told> settle(const Record& next) = 0;
   // The same at the end of the run.

@@ -32,6 +32,9 @@ class Narrator final : public Sink {
   // beginning that it shares with an earlier run. `earlier` must outlive this.
   void abridge(std::size_t rows, std::span<const RunResult> earlier);
 
+  // For RunRequest::story; nullptr with Weight::detail, whose lines are not those of a result.
+  Story* shared_story() { return tells_all_ ? nullptr : &story_; }
+
   bool wants_descriptions() const override { return story_.wants_descriptions(); }
   bool reads_traffic() const override { return story_.reads_traffic(); }
   void on_start(const RunInfo& info) override;

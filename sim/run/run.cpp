@@ -245,18 +245,18 @@ class Judgement {
                                                        detail == RunDetail::all || scenario.run_for <= kWriteHistoryMax)
                       : nullptr),
         metrics_(scenario.placements.size(), all_queries()),
-        story_(Weight::story, [this](const StoryLine& line) {
-          if (lines_.size() < (line.is_warning ? 2 * kStoryLimit : kStoryLimit)) lines_.push_back(line);
-          if (lines_.size() == kStoryLimit) story_.tell_only_warnings();
-        }) {
+        story_(Weight::story, [this](const StoryLine& line) { keep(line); }) {
     if (detail < RunDetail::findings) story_.tell_only_warnings();
   }
 
-  void attach(World& world) {
+  void attach(World& world, Story* shared) {
     world.add_sink(metrics_);
     if (detail_ != RunDetail::verdict) world.add_sink(links_);
     world.add_sink(expectations_);
-    world.add_sink(story_);
+    if (shared != nullptr && detail_ >= RunDetail::findings)
+      shared->add_listener([this](const StoryLine& line) { keep(line); });
+    else
+      world.add_sink(story_);
     world.add_sink(invariants_);
     if (detail_ == RunDetail::all) world.add_sink(breakers_);
     if (findings_) world.add_sink(*findings_);
@@ -295,6 +295,11 @@ class Judgement {
   }
 
  private:
+  void keep(const StoryLine& line) {
+    if (lines_.size() < (line.is_warning ? 2 * kStoryLimit : kStoryLimit)) lines_.push_back(line);
+    if (lines_.size() == kStoryLimit) story_.tell_only_warnings();
+  }
+
   std::vector<MetricQuery> all_queries() const {
     std::vector<MetricQuery> queries = expectations_.queries();
     for (const SummaryQuery& asked : summary_) queries.push_back(asked.query);
@@ -378,7 +383,7 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   std::unique_ptr<Judgement> judgement;
   if (request.measures) {
     judgement = std::make_unique<Judgement>(scenario, plan->times, request.outline, request.detail);
-    judgement->attach(world);
+    judgement->attach(world, request.story);
   }
   std::optional<ledger::Ledger> ledger;
   if (request.measures || request.keeps_ledger) ledger.emplace(system, world);

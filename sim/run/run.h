@@ -17,6 +17,7 @@
 namespace orrery {
 
 class FaultInjector;
+class Story;
 class World;
 
 // What a result holds besides the verdict, the ledger's report and the warnings of the story. Each costs time.
@@ -42,6 +43,8 @@ struct RunRequest {
   bool replays_programs = false;
   // Called just before the run starts, by a caller that adds faults while it runs.
   std::function<void(World&, FaultInjector&)> before_run = {};
+  // A Story of Weight::story that one of `sinks` feeds. The result takes its lines, instead of deriving them again.
+  Story* story = nullptr;
 };
 
 // What is wrong with the scenario's platform file as SimGrid sees it, or with the hosts that nodes are to live on, as

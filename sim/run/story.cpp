@@ -30,13 +30,6 @@ std::string as_words(std::string_view name) {
   return words;
 }
 
-// Empty where there is no such item.
-std::string_view item_of(const Description& description, std::string_view key) {
-  for (const auto& [name, value] : description.items())
-    if (name == key) return value;
-  return {};
-}
-
 // In the words of the fault that gives the order: its number may hold several.
 std::string order_text(const Record& order, const RunInfo& info) {
   const std::string_view what = info.names->text(order.name);
@@ -53,6 +46,13 @@ std::string order_text(const Record& order, const RunInfo& info) {
 
 Story::Story(Weight least, Listener listener)
     : least_(least), listener_(std::move(listener)), clock_(least == Weight::detail ? kMessageClock : kTurnClock) {}
+
+void Story::add_listener(Listener listener) {
+  listener_ = [earlier = std::move(listener_), added = std::move(listener)](const StoryLine& line) {
+    earlier(line);
+    added(line);
+  };
+}
 
 void Story::on_start(const RunInfo& info) {
   info_ = &info;
@@ -86,13 +86,13 @@ void Story::tell_warnings(const RecordBatch& batch) {
   for (const auto& [id, description] : batch.descriptions) {
     const Record& record = *info_->recent->find(id);
     if (record.kind != RecordKind::fault_began && record.kind != RecordKind::event) continue;
-    if (item_of(description, record.kind == RecordKind::event ? "command" : "reason").empty()) continue;
+    if (description.value_of(record.kind == RecordKind::event ? "command" : "reason").empty()) continue;
     reached_ = id;
     tell(record, &description);
   }
 }
 
-inline void Story::settle(const Record& next) {
+void Story::settle(const Record& next) {
   // Who leads is told when an instant is over: a leader that hands over at once leaves no gap.
   if (leadership_changed_ && next.time != now_) tell_leadership(now_);
   if (next.time != now_) joiner_.flush();
@@ -124,9 +124,12 @@ void Story::on_batch(const RecordBatch& batch) {
   std::span<const Print> prints = batch.prints;
   for (const Record& record : batch.records) {
     if (!prints.empty()) tell_prints(prints, record.id);
-    settle(record);
+    if (leadership_changed_ || joiner_.has_pending() || !pending_narrators_.empty() || outages_->is_due(record.time) ||
+        retries_->is_due(record.time))
+      settle(record);
     now_ = record.time;
     reached_ = record.id;
+    if (least_ != Weight::detail && is_traffic(record.kind)) continue;
     while (described != batch.descriptions.end() && described->record < record.id) ++described;
     const bool has_description = described != batch.descriptions.end() && described->record == record.id;
     const bool is_detail = record.kind == RecordKind::state || is_of_operation(record.kind);
@@ -221,7 +224,7 @@ void Story::tell_fault(const Record& record, const Description* whom) {
   const std::string what =
       declared == nullptr || declared->told.empty() ? fmt::format("admin command {} for", verb) : declared->told.text();
   std::string text = record.kind == RecordKind::fault_ended ? "end of the " : "";
-  const std::string_view reason = whom == nullptr ? "" : item_of(*whom, "reason");
+  const std::string_view reason = whom == nullptr ? "" : whom->value_of("reason");
   if (!reason.empty())
     text = fmt::format("admin command {} has no effect: {}", verb, reason);
   else if (record.kind == RecordKind::fault_began && record.b == 0)
@@ -240,8 +243,8 @@ void Story::tell_fault(const Record& record, const Description* whom) {
 }
 
 void Story::tell_command(const Record& record, const Description& description) {
-  const std::string_view command = item_of(description, "command");
-  const std::string_view reason = item_of(description, "reason");
+  const std::string_view command = description.value_of("command");
+  const std::string_view reason = description.value_of("reason");
   if (command.empty()) return tell_event(record);
   const bool is_rejected = record.name == life_cycle::kCommandRejected.id();
   hand_on({record.time,
@@ -278,10 +281,10 @@ std::string Story::side_text(const Description& whom, std::string_view side) con
 }
 
 std::string Story::whom_text(const Description& whom) const {
-  const std::string_view way = item_of(whom, "way");
+  const std::string_view way = whom.value_of("way");
   if (!way.empty()) return fmt::format("{} {} {}", side_text(whom, "from"), way, side_text(whom, "to"));
   if (whom.items().size() != 1) return side_text(whom, "hit");
-  const std::string& node = whom.items().front().second;
+  const std::string node = whom.items().front().second;
   return leads(node) ? node + ", the leader" : node;
 }
 

@@ -40,6 +40,9 @@ class Story final : public Sink {
   // From the next batch on, it skips all lines but the warnings, and the work of finding them.
   void tell_only_warnings() { only_warnings_ = true; }
 
+  // Before the run. The listener gets each line after the earlier ones.
+  void add_listener(Listener listener);
+
   bool wants_descriptions() const override { return least_ == Weight::detail; }
   bool reads_traffic() const override { return least_ == Weight::detail; }
   void on_start(const RunInfo& info) override;

@@ -33,6 +33,7 @@ class LineJoiner {
   explicit LineJoiner(const Listener& listener) : listener_(listener) {}
 
   void add(StoryLine line);
+  bool has_pending() const { return pending_.has_value(); }
   // Passes the pending line, if any, to the listener.
   void flush();
 

@@ -1,6 +1,7 @@
 #include "run_file/json_text.h"
 
 #include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -25,13 +26,22 @@ bool is_whole_number(std::string_view text) {
 // In JSON, with quotes and two separators, if every character needs the longest escape.
 std::size_t json_size_max(std::string_view text) { return 6 * text.size() + 4; }
 
-char* write_json_string(char* out, std::string_view text) {
-  constexpr unsigned char kFirstPrintable = 0x20;
+constexpr unsigned char kFirstPrintable = 0x20;
+constexpr auto kNeedsEscape = [] {
+  std::array<bool, 256> needs{};
+  for (std::size_t c = 0; c < needs.size(); ++c) needs[c] = c < kFirstPrintable || c == '"' || c == '\\';
+  return needs;
+}();
+
+[[gnu::noinline]] char* write_escape(char* out, char c) {
+  return c == '"' || c == '\\' ? fmt::format_to(out, "\\{}", c) : fmt::format_to(out, "\\u{:04x}", static_cast<int>(c));
+}
+
+inline char* write_json_string(char* out, std::string_view text) {
   *out++ = '"';
   for (const char c : text) {
-    if (c == '"' || c == '\\') *out++ = '\\';
-    if (static_cast<unsigned char>(c) < kFirstPrintable)
-      out = fmt::format_to(out, "\\u{:04x}", static_cast<int>(c));
+    if (kNeedsEscape[static_cast<unsigned char>(c)]) [[unlikely]]
+      out = write_escape(out, c);
     else
       *out++ = c;
   }
@@ -48,29 +58,33 @@ void append_json(std::string& out, std::string_view text) {
 }
 
 void append_json(std::string& out, const Description& description) {
-  const auto& items = description.items();
   std::size_t size_max = 2;
-  for (const auto& [name, value] : items) size_max += json_size_max(name) + json_size_max(value);
+  description.for_each(
+      [&](std::string_view name, std::string_view value) { size_max += json_size_max(name) + json_size_max(value); });
   fmt::basic_memory_buffer<char, 2048> buffer;
   buffer.resize(size_max);
   char* end = buffer.data();
   *end++ = '{';
-  for (auto item = items.begin(); item != items.end();) {
-    const auto last =
-        std::find_if(item + 1, items.end(), [&](const auto& other) { return other.first != item->first; });
-    if (item != items.begin()) *end++ = ',';
-    end = write_json_string(end, item->first);
-    *end++ = ':';
-    const bool is_list = last - item > 1;
-    if (is_list) *end++ = '[';
-    for (auto value = item; value != last; ++value) {
-      if (value != item) *end++ = ',';
-      const std::string& text = value->second;
-      end = is_whole_number(text) ? std::copy(text.begin(), text.end(), end) : write_json_string(end, text);
+  // Of the latest member. Neighbouring items of one name become a list.
+  std::string_view key;
+  char* values = nullptr;
+  description.for_each([&](std::string_view name, std::string_view value) {
+    const bool is_repeated = values != nullptr && name == key;
+    if (!is_repeated) {
+      if (values != nullptr) *end++ = ',';
+      end = write_json_string(end, key = name);
+      *end++ = ':';
+      values = end;
+    } else if (*values == '[') {
+      end[-1] = ',';
+    } else {
+      std::shift_right(values, ++end, 1);
+      *values = '[';
+      *end++ = ',';
     }
-    if (is_list) *end++ = ']';
-    item = last;
-  }
+    end = is_whole_number(value) ? std::ranges::copy(value, end).out : write_json_string(end, value);
+    if (is_repeated) *end++ = ']';
+  });
   *end++ = '}';
   out.append(buffer.data(), static_cast<std::size_t>(end - buffer.data()));
 }

@@ -439,9 +439,10 @@ RunFile::Keyframe RunFile::keyframe_before(RecordId event) const {
       impl_->statements_.lend("SELECT number, node, name, set_at, due FROM keyframe_timers WHERE keyframe = ?");
   timers->bind(1, id);
   while (timers->step())
-    keyframe.state.timers[static_cast<std::uint64_t>(timers->number(0))] = {
-        events.node_from(*timers, 1, "the node of a timer"), events.name_from(*timers, 2, "the name of a timer"),
-        events.time_from(*timers, 3, "the start time of a timer"), EventRows::due_from(*timers, 4)};
+    keyframe.state.timers.set(
+        static_cast<std::uint64_t>(timers->number(0)),
+        {events.node_from(*timers, 1, "the node of a timer"), events.name_from(*timers, 2, "the name of a timer"),
+         events.time_from(*timers, 3, "the start time of a timer"), EventRows::due_from(*timers, 4)});
   return keyframe;
 }
 

@@ -22,7 +22,7 @@ void SystemState::apply(const Record& record) {
       break;
     case RecordKind::crashed:
       node = {false, false, record.time, {}};
-      std::erase_if(timers, [&](const auto& timer) { return timer.second.node == record.node; });
+      timers.erase_of(record.node);
       break;
     case RecordKind::paused: node.paused = true; break;
     case RecordKind::resumed: node.paused = false; break;
@@ -47,8 +47,7 @@ void SystemState::apply(const TimerChange& change, Instant when) {
     return;
   }
   // A change of the node's drift moves a timer that was set before.
-  const PendingTimer set{change.node, change.name, when, *change.due};
-  timers.try_emplace(timers.end(), change.number, set)->second.due = set.due;
+  timers.set(change.number, {change.node, change.name, when, *change.due});
 }
 
 }  // namespace orrery::run_file

@@ -3,12 +3,12 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <vector>
 
 #include "core/record.h"
 #include "core/sink.h"
+#include "run_file/pending_timers.h"
 
 namespace orrery::run_file {
 
@@ -30,13 +30,6 @@ struct NodeState {
   const ShownField* field(NameId name) const;
 };
 
-struct PendingTimer {
-  NodeId node = kNoNode;
-  NameId name;
-  Instant set_at;
-  Instant due;
-};
-
 struct SystemState {
   explicit SystemState(std::size_t node_count) : nodes(node_count) {}
 
@@ -45,7 +38,7 @@ struct SystemState {
   void apply(const TimerChange& change, Instant when);
 
   std::vector<NodeState> nodes;
-  std::map<std::uint64_t, PendingTimer> timers;  // by number
+  PendingTimers timers;
 };
 
 }  // namespace orrery::run_file

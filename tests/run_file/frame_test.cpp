@@ -11,6 +11,10 @@ using orrery::test::TemporaryFolder;
 
 namespace {
 
+auto find_timer(const SystemState& state, std::uint64_t number) {
+  return std::find_if(state.timers.begin(), state.timers.end(), [&](const auto& one) { return one.first == number; });
+}
+
 // The same by reading everything from the start.
 class Twin {
  public:
@@ -59,7 +63,7 @@ class Twin {
     }
     REQUIRE(found.timers.size() == expected.timers.size());
     for (const auto& [number, timer] : expected.timers) {
-      const auto other = found.timers.find(number);
+      const auto other = find_timer(found, number);
       REQUIRE(other != found.timers.end());
       CHECK(other->second.due == timer.due);
       CHECK(other->second.set_at == timer.set_at);
@@ -114,7 +118,7 @@ TEST_CASE("a frame shows the timers that will fire as those that do") {
   for (const Event& event : run.events(RecordId{1}, 100'000)) {
     if (event.record.kind != RecordKind::timer_fired) continue;
     const Frame& before = frames.after(RecordId{static_cast<std::uint64_t>(event.record.id) - 1});
-    const auto timer = before.state.timers.find(static_cast<std::uint64_t>(event.record.c));
+    const auto timer = find_timer(before.state, static_cast<std::uint64_t>(event.record.c));
     REQUIRE(timer != before.state.timers.end());
     CHECK(timer->second.due == event.record.time);
     CHECK(timer->second.node == event.record.node);

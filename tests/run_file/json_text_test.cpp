@@ -3,6 +3,8 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
+#include "core/random.h"
+
 using namespace orrery;
 using namespace orrery::run_file;
 
@@ -40,4 +42,20 @@ TEST_CASE("a description comes back from JSON as it was, whatever stands in it")
   CHECK(nlohmann::json::accept(json));
   CHECK(description_from(json).items() == description.items());
   CHECK(description_from("no json").items().empty());
+}
+
+TEST_CASE("random descriptions come back from JSON") {
+  constexpr std::string_view kCharacters = "[]\",\\\n-012a";
+  RandomStream random(1, "descriptions", "items");
+  for (int trial = 0; trial < 300; ++trial) {
+    Description description;
+    std::vector<Description::Item> items;
+    for (std::string name; random.chance(0.9); name.append(random.below(2), 'n')) {
+      std::string value(random.below(random.chance(0.9) ? 3 : 900), ' ');
+      for (char& c : value) c = kCharacters[random.below(kCharacters.size())];
+      description.add(name, std::string_view(value));
+      items.emplace_back(name, value);
+    }
+    REQUIRE(description_from(json_of(description)).items() == items);
+  }
 }

@@ -178,7 +178,10 @@ tl::expected<RunResult, RunError> run_in_child(const Scenario& scenario, const R
         options.narration ? 0 : Narrator::kLineLimit);
     if (is_abridged)
       narrator.abridge(std::max(kRowsOfAll / variant_count, kRowsLeast + kFrameRows) - kFrameRows, earlier);
-    if (!options.quiet) told.sinks.push_back(&narrator);
+    if (!options.quiet) {
+      told.sinks.push_back(&narrator);
+      told.story = narrator.shared_story();
+    }
     return run_file::run_traced(scenario, told, trace, form);
   });
 }

@@ -15,12 +15,7 @@ bool grants_vote(const run_file::Event& event, const Record& campaign) {
                                                                          : message_type<raft::RequestVoteReply>;
   if (event.record.name != reply.name.id()) return false;
   const Description description = event.description();
-  const auto has = [&](std::string_view name, std::string_view text) {
-    for (const auto& [part, value] : description.items())
-      if (part == name) return value == text;
-    return false;
-  };
-  return has("granted", "yes") && has("term", std::to_string(campaign.a));
+  return description.value_of("granted") == "yes" && description.value_of("term") == std::to_string(campaign.a);
 }
 
 }  // namespace
