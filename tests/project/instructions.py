@@ -17,6 +17,7 @@ STORED = Path(__file__).with_suffix(".json")
 BUILD = os.environ["ORRERY_BUILD_KIND"]
 RUNS = ["experiments/m-m-1 --quiet",
         "composed/shop --variant sale --until 15s",
+        "circuit-breaker/cascade --variant with-breaker --until 5s",
         "leader-election/leader-crash --json --set run_for=20s",
         "circuit-breaker/cascade --variant with-breaker --until 5s --quiet --trace=r.orrery",
         "circuit-breaker/cascade --variant with-breaker --until 5s --quiet --trace=r.orrery --packed"]
