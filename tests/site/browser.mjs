@@ -101,8 +101,9 @@ export class Visitor {
     return this.until(`${pattern} in ${selector}`, async () => (await this.text(selector)).match(pattern));
   }
 
+  /** Empty unless a verdict is visible. Both are read at once, because a new run can replace them at any moment. */
   fingerprint() {
-    return this.page.evaluate(() => document.querySelector("#fingerprint")?.textContent ?? "");
+    return this.page.evaluate(() => document.querySelector("#verdict")?.checkVisibility() ? document.querySelector("#fingerprint").textContent : "");
   }
 
   /** Waits for a run, and returns its fingerprint. */
@@ -110,7 +111,7 @@ export class Visitor {
     return this.until("a new run", async () => {
       const fingerprint = await this.fingerprint();
       assert.equal(await this.text("#notice.error"), "");
-      return fingerprint !== previous && await this.text("#verdict") && fingerprint;
+      return fingerprint !== previous && fingerprint;
     });
   }
 
