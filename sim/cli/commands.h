@@ -24,7 +24,7 @@ struct RunOptions {
   std::string seeds;             // "1..300": a run of each, told as a table; empty: one run, of `seed`
   std::string trace;             // a run file to write; empty: none
   bool is_packed = false;        // of that file
-  unsigned jobs = 0;             // of `seeds`: runs at a time; 0: as many as there are processors
+  unsigned jobs = 0;             // runs at a time; 0: as many as there are processors
   bool json = false;
   bool quiet = false;
   bool metrics = false;  // every figure and invariant, in place of the short end

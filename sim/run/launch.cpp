@@ -17,6 +17,7 @@
 #include <iterator>
 #include <map>
 #include <new>
+#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
@@ -47,7 +48,7 @@ bool is_own_fault(int signal) {
 
 bool write_all(int descriptor, const std::string& text) {
   for (std::size_t written = 0; written < text.size();) {
-    const ssize_t count = ::write(descriptor, text.data() + written, text.size() - written);
+    const ssize_t count = ::send(descriptor, text.data() + written, text.size() - written, MSG_NOSIGNAL);
     if (count < 0 && errno == EINTR) continue;
     if (count <= 0) return false;
     written += static_cast<std::size_t>(count);
@@ -67,9 +68,12 @@ constexpr int kNeedsEngineExit = 75;
 // A shared child takes no further run after this much CPU time, so limits on its process still apply to one run.
 constexpr std::clock_t kSharedTime = CLOCKS_PER_SEC / 10;
 
+int socket_to_parent = -1;
+
 // Writes the result as one line. The line is ended only if the child waits for the number of another run.
 [[noreturn]] void run_child(RunBody body, int socket, const BodyOf* more) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  socket_to_parent = socket;
   // A file that may not grow any more is an error of its writer.
   std::signal(SIGXFSZ, SIG_IGN);
   Platform::avoid_engine(more == nullptr ? nullptr : +[] { ::_exit(kNeedsEngineExit); });
@@ -114,6 +118,7 @@ struct Running {
   pid_t child = -1;
   int pipe = -1;
   std::string text;
+  bool has_turn = false;
 
   bool is_waiting() const { return text.ends_with('\n'); }
   void kill() {
@@ -191,6 +196,14 @@ class Children {
       over.emplace(number, tl::unexpected(one.error()));
   }
 
+  // A child that has died is reported by collect().
+  void give_turn(std::size_t number, const Json& earlier) {
+    const auto one = running_.find(number);
+    if (one == running_.end() || std::exchange(one->second.has_turn, true)) return;
+    std::fflush(stdout);
+    write_all(one->second.pipe, dump_json(earlier) + "\n");
+  }
+
   // Blocks until a child writes or a signal arrives.
   void collect(Outcomes& over) {
     std::vector<pollfd> pipes;
@@ -221,7 +234,24 @@ class Children {
   std::vector<Running> waiting_;  // for another run
 };
 
+Json story_json(const RunResult& result) {
+  RunResult part;
+  part.variant = result.variant;
+  part.story = result.story;
+  return to_json(part);
+}
+
 }  // namespace
+
+std::vector<RunResult> await_turn() {
+  Running parent{-1, socket_to_parent, {}};
+  while (!read_some(parent)) {
+  }
+  if (!parent.is_waiting()) ::_exit(1);  // the parent has ended
+  std::vector<RunResult> earlier;
+  for (const Json& one : parse_json(parent.text)) earlier.push_back(result_from_json(one).value());
+  return earlier;
+}
 
 tl::expected<RunResult, RunError> launch(const RunBody& body) {
   auto running = start(body);
@@ -242,19 +272,22 @@ void launch_all(std::size_t count, unsigned jobs, const BodyOf& body_of, const T
                 bool (*is_cancelled)(), Processes processes) {
   Children children(body_of, processes);
   Children::Outcomes over;  // those that wait for an earlier one
+  Json stories = Json::array();
   std::size_t started = 0;
   std::size_t told = 0;
   bool goes_on = true;
   while (goes_on && told < count) {
     for (; started < count && children.running() < jobs; ++started) children.begin(started, over);
-    children.collect(over);
+    if (telling == Telling::in_turns) children.give_turn(told, stories);
+    if (!over.contains(told)) children.collect(over);
     goes_on = is_cancelled == nullptr || !is_cancelled();
     for (auto next = over.begin();
          goes_on && next != over.end() && (telling == Telling::at_once || next->first == told); ++told) {
+      if (telling == Telling::in_turns && next->second) stories.push_back(story_json(*next->second));
       goes_on = tell(next->first, std::move(next->second));
       next = over.erase(next);
     }
   }
-  }
+}
 
 }  // namespace orrery

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <string>
+#include <vector>
 
 #include <tl/expected.hpp>
 
@@ -37,13 +38,17 @@ unsigned available_processors();
 // they are once `is_cancelled` holds, which is checked after every signal and before each result is passed on.
 using BodyOf = std::function<RunBody(std::size_t number)>;
 using TellRun = std::function<bool(std::size_t number, tl::expected<RunResult, RunError> result)>;
-enum class Telling { in_order, at_once };
+// in_turns: like in_order, for bodies that write to the terminal. Each needs its own process and calls await_turn() once.
+enum class Telling { in_order, at_once, in_turns };
 // shared: a child carries out several short runs, which saves most of their cost. It calls its own copy of `body_of`,
 // which must therefore depend only on the number. A body may be started twice, so it must write nothing: after the
 // first run that needs SimGrid's engine, that run and all later ones get a process each.
 enum class Processes { one_each, shared };
 void launch_all(std::size_t count, unsigned jobs, const BodyOf& body_of, const TellRun& tell,
                 Telling telling = Telling::in_order, bool (*is_cancelled)() = nullptr,
- Processes processes = Processes::one_each);
+                Processes processes = Processes::one_each);
+
+// Blocks a body until `tell` has had all earlier results, and returns their variants and stories. Not in the browser.
+std::vector<RunResult> await_turn();
 
 }  // namespace orrery

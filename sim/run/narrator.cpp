@@ -23,6 +23,16 @@ void Narrator::abridge(std::size_t rows, std::span<const RunResult> earlier) {
   for (const RunResult& result : earlier) alike_.push_back(&result);
 }
 
+void Narrator::resume() {
+  if (!wait_) return;
+  std::exchange(wait_, nullptr)();
+  for (const auto& [reached, line] : std::exchange(deferred_, {})) {
+    folder_.advance(reached);
+    take_line(line);
+  }
+  if (end_) write_end(*end_);
+}
+
 void Narrator::on_start(const RunInfo& info) {
   constexpr std::size_t kLongestName = 24;
   who_width_ = std::string_view("fault").size();
@@ -35,7 +45,9 @@ void Narrator::on_start(const RunInfo& info) {
 
 void Narrator::on_batch(const RecordBatch& batch) {
   story_.on_batch(batch);
-  if (!batch.records.empty()) folder_.advance(batch.records.back().time);
+  if (deferred_.size() >= kHeldMax) resume();
+  if (!batch.records.empty()) reached_ = batch.records.back().time;
+  folder_.advance(reached_);
   if (pending_.empty()) return;
   writer_(pending_);
   pending_.clear();
@@ -43,6 +55,11 @@ void Narrator::on_batch(const RecordBatch& batch) {
 
 void Narrator::on_finish(Instant end) {
   story_.on_finish(end);
+  end_ = end;
+  if (!wait_) write_end(end);
+}
+
+void Narrator::write_end(Instant end) {
   folder_.flush();
   if (rows_ > 0)
     write_abridged(end);
@@ -106,14 +123,15 @@ void Narrator::write_abridged(Instant end) {
 }
 
 void Narrator::take_line(const StoryLine& line) {
-  if (tells_all_)
+  if (wait_)
+    deferred_.emplace_back(reached_, line);
+  else if (tells_all_)
     write_line(line, 1);
   else if (!is_shared(line) && !line.is_redundant)
     folder_.add(line);
 }
 
 void Narrator::write_line(const StoryLine& line, std::size_t count) {
-  constexpr std::size_t kHeldMax = 10'000;
   if (!line.is_warning && ((line_limit_ != 0 && lines_ >= line_limit_) || held_.size() >= kHeldMax)) {
     omitted_ += count;
     return;

@@ -7,9 +7,11 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "run/result.h"
@@ -32,6 +34,11 @@ class Narrator final : public Sink {
   // beginning that it shares with an earlier run. `earlier` must outlive this.
   void abridge(std::size_t rows, std::span<const RunResult> earlier);
 
+  // Stores the lines instead of writing them, until resume() is called or there are too many. `wait` is then called once,
+  // and must return when this may write. It may still call abridge().
+  void defer(std::function<void()> wait) { wait_ = std::move(wait); }
+  void resume();
+
   // For RunRequest::story; nullptr with Weight::detail, whose lines are not those of a result.
   Story* shared_story() { return tells_all_ ? nullptr : &story_; }
 
@@ -42,12 +49,15 @@ class Narrator final : public Sink {
   void on_finish(Instant end) override;
 
  private:
+  static constexpr std::size_t kHeldMax = 10'000;
+
   struct HeldLine {
     StoryLine line;
     std::size_t count;
   };
 
   bool is_shared(const StoryLine& line);
+  void write_end(Instant end);
   void write_abridged(Instant end);
   std::string line_text(const StoryLine& line) const;
   void take_line(const StoryLine& line);
@@ -66,6 +76,11 @@ class Narrator final : public Sink {
   std::size_t who_width_ = 0;
   Instant planned_end_;
   std::string pending_;  // written once a batch
+
+  std::function<void()> wait_;                           // empty unless writing is deferred
+  Instant reached_;                                      // by the last whole batch
+  std::vector<std::pair<Instant, StoryLine>> deferred_;  // each with `reached_`, which decides what is folded
+  std::optional<Instant> end_;
 
   std::size_t rows_ = 0;  // 0: not abridged
   std::vector<HeldLine> held_;

@@ -169,7 +169,7 @@ void CommandGrammar::add_run() {
   command
       .add_option("--seeds", asked_.run.seeds, "Run many seeds, such as 1..300 or 1,5,9, and report which ones fail")
       ->type_name("A..B");
-  command.add_option("--jobs", asked_.jobs_text, "Number of parallel runs with --seeds (default: one per processor)")
+  command.add_option("--jobs", asked_.jobs_text, "Variants or seeds to run in parallel (default: one per processor)")
       ->type_name("N");
   command.add_option("--variant", asked_.run.variant, "Run only this variant (default: all variants, side by side)")
       ->type_name("ID");

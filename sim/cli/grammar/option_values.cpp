@@ -49,7 +49,7 @@ std::string read_cpus_per_task(const std::string& text, const std::string& launc
 }
 
 std::string check_seeds(const CLI::App& command, Asked& asked) {
-  if (asked.run.seeds.empty()) return asked.jobs_text.empty() ? "" : "--jobs requires --seeds";
+  if (asked.run.seeds.empty()) return read_jobs(asked.jobs_text, asked.run.jobs);
   if (std::string wrong = check_range(asked.run.seeds); !wrong.empty()) return wrong;
   if (command.count("--seed") > 0) return "--seed and --seeds contradict each other";
   if (command.count("--verbose") > 0) return "--seeds and --verbose contradict each other: a sweep prints results only";

@@ -2,6 +2,7 @@
 #include <csignal>
 #include <cstdio>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -126,7 +127,6 @@ std::string title_text(const Scenario& scenario, const RunOptions& options, cons
 
 std::string heading_text(const Scenario& scenario, bool is_first, const RunOptions& options, const Paint& paint) {
   std::string text;
-  if (options.quiet && !options.metrics) return text;
   if (is_first) {
     text += title_text(scenario, options, paint);
     if (!options.quiet) text += wrapped(scenario.story, page().width, "  ");
@@ -135,15 +135,14 @@ std::string heading_text(const Scenario& scenario, bool is_first, const RunOptio
   return text;
 }
 
-// Says what runs once it is certain that it does: a platform that SimGrid refuses leaves standard output empty.
-class Heading final : public Sink {
+class OnStart final : public Sink {
  public:
-  explicit Heading(std::string text) : text_(std::move(text)) {}
-  void on_start(const RunInfo&) override { print(text_); }
+  explicit OnStart(std::function<void()> action) : action_(std::move(action)) {}
+  void on_start(const RunInfo&) override { action_(); }
   void on_batch(const RecordBatch&) override {}
 
  private:
-  std::string text_;
+  std::function<void()> action_;
 };
 
 // Where the run of one variant is kept, of several of them: "out-variant.orrery".
@@ -155,35 +154,54 @@ std::string trace_path(const RunOptions& options, const Scenario& scenario, bool
   return path.string();
 }
 
-// Narrates while it runs, unless only the result is wanted.
-tl::expected<RunResult, RunError> run_in_child(const Scenario& scenario, const RunRequest& request,
-                                               const RunOptions& options, const std::string& trace,
-                                               std::span<const RunResult> earlier, std::size_t variant_count,
-                                               const Paint& paint) {
+bool is_silent(const RunOptions& options) { return options.json || (options.quiet && !options.metrics); }
+
+// In a child process. The variant whose output `is_next` narrates while it runs, and a later one when its turn has come.
+tl::expected<RunResult, std::string> run_variant(const Scenario& scenario, RunRequest request, const RunOptions& options,
+                                                 bool is_next, std::size_t variant_count, const Paint& paint) {
   constexpr std::size_t kRowsOfAll = 40, kFrameRows = 4, kRowsLeast = 5;
   const bool is_abridged = variant_count > 1 && !options.narration && !options.verbose;
-  const std::string heading = heading_text(scenario, earlier.empty(), options, paint);
+  const std::string trace = trace_path(options, scenario, variant_count > 1);
   const auto form = options.is_packed ? run_file::EventForm::packed : run_file::EventForm::rows;
-  return launch([&]() -> tl::expected<RunResult, std::string> {
-    if (options.json) return run_file::run_traced(scenario, request, trace, form);
-    RunRequest told = request;
-    Heading title(options.quiet || is_abridged ? heading : heading + "\n");
-    told.sinks.push_back(&title);
-    Narrator narrator(
-        options.verbose ? Weight::detail : Weight::story, paint, run_page(options),
-        [](std::string_view text) {
-          print(text);
-          std::fflush(stdout);
-        },
-        options.narration ? 0 : Narrator::kLineLimit);
+  if (is_silent(options)) return run_file::run_traced(scenario, request, trace, form);
+
+  std::vector<RunResult> earlier;
+  bool has_started = false;
+  const auto write = [](std::string_view text) {
+    print(text);
+    std::fflush(stdout);
+  };
+  Narrator narrator(options.verbose ? Weight::detail : Weight::story, paint, run_page(options), write,
+                    options.narration ? 0 : Narrator::kLineLimit);
+  narrator.defer([&] {
+    earlier = await_turn();
+    if (!has_started) return;  // a platform that SimGrid refuses leaves standard output empty
+    print(heading_text(scenario, earlier.empty(), options, paint) + (options.quiet || is_abridged ? "" : "\n"));
     if (is_abridged)
       narrator.abridge(std::max(kRowsOfAll / variant_count, kRowsLeast + kFrameRows) - kFrameRows, earlier);
-    if (!options.quiet) {
-      told.sinks.push_back(&narrator);
-      told.story = narrator.shared_story();
-    }
-    return run_file::run_traced(scenario, told, trace, form);
   });
+  OnStart start([&] {
+    has_started = true;
+    if (is_next) narrator.resume();
+  });
+  request.sinks.push_back(&start);
+  if (!options.quiet) {
+    request.sinks.push_back(&narrator);
+    request.story = narrator.shared_story();
+  }
+  auto result = run_file::run_traced(scenario, request, trace, form);
+  narrator.resume();
+  return result;
+}
+
+// How many variants run at a time. An error kills the later ones, so they must not write files or start programs.
+tl::expected<unsigned, std::string> variant_jobs(const RunOptions& options, const Plan& plan) {
+  const bool can_overlap = plan.scenarios.size() > 1 && options.trace.empty() && bound_programs().empty();
+  if (options.jobs != 0 && !can_overlap)
+    return tl::unexpected(std::string("--jobs requires --seeds, or several variants without --trace and --node"));
+  if (options.jobs != 0) return options.jobs;
+  const auto may_need_much_memory = [](const Scenario& one) { return one.run_for > kWriteHistoryMax; };
+  return can_overlap && std::ranges::none_of(plan.scenarios, may_need_much_memory) ? available_processors() : 1;
 }
 
 std::string quoted_argument(const std::string& text) {
@@ -307,7 +325,10 @@ ExitCode run(const RunOptions& asked) {
   if (note_late_end(*plan)) options.until.clear();
   const Paint paint(!options.json && wants_color(options.color));
   if (!options.seeds.empty()) return run_every_seed(options, *plan, paint);
-  const bool several = plan->scenarios.size() > 1;
+  const auto jobs = variant_jobs(options, *plan);
+  if (!jobs) return refuse("run", jobs.error());
+  const std::size_t count = plan->scenarios.size();
+  const bool several = count > 1;
 
   const Outline outline = outline_of(plan->scenarios);
   RunRequest request = plan->request;
@@ -317,20 +338,30 @@ ExitCode run(const RunOptions& asked) {
   ExitCode code = ExitCode::held;
   std::vector<RunResult> results;
   std::string run_files;
-  for (const Scenario& scenario : plan->scenarios) {
-    const std::string trace = trace_path(options, scenario, several);
-    auto result = run_in_child(scenario, request, options, trace, results, plan->scenarios.size(), paint);
-    if (!result) return report_error(result.error(), options, scenario);
+  const auto body_of = [&](std::size_t number) -> RunBody {
+    return [&, number] {
+      return run_variant(plan->scenarios[number], request, options, number == results.size(), count, paint);
+    };
+  };
+  const auto take_result = [&](std::size_t number, tl::expected<RunResult, RunError> result) {
+    const Scenario& scenario = plan->scenarios[number];
+    if (!result) {
+      code = report_error(result.error(), options, scenario);
+      return false;
+    }
     report_programs(*result, options, scenario);
     if (!options.json) *result = outline.faults.reworded(*std::move(result));
     if (!options.json && options.metrics) print(report_text(*result, paint, run_page(options)));
     code = worse(code, exit_code(verdict_of(*result)));
     if (!result->run_file_error.empty())
       code = worse(code, ExitCode::bad_input);
-    else if (!trace.empty())
-      run_files += fmt::format("Run file     {}\n", trace);
+    else if (!options.trace.empty())
+      run_files += fmt::format("Run file     {}\n", trace_path(options, scenario, several));
     results.push_back(*std::move(result));
-  }
+    return true;
+  };
+  launch_all(count, *jobs, body_of, take_result, is_silent(options) ? Telling::in_order : Telling::in_turns);
+  if (results.size() < count) return code;
   std::vector<ExpectationFinding> comparisons =
       several ? find_comparisons(plan->scenarios, results) : std::vector<ExpectationFinding>();
   for (ExpectationFinding& found : comparisons) {
