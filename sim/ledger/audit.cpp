@@ -45,10 +45,14 @@ class Auditor final : private Audit {
       offers_.push_back(offered);
       last_events_.push_back(offered);
     }
-    for (const auto& [node, operation, offer] : std::exchange(offers_, {}))
-      if (counts(node, offer.partition)) findings_.operations[operation].offers.push_back(offer);
-    for (Marked& marked : std::exchange(sent_, {}))
-      if (counts(marked.node, marked.partition)) findings_.sent[{account_, marked.partition}] = std::move(marked.sent);
+    // Only a node that acts as a primary has an outbox.
+    for (auto& [node, partition, sent] : std::exchange(sent_, {}))
+      findings_.sent[{account_, partition, counts(node, partition) ? kNoNode : node}] = std::move(sent);
+    for (auto& [node, operation, offer] : std::exchange(offers_, {})) {
+      if (world_.is_up(node) && findings_.sent.contains({account_, offer.partition, node})) offer.deposed = node;
+      if (offer.deposed == node || counts(node, offer.partition))
+        findings_.operations[operation].offers.push_back(offer);
+    }
     ranks_.clear();
     if (replication_of(*group.kind) != StoreRole::Replication::leaderless) return;
     for (std::size_t history = 0; history < book_.stamps.all.size(); ++history)
@@ -282,11 +286,11 @@ Prospect Findings::prospect(const Topology& topology, OperationNumber operation,
   Prospect prospect = Prospect::gone;
   for (const Offer& offer : found->second.offers) {
     if (offer.source != topology.index_of(*link.to) || !slot.has(offer.partition)) continue;
-    if (const auto marks = sent.find({offer.source, offer.partition});
+    if (const auto marks = sent.find({offer.source, offer.partition, offer.deposed});
         marks != sent.end() && pollers.contains(reader)) {
       if (offer.position >= marks->second.to && !marks->second.further.contains(offer.position))
         return Prospect::coming;
-      prospect = Prospect::taken;
+      if (offer.deposed == kNoNode) prospect = Prospect::taken;
       continue;
     }
     std::optional<std::int64_t> lowest;
@@ -294,7 +298,7 @@ Prospect Findings::prospect(const Topology& topology, OperationNumber operation,
       for (const Position& one : known->second)
         if (one.keys.has(offer.key)) lowest = std::min(lowest.value_or(one.position), one.position);
     if (lowest.value_or(0) <= offer.position || holes.contains({reader, offer.position})) return Prospect::coming;
-    prospect = Prospect::passed;
+    if (offer.deposed == kNoNode) prospect = Prospect::passed;
   }
   return prospect;
 }

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <set>
+#include <tuple>
 #include <vector>
 
 #include "engine/world.h"
@@ -23,6 +24,7 @@ struct Findings {
     std::uint32_t source = 0;  // its account
     std::int32_t partition = 0;
     std::int64_t position = 0, key = 0;
+    NodeId deposed = kNoNode;  // a replaced primary that still serves the event, until it rolls it back
   };
   struct OfOperation {
     bool is_carried = false;
@@ -57,7 +59,7 @@ struct Findings {
   std::map<OperationNumber, OfOperation> operations;
   std::map<std::pair<NodeId, std::int32_t>, std::vector<Position>> positions;  // by reader and partition
   std::set<std::pair<NodeId, std::int64_t>> holes;                             // reader and position
-  std::map<std::pair<std::uint32_t, std::int32_t>, Sent> sent;                 // of an outbox, by account and partition
+  std::map<std::tuple<std::uint32_t, std::int32_t, NodeId>, Sent> sent;        // by source, partition and `deposed`
   std::set<NodeId> pollers;                                                    // readers of an outbox
   std::set<std::uint32_t> silent;                                              // accounts whose kind has no answer
   std::set<std::uint32_t> unserved;      // histories of keys that a store holds which does not serve them

@@ -36,6 +36,7 @@ Flows::Position Flows::add(const Hop& first) {
   flow.obstacles.clear();
   flow.intended.clear();
   flow.omissions.clear();
+  flow.refusals.clear();
   flow.arrivals.clear();
   const Origin origin{first.caller, first.write.operation};
   flow.hops.front().identity = idempotency_key(origin);
@@ -98,11 +99,11 @@ void Flows::join(const StepOperation& step) {
   cause.flow->hops.push_back(hop);
 }
 
-const Flow* Flows::take_old() {
+Flow* Flows::take_old() {
   if (queue_.size() <= kRecent) return nullptr;
   const std::uint32_t slot = queue_.front();
   queue_.pop_front();
-  const Flow& flow = flows_[slot];
+  Flow& flow = flows_[slot];
   const auto is_unsettled = [&](const Hop& hop) {
     const Entry* entry = book_.find({hop.caller, hop.write.operation});
     return entry != nullptr && (entry->state != Entry::State::unknown || entry->unsettled > 0);

@@ -71,6 +71,11 @@ struct Flow {
     Record act;
   };
 
+  struct Refusal {
+    const GroupSpec* target = nullptr;
+    std::int64_t identity = 0;  // of the hop
+  };
+
   // Of a flow that was dropped and goes on, as with a late redelivery, only the rest is known.
   bool is_partial() const { return begun == 0; }
   bool is_acknowledged() const { return acknowledged != kNever; }
@@ -86,6 +91,7 @@ struct Flow {
   std::vector<Obstacle> obstacles;      // sorted
   std::vector<std::uint32_t> intended;  // stores that a dual write is meant for
   std::vector<Omission> omissions;
+  std::vector<Refusal> refusals;  // become obstacles when the flow is concluded
   std::vector<std::int64_t> arrivals;
 };
 
@@ -109,10 +115,10 @@ class Flows {
   // Begins a partial flow if there is none.
   Position at(const Origin& origin);
   // Removes the oldest flow, unless it is recent or unsettled. It is valid until another begins.
-  const Flow* take_old();
+  Flow* take_old();
 
   template <class Visit>
-  void for_each(Visit visit) const {
+  void for_each(Visit visit) {
     for (std::size_t at = 0; at < queue_.size(); ++at) visit(flows_[queue_[at]]);
   }
 

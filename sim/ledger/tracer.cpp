@@ -20,6 +20,14 @@ Change::Form form_of(Name event, bool is_in_view) {
   return event == client_history::kAdd && !is_in_view ? Change::Form::increment : Change::Form::overwrite;
 }
 
+// A refusal decides nothing if the store applies another attempt of the same write, earlier or later.
+bool is_final(const Topology& topology, const Flow& flow, const Flow::Refusal& refusal) {
+  return std::ranges::none_of(flow.changes, [&](const Change& change) {
+    return flow.hops[change.hop].identity == refusal.identity &&
+           find_reach(*refusal.target, *topology[change.account].group) != nullptr;
+  });
+}
+
 }  // namespace
 
 Tracer::Tracer(Book& book, const World& world)
@@ -28,7 +36,7 @@ Tracer::Tracer(Book& book, const World& world)
 void Tracer::began(const Record& invoked) {
   // An unsettled flow goes to the back of the queue, so one attempt for each new flow would not keep up.
   for (int attempt = 0; attempt < 2; ++attempt)
-    while (const Flow* old = flows_.take_old()) conclude(*old);
+    while (Flow* old = flows_.take_old()) conclude(*old);
   flows_.begin(invoked);
 }
 
@@ -134,13 +142,9 @@ void Tracer::failed(const FailedStep& step) {
   const GroupSpec& caller = *topology.of(step.caller).group;
   const Link& link = caller.links[step.call];
   if (!step.is_ignored) {
-    // A store that refuses the retry of a write that it has applied has decided nothing.
-    const auto is_own = [&](const Change& change) {
-      return at.flow->hops[change.hop].identity == at->identity &&
-             find_reach(*link.to, *topology[change.account].group) != nullptr;
-    };
-    if (step.is_refused && std::ranges::none_of(at.flow->changes, is_own))
-      at.flow->add({topology.index_of(*link.to), Anomaly::refused});
+    const Flow::Refusal refusal{link.to, at->identity};
+    if (step.is_refused && is_final(topology, *at.flow, refusal))
+      at.flow->refusals.push_back(refusal);
     else if (!caller.kind->server && !at->event)
       at.flow->acknowledged = Flow::kNever;
     return;
@@ -176,7 +180,9 @@ void Tracer::refused(NodeId reader, const StoredEvent& event) {
                              act(reader)});
 }
 
-void Tracer::conclude(const Flow& flow) {
+void Tracer::conclude(Flow& flow) {
+  for (const Flow::Refusal& refusal : flow.refusals)
+    if (is_final(book_.topology, flow, refusal)) flow.add({book_.topology.index_of(*refusal.target), Anomaly::refused});
   copies_.conclude(flow);
   if (flow.omissions.empty()) return;
   std::set<std::int64_t> settled(flow.arrivals.begin(), flow.arrivals.end());
@@ -194,7 +200,7 @@ void Tracer::pending(const Origin& origin, std::uint32_t account, Findings& find
 }
 
 void Tracer::close(Findings& findings) {
-  flows_.for_each([&](const Flow& flow) {
+  flows_.for_each([&](Flow& flow) {
     for (const Hop& hop : flow.hops) {
       // An operation that has changed nothing yet leaves its key as settled as it was.
       if (flow.changes.empty() && !hop.event) continue;

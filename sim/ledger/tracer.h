@@ -46,7 +46,7 @@ class Tracer {
   using Places = boost::container::small_vector<KeyHistory::Place, 1>;
 
   void add_change(NodeId node, const StoredEvent& event, Change change, bool is_effective);
-  void conclude(const Flow& flow);
+  void conclude(Flow& flow);
 
   Book& book_;
   const World& world_;

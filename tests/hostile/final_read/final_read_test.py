@@ -46,6 +46,14 @@ class Slice(unittest.TestCase):
         failures = [line for report in reports for line in report.failures()]
         self.assertFalse(failures, "\n" + "\n".join(failures))
 
+    def test_what_a_deposed_primary_still_serves_is_not_yet_lost_to_its_readers(self):
+        report = final_read.Report(64026)
+        self.assertEqual((report.loses_data, report.failures()), (True, []))
+
+    def test_a_write_that_is_refused_and_then_applied_is_compared_with_its_copy(self):
+        report = final_read.Report(64475)
+        self.assertEqual((report.has_wrong_values, report.failures()), (True, []))
+
     def test_the_slice_has_every_kind_of_store_broker_and_consumer(self):
         drawn = {group["kind"] for seed in SLICE for group in final_read.draw(seed).groups.values()}
         self.assertEqual(set(KINDS) - drawn, set())
