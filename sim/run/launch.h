@@ -38,7 +38,7 @@ unsigned available_processors();
 // they are once `is_cancelled` holds, which is checked after every signal and before each result is passed on.
 using BodyOf = std::function<RunBody(std::size_t number)>;
 using TellRun = std::function<bool(std::size_t number, tl::expected<RunResult, RunError> result)>;
-// in_turns: like in_order, for bodies that write to the terminal. Each needs its own process and calls await_turn() once.
+// in_turns: like in_order, for bodies that print. Each needs its own process and calls await_turn() once.
 enum class Telling { in_order, at_once, in_turns };
 // shared: a child carries out several short runs, which saves most of their cost. It calls its own copy of `body_of`,
 // which must therefore depend only on the number. A body may be started twice, so it must write nothing: after the

@@ -34,8 +34,8 @@ class Narrator final : public Sink {
   // beginning that it shares with an earlier run. `earlier` must outlive this.
   void abridge(std::size_t rows, std::span<const RunResult> earlier);
 
-  // Stores the lines instead of writing them, until resume() is called or there are too many. `wait` is then called once,
-  // and must return when this may write. It may still call abridge().
+  // Stores the lines instead of writing them, until resume() is called or there are too many. `wait` is then called
+  // once, and must return when this may write. It may still call abridge().
   void defer(std::function<void()> wait) { wait_ = std::move(wait); }
   void resume();
 

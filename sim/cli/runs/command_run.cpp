@@ -156,9 +156,10 @@ std::string trace_path(const RunOptions& options, const Scenario& scenario, bool
 
 bool is_silent(const RunOptions& options) { return options.json || (options.quiet && !options.metrics); }
 
-// In a child process. The variant whose output `is_next` narrates while it runs, and a later one when its turn has come.
-tl::expected<RunResult, std::string> run_variant(const Scenario& scenario, RunRequest request, const RunOptions& options,
-                                                 bool is_next, std::size_t variant_count, const Paint& paint) {
+// In a child process. The variant whose output `is_next` narrates while it runs, and a later one in its turn.
+tl::expected<RunResult, std::string> run_variant(const Scenario& scenario, RunRequest request,
+                                                 const RunOptions& options, bool is_next, std::size_t variant_count,
+                                                 const Paint& paint) {
   constexpr std::size_t kRowsOfAll = 40, kFrameRows = 4, kRowsLeast = 5;
   const bool is_abridged = variant_count > 1 && !options.narration && !options.verbose;
   const std::string trace = trace_path(options, scenario, variant_count > 1);
