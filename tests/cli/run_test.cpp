@@ -34,11 +34,11 @@ TEST_CASE("the story tells of a consumer's commit at a stop") {
   CHECK_FALSE(has(orrery_command({"run", file, "--variant", "unsaved"}).out, "commits its offsets"));
 }
 
-TEST_CASE("the README shows what its first command ends with") {
-  const std::string path = ORRERY_SOURCE_DIR "/README.md";
+TEST_CASE("the tutorial shows what its first command ends with") {
+  const std::string path = ORRERY_SOURCE_DIR "/docs/start/getting-started.md";
   const std::string readme = orrery::test::file_text(path);
   const std::string before = "ends with its results:\n\n";
-  const std::string after = "\nThe exit code says";
+  const std::string after = "\nA [finding]";
   const std::size_t begin = readme.find(before) + before.size();
   const std::size_t end = readme.find(after);
   REQUIRE(begin < end);

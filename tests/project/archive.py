@@ -10,7 +10,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 BUSYBOX = next((ROOT / "build/busybox-static").glob("**/bin/busybox"), None)
-FINGERPRINT = re.search(r"Fingerprint +(\w{32})", (ROOT / "README.md").read_text())[1]
+FINGERPRINT = re.search(r"Fingerprint +(\w{32})", (ROOT / "docs/start/getting-started.md").read_text())[1]
 PREFIX = "/opt/an orrery:é"
 
 

@@ -34,7 +34,7 @@ class Installation(unittest.TestCase):
     def test_the_command_line(self):
         self.install("--component", "cli")
         share = self.prefix / "share"
-        fingerprint = re.search(r"Fingerprint +(\w{32})", (ROOT / "README.md").read_text())[1]
+        fingerprint = re.search(r"Fingerprint +(\w{32})", (ROOT / "docs/start/getting-started.md").read_text())[1]
         self.assertIn(fingerprint, self.orrery("run", "leader-election/leader-crash"))
         # Only the installation has a scenario with this id.
         (share / "orrery/scenarios/leader-election/first-election.yaml").rename(share / "orrery/scenarios/cqrs/x.yaml")

@@ -13,6 +13,8 @@ import suite
 ROOT = Path(__file__).resolve().parents[2]
 PAGES = [*ROOT.glob("*.md"), *ROOT.glob("results/*.md"), *ROOT.glob("docs/**/*.md"),
          *ROOT.glob("tests/hostile/*/README.md")]
+PATTERNS = [folder for folder in (ROOT / "scenarios").iterdir()
+            if folder.is_dir() and folder.name not in ("composed", "experiments", "exercises", "lessons")]
 BLOCK = re.compile(r"^```(\w*) ?(\S*)\n(.*?)^```", re.M | re.S)
 
 
@@ -43,10 +45,9 @@ class Manual(unittest.TestCase):
         self.assertFalse(set(ROOT.glob("docs/**/*.*")) - linked)
 
     def test_a_pattern_page_lists_all_its_scenarios(self):
-        for folder in (ROOT / "scenarios").iterdir():
-            if folder.is_dir() and folder.name not in ("composed", "experiments", "exercises", "lessons"):
-                linked = {target for target, _ in links(ROOT / f"docs/patterns/{folder.name}.md")}
-                self.assertFalse(set(folder.glob("*.yaml")) - linked)
+        for folder in PATTERNS:
+            linked = {target for target, _ in links(ROOT / f"docs/patterns/{folder.name}.md")}
+            self.assertFalse(set(folder.glob("*.yaml")) - linked)
 
     def test_the_readme_links_every_written_page(self):
         written = {page for page in ROOT.glob("docs/**/*.md") if "<!-- Generated. " not in page.read_text()}
@@ -78,8 +79,9 @@ class Manual(unittest.TestCase):
         environment = os.environ | {"PATH": f"{os.environ['ORRERY_BUILD']}/sim/cli:{os.environ['PATH']}"}
         commands = 0
         with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "orrery").symlink_to(os.environ["ORRERY_PROGRAM"])
             for language, name, text in BLOCK.findall((ROOT / page).read_text()):
-                if language in ("yaml", "python", "csv"):
+                if name and language in ("yaml", "python", "csv"):
                     with open(Path(folder) / name, "a" if language == "yaml" else "w") as file:
                         file.write(text)
                 for step in re.split(r"^\$ ", text, flags=re.M)[1:]:
@@ -96,6 +98,14 @@ class Manual(unittest.TestCase):
     @suite.long
     def test_getting_started(self):
         self.follow("docs/start/getting-started.md")
+
+    def test_readme(self):
+        self.follow("README.md")
+
+    def test_the_minimal_scenario_of_each_pattern(self):
+        for folder in PATTERNS:
+            with self.subTest(folder.name):
+                self.follow(f"docs/patterns/{folder.name}.md")
 
     def test_first_scenario(self):
         self.follow("docs/start/first-scenario.md")
