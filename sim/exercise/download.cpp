@@ -12,6 +12,8 @@
 #include <optional>
 #include <regex>
 
+#include <fmt/format.h>
+
 namespace orrery::exercise {
 
 namespace fs = std::filesystem;
@@ -21,6 +23,7 @@ namespace {
 struct Upload {
   std::string platform, student, id, file;
   std::string attachment = {};  // its id in Canvas
+  std::string doubt = {};       // as in Submission
 
   std::string key() const { return student + (student.empty() || id.empty() ? "" : "_") + id; }
 };
@@ -37,23 +40,59 @@ std::optional<Upload> upload_named(const std::string& name) {
   return Upload{kCanvas, match[2], match.str(1) + match.str(3), match.str(5) + match.str(6), match[4]};
 }
 
-// "team_1_101_9001_a.py" is from the group team_1, or is the file 9001_a.py of user 1. The attachments of one
-// assignment have similar ids, so an unambiguous name decides. If all names are ambiguous, a small first number is a
-// group's.
+// "team_1_101_9001_a.py" is the file 9001_a.py of user 1, or it is from the group team_1. This gives the second
+// reading, if there is one. Canvas removes the underscores around any other number in a name.
+std::optional<Upload> as_numbered_group(const Upload& upload) {
+  static const std::regex kRest(R"((\d+)_(.+)|((?:text|link)\.html))");
+  std::smatch match;
+  if (upload.attachment.empty() || upload.student.empty() || !std::regex_match(upload.file, match, kRest))
+    return std::nullopt;
+  return Upload{kCanvas, upload.key(), upload.attachment, match.str(2) + match.str(3), match[1]};
+}
+
+// How far an id is from the nearest of these; infinite if there is none.
+double id_distance(const std::string& id, const Names& others) {
+  double least = HUGE_VAL;
+  for (const std::string& other : others)
+    least = std::min(least, std::abs(std::strtod(id.c_str(), nullptr) - std::strtod(other.c_str(), nullptr)));
+  return least;
+}
+
 void resolve_numbered_groups(std::map<std::string, Upload>& uploads) {
-  static const std::regex kNumbered(R"((\d+)_(.+))");
-  const auto number = [](const std::string& digits) { return std::strtod(digits.c_str(), nullptr); };
-  double typical = 0;
-  for (const auto& [name, upload] : uploads)
-    if (!std::regex_match(upload.file, kNumbered)) typical = std::max(typical, number(upload.attachment));
+  std::map<std::string, std::size_t> files_of_group, files_of_name;
+  for (const auto& [name, upload] : uploads) {
+    ++files_of_name[upload.student];
+    if (const auto group = as_numbered_group(upload)) ++files_of_group[group->key()];
+  }
+  // Each file has its own attachment id, so a number that two files share is a user's.
+  std::vector<std::pair<Upload*, Upload>> ambiguous;
+  std::map<std::string, std::size_t> files_of_user;
+  Names attachments;
   for (auto& [name, upload] : uploads) {
-    std::smatch match;
-    if (upload.attachment.empty() || upload.student.empty() || !std::regex_match(upload.file, match, kNumbered))
-      continue;
-    const double second = number(upload.attachment), third = number(match[1]);
-    if (typical > 0 ? 10 * std::abs(third - typical) < std::abs(second - typical)
-                    : upload.id.size() < 3 && third > second)
-      upload = Upload{kCanvas, upload.key(), upload.attachment, match[2], match[1]};
+    const auto group = as_numbered_group(upload);
+    if (group && files_of_group[group->key()] == 1 && !group->attachment.empty()) {
+      ambiguous.emplace_back(&upload, *group);
+    } else {
+      upload = group.value_or(upload);
+      if (!upload.attachment.empty()) attachments.insert(upload.attachment);
+    }
+    ++files_of_user[upload.key()];
+  }
+  for (auto& [user, group] : ambiguous) {
+    // A group has only one user.
+    if (files_of_user[user->key()] > 1) continue;
+    // The attachments of one assignment have similar ids.
+    const double as_user = id_distance(user->attachment, attachments);
+    const double as_group = id_distance(group.attachment, attachments);
+    const bool is_clear = 10 * std::min(as_user, as_group) < std::max(as_user, as_group);
+    const bool is_common_name = files_of_name[user->student] > std::max<std::size_t>(uploads.size() / 2, 1);
+    const bool is_group_name = user->student.ends_with("group") || user->student.ends_with("team");
+    const bool is_group = is_group_name || (is_clear ? as_group < as_user : is_common_name || user->id.size() < 3);
+    const std::string other_id = is_group ? user->id : group.id;
+    if (is_group) *user = group;
+    if (!is_clear || is_group != (as_group < as_user))
+      user->doubt =
+          fmt::format("the file's name is ambiguous; check that the Canvas user is {} and not {}", user->id, other_id);
   }
 }
 
@@ -74,8 +113,9 @@ Submissions split_download(const fs::path& source, const Names& names, const Nam
   resolve_numbered_groups(uploads);
   std::map<std::string, Submission> students;
   for (const auto& [name, upload] : uploads) {
-    const Submission first{source / upload.key(), source.empty() ? "." : source, {}, {}, upload.student, upload.id,
-                           upload.platform};
+    const Submission first{
+        source / upload.key(), source.empty() ? "." : source, {}, {}, upload.student, upload.id, upload.platform,
+        upload.doubt};
     Submission& student = students.try_emplace(upload.key(), first).first->second;
     if (names.contains(name))
       student.members[name] = upload.file;

@@ -21,6 +21,7 @@ struct Submission {
   std::map<std::string, std::string> members = {};  // by their name in the source, the names that the student gave
   Names ignored = {};                               // the student's other entries, as in list_files()
   std::string student = {}, student_id = {}, platform = {};
+  std::string doubt = {};  // one line, if the student's id is a guess
 
   bool is_whole_source() const { return members.empty() && ignored.empty(); }
 };

@@ -59,6 +59,23 @@ std::vector<Part> read_parts(const YamlNode& root, Reporter& reporter) {
   return parts;
 }
 
+const Group* group_of(const Stage& stage, const Part& part) {
+  const auto found = std::ranges::find(stage.scenario.groups, part.group, &Group::name);
+  return found != stage.scenario.groups.end() ? &*found : nullptr;
+}
+
+// A built-in kind may replace one of several groups in some stages, but not in all that have the group.
+void check_parts_run(const Exercise& exercise, const YamlNode& groups, Reporter& reporter) {
+  for (const Part& part : exercise.parts) {
+    const auto has = [&](const Stage& stage) { return group_of(stage, part) != nullptr; };
+    const auto runs = [&](const Stage& stage) { return std::ranges::count(stage.parts, part.file, &Part::file) > 0; };
+    if (std::ranges::any_of(exercise.stages, has) && std::ranges::none_of(exercise.stages, runs))
+      reporter.error(
+          child(groups, part.group)->place,
+          fmt::format("no stage runs {}: give the group {} `kind: program`", part.file, in_quotes(part.group)));
+  }
+}
+
 // The error is that of the stage's scenario file.
 tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise& exercise, Reporter& reporter) {
   const auto refuse = [&](const char* key, const std::string& why) { reporter.error(child(node, key)->place, why); };
@@ -88,11 +105,13 @@ tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise
   stage.scenario = *std::move(scenario);
   std::vector<std::string> absent;
   for (const Part& part : exercise.parts)
-    if (std::ranges::count(stage.scenario.groups, part.group, &Group::name) > 0)
+    if (const Group* group = group_of(stage, part); group != nullptr && is_program(*group->kind))
       stage.parts.push_back(part);
     else
       absent.push_back(in_quotes(part.group));
-  if (stage.parts.empty()) refuse("scenario", fmt::format("this scenario has no group {}", fmt::join(absent, " or ")));
+  if (stage.parts.empty())
+    refuse("scenario", fmt::format("this scenario has no group {} of `kind: program`, so it never runs the submission",
+                                   fmt::join(absent, " or ")));
   if (!stage.scenario.variants.empty()) refuse("scenario", "the scenario of a stage cannot have variants");
   if (stage.scenario.expectations.empty()) refuse("scenario", "this scenario expects nothing, so it cannot judge");
   return stage;
@@ -125,6 +144,8 @@ tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_fol
     if (!stage) return tl::unexpected(stage.error().str());
     exercise.stages.push_back(*std::move(stage));
   }
+  if (const YamlNode* groups = child(*root, "groups"); groups != nullptr && !reporter.has_errors())
+    check_parts_run(exercise, *groups, reporter);
   if (reporter.has_errors()) return tl::unexpected(reporter.errors().str());
   return exercise;
 }

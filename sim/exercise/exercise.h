@@ -32,7 +32,7 @@ struct Stage {
   std::filesystem::path file;  // the scenario, relative to the exercise's folder
   ScenarioText text;
   Scenario scenario;
-  std::vector<Part> parts;  // those that the scenario has; at least one
+  std::vector<Part> parts;  // those that the scenario runs; at least one
 };
 
 struct Exercise {

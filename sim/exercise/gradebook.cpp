@@ -3,13 +3,12 @@
 #include "exercise/gradebook.h"
 
 #include <algorithm>
-#include <numeric>
 #include <regex>
+#include <set>
 
 #include <fmt/format.h>
 
-#include "input/table.h"
-#include "output/digest.h"
+#include "core/value_text.h"
 #include "text/ascii.h"
 
 namespace orrery::exercise {
@@ -18,14 +17,11 @@ namespace {
 
 using Cells = std::vector<std::string>;
 
-// With a decimal point or comma; 0 for any other text.
-double number_in(std::string cell) {
-  std::ranges::replace(cell, ',', '.');
-  return read_number(cell).value_or(0);
-}
-
-// "12" for "Participant 12".
-std::string participant_id(const std::string& cell) { return cell.substr(cell.find_last_not_of("0123456789") + 1); }
+// Moodle compares the time of its own grade with "Last modified (grade)", where "-" counts as the earliest time. A
+// later date would also replace the grades that a teacher has adjusted, so the teacher decides in the upload form.
+constexpr std::string_view kMoodleOverride =
+    "unless you select \"Allow updating records that have been modified more recently in Moodle than in the "
+    "spreadsheet\" in the upload form";
 
 // Without the characters that Moodle drops or replaces in the name of a folder.
 std::string comparable_name(const std::string& name) {
@@ -33,12 +29,41 @@ std::string comparable_name(const std::string& name) {
   return std::regex_replace(name, kDropped, "");
 }
 
-// The group precedes the grade, unless the marker is between them. The name and the status come earlier.
-bool is_group_of(const GradeRow& row, const Cells& student, std::size_t grade_column) {
-  const std::string group = comparable_name(cell_in(row, "student"));
-  for (std::size_t column = std::max<std::size_t>(grade_column, 4) - 2; column < grade_column; ++column)
-    if (!group.empty() && comparable_name(student[column]) == group) return true;
-  return false;
+// Compares the ids in the identifier's column, and the names in any other.
+bool is_submission_of(const GradeRow& row, const Cells& student, const Worksheet& sheet, std::size_t column) {
+  if (column == sheet.identifier_column) return participant_id(student[column]) == cell_in(row, "student_id");
+  const std::string name = comparable_name(cell_in(row, "student"));
+  return !name.empty() && comparable_name(student[column]) == name;
+}
+
+// The id of a group can equal that of a participant, so one column matches all submissions to their students.
+std::size_t matching_column(const Worksheet& sheet, const std::vector<GradeRow>& rows) {
+  const auto student_of = [&](const GradeRow& row, std::size_t column) {
+    return std::ranges::find_if(sheet.students,
+                                [&](const Cells& student) { return is_submission_of(row, student, sheet, column); });
+  };
+  const auto none = sheet.students.end();
+  std::size_t best = sheet.identifier_column;
+  auto most = std::ranges::count_if(rows, [&](const GradeRow& row) { return student_of(row, best) != none; });
+  for (const std::size_t column : sheet.possible_group_columns) {
+    std::set<std::string> names;
+    for (const Cells& student : sheet.students) names.insert(comparable_name(student[column]));
+    names.erase("");
+    int listed = 0, agreeing = 0, disagreeing = 0;
+    for (const GradeRow& row : rows) {
+      if (!names.contains(comparable_name(cell_in(row, "student")))) continue;
+      ++listed;
+      if (const auto student = student_of(row, sheet.identifier_column); student != none)
+        ++(is_submission_of(row, *student, sheet, column) ? agreeing : disagreeing);
+    }
+    // Names that agree with the ids are the students' own, and two students can share one.
+    const bool holds_groups =
+        std::ranges::count(sheet.likely_group_columns, column) > 0 || agreeing == 0 || disagreeing > 0;
+    if (!holds_groups || listed == 0 || listed < most) continue;
+    best = column;
+    most = listed;
+  }
+  return best;
 }
 
 void leave_out(Gradebook& book, const std::string& name, std::string_view reason) {
@@ -70,24 +95,25 @@ std::vector<GradeRow> graded_rows(const std::vector<GradeRow>& rows, std::string
 }
 
 void fill_worksheet(const Worksheet& sheet, const std::vector<GradeRow>& rows, Gradebook& book) {
-  const auto matches = [&](const GradeRow& row, const Cells& student, bool by_group) {
-    return by_group ? is_group_of(row, student, sheet.grade_column)
-                    : participant_id(student.front()) == cell_in(row, "student_id");
-  };
-  const auto is_listed = [&](const GradeRow& row, bool by_group) {
-    return std::ranges::any_of(sheet.students, [&](const Cells& student) { return matches(row, student, by_group); });
-  };
-  // The id of a group can equal that of a participant, so all rows are matched in the same way.
-  const bool by_group = std::ranges::count_if(rows, [&](const GradeRow& row) { return is_listed(row, true); }) >=
-                        std::ranges::count_if(rows, [&](const GradeRow& row) { return is_listed(row, false); });
+  const std::size_t column = matching_column(sheet, rows);
+  if (column != sheet.identifier_column)
+    book.notes.push_back("submissions are matched by the column " + in_quotes(sheet.headings[column]));
   for (const GradeRow& row : rows)
-    if (!is_listed(row, by_group)) leave_out(book, cell_in(row, "submission"), "it is not in the worksheet");
-  Worksheet filled{sheet.headings};
+    if (std::ranges::none_of(sheet.students,
+                             [&](const Cells& one) { return is_submission_of(row, one, sheet, column); }))
+      leave_out(book, cell_in(row, "submission"), "it is not in the worksheet");
+  const auto uploaded = [&](const Cells& all) {
+    Cells cells;
+    for (const std::size_t at : sheet.upload_columns) cells.push_back(all[at]);
+    return cells;
+  };
+  Worksheet filled{uploaded(sheet.headings)};
   bool is_scaled = false;
   for (Cells student : sheet.students) {
-    const auto is_own = [&](const GradeRow& row) { return matches(row, student, by_group); };
+    const auto is_own = [&](const GradeRow& row) { return is_submission_of(row, student, sheet, column); };
     if (const auto count = std::ranges::count_if(rows, is_own); count != 1) {
-      leave_out(book, fmt::format("{} ({})", student[0], student[1]),
+      const std::string &identifier = student[sheet.identifier_column], &name = student[sheet.name_column];
+      leave_out(book, name == identifier ? name : fmt::format("{} ({})", identifier, name),
                 count == 0 ? "no graded submission" : "several groups have the name of this student's group");
       continue;
     }
@@ -96,68 +122,16 @@ void fill_worksheet(const Worksheet& sheet, const std::vector<GradeRow>& rows, G
     is_scaled = is_scaled || points_max != sheet.grade_max;
     student[sheet.grade_column] =
         fmt::format("{:.2f}", number_in(cell_in(row, "points")) * sheet.grade_max / points_max);
-    filled.students.push_back(student);
+    filled.students.push_back(uploaded(student));
   }
   if (is_scaled) book.notes.push_back(fmt::format("points are scaled to the maximum grade of {}", sheet.grade_max));
-  if (!filled.students.empty()) book.csv = filled.csv();
+  if (filled.students.empty()) return;
+  book.notes.push_back(fmt::format("Moodle skips each student who was graded there after the worksheet's download, {}",
+                                   kMoodleOverride));
+  book.csv = filled.csv();
 }
 
 }  // namespace
-
-std::string Worksheet::csv() const {
-  std::string text = csv_line(headings);
-  for (const Cells& student : students) text += csv_line(student);
-  return text;
-}
-
-// Moodle translates the headings, so columns are recognised by their cells.
-tl::expected<Worksheet, std::string> read_worksheet(const std::string& path) {
-  const auto bytes = output::file_content(path);
-  if (!bytes) return tl::unexpected(fmt::format("cannot read {}", path));
-  const auto table = Table::open(path, *bytes, [](const ColumnHeading& heading) { return !heading.words.empty(); });
-  if (!table) return tl::unexpected(table.error().text);
-  std::vector<std::size_t> positions(table->headings().size());
-  std::iota(positions.begin(), positions.end(), 0);
-  const auto columns = table->read(positions);
-  if (!columns) return tl::unexpected(columns.error().text);
-  const auto refuse = [&](int line, std::string_view problem) {
-    return tl::unexpected(
-        fmt::format("{}:{}: {}; expected the grading worksheet as Moodle wrote it", path, line, problem));
-  };
-  if (columns->empty() || columns->front().cells.empty()) return refuse(table->header_line(), "there are no students");
-  const Cells& identifiers = columns->front().cells;
-  for (std::size_t i = 0; i < identifiers.size(); ++i)
-    if (const std::string id = participant_id(identifiers[i]); id.empty() || id == identifiers[i])
-      return refuse(columns->front().lines[i], in_quotes(identifiers[i]) + " is no identifier like 'Participant 12'");
-
-  Worksheet sheet{{}, std::vector<Cells>(identifiers.size())};
-  // The grade precedes the maximum, which is the same for everyone and is followed by words.
-  const auto is_grade = [](const std::string& cell) { return cell.find_first_not_of("0123456789.,") == cell.npos; };
-  for (std::size_t at = 2; at + 1 < columns->size(); ++at) {
-    const Cells& cells = (*columns)[at].cells;
-    const std::string& next = (*columns)[at + 1].cells.front();
-    const double first = number_in(cells.front());
-    if (first > 0 && std::ranges::count(cells, first, number_in) == std::ssize(cells) &&
-        std::ranges::all_of((*columns)[at - 1].cells, is_grade) && !is_grade(next)) {
-      sheet.grade_column = at - 1;
-      sheet.grade_max = first;
-    }
-  }
-  if (sheet.grade_column == 0)
-    return refuse(table->header_line(), "no grade is followed by a maximum in points (a scale is not supported)");
-  // Moodle needs "Last modified (grade)". It would also import the feedback, which must stay as it is there.
-  const auto is_date = [](const std::string& cell) {
-    return cell == "-" || std::ranges::count_if(cell, ascii::is_digit) > 6;
-  };
-  for (const std::size_t at : positions) {
-    const ColumnHeading& heading = table->headings()[at];
-    const Cells& cells = (*columns)[at].cells;
-    if (at > sheet.grade_column + 2 && !heading.is_bracketed && !std::ranges::all_of(cells, is_date)) continue;
-    sheet.headings.push_back(heading.text);
-    for (std::size_t i = 0; i < cells.size(); ++i) sheet.students[i].push_back(cells[i]);
-  }
-  return sheet;
-}
 
 Gradebook moodle_gradebook(const std::vector<GradeRow>& rows, const std::optional<Worksheet>& worksheet) {
   Gradebook book;
@@ -175,6 +149,7 @@ Gradebook moodle_gradebook(const std::vector<GradeRow>& rows, const std::optiona
           {"Participant " + row["student_id"], row["student"], row["points"], row["points_max"], "-"});
   if (sheet.students.empty()) return book;
   book.notes.emplace_back("for groups, another maximum grade or a Moodle that is not in English, add --worksheet");
+  book.notes.push_back(fmt::format("Moodle skips each student who already has a grade there, {}", kMoodleOverride));
   book.csv = sheet.csv();
   return book;
 }

@@ -5,24 +5,10 @@
 #include <string>
 #include <vector>
 
-#include <tl/expected.hpp>
-
 #include "exercise/grade_table.h"
+#include "exercise/worksheet.h"
 
 namespace orrery::exercise {
-
-// Moodle's grading worksheet, in any language.
-struct Worksheet {
-  std::vector<std::string> headings;
-  std::vector<std::vector<std::string>> students = {};  // the first cell is the identifier
-  std::size_t grade_column = 0;
-  double grade_max = 0;
-
-  std::string csv() const;
-};
-
-// The error is one line.
-tl::expected<Worksheet, std::string> read_worksheet(const std::string& path);
 
 // A student without points has no line, because an empty cell would erase a grade in Canvas.
 struct Gradebook {

@@ -52,17 +52,34 @@ void write_copy(const fs::path& path, const std::string& content) {
   fs::permissions(path, kPublicPermissions);
 }
 
-std::string without_spaces(std::string text) {
-  std::erase_if(text, [](unsigned char c) { return std::isspace(c) != 0; });
-  return text;
+// Python source without its comments, docstrings and white space, in which the versions of a skeleton differ.
+std::string bare_code(std::string_view source) {
+  if (source.starts_with("\xEF\xBB\xBF")) source.remove_prefix(3);
+  std::string code;
+  for (bool starts_line = true; !source.empty();) {
+    const char first = source.front();
+    std::size_t size = first == '#' ? source.find_first_of("\r\n") : 1;
+    bool is_code = first != '#' && std::isspace(static_cast<unsigned char>(first)) == 0;
+    if (first == '"' || first == '\'') {
+      const std::string quote(source.starts_with(std::string(3, first)) ? 3 : 1, first);
+      for (size = quote.size(); size < source.size() && !source.substr(size).starts_with(quote); ++size)
+        if (source[size] == '\\') ++size;
+      size += quote.size();
+      is_code = !starts_line || quote.size() == 1;
+    }
+    if (is_code) code += source.substr(0, size);
+    starts_line = first == '\n' || (starts_line && !is_code);
+    source.remove_prefix(std::min(size, source.size()));
+  }
+  std::erase_if(code, [](unsigned char c) { return std::isspace(c) != 0; });
+  return code;
 }
 
 class Unpacker {
  public:
   Unpacker(const Exercise& exercise, const fs::path& copy) : exercise_(exercise), copy_(copy) {
     for (const Part& part : exercise.parts)
-      if (const auto text = output::file_content(exercise.folder / part.skeleton))
-        skeletons_.insert(without_spaces(*text));
+      if (const auto text = output::file_content(exercise.folder / part.skeleton)) skeletons_.insert(bare_code(*text));
   }
 
   Unpacked run(const Submission& submission) && {
@@ -82,6 +99,7 @@ class Unpacker {
           notes.push_back(name + " is the unchanged skeleton");
         else if (is_named(name, file) && content != result_.files.at(program))
           passed_over_.insert(name);
+    passed_over_.merge(unused_programs());
     if (!passed_over_.empty()) notes.push_back("not graded: " + some_of(passed_over_));
     result_.note = single_line(fmt::format("{}", fmt::join(notes, "; ")));
     return std::move(result_);
@@ -90,9 +108,7 @@ class Unpacker {
  private:
   using Members = std::map<std::string, std::string>;  // as in Submission
 
-  bool is_skeleton(const std::string& name) const {
-    return skeletons_.contains(without_spaces(result_.files.at(name)));
-  }
+  bool is_skeleton(const std::string& name) const { return skeletons_.contains(bare_code(result_.files.at(name))); }
 
   void read(const Submission& submission) {
     const fs::path& source = submission.source;
@@ -175,6 +191,18 @@ class Unpacker {
     return found;
   }
 
+  // One of these may be the student's work, if the graded file is a skeleton whose code has changed since.
+  Names unused_programs() const {
+    Names unused = result_.programs.empty() ? Names() : main_modules();
+    for (const auto& chosen : result_.programs) {
+      for (const fs::path& used : program_files(copy_ / chosen.second)) unused.erase(used.lexically_relative(copy_));
+      std::erase_if(unused, [&](const std::string& name) {
+        return is_skeleton(name) || result_.files.at(name) == result_.files.at(chosen.second);
+      });
+    }
+    return unused;
+  }
+
   // Never chooses between different candidates: the wrong one would cost the student points.
   tl::expected<std::string, std::string> find_program(const std::string& file) const {
     const Files& files = result_.files;
@@ -205,7 +233,7 @@ class Unpacker {
   Unpacked result_;
   Names others_;                     // files that are not read
   Names passed_over_;                // files that may hold another version of a program
-  std::set<std::string> skeletons_;  // their texts, without spaces
+  std::set<std::string> skeletons_;  // as bare_code() gives them
   std::size_t program_bytes_ = 0, archive_bytes_ = 0, inner_archives_ = 0;
 };
 

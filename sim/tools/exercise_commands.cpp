@@ -242,6 +242,8 @@ ExitCode grade_command(const ExerciseOptions& options) {
   for (const std::string& stray : all.strays)
     grade_note("not graded, because its name is that of no student: " + stray);
   for (const std::string& name : all.not_given) grade_note("not graded, because no argument names it: " + name);
+  for (const exercise::Submission& one : submissions)
+    if (!one.doubt.empty()) grade_note(fmt::format("{}: {}", one.name, one.doubt));
   if (worksheet &&
       std::ranges::count(submissions, std::string(exercise::kMoodle), &exercise::Submission::platform) == 0)
     return refuse("grade", "--worksheet needs submissions from a Moodle download");

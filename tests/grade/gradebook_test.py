@@ -62,6 +62,23 @@ class Gradebooks(OneStageTest):
                           ",15,,,,0", "libo,12,,,,3", "ray,14,,,,3", "team_1,13,,,,0"])
         self.assertRegex(notes, "(?s)left out in.zip/ng_16.*left out in.zip/anon_x7Kp2")
 
+    @suite.sampled
+    def test_a_numbered_group_of_canvas_is_one_submission(self) -> None:
+        group = {"group_7_3021_88_solution.py": GOOD + "import limits", "group_7_3021_89_limits.py": ""}
+        downloads = [
+            (group | {"lab_204_3022_90_solution.py": GOOD, "lab_5_3023_text.html": ""},
+             [("group_7", "3021", "3"), ("lab_204", "3022", "3"), ("lab_5", "3023", "")]),
+            (group | {"a_101_3020_solution.py": GOOD}, [("a", "101", "3"), ("group_7", "3021", "3")]),
+            ({"lab_7_3021_88_solution.py": GOOD}, [("lab_7", "3021", "3")]),
+            ({"lab_7_LATE_3021_88_solution.py": GOOD}, [("lab_7", "3021", "3")]),
+            ({"a_7_88_1_solution.py": GOOD, "a_7_89_2_notes.txt": ""}, [("a", "7", "3")])]
+        for files, rows in suite.sample(downloads, 5):
+            for folder in ("in", "out"):
+                shutil.rmtree(self.folder / folder, ignore_errors=True)
+            notes = self.notes(self.download(files))
+            self.assertEqual(self.cells("grades.csv", "student", "student_id", "points"), rows)
+            self.assertEqual("is ambiguous" in notes, "lab_7_3021_88_solution.py" in files)
+
     @suite.long
     def test_each_member_gets_the_grade_of_the_group_and_not_of_its_id(self) -> None:
         packed = self.download({f"{group}_assignsubmission_file/solution.py": text for group, text in

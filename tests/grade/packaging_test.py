@@ -7,7 +7,7 @@ import warnings
 import zipfile
 
 import suite
-from small_exercise import ExerciseTest, proxy
+from small_exercise import SCENARIO, ExerciseTest, proxy
 
 GOOD, HALF = proxy(), proxy(backends=1)
 WITH_HELPER = proxy(on_start="import helper")
@@ -66,6 +66,25 @@ class Packaging(ExerciseTest):
         self.assertEqual([row["points"] for row in rows], ["10", "10", "10", "0", "3"])
         self.assertEqual([row["note"] for row in rows[3:]],
                          ["solution.py is the unchanged skeleton", "not graded: solution (1).py"])
+
+    def test_an_earlier_skeleton_never_hides_the_work(self) -> None:
+        self.write("task/skeleton.py", '"""Write a proxy."""\n' + proxy(0, "self.mark = '#1'  # TODO"))
+        reworded = '\ufeff"""Write it.\nSee "task.md".\n"""\n' + proxy(0, "self.mark = '#1'  # It's yours.")
+        rows = self.rows(*(self.write(f"{number}.zip", zipped({"solution.py": old, "mine.py": GOOD}))
+                           for number, old in enumerate([reworded, proxy(0, "self.mark = '#2'")])), codes=(1,))
+        self.assertEqual([(row["points"], row["note"]) for row in rows],
+                         [("10", "graded mine.py as solution.py; solution.py is the unchanged skeleton"),
+                          ("0", "not graded: mine.py")])
+
+    def test_an_exercise_that_never_runs_a_file_is_refused(self) -> None:
+        self.write("task/crash.yaml", SCENARIO.replace("kind: program", "kind: service"))
+        for command in (["validate", "task"], ["grade", "task", self.write("a.py", "raise SystemExit(1)")]):
+            self.assertRegex(self.orrery(*command, codes=(2,)).stderr, "exercise.yaml:6:.*'proxy' of `kind: program`")
+        self.use_two_groups()
+        self.write("task/calm.yaml", SCENARIO)
+        self.orrery("validate", "task")
+        self.write("task/crash.yaml", SCENARIO)
+        self.assertRegex(self.orrery("validate", "task", codes=(2,)).stderr, "exercise.yaml:3:.*no stage runs back.py")
 
     def test_a_packaging_problem_is_not_a_zero(self):
         problems = {
