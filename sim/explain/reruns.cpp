@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "explain/inquiry.h"
+#include "patterns/presets.h"
 #include "patterns/registry.h"
 #include "run/captions.h"
 #include "run/run.h"
@@ -86,7 +87,14 @@ RunBody Reruns::body_of(const Trial& trial, const Scenario& changed) const {
 tl::expected<Scenario, Diagnostics> Reruns::load(const Trial& trial) const {
   LoadOptions options{scenario_.variant, scenario_.overrides};
   options.overrides.insert(options.overrides.end(), trial.overrides.begin(), trial.overrides.end());
-  return parsed_.load(options);
+  auto changed = parsed_.load(options);
+  if (!changed) return changed;
+  // A remedy must be possible in the real product.
+  for (const Diagnostic& warning : changed->warnings)
+    if (warning.note.find(kProductRefusalNote) != std::string::npos &&
+        std::ranges::count(scenario_.warnings, warning.text, &Diagnostic::text) == 0)
+      return tl::unexpected(Diagnostics(warning));
+  return changed;
 }
 
 std::string Reruns::objection(const Trial& trial) const {

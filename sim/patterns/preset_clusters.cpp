@@ -5,6 +5,15 @@
 
 namespace orrery::products {
 
+namespace {
+
+Objection warning_below_millisecond(Product product, std::string_view name) {
+  return warning_if(product.duration(name) < Duration::milliseconds(1), name,
+                    fmt::format("the product requires {} to be at least 1ms", name));
+}
+
+}  // namespace
+
 // etcd 3.4.23: embed/config.go (Validate, ElectionTicks), etcdserver/raft.go and server.go, lease/lessor.go.
 Preset etcd_version(std::string_view name, std::string_view help, std::string_view pre_vote) {
   return {name,
@@ -12,7 +21,7 @@ Preset etcd_version(std::string_view name, std::string_view help, std::string_vi
           "",
           help,
           {{"election-timeout", "1s", "ms", "", duration, "5ms..50s"},
-           {"heartbeat-interval", "100ms", "ms", "heartbeat", duration, "1ms.."},
+           {"heartbeat-interval", "100ms", "ms", "heartbeat"},
            {"pre-vote", pre_vote, "", "pre_vote"},
            {"snapshot-count", "100000", "", "snapshot_after", integer, "0.. 0=100000"},
            {"unsafe-no-fsync", "false", "", "", boolean}},
@@ -35,10 +44,11 @@ Preset etcd_version(std::string_view name, std::string_view help, std::string_vi
            {"random_phase", "true"},
            {"history", "0"},
            {"pipeline", "512"}},
-          [](Product product) -> Objection {
-            if (product.duration("election-timeout") >= product.duration("heartbeat-interval") * 5) return {};
-            return {"election-timeout,heartbeat-interval",
-                    "election-timeout must be at least 5 times heartbeat-interval, as in etcd"};
+          [](Product product) -> Objections {
+            return {error_if(product.duration("election-timeout") < product.duration("heartbeat-interval") * 5,
+                             "election-timeout,heartbeat-interval",
+                             "election-timeout must be at least 5 times heartbeat-interval, as in etcd"),
+                    warning_below_millisecond(product, "heartbeat-interval")};
           },
           {},
           {{"the shorter first election timeout of a member that starts", "restart rolling-restart"}}};
@@ -82,7 +92,7 @@ Preset mongodb() {
           "weaker write concerns are not modelled, and the first election waits for a timeout. `activation_time` "
           "depends on the machine",
           {{"electionTimeoutMillis", "10s", "ms", "", duration, "1ms.."},
-           {"heartbeatIntervalMillis", "2s", "ms", "heartbeat", duration, "1ms.."}},
+           {"heartbeatIntervalMillis", "2s", "ms", "heartbeat"}},
           {{"election_timeout", "electionTimeoutMillis",
             [](Product product) {
               const Duration timeout = product.duration("electionTimeoutMillis");
@@ -91,7 +101,7 @@ Preset mongodb() {
            {"pre_vote", "true"},
            {"check_quorum", "true"},
            {"activation_time", "uniform 400ms..1200ms"}},
-          nullptr,
+          [](Product product) { return Objections{warning_below_millisecond(product, "heartbeatIntervalMillis")}; },
           {},
           {{"the further 10s until writes resume if the primary falls silent", "pause crash isolate partition"}}};
 }

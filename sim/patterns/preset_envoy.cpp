@@ -76,18 +76,19 @@ Preset envoy() {
            {"call.retry.jitter", "full"},
            {"call.retry.previous_hosts", "allow"},
            {"call.retry.non_idempotent", "always"}},
-          [](Product product) -> Objection {
+          [](Product product) -> Objections {
             const bool has_policy = product.integer("num_retries") > 1 || product.text("base_interval") != "25ms" ||
                                     product.has("max_interval");
-            if (has_policy && product.word("retry_on") == "none")
-              return {"num_retries,base_interval,max_interval", "Envoy does not retry without retry_on: add it"};
-            if (product.has("max_interval") && product.duration("max_interval") < product.duration("base_interval"))
-              return {"max_interval", "Envoy requires max_interval to be at least base_interval"};
-            if (kRetriesStatuses(product) == (product.word("retriable_status_codes") == "none"))
-              return {"retriable_status_codes,retry_on",
-                      "retriable_status_codes and `retry_on: retriable-status-codes` need each other"};
-            const Objection status = unknown_word(product, "retriable_status_codes", kStatuses);
-            return status.text.empty() ? unknown_word(product, "retry_on", kConditions) : status;
+            return {error_if(has_policy && product.word("retry_on") == "none", "num_retries,base_interval,max_interval",
+                             "Envoy does not retry without retry_on: add it"),
+                    error_if(product.has("max_interval") &&
+                                 product.duration("max_interval") < product.duration("base_interval"),
+                             "max_interval", "Envoy requires max_interval to be at least base_interval"),
+                    error_if(kRetriesStatuses(product) == (product.word("retriable_status_codes") == "none"),
+                             "retriable_status_codes,retry_on",
+                             "retriable_status_codes and `retry_on: retriable-status-codes` need each other"),
+                    unknown_word(product, "retriable_status_codes", kStatuses),
+                    unknown_word(product, "retry_on", kConditions)};
           },
           // router/router.cc drops a per-try timeout that is not shorter.
           {{"per_try_timeout", "a longer 'timeout'",

@@ -48,47 +48,51 @@ Preset kafka_producer() {
   static constexpr auto attempt = [](Product product) {
     return product.duration("linger.ms") + product.duration("request.timeout.ms");
   };
-  return {"kafka",
-          "publisher",
-          "",
-          "The Java producer of Apache Kafka 4.1",
-          {{"acks", "all", "", "acks", text, "0=none 1=leader -1=all"},
-           {"enable.idempotence", "none", "", "idempotent"},
-           {"linger.ms", "5ms", "ms", "linger"},
-           {"batch.size", "16KiB", "B", "batch_size", size, "0B..2147483647B"},
-           {kMaxInFlight, "5", "", "in_flight", integer, "1..2147483647"},
-           {"request.timeout.ms", "30s", "ms", "request_timeout"},
-           {"delivery.timeout.ms", "120s", "ms", "delivery_timeout"},
-           {"transaction.timeout.ms", "60s", "ms", "transaction_timeout"},
-           {"metadata.max.age.ms", "5min", "ms", "metadata_age", duration, "0=100ms"},
-           {"max.block.ms", "60s", "ms", "metadata_timeout"},
-           {"retry.backoff.ms", "100ms", "ms", "", duration, "0ms.."},
-           {"retry.backoff.max.ms", "1s", "ms", "", duration, "0ms.."}},
-          {{"delivery_timeout", "delivery.timeout.ms",
-            [](Product product) {
-              return duration_text(std::max(product.duration("delivery.timeout.ms"), attempt(product)));
-            }},
-           {"retry_backoff", "retry.backoff.ms,retry.backoff.max.ms",
-            [](Product product) {
-              const Duration longest = product.duration("retry.backoff.max.ms");
-              return range_text(std::min(product.duration("retry.backoff.ms"), longest), longest);
-            }},
-           {"retry_timing", "kafka"},
-           {"batch_until", "sent"}},
-          [](Product product) -> Objection {
-            const bool is_idempotent = !product.has("enable.idempotence") || product.boolean("enable.idempotence");
-            if (is_idempotent && product.has("enable.idempotence") && product.word("acks") != "all")
-              return {"enable.idempotence", "enable.idempotence requires acks: all, as in Kafka"};
-            if (is_idempotent && product.integer(kMaxInFlight) > 5)
-              return {kMaxInFlight, "more than 5 requests in flight require enable.idempotence: false, as in Kafka"};
-            if (!product.is_given("delivery.timeout.ms") || product.duration("delivery.timeout.ms") >= attempt(product))
-              return {};
-            return {"delivery.timeout.ms", "delivery.timeout.ms must be at least linger.ms plus request.timeout.ms (" +
-                                               duration_text(attempt(product)) + "), as in Kafka"};
-          },
-          {},
-          {{"reconnect.backoff.ms, or that one timeout fails all requests to that broker", "retried"},
-           {"buffer.memory, or that send() blocks the application while it waits", "gave_up"}}};
+  return {
+      "kafka",
+      "publisher",
+      "",
+      "The Java producer of Apache Kafka 4.1",
+      {{"acks", "all", "", "acks", text, "0=none 1=leader -1=all"},
+       {"enable.idempotence", "none", "", "idempotent"},
+       {"linger.ms", "5ms", "ms", "linger"},
+       {"batch.size", "16KiB", "B", "batch_size", size, "0B..2147483647B"},
+       {kMaxInFlight, "5", "", "in_flight", integer, "1..2147483647"},
+       {"request.timeout.ms", "30s", "ms", "request_timeout"},
+       {"delivery.timeout.ms", "120s", "ms", "delivery_timeout"},
+       {"transaction.timeout.ms", "60s", "ms", "transaction_timeout"},
+       {"metadata.max.age.ms", "5min", "ms", "metadata_age", duration, "0=100ms"},
+       {"max.block.ms", "60s", "ms", "metadata_timeout"},
+       {"retry.backoff.ms", "100ms", "ms", "", duration, "0ms.."},
+       {"retry.backoff.max.ms", "1s", "ms", "", duration, "0ms.."}},
+      {{"delivery_timeout", "delivery.timeout.ms",
+        [](Product product) {
+          const Duration timeout = product.duration("delivery.timeout.ms");
+          return duration_text(product.is_given("delivery.timeout.ms") ? timeout : std::max(timeout, attempt(product)));
+        }},
+       {"retry_backoff", "retry.backoff.ms,retry.backoff.max.ms",
+        [](Product product) {
+          const Duration longest = product.duration("retry.backoff.max.ms");
+          return range_text(std::min(product.duration("retry.backoff.ms"), longest), longest);
+        }},
+       {"retry_timing", "kafka"},
+       {"batch_until", "sent"}},
+      [](Product product) -> Objections {
+        const bool is_idempotent = !product.has("enable.idempotence") || product.boolean("enable.idempotence");
+        return {warning_if(is_idempotent && product.has("enable.idempotence") && product.word("acks") != "all",
+                           "enable.idempotence", "Kafka requires acks: all with enable.idempotence"),
+                warning_if(is_idempotent && product.integer(kMaxInFlight) > 5, kMaxInFlight,
+                           "Kafka requires enable.idempotence: false for more than 5 requests in flight; an idempotent "
+                           "producer sends at most 5"),
+                warning_if(product.is_given("delivery.timeout.ms") &&
+                               product.duration("delivery.timeout.ms") < attempt(product),
+                           "delivery.timeout.ms",
+                           "Kafka requires delivery.timeout.ms to be at least linger.ms plus request.timeout.ms (" +
+                               duration_text(attempt(product)) + ")")};
+      },
+      {},
+      {{"reconnect.backoff.ms, or that one timeout fails all requests to that broker", "retried"},
+       {"buffer.memory, or that send() blocks the application while it waits", "gave_up"}}};
 }
 
 // Kafka 4.0: ConsumerConfig.java. The two limits of a session are the broker's, from GroupCoordinatorConfig.java.
@@ -117,14 +121,14 @@ Preset kafka_consumer() {
        {"", "after", "", "commit"}},
       {{"commit_every", "enable.auto.commit,auto.commit.interval.ms",
         [](Product product) { return std::string(commits(product) ? product.text("auto.commit.interval.ms") : ""); }}},
-      [](Product product) -> Objection {
+      [](Product product) -> Objections {
         const Duration least = product.duration("group.min.session.timeout.ms"),
                        most = product.duration("group.max.session.timeout.ms");
-        if (const Duration session = product.duration("session.timeout.ms"); least <= session && session <= most)
-          return {};
-        return {"session.timeout.ms",
-                "a broker refuses a session.timeout.ms outside " + range_text(least, most) +
-                    "; if yours has another group.min.session.timeout.ms or group.max.session.timeout.ms, add it here"};
+        const Duration session = product.duration("session.timeout.ms");
+        return {warning_if(
+            session < least || session > most, "session.timeout.ms",
+            "a broker refuses a session.timeout.ms outside " + range_text(least, most) +
+                "; if yours has another group.min.session.timeout.ms or group.max.session.timeout.ms, add it here")};
       },
       {{"auto.commit.interval.ms", "'enable.auto.commit' and 'commit: after'", commits}}};
 }

@@ -7,6 +7,11 @@ namespace {
 
 bool is_synchronous_mode(Product product) { return product.boolean("synchronous_mode"); }
 
+bool has_valid_wal_keep_size(Product product) { return product.size("wal_keep_size") >= (16 << 20); }
+
+// Patroni replaces an invalid wal_keep_size by its default, which a small simulated disk cannot hold.
+bool has_small_disk(Product product) { return product.has("log.disk") && product.size("log.disk") <= (128 << 20); }
+
 // Later versions: config.py, _validate_and_adjust_timeouts. 3.0.2 takes any values.
 bool has_adjusted_timers(Product product) {
   const double ttl = product.duration("ttl").seconds(), retry = product.duration("retry_timeout").seconds();
@@ -33,7 +38,8 @@ Preset patroni() {
            {"synchronous_mode_strict", "false", "", "", boolean},
            {"synchronous_node_count", "1", "", "synchronous_standbys"},
            {"fsync", "true", "", "", boolean},
-           {"", "asynchronous", "", "commit"}},
+           {"", "asynchronous", "", "commit"},
+           {"", "none", "", "log.disk"}},
           {{"commit", "synchronous_mode",
             [](Product product) -> std::string { return is_synchronous_mode(product) ? "synchronous" : ""; }},
            {"synchronous_strict", "synchronous_mode_strict",
@@ -50,12 +56,15 @@ Preset patroni() {
             [](Product product) -> std::string {
               return product.boolean("synchronous_mode_strict") && product.boolean("use_slots") ? "5s" : "100ms";
             }}},
-          nullptr,
+          [](Product product) -> Objections {
+            return {warning_if(!has_valid_wal_keep_size(product) && has_small_disk(product), "wal_keep_size",
+                               "Patroni requires wal_keep_size to be at least 16MB")};
+          },
           {{"synchronous_mode_strict", "'synchronous_mode'", is_synchronous_mode},
            {"synchronous_node_count", "'synchronous_mode'",
             [](Product product) { return is_synchronous_mode(product) || product.word("commit") != "asynchronous"; }},
            {"wal_keep_size", "a value of at least 16MB",
-            [](Product product) { return product.size("wal_keep_size") >= (16 << 20); }}},
+            [](Product product) { return has_valid_wal_keep_size(product) || has_small_disk(product); }}},
           {{"how Patroni 3.2 and later adjust the timers to ttl >= 20, retry_timeout >= 3 and loop_wait + 2 * "
             "retry_timeout "
             "<= ttl",

@@ -78,10 +78,11 @@ Preset nginx() {
         {"status.connect_timeout", "504"},
         {"call.retry.previous_hosts", "exclude"},
         {"call.balance", "weighted-round-robin"}},
-       [](Product product) -> Objection {
-         if (product.has("fail_timeout") && product.duration("fail_timeout") % Duration::seconds(1) != Duration())
-           return {"fail_timeout", "fail_timeout must be a whole number of seconds, as in nginx"};
-         return unknown_word(product, "proxy_next_upstream", kConditions);
+       [](Product product) -> Objections {
+         return {warning_if(product.has("fail_timeout") &&
+                                product.duration("fail_timeout") % Duration::seconds(1) != Duration(),
+                            "fail_timeout", "nginx requires fail_timeout to be a whole number of seconds"),
+                 unknown_word(product, "proxy_next_upstream", kConditions)};
        },
        {{"fail_timeout", "'max_fails' above 0", ejects},
         {"proxy_next_upstream_tries", "a condition in 'proxy_next_upstream'", retries}},
@@ -139,10 +140,11 @@ Preset haproxy() {
          }},
         {"health_check.stagger", "true"},
         {"health_check.timeout", "", [](Product product) { return std::string(product.text("inter")); }}},
-       [](Product product) -> Objection {
-         if (lists(product, "retry-on", "none") && listed(product.word("retry-on")).size() > 1)
-           return {"retry-on", "retry-on: 'none' must stand alone, as in HAProxy"};
-         return unknown_word(product, "retry-on", kConditions);
+       [](Product product) -> Objections {
+         return {
+             warning_if(lists(product, "retry-on", "none") && listed(product.word("retry-on")).size() > 1, "retry-on",
+                        "HAProxy requires 'none' to stand alone in retry-on; the other conditions apply here"),
+             unknown_word(product, "retry-on", kConditions)};
        },
        {{"inter,fall,rise,option httpchk", "'check'", checks},
         {"retries,option redispatch", "a condition in 'retry-on'",

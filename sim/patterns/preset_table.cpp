@@ -40,6 +40,14 @@ Objection unknown_word(Product product, std::string_view name, std::string_view 
   return {};
 }
 
+Objection error_if(bool applies, std::string_view settings, std::string message) {
+  return {settings, applies ? std::move(message) : ""};
+}
+
+Objection warning_if(bool applies, std::string_view settings, std::string message) {
+  return {settings, applies ? std::move(message) : "", true};
+}
+
 namespace {
 
 // conf.c and keepalive.c.
@@ -95,7 +103,8 @@ Preset client_go() {
        {"RenewDeadline", "10s", "", "", duration, "1ms.."},
        {"RetryPeriod", "2s", "", "retry_period"},
        {"ReleaseOnCancel", "false", "", "release_on_stop"},
-       {"", "none", "", "renew_deadline"}},
+       {"", "none", "", "renew_deadline"},
+       {"", "kubernetes", "", "recipe"}},
       {{"recipe", "kubernetes"},
        {"lease_duration", "LeaseDuration",
         [](Product product) { return fmt::format("{}s", product.duration("LeaseDuration") / Duration::seconds(1)); }},
@@ -103,12 +112,15 @@ Preset client_go() {
         [](Product product) {
           return duration_text(product.duration("RenewDeadline") + product.duration("RetryPeriod"));
         }}},
-      [](Product product) -> Objection {
+      [](Product product) -> Objections {
+        // With `renew_deadline: none`, the election derives the deadline from the lease.
+        if (product.is_given("renew_deadline") && !product.has("renew_deadline")) return {};
         const Duration deadline = product.duration(product.has("renew_deadline") ? "renew_deadline" : "RenewDeadline");
-        if (deadline >= product.duration("LeaseDuration"))
-          return {"RenewDeadline,renew_deadline,LeaseDuration", "RenewDeadline must be shorter than LeaseDuration"};
-        if (deadline * 5 > product.duration("RetryPeriod") * 6) return {};
-        return {"RetryPeriod,RenewDeadline", "RenewDeadline must be longer than 1.2 times RetryPeriod"};
+        return {
+            error_if(deadline >= product.duration("LeaseDuration") && product.word("recipe") == "kubernetes",
+                     "RenewDeadline,renew_deadline,LeaseDuration", "RenewDeadline must be shorter than LeaseDuration"),
+            warning_if(deadline * 5 <= product.duration("RetryPeriod") * 6, "RetryPeriod,RenewDeadline",
+                       "client-go requires RenewDeadline to be longer than 1.2 times RetryPeriod")};
       },
       {},
       {{"the API server between the candidates and etcd", "call.crash call.kill call.pause call.isolate"},

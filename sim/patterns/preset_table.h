@@ -14,6 +14,10 @@ std::vector<std::string> listed(std::string text);
 std::string translated(const std::string& text, std::string_view table);
 Objection unknown_word(Product product, std::string_view name, std::string_view table);
 
+// No objection unless `applies`.
+Objection error_if(bool applies, std::string_view settings, std::string message);
+Objection warning_if(bool applies, std::string_view settings, std::string message);
+
 Preset etcd_version(std::string_view name, std::string_view help, std::string_view pre_vote);
 Preset zookeeper_server();
 Preset mongodb();

@@ -53,11 +53,16 @@ struct PresetValue {
   std::string (*formula)(const ProductValues& product) = nullptr;
 };
 
-// Why the product refuses a combination of values.
+// Why the product refuses a combination of values. If any release has run that combination, this must be a warning,
+// and the run uses the values as they are given.
 struct Objection {
-  std::string_view settings = {};  // separated by commas; the error is located at the first one that is given
+  std::string_view settings = {};  // separated by commas; the message is located at the first one that is given
   std::string text = {};           // empty: there is no objection
+  bool is_warning = false;
 };
+using Objections = std::vector<Objection>;
+// The note of each such warning.
+inline constexpr std::string_view kProductRefusalNote = "this runs in Orrery, but the product would not accept it";
 
 // Settings that the product ignores unless a condition holds. Giving one causes a warning, and sets nothing.
 struct ProductCondition {
@@ -88,7 +93,7 @@ struct Preset {
   std::string_view help;     // the product and its version
   std::vector<ProductSetting> settings;
   std::vector<PresetValue> values = {};
-  Objection (*objection)(const ProductValues& product) = nullptr;
+  Objections (*objections)(const ProductValues& product) = nullptr;
   std::vector<ProductCondition> conditions = {};
   std::vector<Unmodelled> unmodelled = {};
   ProductSyntax syntax = {};

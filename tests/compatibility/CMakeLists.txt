@@ -10,7 +10,7 @@ if(ORRERY_GUI)
   list(APPEND programs ORRERY_WINDOW=$<TARGET_FILE:orrery_window>)
   orrery_tests_need(orrery_window)
 endif()
-foreach(name aliases names results run_files scenarios)
+foreach(name aliases names presets results run_files scenarios)
   orrery_python_test("compatibility: ${name}" ${name}_test.py ENVIRONMENT ${programs})
 endforeach()
 # The folders that the releases have. scenarios_test.py checks that none is missing.

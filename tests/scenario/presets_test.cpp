@@ -146,9 +146,10 @@ TEST_CASE("a setting that the product ignores causes a warning and sets nothing"
 
 TEST_CASE("an objection is located at the setting that it is about, under either name") {
   for (const char* setting : {"delivery.timeout.ms: 1000", "delivery_timeout: 1s"}) {
-    const auto scenario = try_load(with_group(kProducer + "linger.ms: 9,\n    " + setting));
-    REQUIRE_FALSE(scenario);
-    CHECK(scenario.error().begin()->line == 6);
+    const Scenario scenario = load(with_group(kProducer + "linger.ms: 9,\n    " + setting));
+    REQUIRE(scenario.warnings.size() == 1);
+    CHECK(scenario.warnings.front().line == 6);
+    CHECK(scenario.groups.front().values.duration("delivery_timeout") == 1_s);
   }
 }
 
@@ -182,20 +183,14 @@ TEST_CASE("a product's setting that is wrong or would be ignored is an error at 
            {"kind: etcd, like: etcd-3.4, election-timeout: 400", "at least 5 times"},
            {"kind: etcd, like: etcd-3.4, election-timeout: 900, election_timeout: 1s..2s", "also sets"},
            {"kind: etcd, like: redis", "etcd-3.4"},
-           {kProducer + "enable.idempotence: true, acks: 1", "requires acks: all"},
-           {kProducer + "max.in.flight.requests.per.connection: 6", "enable.idempotence: false"},
-           {kProducer + "delivery.timeout.ms: 30000", "(30.005s)"},
            {kProducer + "linger.ms: 1m", "ambiguous"},
            {kProducer + "linger.ms: unlimited", "expected a duration"},
-           {kConsumer + "session.timeout.ms: 5999", "outside 6s..1800s"},
            {"kind: broker, like: kafka, retention.ms: -2", "at least 0ms"},
            {kElected + "RenewDeadline: 15s }", "shorter than LeaseDuration"},
            {kElected + "renew_deadline: 15s }", "shorter than LeaseDuration"},
-           {kElected + "RetryPeriod: 9s }", "1.2 times"},
            {"kind: ambassador, like: haproxy, timeout server: 1m30s" + call, "one number with one unit"},
            {"kind: ambassador, like: haproxy, timeout server: 25d" + call, "at most"},
            {"kind: ambassador, like: nginx, proxy_next_upstream: http_418" + call, "'http_418' is not modelled"},
-           {"kind: ambassador, like: nginx, fail_timeout: 1500ms" + call, "whole number"},
            {"kind: ambassador, like: envoy, num_retries: 3" + call, "retry_on"},
            {"kind: ambassador, like: haproxy, retries: 1, calls: { other: { retry: none } }", "also sets"}}) {
     INFO(group);

@@ -114,7 +114,7 @@ class PresetWriter {
 
   void apply() {
     for (const ProductSetting& setting : preset_.settings) read(setting);
-    if (preset_.objection != nullptr) report(preset_.objection(product_));
+    if (preset_.objections != nullptr) report(preset_.objections(product_));
     for (const ProductSetting& setting : preset_.settings) drop_if_idle(setting);
     for (const Unmodelled& limit : preset_.unmodelled)
       if (limit.applies == nullptr || limit.applies(product_)) add_caveat(limit.text, limit.when, {});
@@ -126,14 +126,22 @@ class PresetWriter {
   }
 
  private:
-  void report(const Objection& objection) {
-    if (objection.text.empty()) return;
-    const std::vector<std::string_view> names = parts_between(objection.settings, ",");
-    const auto named = std::ranges::find_if(names, [&](std::string_view name) { return places_.contains(name); });
-    load_.reporter.error(named != names.end() ? places_.at(*named) : place_, objection.text);
-    // The defaults take the place of the wrong values, which would cause further errors.
-    product_ = ProductValues(preset_.parameters());
-    given_.clear();
+  void report(const Objections& objections) {
+    for (const Objection& objection : objections) {
+      if (objection.text.empty()) continue;
+      const std::vector<std::string_view> names = parts_between(objection.settings, ",");
+      const auto named = std::ranges::find_if(names, [&](std::string_view name) { return places_.contains(name); });
+      const Place place = named != names.end() ? places_.at(*named) : place_;
+      if (objection.is_warning) {
+        load_.reporter.warning(place, objection.text, std::string(kProductRefusalNote));
+        continue;
+      }
+      load_.reporter.error(place, objection.text);
+      // The defaults take the place of the wrong values, which would cause further errors.
+      product_ = ProductValues(preset_.parameters());
+      given_.clear();
+      return;
+    }
   }
 
   void drop_if_idle(const ProductSetting& setting) {

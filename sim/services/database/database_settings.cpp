@@ -165,7 +165,9 @@ std::string misfit(const GroupSpec& group) {
   if (group.nodes.size() == 1)
     for (const std::string_view path : {"commit", "reads", "replay.time", "replay.delay", "failover.max_lag",
                                         "failover.arbiter", "slots.failover", "feed.wait_for_standbys"})
-      if (is_changed(values, path)) return fmt::format("{} needs a standby: set count to 2 or more", path);
+      // A preset chooses the arbiter for any number of servers.
+      if (is_changed(values, path) && (path != "failover.arbiter" || values.word("like") == "none"))
+        return fmt::format("{} needs a standby: set count to 2 or more", path);
   if (Settings(values, group.nodes.size()).synchronous_standbys >= group.nodes.size())
     return fmt::format("synchronous_standbys must be less than count ({})", group.nodes.size());
   return {};
