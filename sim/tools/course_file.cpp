@@ -1,10 +1,12 @@
 #include "tools/course_file.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "export/lesson/page_parts.h"
 #include "scenario/document/check_form.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
@@ -18,6 +20,7 @@ constexpr language::Key kCourseItemKeys[] = {
     language::value("lesson", ParameterType::text, "", "", "A lesson file, a folder of lessons, or a shipped lesson"),
     language::value("exercise", ParameterType::text, "", "", "An exercise's folder, or a shipped exercise"),
     language::value("scenario", ParameterType::text, "", "", "A scenario file, or a shipped scenario"),
+    language::value("id", ParameterType::text, "", "", "The name of a lesson or exercise in addresses and saved work"),
     language::value("variant", ParameterType::text, "", "", "The variant at which the scenario opens"),
     language::value("summary", ParameterType::text, "", "", "Replaces the text under its title, as for a deadline"),
 };
@@ -32,6 +35,7 @@ constexpr language::Section kCourseUnit{
     .name = "unit", .help = "A week or chapter", .keys = kCourseUnitKeys, .is_literal = true};
 constexpr language::Key kCourseKeys[] = {
     language::required_value("orrery-course", ParameterType::integer, "0..", "Version of the file format; must be 1"),
+    language::value("id", ParameterType::text, "", "", "The name under which browsers save the students' work"),
     language::required_value("title", ParameterType::text, "", "Title of the course"),
     language::value("summary", ParameterType::text, "", "", "Text under the title"),
     language::value("gallery_first", ParameterType::boolean, "false", "", "Open the site at the gallery of patterns"),
@@ -45,9 +49,13 @@ constexpr const language::Section* kCourseFormat[] = {&kCourse, &kCourseUnit, &k
 class CourseReader {
  public:
   CourseReader(const std::filesystem::path& file, Reporter& reporter)
-      : folder_(file.has_parent_path() ? file.parent_path() : "."), reporter_(reporter) {}
+      : folder_(file.has_parent_path() ? file.parent_path() : "."), reporter_(reporter) {
+    course_.path = file;
+  }
 
   tl::expected<Course, std::string> read(const YamlNode& root) {
+    check_id(root);
+    course_.id = text_at(root, "id");
     course_.title = text_at(root, "title");
     course_.summary = text_at(root, "summary");
     course_.is_gallery_first = read_boolean(text_at(root, "gallery_first")).value_or(false);
@@ -60,19 +68,40 @@ class CourseReader {
   }
 
  private:
+  void check_id(const YamlNode& owner) {
+    constexpr std::size_t kLongestId = 64;
+    const YamlNode* id = child(owner, "id");
+    if (id != nullptr && (id->text.empty() || id->text.size() > kLongestId || page::slug_of(id->text) != id->text))
+      reporter_.error(id->place, fmt::format("{} cannot be an id", in_quotes(id->text)),
+                      fmt::format("use up to {} characters: words of a-z and 0-9, joined by '-'", kLongestId));
+  }
+
   void read_item(const YamlNode& item) {
     const auto count = [&](std::string_view key) { return text_at(item, key).empty() ? 0 : 1; };
     if (count("lesson") + count("exercise") + count("scenario") != 1)
       return reporter_.error(item.place, "an item needs exactly one of `lesson`, `exercise` and `scenario`");
     if (count("variant") > count("scenario"))
       return reporter_.error(child(item, "variant")->place, "only a scenario has variants");
+    if (count("id") > 0 && count("scenario") > 0)
+      return reporter_.error(child(item, "id")->place, "only a lesson or an exercise has an id",
+                             "a scenario is identified by its path");
+    check_id(item);
     if (count("lesson") > 0) add_lessons(item, *child(item, "lesson"));
     if (count("exercise") > 0) add_exercise(item, *child(item, "exercise"));
     if (count("scenario") > 0) add_scenario(item, *child(item, "scenario"));
   }
 
   void add(const YamlNode& item, decltype(CourseItem::content) content) {
-    course_.items.push_back({course_.units.size() - 1, std::move(content), text_at(item, "summary")});
+    const std::string id = text_at(item, "id");
+    const auto is_namesake = [&](const CourseItem& other) {
+      const auto *mine = std::get_if<exercise::Exercise>(&content),
+                 *its = std::get_if<exercise::Exercise>(&other.content);
+      const bool is_repeated = mine != nullptr && its != nullptr && mine->name == its->name;
+      return other.id == id && other.content.index() == content.index() && !is_repeated;
+    };
+    if (!id.empty() && std::ranges::any_of(course_.items, is_namesake))
+      reporter_.error(child(item, "id")->place, fmt::format("an earlier item has the id {}", in_quotes(id)));
+    course_.items.push_back({course_.units.size() - 1, std::move(content), text_at(item, "summary"), id});
   }
 
   void report_unknown(const YamlNode& name, std::string_view type, const std::vector<std::string>& shipped) {
@@ -89,6 +118,12 @@ class CourseReader {
 
   void add_lessons(const YamlNode& item, const YamlNode& name) {
     const std::vector<lesson::Entry> own = lesson::find_lessons((folder_ / name.text).string());
+    if (const YamlNode* id = child(item, "id")) {
+      if (own.size() > 1)
+        return reporter_.error(id->place, "several lessons cannot share an id", "list each lesson of the folder");
+      if (id->text == "index" || id->text == "glossary")
+        return reporter_.error(id->place, fmt::format("the site has its own page {}", in_quotes(id->text)));
+    }
     for (const lesson::Entry& entry : own) add(item, entry);
     if (!own.empty()) return;
     std::vector<std::string> shipped;

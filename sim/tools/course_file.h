@@ -21,9 +21,12 @@ struct CourseItem {
   std::size_t unit = 0;  // in Course::units
   std::variant<lesson::Entry, exercise::Exercise, Scenario> content;
   std::string summary;  // empty: that of the content
+  std::string id;       // empty: the name of its file or folder
 };
 
 struct Course {
+  std::string path;
+  std::string id;  // may be empty
   std::string title, summary;
   bool is_gallery_first = false;
   std::vector<CourseUnit> units;

@@ -28,7 +28,9 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/library.h"
+#include "text/json.h"
 #include "tools/course_file.h"
+#include "tools/course_names.h"
 #include "tools/lesson_commands.h"
 
 namespace orrery::cli {
@@ -67,34 +69,23 @@ std::string base64_of(const std::string& bytes) {
       .append((3 - bytes.size() % 3) % 3, '=');
 }
 
-bool is_within(const fs::path& path, const fs::path& folder) {
-  std::error_code error;
-  const fs::path relative = fs::relative(fs::absolute(path), fs::absolute(folder), error);
-  return !relative.empty() && *relative.begin() != "..";
-}
-
 // The files that the page adds to the WebAssembly module's file system.
 class ModuleFiles {
  public:
   // Returns the scenario's name on the site. `text` may differ from its file, and name other inputs.
-  std::string add_scenario(const std::string& path, const std::string& text) {
+  std::string add_scenario(const std::string& path, const std::string& text, CourseNames& names) {
     const ScenarioText scenario = scenario_text_as(text, path);
     const fs::path file = path;
-    // Each folder of the lecturer's stays a folder, because two may have inputs of the same name.
-    std::string name = scenario.name != scenario.path
-                           ? scenario.name
-                           : name_of(file, name_of(scenario.directory, "", "course") + "/", file.stem());
+    std::string name = scenario.name != scenario.path ? scenario.name : names.add_scenario(file, scenario.directory);
     const fs::path target = fs::path(kModuleLibrary) / (name + ".yaml");
     add(target, file);
     add_inputs(scenario, target.parent_path());
     return name;
   }
 
-  // Returns the exercise's name on the site.
-  std::string add_exercise(const exercise::Exercise& one) {
+  void add_exercise(const exercise::Exercise& one, const std::string& site_name) {
     const fs::path file = exercise::exercise_file(one.name);
-    const fs::path folder =
-        fs::path(kModuleLibrary) / name_of(file, "exercises/", fs::canonical(one.folder).filename());
+    const fs::path folder = fs::path(kModuleLibrary) / "exercises" / site_name;
     const exercise::Sources handout = required(exercise::public_sources(one));
     // Without its comments, where a lecturer might note the private seeds.
     files_[folder / exercise::kExerciseFile] =
@@ -107,7 +98,6 @@ class ModuleFiles {
     if (handout.contains(exercise::kTaskFile)) add_with_links(exercise::kTaskFile, handout, folder);
     for (const auto& [name, source] : handout)
       if (!files_.contains(folder / name)) unlinked.insert(fs::proximate(source));
-    return folder.filename();
   }
 
   Json json() const {
@@ -120,16 +110,6 @@ class ModuleFiles {
   std::set<std::string> unlinked;   // mentioned in a task, but left out
 
  private:
-  // The same for the same source, and different for another. It needs no escaping in an address.
-  std::string name_of(const fs::path& source, const std::string& prefix, const std::string& wanted) {
-    const std::string slug = page::slug_of(wanted), first = prefix + (slug.empty() ? "item" : slug);
-    const fs::path identity = fs::canonical(source);
-    std::string name = first;
-    for (int number = 2; sources_.emplace(name, identity).first->second != identity; ++number)
-      name = fmt::format("{}-{}", first, number);
-    return name;
-  }
-
   void add(const fs::path& target, const fs::path& source) {
     const std::string content = content_of(source);
     const auto [entry, is_new] = files_.emplace(target.lexically_normal(), content);
@@ -167,40 +147,46 @@ class ModuleFiles {
   }
 
   std::map<fs::path, std::string> files_;
-  std::map<std::string, fs::path> sources_;  // by name
   std::size_t bytes_ = 0;
 };
 
 // What a course adds to the prebuilt site.
 class Content {
  public:
-  Content(const Course& course, std::uint64_t seed) {
+  Content(const Course& course, std::uint64_t seed, PublishedNames previous = {})
+      : names(course, std::move(previous)),
+        identity_{{"id", names.course_id()}, {"isDerived", course.id.empty()}, {"traits", names.traits()}} {
     Json units = Json::array();
     for (const CourseUnit& unit : course.units) units.push_back({{"title", unit.title}, {"summary", unit.summary}});
-    for (const CourseItem& item : course.items) {
-      Json tile = std::visit([this](const auto& content) { return add(content); }, item.content);
+    for (std::size_t index = 0; index < course.items.size(); ++index) {
+      const CourseItem& item = course.items[index];
+      Json tile = std::visit([&](const auto& content) { return add(content, index); }, item.content);
       if (!item.summary.empty()) tile["summary"] = item.summary;
       units[item.unit]["items"].push_back(std::move(tile));
     }
-    std::vector<CoursePage> places = course_pages(lessons_);
-    for (CoursePage& place : places) add_page(place, &place == &places.back() ? nullptr : &place + 1, seed);
-    pages[kCourseIndex] = course_index(places);
-    pages[kCourseGlossary] = course_glossary(places);
-    element = page::script_text({{"title", course.title},
+    for (CoursePage& place : lessons_) add_page(place, &place == &lessons_.back() ? nullptr : &place + 1, seed);
+    pages[kCourseIndex] = course_index(lessons_);
+    pages[kCourseGlossary] = course_glossary(lessons_);
+    const PublishedNames published = names.published();
+    element = page::script_text({{"identity", identity_},
+                                 {"names", published.items},
+                                 {"aliases", published.aliases},
+                                 {"title", course.title},
                                  {"summary", course.summary},
                                  {"isFirst", !course.is_gallery_first},
                                  {"units", std::move(units)},
                                  {"files", files.json()}});
   }
 
+  CourseNames names;
   ModuleFiles files;
   std::map<std::string, std::string> pages;  // by their name in the folder `course`
   std::string element;
 
  private:
-  Json add(const lesson::Entry& entry) {
-    lessons_.push_back(entry);
-    const std::string file = course_pages(lessons_).back().file;
+  Json add(const lesson::Entry& entry, std::size_t index) {
+    const std::string file = names.item(index) + ".html";
+    lessons_.push_back({entry, file});
     return {{"type", "lesson"},
             {"name", file},
             {"title", entry.title},
@@ -210,8 +196,9 @@ class Content {
             {"extent", entry.minutes > 0 ? fmt::format("{} min", entry.minutes) : ""}};
   }
 
-  Json add(const exercise::Exercise& one) {
-    const std::string name = files.add_exercise(one);
+  Json add(const exercise::Exercise& one, std::size_t index) {
+    const std::string& name = names.item(index);
+    files.add_exercise(one, name);
     exercises_[name] = &one;
     std::string stages;
     for (const exercise::Stage& stage : one.stages) stages += (stages.empty() ? "" : " · ") + stage.title;
@@ -225,8 +212,8 @@ class Content {
             {"extent", counted_noun(one.stages.size(), "stage")}};
   }
 
-  Json add(const Scenario& scenario) {
-    const std::string name = files.add_scenario(scenario.path, scenario.source), &story = scenario.story;
+  Json add(const Scenario& scenario, std::size_t /*index*/) {
+    const std::string name = files.add_scenario(scenario.path, scenario.source, names), &story = scenario.story;
     return {{"type", "scenario"},
             {"name", name},
             {"title", scenario.title.empty() ? name : scenario.title},
@@ -243,6 +230,9 @@ class Content {
       return fs::equivalent(one.second->folder, fs::path(entry.path).parent_path() / entry.exercise, error);
     });
     if (found == exercises_.end()) found = exercises_.find(entry.exercise);
+    if (found == exercises_.end())
+      found = std::ranges::find_if(
+          exercises_, [&](const auto& one) { return fs::canonical(one.second->folder).filename() == entry.exercise; });
     if (found == exercises_.end()) return steps.pop_back();
     steps.back().points.clear();
     site["exercise"] = {{"title", found->second->title}, {"href", "../index.html#exercise=" + found->first}};
@@ -250,11 +240,11 @@ class Content {
 
   void add_page(CoursePage& place, const CoursePage* next, std::uint64_t seed) {
     PreparedLesson prepared = required(prepare_lesson(place.entry, seed));
-    Json site{{"home", kCourseAddress}, {"runs", Json::array()}};
+    Json site{{"home", kCourseAddress}, {"identity", identity_}, {"name", place.file}, {"runs", Json::array()}};
     for (const lesson::Run& run : prepared.lesson.runs) {
       const run_file::RunFile file = required(run_file::RunFile::open(fs::path(prepared.folder) / run.file));
       const std::string text = required(gui::scenarioOfBranch(file.head()));
-      site["runs"].push_back({{"scenario", files.add_scenario(file.head().path, text)},
+      site["runs"].push_back({{"scenario", files.add_scenario(file.head().path, text, names)},
                               {"variant", file.head().variant},
                               {"run", file.fingerprint()},
                               {"text", text}});
@@ -264,7 +254,8 @@ class Content {
     pages[place.file] = required(lesson_page(prepared.lesson, prepared.folder, place, next, &site));
   }
 
-  std::vector<lesson::Entry> lessons_;
+  Json identity_;
+  std::vector<CoursePage> lessons_;
   std::map<std::string, const exercise::Exercise*> exercises_;  // by their name on the site
 };
 
@@ -279,6 +270,22 @@ fs::path prebuilt_site() {
                                 is_installed() ? "use a release's package or archive, or `./orrery install --site`"
                                                : "`./orrery site` builds it")};
   return site;
+}
+
+// Empty unless the folder has an earlier export.
+PublishedNames names_in(const fs::path& site) {
+  const std::string html = output::file_content(site / "index.html").value_or("");
+  const std::size_t element = html.find(kCourseElement), start = element + kCourseElement.size();
+  if (element == std::string::npos) return {};
+  const auto course = parse_json(std::string_view(html).substr(start, html.find('<', start) - start));
+  const auto texts_at = [&](const char* key) {
+    std::map<std::string, std::string> texts;
+    if (course.contains(key))
+      for (const auto& member : course[key].items())
+        if (member.value().is_string()) texts[member.key()] = member.value().get<std::string>();
+    return texts;
+  };
+  return {texts_at("names"), texts_at("aliases")};
 }
 
 void copy_prebuilt(const fs::path& site, const std::string& element, output::OutputFolder& out) {
@@ -311,13 +318,17 @@ void write_site(const std::string& path, const std::string& folder, std::uint64_
   const fs::path site = prebuilt_site();
   output::OutputFolder out(folder);
   required(out.check({"index.html"}));
-  const Content content(course, seed);
+  const Content content(course, seed, names_in(folder));
+  complain_text(content.names.warnings());
   copy_prebuilt(site, content.element, out);
   for (const auto& [name, html] : content.pages) out.add("course/" + name, html);
   for (const char* part : {"course", "pyodide"}) out.remove(part, [](std::string_view) { return true; });
   required(out.commit());
   print(fmt::format("Wrote the site with {} to {}. Copy that folder to any static web server.\n",
                     counted_noun(course.items.size(), "item"), folder));
+  if (course.id.empty())
+    print(fmt::format("Add `id: {}` to {}, so that students' saved work follows the course wherever it moves.\n",
+                      content.names.course_id(), path));
   if (const auto& own = content.files.published; !own.empty())
     print(fmt::format("Students can read these files of yours:\n  {}\n", fmt::join(own, "\n  ")));
   if (const auto& names = content.files.unlinked; !names.empty())
@@ -353,11 +364,12 @@ ExitCode export_site(const ExportOptions& options, const std::string& seeds) {
 
 Validation validate_course(const std::string& path) {
   const auto course = read_course(path);
+  std::string warnings;
   const std::string errors =
-      course ? course_site::errors_of("validate", [&] { const course_site::Content content(*course, 1); })
+      course ? course_site::errors_of("validate", [&] { warnings = course_site::Content(*course, 1).names.warnings(); })
              : course.error();
   if (!errors.empty()) return {path, ExitCode::bad_input, errors};
-  return {path, ExitCode::held, {}, "items", course->items.size()};
+  return {path, ExitCode::held, warnings, "items", course->items.size()};
 }
 
 }  // namespace orrery::cli

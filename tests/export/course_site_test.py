@@ -34,13 +34,15 @@ class CourseSite(ProgramTest):
         course = self.course()
         self.assertEqual(course["title"], "Systems </script><b>& Söhne")
         self.assertEqual([[item["href"] for item in unit["items"]] for unit in course["units"]], [
-            ["#exercise=echo", "course/queues.html", "#scenario=course/service&variant=few"],
-            ["#scenario=leader-election/first-election", "#exercise=cqrs", "#scenario=course-2/service"]])
+            ["#exercise=echo", "course/queues.html", "#scenario=own.two/service&variant=few"],
+            ["#scenario=leader-election/first-election", "#exercise=cqrs", "#scenario=own.one/service"]])
         files = {name.removeprefix(LIBRARY): base64.b64decode(data) for name, data in course["files"].items()}
         self.assertEqual({Path(name).name for name in files if "/echo/" in name},
                          {"exercise.yaml", "answer.yaml", "skeleton.py", "task.md", "hints.md"})
         self.assertNotIn(b"#", files["exercises/echo/exercise.yaml"])
-        for name, source in [("course/times.csv", "mine/two/times.csv"), ("course-2/times.csv", "mine/one/times.csv")]:
+        self.assertEqual(course["aliases"],
+                         {"course/service": "own.two/service", "course-2/service": "own.one/service"})
+        for name, source in [(f"own.{folder}/times.csv", f"mine/{folder}/times.csv") for folder in ("one", "two")]:
             self.assertEqual(files[name], (self.folder / source).read_bytes())
             self.assertIn(source, published)
         self.assertIn("seeds.txt", left_out)
@@ -60,6 +62,45 @@ class CourseSite(ProgramTest):
         self.assertEqual({path.stem for path in self.folder.glob("site/course/*.html")},
                          {"index", "glossary", "slides"})
 
+    def addresses(self, items: str) -> list[str]:
+        self.choose(items)
+        self.export()
+        return [item["href"] for item in self.course()["units"][0]["items"]]
+
+    def test_the_address_of_a_scenario_does_not_depend_on_the_other_items(self) -> None:
+        for folder in ("mine/неделя", "mine/день", "outside"):
+            shutil.copytree(self.folder / "mine/two", self.folder / folder)
+        items = [f"scenario: {folder}/service.yaml" for folder in ("one", "неделя", "день", "../outside")]
+        addresses = self.addresses(", ".join(items))
+        self.assertEqual(len(set(addresses)), len(items))
+        self.assertIn("warning: the scenario name 'service' is ambiguous", self.export())
+        shutil.rmtree(self.folder / "site")
+        self.assertEqual(self.addresses(", ".join(reversed(items))), addresses[::-1])
+
+    def test_equal_names_are_reported_and_keep_their_addresses(self) -> None:
+        shutil.copytree(self.folder / "mine/one", self.folder / "mine/new")
+        old, new = (f"exercise: {folder}/echo, lesson: {folder}/queues.yaml" for folder in ("one", "new"))
+        first, second = self.addresses(old), ["#exercise=echo-2", "course/queues-2.html"]
+        self.assertNotIn("warning", self.export())
+        self.assertEqual(self.addresses(f"{new}, {old}"), second + first)
+        self.assertRegex(self.export(), r"exercise name 'echo' is ambiguous.*mine/one/.*mine/new/.*`id: echo-2`")
+        self.assertIn("lesson name 'queues' is ambiguous", self.orrery("validate", "mine/course.yaml").stderr)
+        self.assertEqual(self.addresses(new), second)
+        self.assertEqual(self.addresses(f"{{ exercise: new/echo, id: bonus }}, {old}"), ["#exercise=bonus", *first])
+        self.assertNotIn("warning", self.export())
+
+    def test_two_courses_with_one_title_have_different_ids(self) -> None:
+        self.choose("exercise: cqrs")
+        advice, derived = self.export(), self.course()["identity"]["id"]
+        self.assertIn(f"`id: {derived}`", advice)
+        text = (self.folder / "mine/course.yaml").read_text()
+        for file, line, is_same in [("mine/week-2.yaml", "", True), ("theirs/course.yaml", "", False),
+                                    ("theirs/course.yaml", f"id: {derived}\n", True), ("mine/autumn.yaml", "", False)]:
+            self.write(file, text + line)
+            self.orrery("export", file, "--to", "site", "-o", "site")
+            self.assertEqual(self.course()["identity"]["id"] == derived, is_same, file)
+            shutil.rmtree(self.folder / "site")
+
     def test_a_frozen_exercise_comes_before_the_shipped_one(self) -> None:
         self.orrery("exercise", "mine/one/echo", "mine/cqrs", "--freeze")
         self.choose("exercise: cqrs/")
@@ -78,6 +119,10 @@ class CourseSite(ProgramTest):
                              ("{ lesson: cqrs, exercise: cqrs }", "exactly one"), ("exercise: one/echo", "skeleton.py"),
                              ("{ lesson: cqrs, variant: a }", "only a scenario"),
                              ("{ scenario: one/service.yaml, variant: a }", "no variant"),
+                             ("{ exercise: cqrs, id: ../a }", "cannot be an id"),
+                             ("{ exercise: cqrs, id: a }, { exercise: sharding, id: a }", "an earlier item"),
+                             ("{ scenario: one/service.yaml, id: a }", "only a lesson or an exercise"),
+                             ("{ lesson: cqrs, id: index }", "its own page"),
                              ("scenario: one/echo/answer.yaml", "needs a program")]:
             self.choose(items)
             self.assertIn(words, self.export(code=2))

@@ -1,4 +1,4 @@
-// Drives the built site in Chromium, or in Firefox if ORRERY_BROWSER is "firefox". It uses only what a user can see.
+// Drives the built site in the browser that ORRERY_BROWSER names. It uses only what a user can see.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -9,13 +9,16 @@ import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { gunzipSync, gzipSync } from "node:zlib";
+import { launchWebKit } from "./webkit.mjs";
 
 const { ORRERY_SITE = "build/site", ORRERY_NPM = "build/npm", ORRERY_PROGRAM = "build/release/sim/cli/orrery", ORRERY_BROWSER = "chromium" } = process.env;
 const PATIENCE_MS = 180000, PINNED = "tests/cli/golden/fingerprints";
+// What the browsers report if the document is replaced during a call.
+const NAVIGATED = /context was destroyed|Cannot find context|navigated|unload|no such frame|destroyed before query/;
 const load = createRequire(resolve(ORRERY_NPM, "package.json"));
-assert.ok(["chromium", "firefox"].includes(ORRERY_BROWSER), "ORRERY_BROWSER must be chromium or firefox");
+assert.match(ORRERY_BROWSER, /^(chromium|firefox|webkit)$/, "ORRERY_BROWSER must be chromium, firefox or webkit");
 
-export const isFirefox = ORRERY_BROWSER === "firefox";
+export const isFirefox = ORRERY_BROWSER === "firefox", isWebKit = ORRERY_BROWSER === "webkit";
 export const scratch = mkdtempSync(join(tmpdir(), "orrery-site-"));
 export const offlinePage = pathToFileURL(resolve(ORRERY_SITE, "orrery.html")).href;
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
@@ -47,7 +50,7 @@ export async function serve(site = ORRERY_SITE) {
   return { sent, address: `http://127.0.0.1:${server.address().port}/below/index.html` };
 }
 
-export const launch = () => load("puppeteer-core").launch({
+export const launch = () => isWebKit ? launchWebKit(scratch, PATIENCE_MS) : load("puppeteer-core").launch({
   browser: isFirefox ? "firefox" : "chrome",
   executablePath: execFileSync("which", [isFirefox ? "firefox-esr" : "chromium"], { encoding: "utf8" }).trim(),
   args: isFirefox ? [] : ["--disable-gpu", "--disable-quic", "--disable-component-update", ...process.getuid() === 0 ? ["--no-sandbox"] : []],
@@ -75,7 +78,7 @@ export class Visitor {
   static async open(browser, address, { width = 1366, height = 768, hasTouch = false, prepare } = {}) {
     const downloads = mkdtempSync(join(scratch, "downloads-")), errors = [];
     const context = await browser.createBrowserContext({ downloadBehavior: { policy: "allow", downloadPath: downloads } }), page = await context.newPage();
-    page.setDefaultTimeout(PATIENCE_MS);
+    await page.setDefaultTimeout(PATIENCE_MS);
     page.on("pageerror", error => /Cancelled/.test(error.message) || errors.push(error.message));
     await page.setViewport({ width, height, ...hasTouch && !isFirefox ? { hasTouch, isMobile: true } : {} });
     for (const script of [observe, prepare].filter(Boolean)) await page.evaluateOnNewDocument(script);
@@ -85,7 +88,8 @@ export class Visitor {
 
   async until(what, condition) {
     for (let waited = 0; waited < PATIENCE_MS; waited += 50) {
-      const value = await condition();
+      const value = await Promise.resolve(condition())
+        .catch(error => NAVIGATED.test(error) ? false : Promise.reject(error));
       if (value) return value;
       await sleep(50);
     }
@@ -169,15 +173,15 @@ export class Visitor {
     return gunzipSync(Buffer.from((await this.copyLink()).split("text=")[1], "base64url")).toString();
   }
 
-  async download(name) {
+  async download(name, label = "Download") {
     const path = join(this.downloads, name);
-    await this.press("Download");
+    await this.press(label);
     return this.until(name, () => existsSync(path) && readFileSync(path, "utf8"));
   }
 
-  async openFile(name, bytes) {
+  async openFile(name, bytes, input = "#file") {
     writeFileSync(join(scratch, name), bytes);
-    await (await this.page.$("#file")).uploadFile(join(scratch, name));
+    await (await this.page.$(input)).uploadFile(join(scratch, name));
   }
 
   async seriousFindings() {

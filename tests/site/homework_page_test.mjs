@@ -54,7 +54,7 @@ test("check a program, watch it fail, correct it, and hand it in", async t => {
   await user.press("Check");
   await user.sees("#work-status", /^100 of 100 points/);
   await user.page.reload();
-  await user.sees("#code", /orrery/);
+  await user.sees("#work-status", /^100 of 100 points/);
   assert.equal(await user.download("solution.py"), solution);
   assert.equal(nativeGrade("circuit-breaker", join(user.downloads, "solution.py")).points, 100);
 });

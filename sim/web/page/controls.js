@@ -32,6 +32,10 @@ export function complain(error) {
 /** @param {string} label @param {() => unknown} onclick */
 export const button = (label, onclick, classes = "") => Object.assign(make("button", classes, label), { type: "button", onclick });
 
+/** @param {string} href empty for a tile that is no link @param {string} title @param {string} text */
+export const tile = (href, title, text) =>
+  Object.assign(make(href ? "a" : "div", "tile", make("b", "", title), make("span", "", text)), { href });
+
 /** @param {string} label @param {string[]} choices @param {number} chosen */
 export function chooser(label, choices, chosen) {
   const select = make("select", "");

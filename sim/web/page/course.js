@@ -1,4 +1,5 @@
 // The course of this site, which `orrery export --to site` has written into the page.
+import { openWorkStore } from "../../export/player/saved/migration.js";
 import { element, make } from "../../export/player/support.js";
 import { fromBase64 } from "./streams.js";
 
@@ -15,6 +16,8 @@ import { fromBase64 } from "./streams.js";
 
 /**
  * @typedef {object} Course
+ * @property {import("../../export/player/saved/migration.js").CourseIdentity} identity
+ * @property {Record<string, string>} aliases the names of the lecturer's scenarios, by their name in version 0.4.0
  * @property {string} title
  * @property {string} summary
  * @property {boolean} isFirst whether the site opens at the course instead of the gallery
@@ -23,7 +26,12 @@ import { fromBase64 } from "./streams.js";
  */
 
 /** @type {Course} */
-export const course = { title: "", summary: "", isFirst: false, units: [], files: {}, ...JSON.parse(element("course").textContent ?? "") };
+export const course = {
+  identity: { id: "orrery", isDerived: true, traits: [] }, title: "", summary: "", isFirst: false,
+  units: [], files: {}, aliases: {}, ...JSON.parse(element("course").textContent ?? ""),
+};
+
+export const store = openWorkStore(course.identity, ".");
 
 /** For the file system of each instance of the module. */
 export const courseFiles = Object.fromEntries(Object.entries(course.files).map(([path, data]) => [path, fromBase64(data)]));
@@ -37,11 +45,40 @@ if (course.isFirst) element("home").textContent = "‹ Course";
 /** @param {CourseItem} item */
 const isAvailable = item => item.type === "scenario" || Boolean(element("engine").dataset.href);
 
-export const courseItems = course.units.flatMap(unit => unit.items).filter(isAvailable);
+const allItems = course.units.flatMap(unit => unit.items);
+export const courseItems = allItems.filter(isAvailable);
+
+/** @param {CourseItem["type"]} type @param {string} name */
+export const courseItem = (type, name) => allItems.find(item => item.type === type && item.name === name);
+
+const ownScenarios = [...new Set(Object.values(course.aliases))]
+  .filter(name => `/share/orrery/scenarios/${name}.yaml` in course.files);
+/** @param {string} name of a scenario @returns {string} without its folder and any digest */
+const stemOf = name => name.replace(/^.*\/|_\w+$/g, "");
+
+/**
+ * Finds a lecturer's scenario by its name in version 0.4.0, or by the name that it had in another folder.
+ * @param {string} name from a link or a draft
+ */
+export function presentName(name) {
+  if (!/^(course(-\d+)?|own([._].+)?)\//.test(name)) return name;
+  const namesakes = ownScenarios.filter(one => stemOf(one) === stemOf(name));
+  return [name, course.aliases[name]].find(one => ownScenarios.includes(one))
+    ?? (namesakes.length === 1 ? namesakes[0] : name);
+}
+
+/** @param {CourseItem["type"]} type @param {string} name @returns {string} empty without a check or an answer */
+export function progressOf(type, name) {
+  const check = type === "exercise" && store.read("check", name);
+  const answers = type === "lesson" && store.list("answer", name).length;
+  if (check) return "Last check: " + check.status;
+  return answers ? `${answers} ${answers > 1 ? "answers" : "answer"} saved` : "";
+}
 
 /** @param {CourseItem} item */
-const itemTile = ({ type, title, summary, extent, href }) => Object.assign(
-  make("a", "tile " + type, make("small", "", extent ? `${type} · ${extent}` : type), make("b", "", title), make("span", "", summary)), { href });
+const itemTile = ({ type, name, title, summary, extent, href }) => Object.assign(
+  make("a", "tile " + type, make("small", "", extent ? `${type} · ${extent}` : type), make("b", "", title),
+    make("span", "", summary), make("span", "progress", progressOf(type, name))), { href });
 
 /** A section for each unit, in the lecturer's order. */
 export const courseSections = () => course.units.filter(unit => unit.items.some(isAvailable)).map(({ title, summary, items }) =>

@@ -1,41 +1,34 @@
-// Edited scenarios, in the browser's storage. Each has its own entry, so opening or editing one never replaces another.
+// Edited scenarios. Each has its own entry, so opening or editing one never replaces another.
+import { randomName } from "../../export/player/saved/store.js";
 import { notify } from "./controls.js";
+import { store } from "./course.js";
 
-const PREFIX = "orrery-draft:";
+/** @typedef {{name: string, value: import("../../export/player/saved/entries.js").Saved["draft"]}} Draft */
 
-/** @typedef {{id: string, scenario: string, variant: string, text: string, edited: number}} Draft */
-
-/** @param {string} id @returns {Draft | undefined} */
-export function storedDraft(id) {
-  try {
-    const { scenario, variant, text, edited } = JSON.parse(localStorage.getItem(id) ?? "");
-    return [scenario, variant, text].every(value => typeof value === "string") ? { id, scenario, variant, text, edited } : undefined;
-  } catch {
-    return undefined;
-  }
+/** @param {string} name @returns {Draft | undefined} */
+export function storedDraft(name) {
+  const value = store.read("draft", name);
+  return value && { name, value };
 }
 
 /** The latest first. */
-export function storedDrafts() {
-  try {
-    return Object.keys(localStorage).filter(key => key.startsWith(PREFIX)).flatMap(id => storedDraft(id) ?? []).sort((a, b) => b.edited - a.edited);
-  } catch {
-    return [];
-  }
-}
+export const storedDrafts = () => store.list("draft").sort((a, b) => b.value.edited - a.value.edited);
 
 /**
  * Takes a new entry if another tab has changed the draft since this one stored it.
- * @param {Omit<Draft, "id" | "edited">} content @param {Draft} [previous]
+ * @param {Omit<Draft["value"], "edited">} content @param {Draft} [previous] @returns {Draft}
  */
 export function storeDraft(content, previous) {
-  const id = previous && storedDraft(previous.id)?.text === previous.text ? previous.id : PREFIX + Math.random().toString(36).slice(2);
-  const draft = { ...content, id, edited: Date.now() };
-  try {
-    localStorage.setItem(id, JSON.stringify(draft));
-    return draft;
-  } catch {
+  const value = { ...content, edited: Date.now() };
+  const name = store.replace("draft", previous?.name ?? randomName(), value, previous?.value);
+  if (!store.isSaved("draft", name))
     notify("This browser does not store the draft. Download it, or copy a link.", true);
-    return undefined;
-  }
+  return { name, value };
 }
+
+/** @param {Draft} [draft] @returns {string | undefined} its name, if a reload would find its latest text there */
+export const savedName = draft => draft && store.isSaved("draft", draft.name) ? draft.name : undefined;
+
+/** @param {Draft} draft */
+export const editedText = ({ value }) =>
+  "edited " + new Date(value.edited).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" });

@@ -1,7 +1,7 @@
 // The Workers that run the simulator. The page itself never computes, so it cannot freeze.
 import { clamp, element } from "../../export/player/support.js";
 import { courseFiles } from "./course.js";
-import { fromBase64, gzipStream } from "./streams.js";
+import { fromBase64, gunzipStream } from "./streams.js";
 import { exerciseOf, workOf } from "./work.js";
 
 /** @typedef {import("./types.js").Answers} Answers */
@@ -17,7 +17,7 @@ export const MOST_EVENTS = Math.min(10e6, 1.25e6 * (Reflect.get(navigator, "devi
 async function compile() {
   const { dataset: { href }, textContent } = element("engine"), response = href ? await fetch(href) : new Response(fromBase64(textContent ?? ""));
   if (!response.ok) throw new Error(`${href}: status ${response.status}`);
-  return WebAssembly.compileStreaming(new Response(gzipStream("DecompressionStream", response), { headers: { "Content-Type": "application/wasm" } }));
+  return WebAssembly.compileStreaming(new Response(gunzipStream(response), { headers: { "Content-Type": "application/wasm" } }));
 }
 
 const compiled = compile();

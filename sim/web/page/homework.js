@@ -1,29 +1,32 @@
 // The page of an exercise: Check, and the result of each stage.
+import { checksumOf } from "../../export/player/saved/entries.js";
 import { element, make, setText } from "../../export/player/support.js";
 import { button, messageOf, notify } from "./controls.js";
+import { course, courseItem, store } from "./course.js";
 import { deskEngine, preparePython, withEngine } from "./engine.js";
 import { showHandout } from "./handout.js";
-import { exerciseOf, workOf } from "./work.js";
-import { addModule, clearMarks, downloadWork, markLine, openWork, resetFile } from "./work_editor.js";
+import { exerciseOf, storedPrograms } from "./work.js";
+import {
+  addModule, clearMarks, downloadWork, editedFiles, markLine, openWork, refreshWork, resetFile,
+} from "./work_editor.js";
 
 const MARKS = new Map([["passed", "✓"], ["failed", "✗"]]);
 
 /**
- * @typedef {object} Check
- * @property {string} files that were checked, as JSON
- * @property {AbortController} life aborted when it has ended
- * @property {import("./types.js").Grade["stages"]} stages so far
- * @property {string} status
+ * `life` is aborted when the check has ended. A check from the storage has none.
+ * @typedef {import("../../export/player/saved/entries.js").SavedCheck & {life?: AbortController}} Check
  */
 
 /** @type {import("./types.js").Exercise} */
 let exercise;
 /** @type {Check | undefined} */
 let check;
+let exerciseChecksum = "", savedChecksum = "";
 
 export const isAtHomework = () => document.body.classList.contains("at-homework");
-const isChecking = () => check?.life.signal.aborted === false;
-const isStale = () => check && check.files !== JSON.stringify(workOf(exercise));
+const isChecking = () => check?.life?.signal.aborted === false;
+const isRepublished = () => check?.exercise !== exerciseChecksum;
+const isStale = () => check && (isRepublished() || check.files !== checksumOf(editedFiles()));
 const scenarioOf = (/** @type {string} */ file) => `exercises/${exercise.name}/${file}`;
 
 /**
@@ -42,18 +45,19 @@ export const reasonNode = (name, reason) => make("pre", "reason", ...reason.spli
 
 /** @param {import("./types.js").Order} order @returns {string | undefined} why Check found that the present files fail this run */
 export const checkedReason = ({ scenario, seed }) => isStale() ? undefined :
-  check?.stages.find((graded, index) => graded.seed === seed && scenarioOf(exercise.stages[index].file) === scenario)?.reason;
+  check?.stages.find((graded, index) => graded.seed === seed && scenarioOf(exercise.stages[index]?.file) === scenario)?.reason;
 
 /** @param {import("./types.js").Exercise["stages"][0]} stage @param {number} index */
 function stageRow({ id, title, points, file, seed }, index) {
-  const graded = check?.stages[index], status = graded?.status ?? "";
+  const gradeOf = (/** @type {string} */ stage) => check?.stages.find(one => one.id === stage);
+  const graded = gradeOf(id), above = gradeOf(exercise.stages[index - 1]?.id), status = graded?.status ?? "";
   const watch = make("a", "", "Watch");
   watch.href = `#${new URLSearchParams({ scenario: scenarioOf(file), seed: graded?.seed ?? seed })}`.replace(/%2F/g, "/");
   watch.setAttribute("aria-label", "Watch " + id);
   const tone = status === "passed" ? "held" : status || "quiet";
   const row = make("li", "", make("b", tone, graded ? MARKS.get(status) ?? "?" : "○"), make("span", "", make("b", "", id), ": " + title),
     make("span", tone, graded?.seed ? `${status} at seed ${graded.seed}` : status), make("span", "", `${graded?.points ?? "–"}/${points}`), watch);
-  if (graded?.reason) row.append(reasonNode(exercise.name, graded.reason === check?.stages[index - 1]?.reason ? "as above" : graded.reason));
+  if (graded?.reason) row.append(reasonNode(exercise.name, graded.reason === above?.reason ? "as above" : graded.reason));
   return row;
 }
 
@@ -62,6 +66,7 @@ function showStatus() {
   setText(element("work-status"), check?.status ?? "Not checked yet");
   element("work-progress").hidden = !isChecking();
   element("work-stale").hidden = !isStale();
+  setText(element("work-stale"), `${isRepublished() ? "The exercise has changed" : "Edited"} since this check`);
 }
 
 function showCheck() {
@@ -70,9 +75,11 @@ function showCheck() {
 }
 
 async function runCheck() {
-  check?.life.abort();
-  const { name, stages: { length } } = exercise, files = workOf(exercise);
-  const mine = check = { files: JSON.stringify(files), life: new AbortController(), stages: [], status: "" };
+  check?.life?.abort();
+  const { name, stages: { length } } = exercise, files = editedFiles();
+  const mine = check = {
+    files: checksumOf(files), exercise: exerciseChecksum, life: new AbortController(), stages: [], status: "",
+  };
   /** @param {Partial<Check>} news */
   const update = news => Object.assign(mine, news) === check && showCheck();
   /** @param {Pick<Check, "stages">} grade */
@@ -85,7 +92,10 @@ async function runCheck() {
     onStage(mine);
     const { points, points_max: most } = await engine.ask("grade", { exercise: name }, onStage);
     preparePython();
-    return points === null ? "Undecided: check it again" : `${points} of ${most} points at the public seeds`;
+    if (points === null) return "Undecided: check it again";
+    const total = `${points} of ${most} points at the public seeds`;
+    store.write("check", name, { files: mine.files, exercise: mine.exercise, stages: mine.stages, status: total });
+    return total;
   }).catch(messageOf);
   mine.life.abort();
   if (!status) return;
@@ -95,10 +105,20 @@ async function runCheck() {
 
 /** @param {import("./types.js").Exercise} read */
 function showExercise(read) {
-  check?.life.abort();
+  check?.life?.abort();
   [exercise, check] = [read, undefined];
+  exerciseChecksum = checksumOf(Object.entries(course.files).filter(([path]) => path.startsWith(read.folder)));
   showHandout(exercise);
   openWork(exercise);
+}
+
+function showSavedState() {
+  if (!exercise) return;
+  refreshWork();
+  const saved = store.read("check", exercise.name);
+  // An undecided or stopped check of this page stays in view until a newer one is saved.
+  if (!isChecking() && (!check || checksumOf(saved) !== savedChecksum)) check = saved;
+  savedChecksum = checksumOf(saved);
   showCheck();
 }
 
@@ -106,6 +126,8 @@ function showExercise(read) {
 export async function openHomework(options) {
   const name = options.get("exercise") ?? "", fragment = location.hash;
   if ([...options].length > 1) throw new Error("This link cannot be opened: a link to an exercise has only the key 'exercise'.");
+  if (name && !courseItem("exercise", name) && storedPrograms(name).length)
+    throw new Error(`The exercise '${name}' is no longer in the course. Your files are under “Your work”.`);
   // The editor and the results are kept while the student watches a stage.
   if (exercise?.name !== name) {
     notify("Loading the exercise…");
@@ -114,6 +136,7 @@ export async function openHomework(options) {
     notify("");
     showExercise(read);
   }
+  showSavedState();
   document.body.classList.add("at-homework");
   setText(element("work-title"), document.title = exercise.title);
   dispatchEvent(new Event("homework"));
@@ -127,11 +150,12 @@ export function leaveHomework(scenario) {
   element("to-exercise").setAttribute("href", "#exercise=" + name);
 }
 
-element("work-check").onclick = () => isChecking() ? check?.life.abort() : runCheck();
+element("work-check").onclick = () => isChecking() ? check?.life?.abort() : runCheck();
 element("work-add").onclick = async () => addModule();
 element("work-reset").onclick = resetFile;
 element("work-download").onclick = downloadWork;
 addEventListener("worked", showStatus);
+store.watch(showSavedState);
 addEventListener("keydown", event => {
   if (!isAtHomework() || !(event.ctrlKey || event.metaKey) || !["Enter", "s"].includes(event.key)) return;
   event.preventDefault();

@@ -1,49 +1,66 @@
 // The live page: follows the address, and connects the commands.
 import { forgetColours } from "../../export/player/colours.js";
+import { followRepublishing } from "../../export/player/republished.js";
 import { element, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
 import { openCardAtSelection } from "./action_card.js";
+import { isBackup } from "./backup.js";
 import { findFailure, runSeeds } from "./batches.js";
 import { showComparison } from "./comparison.js";
-import { complain, dialogOf, download, gallery, inputOf, notify, showTab } from "./controls.js";
+import { complain, dialogOf, download, gallery, inputOf, messageOf, notify, showTab } from "./controls.js";
+import { presentName, store } from "./course.js";
 import { storedDraft } from "./drafts.js";
 import { currentText, redoEdit, revealCursor, undoEdit } from "./editor.js";
 import { deskEngine } from "./engine.js";
 import { explainRun } from "./findings.js";
 import { isAtHomework, leaveHomework, openHomework } from "./homework.js";
 import { limitLoad, showKnobs } from "./knobs.js";
-import { fragmentOf, linkOf } from "./link.js";
+import { fragmentOf, isCutAddress, linkOf } from "./link.js";
 import { showProgram } from "./program_tab.js";
 import { closeDocument, currentOrder, isCurrent, openDocument, openNew, rerun, session, stopRun } from "./session.js";
 import { showStartScreen } from "./start_screen.js";
 import { paintPictures } from "./thumbnails.js";
 import { showVerdict } from "./verdict.js";
 import { importWork } from "./work_editor.js";
+import { restoreWork } from "./work_shelf.js";
 
-async function followAddress() {
+const reloadIfRepublished = followRepublishing(() => !store.unsaved.size);
+
+async function openAddress() {
   const fragment = location.hash, options = new URLSearchParams(fragment.slice(1));
   const draft = storedDraft(history.state?.draft ?? options.get("draft") ?? "");
   notify("");
-  leaveHomework(draft?.scenario ?? options.get("scenario") ?? "");
+  leaveHomework(draft?.value.scenario ?? options.get("scenario") ?? "");
   if (draft) {
-    history.replaceState({ draft: draft.id }, "", "#text=");
-    return openDocument(draft, draft);
+    history.replaceState({ draft: draft.name }, "", "#text=");
+    const { scenario, variant, text } = draft.value;
+    return openDocument({ scenario: presentName(scenario), variant, text }, draft);
   }
   closeDocument();
   showStartScreen(options.get("shelf") ?? "");
   if (!fragment || options.has("shelf")) return;
   if (options.has("exercise")) return openHomework(options);
+  if (options.has("draft")) throw new Error("This browser has no such draft. To share a scenario, use Copy link.");
   notify("Loading the simulator…");
   const link = await linkOf(fragment), text = link.text ?? (await deskEngine().ask("read", link)).text;
   const seeded = link.seed ? await deskEngine().ask("edit", { ...link, text }) : { text };
   if (fragment !== location.hash) return;
-  notify("");
+  notify(link.warning ?? "", true);
   openDocument({ ...link, ...seeded });
+}
+
+function followAddress() {
+  openAddress().catch(error => {
+    const message = messageOf(error), isCut = message && !message.includes("cut short") && isCutAddress(location.hash);
+    complain(isCut ? "This link may have been cut short.\n" + message : error);
+  });
 }
 
 async function copyLink() {
   const run = isCurrent(session.shown?.order) ? { seed: view.run.seed, at: Math.floor(view.now), run: view.run.fingerprint.slice(0, 8) } : {};
-  const link = inputOf("link-text").value = location.href.split("#")[0] + await fragmentOf({ ...currentOrder(), ...run });
+  const fragment = fragmentOf({ ...currentOrder(), ...run });
+  if (!fragment) throw new Error("This scenario is too long for a link. Download it, and send the file.");
+  const link = inputOf("link-text").value = location.href.split("#")[0] + fragment;
   try {
     await navigator.clipboard.writeText(link);
     notify(location.protocol === "file:" ? "Link copied. On another computer, put the part from # after the address of its Orrery." : "Link copied");
@@ -56,6 +73,7 @@ async function copyLink() {
 /** @param {File} [file] */
 async function openFile(file) {
   if (!file) return;
+  if (await isBackup(file)) return restoreWork(file).finally(() => inputOf("file").value = "");
   if (isAtHomework()) return importWork(file).finally(() => inputOf("file").value = "");
   // The loader decodes the bytes, and refuses a file that is too long.
   const bytes = new Uint8Array(await file.slice(0, gallery.mostBytes + 1).arrayBuffer());
@@ -69,6 +87,7 @@ async function openFile(file) {
 const ACTIONS = {
   "new": () => { openNew("my-system.yaml", gallery.template); showTab("text-tab"); },
   "open": () => element("file").click(),
+  "show-work": () => location.hash = "shelf=work",
   "download": () => download(session.link.scenario.replace(/^.*\/|\.ya?ml$/g, "") + ".yaml", currentText()),
   "copy-link": copyLink,
   "explain": explainRun,
@@ -115,7 +134,11 @@ addEventListener("unhandledrejection", event => {
   event.preventDefault();
   complain(event.reason);
 });
-addEventListener("popstate", () => followAddress().catch(complain));
+for (const listener of [followAddress, reloadIfRepublished]) addEventListener("popstate", listener);
+// A tab can stay open for weeks. An editor is not reloaded under the student's hands.
+document.addEventListener("visibilitychange", () => {
+  if (!document.hidden && document.body.matches(".at-start:not(.at-homework)")) reloadIfRepublished();
+});
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => { forgetColours(); paintPictures(); });
 new ResizeObserver(() => requestAnimationFrame(view.draw)).observe(element("scene-box"));
 document.fonts.ready.then(() => { paintPictures(); view.draw(); });
@@ -126,4 +149,4 @@ title.replaceWith(element("desk-tabs"));
 element("home").after(title);
 element("condition").parentElement?.before(element("desk"), element("stopped"));
 setText(element("version"), gallery.version);
-followAddress().catch(complain);
+followAddress();

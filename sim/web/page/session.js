@@ -4,7 +4,7 @@ import { togglePlay } from "../../export/player/playback.js";
 import { element, setText } from "../../export/player/support.js";
 import { runSource, view } from "../../export/player/view.js";
 import { messageOf, notify, showTab } from "./controls.js";
-import { storeDraft } from "./drafts.js";
+import { savedName, storeDraft } from "./drafts.js";
 import { currentText, openText, replaceText, showProblems } from "./editor.js";
 import { deskEngine, MOST_EVENTS, takeEngine } from "./engine.js";
 import { fragmentOf } from "./link.js";
@@ -57,10 +57,10 @@ function showState(state, why = "") {
 }
 
 // The address is always a link to the document, and also restores it where the browser stores no drafts.
-async function updateAddress() {
-  const owner = session, order = currentOrder(), isShipped = order.text === session.link.text && !/[#&]text=/.test(location.hash);
-  const fragment = await fragmentOf(isShipped ? { ...order, text: undefined, seed: session.link.seed } : order).catch(() => "#text=");
-  if (owner === session) history.replaceState({ draft: session.draft?.id }, "", fragment);
+function updateAddress() {
+  const order = currentOrder(), isShipped = order.text === session.link.text && !/[#&]text=/.test(location.hash);
+  const fragment = fragmentOf(isShipped ? { ...order, text: undefined, seed: session.link.seed } : order) ?? "#text=";
+  history.replaceState({ draft: savedName(session.draft) }, "", fragment);
 }
 
 /**
@@ -89,7 +89,8 @@ async function runAndShow(order, life) {
   await openStage(engine, TRACE, outline, session.next.at);
   if (session.next.plays && !view.isPlaying && !matchMedia("(prefers-reduced-motion)").matches) togglePlay();
   if (!session.shown && order.text === session.link.text && !view.run.fingerprint.startsWith(session.link.run ?? ""))
-    notify("This run differs from the one that the link was made of. The link may come from another version of Orrery.", true);
+    notify("This run differs from the one that the link was made of. "
+      + (session.link.warning ?? "The link may come from another version of Orrery."), true);
   session.shown?.life.abort();
   Object.assign(session, { previous: session.shown?.order, shown: { order, outline, engine, result, life }, next: {} });
   dispatchEvent(new Event("ran"));
@@ -145,7 +146,8 @@ export function stopRun(why) {
 
 function keepDraft() {
   session.draft = storeDraft(currentOrder(), session.draft);
-  if (history.state?.draft !== session.draft?.id) history.replaceState({ draft: session.draft?.id }, "");
+  const draft = savedName(session.draft);
+  if (history.state?.draft !== draft) history.replaceState({ draft }, "");
 }
 
 /** @param {boolean} isTyped */

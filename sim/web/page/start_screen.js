@@ -1,19 +1,18 @@
-// The start screen: the patterns, the scenarios of one of them, the results of a search, or the drafts.
+// The start screen: the patterns, the scenarios of one of them, the results of a search, or the saved work.
 import { element, make, setText } from "../../export/player/support.js";
-import { button, gallery, inputOf } from "./controls.js";
-import { course, courseItems, courseSections } from "./course.js";
-import { storedDrafts } from "./drafts.js";
+import { gallery, inputOf, tile } from "./controls.js";
+import { course, courseItems, courseSections, store } from "./course.js";
+import { editedText, storedDrafts } from "./drafts.js";
 import { deskEngine } from "./engine.js";
 import { canvasOf, paintPictures, thumbnailOf } from "./thumbnails.js";
+import { drawWork } from "./work_shelf.js";
 
-const DRAFTS = "drafts", COURSE = "course", PATTERNS = "patterns";
+const WORK = "work", COURSE = "course", PATTERNS = "patterns";
 const emblems = gallery.patterns.map(pattern => ({ ...pattern, canvas: canvasOf(pattern.picture) }));
 let shownShelf = "";
 
 /** @param {string} href @param {string} classes @param {(Node | string)[]} children */
 const anchor = (href, classes, ...children) => Object.assign(make("a", classes, ...children), { href });
-/** @param {string} href @param {string} title @param {string} text */
-const tile = (href, title, text) => anchor(href, "tile", make("b", "", title), make("span", "", text));
 /** @param {string} shelf */
 const scenariosOf = shelf => gallery.scenarios.filter(({ name }) => name.startsWith(shelf + "/"));
 /** @param {typeof gallery.scenarios[0]} scenario */
@@ -30,8 +29,6 @@ const termTile = ({ name, about }) => Object.assign(tile("#", name, about), { on
   drawStartScreen();
   return false;
 } });
-/** @param {import("./drafts.js").Draft} draft */
-const editedText = ({ edited }) => "edited " + new Date(edited).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" });
 
 /** @param {typeof gallery.shelves[0]} shelf */
 function shelfCard({ name, title, about }) {
@@ -43,12 +40,6 @@ function shelfCard({ name, title, about }) {
   return make("article", "", emblem.canvas, make("h2", "", title), make("p", "quiet", emblem.question),
     make("div", "links", watch, lesson ? anchor(lesson.href, "", "Lesson") : "", anchor("#shelf=" + name, "", `${scenarios.length} scenarios ›`)));
 }
-
-/** @param {import("./drafts.js").Draft} draft */
-const draftTile = draft => make("div", "draft", tile("#draft=" + draft.id, draft.scenario, editedText(draft)), button("Delete", () => {
-  if (confirm(`Delete the draft of ${draft.scenario}?`)) localStorage.removeItem(draft.id);
-  return drawStartScreen();
-}));
 
 /** @param {string} title empty for the patterns @param {string} about @param {HTMLElement[]} items */
 function fill(title, about, items) {
@@ -62,6 +53,7 @@ function fill(title, about, items) {
 async function drawStartScreen() {
   const query = inputOf("search").value.trim(), drafts = storedDrafts();
   const shelf = gallery.shelves.find(({ name }) => name === shownShelf);
+  element("your-work").hidden = Boolean(query) || shownShelf !== WORK;
   if (query) {
     const { heading, definitions, names, terms } = await deskEngine().ask("search", { query });
     if (query !== inputOf("search").value.trim()) return;
@@ -73,22 +65,25 @@ async function drawStartScreen() {
   } else if (shownShelf === COURSE && courseItems.length) {
     document.title = course.title;
     fill(course.title, course.summary, courseSections());
-  } else if (shownShelf === DRAFTS) {
-    fill("Your drafts", "Each scenario that you edit is kept here, in this browser only. Download what you must not lose.",
-      drafts.length ? drafts.map(draftTile) : [make("h2", "", "No drafts yet. Begin with a starter"), ...emblems.map(({ name }) => scenarioTile(scenariosOf(name)[0]))]);
+  } else if (shownShelf === WORK) {
+    const starters = () => emblems.map(({ name }) => scenarioTile(scenariosOf(name)[0]));
+    fill("Your work", "Your homework, points, lesson answers and edited scenarios are saved in this browser only.",
+      store.entries().length ? [] : [make("h2", "", "Nothing is saved yet. Begin with a starter"), ...starters()]);
+    drawWork();
   } else {
     const extent = ["lesson", "exercise", "scenario"].flatMap(type => {
       const count = courseItems.filter(item => item.type === type).length;
       return count ? `${count} ${type}${count > 1 ? "s" : ""}` : [];
     }).join(", ");
     fill("", "", [...gallery.shelves.map(shelfCard), ...extent ? [tile("#shelf=" + COURSE, "The course", extent)] : [],
-      tile("#shelf=" + DRAFTS, "Continue", drafts.length ? `${drafts[0].scenario.split("/").pop()}, ${editedText(drafts[0])}` : "Your drafts will be here")]);
+      tile("#shelf=" + WORK, "Continue", drafts.length ? `${drafts[0].value.scenario.split("/").pop()}, ${editedText(drafts[0])}` : "Your drafts will be here")]);
   }
 }
 
-/** @param {string} shelf a folder of the library, "patterns", "course" or "drafts"; empty for the site's first page */
+/** @param {string} shelf a folder of the library, "patterns", "course" or "work"; empty for the site's first page */
 export function showStartScreen(shelf) {
-  shownShelf = shelf || (course.isFirst ? COURSE : PATTERNS);
+  // Version 0.4.0 called it "drafts".
+  shownShelf = shelf === "drafts" ? WORK : shelf || (course.isFirst ? COURSE : PATTERNS);
   inputOf("search").value = "";
   document.title = "Orrery";
   document.body.classList.add("at-start");
@@ -96,6 +91,7 @@ export function showStartScreen(shelf) {
   return drawStartScreen();
 }
 
+store.watch(() => [WORK, COURSE].includes(shownShelf) && drawStartScreen());
 element("search").oninput = drawStartScreen;
 element("search").onkeydown = ({ key }) => void (key === "Enter" && drawStartScreen().then(() => element("shelf").querySelector("a")?.click()));
 Object.assign(element("all-patterns"), { href: "#shelf=" + PATTERNS, onclick: () => showStartScreen(PATTERNS) });

@@ -1,16 +1,15 @@
-// Compression by the browser.
+// Decompression by the browser.
 
-/** @typedef {"CompressionStream" | "DecompressionStream"} Direction */
-
-/** @param {Direction} direction @param {Response} input */
-export const gzipStream = (direction, { body }) => /** @type {ReadableStream} */ (body).pipeThrough(new (Reflect.get(self, direction))("gzip"));
+/** @param {Response} input */
+export const gunzipStream = ({ body }) =>
+  /** @type {ReadableStream} */ (body).pipeThrough(new (Reflect.get(self, "DecompressionStream"))("gzip"));
 
 /**
  * Gives up beyond `most` bytes of output, so that a small input cannot fill the memory.
- * @param {Direction} direction @param {string | Uint8Array} input
+ * @param {Uint8Array} input @param {number} most
  */
-export async function gzipped(direction, input, most = Infinity) {
-  const reader = gzipStream(direction, new Response(input)).getReader(), chunks = [];
+export async function gunzipped(input, most) {
+  const reader = gunzipStream(new Response(input)).getReader(), chunks = [];
   for (let size = 0, chunk; !(chunk = await reader.read()).done;) {
     if ((size += chunk.value.length) > most) throw new RangeError(`its text is longer than ${most} bytes`);
     chunks.push(chunk.value);

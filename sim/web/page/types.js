@@ -58,7 +58,8 @@
  * @typedef {Record<string, string>} Files a student's, by name
  * @typedef {{name: string, title: string, folder: string, reference: string, skeletons: Files,
  *   stages: {id: string, title: string, points: number, file: string, seed: string}[]}} Exercise
- * @typedef {{points: ?number, points_max: number, stages: {status: string, points: ?number, seed: ?string, reason: string}[]}} Grade
+ * @typedef {{points: ?number, points_max: number,
+ *   stages: import("../../export/player/saved/entries.js").SavedCheck["stages"]}} Grade
  */
 
 /**

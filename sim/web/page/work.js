@@ -1,37 +1,31 @@
-// A student's files for each exercise, in the browser's storage.
+// A student's files for each exercise.
+import { strToU8, zipSync } from "fflate";
+import { download } from "./controls.js";
+import { store } from "./course.js";
 
 /** @typedef {import("./types.js").Files} Files */
-
-/**
- * What the browser has refused to store.
- * @type {Map<string, Files>}
- */
-const unsaved = new Map();
-
-/** @param {string} exercise @returns {string} two courses on one server have separate keys */
-export const workKey = exercise => `orrery-homework:${location.pathname.replace(/[^/]*$/, "")}${exercise}`;
 
 /** @param {string} scenario @returns {string | undefined} the exercise of which it is a stage */
 export const exerciseOf = scenario => scenario.match(/^exercises\/([^/]+)\//)?.[1];
 
 /** @param {import("./types.js").Exercise} exercise @returns {Files} */
-export function workOf({ name, skeletons }) {
-  try {
-    return { ...skeletons, ...unsaved.get(name) ?? JSON.parse(localStorage.getItem(workKey(name)) ?? "") };
-  } catch {
-    return skeletons;
-  }
+export const workOf = ({ name, skeletons }) => ({ ...skeletons, ...store.read("homework", name) });
+
+/**
+ * Saves the file to hand in, or an archive of several.
+ * @param {string} exercise @param {Files} work
+ */
+export function downloadFiles(exercise, work) {
+  const files = Object.entries(work);
+  if (files.length === 1) download(...files[0]);
+  else download(exercise + ".zip", zipSync(Object.fromEntries(files.map(([name, text]) => [name, strToU8(text)]))));
 }
 
-/** @param {string} exercise @param {Files} files @returns {boolean} false if they last only until the page is closed */
-export function storeWork(exercise, files) {
-  try {
-    localStorage.setItem(workKey(exercise), JSON.stringify(files));
-    unsaved.delete(exercise);
-  } catch {
-    unsaved.set(exercise, files);
-  }
-  return !unsaved.has(exercise);
-}
+/** @param {string} [exercise] by default all */
+export const storedPrograms = exercise => [...store.list("homework", exercise), ...store.list("version", exercise)];
 
-addEventListener("beforeunload", event => unsaved.size && event.preventDefault());
+/** @param {string} [exercise] by default all */
+export const hasUnsavedWork = exercise =>
+  store.unsaved.size > 0 && storedPrograms(exercise).some(({ kind, name }) => !store.isSaved(kind, name));
+
+addEventListener("beforeunload", event => hasUnsavedWork() && event.preventDefault());

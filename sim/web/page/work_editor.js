@@ -7,10 +7,12 @@ import { EditorState } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
-import { strToU8, unzipSync, zipSync } from "fflate";
+import { unzipSync } from "fflate";
+import { isSameJson } from "../../export/player/saved/store.js";
 import { clamp, element, fillTabs, setText } from "../../export/player/support.js";
-import { download, notify } from "./controls.js";
-import { storeWork, workKey, workOf } from "./work.js";
+import { notify } from "./controls.js";
+import { store } from "./course.js";
+import { downloadFiles, hasUnsavedWork } from "./work.js";
 
 const MOST_BYTES = 2 ** 20;
 const editor = new EditorView({ parent: element("code") });
@@ -22,6 +24,11 @@ const states = new Map();
 /** @type {import("./types.js").Exercise} */
 let exercise;
 let shown = "";
+/**
+ * The stored files that the editor's text is based on.
+ * @type {import("./types.js").Files | undefined}
+ */
+let seen;
 
 const extensions = [
   basicSetup, python(), indentUnit.of("    "), keymap.of([indentWithTab]), syntaxHighlighting(classHighlighter), EditorView.lineWrapping,
@@ -32,11 +39,34 @@ const extensions = [
   }),
 ];
 
-function save() {
-  const isSaved = storeWork(exercise.name, Object.fromEntries([...states].map(([name, { doc }]) => [name, doc.toString()])));
-  setText(element("work-saved"), isSaved ? "Saved in this browser" : "This browser does not save your work. Download it.");
-  element("work-saved").className = isSaved ? "quiet" : "failing";
+export const editedFiles = () => Object.fromEntries([...states].map(([name, { doc }]) => [name, doc.toString()]));
+
+function showSaved() {
+  const isLost = hasUnsavedWork(exercise.name), versions = store.list("version", exercise.name).length;
+  setText(element("work-saved"),
+    isLost ? "This browser does not save your work. Download it." : seen ? "Saved in this browser" : "");
+  element("work-saved").className = isLost ? "failing" : "quiet";
+  setText(element("work-versions"), `${versions} other ${versions > 1 ? "versions" : "version"}`);
+  element("work-versions").hidden = !versions;
   dispatchEvent(new Event("worked"));
+}
+
+function save() {
+  const files = editedFiles();
+  if (store.replace("homework", exercise.name, files, seen) === exercise.name) {
+    seen = files;
+    return showSaved();
+  }
+  const { head } = editor.state.selection.main;
+  openWork(exercise);
+  editor.dispatch({ selection: { anchor: Math.min(head, editor.state.doc.length) }, scrollIntoView: true });
+  notify("Another tab has saved newer work, which is now shown. The text from this tab is under “Your work”.", true);
+}
+
+/** Shows what another page or a restore has saved. */
+export function refreshWork() {
+  if (isSameJson(store.read("homework", exercise.name) ?? seen, seen)) showSaved();
+  else openWork(exercise);
 }
 
 /** @param {string} name if there is no such file, the first is shown */
@@ -53,9 +83,11 @@ function showFile(name) {
 export function openWork(opened) {
   exercise = opened;
   states.clear();
-  for (const [name, doc] of Object.entries(workOf(exercise))) states.set(name, EditorState.create({ doc, extensions }));
-  setText(element("work-saved"), "");
+  seen = store.read("homework", exercise.name);
+  for (const [name, doc] of Object.entries({ ...exercise.skeletons, ...seen }))
+    states.set(name, EditorState.create({ doc, extensions }));
   showFile(shown);
+  showSaved();
 }
 
 /**
@@ -104,11 +136,7 @@ export function resetFile() {
   }
 }
 
-export function downloadWork() {
-  const files = Object.entries(workOf(exercise));
-  if (files.length === 1) download(...files[0]);
-  else download(exercise.name + ".zip", zipSync(Object.fromEntries(files.map(([name, text]) => [name, strToU8(text)]))));
-}
+export const downloadWork = () => downloadFiles(exercise.name, editedFiles());
 
 /** @param {File} file @returns {Promise<[string, Uint8Array][]>} its Python files, by their name in the editor */
 async function modulesIn(file) {
@@ -138,10 +166,3 @@ export async function importWork(file) {
     throw new Error(`${file.name} cannot be opened: ${Object(error).message}`);
   }
 }
-
-// Follows another tab, so that the next change here does not overwrite its work.
-addEventListener("storage", ({ key, newValue }) => {
-  if (!exercise || key !== workKey(exercise.name) || !newValue) return;
-  openWork(exercise);
-  dispatchEvent(new Event("worked"));
-});

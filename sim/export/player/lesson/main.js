@@ -1,9 +1,11 @@
 // Shows the current step and connects the keys and buttons.
 import { forgetColours } from "../colours.js";
+import { followRepublishing } from "../republished.js";
 import { clamp, element, make, setText } from "../support.js";
+import { answerStore, forgetAnswers, loadAnswers, restoreAnswers, saveAnswer, updateHistory } from "./answers.js";
 import { cardParts, drawEmblem, resultParts, scoreText } from "./cards.js";
 import { liveDialog, openLive } from "./live.js";
-import { exerciseName, isUnanswered, lesson, progress, restoreProgress, saveProgress, stepOfAddress } from "./progress.js";
+import { exerciseName, isUnanswered, lesson, progress, stepOfAddress } from "./progress.js";
 import { choiceInputs, chosenChoices, questionForm, rightAnswerText, verdictOf } from "./question.js";
 import { drawScenes, replayScenes, screening, showScenes, skipToStop } from "./scenes.js";
 import { attemptText, shownAttempt, solutionsOf, taskForm, updateTask } from "./task.js";
@@ -46,6 +48,11 @@ function drawContents() {
   contents.selectedIndex = progress.step;
 }
 
+function drawCard() {
+  const result = progress.step === lastStep ? resultParts(restart) : [];
+  element("card").replaceChildren(...cardParts(currentStep()), ...result);
+}
+
 /** @param {boolean} plays */
 function drawStep(plays) {
   const index = progress.step, step = currentStep(), { question, task } = step;
@@ -58,7 +65,7 @@ function drawStep(plays) {
   element("body").hidden = isCard;
   setText(element("heading"), step.title);
   element("say").replaceChildren(...step.say ? withTerms(step.say) : []);
-  element("card").replaceChildren(...cardParts(step), ...index === lastStep ? resultParts(restart) : []);
+  drawCard();
   element("side").replaceChildren(...question ? [questionForm(index, question, answer)]
     : task ? [taskForm(index, task, attempt => tryAttempt(attempt, "student"))] : []);
   if (task) updateTask(index, task);
@@ -67,7 +74,7 @@ function drawStep(plays) {
   drawEmblem();
   showScenes(scenes, plays);
   if (document.activeElement === document.body || document.activeElement?.matches(":disabled")) element("step").focus({ preventScroll: true });
-  saveProgress();
+  updateHistory();
 }
 
 /** @param {number} index @param {boolean} plays */
@@ -92,6 +99,7 @@ function answer(chosen) {
   const { question, explanation } = currentStep();
   if (!question) return;
   progress.answers[progress.step] = chosen;
+  saveAnswer();
   drawStep(true);
   scrollToOutcome();
   announce(verdictOf(progress.step), `The answer: ${rightAnswerText(question)}.`, ...(chosen ?? []).map(k => question.choices[k].feedback), explanation);
@@ -103,15 +111,17 @@ function tryAttempt(attempt, solver) {
   if (!task) return;
   const tried = task.attempts[attempt];
   progress.tasks[step] = { attempt, solver: progress.tasks[step]?.solver ?? (tried.meetsGoal ? solver : undefined) };
+  saveAnswer();
+  drawCard();
   const outcome = updateTask(step, task);
   showScenes([tried.scene], true);
   if (solver === "lesson") scrollToOutcome();
   announce(attemptText(task, tried) + ".", figuresText(), outcome);
-  saveProgress();
+  updateHistory();
 }
 
 function restart() {
-  Object.assign(progress, { answers: {}, tasks: {} });
+  forgetAnswers();
   goTo(0);
 }
 
@@ -164,6 +174,12 @@ addEventListener("resize", fitToScreen);
 addEventListener("scroll", () => { element("tip").hidden = true; }, true);
 addEventListener("beforeprint", drawWorksheet);
 addEventListener("hashchange", () => goTo(stepOfAddress()));
-restoreProgress();
+answerStore?.watch(() => {
+  const shown = JSON.stringify(progress);
+  loadAnswers();
+  if (JSON.stringify(progress) !== shown) drawStep(false);
+});
+if (answerStore) followRepublishing(() => !liveDialog.open);
+restoreAnswers();
 fitToScreen();
 goTo(stepOfAddress());

@@ -1,5 +1,4 @@
-// The lesson and how far the student is. The address holds the step, and the history entry the answers, so both
-// survive a reload without any storage.
+// The lesson and how far the student is. The address holds the step.
 import { page } from "../data.js";
 import { clamp } from "../support.js";
 
@@ -19,17 +18,6 @@ export const progress = {
    */
   tasks: {},
 };
-
-// Answers belong to one export; another seed has other choices.
-const lessonKey = JSON.stringify(lesson.steps.map(step => step.question?.choices ?? step.task?.attempts.length));
-
-export function saveProgress() {
-  history.replaceState({ lessonKey, answers: progress.answers, tasks: progress.tasks }, "", "#" + (progress.step + 1));
-}
-
-export function restoreProgress() {
-  if (history.state?.lessonKey === lessonKey) Object.assign(progress, { answers: history.state.answers, tasks: history.state.tasks });
-}
 
 export const stepOfAddress = () => clamp((parseInt(location.hash.slice(1), 10) || 1) - 1, 0, lesson.steps.length - 1);
 

@@ -57,7 +57,12 @@
 /**
  * What a lesson knows of the site that it is part of. The text of a run includes the lesson's changes and seed;
  * `run` is its fingerprint.
- * @typedef {{home: string, runs: {scenario: string, variant: string, run: string, text: string}[], exercise?: {title: string, href: string}}} Site
+ * @typedef {object} Site
+ * @property {string} home
+ * @property {import("../saved/migration.js").CourseIdentity} identity
+ * @property {string} name of the lesson
+ * @property {{scenario: string, variant: string, run: string, text: string}[]} runs
+ * @property {{title: string, href: string}} [exercise]
  */
 
 /**
