@@ -23,7 +23,7 @@ class Auditor final : private Audit {
       for (const Envelope& envelope : envelopes)
         if (const auto* call = envelope.as<ServiceCall>()) carries(call->origin);
     wants_settled_ = book_.is_rereading();
-    wants_events_ = wants_settled_ || book_.topology.has_hops();
+    wants_events_ = wants_settled_ || book_.topology.has_hops() || book_.topology.has_several_effects();
     book_.entries.for_each_acquired([&](const Entry& entry) { wants_events_ = wants_events_ || entry.unsettled > 0; });
   }
 
@@ -142,7 +142,8 @@ class Auditor final : private Audit {
 
   void offers(std::int32_t partition, std::int64_t position, const StoredEvent& event) override {
     if (event.key < 0) return;
-    const Offered offered{node_, event.origin.operation, {account_, resolve(partition), position, event.key}};
+    const Offered offered{
+        node_, event.origin.operation, {account_, resolve(partition), position, event.key, event.effect}};
     if (position == kAfterAll) findings_.unsettled.emplace(event.key, account_);
     if (is_wanted(event)) offers_.push_back(offered);
     if (book_.topology.has_hops() &&
@@ -195,13 +196,17 @@ class Auditor final : private Audit {
   }
 
   // A side of a facade whose store is not known may be this store.
-  bool serves(std::int64_t key) const {
+  std::uint32_t serving_account(std::int64_t key) const {
     const Topology::Account& store = book_.topology[account_];
     const auto routes = store.facade == nullptr ? routes_.end() : routes_.find(book_.topology.index_of(*store.facade));
-    return routes == routes_.end() || std::ranges::any_of(routes->second, [&](const auto& call_of) {
-             const GroupSpec* side = book_.topology[routes->first].sides[call_of(key)];
-             return side == nullptr || side == store.group;
-           });
+    std::uint32_t server = account_;
+    if (routes == routes_.end()) return server;
+    for (const auto& call_of : routes->second) {
+      const GroupSpec* side = book_.topology[routes->first].sides[call_of(key)];
+      if (side == nullptr || side == store.group) return account_;
+      server = book_.topology.index_of(*side);
+    }
+    return server;
   }
 
   // A former owner keeps a copy for a while, but never serves it. A directory that has lost its map cannot tell.
@@ -240,10 +245,10 @@ class Auditor final : private Audit {
       return book_.keys.all[row.history].hold(row.lineage, Holding::pending);
     }
     add_value(row.node, row.key, {.order = depth_of(row.lineage), .lineage = row.lineage, .value = row.value});
-    if (serves(row.key))
+    if (const std::uint32_t server = serving_account(row.key); server == account_)
       book_.keys.all[row.history].hold(row.lineage, world_.is_up(row.node) ? Holding::kept : Holding::pending);
     else
-      findings_.unserved.insert(row.history);
+      findings_.unserved.emplace(row.history, Findings::Served{row.key, server});
   }
 
   Book& book_;
@@ -304,7 +309,8 @@ Prospect Findings::prospect(const Topology& topology, OperationNumber operation,
 }
 
 Findings audit_all(Book& book, World& world) {
-  if (book.slots.size() == 0 && book.keys.all.empty() && book.stamps.all.empty() && !book.topology.has_hops())
+  if (book.slots.size() == 0 && book.keys.all.empty() && book.stamps.all.empty() && !book.topology.has_hops() &&
+      !book.topology.has_several_effects())
     return {};
   Auditor auditor(book, world);
   auditor.ask_network();

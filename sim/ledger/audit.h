@@ -24,6 +24,7 @@ struct Findings {
     std::uint32_t source = 0;  // its account
     std::int32_t partition = 0;
     std::int64_t position = 0, key = 0;
+    IdempotencyKey effect = 0;
     NodeId deposed = kNoNode;  // a replaced primary that still serves the event, until it rolls it back
   };
   struct OfOperation {
@@ -47,6 +48,10 @@ struct Findings {
     Audit::Value value = {};
     bool is_ambiguous = false;  // independent instances have a row each
   };
+  struct Served {
+    std::int64_t key = 0;
+    std::uint32_t account = 0;
+  };
   struct Repair {
     std::uint32_t account = 0;
     std::int64_t end = 0;
@@ -62,8 +67,8 @@ struct Findings {
   std::map<std::tuple<std::uint32_t, std::int32_t, NodeId>, Sent> sent;        // by source, partition and `deposed`
   std::set<NodeId> pollers;                                                    // readers of an outbox
   std::set<std::uint32_t> silent;                                              // accounts whose kind has no answer
-  std::set<std::uint32_t> unserved;      // histories of keys that a store holds which does not serve them
-  std::set<std::uint32_t> to_be_copied;  // histories
+  std::map<std::uint32_t, Served> unserved;  // by history: who serves a key that another store holds
+  std::set<std::uint32_t> to_be_copied;      // histories
 
   // For the comparison of copies.
   std::vector<FlatTable<Held>> rows;                                              // by account and key

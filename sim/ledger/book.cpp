@@ -6,11 +6,14 @@
 
 namespace orrery::ledger {
 
-DataAnomaly* count_anomaly(std::vector<DataAnomaly>& anomalies, Anomaly anomaly, Instant time) {
+DataAnomaly* count_anomaly(std::vector<DataAnomaly>& anomalies, Anomaly anomaly, Instant time,
+                           const std::string& involves) {
   auto known = std::ranges::lower_bound(anomalies, anomaly, std::greater(), &DataAnomaly::anomaly);
+  while (known != anomalies.end() && known->anomaly == anomaly && known->involves != involves) ++known;
   if (known == anomalies.end() || known->anomaly != anomaly) known = anomalies.insert(known, {{}, anomaly});
   if (++known->count > 1 && known->time <= time) return nullptr;
   known->time = time;
+  known->involves = involves;
   return &*known;
 }
 
@@ -47,16 +50,23 @@ void Book::count_unacknowledged(const Entry& entry) {
   }
 }
 
-void Book::add_anomaly(std::uint32_t account, Anomaly anomaly, const Write& write, const Record& act,
-                       const RunInfo& info) {
-  DataAnomaly* first = count_anomaly(accounts[account].anomalies, anomaly, act.time);
-  if (first == nullptr) return;
+DataAnomaly* Book::add_damage(std::uint32_t account, Anomaly anomaly, const std::string& involves, const Write& write,
+                              const Record& act) {
+  DataAnomaly* first = count_anomaly(accounts[account].anomalies, anomaly, act.time, involves);
+  if (first == nullptr) return nullptr;
   first->place = accounts[account].group;
   first->operation = write.operation;
   first->key = write.key;
   first->record = act.id;
-  first->is_chosen = true;
   first->is_dated = true;
+  return first;
+}
+
+void Book::add_anomaly(std::uint32_t account, Anomaly anomaly, const Write& write, const Record& act,
+                       const RunInfo& info) {
+  DataAnomaly* first = add_damage(account, anomaly, {}, write, act);
+  if (first == nullptr) return;
+  first->is_chosen = true;
   const std::string_view happened = anomaly == Anomaly::ignored     ? "failed and ignored by"
                                     : anomaly == Anomaly::set_aside ? "set aside by"
                                     : anomaly == Anomaly::repeated  ? "applied again by"

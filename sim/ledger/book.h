@@ -21,7 +21,8 @@ inline Write write_of(const Record& invoked) {
 }
 
 // Counts one more. Returns its entry for the caller to describe if it is the earliest of its kind, or else nullptr.
-DataAnomaly* count_anomaly(std::vector<DataAnomaly>& anomalies, Anomaly anomaly, Instant time);
+DataAnomaly* count_anomaly(std::vector<DataAnomaly>& anomalies, Anomaly anomaly, Instant time,
+                           const std::string& involves = {});
 
 // A store has applied the operation.
 struct Application {
@@ -143,13 +144,16 @@ struct Book {
   // Counts the applications of an entry that has ended without success.
   void count_unacknowledged(const Entry& entry);
   void add_anomaly(std::uint32_t account, Anomaly anomaly, const Write& write, const Record& act, const RunInfo& info);
+  // Counts an anomaly of the write. Returns its entry, which lacks only the text, as count_anomaly does.
+  DataAnomaly* add_damage(std::uint32_t account, Anomaly anomaly, const std::string& involves, const Write& write,
+                          const Record& act);
   bool is_rereading() const { return std::ranges::any_of(nodes, &NodeState::lacks_events); }
 
   Topology topology;
   Losses losses{topology};
   std::vector<DataAccount> accounts;  // `kept` is filled in at the end
   std::vector<Write> first_kept;      // by account, of a consumer
-  std::int64_t acknowledged = 0;
+  std::int64_t acknowledged = 0, acknowledged_by_accounts = 0;
   Slab<Entry> entries;
   FlatTable<std::uint32_t> slots;  // by operation
   Histories<KeyHistory> keys;

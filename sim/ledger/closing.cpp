@@ -156,14 +156,22 @@ class EntryClosing {
     // An outbox table keeps its unsent rows after the log is trimmed.
     if (chance == Findings::Prospect::gone && findings_.pollers.contains(obligation.reader))
       return Judged{Fate::pending, {}, last_move(obligation.reader)};
-    if (entry_.write.invoked <= reader.subscribed.value_or(can_replay(*source.to) ? reader.started : Instant::max()))
-      return Judged{Fate::set_aside};
+    if (precedes_subscription(reader, *source.to, chance)) return Judged{Fate::set_aside};
     if (chance == Findings::Prospect::gone && entry_.has_fallen_back && obligation.application == Obligation::kByBroker)
       return Judged{Fate::lost, {LossCause::fallback, place}};
     const LossCause cause = chance == Findings::Prospect::gone    ? LossCause::gone
                             : chance == Findings::Prospect::taken ? LossCause::taken
                                                                   : LossCause::passed;
     return Judged{Fate::lost, {cause, place, obligation.producer}};
+  }
+
+  // A reader that starts late and reads from the beginning is owed every message that its broker should still have.
+  bool precedes_subscription(const NodeState& reader, const GroupSpec& source, Findings::Prospect chance) const {
+    if (reader.subscribed) return entry_.write.invoked <= *reader.subscribed;
+    if (!can_replay(source) || reader.started == Instant::max()) return true;
+    if (entry_.write.invoked > reader.started) return false;
+    return !is_broker(*source.kind) || chance != Findings::Prospect::gone ||
+           book_.losses.has_expired(source, entry_.write);
   }
 
   bool is_open() const { return book_.is_open(entry_); }
@@ -245,7 +253,18 @@ class EntryClosing {
   std::map<std::uint32_t, Judged> accounts_;
 };
 
-void count_missing(Book& book, const Findings& findings, LossCause cause, const Write& first, std::int64_t count,
+// Behind a facade, the store that accepted a write can still hold it, while the one that serves its key does not.
+std::optional<std::uint32_t> lacking_store(const Book& book, const Findings& findings, std::uint32_t history,
+                                           const Write& write) {
+  const std::uint32_t accepting = book.topology.index_of(write.store);
+  const auto serving = findings.unserved.find(history);
+  if (serving == findings.unserved.end() || serving->second.account == accepting) return std::nullopt;
+  const Findings::Held* row = findings.rows[accepting].find(static_cast<std::uint64_t>(serving->second.key));
+  if (row == nullptr || !book.keys.all[history].includes(row->lineage, write)) return std::nullopt;
+  return serving->second.account;
+}
+
+void count_missing(Book& book, const Findings& findings, Loss loss, const Write& first, std::int64_t count,
                    Holding holding, bool is_in_transit) {
   const std::uint32_t number = book.topology.index_of(first.store);
   DataAccount& account = book.accounts[number];
@@ -256,7 +275,8 @@ void count_missing(Book& book, const Findings& findings, LossCause cause, const 
     account.on_disk += holding == Holding::pending && !is_in_transit ? count : 0;
   } else {
     account.lost += count;
-    book.losses.add(number, {cause, number}, first, count);
+    loss.place = number;
+    book.losses.add(number, loss, first, count);
   }
 }
 
@@ -302,16 +322,19 @@ void count_unread(Book& book, const Findings& findings, std::uint32_t number) {
 
 DataReport close_book(Book& book, Findings findings, const Sagas& sagas, Tracer& tracer, const RunInfo& info) {
   LossCause cause = LossCause::erased;
-  bool is_in_transit = false;
-  const MissingVisitor on_missing = [&](const Write& first, std::int64_t count, Holding holding) {
-    count_missing(book, findings, cause, first, count, holding, is_in_transit);
+  const MissingVisitor on_missing_stamp = [&](const Write& first, std::int64_t count, Holding holding) {
+    count_missing(book, findings, {cause}, first, count, holding, false);
   };
-  for (const StampHistory& history : book.stamps.all) history.for_each_missing(on_missing);
+  for (const StampHistory& stamps : book.stamps.all) stamps.for_each_missing(on_missing_stamp);
   cause = LossCause::shadowed;
-  for (const StampHistory& history : book.stamps.all) history.for_each_shadowed(on_missing);
-  for (std::uint32_t history = 0; history < book.keys.all.size(); ++history) {
-    is_in_transit = findings.to_be_copied.contains(history);
-    cause = findings.unserved.contains(history) ? LossCause::left_behind : LossCause::erased;
+  for (const StampHistory& stamps : book.stamps.all) stamps.for_each_shadowed(on_missing_stamp);
+  std::uint32_t history = 0;
+  const MissingVisitor on_missing = [&](const Write& first, std::int64_t count, Holding holding) {
+    const Loss loss{.cause = findings.unserved.contains(history) ? LossCause::left_behind : LossCause::erased,
+                    .lacking = lacking_store(book, findings, history, first)};
+    count_missing(book, findings, loss, first, count, holding, findings.to_be_copied.contains(history));
+  };
+  for (; history < book.keys.all.size(); ++history) {
     if (book.topology[book.keys.accounts[history]].facade != nullptr) book.keys.all[history].hold_overwritten();
     book.keys.all[history].for_each_missing(on_missing);
   }
@@ -321,7 +344,7 @@ DataReport close_book(Book& book, Findings findings, const Sagas& sagas, Tracer&
   sagas.close(book, findings, info);
   tracer.close(findings);
 
-  DataReport report{book.acknowledged, {}};
+  DataReport report{book.acknowledged, {}, book.acknowledged_by_accounts};
   for (std::uint32_t number = 0; number < book.accounts.size(); ++number) {
     DataAccount& account = book.accounts[number];
     account.kept = account.acknowledged - account.pending - account.set_aside - account.lost - account.unknown;

@@ -189,9 +189,7 @@ class KeyComparison {
     if (last.node != kNoNode)
       first->text +=
           fmt::format("; last written by {} at {}", info.nodes[index(last.node)].name, kTurnClock.text(last.time));
-    first->blamed = account.group;
-    first->risk = fmt::format(fmt::runtime(kReasons[static_cast<std::size_t>(anomaly)]), first->source);
-    first->setting = account.group + " " + first->risk;
+    first->blame(account.group, fmt::format(fmt::runtime(kReasons[static_cast<std::size_t>(anomaly)]), first->source));
   }
 
   Book& book_;

@@ -38,6 +38,7 @@ Flows::Position Flows::add(const Hop& first) {
   flow.omissions.clear();
   flow.refusals.clear();
   flow.arrivals.clear();
+  flow.deliveries.clear();
   const Origin origin{first.caller, first.write.operation};
   flow.hops.front().identity = idempotency_key(origin);
   positions_.set(origin_id(origin), {&flow, 0});
@@ -58,6 +59,29 @@ Flows::Position Flows::find(const Origin& origin) {
 Flows::Position Flows::at(const Origin& origin) {
   const Position known = find(origin);
   return known.flow != nullptr ? known : add({{.operation = origin.operation}, origin.client, origin.client});
+}
+
+void Flows::trace_way(const Position& cause, const StepOperation& step, Hop& hop) const {
+  const Topology& topology = book_.topology;
+  const std::vector<Hop>& hops = cause.flow->hops;
+  hop.effect = step.effect;
+  hop.events = cause->events;
+  hop.subscriptions = cause->subscriptions;
+  const Link* source = topology.of(step.caller).source;
+  if (source == nullptr) return;
+  // A message that a consumer passes on keeps its origin, but has the key of that consumer's call.
+  std::size_t sender = hops.size() - 1;
+  while (sender > cause.hop && hops[sender].effect != step.cause_effect) --sender;
+  const Hop& parent = hops[sender];
+  hop.events = Digest()
+                   .add(parent.events)
+                   .add(parent.position)
+                   .add(topology.index_of(*source->to))
+                   .add(static_cast<std::int64_t>(name_id(source->topic)))
+                   .add(step.cause_key)
+                   .add(step.cause_version)
+                   .value();
+  hop.subscriptions = idempotency_key(parent.subscriptions, index(topology.reader_of(step.caller)));
 }
 
 void Flows::join(const StepOperation& step) {
@@ -94,6 +118,7 @@ void Flows::join(const StepOperation& step) {
           hop.identity = earlier.identity;
       }
   }
+  trace_way(cause, step, hop);
   cause.flow->has_undo = cause.flow->has_undo || step.is_undo;
   positions_.set(origin_id(origin), {cause.flow, cause.flow->hops.size()});
   cause.flow->hops.push_back(hop);

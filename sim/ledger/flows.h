@@ -31,6 +31,9 @@ struct Hop {
   std::optional<std::size_t> request = {};  // the hop that a service is serving
   std::optional<Trigger> event = {};        // upstream of all requests
   std::int64_t position = 0;                // of the step in its handler
+  IdempotencyKey effect = 0;
+  // Digests of its way from the client. They are 0 before the first event.
+  std::int64_t events = 0, subscriptions = 0;
 };
 
 struct Change {
@@ -76,6 +79,12 @@ struct Flow {
     std::int64_t identity = 0;  // of the hop
   };
 
+  // How often one chain of subscriptions has had an effect.
+  struct Delivery {
+    std::int64_t effect = 0, subscriptions = 0, count = 0;
+    std::optional<KeyHistory::Place> place = {};  // the latest, in a store
+  };
+
   // Of a flow that was dropped and goes on, as with a late redelivery, only the rest is known.
   bool is_partial() const { return begun == 0; }
   bool is_acknowledged() const { return acknowledged != kNever; }
@@ -93,6 +102,7 @@ struct Flow {
   std::vector<Omission> omissions;
   std::vector<Refusal> refusals;  // become obstacles when the flow is concluded
   std::vector<std::int64_t> arrivals;
+  std::vector<Delivery> deliveries;
 };
 
 class Flows {
@@ -126,6 +136,7 @@ class Flows {
   static constexpr std::size_t kRecent = 2048;
 
   Position add(const Hop& first);
+  void trace_way(const Position& cause, const StepOperation& step, Hop& hop) const;
 
   Book& book_;
   Slab<Flow, 64> flows_;

@@ -62,6 +62,21 @@ bool KeyHistory::precedes(Place first, Place second) const {
   return false;
 }
 
+bool KeyHistory::includes(Lineage lineage, const Write& write) const {
+  const Place row{branch_with(lineage), depth_of(lineage)};
+  for (std::uint32_t number = 0; number < branches_.size(); ++number) {
+    const Branch& branch = branches_[number];
+    // A write without a name stands for the latest folded ones of its branch.
+    const bool is_folded =
+        branch.folded != nullptr && (write.operation == 0 ? branch.folded->invoked == write.invoked
+                                                          : branch.folded->earliest.operation == write.operation);
+    if (is_folded && precedes({number, branch.folded_to}, row)) return true;
+    for (const Step& step : branch.steps)
+      if (step.write.operation == write.operation && precedes({number, depth_of(step.lineage)}, row)) return true;
+  }
+  return false;
+}
+
 void KeyHistory::fold(Branch& branch) {
   if (branch.folded == nullptr) branch.folded = std::make_unique<Folded>(Folded{branch.steps.front().lineage});
   const auto end = branch.steps.begin() + kUnfolded / 2;

@@ -60,6 +60,8 @@ class KeyHistory {
   Holding holding_at(Place place) const { return branches_[place.branch].holding_at(place.depth); }
   // Whether the second write was applied to a row that had the first.
   bool precedes(Place first, Place second) const;
+  // Whether a row with this lineage builds on a write that for_each_missing has named.
+  bool includes(Lineage lineage, const Write& write) const;
   void for_each_missing(const MissingVisitor& visit) const;
 
  private:

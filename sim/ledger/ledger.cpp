@@ -35,7 +35,10 @@ DataReport Ledger::report() {
     restart.a = 0;
     on_record(restart);
   }
-  return close_book(book_, audit_all(book_, world_), sagas_, tracer_, *info_);
+  Findings findings = audit_all(book_, world_);
+  half_done_.close(findings);
+  loops_.close(findings, world_.now());
+  return close_book(book_, std::move(findings), sagas_, tracer_, *info_);
 }
 
 void Ledger::on_record(const Record& record) {
@@ -57,6 +60,7 @@ void Ledger::on_record(const Record& record) {
     }
     case RecordKind::crashed:
       sagas_.crashed(book_, record);
+      half_done_.crashed(record);
       book_.nodes[index(record.node)].crash = record;
       book_.nodes[index(record.node)].is_down = true;
       break;
@@ -81,6 +85,7 @@ void Ledger::on_restarted(NodeId node) {
 
 void Ledger::open(const Record& invoked) {
   if (has_sagas_) sagas_.opened(invoked.a);
+  half_done_.opened(invoked);
   const Topology::Account& client = book_.topology.of(invoked.node);
   if (is_query(invoked.name) && !client.has_reads_that_write) return;
   if (book_.topology.has_hops()) tracer_.began(invoked);
@@ -105,6 +110,7 @@ void Ledger::open(const Record& invoked) {
 
 void Ledger::close(const Record& outcome) {
   if (has_sagas_) sagas_.closed(outcome.a, outcome.kind != RecordKind::info);
+  half_done_.closed(outcome);
   if (outcome.kind == RecordKind::ok && book_.topology.has_hops()) tracer_.acknowledged({outcome.node, outcome.a});
   Entry* entry = book_.find({outcome.node, outcome.a});
   if (entry == nullptr || entry->state == Entry::State::acknowledged) return;
@@ -114,7 +120,7 @@ void Ledger::close(const Record& outcome) {
 }
 
 void Ledger::acknowledge(Entry& entry, RecordId record) {
-  entry.state = Entry::State::acknowledged;
+  const bool was_open = std::exchange(entry.state, Entry::State::acknowledged) == Entry::State::open;
   entry.moved = entry.write.acknowledged = world_.now();
   entry.write.record = record;
   const Topology::Account& client = book_.topology.of(entry.client);
@@ -128,8 +134,10 @@ void Ledger::acknowledge(Entry& entry, RecordId record) {
     account.acknowledged += is_unknown ? 1 : 0;
     account.unknown += is_unknown ? 1 : 0;
   }
-  if (is_unknown || entry.has_written_in_step || !entry.applications.empty() || !entry.obligations.empty() ||
-      !entry.unwritten.empty()) {
+  const bool has_written =
+      is_unknown || !entry.applications.empty() || !entry.obligations.empty() || !entry.unwritten.empty();
+  if (has_written && was_open) ++book_.acknowledged_by_accounts;
+  if (has_written || entry.has_written_in_step) {
     if (entry.cause.client == kNoNode)
       ++book_.acknowledged;
     else if (Entry* cause = book_.find(entry.cause))
@@ -143,6 +151,13 @@ void Ledger::step_began(const StepOperation& step) {
   if (has_sagas_) sagas_.step_began(step, book_.topology.of(step.caller).source != nullptr);
   if (Entry* entry = book_.find({step.caller, step.operation})) entry->cause = step.cause;
   tracer_.step_began(step);
+  half_done_.step_began(step);
+  loops_.step_began(step, tracer_.act(step.caller));
+}
+
+void Ledger::took_effect(NodeId node, const Origin& origin, IdempotencyKey key, std::optional<Application> place) {
+  if (book_.topology.has_several_effects())
+    half_done_.took_effect(origin.operation, {book_.topology.index_of(node), key, tracer_.act(node), std::move(place)});
 }
 
 // The success of a duplicate acknowledges the attempt that had the effect.
@@ -258,8 +273,10 @@ void Ledger::applied(NodeId store, const StoredEvent& event) {
   const bool overwrites = event.what == client_history::kPut || event.what == store_operations::kDelete;
   const auto trace = [&](std::optional<KeyHistory::Place> place) {
     const std::int64_t times = tracer_.applied(store, event, history, place);
-    if (has_sagas_ && place)
-      sagas_.applied(event, {number, write.store, history, event.lineage, place}, times, tracer_.act(store));
+    if (!place) return;
+    const Application application{number, write.store, history, event.lineage, place};
+    if (has_sagas_) sagas_.applied(event, application, times, tracer_.act(store));
+    if (times == 1) took_effect(store, event.origin, event.effect, application);
   };
   Entry* entry = book_.find(event.origin);
   if (entry == nullptr) {
@@ -302,6 +319,7 @@ void Ledger::stamped(NodeId store, const Origin& origin, const Operation& operat
                      bool is_confirmed) {
   const std::uint32_t account = book_.topology.index_of(store);
   tracer_.stamped(store, origin, operation, is_confirmed);
+  if (is_confirmed) took_effect(store, origin, operation.key);
   if (const std::uint32_t* history = book_.stamps.find(account, operation.key))
     book_.stamps.all[*history].add_retry(origin.operation, timestamp);
   Entry* entry = book_.find(origin);
@@ -330,6 +348,7 @@ void Ledger::called(NodeId target, const Origin& origin, IdempotencyKey key, con
   if (leads_to_brokers(server)) {
     // A consumer publishes an event under the operation that caused it.
     const StoredEvent* message = operation.body.holds<StoredEvent>() ? operation.body.as<StoredEvent>() : nullptr;
+    if (!is_fallback) took_effect(target, origin, message != nullptr ? message->effect : key);
     Entry* entry = book_.find(message != nullptr ? message->origin : origin);
     if (entry == nullptr) return;
     entry->has_fallen_back = entry->has_fallen_back || is_fallback;
@@ -390,6 +409,9 @@ void Ledger::handled(NodeId node, const StoredEvent& event, Handling handling) {
   const bool is_given_up = handling == Handling::set_aside || handling == Handling::discarded;
   if (is_given_up) sagas_.given_up(book_.topology.index_of(node), origin.operation);
   if (event.key < 0 || !book_.topology.has(origin.client) || !book_.topology.of(origin.client).has_writes) return;
+  // A message can arrive although its sender got no confirmation.
+  if (const Link* source = book_.topology.of(node).source; source != nullptr && is_broker(*source->to->kind))
+    took_effect(source->to->nodes.front(), origin, event.effect);
   const NodeId reader = book_.topology.reader_of(node);
   NodeState& state = book_.nodes[index(reader)];
   state.is_stuck = false;
@@ -454,7 +476,10 @@ void Ledger::had_effect(NodeId service, const Origin& origin, IdempotencyKey key
   if (has_sagas_) sagas_.had_effect(origin.operation);
   if (book_.topology.has_hops()) tracer_.arrived(service, origin);
   account.effects_once += is_promised_once ? 1 : 0;
-  if (!effects_.is_duplicate(service, origin, key)) return;
+  if (!effects_.is_duplicate(service, origin, key)) {
+    tracer_.had_effect(service, origin);
+    return took_effect(service, origin, key);
+  }
   account.add_duplicate(world_.now(), world_.current_event());
   if (!is_promised_once) return;
   if (!account.repeated)

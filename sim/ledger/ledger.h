@@ -5,6 +5,8 @@
 
 #include "engine/world.h"
 #include "ledger/book.h"
+#include "ledger/half_done.h"
+#include "ledger/loops.h"
 #include "ledger/sagas.h"
 #include "ledger/tracer.h"
 #include "services/metrics/duplicate_effects.h"
@@ -40,6 +42,9 @@ class Ledger final : public Sink, private Witness, private Journal {
   void will_publish(NodeId service, const Origin& origin, std::optional<std::size_t> call) override;
   void will_write(NodeId target, const Origin& origin) override { tracer_.intended(target, origin); }
   void published(NodeId producer, const StoredEvent& message, NodeId broker, std::string_view topic) override;
+  void forwarded(NodeId consumer, const StoredEvent& event, IdempotencyKey effect) override {
+    loops_.forwarded(event, effect, tracer_.act(consumer));
+  }
   void subscribed(NodeId reader, std::int32_t partition) override;
   void subscription_saved(NodeId reader, bool is_saved) override;
   void handled(NodeId node, const StoredEvent& event, Handling handling) override;
@@ -57,10 +62,17 @@ class Ledger final : public Sink, private Witness, private Journal {
   void step_began(const StepOperation& step) override;
   void step_succeeded(const Origin& origin, bool is_duplicate) override;
   void step_failed(const FailedStep& step) override { tracer_.failed(step); }
+  bool wants_plans(NodeId node) const override { return book_.topology.of(node).has_several_effects; }
+  HandlerId handler_began(const HandlerPlan& plan) override { return half_done_.began(plan, tracer_.act(plan.node)); }
+  void call_done(HandlerId handler, std::int64_t position) override { half_done_.call_done(handler, position); }
+  void handler_ended(NodeId node, HandlerId handler, bool has_succeeded) override {
+    half_done_.ended(handler, has_succeeded, tracer_.act(node));
+  }
 
   void open(const Record& invoked);
   void close(const Record& outcome);
   void acknowledge(Entry& entry, RecordId record);
+  void took_effect(NodeId node, const Origin& origin, IdempotencyKey key, std::optional<Application> place = {});
   void begin_rereading(NodeId view, bool is_served);
   // Finds or adds the entry's obligation to the reader.
   Obligation& owe(Entry& entry, NodeId reader);
@@ -80,6 +92,8 @@ class Ledger final : public Sink, private Witness, private Journal {
   Tracer tracer_{book_, world_};
   DuplicateEffects effects_;
   Sagas sagas_;
+  HalfDone half_done_{book_};
+  Loops loops_{book_};
   bool has_sagas_ = false;
   Instant last_fault_ = Instant::start();  // when one began or ended
 };

@@ -74,7 +74,7 @@ void Losses::on_record(const Record& record) {
 
 void Losses::add(std::uint32_t account, const Loss& loss, const Write& first, std::int64_t count) {
   const std::uint32_t producer = loss.producer == kNoNode ? loss.place : topology_.index_of(loss.producer);
-  Sort& sort = sorts_[account][{loss.cause, loss.place, producer}];
+  Sort& sort = sorts_[account][{loss.cause, loss.place, producer, loss.lacking.value_or(account)}];
   const bool is_first = sort.count == 0 || std::pair(first.acknowledged, first.operation) <
                                                std::pair(sort.first.acknowledged, sort.first.operation);
   const bool is_overtaken = loss.is_overtaken || sort.loss.is_overtaken;
@@ -136,6 +136,28 @@ const Record* Losses::find_event(const Risk& risk, const GroupSpec& group, const
   return risk.when == Risk::When::around ? &known->second.back() : nullptr;
 }
 
+std::optional<const Record*> Losses::evidence(const Risk& risk, const GroupSpec& group, const GroupSpec& source,
+                                              const Write& write) const {
+  if (!setting_has_effect(group, risk.setting)) return std::nullopt;
+  const ParameterValues& values = group.values;
+  if (!risk.setting.empty() &&
+      (!values.has(risk.setting) || (!risk.value.empty() && values.text(risk.setting) != risk.value)))
+    return std::nullopt;
+  const Duration delay = risk.when == Risk::When::expired ? values.duration(risk.setting) : Duration();
+  const Record* event = risk.event.empty() ? nullptr : find_event(risk, group, write, delay);
+  if (event == nullptr && !risk.event.empty() && risk.event != Risk::kCrash && risk.event != Risk::kDiskLost)
+    event = find_event(risk, source, write, delay);
+  if (event == nullptr && !risk.event.empty()) return std::nullopt;
+  if (!risk.needs.empty() && !meets_needs(source, risk.needs)) return std::nullopt;
+  return event;
+}
+
+bool Losses::has_expired(const GroupSpec& broker, const Write& write) const {
+  return std::ranges::any_of(broker.kind->risks, [&](const Risk& risk) {
+    return risk.when == Risk::When::expired && evidence(risk, broker, broker, write).has_value();
+  });
+}
+
 DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
   Write write = sort.first;
   DataIncident incident{topology_[sort.loss.place].group->name,
@@ -144,6 +166,7 @@ DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
                         write.key,
                         write.is_acknowledged() ? write.acknowledged : write.invoked,
                         write.record};
+  if (sort.loss.lacking) incident.involves = topology_[*sort.loss.lacking].group->name;
   incident.cause = sort.loss.cause;
   incident.is_overtaken = sort.loss.is_overtaken;
   incident.resting_since = sort.loss.resting_since;
@@ -152,18 +175,9 @@ DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
   const Record* act = sort.loss.act ? &*sort.loss.act : nullptr;
   const std::vector<const GroupSpec*> groups = suspects(sort.loss);
   const auto applies = [&](const Risk& risk, const GroupSpec& group) {
-    if (risk.cause != sort.loss.cause || !setting_has_effect(group, risk.setting)) return false;
-    const ParameterValues& values = group.values;
-    const bool has_setting = !risk.setting.empty();
-    if (has_setting && (!values.has(risk.setting) || (!risk.value.empty() && values.text(risk.setting) != risk.value)))
-      return false;
-    const Duration delay = risk.when == Risk::When::expired ? values.duration(risk.setting) : Duration();
-    const Record* event = risk.event.empty() ? act : find_event(risk, group, write, delay);
-    if (event == nullptr && !risk.event.empty() && risk.event != Risk::kCrash && risk.event != Risk::kDiskLost)
-      event = find_event(risk, *groups.front(), write, delay);
-    if (event == nullptr && !risk.event.empty()) return false;
-    if (!risk.needs.empty() && !meets_needs(*groups.front(), risk.needs)) return false;
-    act = event;
+    const auto event = risk.cause == sort.loss.cause ? evidence(risk, group, *groups.front(), write) : std::nullopt;
+    if (!event) return false;
+    if (*event != nullptr) act = *event;
     happened = risk.happened;
     if (risk.when == Risk::When::on_the_way) incident.cause = LossCause::never_written;
     incident.is_chosen = risk.is_at_most_once;
@@ -171,8 +185,8 @@ DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
     incident.blamed = group.name;
     incident.risk = short_phrase(risk.text);
     incident.setting = fmt::format("{} {}", group.name, full_phrase(risk.text));
-    if (has_setting) {
-      incident.blamed_setting = fmt::format("{}: {}", risk.setting, values.text(risk.setting));
+    if (!risk.setting.empty()) {
+      incident.blamed_setting = fmt::format("{}: {}", risk.setting, group.values.text(risk.setting));
       incident.setting += fmt::format(" ({})", incident.blamed_setting);
     }
     return true;
@@ -198,10 +212,10 @@ DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
             : fmt::format("a write of key {} from before {}, {}", write.key, kTurnClock.text(write.invoked), happened);
   if (act == nullptr) return incident;
   incident.text += " by " + info.nodes[index(act->node)].name;
-  // An act that doomed the write well before its acknowledgement would read as if it had removed it then.
-  if (incident.time - act->time < Duration::milliseconds(1)) incident.text += " at " + kTurnClock.text(act->time);
+  // An earlier act can doom a write, but nothing is lost before its acknowledgement.
+  if (act->time >= incident.time) incident.text += " at " + kTurnClock.text(act->time);
   incident.is_dated = act->time >= write.invoked;
-  incident.time = act->time;
+  incident.time = std::max(incident.time, act->time);
   incident.record = act->id;
   return incident;
 }

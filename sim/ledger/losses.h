@@ -20,6 +20,7 @@ struct Loss {
   std::optional<Record> act = {};  // the event that discarded it
   bool is_overtaken = false;
   Instant resting_since = {};
+  std::optional<std::uint32_t> lacking = {};  // the store that serves the key, if `place` still holds the write
 };
 
 class Losses {
@@ -30,6 +31,8 @@ class Losses {
   void on_record(const Record& record);
   void add(std::uint32_t account, const Loss& loss, const Write& first, std::int64_t count);
   std::vector<DataIncident> of(std::uint32_t account, const RunInfo& info) const;
+  // Whether the broker's retention has deleted messages that are as old as this one.
+  bool has_expired(const GroupSpec& broker, const Write& write) const;
 
  private:
   struct Sort {
@@ -41,13 +44,17 @@ class Losses {
   DataIncident explain(const Sort& sort, const RunInfo& info) const;
   // The groups whose settings can have allowed the loss.
   std::vector<const GroupSpec*> suspects(const Loss& loss) const;
+  // Nothing if the risk does not apply. Otherwise its event, which is nullptr if it needs none.
+  // The event can also be one of `source`.
+  std::optional<const Record*> evidence(const Risk& risk, const GroupSpec& group, const GroupSpec& source,
+                                        const Write& write) const;
   const Record* find_event(const Risk& risk, const GroupSpec& group, const Write& write, Duration delay) const;
 
   const Topology& topology_;
   std::vector<std::pair<const Risk*, const NodeKind*>> risks_;              // by rank; nullptr: of any kind
   FlatTable<bool> is_named_;                                                // events
   std::map<std::pair<std::uint32_t, NameId>, std::vector<Record>> events_;  // by account and name
-  std::vector<std::map<std::tuple<LossCause, std::uint32_t, std::uint32_t>, Sort>> sorts_;  // by account
+  std::vector<std::map<std::tuple<LossCause, std::uint32_t, std::uint32_t, std::uint32_t>, Sort>> sorts_;  // by account
 };
 
 }  // namespace orrery::ledger

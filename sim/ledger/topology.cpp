@@ -36,8 +36,9 @@ Topology::Topology(const SystemGraph& system)
   for (const GroupSpec& group : system.groups()) {
     const auto number = static_cast<std::uint32_t>(accounts_.size());
     of_node_.insert(of_node_.end(), group.nodes.size(), number);
-    Account& account = accounts_.emplace_back(Account{.group = &group, .home = number});
+    Account& account = accounts_.emplace_back(Account{.group = &group, .number = number, .home = number});
     account.replicas = replicas_of(group);
+    add_caller(account);
     add_client(account);
     add_consumer(account);
     for (const Link& link : group.links)
@@ -78,6 +79,43 @@ Topology::Topology(const SystemGraph& system)
           !is_query(name_id(operation_of(*link.call))))
         account.after_commit.push_back(link.to);
   }
+}
+
+bool Topology::is_affected(const GroupSpec& group, Name operation) {
+  if (group.values.has("effects") && group.values.boolean("effects")) return true;
+  return !is_query(operation) && (is_store(group) || is_broker(*group.kind));
+}
+
+std::span<const std::uint32_t> Topology::affected_by(const GroupSpec& target, Name operation) {
+  const auto [known, is_new] = affected_.try_emplace({index_of(target), operation.id()});
+  std::vector<std::uint32_t>& accounts = known->second;
+  if (!is_new) return accounts;
+  const auto add = [&](std::uint32_t account) {
+    if (std::ranges::count(accounts, account) == 0) accounts.push_back(account);
+  };
+  for_each_request(target, operation, [&](const GroupSpec& reached, Name sent, bool) {
+    const GroupSpec& holder = store_of(reached) != nullptr ? *store_of(reached) : reached;
+    if (is_affected(holder, sent)) add(index_of(holder));
+    const std::vector<Name>& named = accounts_[index_of(reached)].named_operations;
+    for (std::size_t call = 0; reached.handlers.empty() && call < named.size(); ++call)
+      if (named[call] != Name()) std::ranges::for_each(affected_by(*reached.links[call].to, named[call]), add);
+  });
+  return accounts;
+}
+
+void Topology::add_caller(Account& account) {
+  const GroupSpec& group = *account.group;
+  const auto may_be_affected = [](const Reach& reach) { return is_affected(*reach.group, client_history::kPut); };
+  std::int64_t effects = is_affected(group, client_history::kPut) ? 1 : 0;
+  for (const Link& link : group.links) {
+    if (link.call == nullptr) continue;
+    account.named_operations.emplace_back(operation_of(*link.call));
+    if (const Reach* reach = find_reach(group, *link.to);
+        reach != nullptr && std::ranges::any_of(link.to->reach, may_be_affected))
+      effects += reach->requests_max;
+  }
+  account.has_several_effects = effects > 1 && routing_of(group) != Routing::own_rule;
+  has_several_effects_ |= account.has_several_effects;
 }
 
 void Topology::add_client(Account& account) const {

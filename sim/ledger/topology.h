@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,6 +20,11 @@ class Topology {
  public:
   struct Account {
     const GroupSpec* group = nullptr;
+    std::uint32_t number = 0;
+
+    // Of a caller.
+    bool has_several_effects = false;         // one request or event can have them
+    std::vector<Name> named_operations = {};  // by call; empty if the call names none
 
     // Of a group that starts operations.
     bool has_writes = false;  // they can reach a store, a broker or a program
@@ -58,6 +64,7 @@ class Topology {
 
   // Some operation can cause another, or reach several stores or a view.
   bool has_hops() const { return has_hops_; }
+  bool has_several_effects() const { return has_several_effects_; }  // in some account
   // Some store does not recognise a retry or a redelivery.
   bool may_repeat() const { return may_repeat_; }
   // Whether requests or events can get from one account to the other, or both are the same.
@@ -73,8 +80,13 @@ class Topology {
   Readers readers_behind(const GroupSpec& target, NameId topic);
   // The store that holds what the server executes; nullptr if it is neither a store nor has one.
   static const GroupSpec* store_of(const GroupSpec& server);
+  // Whether the request has an effect in the group itself: a write, a message or a side effect.
+  static bool is_affected(const GroupSpec& group, Name operation);
+  // The accounts in which a request to the target can have an effect, the nearest first.
+  std::span<const std::uint32_t> affected_by(const GroupSpec& target, Name operation);
 
  private:
+  void add_caller(Account& account);
   void add_client(Account& account) const;
   void add_consumer(Account& account) const;
   void add_facade(Account& facade);
@@ -87,7 +99,8 @@ class Topology {
   std::vector<std::map<std::string, Readers, std::less<>>> topics_;  // by account
   std::map<NameId, std::string_view> topic_names_;
   mutable std::vector<std::vector<bool>> fed_;  // by account, once it is asked for
-  bool has_hops_ = false, may_repeat_ = false;
+  bool has_hops_ = false, may_repeat_ = false, has_several_effects_ = false;
+  std::map<std::pair<std::uint32_t, NameId>, std::vector<std::uint32_t>> affected_;  // by target and operation
 };
 
 }  // namespace orrery::ledger

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "kit/store_operations.h"
+#include "kit/story_clock.h"
 #include "ledger/differences.h"
 #include "services/data/machines.h"
 
@@ -101,14 +104,63 @@ std::int64_t Tracer::applied(NodeId store, const StoredEvent& event, std::uint32
     book_.add_anomaly(account, Anomaly::repeated, {.operation = event.origin.operation, .key = event.key}, act(store),
                       *info_);
   }
+  // A row that an operation creates has a history of its own.
+  const KeyHistory* shared = at.flow != nullptr && at->write.key == event.key ? &book_.keys.all[history] : nullptr;
+  if (place && times == 1)
+    count_multiplied(store, at, index(topology.replica_set_of(store)), shared,
+                     shared != nullptr ? place : std::nullopt);
   add_change(store, event, {.is_repeated = times > 1, .lineage = event.lineage}, true);
   return times;
 }
 
 void Tracer::stamped(NodeId store, const Origin& origin, const Operation& operation, bool is_confirmed) {
   if (!book_.topology.has(origin.client)) return;
+  if (is_confirmed) count_multiplied(store, flows_.find(origin), 0);
   const std::int64_t value = operation.what == store_operations::kDelete ? 0 : operation.value;
   add_change(store, {operation.what, operation.key, 0, value, origin}, {.is_certain = is_confirmed}, is_confirmed);
+}
+
+// Two groups can ask a service for different things under one name, so only the instances of a group are compared.
+void Tracer::had_effect(NodeId service, const Origin& origin) {
+  const Flows::Position at = flows_.find(origin);
+  if (at.flow == nullptr || Topology::store_of(*book_.topology.of(service).group) != nullptr) return;
+  if (const std::optional<Trigger>& event = at->event) count_multiplied(service, at, event->consumer);
+}
+
+void Tracer::count_multiplied(NodeId node, Flows::Position at, std::int64_t scope, const KeyHistory* history,
+                              std::optional<KeyHistory::Place> place) {
+  if (at.flow == nullptr) return;
+  const Hop& hop = at.flow->hops[at.hop];
+  if (!hop.event) return;
+  const std::uint32_t account = book_.topology.index_of(node);
+  const std::int64_t effect = Digest()
+                                  .add(hop.events)
+                                  .add(account)
+                                  .add(scope)
+                                  .add(static_cast<std::int64_t>(hop.write.name))
+                                  .add(hop.write.key)
+                                  .add(hop.value)
+                                  .value();
+  Flow::Delivery* own = nullptr;
+  std::int64_t by_another = 0;
+  for (Flow::Delivery& one : at.flow->deliveries) {
+    if (one.effect != effect) continue;
+    if (one.place && place && !history->precedes(*one.place, *place)) one.count = 0;  // it was rolled back
+    if (one.subscriptions == hop.subscriptions)
+      own = &one;
+    else
+      by_another = std::max(by_another, one.count);
+  }
+  if (own == nullptr) own = &at.flow->deliveries.emplace_back(Flow::Delivery{effect, hop.subscriptions});
+  own->place = place;
+  if (++own->count > by_another) return;
+  const std::string& consumer = book_.accounts[hop.event->consumer].group;
+  DataAnomaly* first = book_.add_damage(account, Anomaly::multiplied, consumer, hop.write, act(node));
+  if (first == nullptr) return;
+  first->text =
+      fmt::format("{} key {}, applied again by {} at {} for another subscription", info_->names->text(hop.write.name),
+                  hop.write.key, world_.node_name(node), kTurnClock.text(first->time));
+  first->blame(consumer, "handles events that another subscription also gets");
 }
 
 void Tracer::handled(NodeId reader, const StoredEvent& event, Handling handling, bool is_repeated) {

@@ -32,6 +32,8 @@ class Tracer {
   void stamped(NodeId store, const Origin& origin, const Operation& operation, bool is_confirmed);
   void handled(NodeId reader, const StoredEvent& event, Handling handling, bool is_repeated);
   void arrived(NodeId node, const Origin& origin);
+  // A side effect that is no retry.
+  void had_effect(NodeId service, const Origin& origin);
   void intended(NodeId target, const Origin& origin);
   void hindered(const Origin& origin, const Obstacle& obstacle);
   void failed(const FailedStep& step);
@@ -46,6 +48,9 @@ class Tracer {
   using Places = boost::container::small_vector<KeyHistory::Place, 1>;
 
   void add_change(NodeId node, const StoredEvent& event, Change change, bool is_effective);
+  // Counts the effect if another subscription has had it too. Only effects with the same `scope` are compared.
+  void count_multiplied(NodeId node, Flows::Position at, std::int64_t scope, const KeyHistory* history = nullptr,
+                        std::optional<KeyHistory::Place> place = {});
   void conclude(Flow& flow);
 
   Book& book_;

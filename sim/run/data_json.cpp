@@ -33,17 +33,19 @@ constexpr std::pair<const char*, std::int64_t DataAccount::*> kSagaCounts[] = {{
                                                                                {"broken", &DataAccount::sagas_broken}};
 
 nlohmann::ordered_json incident_json(const DataIncident& incident) {
-  return {{"place", incident.place},
-          {"count", incident.count},
-          {"operation", incident.operation},
-          {"key", incident.key},
-          {"time_ns", incident.time.nanoseconds()},
-          {"record", number(incident.record)},
-          {"text", incident.text},
-          {"setting", incident.setting},
-          {"at_most_once", incident.is_chosen},
-          {"expected", incident.is_expected},
-          {"acknowledged", incident.is_acknowledged}};
+  nlohmann::ordered_json json{{"place", incident.place},
+                              {"count", incident.count},
+                              {"operation", incident.operation},
+                              {"key", incident.key},
+                              {"time_ns", incident.time.nanoseconds()},
+                              {"record", number(incident.record)},
+                              {"text", incident.text},
+                              {"setting", incident.setting},
+                              {"at_most_once", incident.is_chosen},
+                              {"expected", incident.is_expected},
+                              {"acknowledged", incident.is_acknowledged}};
+  if (!incident.involves.empty()) json["involves"] = incident.involves;
+  return json;
 }
 
 DataIncident incident_from(const nlohmann::ordered_json& json) {
@@ -57,7 +59,8 @@ DataIncident incident_from(const nlohmann::ordered_json& json) {
           json.at("setting"),
           json.at("at_most_once"),
           json.at("expected"),
-          json.at("acknowledged")};
+          json.at("acknowledged"),
+          json.value("involves", "")};
 }
 
 nlohmann::ordered_json anomaly_json(const DataAnomaly& anomaly) {
@@ -87,6 +90,8 @@ nlohmann::ordered_json data_json(const DataReport& report) {
     nlohmann::ordered_json json{{"group", account.group}, {"role", account.role}};
     for (const auto& [key, count] : kAccountCounts) json[key] = account.*count;
     for (const std::string key : {"differing", "ignored", "refused"}) json[key] = account.count("data_" + key);
+    for (const Damage& damage : kDamages)
+      json[std::string(kAnomalyNames[static_cast<std::size_t>(damage.anomaly)])] = account.count(damage.anomaly);
     if (account.unknown > 0) json["unknown_because"] = account.unknown_because;
     json["first_loss"] = account.losses.empty() ? nullptr : incident_json(account.losses.front());
     json["losses"] = nlohmann::ordered_json::array();
@@ -102,11 +107,14 @@ nlohmann::ordered_json data_json(const DataReport& report) {
     if (const auto& broken = account.broken_saga) json["first_broken_saga"] = incident_json(*broken);
     accounts.push_back(std::move(json));
   }
-  return {{"acknowledged", report.acknowledged}, {"accounts", std::move(accounts)}};
+  return {{"acknowledged", report.acknowledged},
+          {"acknowledged_by_accounts", report.acknowledged_by_accounts},
+          {"accounts", std::move(accounts)}};
 }
 
 DataReport data_from(const nlohmann::ordered_json& json) {
-  DataReport report{json.at("acknowledged"), {}};
+  DataReport report{
+      json.at("acknowledged"), {}, json.value("acknowledged_by_accounts", json.at("acknowledged").get<std::int64_t>())};
   for (const nlohmann::ordered_json& one : json.at("accounts")) {
     DataAccount& account = report.accounts.emplace_back(DataAccount{one.at("group"), one.at("role")});
     for (const auto& [key, count] : kAccountCounts) account.*count = one.value(key, std::int64_t{0});

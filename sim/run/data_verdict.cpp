@@ -48,7 +48,7 @@ class DataJudge {
     const bool allows_any = expects(scenario_, NothingLost({}).name(), true);
     for (DataAccount& account : result_.data.accounts)
       for (DataIncident& loss : account.losses)
-        loss.is_expected = allows_any || allows_loss(loss.place) || allows_loss(account.group);
+        loss.is_expected = allows_any || allows_loss(loss.place) || allows_loss(account.loser(loss));
   }
 
   bool is_asked(std::string_view invariant) const { return is_asked_ || expects(scenario_, invariant, false); }
@@ -64,8 +64,8 @@ class DataJudge {
     for (const DataIncident& loss : account.losses)
       if (!loss.is_chosen && (finding->breach_is_expected || !loss.is_expected))
         violate(*finding, loss,
-                fmt::format("{} lost {} write{}. The first: {}", account.group, loss.count, loss.count == 1 ? "" : "s",
-                            loss.text));
+                fmt::format("{} lost {} write{}. The first: {}", account.loser(loss), loss.count,
+                            loss.count == 1 ? "" : "s", loss.text));
     finding->exercised +=
         static_cast<std::uint64_t>(account.acknowledged + account.lost_unacknowledged - account.unknown);
     if (account.unknown == 0) return;
@@ -85,6 +85,12 @@ class DataJudge {
       violate(*finding, repeated,
               fmt::format("{} has repeated {} effect{}, the first: {}", account.group, repeated.count,
                           repeated.count == 1 ? "" : "s", repeated.text));
+  }
+
+  void mark_expected_damage(DataAccount& account) const {
+    for (DataAnomaly& one : account.anomalies)
+      if (const Damage* damage = find_damage(one.anomaly))
+        one.is_expected = allows(damage->metric, one.place) || allows(damage->metric, one.involves);
   }
 
   void judge_sagas(const DataAccount& account) {
@@ -126,8 +132,8 @@ class DataJudge {
     for (InvariantFinding& finding : result_.invariants) {
       if (finding.state() != InvariantFinding::State::held) continue;
       if (finding.name == NothingLost({}).name() && !account.losses.empty())
-        finding.unpromised =
-            fmt::format("the scenario accepts a loss for {}: {}", account.group, account.losses.front().text);
+        finding.unpromised = fmt::format("the scenario accepts a loss for {}: {}",
+                                         account.loser(account.losses.front()), account.losses.front().text);
       if (repeated == account.anomalies.end() || std::ranges::count(once_invariants(), finding.name) == 0) continue;
       for (const GroupSpec* checked : invariants.groups_checking(finding.name))
         if (checked == group || checked->linked(LinkType::stores_in) == group)
@@ -228,6 +234,7 @@ void add_findings(const Scenario& scenario, const Invariants& invariants, const 
     judge.judge_losses(account);
     judge.judge_effects(account);
     judge.judge_sagas(account);
+    judge.mark_expected_damage(account);
     judge.judge_copies(account, invariants);
   }
   for (const DataAccount& account : result.data.accounts) judge.reconcile(account, invariants);

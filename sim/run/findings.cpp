@@ -27,14 +27,37 @@ RunFinding incident_finding(Harm kind, const DataAccount& account, std::string m
   return finding;
 }
 
+// There is one for each group that lacks writes. Consumers downstream lose the same writes, and get none.
+void add_loss_findings(const DataAccount& account, std::vector<RunFinding>& findings) {
+  std::set<std::string> losers;
+  for (const DataIncident& loss : account.losses) {
+    if (loss.place != account.group || !losers.insert(account.loser(loss)).second) continue;
+    RunFinding lost = incident_finding(Harm::lost_data, account, "data_lost", loss);
+    lost.subject = account.loser(loss);
+    lost.amount = static_cast<double>(account.lost_by(lost.subject));
+    const auto known = std::ranges::find_if(findings, [&](const RunFinding& one) { return one.is_same_harm(lost); });
+    if (known == findings.end())
+      findings.push_back(std::move(lost));
+    else
+      known->amount += lost.amount;
+  }
+}
+
+void add_damage_findings(const DataAccount& account, std::vector<RunFinding>& findings) {
+  for (const Damage& damage : kDamages) {
+    const DataAnomaly* first = nullptr;
+    for (const DataAnomaly& one : account.anomalies)
+      if (one.anomaly == damage.anomaly && (first == nullptr || one.time < first->time)) first = &one;
+    if (first != nullptr)
+      findings.push_back(incident_finding(damage.harm, account, std::string(damage.metric), *first));
+  }
+}
+
 void add_data_findings(const DataAccount& account, std::vector<RunFinding>& findings) {
   const auto add = [&](Harm kind, const char* metric, const DataIncident& first) -> RunFinding& {
     return findings.emplace_back(incident_finding(kind, account, metric, first));
   };
-  // Consumers downstream lose the same writes.
-  if (const auto own = std::ranges::find(account.losses, account.group, &DataIncident::place);
-      own != account.losses.end())
-    add(Harm::lost_data, "data_lost", *own);
+  add_loss_findings(account, findings);
   if (account.broken_saga) add(Harm::wrong_data, "sagas_broken", *account.broken_saga);
   for (const DataAnomaly& one : account.anomalies) {
     if (one.anomaly == Anomaly::ignored) add(Harm::lost_data, "data_ignored", one);
@@ -160,6 +183,7 @@ std::vector<RunFinding> verdict_findings(const RunResult& result) {
                         .is_minor = is_repetition,
                         .is_expected = invariant.breach_is_expected});
   }
+  for (const DataAccount& account : result.data.accounts) add_damage_findings(account, findings);
   for (const ExpectationFinding& one : result.expectations)
     if (one.finding.verdict == Verdict::failed)
       findings.push_back(

@@ -10,6 +10,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "patterns/registry.h"
+#include "run/captions.h"
 #include "run/text_table.h"
 
 namespace orrery {
@@ -25,9 +27,19 @@ std::string keys_text(std::int64_t count) {
   return fmt::format("{} {}", count, count == 1 ? "key differs" : "keys differ");
 }
 
+bool has_damage(const DataAccount& account) {
+  return std::ranges::any_of(kDamages, [&](const Damage& damage) { return account.count(damage.anomaly) > 0; });
+}
+
+// "40 operations of shop left half done"
+std::string damage_text(const DataAccount& account, const Damage& damage) {
+  const std::int64_t count = account.count(damage.anomaly);
+  return fmt::format("{} {}", count, caption_text(*find_metric(damage.metric), "", account.group, count == 1));
+}
+
 bool has_incident(const DataAccount& account) {
-  return !account.losses.empty() || account.repeated || account.broken_saga || !account.differences.empty() ||
-         account.count(Anomaly::ignored) + account.count(Anomaly::not_isolated) > 0;
+  return has_damage(account) || !account.losses.empty() || account.repeated || account.broken_saga ||
+         !account.differences.empty() || account.count(Anomaly::ignored) + account.count(Anomaly::not_isolated) > 0;
 }
 bool has_incidents(const RunResult* result) { return std::ranges::any_of(result->data.accounts, has_incident); }
 
@@ -52,7 +64,11 @@ std::string account_text(const DataAccount& account) {
   add(account.on_disk, parts.empty() ? fmt::format("on the disk of {}, which is down", account.group)
                                      : "on the disk of a node that is down");
   add(account.count(Anomaly::refused), "of them refused");
-  add(account.lost, "lost");
+  std::map<std::string, std::int64_t> elsewhere;
+  for (const DataIncident& loss : account.losses)
+    if (!loss.involves.empty()) elsewhere[loss.involves] += loss.count;
+  for (const auto& [store, count] : elsewhere) add(count, "more that " + store + " lacks");
+  add(account.lost_by(account.group) - account.lost_unacknowledged, "lost");
   add(account.lost_unacknowledged, "committed without an acknowledgement and lost");
   add(account.pending - account.on_disk, "pending");
   add(account.set_aside, "set aside");
@@ -96,6 +112,9 @@ std::string counts_text(const DataReport& data, std::size_t accounts_max) {
     parts.push_back(fmt::format("{} more in --metrics", accounts.size() - parts.size()));
   for (const DataAccount& account : data.accounts)
     if (account.sagas() > 0) parts.push_back(sagas_text(account));
+  for (const DataAccount& account : data.accounts)
+    for (const Damage& damage : kDamages)
+      if (account.count(damage.anomaly) > 0) parts.push_back(damage_text(account, damage));
   if (parts.empty()) return {};
   return fmt::format("{}{}", data.acknowledged > 0 ? writes_text(data.acknowledged) + " acknowledged: " : "",
                      fmt::join(parts, "; "));
@@ -104,12 +123,16 @@ std::string counts_text(const DataReport& data, std::size_t accounts_max) {
 std::vector<std::pair<std::string_view, std::int64_t>> outcomes_of(const DataAccount& account) {
   return {{account.role == "store" ? "kept" : "processed", account.kept},
           {"on disk, node down", account.on_disk},
-          {"lost", account.count("data_lost")},
+          {"lost", account.lost_by(account.group)},
+          {"lost by another store", account.count("data_lost") - account.lost_by(account.group)},
           {"pending", account.pending - account.on_disk},
           {"set aside", account.set_aside},
           {"refused", account.count(Anomaly::refused)},
           {"failed and ignored", account.count(Anomaly::ignored)},
           {"duplicated", account.duplicated},
+          {"half done", account.count(Anomaly::half_done)},
+          {"multiplied", account.count(Anomaly::multiplied)},
+          {"circulating", account.count(Anomaly::circulating)},
           {"unknown", account.unknown},
           {"keys that differ", account.differing()},
           {"sagas done", account.sagas_done},
@@ -133,7 +156,9 @@ std::vector<Labelled> incidents_of(const DataReport& data, bool is_full) {
     if (const auto& repeated = account.repeated) all.push_back({"first repeated", &*repeated});
     if (const auto& broken = account.broken_saga) all.push_back({"first broken saga", &*broken});
     for (const DataAnomaly& one : account.anomalies)
-      if (is_full || one.anomaly == Anomaly::ignored || one.anomaly == Anomaly::not_isolated)
+      if (find_damage(one.anomaly) != nullptr)
+        all.push_back({"first for " + account.group, &one, 3});
+      else if (is_full || one.anomaly == Anomaly::ignored || one.anomaly == Anomaly::not_isolated)
         all.push_back({"first for " + account.group, &one, 1});
     for (const DataAnomaly& difference : account.differences) all.push_back({"first difference", &difference, 2});
   }
@@ -208,22 +233,25 @@ std::string loss_clause(std::span<const RunResult> results) {
   std::map<int, std::string> parts;
   for (const RunResult& result : results)
     for (const DataAccount& account : result.data.accounts) {
-      const std::string place =
-          fmt::format("at {}{}", account.group, results.size() > 1 ? " in " + result.variant : "");
+      const std::string variant = results.size() > 1 ? " in " + result.variant : "";
+      const std::string place = fmt::format("at {}{}", account.group, variant);
       const auto add = [&](int sort, std::int64_t count, std::string_view noun, std::string_view what,
                            std::string_view why) {
         parts.emplace(sort, fmt::format("{} {}{} {} {}{}", count, noun, count == 1 ? "" : "s", what, place, why));
       };
       if (const auto own = std::ranges::find(account.losses, account.group, &DataIncident::place);
           own != account.losses.end())
-        add(kLoss, account.count("data_lost"), "write", "lost",
-            own->is_expected ? ", as expected"
-            : own->is_chosen ? ", as at-most-once allows"
-                             : "; no expectation asks for nothing-lost");
+        parts.emplace(kLoss, fmt::format("{} lost at {}{}{}", writes_text(account.lost_by(account.loser(*own))),
+                                         account.loser(*own), variant,
+                                         own->is_expected ? ", as expected"
+                                         : own->is_chosen ? ", as at-most-once allows"
+                                                          : "; no expectation asks for nothing-lost"));
       for (const DataAnomaly& one : account.anomalies) {
         const int sort = static_cast<int>(one.anomaly);
         if (one.anomaly == Anomaly::ignored)
           add(sort, one.count, "write", "missing", ", as on_failure or on_refusal: ignore allows");
+        if (const Damage* damage = find_damage(one.anomaly))
+          parts.emplace(sort, damage_text(account, *damage) + variant);
         if (one.anomaly == Anomaly::set_aside) add(sort, one.count, "event", "set aside", "");
         if (one.anomaly == Anomaly::not_isolated) add(sort, one.count, "saga", "overwritten by another's undo", "");
         if (one.anomaly == Anomaly::repeated) add(sort, one.count, "write", "applied again", "");

@@ -271,9 +271,10 @@ class Judgement {
     const std::size_t of_summary = expectations_.queries().size();
     result.metrics = summary_findings(summary_, metrics_, of_summary);
     for (const DataAccount& account : result.data.accounts) {
-      if (account.acknowledged + account.lost_unacknowledged == 0) continue;
+      const auto count = [&](std::string_view metric) { return result.data.count(metric, {account.group}); };
+      if (account.acknowledged + count("data_lost") == 0) continue;
       for (const std::string_view metric : {"data_acknowledged", "data_lost"})
-        result.metrics.push_back({std::string(metric), {}, account.group, static_cast<double>(account.count(metric))});
+        result.metrics.push_back({std::string(metric), {}, account.group, static_cast<double>(count(metric))});
       if (account.compared > 0)
         result.metrics.push_back({"data_differing", {}, account.group, static_cast<double>(account.differing())});
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "kit/store_operations.h"
 #include "kit/system_graph.h"
 #include "services/calls/call_events.h"
 #include "services/data/journal.h"
@@ -15,6 +16,44 @@ namespace orrery {
 namespace {
 
 constexpr Name kStepWorked{"step_worked"};
+
+IdempotencyKey key_of_step(IdempotencyKey job, std::int64_t repetition, const steps::Step& step) {
+  const IdempotencyKey first = idempotency_key(job, step.number);
+  return repetition == 0 ? first : idempotency_key(first, repetition);
+}
+
+std::int64_t position_of_step(std::int64_t repetition, const steps::Step& step) {
+  return idempotency_key(repetition, step.number);
+}
+
+bool is_made_once(const steps::Step& step) { return step.chance == 1 && step.times_min == 1 && step.times_max == 1; }
+
+std::size_t draw_times(const Context& ctx, IdempotencyKey job, std::int64_t repetition, const steps::Step& step) {
+  RandomStream random(ctx.seed(), static_cast<std::uint64_t>(key_of_step(job, repetition, step)));
+  return random.chance(step.chance) ? static_cast<std::size_t>(random.between(step.times_min, step.times_max)) : 0;
+}
+
+std::int64_t nth_repetition(std::int64_t enclosing, const steps::Step& step, std::size_t time) {
+  return time == 0 ? enclosing : Digest().add(enclosing).add(step.number).add(time).value();
+}
+
+std::span<const steps::Step> parts_of_step(const steps::Step& step, std::int64_t entity) {
+  const std::span<const steps::Step> parts = step.steps;
+  if (step.type != steps::Step::Type::by_key || parts.empty()) return parts;
+  return parts.subspan(static_cast<std::size_t>(KeyShare::group_of(entity, std::ssize(parts))), 1);
+}
+
+void add_needed_calls(const Context& ctx, const steps::Step& step, std::int64_t enclosing, HandlerPlan& plan) {
+  if (step.on_failure.ignores || (step.only_writes && is_query(plan.operation))) return;
+  const Name sent = step.publishes ? store_operations::kPublish : step.operation;
+  const std::size_t times = is_made_once(step) ? 1 : draw_times(ctx, plan.key, enclosing, step);
+  for (std::size_t time = 0; time < times; ++time) {
+    const std::int64_t repetition = nth_repetition(enclosing, step, time);
+    if (step.type == steps::Step::Type::call)
+      plan.calls.push_back({step.call, sent, position_of_step(repetition, step)});
+    for (const steps::Step& part : parts_of_step(step, plan.entity)) add_needed_calls(ctx, part, repetition, plan);
+  }
+}
 
 }  // namespace
 
@@ -38,23 +77,23 @@ void StepRunner::run(Context& ctx, const Job& job, const steps::Step& part) {
   launch_once(ctx, kNoFrame, {.job = jobs_.add({job}), .entity = job.entity}, part);
 }
 
-IdempotencyKey StepRunner::key_of(const Scope& scope, const steps::Step& step) const {
-  const IdempotencyKey first = idempotency_key(jobs_[scope.job].job.key, step.number);
-  return scope.repetition == 0 ? first : idempotency_key(first, scope.repetition);
+HandlerId StepRunner::announce(Context& ctx, const Job& job, Name operation) {
+  if (job.handler->is_saga || !journal(ctx).wants_plans(ctx.self())) return kNoHandler;
+  HandlerPlan plan{ctx.self(), job.origin, job.key, operation, job.entity};
+  add_needed_calls(ctx, job.handler->before_commit, 0, plan);
+  add_needed_calls(ctx, job.handler->after_commit, 0, plan);
+  return journal(ctx).handler_began(plan);
 }
 
 // Directly within a parallel step, the repetitions are parallel too.
 void StepRunner::launch(Context& ctx, std::uint32_t parent, const steps::Step& step) {
   const Frame& above = frames_[parent];
-  if (step.chance == 1 && step.times_min == 1 && step.times_max == 1)
-    return launch_once(ctx, parent, above.scope, step);
-  RandomStream random(ctx.seed(), static_cast<std::uint64_t>(key_of(above.scope, step)));
-  const std::int64_t times = random.chance(step.chance) ? random.between(step.times_min, step.times_max) : 0;
+  if (is_made_once(step)) return launch_once(ctx, parent, above.scope, step);
   advance(ctx, frames_.add({.role = Frame::Role::repetitions,
                             .parent = parent,
                             .scope = above.scope,
                             .step = &step,
-                            .count = static_cast<std::size_t>(times),
+                            .count = draw_times(ctx, jobs_[above.scope.job].job.key, above.scope.repetition, step),
                             .is_parallel = above.is_parallel}));
 }
 
@@ -69,9 +108,7 @@ void StepRunner::launch_once(Context& ctx, std::uint32_t parent, Scope scope, co
     RandomStream random(ctx.seed(), static_cast<std::uint64_t>(stream.value()));
     scope.entity = step.key(random, scope.entity);
   }
-  std::span<const steps::Step> parts = step.steps;
-  if (step.type == Type::by_key)
-    parts = parts.subspan(static_cast<std::size_t>(KeyShare::group_of(scope.entity, std::ssize(parts))), 1);
+  const std::span<const steps::Step> parts = parts_of_step(step, scope.entity);
   const std::uint32_t slot = frames_.add({.parent = parent,
                                           .scope = scope,
                                           .step = &step,
@@ -88,7 +125,7 @@ void StepRunner::call(Context& ctx, std::uint32_t slot) {
   Frame& frame = frames_[slot];
   const steps::Step& step = *frame.step;
   const Job& job = jobs_[frame.scope.job].job;
-  frame.key = key_of(frame.scope, step);
+  frame.key = key_of_step(job.key, frame.scope.repetition, step);
   CallRequest request{job.origin, frame.key, {.what = step.operation, .key = frame.scope.entity}};
   if (!owner_.prepare_call(ctx, job.ticket, step, request)) return finish(ctx, slot, CallsOutcome::done);
   request.is_named = step.operation != Name();
@@ -112,8 +149,8 @@ void StepRunner::call(Context& ctx, std::uint32_t slot) {
     request.origin = {ctx.self(), frame.operation, kRedeliverable};
     journal(ctx).step_began({ctx.self(), targets_[step.call], job.origin, job.key,
                              step.is_of_saga ? frame.key : frame.scope.undoes, frame.operation, frame.scope.undoes != 0,
-                             !step.undo.empty(), idempotency_key(frame.scope.repetition, step.number), job.entity,
-                             job.version});
+                             !step.undo.empty(), position_of_step(frame.scope.repetition, step), job.entity,
+                             job.version, frame.key, job.effect, job.handler->name.id()});
     // A message without an origin gets that of the step.
     if (operation.body.holds<StoredEvent>() && operation.body.as<StoredEvent>()->origin.client == kNoNode) {
       StoredEvent message = *operation.body.as<StoredEvent>();
@@ -130,6 +167,8 @@ void StepRunner::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
   const steps::Step& step = *frame.step;
   Running& running = jobs_[frame.scope.job];
   const bool is_refused = end.is_conflict() && !is_stale_token(end.result);
+  if (running.job.announced != kNoHandler && (end.is_ok || (is_refused && frame.scope.ignores_refusal)))
+    journal(ctx).call_done(running.job.announced, position_of_step(frame.scope.repetition, step));
   if (!end.is_ok)
     journal(ctx).step_failed({ctx.self(), step.call,
                               step.has_own_origin ? Origin{ctx.self(), frame.operation} : running.job.origin,
@@ -146,7 +185,10 @@ void StepRunner::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
     journal(ctx).step_succeeded({ctx.self(), frame.operation}, end.result.is_duplicate);
   if (!end.is_ok && !is_refused)
     running.has_timed_out = end.failure == Failure::timeout || end.failure == Failure::deadline;
-  if (!step.undo.empty() && (end.is_ok || (end.may_have_effect && !is_refused))) {
+  // Without an idempotency key, the refusal of a retry says nothing about the attempts that timed out.
+  const bool is_unknown =
+      end.may_have_effect && (!is_refused || (end.attempts > 1 && !callers_.policies(step.call).boolean("idempotent")));
+  if (!step.undo.empty() && (end.is_ok || is_unknown)) {
     running.undos.push_back({&step, frame.scope});
     Scope& scope = running.undos.back().scope;
     scope.undoes = frame.key;
@@ -167,7 +209,7 @@ void StepRunner::advance(Context& ctx, std::uint32_t slot) {
     ++frame.pending;
     if (frame.role == Frame::Role::repetitions) {
       Scope scope = frame.scope;
-      if (part > 0) scope.repetition = Digest().add(scope.repetition).add(frame.step->number).add(part).value();
+      scope.repetition = nth_repetition(scope.repetition, *frame.step, part);
       launch_once(ctx, slot, scope, *frame.step);
     } else if (frame.role == Frame::Role::undos) {
       const Undo undo = jobs_[frame.scope.job].undos[frame.count - 1 - part];

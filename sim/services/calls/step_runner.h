@@ -14,6 +14,7 @@
 #include "core/slab.h"
 #include "kit/steps.h"
 #include "services/calls/caller_set.h"
+#include "services/data/journal.h"
 
 namespace orrery {
 
@@ -43,7 +44,9 @@ class StepRunner final : private CallOwner {
     Origin origin;                            // of the request or event
     IdempotencyKey key = 0;
     std::int64_t entity = 0;
-    std::int64_t version = 0;  // of an event
+    std::int64_t version = 0;   // of an event
+    IdempotencyKey effect = 0;  // of an event
+    HandlerId announced = kNoHandler;
   };
 
   // Makes the calls of `values`. Both outlive the runner.
@@ -57,6 +60,8 @@ class StepRunner final : private CallOwner {
   // The first node of the called group.
   NodeId target_of(const steps::Step& step) const { return targets_[step.call]; }
 
+  // Tells the journal which calls the job needs. The owner puts the result in the job, and reports the handler's end.
+  static HandlerId announce(Context& ctx, const Job& job, Name operation);
   // `part` is the handler's steps before or after the commit.
   void run(Context& ctx, const Job& job, const steps::Step& part);
 
@@ -99,7 +104,6 @@ class StepRunner final : private CallOwner {
     OperationNumber operation = 0;            // of a call with an origin of its own
   };
 
-  IdempotencyKey key_of(const Scope& scope, const steps::Step& step) const;
   void launch(Context& ctx, std::uint32_t parent, const steps::Step& step);
   void launch_once(Context& ctx, std::uint32_t parent, Scope scope, const steps::Step& step);
   void call(Context& ctx, std::uint32_t slot);

@@ -45,7 +45,28 @@ struct StepOperation {
   bool is_undo = false, has_undo = false;
   std::int64_t position = 0;                      // tells the calls of one handler apart, and is equal at each attempt
   std::int64_t cause_key = 0, cause_version = 0;  // a request has no version
+  IdempotencyKey effect = 0, cause_effect = 0;    // the key of this call, and that of the event
+  NameId handler = kNoName;
 };
+
+// What a handler must do for a request or event in order to succeed.
+struct HandlerPlan {
+  struct Call {
+    std::size_t call = 0;       // position under `calls`
+    Name operation;             // empty: the one that the call names, or else that of the handler
+    std::int64_t position = 0;  // as in StepOperation
+  };
+
+  NodeId node = kNoNode;
+  Origin origin;
+  IdempotencyKey key = 0;
+  Name operation;
+  std::int64_t entity = 0;
+  std::vector<Call> calls = {};
+};
+// Equal at each attempt.
+using HandlerId = std::int64_t;
+inline constexpr HandlerId kNoHandler = 0;
 
 // A step's call that has not succeeded.
 struct FailedStep {
@@ -77,6 +98,8 @@ class Journal {
   virtual void will_write(NodeId /*target*/, const Origin&) {}
   // The producer has given the message to the broker, for good. An empty topic is the default one.
   virtual void published(NodeId /*producer*/, const StoredEvent&, NodeId /*broker*/, std::string_view /*topic*/) {}
+  // The consumer publishes the event again under a new idempotency key, without a step.
+  virtual void forwarded(NodeId /*consumer*/, const StoredEvent&, IdempotencyKey /*effect*/) {}
   // From now on the reader receives new events of the partition, but not earlier ones.
   virtual void subscribed(NodeId /*reader*/, std::int32_t /*partition*/) {}
   // Until the source has saved the subscription, a crash undoes it, and the reader's next one counts as its first.
@@ -97,6 +120,14 @@ class Journal {
   virtual void step_began(const StepOperation&) {}
   virtual void step_succeeded(const Origin&, bool /*is_duplicate*/) {}
   virtual void step_failed(const FailedStep&) {}
+
+  // Whether the node's handlers can have several effects. Those that do not compensate then report as follows.
+  virtual bool wants_plans(NodeId /*node*/) const { return false; }
+  // Returns kNoHandler if nothing more needs to be reported.
+  virtual HandlerId handler_began(const HandlerPlan&) { return kNoHandler; }
+  // The call has succeeded, or its refusal is ignored.
+  virtual void call_done(HandlerId, std::int64_t /*position*/) {}
+  virtual void handler_ended(NodeId /*node*/, HandlerId, bool /*has_succeeded*/) {}
 };
 
 inline Journal& journal(const Context& ctx) {

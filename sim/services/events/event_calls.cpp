@@ -91,9 +91,10 @@ void EventCalls::call(Context& ctx, NodeId subscription, const StoredEvent& even
 void EventCalls::call(Context& ctx, NodeId subscription, const StoredEvent& event, std::uint64_t ticket,
                       const steps::Handler& handler) {
   if (handler.before_commit.steps.empty()) return owner_.on_calls_end(ctx, ticket, CallsOutcome::done);
-  steps_.run(
-      ctx, {jobs_.add({ticket, event}), &handler, event.origin, key_of(subscription, event), event.key, event.version},
-      handler.before_commit);
+  StepRunner::Job job{0, &handler, event.origin, key_of(subscription, event), event.key, event.version, event.effect};
+  job.announced = StepRunner::announce(ctx, job, event.what);
+  job.ticket = jobs_.add({ticket, event, job.announced});
+  steps_.run(ctx, job, handler.before_commit);
 }
 
 bool EventCalls::prepare_call(Context& ctx, std::uint64_t ticket, const steps::Step& step, CallRequest& request) {
@@ -123,6 +124,7 @@ void EventCalls::on_step_end(Context& ctx, std::uint64_t, const steps::Step& ste
 void EventCalls::on_steps_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) {
   const Job job = jobs_.take(static_cast<std::uint32_t>(ticket));
   if (outcome == CallsOutcome::refused) journal(ctx).refused(ctx.self(), job.event);
+  if (job.announced != kNoHandler) journal(ctx).handler_ended(ctx.self(), job.announced, outcome == CallsOutcome::done);
   owner_.on_calls_end(ctx, job.ticket, outcome);
 }
 

@@ -61,6 +61,7 @@ class EventCalls final : private StepOwner {
   struct Job {
     std::uint64_t ticket = 0;
     StoredEvent event = {};
+    HandlerId announced = kNoHandler;
   };
 
   bool prepare_call(Context& ctx, std::uint64_t ticket, const steps::Step& step, CallRequest& request) override;

@@ -45,6 +45,16 @@ constexpr Metric kOfData[] = {
     data_metric("data_unacknowledged",
                 "Writes that a store applied or a consumer processed, although their sender saw no success. "
                 "A leaderless store counts only those that reached their consistency level"),
+    data_metric("data_half_done",
+                "Requests and events whose handler did not succeed and left only some of its effects, such as a "
+                "message without its write. Handlers with an undo count in sagas_broken instead",
+                "operation~[ of ] left half done"),
+    data_metric("data_multiplied",
+                "Times that an event had the same effect in a store or service again, through another subscription",
+                "effect~[ in ] repeated by another subscription"),
+    data_metric("data_circulating",
+                "Writes that never come to rest, because a consumer keeps getting them back as new events",
+                "write~ circulating endlessly[ through ]"),
     data_metric("sagas_done", "Sagas (handlers that compensate) that succeeded with all their steps in effect"),
     data_metric("sagas_undone", "Sagas that did not succeed and left none of their steps in effect"),
     data_metric("sagas_broken", "Sagas that ended neither done nor undone", "saga~[ of ] left half done"),
@@ -53,6 +63,28 @@ constexpr Metric kOfData[] = {
 };
 
 }  // namespace
+
+const Damage* find_damage(Anomaly anomaly) {
+  const Damage* found = std::ranges::find(kDamages, anomaly, &Damage::anomaly);
+  return found == std::end(kDamages) ? nullptr : found;
+}
+
+const Damage* find_damage(std::string_view metric) {
+  const Damage* found = std::ranges::find(kDamages, metric, &Damage::metric);
+  return found == std::end(kDamages) ? nullptr : found;
+}
+
+void DataIncident::blame(const std::string& group, std::string behaviour) {
+  blamed = group;
+  risk = std::move(behaviour);
+  setting = blamed + " " + risk;
+}
+
+std::int64_t DataAccount::lost_by(const std::string& lacking) const {
+  std::int64_t sum = 0;
+  for (const DataIncident& loss : losses) sum += loser(loss) == lacking ? loss.count : 0;
+  return sum;
+}
 
 void DataAccount::add_duplicate(Instant time, RecordId record) {
   duplicates_end = time;
@@ -68,11 +100,13 @@ std::int64_t DataAccount::differing() const {
 }
 
 std::int64_t DataAccount::count(Anomaly anomaly) const {
-  const auto found = std::ranges::find(anomalies, anomaly, &DataAnomaly::anomaly);
-  return found == anomalies.end() ? 0 : found->count;
+  std::int64_t sum = 0;
+  for (const DataAnomaly& one : anomalies) sum += one.anomaly == anomaly ? one.count : 0;
+  return sum;
 }
 
 std::int64_t DataAccount::count(std::string_view metric) const {
+  if (const Damage* damage = find_damage(metric)) return count(damage->anomaly);
   if (metric == "data_differing") return differing();
   if (metric == "data_ignored") return count(Anomaly::ignored);
   if (metric == "data_refused") return count(Anomaly::refused);
@@ -93,19 +127,35 @@ constinit const MetricFamily data_metrics{
     "stored or consumed writes", [](const NodeKind& kind) { return kind.store || kind.consumer || is_program(kind); },
     kOfData, make_measure<DataMeasure>};
 
-// An account is of a whole group, so it counts if any instance is asked for.
-void DataMeasure::read(const DataReport& report) {
-  for (const DataAccount& account : report.accounts)
-    if (system_ != nullptr &&
-        std::ranges::any_of(system_->find(account.group)->nodes, [&](NodeId node) { return nodes().contains(node); }))
-      accounts_.push_back(account);
+std::int64_t DataReport::count(std::string_view metric, const std::set<std::string>& groups) const {
+  const Damage* damage = find_damage(metric);
+  std::int64_t sum = 0;
+  for (const DataAccount& account : accounts) {
+    if (groups.contains(account.group)) {
+      sum += account.count(metric);
+      continue;
+    }
+    for (const DataIncident& loss : account.losses)
+      if (metric == "data_lost" && groups.contains(loss.involves)) sum += loss.count;
+    for (const DataAnomaly& one : account.anomalies)
+      if (damage != nullptr && one.anomaly == damage->anomaly && groups.contains(one.involves)) sum += one.count;
+  }
+  return sum;
 }
 
+// An account is of a whole group, so it counts if any instance is asked for.
+void DataMeasure::on_system(const SystemGraph& system) {
+  for (const GroupSpec& group : system.groups())
+    if (std::ranges::any_of(group.nodes, [&](NodeId node) { return nodes().contains(node); }))
+      groups_.insert(group.name);
+}
+
+// A service without damage has no account.
 std::optional<double> DataMeasure::figure(std::string_view metric, std::string_view) const {
-  if (accounts_.empty()) return std::nullopt;
-  std::int64_t sum = 0;
-  for (const DataAccount& account : accounts_) sum += account.count(metric);
-  return static_cast<double>(sum);
+  const auto is_measured = [&](const DataAccount& account) { return groups_.contains(account.group); };
+  if (!report_ || (find_damage(metric) == nullptr && std::ranges::none_of(report_->accounts, is_measured)))
+    return std::nullopt;
+  return static_cast<double>(report_->count(metric, groups_));
 }
 
 }  // namespace orrery

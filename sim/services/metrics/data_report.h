@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,9 +24,26 @@ enum class Anomaly : std::uint8_t {
   repeated,
   half_written,  // an operation failed between two stores
   reordered,
+  half_done,    // a handler did not succeed, and left only some of its effects
+  multiplied,   // several subscriptions had the same effect
+  circulating,  // a write keeps causing itself
 };
-inline constexpr std::string_view kAnomalyNames[] = {"ignored", "set_aside", "not_isolated", "lost",
-                                                     "refused", "repeated",  "half_written", "reordered"};
+inline constexpr std::string_view kAnomalyNames[] = {"ignored",   "set_aside",  "not_isolated", "lost",
+                                                     "refused",   "repeated",   "half_written", "reordered",
+                                                     "half_done", "multiplied", "circulating"};
+
+// An anomaly that is always a finding. A design may intend it, so only a bound on its metric fails a run.
+struct Damage {
+  Anomaly anomaly;
+  std::string_view metric;
+  Harm harm;
+};
+inline constexpr Damage kDamages[] = {{Anomaly::half_done, "data_half_done", Harm::wrong_data},
+                                      {Anomaly::multiplied, "data_multiplied", Harm::repeated_data},
+                                      {Anomaly::circulating, "data_circulating", Harm::repeated_data}};
+// These return nullptr for any other anomaly or metric.
+const Damage* find_damage(Anomaly anomaly);
+const Damage* find_damage(std::string_view metric);
 
 // Writes that were lost at one place in one way, or a duplicated effect.
 struct DataIncident {
@@ -40,6 +58,8 @@ struct DataIncident {
   bool is_chosen = false;    // the scenario's settings accept it, as at-most-once does a loss
   bool is_expected = false;  // an expectation allows it
   bool is_acknowledged = true;
+  // A second group whose metric counts it. Of a loss, it is the store that lacks a write which `place` still holds.
+  std::string involves = {};
 
   // For findings; not stored. The parts of `setting`: the group, "commit: asynchronous", and what the group does.
   std::string blamed = {}, blamed_setting = {}, risk = {};
@@ -49,6 +69,8 @@ struct DataIncident {
   LossCause cause = LossCause::erased;
   bool is_overtaken = false;   // the consumer has handled a later write of some write's key
   Instant resting_since = {};  // when the first write last moved
+
+  void blame(const std::string& group, std::string behaviour);
 };
 
 // Keys or writes with the same anomaly.
@@ -92,6 +114,9 @@ struct DataAccount {
 
   void add_duplicate(Instant time, RecordId record);
   std::int64_t sagas() const { return sagas_done + sagas_undone + sagas_pending + sagas_broken; }
+  // The group that lacks the writes of one of its losses.
+  const std::string& loser(const DataIncident& loss) const { return loss.involves.empty() ? group : loss.involves; }
+  std::int64_t lost_by(const std::string& lacking) const;
   std::int64_t differing() const;
   std::int64_t count(Anomaly anomaly) const;  // among `anomalies`
   // `metric` is one of data_metrics.
@@ -101,6 +126,10 @@ struct DataAccount {
 struct DataReport {
   std::int64_t acknowledged = 0;  // operations of clients that have caused a write
   std::vector<DataAccount> accounts;
+  std::int64_t acknowledged_by_accounts = 0;  // with the operations of services and consumers
+
+  // The figure of one of data_metrics for these groups together.
+  std::int64_t count(std::string_view metric, const std::set<std::string>& groups) const;
 };
 
 // A checker that draws its conclusions from the report, after Checker::on_finish.
@@ -116,13 +145,13 @@ class DataMeasure final : public Measure {
   using Measure::Measure;
   bool reads(RecordKind, NameId) const override { return false; }
   void on_record(const Record&) override {}
-  void on_system(const SystemGraph& system) override { system_ = &system; }
-  void read(const DataReport& report);
+  void on_system(const SystemGraph& system) override;
+  void read(const DataReport& report) { report_ = report; }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
-  const SystemGraph* system_ = nullptr;
-  std::vector<DataAccount> accounts_;
+  std::set<std::string> groups_;
+  std::optional<DataReport> report_;
 };
 
 extern const MetricFamily data_metrics;

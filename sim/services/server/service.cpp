@@ -161,8 +161,7 @@ Service::Service(const ParameterValues& values)
   store_ = std::make_unique<Store>(make_machine(values_, kBytesPerKey),
                                    Store::FeedRules{values_.word("feed.numbers") == "at-begin",
                                                     values_.boolean("feed.outbox"), values_.duration("feed.delay")});
-  store_->enable_compaction(make_machine(values_, kBytesPerKey),
-                            followers_of(system_of(values), &spec_of(values)));
+  store_->enable_compaction(make_machine(values_, kBytesPerKey), followers_of(system_of(values), &spec_of(values)));
   copy_ = std::make_unique<StoreCopy>(*store_, values_.has("data_size") ? values_.size("data_size") : 0);
   operations_ = answers(values_);
   if (values_.word("data") == "key-value") operations_.push_back(kRaise);
@@ -262,13 +261,19 @@ void Service::on_served(Context& ctx, std::uint32_t slot) {
   if (handler.before_commit.steps.empty() && handler.after_commit.steps.empty()) return finish(ctx, slot);
   if (handlers_.empty() && handler.has_data_call) will_publish(ctx, request, handler.after_commit);
   if (!holds_worker_) free_worker(request);
-  run(ctx, slot, handler.before_commit);
+  request.announced = StepRunner::announce(ctx, job_of(slot), request.operation.what);
+  steps_.run(ctx, job_of(slot), handler.before_commit);
   if (!holds_worker_) take_up(ctx);
 }
 
-void Service::run(Context& ctx, std::uint32_t slot, const steps::Step& part) {
+StepRunner::Job Service::job_of(std::uint32_t slot) const {
   const Request& request = requests_[slot];
-  steps_.run(ctx, {slot, request.handler, request.origin, request.idempotency_key, request.operation.key}, part);
+  return {.ticket = slot,
+          .handler = request.handler,
+          .origin = request.origin,
+          .key = request.idempotency_key,
+          .entity = request.operation.key,
+          .announced = request.announced};
 }
 
 void Service::will_publish(Context& ctx, const Request& request, const steps::Step& part) {
@@ -347,7 +352,7 @@ bool Service::call_after_commit(Context& ctx, std::uint32_t slot) {
     request.has_effect = true;
   }
   request.is_committed = true;
-  run(ctx, slot, handler.after_commit);
+  steps_.run(ctx, job_of(slot), handler.after_commit);
   return true;
 }
 
@@ -442,6 +447,8 @@ void Service::apply_effect(Context& ctx, Request& request) {
 void Service::answer(Context& ctx, std::uint32_t slot, AnswerStatus status) {
   Request& request = requests_[slot];
   request.result.status = status;
+  if (request.announced != kNoHandler)
+    journal(ctx).handler_ended(ctx.self(), std::exchange(request.announced, kNoHandler), status == AnswerStatus::ok);
   server_.respond(ctx, request.from, {request.to, request.result, request.is_full, request.has_effect});
   requests_.release(slot);
   if (!request.has_lock || !locks_.is_used()) return;

@@ -80,6 +80,7 @@ class Service : public Node, private StepOwner {
     Result result;                      // of the data; where no call holds data, of the latest call
     Instant deadline = Instant::max();  // that travels on to its calls
     const steps::Handler* handler = nullptr;
+    HandlerId announced = kNoHandler;
     bool has_lock = false;
     bool has_failed = false;
     bool is_committed = false;  // it makes the calls after the commit
@@ -120,7 +121,7 @@ class Service : public Node, private StepOwner {
   void begin(Context& ctx, std::uint32_t slot);
   void on_served(Context& ctx, std::uint32_t slot);
   void work(Context& ctx, std::uint32_t slot);
-  void run(Context& ctx, std::uint32_t slot, const steps::Step& part);
+  StepRunner::Job job_of(std::uint32_t slot) const;
   void will_publish(Context& ctx, const Request& request, const steps::Step& part);
   // False if the request has no calls to make after its commit.
   bool call_after_commit(Context& ctx, std::uint32_t slot);

@@ -386,6 +386,7 @@ void Consumer::note(Context& ctx, Name event, const Work& work) {
   const Origin& origin = work.message.event.origin;
   if (event != kMessageBegun.name) {
     note_published(ctx, values_, LinkType::publishes, work.message.event);
+    journal(ctx).forwarded(ctx.self(), work.message.event, effect_of(work.message.event));
     journal(ctx).handled(ctx.self(), work.message.event,
                          event == kResultPublished.name ? Handling::provisional : Handling::processed);
   }
