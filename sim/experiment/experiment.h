@@ -115,6 +115,8 @@ struct Diagnosis {
   static constexpr std::string_view kQueueGrowth = "queue_growth";  // of a group, per second
   static constexpr std::string_view kLeftOut = "left_out";          // the share of failed requests that a measure omits
   static constexpr std::string_view kUnmodelled = "unmodelled";     // the subject is a limit of a preset
+  // What the unanswered requests could add to a measure, at least and at most. The first can be negative.
+  static constexpr std::string_view kUnansweredLow = "unanswered_low", kUnansweredHigh = "unanswered_high";
   std::string kind, subject;
   double value = 0;
 };

@@ -142,6 +142,9 @@ RunBody trial_body(const Experiment& experiment, std::size_t level, std::uint64_
     std::size_t figure = 0;
     for (const Measure& measure : experiment.measures) {
       if (measure.has_histogram()) outline.histograms.push_back(figure);
+      // A later batch can reuse this run for another target.
+      if (!measure.is_quotient && &measure < experiment.measures.data() + experiment.scalar_measures())
+        outline.bounded.push_back(figure);
       figure += measure.is_quotient ? 2 : 1;
     }
     RunRequest request;
@@ -179,6 +182,11 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
   for (const Measure& measure : experiment.measures) {
     if (trial.figures.size() < experiment.scalar_measures())
       diagnose(Diagnosis::kLeftOut, measure.text, told->left_out);
+    if (told->range && told->figure) {
+      trial.diagnoses.push_back(
+          {std::string(Diagnosis::kUnansweredLow), measure.text, told->range->low - *told->figure});
+      diagnose(Diagnosis::kUnansweredHigh, measure.text, told->range->high - *told->figure);
+    }
     if (measure.has_histogram())
       trial.histograms[trial.figures.size()] =
           told->figure && !result->program_failure ? told->buckets : std::vector<HistogramBucket>();

@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 
 #include "core/check.h"
+#include "patterns/registry.h"
+#include "run/bounds.h"
 #include "run/expectation_text.h"
 
 namespace orrery {
@@ -26,10 +28,13 @@ const ComparedFigure* find_figure(const RunResult* result, int line) {
   return found == result->compared.end() ? nullptr : &*found;
 }
 
-bool allows(const Expectation& expectation, double figure, double other) {
-  const auto multiple = [&](const std::string& factor) { return read_bound(MetricUnit::ratio, factor) * other; };
-  return (!expectation.at_least || is_at_least(figure, multiple(*expectation.at_least))) &&
-         (!expectation.at_most || is_at_most(figure, multiple(*expectation.at_most)));
+Verdict judge_multiple(const Expectation& expectation, const FigureRange& figure, const FigureRange& other) {
+  const auto multiple = [&](const std::optional<std::string>& text) -> std::optional<FigureRange> {
+    if (!text) return std::nullopt;
+    const double factor = read_bound(MetricUnit::ratio, *text);
+    return FigureRange{factor * other.low, factor * other.high};
+  };
+  return judge_bounds(figure, multiple(expectation.at_least), multiple(expectation.at_most));
 }
 
 Finding judge(const Expectation& expectation, const RunResult* result, const RunResult* other) {
@@ -44,8 +49,14 @@ Finding judge(const Expectation& expectation, const RunResult* result, const Run
   const double times = *ours->figure / *theirs->figure;
   if (std::isfinite(times))
     text += times < 1 ? fmt::format(", {:.1f}% of that", 100 * times) : fmt::format(", {:.1f} times as much", times);
-  return {allows(expectation, *ours->figure, *theirs->figure) ? Verdict::held : Verdict::failed,
-          fmt::format("{} ({})", text, bounds)};
+  const FigureRange own = exactly(*ours->figure), others = exactly(*theirs->figure);
+  const Verdict verdict = judge_multiple(expectation, ours->range.value_or(own), theirs->range.value_or(others));
+  if (verdict != judge_multiple(expectation, own, others)) {
+    const MetricUnit unit = find_metric(expectation.subject)->unit;
+    if (ours->range) text += fmt::format("; {} has {}", expectation.variant, unanswered_text(unit, *ours->range));
+    if (theirs->range) text += fmt::format("; {} has {}", expectation.than, unanswered_text(unit, *theirs->range));
+  }
+  return {verdict, fmt::format("{} ({})", text, bounds)};
 }
 
 }  // namespace

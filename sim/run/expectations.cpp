@@ -9,6 +9,7 @@
 #include "core/check.h"
 #include "kit/story_clock.h"
 #include "patterns/registry.h"
+#include "run/bounds.h"
 #include "run/expectation_text.h"
 #include "run/watch_event.h"
 #include "run/watch_state.h"
@@ -46,12 +47,17 @@ ValueType type_of_field(const Scenario& scenario, const Selector& of, const std:
   check_failed("a field that was validated with its scenario", __FILE__, __LINE__);
 }
 
+Verdict judge_figure(const Expectation& expectation, MetricUnit unit, const FigureRange& figure) {
+  const auto bound = [&](const std::optional<std::string>& text) {
+    return text ? std::optional(exactly(read_bound(unit, *text))) : std::nullopt;
+  };
+  const Verdict within = judge_bounds(figure, bound(expectation.at_least), bound(expectation.at_most));
+  const Verdict equal = judge_bounds(figure, bound(expectation.is), bound(expectation.is));
+  return within == Verdict::held || equal == Verdict::failed ? equal : within;
+}
+
 bool allows(const Expectation& expectation, MetricUnit unit, double figure) {
-  if (expectation.at_least && !is_at_least(figure, read_bound(unit, *expectation.at_least))) return false;
-  if (expectation.at_most && !is_at_most(figure, read_bound(unit, *expectation.at_most))) return false;
-  if (!expectation.is) return true;
-  const double is = read_bound(unit, *expectation.is);
-  return is_at_least(figure, is) && is_at_most(figure, is);
+  return judge_figure(expectation, unit, exactly(figure)) == Verdict::held;
 }
 
 // Of an invariant that the scenario is to show broken.
@@ -162,6 +168,7 @@ Expectations::~Expectations() = default;
 void Expectations::add_metric(Item& item) {
   item.query = queries_.size();
   queries_.push_back(query_of(scenario_, *item.expectation, item.window));
+  queries_.back().is_bounded = true;
 }
 
 void Expectations::add_event(Item& item) {
@@ -206,11 +213,17 @@ Finding Expectations::judge_metric(const Item& item, const Metrics& metrics, std
   if (!is_covered(item.window, info_, end_)) return {Verdict::undecided, not_covered_text(item.window, info_, end_)};
   const MetricUnit unit = queries_[*item.query].metric->unit;
   const auto figure = metrics.figure(first_query + *item.query);
-  if (!figure) return {Verdict::undecided, fmt::format("nothing was measured ({})", bounds_text(expectation))};
-  const std::string left_out = left_out_text(metrics.left_out(first_query + *item.query));
-  return {allows(expectation, unit, *figure) ? Verdict::held : Verdict::failed,
-          fmt::format("{}{}{} ({})", figure_text(unit, figure), left_out.empty() ? "" : " ", left_out,
-                      bounds_text(expectation))};
+  Finding found{Verdict::undecided, "nothing was measured"};
+  if (figure) found = {judge_figure(expectation, unit, exactly(*figure)), figure_text(unit, figure)};
+  if (const double share = metrics.left_out(first_query + *item.query); share > 0)
+    found.figure += " " + left_out_text(share);
+  if (const auto range = metrics.range(first_query + *item.query)) {
+    const Verdict verdict = judge_figure(expectation, unit, *range);
+    if (verdict != found.verdict && (figure || verdict == Verdict::failed))
+      found = {verdict, found.figure + ", but " + unanswered_text(unit, *range)};
+  }
+  found.figure += fmt::format(" ({})", bounds_text(expectation));
+  return found;
 }
 
 std::vector<ExpectationFinding> Expectations::findings(const Metrics& metrics, std::size_t first_query,
@@ -257,6 +270,7 @@ std::vector<ComparedFigure> Expectations::compared(const Metrics& metrics, std::
       continue;
     }
     compared.figure = metrics.figure(first_query + *item.query);
+    compared.range = metrics.range(first_query + *item.query);
     compared.text = compared.figure ? figure_text(queries_[*item.query].metric->unit, compared.figure)
                                     : std::string("nothing was measured");
   }

@@ -73,6 +73,7 @@ struct ComparedFigure {
   int line = 0;                  // of the expectation in the scenario file
   std::optional<double> figure;  // in the metric's base unit
   std::string text;              // the figure in words, or why there is none
+  std::optional<FigureRange> range = {};
 };
 
 // A metric that is above zero, as an expectation allows.

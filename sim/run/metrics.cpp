@@ -32,8 +32,15 @@ std::string bytes_text(double bytes) {
 }  // namespace
 
 Metrics::Metrics(std::size_t node_count, const std::vector<MetricQuery>& queries) {
-  for (const MetricQuery& query : queries)
-    questions_.push_back({query.metric->name, query.statistic, &measure_for(query, node_count)});
+  for (const MetricQuery& query : queries) {
+    const Measure* measure = &measure_for(query, node_count);
+    const bool has_range = query.is_bounded && dynamic_cast<const RequestSampler*>(measure) != nullptr;
+    questions_.push_back({query.metric->name, query.statistic, measure, has_range});
+  }
+  if (std::ranges::any_of(questions_, &Question::has_range)) {
+    open_requests_ = std::make_unique<OpenRequests>(node_count);
+    readers_of_all_nodes_.push_back(open_requests_.get());
+  }
   group_readers(node_count);
 }
 
@@ -93,6 +100,7 @@ inline const std::vector<Measure*>& Metrics::readers_of(const Record& record) {
 void Metrics::on_start(const RunInfo& info) {
   if (!fault_readers_.empty()) nodes_ = info.nodes;
   for (const auto& [subject, measure] : measures_) measure->on_start(info);
+  if (open_requests_) open_requests_->on_start(info);
 }
 
 void Metrics::tell_of_fault(const Record& record, const RecordBatch& batch) {
@@ -117,6 +125,7 @@ void Metrics::on_batch(const RecordBatch& batch) {
 
 void Metrics::on_finish(Instant end) {
   for (const auto& [subject, measure] : measures_) measure->finish(end);
+  if (open_requests_) open_requests_->finish(end);
 }
 
 void Metrics::slide_to(Instant begin) {
@@ -139,6 +148,16 @@ std::optional<double> Metrics::figure(std::size_t query) const {
 double Metrics::left_out(std::size_t query) const {
   const double share = questions_[query].measure->left_out(questions_[query].metric);
   return share >= kNoticeableShare && figure(query) ? share : 0;
+}
+
+std::optional<FigureRange> Metrics::range(std::size_t query) const {
+  const Question& question = questions_[query];
+  if (!question.has_range) return std::nullopt;
+  const std::vector<OpenRequest> open =
+      static_cast<const OpenRequests&>(*open_requests_).during(question.measure->window());
+  const std::optional<FigureRange> range =
+      dynamic_cast<const RequestSampler&>(*question.measure).range(question.metric, question.statistic, open);
+  return range && range->low == range->high && range->low == figure(query) ? std::nullopt : range;
 }
 
 std::string left_out_text(double share) {

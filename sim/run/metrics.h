@@ -12,6 +12,7 @@
 #include "core/sink.h"
 #include "kit/measure.h"
 #include "kit/metric.h"
+#include "services/metrics/figure_range.h"
 
 namespace orrery {
 
@@ -25,6 +26,7 @@ struct MetricQuery {
   const SystemGraph* system = nullptr;
   std::string link = {};  // for a metric of links; empty: all of them
   NameId operation = kNoName;  // for a metric of client operations; kNoName: all of them
+  bool is_bounded = false;     // a bound may judge the figure, so it needs Metrics::range
 };
 
 inline constexpr double kNoticeableShare = 0.01;
@@ -50,6 +52,8 @@ class Metrics final : public Sink {
   std::optional<double> figure(std::size_t query) const;
   // The share of requests that it leaves out because they failed; 0 below kNoticeableShare.
   double left_out(std::size_t query) const;
+  // What the figure could be with the unanswered requests. Nothing if they do not matter, or if it is not bounded.
+  std::optional<FigureRange> range(std::size_t query) const;
   // The samples behind a query that has a statistic.
   Histogram histogram(std::size_t query) const {
     return questions_[query].measure->histogram(questions_[query].metric);
@@ -60,6 +64,7 @@ class Metrics final : public Sink {
     std::string_view metric;
     std::string statistic;
     const Measure* measure;
+    bool has_range;
   };
   // The measures of the nodes that are in the same queries.
   struct Readers {
@@ -76,6 +81,7 @@ class Metrics final : public Sink {
   using Subject = std::tuple<const MetricFamily*, Instant, Instant, std::vector<NodeId>, std::string, NameId>;
   std::map<Subject, std::unique_ptr<Measure>> measures_;
   std::vector<Question> questions_;
+  std::unique_ptr<Measure> open_requests_;  // an OpenRequests, if some question has a range
   std::vector<std::vector<Measure*>> load_readers_;  // by node
   std::vector<Measure*> fault_readers_, link_readers_;
   std::vector<RunInfo::NodeInfo> nodes_;  // where somebody reads faults

@@ -225,6 +225,8 @@ OutlineQueries::OutlineQueries(const Scenario& scenario, const Outline& outline,
                             : Asked{{figure.subject, "", "", {}}, {}});
   }
   for (const std::size_t figure : outline.histograms) told_[figure].keeps_buckets = true;
+  for (const std::size_t figure : outline.bounded)
+    if (const auto query = told_[figure].query) queries_[*query].is_bounded = true;
   const auto is_final = [](const Expectation& topic) {
     const Metric* metric = find_metric(topic.subject);
     return metric != nullptr && metric->is_final;
@@ -249,6 +251,7 @@ void OutlineQueries::report(RunResult& result, const Metrics& metrics, std::size
     MetricFinding found = asked.what;
     if (asked.query) found.figure = metrics.figure(first_query + *asked.query);
     if (asked.query) found.left_out = metrics.left_out(first_query + *asked.query);
+    if (asked.query) found.range = metrics.range(first_query + *asked.query);
     if (asked.keeps_buckets && found.figure) found.buckets = metrics.histogram(first_query + *asked.query).buckets();
     return found;
   };

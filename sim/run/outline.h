@@ -20,6 +20,7 @@ struct Outline {
   std::vector<Expectation> topics;  // metrics, each once, those of the sentence first; their windows count for nothing
   FaultNames faults = {};
   std::vector<std::size_t> histograms = {};  // positions of the sentence's figures whose buckets the result keeps
+  std::vector<std::size_t> bounded = {};     // positions of those that a target may judge
 };
 
 // A figure for prose, in about two digits. A percentage is never rounded to 0% or 100%.

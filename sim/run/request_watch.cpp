@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
+#include "services/metrics/open_requests.h"
+
 namespace orrery {
 
 namespace {
 
-constexpr std::int64_t kOverdueFactor = 10;
-constexpr Duration kOverdueMin = Duration::milliseconds(100);
 constexpr std::int64_t kBaselineMin = 3, kLatencyBlock = 32;  // successes
 
 }  // namespace

@@ -29,6 +29,21 @@ std::optional<double> figure_from(const Json& json) {
   return std::nullopt;
 }
 
+Json with_range(Json json, const std::optional<FigureRange>& range) {
+  if (range)
+    json["unanswered"] = {{"count", range->unanswered}, {"low", range->low}, {"high", figure_json(range->high)}};
+  return json;
+}
+
+std::optional<FigureRange> range_from(const Json& json) {
+  if (!json.contains("unanswered")) return std::nullopt;
+  const Json& range = json.at("unanswered");
+  const double high =
+      range.at("high").is_null() ? std::numeric_limits<double>::infinity() : range.at("high").get<double>();
+  if (range.at("low").get<double>() > high) throw std::invalid_argument("a range ends before it begins");
+  return FigureRange{range.at("low"), high, range.at("count")};
+}
+
 Json metric_json(const MetricFinding& metric) {
   const Metric* declared = find_metric(metric.name);
   ORRERY_CHECK(declared != nullptr, "metrics of the table");
@@ -40,7 +55,7 @@ Json metric_json(const MetricFinding& metric) {
   json["text"] = figure_text(declared->unit, metric.figure);
   if (metric.left_out > 0) json["left_out"] = metric.left_out;
   for (const auto& [low, high, count] : metric.buckets) json["buckets"].push_back({low, high, count});
-  return json;
+  return with_range(std::move(json), metric.range);
 }
 
 Json load_json(const LoadFinding& load) {
@@ -61,6 +76,7 @@ MetricFinding metric_from(const Json& json) {
   MetricFinding metric{json.at("name"), json.value("statistic", ""), json.value("of", ""), std::nullopt};
   if (find_metric(metric.name) == nullptr) throw std::invalid_argument("unknown metric '" + metric.name + "'");
   metric.figure = figure_from(json);
+  metric.range = range_from(json);
   metric.left_out = json.value("left_out", 0.0);
   for (const Json& bucket : json.value("buckets", Json::array()))
     metric.buckets.push_back({bucket.at(0), bucket.at(1), bucket.at(2)});
@@ -120,10 +136,13 @@ BreakerFinding breaker_from(const Json& json) {
 }
 
 Json compared_json(const ComparedFigure& compared) {
-  return Json{{"line", compared.line}, {"figure", figure_json(compared.figure)}, {"text", compared.text}};
+  return with_range({{"line", compared.line}, {"figure", figure_json(compared.figure)}, {"text", compared.text}},
+                    compared.range);
 }
 
-ComparedFigure compared_from(const Json& json) { return {json.at("line"), figure_from(json), json.at("text")}; }
+ComparedFigure compared_from(const Json& json) {
+  return {json.at("line"), figure_from(json), json.at("text"), range_from(json)};
+}
 
 Json breaches_json(const std::vector<InvariantFinding::Breach>& breaches) {
   Json json = Json::array();

@@ -25,6 +25,7 @@ struct MetricFinding {
   std::optional<double> figure;  // in the metric's base unit; nothing where nothing was measured
   double left_out = 0;           // as Metrics::left_out
   std::vector<HistogramBucket> buckets = {};  // only if Outline::histograms asks for them
+  std::optional<FigureRange> range = {};      // only if Outline::bounded asks for it
 };
 
 // A stretch of the run between the beginnings and ends of its faults.

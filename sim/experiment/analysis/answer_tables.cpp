@@ -24,13 +24,15 @@ Answer with_busiest(Answer row, const NamedGroup& busiest) {
 
 Answer condition_row(const Level& level, const Condition& condition, const Measure& measure,
                      const LevelFigures& figures) {
-  Answer row = attainment_row(level, attainment_of_condition(condition, figures));
+  const Attainment attainment = attainment_of_condition(condition, figures);
+  Answer row = attainment_row(level, attainment);
   row["measure"] = measure.text;
   row["label"] = measure.label();
   row["unit"] = base_unit_text(measure.unit);
   row["at_least"] = condition.at_least ? Answer(*condition.at_least) : Answer();
   row["at_most"] = condition.at_most ? Answer(*condition.at_most) : Answer();
   row["finite_mean"] = figures.finite > 0 ? Answer(figures.finite_mean.value) : Answer();
+  row["undecided"] = attainment == Attainment::undecided;
   return row;
 }
 
@@ -78,8 +80,9 @@ Answer answer_tables(const Experiment& experiment, const Summary& summary) {
     tables["limits"].push_back(limit_row(experiment, summary, limit));
   for (std::size_t i = 0; i < experiment.levels.size(); ++i) {
     const Level& level = experiment.levels[i];
-    tables["target"].push_back(
-        with_busiest(attainment_row(level, attainment_of(experiment, summary, i)), summary.bottlenecks[i]));
+    const Attainment attainment = attainment_of(experiment, summary, i);
+    tables["target"].push_back(with_busiest(attainment_row(level, attainment), summary.bottlenecks[i]));
+    tables["target"].back()["undecided"] = attainment == Attainment::undecided;
     for (const Condition& one : experiment.target)
       tables["conditions"].push_back(
           condition_row(level, one, experiment.measures[one.measure], summary.figures[one.measure][i]));

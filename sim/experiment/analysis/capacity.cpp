@@ -9,6 +9,7 @@
 #include "experiment/planning/levels.h"
 #include "experiment/planning/values.h"
 #include "run/bottleneck.h"
+#include "run/bounds.h"
 #include "run/metrics.h"
 
 namespace orrery::experiment {
@@ -93,23 +94,49 @@ std::string levels_text(const Experiment& experiment, const std::vector<std::siz
                      levels.size() > kNamed ? fmt::format(" and {} more", levels.size() - kNamed) : "");
 }
 
-}  // namespace
-
+// Judges the mean after adding any amount from `least` to `most`.
 // A run without a finite value, such as a latency without any success, misses the target.
-Attainment attainment_of_condition(const Condition& condition, const LevelFigures& figures) {
+Attainment attainment_with(const Condition& condition, const LevelFigures& figures, double least, double most) {
   if (figures.finite < figures.total() || figures.finite == 0) return Attainment::surely_missed;
-  const auto is_within = [&](double value) {
-    return value >= condition.at_least.value_or(value) && value <= condition.at_most.value_or(value);
+  const auto judge = [&](double low, double high) {
+    const auto bound = [](std::optional<double> value) {
+      return value ? std::optional(exactly(*value)) : std::nullopt;
+    };
+    return judge_bounds({low + least, high + most}, bound(condition.at_least), bound(condition.at_most));
   };
   const auto& [mean, interval] = figures.finite_mean;
-  if (is_within(figures.is_constant ? figures.least : mean))
-    return figures.is_constant || (interval && is_within(interval->low) && is_within(interval->high))
-               ? Attainment::surely_met
-               : Attainment::met;
-  const bool is_sure =
-      figures.is_constant || (interval && (interval->high < condition.at_least.value_or(interval->high) ||
-                                           interval->low > condition.at_most.value_or(interval->low)));
+  const Verdict verdict = figures.is_constant ? judge(figures.least, figures.least) : judge(mean, mean);
+  if (verdict == Verdict::undecided) return Attainment::undecided;
+  const bool is_sure = figures.is_constant || (interval && judge(interval->low, interval->high) == verdict);
+  if (verdict == Verdict::held) return is_sure ? Attainment::surely_met : Attainment::met;
   return is_sure ? Attainment::surely_missed : Attainment::missed;
+}
+
+// Names the levels at which the measured mean does not explain the result.
+std::string unanswered_levels_text(const Experiment& experiment, const Summary& summary, const Condition& condition) {
+  std::vector<std::size_t> undecided, missed;
+  for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
+    const LevelFigures& figures = summary.figures[condition.measure][level];
+    const Attainment attainment = attainment_of_condition(condition, figures);
+    if (attainment == Attainment::undecided) undecided.push_back(level);
+    if (attainment <= Attainment::missed && attainment_with(condition, figures, 0, 0) >= Attainment::met)
+      missed.push_back(level);
+  }
+  const std::string& name = experiment.measures[condition.measure].name;
+  std::string text;
+  if (!missed.empty())
+    text += fmt::format(" Unanswered requests break the bound on {}{}.", name, levels_text(experiment, missed));
+  if (!undecided.empty())
+    text += fmt::format(" Unanswered requests leave the bound on {} undecided{}.", name,
+                        levels_text(experiment, undecided));
+  return text;
+}
+
+}  // namespace
+
+Attainment attainment_of_condition(const Condition& condition, const LevelFigures& figures) {
+  return attainment_with(condition, figures, figures.unanswered_low,
+                         std::max(figures.unanswered_low, figures.unanswered_high));
 }
 
 Attainment attainment_of(const Experiment& experiment, const Summary& summary, std::size_t level) {
@@ -154,12 +181,14 @@ std::string target_text(const Experiment& experiment, const Summary& summary) {
   std::string answer = limits_text(experiment, summary);
   if (answer.empty())
     answer = met.empty() ? " It is not met." : fmt::format(" It is met{}.", levels_text(experiment, met));
+  for (const Condition& one : experiment.target) answer += unanswered_levels_text(experiment, summary, one);
   return fmt::format("Target: {}.{}", fmt::join(conditions, ", and "), answer);
 }
 
 TextTable target_table(const Experiment& experiment, const Summary& summary) {
   if (experiment.target.empty()) return {};
-  constexpr std::string_view kResults[] = {"missed", "missed\n(within noise)", "met\n(within noise)", "met"};
+  constexpr std::string_view kResults[] = {"missed", "missed\n(within noise)", "undecided", "met\n(within noise)",
+                                           "met"};
   TextTable table{{"", "target", "busiest resource", "growing queue"}};
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     const NamedGroup& queue = summary.growing_queues[level];

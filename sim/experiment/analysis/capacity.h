@@ -10,7 +10,8 @@
 namespace orrery::experiment {
 
 // The means decide. A result is sure if their 95% intervals agree with it.
-enum class Attainment : std::uint8_t { surely_missed, missed, met, surely_met };
+// It is undecided if it depends on requests that were never answered.
+enum class Attainment : std::uint8_t { surely_missed, missed, undecided, met, surely_met };
 Attainment attainment_of(const Experiment& experiment, const Summary& summary, std::size_t level);
 Attainment attainment_of_condition(const Condition& condition, const LevelFigures& figures);
 

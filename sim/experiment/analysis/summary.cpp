@@ -192,9 +192,13 @@ void add_diagnoses(Summary& summary, const Experiment& experiment, const Store& 
   summary.growing_queues.push_back(most_named(diagnoses, Diagnosis::kQueueGrowth));
   for (std::size_t measure = 0; measure < summary.figures.size(); ++measure) {
     LevelFigures& figures = summary.figures[measure][level];
-    for (const Diagnosis& one : diagnoses)
-      if (one.kind == Diagnosis::kLeftOut && one.subject == experiment.measures[measure].text && figures.runs > 0)
-        figures.left_out += one.value / static_cast<double>(figures.runs);
+    for (const Diagnosis& one : diagnoses) {
+      if (one.subject != experiment.measures[measure].text || figures.runs == 0) continue;
+      const double share = one.value / static_cast<double>(figures.runs);
+      if (one.kind == Diagnosis::kLeftOut) figures.left_out += share;
+      if (one.kind == Diagnosis::kUnansweredLow) figures.unanswered_low += share;
+      if (one.kind == Diagnosis::kUnansweredHigh) figures.unanswered_high += share;
+    }
   }
 }
 

@@ -27,7 +27,7 @@ struct LevelFigures {
   std::size_t runs = 0;  // that gave a figure; 0: the rest says nothing
   Estimate mean, median, p90, p99;
   double least = 0, most = 0;
-  std::size_t never = 0;  // runs in which what was waited for did not come: their figures are infinite
+  std::size_t never = 0;                 // runs in which what was waited for did not come: their figures are infinite
   std::size_t finite = 0;                // runs - never
   std::size_t missing = 0, aborted = 0;  // other runs: those that ended without a value, and those that did not end
   // Mean of the finite values, for display. Its interval is cut at 0, and for percentages at 100%.
@@ -36,10 +36,11 @@ struct LevelFigures {
   // Each pair of levels appears at one of its two levels. A comparison with the baseline is the other level's first.
   // The intervals of all differences in a summary hold together with 95% (Bonferroni).
   std::vector<LevelComparison> comparisons = {};
-  std::optional<Estimate> difference;  // from the baseline, over the seeds at which both are finite
-  std::uint64_t median_seed = 0;       // of the run whose figure is the median
-  double left_out = 0;                 // mean share of failed requests that the measure omits
-  std::vector<Outlier> outliers;       // the furthest first
+  std::optional<Estimate> difference;              // from the baseline, over the seeds at which both are finite
+  std::uint64_t median_seed = 0;                   // of the run whose figure is the median
+  double left_out = 0;                             // mean share of failed requests that the measure omits
+  std::vector<Outlier> outliers;                   // the furthest first
+  double unanswered_low = 0, unanswered_high = 0;  // what unanswered requests could add to the mean
 
   std::size_t total() const { return runs + missing + aborted; }
 };

@@ -91,6 +91,7 @@ void LoadMeasure::on_load(const LoadSample& sample) {
   } else if (instance.workers == 0) {
     instance.in_progress.set(sample.time, sample.a);
   }
+  if (sample.kind != Kind::backlog && sample.kind != Kind::workers) instance.unanswered = sample.a;
   if (is_counted && sample.kind == Kind::succeeded) {
     ++succeeded_;
     abandoned_ += sample.c;
@@ -172,6 +173,21 @@ double LoadMeasure::left_out(std::string_view metric) const {
   return metric == "server_latency" && failed_ > 0
              ? static_cast<double>(failed_) / static_cast<double>(failed_ + succeeded_)
              : 0;
+}
+
+// Load samples do not name their requests. Any request that a server still holds may be an overdue one.
+std::optional<FigureRange> LoadMeasure::range(std::string_view metric, std::string_view statistic,
+                                              std::span<const OpenRequest> open) const {
+  if (metric != "server_latency") return std::nullopt;
+  std::int64_t held = 0;
+  for (const auto& [node, instance] : instances_) held += instance.unanswered;
+  const std::int64_t overdue = std::ranges::count_if(open, [&](const OpenRequest& request) {
+    const auto is_measured = [&](const auto& instance) {
+      return find_reach(*system_->group_of(request.client), *system_->group_of(instance.first)) != nullptr;
+    };
+    return request.may_succeed_late() && system_ != nullptr && std::ranges::any_of(instances_, is_measured);
+  });
+  return range_of_statistic(latency_, statistic, std::min(held, overdue));
 }
 
 }  // namespace orrery

@@ -7,10 +7,11 @@
 #include "kit/gauge.h"
 #include "kit/measure.h"
 #include "services/metrics/data_report.h"
+#include "services/metrics/open_requests.h"
 
 namespace orrery {
 
-class LoadMeasure final : public Measure {
+class LoadMeasure final : public Measure, public RequestSampler {
  public:
   LoadMeasure(NodeSet nodes, Window window) : Measure(std::move(nodes), window), queue_(window, 0) {}
 
@@ -24,6 +25,8 @@ class LoadMeasure final : public Measure {
   // A backlog says nothing if it consists of events that will never arrive.
   void read(const DataReport& report);
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  std::optional<FigureRange> range(std::string_view metric, std::string_view statistic,
+                                   std::span<const OpenRequest> open) const override;
   Histogram histogram(std::string_view) const override { return latency_; }
   double left_out(std::string_view metric) const override;
 
@@ -33,7 +36,7 @@ class LoadMeasure final : public Measure {
   struct Instance {
     Gauge busy, in_progress;
     std::int64_t workers = 0;  // 0: it has no limit
-    std::int64_t waiting = 0, backlog = 0;
+    std::int64_t waiting = 0, backlog = 0, unanswered = 0;
 
     std::int64_t queue() const { return (workers > 0 ? waiting : in_progress.value()) + backlog; }
   };

@@ -115,7 +115,8 @@ void OperationsMeasure::on_record(const Record& record) {
 
 void OperationsMeasure::on_event(const Record& record) {
   if (record.name == kStartedLate.id()) {
-    if (Open* late = open_.find(operation_key(record))) late->intended = late->intended - Duration::nanoseconds(record.b);
+    if (Open* late = open_.find(operation_key(record)))
+      late->intended = late->intended - Duration::nanoseconds(record.b);
   } else if (record.name == calls::kPartAnswered.id()) {
     if (Open* answered = open_.find(operation_key(record))) answered->is_partial = true;
   } else if (record.name == kRedirected.id()) {
@@ -149,6 +150,31 @@ std::optional<double> OperationsMeasure::figure(std::string_view metric, std::st
   if (metric == "fallback_rate") return quotient_of(partial_.total(), ended_.total());
   ORRERY_CHECK(metric == "success_rate", "a metric of operations");
   return quotient_of(latency_.count(), ended_.total());
+}
+
+// A count or a rate has no range, because a later answer would fall outside its period.
+std::optional<FigureRange> OperationsMeasure::range(std::string_view metric, std::string_view statistic,
+                                                    std::span<const OpenRequest> open) const {
+  std::vector<std::int64_t> ages, bounded_ages;
+  std::int64_t late = 0, failing = 0;
+  for (const OpenRequest& request : open) {
+    if (!nodes().contains(request.client) || (operation_ != kNoName && request.operation != operation_)) continue;
+    ages.push_back(request.age.nanoseconds());
+    if (!request.may_succeed_late()) bounded_ages.push_back(ages.back());
+    if (request.is_late) ++late;
+    if (request.is_failing) ++failing;
+  }
+  const std::int64_t unknown = std::ssize(ages) - std::ssize(bounded_ages);
+  const auto share = [&](double part) { return range_of_share(part, ended_.total(), unknown, failing); };
+  if (metric == "success_rate") return share(latency_.count());
+  if (metric == "full_answer_rate") return share(latency_.count() - partial_.total());
+  if (metric == "fallback_rate") return share(partial_.total());
+  if (metric != "latency" || late == 0) return std::nullopt;
+  // An age is only a lower bound of a latency, so it cannot lower the figure.
+  const double low =
+      std::max(figure(metric, statistic).value_or(0), statistic_of(latency_.with(ages), statistic).value_or(0));
+  const auto endless = range_of_statistic(latency_.with(bounded_ages), statistic, unknown);
+  return FigureRange{low, endless ? std::max(low, endless->high) : low, unknown > 0 ? unknown + failing : late};
 }
 
 }  // namespace orrery

@@ -3,10 +3,11 @@
 
 #include "core/flat_table.h"
 #include "kit/measure.h"
+#include "services/metrics/open_requests.h"
 
 namespace orrery {
 
-class OperationsMeasure final : public Measure {
+class OperationsMeasure final : public Measure, public RequestSampler {
  public:
   using Measure::Measure;
 
@@ -15,6 +16,8 @@ class OperationsMeasure final : public Measure {
   bool reads(RecordKind kind, NameId name) const override;
   void on_record(const Record& record) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  std::optional<FigureRange> range(std::string_view metric, std::string_view statistic,
+                                   std::span<const OpenRequest> open) const override;
   Histogram histogram(std::string_view) const override { return latency_.summary(); }
   double left_out(std::string_view metric) const override {
     return metric == "latency" ? quotient_of(ended_.total() - latency_.count(), ended_.total()).value_or(0) : 0;

@@ -4,10 +4,11 @@
 #include <vector>
 
 #include "kit/measure.h"
+#include "services/metrics/open_requests.h"
 
 namespace orrery {
 
-class RecoveryMeasure final : public Measure {
+class RecoveryMeasure final : public Measure, public RequestSampler {
  public:
   using Measure::Measure;
 
@@ -17,6 +18,8 @@ class RecoveryMeasure final : public Measure {
   void on_fault(const Record& record, const FaultVictims& victims) override;
   // Infinite where they do not recover.
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  std::optional<FigureRange> range(std::string_view metric, std::string_view statistic,
+                                   std::span<const OpenRequest> open) const override;
 
  private:
   struct Second {

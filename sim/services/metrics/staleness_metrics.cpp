@@ -81,4 +81,16 @@ Histogram StalenessMeasure::histogram(std::string_view metric) const {
   return versions_.summary();
 }
 
+std::optional<FigureRange> StalenessMeasure::range(std::string_view metric, std::string_view statistic,
+                                                   std::span<const OpenRequest> open) const {
+  const std::int64_t overdue = std::ranges::count_if(open, [&](const OpenRequest& request) {
+    return request.may_succeed_late() && nodes().contains(request.client) &&
+           request.operation == client_history::kGet.id();
+  });
+  if (metric == "stale_reads") return range_of_share(stale_.total(), age_.count(), overdue);
+  if (metric == "reads_gone_back") return range_of_share(gone_back_.total(), age_.count(), overdue);
+  if (metric == "own_writes_missed") return range_of_share(own_missed_.total(), of_own_.total(), overdue);
+  return range_of_statistic(histogram(metric), statistic, overdue);
+}
+
 }  // namespace orrery

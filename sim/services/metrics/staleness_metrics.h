@@ -4,11 +4,12 @@
 #include <cstdint>
 
 #include "kit/measure.h"
+#include "services/metrics/open_requests.h"
 #include "services/metrics/read_ages.h"
 
 namespace orrery {
 
-class StalenessMeasure final : public Measure {
+class StalenessMeasure final : public Measure, public RequestSampler {
  public:
   using Measure::Measure;
 
@@ -18,6 +19,8 @@ class StalenessMeasure final : public Measure {
   // What others were told, or have written, decides what is old.
   bool reads_all_nodes() const override { return true; }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
+  std::optional<FigureRange> range(std::string_view metric, std::string_view statistic,
+                                   std::span<const OpenRequest> open) const override;
   Histogram histogram(std::string_view metric) const override;
 
  private:

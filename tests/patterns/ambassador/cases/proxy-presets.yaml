@@ -17,7 +17,7 @@ expect:
   - { metric: success_rate, of: app, is: 100%, variant: nginx }
   # One failure, and a trial request every 11 s.
   - { event: host_ejected, of: proxy, is: 3, variant: nginx }
-  - { metric: success_rate, of: app, during: 10s..30s, at_least: 66%, at_most: 67%, variant: haproxy }
+  - { metric: success_rate, of: app, during: 10s..26s, at_least: 66%, at_most: 67%, variant: haproxy }
   - { metric: upstream_ratio, of: proxy, during: 10s..30s, at_least: 1.95, at_most: 2.05, variant: haproxy }
   - { metric: success_rate, of: app, is: 100%, variant: redispatch }
   - { metric: success_rate, of: app, during: 10s..30s, at_least: 66%, at_most: 67%, variant: envoy }

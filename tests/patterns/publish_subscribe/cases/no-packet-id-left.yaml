@@ -9,4 +9,5 @@ faults:
   - { at: 10ms, crash: news }
 expect:
   - { invariants: all }
-  - { metric: success_rate, of: shop, during: 4500ms..5s, is: 0% }
+  - { metric: goodput, of: shop, during: 4500ms..5s, at_most: 1/s }
+  - { metric: operations, of: shop, during: 4500ms..5s, at_least: 9000 }

@@ -1,0 +1,31 @@
+#include "run/bounds.h"
+
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "core/check.h"
+#include "input/input_report.h"
+#include "run/expectation_text.h"
+#include "run/metrics.h"
+
+namespace orrery {
+
+Verdict judge_bounds(const FigureRange& figure, const std::optional<FigureRange>& at_least,
+                     const std::optional<FigureRange>& at_most) {
+  ORRERY_CHECK(!(figure.low > figure.high), "a range to begin with its lowest value");
+  if (at_least && !is_at_least(figure.high, at_least->low)) return Verdict::failed;
+  if (at_most && !is_at_most(figure.low, at_most->high)) return Verdict::failed;
+  if (at_least && !is_at_least(figure.low, at_least->high)) return Verdict::undecided;
+  if (at_most && !is_at_most(figure.high, at_most->low)) return Verdict::undecided;
+  return Verdict::held;
+}
+
+std::string unanswered_text(MetricUnit unit, const FigureRange& range) {
+  const bool has_high = std::isfinite(range.high) && range.high > range.low;
+  return fmt::format("{} {} with the {}", figure_text(unit, range.low),
+                     has_high ? "to " + figure_text(unit, range.high) : "or more",
+                     counted_noun(static_cast<std::size_t>(range.unanswered), "unanswered request"));
+}
+
+}  // namespace orrery

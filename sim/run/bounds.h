@@ -1,0 +1,24 @@
+// Judges a bound on a figure that unanswered requests leave uncertain.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "kit/metric.h"
+#include "run/verdict.h"
+#include "services/metrics/figure_range.h"
+
+namespace orrery {
+
+// The range of a figure without unanswered requests.
+constexpr FigureRange exactly(double figure) { return {figure, figure, 0}; }
+
+// Held or failed if every value of the ranges gives that result, and otherwise undecided.
+// A bound is a range too, because it can be a multiple of another variant's figure.
+Verdict judge_bounds(const FigureRange& figure, const std::optional<FigureRange>& at_least,
+                     const std::optional<FigureRange>& at_most);
+
+// "8.79% to 100.00% with the 1182 unanswered requests"
+std::string unanswered_text(MetricUnit unit, const FigureRange& range);
+
+}  // namespace orrery
