@@ -40,6 +40,7 @@ void Network::send(NodeId from, NodeId to, Payload payload, Bytes size, Transpor
   letter.number = ++number_;
   letter.draw = senders_[index(from)].sent++;
   letter.addressee_epoch = crashes_[index(to)];
+  letter.sender_epoch = senders_[index(from)].epoch;
   letter.transport = transport;
   letter.round = 0;
   letter.lost_time = Duration();
@@ -72,10 +73,12 @@ std::uint32_t Network::arrival(std::uint32_t slot) {
   const bool is_cut = is_whole && conditions_.any() && conditions_.is_cut(letter.from, letter.to);
   if (letter.transport != Transport::stream) {
     if (is_whole && !is_cut) return slot;
-    if (letter.doom == &drop_reason::loss && letter.round > 0)
-      transmit(slot);
-    else
+    if (letter.doom != &drop_reason::loss || letter.round == 0)
       drop(slot, is_cut ? drop_reason::partition : *letter.doom);
+    else if (is_orphan(letter))
+      drop(slot, drop_reason::sender_down);
+    else
+      transmit(slot);
     return Letter::kNone;
   }
   Connection& stream = connections_[letter.connection];
@@ -92,7 +95,12 @@ std::uint32_t Network::arrival(std::uint32_t slot) {
     const double in_flight = std::max<double>(kSegmentBytes, way.latency * way.bandwidth);
     if (static_cast<double>(letter.missing) > in_flight) letter.missing = static_cast<Bytes>(in_flight);
     letter.stage = Letter::Stage::held;
-    stall(letter.connection);
+    const std::uint32_t connection = letter.connection;
+    if (is_orphan(letter)) {
+      drop_orphans_from(slot);
+      return first_arrived(connection);
+    }
+    stall(connection);
   } else if (is_whole && stream.first_open == slot) {  // as first_arrived() does: the path of almost every message
     stream.first_open = letter.next;
     return slot;
@@ -133,8 +141,10 @@ std::uint32_t Network::take_first_open(Connection& connection) {
 }
 
 void Network::drop(std::uint32_t slot, Name reason) {
-  if (letters_[slot].kind != Letter::Kind::message) subject_of(letters_[slot]).is_notified = false;
-  client_.drop(letters_[slot], reason);
+  const Letter& letter = letters_[slot];
+  if (letter.kind != Letter::Kind::message && letter.transport == Transport::stream)
+    subject_of(letter).is_notified = false;
+  client_.drop(letter, reason);
   release(slot);
 }
 

@@ -36,6 +36,7 @@ struct Letter {
   std::uint64_t number = 0;           // 1, 2, 3 ... over the whole run
   std::uint64_t draw = 0;             // how many the sender had sent before: the count that network draws go by
   std::uint32_t addressee_epoch = 0;  // how often the addressee had crashed
+  std::uint32_t sender_epoch = 0;     // how often the sender's machine had lost power
   std::uint32_t connection = 0;       // of a stream
   std::uint32_t generation = 0;       // of that connection when the message was sent
   std::uint32_t next = kNone;         // the open letter that was sent over that connection after this one
@@ -99,8 +100,8 @@ class Network final : SendQueues::Owner {
   // The process is gone. Queued messages to it are dropped, and so is what it was still trying to send unless it
   // drained.
   void on_end(NodeId node, life_cycle::End end);
-  // The machine of a node that is down fails too, and refuses no more connections.
-  void silence(NodeId node) { presence_[index(node)] = Presence::silent; }
+  // The machine of a node that is down fails too. It sends nothing more, and refuses no more connections.
+  void silence(NodeId node);
   void hold_back(NodeId node) { presence_[index(node)] = Presence::refusing; }
   // Before a process that was down or held back sends anything.
   void on_start(NodeId node);
@@ -143,6 +144,7 @@ class Network final : SendQueues::Owner {
     std::uint64_t sent = 0;
     HostIndex host{};
     std::uint32_t first_inbound = Letter::kNone;
+    std::uint32_t epoch = 0;  // how often its machine has lost power
     double slowness = 1;
     PeerTable connections;
   };
@@ -199,6 +201,9 @@ class Network final : SendQueues::Owner {
   void open(std::uint32_t connection);
   void close_outbound(std::uint32_t connection, bool keeps_sending);
   void abandon(SendQueue& queue, const Name& reason);
+  // Its sender has lost power since. What is on the wire can still arrive, but nobody retransmits it.
+  bool is_orphan(const Letter& letter) const { return letter.sender_epoch != senders_[index(letter.from)].epoch; }
+  void drop_orphans_from(std::uint32_t slot);
   void break_inbound(NodeId node);
   // Sends the notice about a connection, if it is broken and none is on its way.
   void notify(std::uint32_t connection);

@@ -11,7 +11,7 @@ namespace orrery {
 
 void Network::on_end(NodeId node, life_cycle::End end) {
   ++crashes_[index(node)];
-  presence_[index(node)] = end == life_cycle::End::crash ? Presence::silent : Presence::refusing;
+  presence_[index(node)] = Presence::refusing;
   const bool keeps_sending = end == life_cycle::End::stop;
   for (SendQueue& queue : queues_.all()) {
     if (queue.from == node && !keeps_sending) abandon(queue, drop_reason::sender_down);
@@ -19,7 +19,47 @@ void Network::on_end(NodeId node, life_cycle::End end) {
   }
   for (const std::uint32_t connection : senders_[index(node)].connections.connections())
     close_outbound(connection, keeps_sending);
-  if (end != life_cycle::End::crash) break_inbound(node);
+  if (end == life_cycle::End::crash)
+    silence(node);
+  else
+    break_inbound(node);
+}
+
+// The kernel has kept sending for a process that ended earlier, so that stops here too.
+void Network::silence(NodeId node) {
+  presence_[index(node)] = Presence::silent;
+  ++senders_[index(node)].epoch;
+  for (SendQueue& queue : queues_.all())
+    if (queue.from == node) abandon(queue, drop_reason::sender_down);
+  for (const std::uint32_t connection : senders_[index(node)].connections.connections()) {
+    std::uint32_t slot = connections_[connection].first_open;
+    while (slot != Letter::kNone && letters_[slot].stage != Letter::Stage::held && letters_[slot].doom == nullptr)
+      slot = letters_[slot].next;
+    if (slot != Letter::kNone) drop_orphans_from(slot);
+    connections_[connection].stalled = false;
+  }
+}
+
+// The letter leaves a gap that nobody will fill, so the orphans behind it are lost too. They leave the stream at once,
+// so that they do not hold up what the restarted machine sends.
+void Network::drop_orphans_from(std::uint32_t slot) {
+  Connection& stream = connections_[letters_[slot].connection];
+  bool has_gap = false;
+  for (std::uint32_t next = std::exchange(stream.first_open, Letter::kNone); next != Letter::kNone;) {
+    const std::uint32_t current = std::exchange(next, letters_[next].next);
+    Letter& letter = letters_[current];
+    has_gap = has_gap || current == slot;
+    if (!has_gap || !is_orphan(letter)) {
+      append_open(stream, current);
+    } else if (letter.stage != Letter::Stage::under_way) {
+      drop(current, drop_reason::sender_down);
+    } else {
+      // Its pending event drops it, like a lost datagram. A notice may be sent again before that.
+      letter.transport = Transport::datagram;
+      if (letter.doom != &drop_reason::node_down) letter.doom = &drop_reason::sender_down;
+      if (letter.kind != Letter::Kind::message) subject_of(letter).is_notified = false;
+    }
+  }
 }
 
 // A stream has no gaps, so what follows a dropped message is dropped too.
@@ -100,6 +140,7 @@ void Network::notify(std::uint32_t connection) {
   notice.cause = client_.cause();
   notice.draw = senders_[index(notice.from)].sent;
   notice.addressee_epoch = crashes_[index(notice.to)];
+  notice.sender_epoch = senders_[index(notice.from)].epoch;
   notice.connection = connection_between(notice.from, notice.to);
   notice.stage = Letter::Stage::held;
   Connection& back = connections_[notice.connection];

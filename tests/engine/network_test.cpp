@@ -269,6 +269,47 @@ TEST_CASE("a bulk transfer is cut off by the crash of either end") {
   }
 }
 
+TEST_CASE("a crashed machine retransmits nothing, whatever the transport and the size") {
+  const Transport transport = GENERATE(Transport::stream, Transport::transfer, Transport::datagram);
+  const Bytes size = GENERATE(100, 60'000, 1'000'000);
+  const bool stops_first = GENERATE(false, true), restarts = GENERATE(false, true);
+  Pair pair;
+  LinkCondition lossy;
+  lossy.loss = size == 100 ? 1 : 0.7;
+  pair.condition_during(0_s, 100_ms, lossy);
+  pair.send_at({1_ms, 2_ms}, transport, size);
+  pair.world.at(40_ms, [&](WorldControl& control) {
+    pair.world.node(0).started = [](Context&) {};
+    if (stops_first) control.shut_down(kA, 1_s);
+  });
+  pair.world.at(50_ms, [](WorldControl& control) { control.crash(kA); });
+  if (restarts) pair.world.at(110_ms, [](WorldControl& control) { control.restart(kA, true); });
+  pair.world.run(10_s);
+  CHECK(pair.arrivals.empty());
+  CHECK(pair.world.keeper.of(RecordKind::dropped).size() == 2);
+}
+
+TEST_CASE("a message on the wire outlives its sender's crash, unless a partition makes it need a retransmission") {
+  const bool is_cut = GENERATE(false, true);
+  Pair pair;
+  pair.send_at({1_ms}, Transport::stream);
+  pair.world.at(1_ms + 10_us, [](WorldControl& control) { control.crash(kA); });
+  if (is_cut) pair.condition_during(1_ms + 20_us, 100_ms, cut());
+  pair.world.run(10_s);
+  CHECK(pair.arrivals.size() == (is_cut ? 0 : 1));
+}
+
+TEST_CASE("a machine keeps sending for a stopped process until it crashes") {
+  const bool crashes = GENERATE(false, true), is_cut = GENERATE(false, true);
+  Pair pair;
+  if (is_cut) pair.condition_during(0_s, 100_ms, cut());
+  pair.send_at({1_ms}, Transport::stream, 125'000'000);
+  pair.world.at(10_ms, [](WorldControl& control) { control.shut_down(kA, 1_s); });
+  if (crashes) pair.world.at(50_ms, [](WorldControl& control) { control.crash(kA); });
+  pair.world.run(10_s);
+  CHECK(pair.arrivals.size() == (crashes ? 0 : 1));
+}
+
 TEST_CASE("a slow network stretches the delays of its node") {
   Pair pair;
   pair.world.at(0_s, [](WorldControl& control) { control.set_slowness(kB, Resource::network, 10); });
