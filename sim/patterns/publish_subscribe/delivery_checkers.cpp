@@ -438,25 +438,51 @@ void CommittedIsKept::on_batch(const RecordBatch& batch) {
     if (!broker) continue;
     if (record.kind == RecordKind::crashed && record.b > 0) has_lost_writes_[*broker] = true;
     if (has_new_disk(record)) has_lost_writes_[*broker] = true;
-    if (record.kind == RecordKind::event) on_event(record);
+    if (record.kind != RecordKind::event) continue;
+    if (record.name == kPartitionLed.id()) on_elected(record);
+    if (record.name == kCommittedTo.id()) on_committed(record);
   }
 }
 
-void CommittedIsKept::on_event(const Record& event) {
-  std::int64_t& committed = committed_[event.a];
-  if (event.name == kCommittedTo.id()) committed = std::max(committed, event.b);
-  if (event.name != kPartitionLed.id()) return;
+void CommittedIsKept::on_elected(const Record& event) {
+  auto& [epochs, latest_led] = partitions_[event.a];
   if (event.b > 1) exercise();
-  if (event.c >= committed) return;
+  Epoch elected{event.node, event.c, has_lost_writes_[*brokers_.position(event.node)]};
+  // A controller that has lost its disk uses the numbers again. All known epochs then precede this one.
+  const bool is_reused = epochs.contains(event.b);
+  for (auto earlier = epochs.rbegin(); earlier != epochs.rend(); ++earlier) {
+    if (earlier->first > event.b && !is_reused) continue;
+    check(event, earlier->second, elected);
+    elected.committed = std::max(elected.committed, earlier->second.committed);
+  }
+  if (is_reused) epochs.erase(epochs.find(event.b), epochs.end());
+  epochs[event.b] = elected;
+  latest_led[event.node] = event.b;
+}
+
+void CommittedIsKept::on_committed(const Record& event) {
+  auto& [epochs, latest_led] = partitions_[event.a];
+  const auto own = epochs.find(latest_led[event.node]);
+  if (own == epochs.end()) return;
+  own->second.committed = std::max(own->second.committed, event.b);
+  for (auto later = std::next(own); later != epochs.end(); ++later) check(event, own->second, later->second);
+}
+
+void CommittedIsKept::check(const Record& event, Epoch& earlier, Epoch& later) {
+  if (earlier.committed <= later.start) return;
+  const std::int64_t committed = std::exchange(earlier.committed, later.start);
+  if (std::exchange(later.is_reported, true)) return;
   const std::string text =
-      fmt::format("{} leads partition {} with a log that ends at offset {}, but {} messages were committed",
-                  brokers_.name(event.node), event.a, event.c, committed);
+      event.name == kPartitionLed.id()
+          ? fmt::format("{} leads partition {} with a log that ends at offset {}, but {} messages were committed",
+                        brokers_.name(later.leader), event.a, later.start, committed)
+          : fmt::format("{} commits partition {} up to offset {}, but {} has replaced it with a log that ended at {}",
+                        brokers_.name(event.node), event.a, committed, brokers_.name(later.leader), later.start);
   // Nobody else was left: the last copy in sync had lost the end of its log.
-  if (has_lost_writes_[*brokers_.position(event.node)])
+  if (later.has_lost_writes)
     doubt(event, text + "; the broker lost writes in a crash");
   else
     violate(event, text);
-  committed = event.c;
 }
 
 }  // namespace orrery

@@ -267,7 +267,7 @@ class SessionsKept final : public Checker {
 };
 
 // What is committed is in the log of every later leader, as long as one copy that was in sync has not lost its disk's
-// latest writes.
+// latest writes. A deposed leader can commit after its successor's election, so both orders are checked.
 class CommittedIsKept final : public Checker {
  public:
   explicit CommittedIsKept(std::vector<NodeId> brokers);
@@ -280,11 +280,25 @@ class CommittedIsKept final : public Checker {
   void on_batch(const RecordBatch& batch) override;
 
  private:
-  void on_event(const Record& event);
+  struct Epoch {
+    NodeId leader = kNoNode;
+    std::int64_t start = 0;        // the end of its log at the election
+    bool has_lost_writes = false;  // before the election
+    std::int64_t committed = 0;    // up to this offset, without what was reported as lost
+    bool is_reported = false;
+  };
+  struct Partition {
+    std::map<std::int64_t, Epoch> epochs;
+    std::map<NodeId, std::int64_t> latest_led;  // each broker's epoch
+  };
+
+  void on_elected(const Record& event);
+  void on_committed(const Record& event);
+  void check(const Record& event, Epoch& earlier, Epoch& later);
 
   CheckedNodes brokers_;
-  std::vector<bool> has_lost_writes_;               // by broker, in a crash
-  std::map<std::int64_t, std::int64_t> committed_;  // by partition: up to which offset
+  std::vector<bool> has_lost_writes_;  // by broker, in a crash
+  std::map<std::int64_t, Partition> partitions_;
 };
 
 }  // namespace orrery

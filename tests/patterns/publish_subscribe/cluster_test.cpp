@@ -40,7 +40,7 @@ TEST_CASE("the last copy in sync stays so: its partition waits for it, or loses 
   Cluster::Settings settings = kThree;
   const auto crash_one_by_one = [&] {
     Cluster cluster = three_alive(settings);
-    cluster.set_in_sync(0, 1, BrokerSet(0b001));
+    cluster.set_in_sync(0, 1, cluster.partition_epoch(0), BrokerSet(0b001));
     for (const std::int64_t time : {600, 1200})
       for (const BrokerPlace broker : {1, 2}) cluster.beat(broker, at(time));
     return cluster;
@@ -58,8 +58,8 @@ TEST_CASE("a leader of a former epoch does not decide who is in sync") {
   Cluster cluster = three_alive();
   cluster.begin(0, at(100));
   REQUIRE(cluster.leadership(0).epoch == 2);
-  CHECK_FALSE(cluster.set_in_sync(0, 1, BrokerSet(0b001)));
-  CHECK(cluster.set_in_sync(0, 2, BrokerSet(0b010)));
+  CHECK_FALSE(cluster.set_in_sync(0, 1, cluster.partition_epoch(0), BrokerSet(0b001)));
+  CHECK(cluster.set_in_sync(0, 2, cluster.partition_epoch(0), BrokerSet(0b010)));
 }
 
 TEST_CASE("a message is committed when every copy in sync has it, those included that are about to be") {
@@ -87,4 +87,29 @@ TEST_CASE("a copy that is behind for too long is to leave the set in sync, one t
   leader.log().append(one_message(), 1, at(60'000));
   leader.on_fetch(1, 1, at(60'001));
   CHECK(leader.wanted_in_sync(at(60'002), Duration::seconds(30)) == BrokerSet(0b011));
+}
+
+TEST_CASE("a delayed request cannot change the in-sync set after a later one, even if that changed nothing") {
+  Cluster cluster = three_alive();
+  REQUIRE(cluster.set_in_sync(0, 1, cluster.partition_epoch(0), BrokerSet(0b011)));
+  const std::int64_t known = cluster.partition_epoch(0);
+  CHECK(cluster.set_in_sync(0, 1, known, BrokerSet(0b011)));
+  CHECK_FALSE(cluster.set_in_sync(0, 1, known, BrokerSet(0b111)));
+  CHECK(cluster.leadership(0).in_sync == BrokerSet(0b011));
+}
+
+TEST_CASE("a proposed follower holds back the high watermark until a later partition epoch leaves it out") {
+  Replica leader(0, 2, 1);
+  leader.accept_epochs(1, 5);
+  leader.adopt({0, 1, BrokerSet(0b01)}, at(0));
+  leader.on_fetch(1, 0, at(1));
+  REQUIRE(leader.wanted_in_sync(at(1), Duration::seconds(30)) == BrokerSet(0b11));
+  leader.log().append(one_message(), 1, at(2));
+  leader.end_request();
+  CHECK_FALSE(leader.accept_epochs(1, 4));
+  CHECK(leader.accept_epochs(1, 5));
+  CHECK_FALSE(leader.advance());
+  CHECK(leader.wanted_in_sync(at(3), Duration::seconds(30)) == BrokerSet(0b11));
+  CHECK(leader.accept_epochs(1, 6));
+  CHECK(leader.advance());
 }

@@ -20,6 +20,18 @@ class CommitsAlone final : public Broker {
   }
 };
 
+// Stops waiting for a proposed in-sync follower when the call ends, although the controller may have admitted it.
+class ForgetsProposedFollowers final : public Broker {
+ public:
+  using Broker::Broker;
+
+ protected:
+  void end_in_sync_request(pubsub::Replica& replica) const override {
+    replica.end_request();
+    replica.forget_proposed();
+  }
+};
+
 // Takes positions from whoever says that it is a member.
 class FencesNobody final : public Broker {
  public:

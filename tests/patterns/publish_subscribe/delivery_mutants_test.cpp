@@ -1,5 +1,7 @@
 // Each checker of topics catches, in a World, the node whose bug it is there for, and lets the right one pass.
 #include <algorithm>
+#include <fstream>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -345,6 +347,15 @@ TEST_CASE("the right broker and consumer pass the checkers that the mutants fail
 
 TEST_CASE("a leader that commits what its followers lack is caught when another leads") {
   CHECK(holds(broken_by<CommitsAlone>("broker"), "committed-is-kept"));
+}
+
+TEST_CASE("a leader that takes a timeout for a refusal is caught, also if it commits only after it was deposed") {
+  std::ostringstream text;
+  text << std::ifstream(ORRERY_SOURCE_DIR "/tests/patterns/publish_subscribe/cases/late-in-sync-reply.yaml").rdbuf();
+  CHECK(broken<Broker>("broker", text.str()).empty());
+  CHECK(holds(broken<ForgetsProposedFollowers>("broker", text.str()), "committed-is-kept"));
+  const std::string late = with(text.str(), "faults:", "faults:\n  - { during: 18s..40s, pause: shop }");
+  CHECK(holds(broken<ForgetsProposedFollowers>("broker", late), "committed-is-kept"));
 }
 
 TEST_CASE("a coordinator that takes positions of former owners, or names several owners, is caught") {

@@ -23,7 +23,7 @@ struct ElectionRig {
   }
   void catch_up() {
     for (std::int32_t n = pubsub::kCoordination; n < 3; ++n)
-      cluster.set_in_sync(n, cluster.leadership(n).epoch, running);
+      cluster.set_in_sync(n, cluster.leadership(n).epoch, cluster.partition_epoch(n), running);
   }
   void restart(pubsub::BrokerPlace broker) {
     cluster.shut_down(broker);

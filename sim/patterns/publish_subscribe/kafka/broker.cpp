@@ -210,6 +210,10 @@ void Broker::grow(Context& ctx, std::int32_t partitions) {
     PartitionLog& log =
         partitions_.emplace_back(Replica(self_, brokers, std::min(in_sync_min_, brokers))).replica.log();
     log.recover(ctx.storage(), log_name(n));
+    if (const auto* start = ctx.storage().read<Offset>(log_start_name(n))) {
+      log.delete_to(*start);
+      partition(n).saved_start = *start;
+    }
     const BrokerPlace first = replica_of(n, 0, brokers, cluster_.topics);
     if (controller_.empty()) adopt(ctx, n, {first, 1, BrokerSet::of(first)});
   }
@@ -283,9 +287,9 @@ void Broker::on_timer(Context& ctx, TimerId timer) {
   if (timer == heartbeat_timer_) {
     on_heartbeat(ctx);
   } else if (timer == flush_timer_) {
+    delete_old(ctx);
     ctx.storage().sync();
     flush_timer_ = ctx.set_timer(kFlush, flush_);
-    delete_old(ctx);
     for (std::int32_t n = kCoordination; n < partitions(); ++n) compact(ctx, n);
   } else if (timer == readers_timer_) {
     readers_timer_ = {};
@@ -367,7 +371,11 @@ void Broker::ask_for_in_sync(Context& ctx, std::int32_t n) {
   const auto wanted = replica.wanted_in_sync(ctx.clock(), lag_max_);
   if (!wanted) return;
   const Leadership asked{self_, replica.leadership().epoch, *wanted};
-  ask_controller(ctx, {ClusterMachine::kSetInSync, n}, {ClusterMachine::kSetInSync, n, asked.packed()});
+  ask_controller(ctx, {ClusterMachine::kSetInSync, n},
+                 {.what = ClusterMachine::kSetInSync,
+                  .key = n,
+                  .value = asked.packed(),
+                  .body = StoredValue::of(replica.partition_epoch())});
 }
 
 void Broker::ask_controller(Context& ctx, const Question& question, Operation operation) {
@@ -384,7 +392,7 @@ void Broker::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end)
   const Question question = questions_.extract(ticket).mapped();
   if (question.what == ClusterMachine::kDescribe) {
     if (end.is_ok)
-      on_described(ctx, question.partition, Leadership::unpacked(end.result.value));
+      on_described(ctx, question.partition, Leadership::unpacked(end.result.value), end.result.version);
     else
       cluster_version_ = -1;  // the next heartbeat leads here again
     return;
@@ -393,7 +401,7 @@ void Broker::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end)
     ask_controller(ctx, {ClusterMachine::kDescribe, n}, {ClusterMachine::kDescribe, n});
   };
   if (question.what == ClusterMachine::kSetInSync) {
-    partition(question.partition).replica.forget_wanted();
+    end_in_sync_request(partition(question.partition).replica);
     return describe(question.partition);
   }
   if (question.what == ClusterMachine::kElectLeaders && (end.is_ok || end.is_conflict()))
@@ -414,7 +422,8 @@ void Broker::notify_peers(Context& ctx) const {
     if (peer != ctx.self()) ctx.send(peer, LeadersChanged{});
 }
 
-void Broker::on_described(Context& ctx, std::int32_t n, const Leadership& leadership) {
+void Broker::on_described(Context& ctx, std::int32_t n, const Leadership& leadership, std::int64_t partition_epoch) {
+  if (!partition(n).replica.accept_epochs(leadership.epoch, partition_epoch)) return;
   const Leadership before = partition(n).replica.leadership();
   adopt(ctx, n, leadership);
   // After a preferred election the old leader is still running. It must not go on leading until its next heartbeat.

@@ -69,6 +69,7 @@ class Broker : public Node, private CallOwner {
 
   // The rules that safety rests on, so that a broken one can be put in their place and the checkers be held against it.
   virtual bool advance(pubsub::Replica& replica) const { return replica.advance(); }
+  virtual void end_in_sync_request(pubsub::Replica& replica) const { replica.end_request(); }
   virtual bool may_commit(pubsub::GroupCoordinator::Answer answer) const;
   virtual pubsub::Assignment shared_out(const pubsub::Assignment& assignment) const { return assignment; }
   virtual pubsub::Isolation isolation_of(const pubsub::FetchMessages& fetch) const { return fetch.isolation; }
@@ -92,6 +93,7 @@ class Broker : public Node, private CallOwner {
     std::vector<Reader> readers;
     std::map<pubsub::BrokerPlace, pubsub::CopyLog> copiers;  // followers that wait for more
     Offset told_committed = 0;
+    Offset saved_start = 0;  // the log start offset on the disk
     Instant asked;  // of a follower: when it last asked its leader for more
   };
   struct Group {
@@ -130,7 +132,7 @@ class Broker : public Node, private CallOwner {
   void reconnect(Context& ctx, NodeId peer);
   void ask_for_in_sync(Context& ctx, std::int32_t n);
   void adopt(Context& ctx, std::int32_t n, const pubsub::Leadership& leadership);
-  void on_described(Context& ctx, std::int32_t n, const pubsub::Leadership& leadership);
+  void on_described(Context& ctx, std::int32_t n, const pubsub::Leadership& leadership, std::int64_t partition_epoch);
   void notify_peers(Context& ctx) const;
   void grow(Context& ctx, std::int32_t partitions);
   void learn_partition(Context& ctx, std::int32_t n);
@@ -147,6 +149,7 @@ class Broker : public Node, private CallOwner {
   void await(Context& ctx, std::int32_t n, Offset end, Continuation then);
   void write(Context& ctx, std::int32_t n, std::size_t from);
   void delete_old(Context& ctx);
+  void save_log_start(Context& ctx, std::int32_t n);
   void compact(Context& ctx, std::int32_t n);
   void on_committed(Context& ctx, std::int32_t n);
   void on_fetch(Context& ctx, NodeId consumer, const pubsub::FetchMessages& fetch);

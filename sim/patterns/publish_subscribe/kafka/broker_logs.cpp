@@ -26,17 +26,24 @@ BrokerStatus status_of(AppendStatus status) {
   }
 }
 
+// One name for each partition, from kCoordination on.
+std::vector<std::string> partition_names(const std::string& suffix) {
+  std::vector<std::string> names{"coordination" + suffix};
+  for (std::int32_t n = 0; n <= kPartitionsMax; ++n) names.push_back("partition-" + std::to_string(n) + suffix);
+  return names;
+}
+
 }  // namespace
 
 namespace pubsub {
 
 Name log_name(std::int32_t partition) {
-  static const std::vector<std::string> names = [] {
-    std::vector<std::string> made;
-    made.push_back("coordination");
-    for (std::int32_t n = 0; n <= kPartitionsMax; ++n) made.push_back("partition-" + std::to_string(n));
-    return made;
-  }();
+  static const std::vector<std::string> names = partition_names("");
+  return Name(std::string_view(names[static_cast<std::size_t>(partition - kCoordination)]));
+}
+
+Name log_start_name(std::int32_t partition) {
+  static const std::vector<std::string> names = partition_names("-start");
   return Name(std::string_view(names[static_cast<std::size_t>(partition - kCoordination)]));
 }
 
@@ -101,11 +108,19 @@ void Broker::delete_old(Context& ctx) {
     PartitionLog& log = partition(n).replica.log();
     const Offset begin = log.begin();
     log.delete_before(ctx.clock() - retention_);
+    save_log_start(ctx, n);
     if (leads(n) && log.begin() > begin) ctx.record(kMessagesDeleted, kNoNode, n, log.begin() - begin, log.begin());
   }
 }
 
-// A restarted broker serves deleted messages until its first flush, so one that may restart holds its whole log.
+// The write stands for the removal of files, so it has no size.
+void Broker::save_log_start(Context& ctx, std::int32_t n) {
+  const Offset start = partition(n).replica.log().begin();
+  if (n != kCoordination && std::exchange(partition(n).saved_start, start) != start)
+    ctx.storage().write(log_start_name(n), start, 0);
+}
+
+// A crash can undo the latest deletions, so a broker that may restart holds its whole log.
 void Broker::compact(Context& ctx, std::int32_t n) {
   Partition& here = partition(n);
   PartitionLog& log = here.replica.log();
@@ -260,6 +275,7 @@ void Broker::answer_copiers(Context& ctx, std::int32_t n) {
       for (const BatchPtr& batch : copied.batches) copied.size += batch->size;
     }
     copied.high_watermark = log.high_watermark();
+    if (n != kCoordination) copied.log_start = log.begin();
     ctx.send(brokers_[static_cast<std::size_t>(follower)], std::move(copied));
     next = here.copiers.erase(next);
   }
@@ -274,6 +290,7 @@ void Broker::on_copied(Context& ctx, const CopiedLog& copied) {
   if (copied.has_diverged) {
     const Offset end = log.end();
     log.truncate(std::min(copied.common.end, log.end_of_epoch(copied.common.epoch).end));
+    save_log_start(ctx, copied.partition);
     ctx.storage().truncate(log_name(copied.partition), log.batches());
     if (LogHolds* holds = log_holds(ctx)) holds->hold({brokers_.front(), copied.partition}, ctx.self(), {}, 0);
     if (log.end() < end && copied.partition != kCoordination)
@@ -283,6 +300,8 @@ void Broker::on_copied(Context& ctx, const CopiedLog& copied) {
     for (const BatchPtr& batch : copied.batches) log.copy(batch);
     write(ctx, copied.partition, batches);
     log.raise_high_watermark(copied.high_watermark);
+    log.delete_to(copied.log_start);
+    save_log_start(ctx, copied.partition);
   }
   copy(ctx, copied.partition);
 }

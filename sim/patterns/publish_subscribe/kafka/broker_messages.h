@@ -142,7 +142,7 @@ struct CopiedLog {
   PartitionLog::EpochEnd common;  // where the two logs still agree at most; epoch -1: up to `from`
   bool has_diverged = false;
   std::vector<BatchPtr> batches;
-  Offset high_watermark = 0;
+  Offset high_watermark = 0, log_start = 0;
   Bytes size = kDefaultWireSize;
   void describe(Description& out) const {
     out.add("partition", std::int64_t{partition});

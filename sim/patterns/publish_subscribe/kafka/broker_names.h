@@ -17,6 +17,8 @@ inline constexpr Name kMarkersDue{"markers-due"};  // the end of a transaction h
 inline constexpr Name kReconnect{"reconnect"};     // the backoff after a refused connection is over
 
 Name log_name(std::int32_t partition);  // "partition-7", "coordination"
+// The cell with the offset before which retention has deleted the log.
+Name log_start_name(std::int32_t partition);
 
 // In the partition of the coordinators: a generation of the group begins. Positions have the partition as their key.
 inline constexpr std::int64_t kGenerationKey = -1;

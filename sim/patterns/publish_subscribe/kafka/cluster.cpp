@@ -11,6 +11,7 @@ Cluster::Cluster(const Settings& settings) : settings_(settings), heard_(static_
 void Cluster::grow(std::int32_t partitions) {
   while (this->partitions() < partitions) {
     const std::int32_t partition = this->partitions();
+    partition_epochs_.push_back(0);
     BrokerSet& in_sync = partitions_.emplace_back().in_sync;
     for (std::int32_t n = 0; n < settings_.replicas; ++n) in_sync = in_sync | BrokerSet::of(replica(partition, n));
     ++version_;
@@ -94,14 +95,20 @@ void Cluster::elect(std::int32_t partition) {
 
 void Cluster::change(std::int32_t partition, const Leadership& to) {
   partitions_[static_cast<std::size_t>(partition - kCoordination)] = to;
+  ++partition_epochs_[static_cast<std::size_t>(partition - kCoordination)];
   ++version_;
 }
 
-bool Cluster::set_in_sync(std::int32_t partition, std::int32_t epoch, BrokerSet in_sync) {
+bool Cluster::set_in_sync(std::int32_t partition, std::int32_t epoch, std::int64_t partition_epoch, BrokerSet in_sync) {
   Leadership next = leadership(partition);
   if (next.epoch != epoch || next.leader == kNobody) return false;
   next.in_sync = (in_sync & alive_) | BrokerSet::of(next.leader);
-  if (next != leadership(partition)) change(partition, next);
+  std::int64_t& current = partition_epochs_[static_cast<std::size_t>(partition - kCoordination)];
+  if (partition_epoch != current) return next == leadership(partition);
+  if (next == leadership(partition))
+    ++current;  // so that a delayed request cannot admit a follower that this one has left out
+  else
+    change(partition, next);
   return true;
 }
 

@@ -43,13 +43,18 @@ class Cluster {
   void shut_down(BrokerPlace broker) { fence(broker); }
   // Preferred leader election. Returns false if it moves no partition.
   bool elect_preferred();
-  // The leader of that epoch says who is in sync. False where it leads no more.
-  bool set_in_sync(std::int32_t partition, std::int32_t epoch, BrokerSet in_sync);
+  // The leader of that epoch says who is in sync. False if it leads no more, or asks for a change in an outdated
+  // partition epoch.
+  bool set_in_sync(std::int32_t partition, std::int32_t epoch, std::int64_t partition_epoch, BrokerSet in_sync);
   // The topic has so many partitions from now on, or more where it had more.
   void grow(std::int32_t partitions);
 
   const Leadership& leadership(std::int32_t partition) const {
     return partitions_[static_cast<std::size_t>(partition - kCoordination)];
+  }
+  // Rises with every change of the partition's leadership, and with every set_in_sync that names the current value.
+  std::int64_t partition_epoch(std::int32_t partition) const {
+    return partition_epochs_[static_cast<std::size_t>(partition - kCoordination)];
   }
   std::int32_t partitions() const { return static_cast<std::int32_t>(partitions_.size()) + kCoordination; }
   std::int64_t version() const { return version_; }  // rises with every change of a leadership
@@ -67,6 +72,7 @@ class Cluster {
   Settings settings_;
   std::vector<Leadership> partitions_;  // from kCoordination on
   std::vector<Instant> heard_;          // by broker
+  std::vector<std::int64_t> partition_epochs_;
   BrokerSet alive_;
   Instant now_;                   // the latest that a heartbeat said
   std::optional<Instant> began_;  // when the first broker was heard

@@ -11,10 +11,10 @@ std::int32_t subject_in(std::int64_t key) {
 }
 
 // False where the operation is refused.
-bool carry_out(Cluster& cluster, Name what, std::int32_t subject, std::int64_t value) {
+bool carry_out(Cluster& cluster, Name what, std::int32_t subject, std::int64_t value, const StoredValue& body) {
   if (what == ClusterMachine::kSetInSync) {
     const Leadership asked = Leadership::unpacked(value);
-    return cluster.set_in_sync(subject, asked.epoch, asked.in_sync);
+    return cluster.set_in_sync(subject, asked.epoch, *body.as<std::int64_t>(), asked.in_sync);
   }
   if (what == ClusterMachine::kElectLeaders) return cluster.elect_preferred();
   if (what == ClusterMachine::kRegister) cluster.begin(subject, Instant::nanoseconds(value));
@@ -31,7 +31,7 @@ Result ClusterMachine::read(const Operation& operation) const {
   const std::int32_t partition = subject_in(operation.key);
   if (cluster == clusters_.end() || partition >= cluster->second.partitions()) return {AnswerStatus::failed};
   const Leadership& leadership = cluster->second.leadership(partition);
-  return {AnswerStatus::ok, leadership.packed(), leadership.epoch};
+  return {AnswerStatus::ok, leadership.packed(), cluster->second.partition_epoch(partition)};
 }
 
 Result ClusterMachine::decide(const Operation& operation, std::vector<StoredEvent>& events) const {
@@ -39,7 +39,7 @@ Result ClusterMachine::decide(const Operation& operation, std::vector<StoredEven
   const auto known = clusters_.find(cluster_in(operation.key));
   if (known == clusters_.end() && operation.what != kRegister) return {AnswerStatus::conflict};
   Cluster after = known != clusters_.end() ? known->second : Cluster(*operation.body.as<Cluster::Settings>());
-  if (!carry_out(after, operation.what, subject_in(operation.key), operation.value))
+  if (!carry_out(after, operation.what, subject_in(operation.key), operation.value, operation.body))
     return {AnswerStatus::conflict, after.version()};
   events.push_back({.what = operation.what,
                     .key = operation.key,
@@ -52,7 +52,7 @@ Result ClusterMachine::decide(const Operation& operation, std::vector<StoredEven
 void ClusterMachine::evolve(const StoredEvent& event) {
   if (event.what == kRegister) clusters_.try_emplace(cluster_in(event.key), *event.body.as<Cluster::Settings>());
   if (const auto cluster = clusters_.find(cluster_in(event.key)); cluster != clusters_.end())
-    carry_out(cluster->second, event.what, subject_in(event.key), event.value);
+    carry_out(cluster->second, event.what, subject_in(event.key), event.value, event.body);
 }
 
 std::int64_t ClusterMachine::digest() const {

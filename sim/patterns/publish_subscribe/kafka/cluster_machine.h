@@ -32,10 +32,12 @@ class ClusterMachine final : public StateMachine {
   static constexpr Name kBeat{"broker_heartbeat"};      // as register_broker, without a body
   static constexpr Name kShutDown{"shut_down_broker"};  // key: its place
   // key: partition, value: Leadership::packed of the leader that asks, with the brokers that are to be in sync.
+  // body: the partition epoch that it knows.
   static constexpr Name kSetInSync{"alter_partition"};
   static constexpr Name kCreatePartitions{"create_partitions"};  // value: how many the topics have from now on
   static constexpr Name kElectLeaders{"elect_leaders"};          // a conflict if it moves no partition
-  static constexpr Name kDescribe{"describe_partition"};         // key: partition; answers its Leadership::packed
+  // key: partition. Answers its Leadership::packed, with the partition epoch as the version.
+  static constexpr Name kDescribe{"describe_partition"};
 
   bool is_read(Name operation) const override { return operation == kDescribe; }
   Result read(const Operation& operation) const override;

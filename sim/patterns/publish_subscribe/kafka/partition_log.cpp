@@ -95,6 +95,12 @@ void PartitionLog::delete_before(Instant written) {
     ++deleted_;
 }
 
+void PartitionLog::delete_to(Offset start) {
+  if (start <= begin()) return;
+  deleted_ = position_of(start);
+  raise_high_watermark(start);
+}
+
 void PartitionLog::raise_high_watermark(Offset to) {
   high_watermark_ = std::max(high_watermark_, std::min(to, end()));
   while (settled_ < transactions_.size() && transactions_[settled_].marker < high_watermark_) ++settled_;

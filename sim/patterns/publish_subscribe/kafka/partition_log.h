@@ -44,6 +44,8 @@ class PartitionLog {
   Offset begin() const { return deleted_ == batches_.size() ? end() : batches_[deleted_]->first; }
   // Deletes committed batches that were written before that.
   void delete_before(Instant written);
+  // Repeats a deletion of the leader or of an earlier process. What it deletes is therefore committed.
+  void delete_to(Offset start);
   Offset high_watermark() const { return high_watermark_; }
   // Of transactions that are open, or whose end is above the high watermark, the first begins here at the earliest.
   Offset last_stable_offset() const;

@@ -1,14 +1,23 @@
 #include "patterns/publish_subscribe/kafka/replica.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace orrery::pubsub {
+
+bool Replica::accept_epochs(std::int32_t leader_epoch, std::int64_t partition_epoch) {
+  const std::pair known(leadership_.epoch, partition_epoch_), described(leader_epoch, partition_epoch);
+  if (described < known) return false;
+  if (described > known) forget_proposed();
+  partition_epoch_ = partition_epoch;
+  return true;
+}
 
 bool Replica::adopt(const Leadership& leadership, Instant now) {
   if (leadership.epoch < leadership_.epoch) return false;
   const bool is_new = leadership.epoch > leadership_.epoch;
   leadership_ = leadership;
-  wanted_.reset();
+  end_request();
   if (is_new) {
     epoch_start_ = log_.end();
     for (Follower& follower : followers_) follower = {-1, now, now, 0};
@@ -31,7 +40,7 @@ bool Replica::on_fetch(BrokerPlace from_whom, Offset from, Instant now) {
 
 bool Replica::advance() {
   if (leadership_.in_sync.size() < in_sync_min_) return false;
-  const BrokerSet counted = leadership_.in_sync | wanted_.value_or(BrokerSet());
+  const BrokerSet counted = leadership_.in_sync | proposed_;
   Offset committed = log_.end();
   for (BrokerPlace broker = 0; broker < static_cast<BrokerPlace>(followers_.size()); ++broker)
     if (broker != self_ && counted.contains(broker))
@@ -42,7 +51,7 @@ bool Replica::advance() {
 }
 
 std::optional<BrokerSet> Replica::wanted_in_sync(Instant now, Duration lag_max) {
-  if (wanted_ || !leads()) return {};
+  if (is_requesting_ || !leads()) return {};
   BrokerSet in_sync = BrokerSet::of(self_);
   for (BrokerPlace broker = 0; broker < static_cast<BrokerPlace>(followers_.size()); ++broker) {
     const Follower& follower = followers_[static_cast<std::size_t>(broker)];
@@ -51,9 +60,11 @@ std::optional<BrokerSet> Replica::wanted_in_sync(Instant now, Duration lag_max) 
     const bool has_caught_up = follower.end >= std::max(log_.high_watermark(), epoch_start_);
     if (broker != self_ && (is_in ? keeps_up : has_caught_up)) in_sync = in_sync | BrokerSet::of(broker);
   }
-  if (in_sync == leadership_.in_sync) return {};
-  wanted_ = in_sync;
-  return wanted_;
+  // Asking for the unchanged set withdraws an earlier proposal.
+  if (in_sync == leadership_.in_sync && (proposed_ - in_sync).is_empty()) return {};
+  proposed_ = proposed_ | in_sync;
+  is_requesting_ = true;
+  return in_sync;
 }
 
 }  // namespace orrery::pubsub

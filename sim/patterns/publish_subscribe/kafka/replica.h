@@ -2,7 +2,9 @@
 // for next tells the leader how far they are, and what every in-sync replica has is committed: the high watermark.
 //
 // After Kafka's replication (KIP-101, KIP-392, KIP-497): a replica that joins the in-sync set counts for the high
-// watermark as soon as the leader asks for it, one that leaves does so until the controller has agreed.
+// watermark as soon as the leader asks for it, one that leaves does so until the controller has agreed. A request
+// that times out may still take effect, so only a later partition epoch settles it (Partition.scala:
+// handleAlterPartitionError and handleAlterPartitionUpdate).
 #pragma once
 
 #include <cstdint>
@@ -25,6 +27,9 @@ class Replica {
 
   // What the controller has decided. An older epoch than the known one changes nothing; false then.
   bool adopt(const Leadership& leadership, Instant now);
+  // Call it before adopting what the controller has described. False if the description is older than the known one.
+  bool accept_epochs(std::int32_t leader_epoch, std::int64_t partition_epoch);
+  std::int64_t partition_epoch() const { return partition_epoch_; }
   const Leadership& leadership() const { return leadership_; }
   bool leads() const { return leadership_.leader == self_; }
 
@@ -35,8 +40,10 @@ class Replica {
   // The in-sync set that the controller is to be asked for: without followers that have not been level with the leader
   // for `lag_max`, with those that have caught up. Nothing where it is as it should be, or has been asked for.
   std::optional<BrokerSet> wanted_in_sync(Instant now, Duration lag_max);
-  // The controller did not answer, or refused: it can be asked again.
-  void forget_wanted() { wanted_.reset(); }
+  // The request has ended, with or without a response. The controller can be asked again.
+  void end_request() { is_requesting_ = false; }
+  // Safe only when none of the requests so far can take effect any more.
+  void forget_proposed() { proposed_ = {}; }
 
  private:
   struct Follower {
@@ -52,7 +59,9 @@ class Replica {
   Leadership leadership_{kNobody, -1, {}};
   std::vector<Follower> followers_;  // by broker
   Offset epoch_start_ = 0;           // the end of the log when the leader's epoch began
-  std::optional<BrokerSet> wanted_;
+  std::int64_t partition_epoch_ = 0;
+  BrokerSet proposed_;  // by any request in this partition epoch; the controller may have admitted them
+  bool is_requesting_ = false;
 };
 
 }  // namespace orrery::pubsub
