@@ -12,7 +12,7 @@ import unittest
 from pathlib import Path
 
 RELEASED = Path(__file__).resolve().parent / "released"
-RELEASES = ("b23dc4a", "f0f4e28", "8cae1942", "574100d4")
+RELEASES = ("b23dc4a", "f0f4e28", "8cae1942", "574100d4", "9165588a")
 WINDOW = os.environ.get("ORRERY_WINDOW")
 VERDICTS = (0, 1, 4)
 

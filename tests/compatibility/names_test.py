@@ -9,7 +9,8 @@ from public_names import PublicNames, released_names
 # The length of the list at each release, and the SHA-256 of those lines. Add a row for a release; never change one.
 RELEASES = [(3498, "d1c803a75da0691ea0dc82d09b537b9d14e0303a88f6c3b449096b503554c900"),
             (4947, "7cf45067b4ecad482bf7c085a9c456080fcccd4212838fab71155b5179cbeb00"),
-            (6103, "3c72ff4e8c91d5b3de75bab491c77aa33d4b992a186c18f4039b6218e819c8e9")]
+            (6103, "3c72ff4e8c91d5b3de75bab491c77aa33d4b992a186c18f4039b6218e819c8e9"),
+            (6518, "a87ce5b3c46db8ba05bf2c177468ce27868e72cdcb7137b8189a81319bbdea8e")]
 
 
 def released(category):

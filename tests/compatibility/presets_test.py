@@ -25,6 +25,16 @@ GROUPS = {
     "kind: database, count: 2, like: patroni, wal_keep_size: 1, log: { disk: 4MiB }": ["at least 16MB"],
     "kind: database, like: patroni, failover: { max_lag: none }": ["no effect"],
 }
+CONSUMER_CRASH = """orrery: 1
+title: A consumer crashes
+run_for: 20s
+system:
+  p: { kind: publisher, publishes_to: bus, arrivals: constant rate=5/s }
+  bus: { kind: broker, partitions: 2 }
+  one: { kind: consumer, count: 2, like: kafka, subscribes_to: bus, session: 8s, heartbeat: 500ms }
+faults:
+  - { at: 6s, crash: one-1 }
+"""
 
 
 class Presets(ProgramTest):
@@ -44,6 +54,10 @@ class Presets(ProgramTest):
     def test_a_warning_hides_no_error(self) -> None:
         file = self.scenario(PROXY + "like: nginx, fail_timeout: 1500ms, proxy_next_upstream: http_418")
         self.assertIn("'http_418' is not modelled", self.orrery("validate", file, codes=(2,)).stderr)
+
+    def test_explain_proposes_nothing_that_the_product_refuses(self) -> None:
+        printed = self.orrery("explain", self.write("s.yaml", CONSUMER_CRASH), "--jobs=1").stdout
+        self.assertRegex(" ".join(printed.split()), "untested: session .*a broker refuses")
 
 
 if __name__ == "__main__":

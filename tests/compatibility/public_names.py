@@ -69,7 +69,7 @@ class PublicNames(ProgramTest):
                     if owner:
                         yield f"{'kind' if section == 'group' else 'fault'} {spelling}"
                     yield from schema_names(definition, spelling)
-        for file in ("lesson", "exercise"):
+        for file in ("lesson", "exercise", "course"):
             for name, definition in json.loads(self.orrery("schema", file).stdout)["$defs"].items():
                 yield from schema_names(definition, f"{file}:{name}")
         yield from (f"event {name}" for name in self.listed("list", "events"))

@@ -97,6 +97,7 @@ class Results(ProgramTest):
 
 class ResultsOfFormat2(ProgramTest):
     file = "results.v2.sqlite"
+    options: tuple[str, ...] = ()
 
     def setUp(self):
         super().setUp()
@@ -114,7 +115,8 @@ class ResultsOfFormat2(ProgramTest):
     def test_a_new_batch_keeps_the_released_rows_and_gets_the_same_figures(self):
         self.write("first-election.yaml", self.sql(OLD, "SELECT text FROM scenarios")[0][0])
         before = [self.sql(OLD, f"SELECT * FROM {table}") for table in ("runs", "figures", "versions")]
-        self.orrery("batch", "first-election.yaml", "--vary=system.server.count=3,5", "--seeds=1..5", "--out=old")
+        self.orrery("batch", "first-election.yaml", "--vary=system.server.count=3,5", "--seeds=1..5", "--out=old",
+                    *self.options)
         self.assertEqual([self.sql(OLD, f"SELECT * FROM {table} WHERE level < 3")
                           for table in ("runs", "figures", "versions")], before)
         self.assertEqual(self.sql(OLD, "SELECT * FROM figures WHERE level >= 3"),
@@ -128,6 +130,18 @@ class ResultsOfFormat2(ProgramTest):
 
 class ResultsWithDiagnoses(ResultsOfFormat2):
     file = "results.574100d4.sqlite"
+
+
+class ResultsWithHistograms(ResultsOfFormat2):
+    file = "results.9165588a.sqlite"
+    options = ("--histogram=message_delay",)
+
+    def test_a_new_batch_keeps_the_released_buckets(self) -> None:
+        buckets = "SELECT * FROM histogram_buckets WHERE level < 3"
+        before = self.sql(OLD, buckets)
+        self.assertTrue(before)
+        self.orrery("batch", "leader-election/first-election", "--seeds=1..1", "--out=old", *self.options)
+        self.assertEqual(self.sql(OLD, buckets), before)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,6 @@
 """Users copy shipped scenarios, so the scenario and experiment files of every release keep working."""
+from pathlib import Path
+
 import suite
 from harness import RELEASED, RELEASES, ProgramTest
 from released_files_test import EXIT_CODES
@@ -11,7 +13,7 @@ def fingerprints_in(path):
 class Scenarios(ProgramTest):
     @suite.sampled
     def test_every_released_file_is_valid(self):
-        counts = {"b23dc4a": 50, "f0f4e28": 158, "8cae1942": 194, "574100d4": 197}
+        counts = {"b23dc4a": 50, "f0f4e28": 158, "8cae1942": 194, "574100d4": 197, "9165588a": 199}
         for release in suite.sample(RELEASES, len(RELEASES)):
             files = sorted(file for file in self.unpack_scenarios(release).glob("*/*.yaml")
                            if file.parent.name != "lessons")
@@ -25,7 +27,7 @@ class Scenarios(ProgramTest):
     def test_every_released_folder_is_run(self):
         registered = (RELEASED.parent / "CMakeLists.txt").read_text().replace(")", " ").split()
         for release in RELEASES:
-            for folder in self.unpack_scenarios(release).iterdir():
+            for folder in filter(Path.is_dir, self.unpack_scenarios(release).iterdir()):
                 self.assertIn(folder.name, registered)
 
     @suite.sampled

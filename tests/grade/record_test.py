@@ -193,6 +193,21 @@ class Releases(RecordTest):
             self.assertLessEqual(before.items() - {("results", "./b")}, after.items())
         self.assertLessEqual(files.keys(), self.files().keys())
 
+    @suite.long
+    def test_a_folder_with_digests_takes_a_submission_that_has_a_released_skeleton(self) -> None:
+        subprocess.run(["tar", "-xf", RELEASED / "grades.9165588a.tar.gz"], cwd=self.folder, check=True)
+        old, files = self.csv("grades/grades.csv"), set(self.folder.glob("grades/**/*"))
+        released = self.unpack_scenarios("574100d4")
+        self.write("class/c/solution.py", (released / "exercises/cqrs/skeleton.py").read_text())
+        self.write("class/c/mine.py", (released.parent / "tests/exercises/solutions/cqrs.py").read_text())
+        exercise = self.unpack_scenarios("9165588a") / "exercises/cqrs"
+        self.orrery("grade", exercise, "class/c", "--no-sandbox", "--out=grades")
+        *kept, new = self.csv("grades/grades.csv")
+        self.assertEqual((new["points"], new["exercise_digest"]), ("100", old[0]["exercise_digest"]))
+        for before, after in zip(old, [*kept, *self.csv("grades/earlier-grades.csv")], strict=True):
+            self.assertLessEqual(before.items() - {("results", "./c"), ("warning", "")}, after.items())
+        self.assertLessEqual(files, set(self.folder.glob("grades/**/*")))
+
 
 if __name__ == "__main__":
     suite.main()
