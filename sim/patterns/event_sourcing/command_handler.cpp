@@ -243,6 +243,7 @@ void CommandHandler::on_appended(Context& ctx, const EventsAppended& reply) {
     return answer(ctx, number, command->decision.result);
   }
   cache_.erase(command->call.operation.key);
+  if (command->attempts > 1 && reply.may_be_repeated) command->may_have_effect = true;
   if (++command->conflicts > conflicts_max_) return answer(ctx, number, {AnswerStatus::conflict, 0, appended.version});
   ctx.record(kDecidedAgain, store_, command->call.origin.operation, command->conflicts, command->call.operation.key);
   load(ctx, number);
@@ -286,7 +287,8 @@ void CommandHandler::answer(Context& ctx, std::int64_t number, Result result, bo
   if (result.status == AnswerStatus::ok && call.operation.what != client_history::kGet && !is_direct)
     ctx.record(kCommandAcknowledged, command.from, call.origin.operation, call.idempotency_key,
                index(call.origin.client));
-  server_.respond(ctx, command.from, {.to = call.from, .result = result, .has_effect = has_effect});
+  server_.respond(ctx, command.from,
+                  {.to = call.from, .result = result, .has_effect = has_effect || command.may_have_effect});
   locks_.release(call.operation.key);
   while (const auto next = locks_.next(ctx)) begin(ctx, *next);
 }

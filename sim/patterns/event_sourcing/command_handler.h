@@ -57,6 +57,7 @@ class CommandHandler : public Node {
     std::int64_t attempts = 0;  // at that
     bool is_backing_off = false;  // the connection was reset during the latest attempt
     bool is_cached = false;       // `entity` came from the cache
+    bool may_have_effect = false;  // an append without a response may have been stored
     std::int64_t conflicts = 0;
     std::int64_t snapshot_version = 0;
     Instant asked;

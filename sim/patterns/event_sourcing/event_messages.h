@@ -80,6 +80,8 @@ struct EventsAppended {
   Ticket ticket;
   EventLog::Appended appended;
   bool is_duplicate = false;  // the events were there already, from another operation
+  // Of a conflict: the event after the expected version is deleted, so a repeated append cannot be recognised.
+  bool may_be_repeated = false;
   void describe(Description& out) const {
     const bool is_there = appended.verdict <= EventLog::Verdict::repeated;
     out.add("appended", is_there);

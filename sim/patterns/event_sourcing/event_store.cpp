@@ -80,15 +80,19 @@ void EventStore::on_restart(Context& ctx) {
   Storage& disk = ctx.storage();
   for (std::size_t n = disk.first(kLogCell); n < disk.length(kLogCell); ++n)
     log_.restore(disk.shared_entry<EventLog::Batch>(kLogCell, n));
+  // A later snapshot of another schema can be of an earlier version.
+  std::map<std::int64_t, std::int64_t> highest_versions;
   for (std::size_t n = disk.first(kSnapshotCell); n < disk.length(kSnapshotCell); ++n) {
     const auto& kept = disk.entry<KeptSnapshot>(kSnapshotCell, n);
-    if (kept.snapshot->version <= log_.version(kept.key)) snapshots_[kept.key] = kept.snapshot;
+    if (kept.snapshot->version > log_.version(kept.key)) continue;
+    snapshots_[kept.key] = kept.snapshot;
+    highest_versions[kept.key] = std::max(highest_versions[kept.key], kept.snapshot->version);
   }
   Digest past;
   for (std::int64_t position = 0; position < log_.end(); ++position) past.add(digest_of(*log_.at(position)));
   ctx.record(store::kLogRecovered, kNoNode, log_.end(), past.value());
   if (!keeps_history_)
-    for (const auto& [key, snapshot] : snapshots_) drop_before_snapshot(ctx, key);
+    for (const auto& [key, version] : highest_versions) carry_out(ctx, {key, version + 1});
   for (std::size_t n = disk.first(kCutCell); n < disk.length(kCutCell); ++n)
     carry_out(ctx, disk.entry<Cut>(kCutCell, n));
   outbox_.recall(ctx);
@@ -190,6 +194,7 @@ void EventStore::on_append(Context& ctx, NodeId from, const AppendEvents& append
     case EventLog::Verdict::conflict:
     case EventLog::Verdict::mixed:
       ctx.record(kAppendConflicted, from, append.expected, answer.appended.version, append.key);
+      answer.may_be_repeated = append.expected + 1 < log_.first_version(append.key);
       return ctx.send(from, answer);
     case EventLog::Verdict::repeated:
       answer.is_duplicate =

@@ -386,7 +386,8 @@ void Facade::answer_user(Context& ctx, std::uint32_t slot) {
     tell(ctx, kHeldUp, request, held.nanoseconds());
   request.is_answered = true;
   const Result result = call.is_ok || call.is_conflict() ? call.result : AnswerStatus::failed;
-  answer(ctx, request.from, {request.call.from, result, call.is_full || !call.is_ok, call.may_have_effect});
+  answer(ctx, request.from,
+         {request.call.from, result, call.is_full || !call.is_ok, call.may_have_effect || request.may_have_effect});
 }
 
 void Facade::end(Context& ctx, std::uint32_t slot) {
@@ -403,6 +404,7 @@ void Facade::end(Context& ctx, std::uint32_t slot) {
   again.call = request.call;
   again.route = request.route;
   again.has_waited = true;
+  again.may_have_effect = request.may_have_effect || request.ends[kMain]->may_have_effect;
   pass(ctx, slot);
 }
 

@@ -101,7 +101,8 @@ class Facade : public Node, private CallOwner {
     bool is_copied = false;
     bool has_control = false;
     bool is_answered = false;
-    bool is_outdated = false;  // a later epoch holds: nothing was done
+    bool is_outdated = false;  // a later epoch holds, so it is routed again
+    bool may_have_effect = false;  // an attempt in an earlier epoch got no response
     bool has_waited = false;   // for its user to be moved: how it ends says nothing about the system that answers
   };
   // One request at a time goes over a connection of HTTP/1.1. A caller keeps as many as it has calls under way.

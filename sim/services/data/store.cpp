@@ -67,7 +67,8 @@ void Store::on_fetch(Context& ctx, NodeId follower, const Fetch& fetch) {
 void Store::on_confirm(Context& ctx, NodeId follower, const ConfirmRead& confirm) {
   const auto* kept = ctx.storage().read<Confirmed>(kConfirmed);
   Confirmed confirmed = kept == nullptr ? Confirmed() : *kept;
-  confirmed[follower] = std::max(confirmed[follower], confirm.to);
+  // A follower's first confirmation can lie in the deleted part, which a restart must not bring back.
+  confirmed[follower] = std::max({confirmed[follower], confirm.to, feed_.first()});
   forget_confirmed(confirmed);
   ctx.storage().write(kConfirmed, std::move(confirmed), kDefaultWireSize);
   ctx.storage().sync();

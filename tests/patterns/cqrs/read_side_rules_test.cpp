@@ -157,6 +157,21 @@ TEST_CASE("a relay confirms to a database only what it has saved") {
   CHECK(relay.node.sent<ConfirmRead>()[0].second.to == 8);
 }
 
+TEST_CASE("the deleted part of a store's feed does not return after a restart for a follower that confirmed late") {
+  FakeRun run({"db", "fast", "slow"});
+  const NodeKind& service = *find_node_kind("service");
+  FakeNode db(run, NodeId{0}, [&] { return service.make({*service.parameters, {{"data", "key-value"}}}); });
+  db.start();
+  db.receive(NodeId{1}, ConfirmRead{8});
+  db.complete_sync();
+  db.receive(NodeId{2}, ConfirmRead{3});
+  db.complete_sync();
+  db.crash();
+  db.restart();
+  db.receive(NodeId{2}, Fetch{0, 10, Duration()});
+  CHECK(db.sent<Fetched>().at(0).second.first == 8);
+}
+
 TEST_CASE("a relay does not save a position before the topic has its changes") {
   ReadSide relay(kCapturingRelay);
   relay.deliver(0, 3);

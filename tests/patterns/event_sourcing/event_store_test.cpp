@@ -4,6 +4,7 @@
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/event_store.h"
 #include "patterns/event_sourcing/store_orders.h"
+#include "services/calls/call_events.h"
 #include "services/data/accounts.h"
 #include "support/fake_context.h"
 
@@ -87,6 +88,45 @@ TEST_CASE("a refused append is answered at once with the version that there is")
   REQUIRE(bank.store.sent<EventsAppended>().size() == 1);
   CHECK(bank.store.sent<EventsAppended>()[0].second.appended.verdict == EventVerdict::conflict);
   CHECK(bank.store.sent<EventsAppended>()[0].second.appended.version == 1);
+}
+
+TEST_CASE("a command has an unknown outcome if its append timed out and the stream was deleted before the retry") {
+  Bank bank;
+  bank.call(accounts::kDeposit, 10, 1);
+  bank.exchange();
+  bank.handler.fire(kDecided);
+  bank.store.receive(kBank, bank.handler.sent<AppendEvents>().at(0).second);
+  bank.store.complete_sync();
+  bank.store.order(kBuryStream, kNoNode, StreamOrder{7, 0}.number());
+  bank.handler.fire(calls::kTimeout);
+  bank.exchange();
+  bank.exchange();
+  const ServiceAnswer answer = bank.handler.sent<ServiceAnswer>().at(0).second;
+  CHECK(answer.result.status == AnswerStatus::conflict);
+  CHECK(answer.has_effect);
+}
+
+TEST_CASE("events before a snapshot stay deleted after a restart, even if an earlier snapshot has replaced it") {
+  FakeRun run({"ledger", "bank"});
+  FakeNode store(run, kLedger, [] {
+    return std::make_unique<EventStore>(ParameterValues(EventStore::parameters, {{"history", "since-snapshot"}}));
+  });
+  store.start();
+  for (const std::int64_t version : {1, 2}) {
+    store.receive(kBank, deposit(7, version - 1, version));
+    store.complete_sync();
+  }
+  for (const std::int64_t version : {2, 1}) {
+    const auto snapshot = std::make_shared<Aggregate::Snapshot>();
+    snapshot->version = snapshot->schema = version;
+    store.receive(kBank, KeepSnapshot{7, snapshot});
+  }
+  store.receive(kBank, deposit(7, 2, 3));
+  store.complete_sync();
+  store.crash();
+  store.restart();
+  store.receive(kBank, Fetch{0, 10, 1_s});
+  CHECK(store.sent<Fetched>().at(0).second.events->size() == 1);
 }
 
 TEST_CASE("a stream that is being written to is loaded when the disk has it") {

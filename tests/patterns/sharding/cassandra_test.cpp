@@ -145,6 +145,17 @@ TEST_CASE("of two writes with one timestamp, every replica keeps the tombstone, 
   CHECK_FALSE(rows.apply({0, 0, 1, 9, 100}));
 }
 
+TEST_CASE("a purged tombstone does not return after a restart to delete the row that replaced it") {
+  CassandraRing ring(3, {{"grace", "1s"}, {"commitlog_sync", "batch"}});
+  ring.net.receive(0, CassandraRing::kClient, QuorumWrite{0, 0, 1, 0, 200, true});
+  ring.net.receive(0, CassandraRing::kClient, QuorumWrite{0, 0, 1, 7, 100});
+  ring.wait(0.1);
+  REQUIRE(ring.stored(0, 1) == 7);
+  ring.net.crash(0);
+  ring.net.restart(0);
+  CHECK(ring.stored(0, 1) == 7);
+}
+
 TEST_CASE("a crash loses acknowledged writes until the periodic sync, and none with batch syncs") {
   const auto survives = [](std::string_view sync, double seconds) {
     CassandraRing ring(3, {{"commitlog_sync", sync}});

@@ -6,6 +6,7 @@
 #include "patterns/strangler_fig/facade.h"
 #include "patterns/strangler_fig/migration.h"
 #include "patterns/strangler_fig/strangler_events.h"
+#include "services/calls/call_events.h"
 #include "services/calls/policies.h"
 #include "services/data/key_value.h"
 #include "services/protocol/fence.h"
@@ -86,6 +87,30 @@ TEST_CASE("a controller begins when it has heard every facade, and waits for non
   REQUIRE(news.size() == 1);
   CHECK(news.front().first == kOther);
   CHECK(news.front().second.routes->front().epoch == shadowed.epoch);
+}
+
+TEST_CASE("an attempt that timed out leaves the outcome unknown, even if the facade routes the request again") {
+  FakeRun run = nodes();
+  ParameterValues values(Facade::parameters, {{"captures", "capture"}, {"overhead", "0ms"}});
+  for (const char* target : {"shop", "cart"})
+    values.add_call({target, ParameterValues(call_policies, {{"timeout", "1s"}, {"retry.max_attempts", "2"}})});
+  FakeNode node(run, kOne, [values] { return Facade::make(values); });
+  const auto respond = [&](const Result& result) {
+    node.receive(kShop, ServiceAnswer{node.sent<ServiceCall>().at(0).second.from, result});
+  };
+  know_groups(node);
+  node.start();
+  node.receive(kUser, ask(1, KeyValueStore::kPut, 1));
+  node.fire(calls::kTimeout);
+  node.fire(calls::kPause);
+  Route later;
+  later.epoch = 5;
+  respond({AnswerStatus::redirected, 0, 0, {kNoNode, later.epoch}});
+  node.receive(kController, RouteNews{std::make_shared<const std::vector<Route>>(1, later)});
+  respond(AnswerStatus::rejected);
+  node.fire(calls::kPause);
+  respond(AnswerStatus::rejected);
+  CHECK(node.sent<ServiceAnswer>().at(0).second.has_effect);
 }
 
 TEST_CASE("users change sides when their data are alike") {

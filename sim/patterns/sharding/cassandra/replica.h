@@ -30,7 +30,7 @@ class Replica {
 
   void start(Context& ctx) {
     const Storage& storage = ctx.storage();
-    replay_rows(storage, storage.length(quorum::kRows), [&](const QuorumWrite& write) { rows_.apply(write); });
+    replay_rows(storage, storage.length(quorum::kRows), [&](const QuorumWrite& write) { rows_.restore(write); });
   }
 
   const RowTable& rows(const Context& ctx) {

@@ -272,6 +272,8 @@ NodeKind quorum_store_kind() {
           .count = against(harms::kStalls | harms::kLoss, "<count+2>"),
           .risks = {{LossCause::erased, 60, "deleted_rows_returned", "grace", "", "undone",
                      "purges a tombstone that a replica has missed"},
+                    {LossCause::erased, 120, "ring_changed", "grace", "", "undone after a change of the ring",
+                     "purges a tombstone while a former owner still has the row", false, Risk::When::around},
                     {LossCause::erased, 60, Risk::kCrash, "commitlog_sync", "periodic", "erased",
                      "acknowledges before the write is on disk"}}};
 }

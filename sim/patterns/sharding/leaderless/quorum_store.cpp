@@ -43,7 +43,10 @@ void QuorumStore::on_restart(Context& ctx) {
 void QuorumStore::recall(Context& ctx) {
   last_number_ = ctx.clock().nanoseconds();  // no answer from before a crash is taken for one of now
   first_number_ = last_number_ + 1;
-  replay_rows(ctx.storage(), ctx.storage().length(kRows), [&](const QuorumWrite& write) { take(write); });
+  replay_rows(ctx.storage(), ctx.storage().length(kRows), [&](const QuorumWrite& write) {
+    last_version_ = std::max(last_version_, write.version);
+    rows_.restore(write);
+  });
   recall_ring(ctx);
   plan_repair(ctx);
 }

@@ -51,13 +51,16 @@ class RowTable {
 
   // False if the stored row wins.
   bool apply(const QuorumWrite& write) {
-    const Row row{write.value, write.version, write.is_deletion};
-    Row& stored = rows_[write.key];
-    if (!row.supersedes(stored)) return false;
-    if (stored.is_deletion) tombstones_.erase({stored.version, write.key});
-    if (row.is_deletion) tombstones_.insert({row.version, write.key});
-    stored = row;
+    if (!Row{write.value, write.version, write.is_deletion}.supersedes(at(write.key))) return false;
+    restore(write);
     return true;
+  }
+  // Repeats a write that has won. It replaces even a later tombstone, because that had been purged by then.
+  void restore(const QuorumWrite& write) {
+    Row& stored = rows_[write.key];
+    if (stored.is_deletion) tombstones_.erase({stored.version, write.key});
+    if (write.is_deletion) tombstones_.insert({write.version, write.key});
+    stored = {write.value, write.version, write.is_deletion};
   }
 
   // Writes that are on their way count too.
@@ -107,7 +110,7 @@ inline void persist_row(Storage& storage, const QuorumWrite& write) {
   if (disk == nullptr) return;
   const std::size_t end = disk->durable_length(quorum::kRows);
   RowTable checkpoint{Duration()};
-  replay_rows(storage, end, [&](const QuorumWrite& durable) { checkpoint.apply(durable); });
+  replay_rows(storage, end, [&](const QuorumWrite& durable) { checkpoint.restore(durable); });
   disk->compact(quorum::kRows, end, StoredValue::of(std::move(checkpoint)));
 }
 
