@@ -3,6 +3,7 @@ import re
 from copy import deepcopy
 from random import Random
 
+from replies import COORDINATORS, missing_replies
 from restarts import early_messages, interrupted_command, start_up_crashes
 from settings import draw_settings
 from systems import System
@@ -54,6 +55,30 @@ class Configuration:
             "network": {"preset": "lan", "stream": {"reset_after": "2s"}},
             "system": {name: self.draw_group(name) for name in self.structure}}
         self.scenario.update(self.draw_faults(), expect=[{"invariants": "all"}])
+        if self.faults != "start-up":
+            self.add_missing_replies(Random(f"replies {self.seed}"))
+
+    def add_missing_replies(self, random: Random) -> None:
+        """Sometimes they replace the other faults, so that no rule about a crash can explain a violation."""
+        database = self.structure.get("database", {})
+        if database.get("count", 1) > 1 and random.random() < 0.5:
+            self.add_configuration_store()
+        has_coordinator = any(group["kind"] in COORDINATORS for group in self.structure.values())
+        if not has_coordinator and random.random() < 0.5:
+            return
+        faults = missing_replies(random, self.structure, FAULTS_MS)
+        if faults and has_coordinator and random.random() < 0.3:
+            self.faults = "missing replies"
+            self.scenario.pop("nemesis", None)
+            self.scenario["faults"] = self.draw_commands()
+        self.scenario["faults"] += faults
+
+    def add_configuration_store(self) -> None:
+        """Moves the database's leader key into an etcd group, whose replies can be lost."""
+        self.repairs["arbiter"] = 0
+        for groups in (self.structure, self.scenario["system"]):
+            groups["arbiter"] = {"kind": "etcd", "count": 1}
+            groups["database"].setdefault("failover", {}).update(arbiter="store", store="arbiter")
 
     def draw_faults(self):
         random, groups = self.random, self.structure

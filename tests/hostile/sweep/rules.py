@@ -29,8 +29,10 @@ class Facts:
         self.nemesis = scenario.get("nemesis", {"of": [], "kinds": []})
         # Each fault that may occur, with a group that it may hit.
         self.hits = [(verb, name) for verb in self.nemesis["kinds"] for name in self.nemesis["of"]]
-        self.hits += [(verb, re.sub(r"-\d+$", "", term)) for fault in self.faults for verb in f"{ENDS} pause".split()
-                      if verb in fault for term in fault[verb].split(" and ")]
+        # Missing replies count for the group that waits for them.
+        self.hits += [(verb, re.sub(r"-\d+$", "", term)) for fault in self.faults
+                      for verb in f"{ENDS} pause loss delay".split() if verb in fault
+                      for term in fault[verb].split(" -> ")[-1].split(" and ")]
 
     def values(self, kinds, path):
         """The setting in each group of these kinds; None where it has its default. * stands for any called group."""
@@ -87,6 +89,8 @@ RULES = [
     Rule("Bully and ring elections have no quorum", "single-leader", lambda f: f.hit("bully ring")),
     Rule("`measured-raft` counts its own vote after `campaign_sync`, even if the disk is slower", "one-vote-per-term",
          lambda f: f.hit("measured-raft", "crash")),
+    Rule("`reads: local` or `leader-local` serves stale reads", HISTORY,
+         lambda f: f.has("raft measured-raft etcd zookeeper replica-shard", "reads", "local", "leader-local")),
     Rule("`short_logs` bars servers from winning an election", RAFT_LIVENESS,
          lambda f: f.hit("measured-raft") and not f.has("measured-raft", "short_logs", 0)),
 
@@ -101,7 +105,7 @@ RULES = [
          lambda f: any(data not in (None, "none") and (count or 1) > 1
                        for data, count in zip(f.values("service", "data"), f.values("service", "count")))),
 
-    Rule("`give-up-shard` drops a shard's data", f"{HISTORY} {EVENTS} one-owner once-over-moves",
+    Rule("`give-up-shard` drops a shard's data", f"{MIGRATED} {EVENTS} one-owner once-over-moves",
          lambda f: f.commands("give-up-shard")),
     Rule("`hand_over: redis` replicates asynchronously", SESSION,
          lambda f: f.has("shard", "hand_over", "redis") and (f.hit("shard") or f.commands("cluster-failover"))),
@@ -151,8 +155,8 @@ RULES = [
          f"at-least-once-delivery exactly-once-delivery {EVENTS}",
          lambda f: f.has("consumer", "start_from", None, "latest")),
     Rule("`retention` deletes unread messages", EVENTS, lambda f: f.has("broker", "retention")),
-    Rule("Messages that `retention` deleted return after a restart or failover", "partition-order",
-         lambda f: f.has("broker", "retention") and f.hit("broker")),
+    Rule("`acks: leader` or `none`, then a change of the partition leader", ARRIVAL,
+         lambda f: f.has("*", "acks", "leader", "none") and f.has_several("broker") and f.hit("broker controller")),
     Rule("With `acks: none`, a publisher learns of a new partition leader only after `metadata_age`", "recovery",
          lambda f: f.has("publisher", "acks", "none") and f.has_several("broker")),
     Rule("An `adaptive_throttle` that has seen only failures lets almost no request through", "recovery",

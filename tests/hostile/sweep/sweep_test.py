@@ -72,6 +72,16 @@ class Sweep(unittest.TestCase):
         self.assertIn(report.findings[0][1], " ".join(done.stdout.split()))
         self.assertIn(run["fingerprint"], done.stdout)
 
+    def test_the_replies_of_controllers_and_coordinators_are_lost_and_delayed(self) -> None:
+        drawn = set()
+        for seed in range(1, 1000):
+            if self.registry.kinds[seed % len(self.registry.kinds)] not in ("controller", "scheduled-job", "shard"):
+                continue
+            faults = Configuration(self.registry, seed).scenario["faults"]
+            drawn |= {(verb, fault[verb].split()[0]) for fault in faults for verb in ("loss", "delay") if verb in fault}
+        for server in ("controller", "etcd", "zookeeper", "shard-directory"):
+            self.assertLessEqual({("loss", server), ("delay", server)}, drawn)
+
     def test_a_rule_explains_only_its_invariants_and_only_with_its_setting(self):
         scenario = {"system": {"bank": {"kind": "command-handler", "event_ids": "fresh"}}, "faults": [],
                     "nemesis": {"of": ["bank"], "kinds": ["crash"]}}
