@@ -57,6 +57,19 @@ int Branches::branchOff(int from, const RunOrder& order, const QString& name, st
   return number;
 }
 
+std::optional<int> Branches::findOfBatch(const RunOrder& order) const {
+  for (int number = 0; number < count(); ++number) {
+    const Branch& branch = one(number);
+    const auto changesIt = [&](const std::unique_ptr<Branch>& other) {
+      return other.get() != &branch && other->document == branch.document && !other->isAside;
+    };
+    if (branch.isOfBatch && branch.order == order && branch.progress != Progress::failed &&
+        std::ranges::none_of(all_, changesIt))
+      return number;
+  }
+  return std::nullopt;
+}
+
 void Branches::checkStoredRun(int number) {
   Branch& branch = *all_[static_cast<std::size_t>(number)];
   if (branch.child != nullptr || branch.check != nullptr) return;
@@ -122,6 +135,7 @@ bool Branches::isAnyStarting() const {
 void Branches::changed(int branch) { emit dataChanged(indexOf(branch), indexOf(branch)); }
 
 void Branches::setShown(int branch) {
+  if (!isOfBatch(branch)) lastOwn_ = branch;
   const int before = shown_;
   shown_ = branch;
   changed(before);

@@ -39,6 +39,14 @@ class Branches final : public QAbstractItemModel {
   void setAside(int branch) { all_[static_cast<std::size_t>(branch)]->isAside = true; }
   bool isAside(int branch) const { return one(branch).isAside; }
 
+  // A run that was chosen in a batch. It has a document of its own.
+  void setOfBatch(int branch) { all_[static_cast<std::size_t>(branch)]->isOfBatch = true; }
+  bool isOfBatch(int branch) const { return one(branch).isOfBatch; }
+  // Such a run with this order, unless it has failed or the user has changed its document.
+  std::optional<int> findOfBatch(const RunOrder& order) const;
+  // The branch that was shown last, apart from the runs of a batch.
+  std::optional<int> lastOwn() const { return lastOwn_; }
+
   const QString& program() const { return program_; }
   int count() const { return static_cast<int>(all_.size()); }
   const RunOrder& order(int branch) const { return one(branch).order; }
@@ -93,7 +101,7 @@ class Branches final : public QAbstractItemModel {
     QString why;  // of failed
     std::optional<Instant> at;
     int document = newDocument();
-    bool isAside = false;
+    bool isAside = false, isOfBatch = false;
     std::unique_ptr<ReproductionCheck> check;  // of a stored run, from its first branch on
   };
 
@@ -109,6 +117,7 @@ class Branches final : public QAbstractItemModel {
   QString program_;
   std::vector<std::unique_ptr<Branch>> all_;  // each after its parent
   int shown_ = 0;
+  std::optional<int> lastOwn_;
 };
 
 }  // namespace orrery::gui

@@ -92,7 +92,7 @@ QString SeedBatch::save(const QString& folder) {
 
 RunOrder SeedBatch::orderOf(std::size_t level, std::uint64_t seed) const {
   const QString name = qt(results_.experiment.levels[level].name);
-  // A run of a draft stays with its editor.
+  // A run of a draft keeps the path of its scenario.
   if (varied_ && !varied_->order.draft.isEmpty()) {
     RunOrder order = varied_->order;
     order.seed = seed;

@@ -16,9 +16,11 @@
 #include "gui/gallery_window.h"
 #include "gui/patience.h"
 #include "gui/run_files.h"
+#include "views/common/top_bar.h"
 #include "views/compare/compare_room.h"
 #include "views/compare/runs_chart.h"
 #include "views/editor/editor_desk.h"
+#include "views/editor/scenario_editor.h"
 #include "views/window/run_room.h"
 
 namespace orrery::gui {
@@ -87,6 +89,58 @@ QByteArray bytesOfFile(const QString& path) {
   QFile file(path);
   REQUIRE(file.open(QIODevice::ReadOnly));
   return file.readAll();
+}
+
+TEST_CASE("watching the runs of a batch never edits a document") {
+  BatchWindow one;
+  EditorDesk& desk = one.window.desk();
+  const auto edit = [&](const QString& text) {
+    one.opened.clear();
+    desk.edit(text.toStdString());
+    REQUIRE(test::comes(one.opened));
+  };
+  const QByteArray text =
+      "orrery: 1\ntitle: Mine\nsystem:\n  server: { kind: raft, count: 3 }\n"
+      "result: No leader for {leaderless_time of server}.\n";
+  const QString path = one.write("mine.yaml", text + "run_for: 2s\n");
+  one.window.open(path);
+  REQUIRE(test::comes(one.opened));
+  QString edited = text + "run_for: 1s\n";
+  edit(edited);
+  ScenarioEditor* own = desk.editor();
+  emit one.window.room()->variationWanted();
+  one.page().chooseSetting("system.server.count");
+  one.vary("3, 5", 2);
+  one.finish();
+  const experiment::SeedFigure run = one.page().batch().results().runs[0][1].at(1);
+  CHECK(one.watch(1, run).info().nodes.size() == 5);
+  CHECK(own->draft().text() == edited);
+  desk.questions().fileName = [](const QString&) { return QString(); };
+  CHECK_FALSE(desk.save());
+
+  const auto goBackAndSave = [&] {
+    one.escape();
+    emit one.page().topBar().backWanted();
+    REQUIRE(desk.editor() == own);
+    CHECK(desk.save());
+    CHECK(QString(bytesOfFile(path)) == edited);
+  };
+  goBackAndSave();
+
+  // A text with an error is ahead of its latest run.
+  edited += "unfinished: true\n";
+  desk.edit(edited.toStdString());
+  emit one.page().runWanted(one.page().batch().orderOf(1, run.seed));
+  goBackAndSave();
+
+  // A copy that the user has changed is a document too.
+  one.escape();
+  one.watch(1, run);
+  ScenarioEditor* copy = desk.editor();
+  edit(text + "run_for: 500ms\n");
+  one.escape();
+  one.watch(1, run);
+  CHECK(copy->draft().text().contains("run_for: 500ms"));
 }
 
 TEST_CASE("a measure's window is told in words") {

@@ -274,11 +274,15 @@ void EditorDesk::attach(RunRoom& room) {
           .first->second;
   document.beside = shown.beside;
   document.origin.variant = order.variant;
+  // A look at another document leaves this one as it was, even if its text is ahead of its run.
+  const bool isReturn = attached_ != current_ && document.shown == shown.text;
+  attached_ = current_;
+  document.shown = shown.text;
   if (document.editor != nullptr || shown.text != document.opened) {
     ScenarioEditor& own = *editor();
     own.draft().setVariant(order.variant);
     // The run of an earlier keystroke must not undo the later ones.
-    if (shown.text != own.textOfRun()) {
+    if (shown.text != own.textOfRun() && !isReturn) {
       own.replaceText(shown.text);
       own.setRun();
       if (!document.isCopy && own.draft().followFile()) own.setSaved();

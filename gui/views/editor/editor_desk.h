@@ -105,6 +105,7 @@ class EditorDesk final : public QObject {
     ScenarioEditor* editor = nullptr;
     std::string baseline = {};
     std::unique_ptr<DraftBackup> backup = {};
+    QString shown = {};  // the text of its run that was shown last
   };
 
   Document& current() { return documents_.at(current_); }
@@ -122,6 +123,7 @@ class EditorDesk final : public QObject {
   QStackedWidget* drawer_;
   std::map<int, Document> documents_;
   int current_ = 0;
+  int attached_ = 0;  // the document of the latest room, even after detach()
   std::optional<SystemBuilder> system_;
   RunRoom* room_ = nullptr;
   Actions tools_ = {};

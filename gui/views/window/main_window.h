@@ -121,6 +121,8 @@ class MainWindow final : public QMainWindow {
   bool mayDiscardBatch();
   void showBatch();
   void leaveBatch();
+  // Leaves the batch for the user's own run, even if one of the batch was watched since.
+  void returnToDocument();
   QWidget* makeLessonBar();
   // The scale, the menu bar and the lesson bar, which depend on the page that is shown.
   void fitToLesson();

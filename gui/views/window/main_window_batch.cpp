@@ -34,7 +34,7 @@ void MainWindow::takeBatch(std::unique_ptr<BatchRoom> room) {
   connect(batchRoom_, &BatchRoom::runWanted, this, &MainWindow::watchRun);
   connect(batchRoom_, &BatchRoom::pairWanted, this, &MainWindow::runPair);
   batchRoom_->topBar().setMenus(menuBar()->actions());
-  connect(&batchRoom_->topBar(), &TopBar::backWanted, this, &MainWindow::leaveBatch);
+  connect(&batchRoom_->topBar(), &TopBar::backWanted, this, &MainWindow::returnToDocument);
   connect(&batchRoom_->batch(), &SeedBatch::ended, this, [this] {
     if (showsBatch()) setWindowTitle(tr("%1[*] · Orrery").arg(batchRoom_->title()));
   });
@@ -90,6 +90,13 @@ void MainWindow::leaveBatch() {
   showGallery();
 }
 
+void MainWindow::returnToDocument() {
+  const auto own = room_ != nullptr && sketch_ == nullptr ? branches_->lastOwn() : std::nullopt;
+  if (!own || *own == room_->branch()) return leaveBatch();
+  seekTo_ = room_->session().time();
+  enter(*branches_, *own);
+}
+
 // Nothing here discards results: it only changes the page.
 void MainWindow::escape() {
   if (lesson_ != nullptr && !showsLesson() && !showsBatch() && compareRoom_ == nullptr) return showLesson();
@@ -110,12 +117,18 @@ int MainWindow::branchFor(const RunOrder& order) {
     watch(*coming_);
     batchTree_ = coming_.get();
   }
-  for (int branch = 0; branch < batchTree_->count(); ++branch)
-    if (batchTree_->order(branch) == order && batchTree_->progress(branch) != Branches::Progress::failed) return branch;
+  if (const auto earlier = batchTree_->findOfBatch(order)) return *earlier;
   starting_->show();
-  if (!order.results.isEmpty() || batchTree_ != branches_.get() || room_ == nullptr) return batchTree_->run(order);
-  const QString change = Branches::changeText(room_->order(), order, room_->textAsRun());
-  return branches_->branchOff(room_->branch(), order, room_->withLabels(change), std::nullopt);
+  // Showing a branch writes its seed and overrides into its document, so each of these gets a new one.
+  int branch = 0;
+  if (!order.results.isEmpty() || batchTree_ != branches_.get() || room_ == nullptr) {
+    branch = batchTree_->run(order);
+  } else {
+    const QString change = room_->withLabels(Branches::changeText(room_->order(), order, room_->textAsRun()));
+    branch = branches_->branchOff(room_->branch(), order, change, std::nullopt, Branches::newDocument());
+  }
+  if (batchTree_ != nullptr) batchTree_->setOfBatch(branch);
+  return branch;
 }
 
 void MainWindow::watchRun(const RunOrder& order) {

@@ -117,8 +117,8 @@ void MainWindow::enter(Branches& branches, int branch) {
   fitToLesson();
   followPage();
   typedIn != nullptr && typedIn->isVisible() ? typedIn->setFocus() : room_->stage().setFocus();
-  if (isFromBatch && &branches == batchTree_)
-    room_->showDone(tr("%1. Escape returns to the batch results.").arg(branches.name(branch)));
+  if (isFromBatch && branches.isOfBatch(branch))
+    room_->showDone(tr("%1. This is a copy; Escape returns to the batch results.").arg(branches.name(branch)));
   emit roomOpened();
 }
 
