@@ -79,7 +79,8 @@ export class Visitor {
     const downloads = mkdtempSync(join(scratch, "downloads-")), errors = [];
     const context = await browser.createBrowserContext({ downloadBehavior: { policy: "allow", downloadPath: downloads } }), page = await context.newPage();
     await page.setDefaultTimeout(PATIENCE_MS);
-    page.on("pageerror", error => /Cancelled/.test(error.message) || errors.push(error.message));
+    // After the Back button Firefox looks for a default icon, which the page's policy blocks.
+    page.on("pageerror", error => /Cancelled|\/favicon\.ico/.test(error.message) || errors.push(error.message));
     await page.setViewport({ width, height, ...hasTouch && !isFirefox ? { hasTouch, isMobile: true } : {} });
     for (const script of [observe, prepare].filter(Boolean)) await page.evaluateOnNewDocument(script);
     await page.goto(address);

@@ -36,7 +36,16 @@ export async function openCampus(t, options) {
     rmSync(root, { recursive: true });
     assert.deepEqual(user.errors, []);
   });
+  // Puppeteer loses track of Firefox's navigations after the back-forward cache, so this waits for a new document.
+  const load = async address => {
+    await user.page.evaluate(href => {
+      window.isLeaving = true;
+      setTimeout(() => href ? location.assign(href) : location.reload());
+    }, address);
+    await user.until("a page", () => user.page.evaluate(() => !window.isLeaving && document.readyState === "complete"));
+  };
   return {
+    reload: () => load(""),
     user,
     sources,
     /** @param {string} folder @param {string} [items] by default those of the last export, or of course.yaml */
@@ -54,7 +63,7 @@ export async function openCampus(t, options) {
     },
     /** @param {string} path is loaded as a new document */
     async visit(path) {
-      for (const address of ["blank.html", path]) await user.page.goto(host + address);
+      for (const address of ["blank.html", path]) await load(host + address);
     },
     /** @param {string} text for the homework editor */
     async write(text) {

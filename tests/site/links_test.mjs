@@ -46,7 +46,7 @@ test("Copy link copies during the click, and its link says so if it is cut short
 });
 
 test("the addresses, links and saved work of 0.4.0 keep working, and its entries are not deleted", async t => {
-  const { user, publish, visit, write } = await openCampus(t), site = moodleFolder(2);
+  const { user, publish, visit, reload, write } = await openCampus(t), site = moodleFolder(2);
   const store = entries => user.page.evaluate(all => void Object.assign(localStorage, all), entries);
   await store({ ...RELEASED.storage, "orrery-homework:/other/cqrs": JSON.stringify({ "foreign.py": "" }) });
   publish(site);
@@ -55,7 +55,7 @@ test("the addresses, links and saved work of 0.4.0 keep working, and its entries
 
   await visit(`${site}/${RELEASED.lesson.address}`);
   await user.page.evaluate(state => history.replaceState(state, ""), RELEASED.lesson.state);
-  await user.page.reload();
+  await reload();
   await user.sees("#side", /your answer/);
   await user.press("‹ Course");
   await user.sees("#shelf", /1 answer saved/);
@@ -74,7 +74,7 @@ test("the addresses, links and saved work of 0.4.0 keep working, and its entries
 
   await follow(user, "#exercise=echo");
   await write("111 ");
-  await user.page.reload();
+  await reload();
   await user.sees("#code", /111 #released/);
   await follow(user, "#shelf=drafts");
   assert.doesNotMatch((await user.sees("#saved-work", /.*Drafts.*/s))[0], /foreign|Other version/);

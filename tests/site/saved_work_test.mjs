@@ -7,7 +7,7 @@ import { moodleFolder, openCampus } from "./campus.mjs";
 const ECHO = "exercise: one/echo", LESSON = "lesson: one/queues.yaml";
 
 test("a page that returns from the back-forward cache shows the newer homework, and replaces none", async t => {
-  const { user, publish, visit, write } = await openCampus(t);
+  const { user, publish, visit, reload, write } = await openCampus(t);
   publish("a", `${LESSON}, ${ECHO}`);
   await visit("a/index.html#exercise=echo");
   await user.sees("#code", /class Echo/);
@@ -25,7 +25,7 @@ test("a page that returns from the back-forward cache shows the newer homework, 
   await user.press("Exercise");
   if (isWebKit) assert.ok(await user.page.evaluate(() => window.wasCached), "the back-forward cache must be on");
   await write("222 ");
-  await user.page.reload();
+  await reload();
   await user.sees("#code", /222 111/);
 
   // A page gets no event for its own write, so this is a change that it has missed.
