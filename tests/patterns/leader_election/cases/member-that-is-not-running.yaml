@@ -13,5 +13,5 @@ variants:
   - { id: learner, set: { faults.add.as: learner } }
 expect:
   - { invariants: all }
-  - { metric: success_rate, of: client, during: 1500ms..2500ms, is: 0%, variant: voter }
+  - { metric: success_rate, of: client, during: 1500ms..4s, is: 0%, variant: voter }
   - { metric: success_rate, of: client, during: 1500ms..4s, is: 100%, variant: learner }
