@@ -81,6 +81,8 @@ RULES = [
     Rule("`disk: lose` on a store", f"{MIGRATED} {QUORUM} {EVENTS} commands-once", lambda f: f.loses_disk(STORES)),
     Rule("`disk: lose` on a shard directory", "one-owner", lambda f: f.loses_disk("shard-directory")),
     Rule("`disk: lose` on a broker", f"{DELIVERY} {EVENTS}", lambda f: f.loses_disk(BROKERS)),
+    Rule("`disk: lose` on a read model whose topic has dropped the acknowledged messages", "all-shown",
+         lambda f: f.loses_disk("read-model") and f.reads_broker("read-model") and f.has("topic mqtt-broker")),
     Rule("`disk: lose` on a facade or a migration", "users-stay retired-is-silent",
          lambda f: f.loses_disk("facade migration")),
     Rule("`disk: lose` erases both a route and the store's fence", "one-record",
@@ -114,6 +116,8 @@ RULES = [
          and not f.has("quorum-store", "commitlog_sync", "batch")),
     Rule("Clock skew lets an earlier write keep the higher timestamp", SESSION,
          lambda f: f.hit("quorum-store", "skew drift")),
+    Rule("With `retry`, a delayed attempt gets a new timestamp and overwrites a later write", SESSION,
+         lambda f: f.has("client", "calls.quorum-store.retry") and f.hit("client", "loss delay partition isolate")),
     Rule("`grace` purges the version of a deleted key", SESSION,
          lambda f: f.has("quorum-store", "grace") and f.has("client", "mix.delete")),
 
@@ -172,7 +176,7 @@ RULES = [
          lambda f: f.has("mqtt-client", "client_id", "shared") and f.has_several("mqtt-client")),
 
     Rule("A facade without `captures`", SESSION, lambda f: f.has("facade", "captures", None)),
-    Rule("`dual_writes`", f"{MIGRATED} one-record exactly-once",
+    Rule("`dual_writes`", f"{MIGRATED} one-record exactly-once commands-once",
          lambda f: f.has("facade", "dual_writes", "waited-for", "in-background")),
     Rule("With `feed.outbox: false`, a crash hides writes from a change capture", "both-sides-agree",
          lambda f: f.has("service", "feed.outbox", False) and f.hit("service", ENDS)),

@@ -354,7 +354,7 @@ TEST_CASE("a leader that takes a timeout for a refusal is caught, also if it com
   text << std::ifstream(ORRERY_SOURCE_DIR "/tests/patterns/publish_subscribe/cases/late-in-sync-reply.yaml").rdbuf();
   CHECK(broken<Broker>("broker", text.str()).empty());
   CHECK(holds(broken<ForgetsProposedFollowers>("broker", text.str()), "committed-is-kept"));
-  const std::string late = with(text.str(), "faults:", "faults:\n  - { during: 18s..40s, pause: shop }");
+  const std::string late = with(text.str(), "id: late-answers,", "during: 18s..40s, pause: shop }\n  - {");
   CHECK(holds(broken<ForgetsProposedFollowers>("broker", late), "committed-is-kept"));
 }
 
