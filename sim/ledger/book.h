@@ -70,7 +70,6 @@ struct Entry {
   State state = State::open;
   Instant moved;  // when it was last applied, acknowledged or handled
   Origin cause;   // of a step: the request or event
-  bool has_fallen_back = false;
   bool has_written_in_step = false;
   std::uint32_t unsettled = 0;  // of the obligations
   std::vector<Application> applications;

@@ -69,7 +69,7 @@ class EntryClosing {
       if (judged.fate != Fate::kept) pass_on(book_.topology.of(reader).forwards, judged);
     if (is_acknowledged_) {
       for (const GroupSpec* server : entry_.unwritten)
-        judge_unwritten(*server, entry_.has_fallen_back ? LossCause::fallback : LossCause::never_written);
+        judge_unwritten(*server, entry_.write.has_fallen_back ? LossCause::fallback : LossCause::never_written);
     } else if (is_committed_ && entry_.dual_writer != kNoNode && !is_open()) {
       for (const GroupSpec* server : book_.topology.of(entry_.dual_writer).after_commit)
         judge_unwritten(*server, LossCause::unpublished);
@@ -157,7 +157,8 @@ class EntryClosing {
     if (chance == Findings::Prospect::gone && findings_.pollers.contains(obligation.reader))
       return Judged{Fate::pending, {}, last_move(obligation.reader)};
     if (precedes_subscription(reader, *source.to, chance)) return Judged{Fate::set_aside};
-    if (chance == Findings::Prospect::gone && entry_.has_fallen_back && obligation.application == Obligation::kByBroker)
+    if (chance == Findings::Prospect::gone && entry_.write.has_fallen_back &&
+        obligation.application == Obligation::kByBroker)
       return Judged{Fate::lost, {LossCause::fallback, place}};
     const LossCause cause = chance == Findings::Prospect::gone    ? LossCause::gone
                             : chance == Findings::Prospect::taken ? LossCause::taken
@@ -177,7 +178,7 @@ class EntryClosing {
   bool is_open() const { return book_.is_open(entry_); }
 
   Judged judge_unpublished(const Loss& loss) const {
-    if (!is_committed_ && is_acknowledged_ && entry_.has_fallen_back)
+    if (!is_committed_ && is_acknowledged_ && entry_.write.has_fallen_back)
       return Judged{Fate::lost, {LossCause::fallback, loss.place}};
     if (!is_committed_) return Judged{Fate::not_owed};
     return Judged{is_open() ? Fate::pending : Fate::lost, loss};

@@ -23,7 +23,8 @@ struct Write {
   std::int64_t key = 0;
   Instant invoked = {};
   Instant acknowledged = Instant::max();
-  RecordId record = {};  // of the acknowledgement; before that, of the invocation
+  RecordId record = {};          // of the acknowledgement; before that, of the invocation
+  bool has_fallen_back = false;  // a fallback stands for a store or broker in its acknowledgement
 
   bool is_acknowledged() const { return acknowledged != Instant::max(); }
 };

@@ -100,7 +100,7 @@ void Ledger::open(const Record& invoked) {
   entry.state = Entry::State::open;
   entry.moved = invoked.time;
   entry.dual_writer = kNoNode;
-  entry.has_fallen_back = entry.has_written_in_step = false;
+  entry.has_written_in_step = false;
   entry.unsettled = 0;
   entry.applications.clear();
   entry.obligations.clear();
@@ -351,7 +351,7 @@ void Ledger::called(NodeId target, const Origin& origin, IdempotencyKey key, con
     if (!is_fallback) took_effect(target, origin, message != nullptr ? message->effect : key);
     Entry* entry = book_.find(message != nullptr ? message->origin : origin);
     if (entry == nullptr) return;
-    entry->has_fallen_back = entry->has_fallen_back || is_fallback;
+    entry->write.has_fallen_back = entry->write.has_fallen_back || is_fallback;
     const Readers readers = book_.topology.readers_behind(server, operation.topic);
     for (const NodeId reader : readers) tracer_.arrived(reader, origin);
     owe_published(
@@ -362,7 +362,7 @@ void Ledger::called(NodeId target, const Origin& origin, IdempotencyKey key, con
   Entry* entry = book_.find(origin);
   if (entry == nullptr) return;
   const auto miss = [&](const GroupSpec& missed) {
-    entry->has_fallen_back = true;
+    entry->write.has_fallen_back = true;
     if (std::ranges::count(entry->unwritten, &missed) == 0) entry->unwritten.push_back(&missed);
   };
   if (supports(server, operation.what)) return miss(server);

@@ -201,6 +201,8 @@ DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
     write.store = store;
     if (std::ranges::any_of(risks_, explains)) break;
   }
+  if (incident.setting.empty() && write.has_fallen_back)
+    incident.blame(incident.place, "had not confirmed the write when a fallback reported success");
 
   incident.text = fmt::format("{} key {}, {} at {}, {}", info.names->text(write.name), write.key,
                               write.is_acknowledged() ? "acknowledged" : "committed without an acknowledgement, sent",

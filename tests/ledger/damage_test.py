@@ -120,6 +120,14 @@ class DamageTest(ProgramTest):
         self.assertLess(doomed, acknowledged)
         self.assertEqual(loss["time_ns"], acknowledged)
 
+    def test_a_fallback_explains_the_loss_of_a_write_that_was_not_yet_durable(self):
+        user = {"kind": "client", "mix": {"put": "100%"}, "calls": {"db": {**PATIENT, "fallback": {}}}}
+        db = {"kind": "service", "data": "key-value", "disk": {"sync": "300ms"}}
+        self.run_scenario({"orrery": 1, "title": "Fallback", "run_for": "4s", "system": {"user": user, "db": db},
+                           "faults": [{"at": "1s", "crash": "db", "for": "1s"}]})
+        [erased] = [loss for loss in self.result["data"]["accounts"][0]["losses"] if "erased" in loss["text"]]
+        self.assertIn("fallback", erased["setting"])
+
     def test_both_totals_of_acknowledged_writes(self):
         self.run_design("each-instance-credits")
         self.assertEqual([self.result["data"][key] for key in ("acknowledged", "acknowledged_by_accounts")], [100, 400])
