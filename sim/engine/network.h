@@ -110,6 +110,8 @@ class Network final : SendQueues::Owner {
   bool is_stale(const Letter& letter) const { return connections_[letter.connection].state >= State::reset; }
   // The message finds no process, or is stale: the sender gets a reset if the machine is up.
   void bounce(const Letter& letter);
+  // The sender learns late that its connection has timed out. What it has sent since is lost with that connection.
+  void accept_timeout(NodeId from, NodeId to);
   // Closes the connection that a notice is about, if it is still broken. Returns the state that it had.
   State accept_notice(const Letter& notice);
 

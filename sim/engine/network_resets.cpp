@@ -163,6 +163,8 @@ Network::Connection& Network::subject_of(const Letter& notice) {
   return connections_[senders_[index(notice.to)].connections.find(notice.from)];
 }
 
+void Network::accept_timeout(NodeId from, NodeId to) { break_off(connection_between(from, to), drop_reason::reset); }
+
 Network::State Network::accept_notice(const Letter& notice) {
   const State state = subject_of(notice).state;
   if (state >= State::reset) break_off(connection_between(notice.to, notice.from), drop_reason::reset);

@@ -134,6 +134,8 @@ const std::vector<NodeKind>& kinds() {
                       "continues with the newest message when it has no valid position"},
                      {LossCause::passed, 50, Risk::kCrash, "confirms", "published", "skipped",
                       "lets the store delete log entries before it has saved its position"},
+                     {LossCause::passed, 120, Risk::kCrash, "on_missing_offset", "latest", "skipped after a restart",
+                      "had saved no position before it went down", false, Risk::When::around},
                      {LossCause::gone, 50, "", "acks", "none", "not delivered",
                       "does not wait for the broker's acknowledgement", false, Risk::When::on_the_way},
                      {LossCause::gone, 80, "partition_led", "acks", "leader", "truncated",
