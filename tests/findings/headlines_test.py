@@ -82,8 +82,8 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
     def test_a_failed_run_ends_red_with_its_harm_duration_and_occasion(self):
         middle, end = self.watch("checkout", 15000, END)
         self.assertIn("ide effects repeated by psp", middle["headline"])
-        self.assertRegex(end["headline"], r"^50 side effects repeated by psp between .* "
-                                          r"following the slowdown of psp\. .*"
+        self.assertRegex(end["headline"], r"^127 operations of api left half done, first at .* "
+                                          r"following the slowdown of psp\. .*50 side effects repeated by psp.*"
                                           r"\d+ of [\d,]+ requests from web failed")
         self.assertTrue(all(figure["red"] for figure in end["figures"]))
 

@@ -185,7 +185,8 @@ std::optional<FigureRange> LoadMeasure::range(std::string_view metric, std::stri
     const auto is_measured = [&](const auto& instance) {
       return find_reach(*system_->group_of(request.client), *system_->group_of(instance.first)) != nullptr;
     };
-    return request.may_succeed_late() && system_ != nullptr && std::ranges::any_of(instances_, is_measured);
+    return request.may_succeed_late() && request.age.nanoseconds() / 2 > latency_.maximum() && system_ != nullptr &&
+           std::ranges::any_of(instances_, is_measured);
   });
   return range_of_statistic(latency_, statistic, std::min(held, overdue));
 }

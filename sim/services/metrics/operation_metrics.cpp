@@ -156,15 +156,17 @@ std::optional<double> OperationsMeasure::figure(std::string_view metric, std::st
 std::optional<FigureRange> OperationsMeasure::range(std::string_view metric, std::string_view statistic,
                                                     std::span<const OpenRequest> open) const {
   std::vector<std::int64_t> ages, bounded_ages;
-  std::int64_t late = 0, failing = 0;
+  std::int64_t late = 0, failing = 0, unknown = 0;
   for (const OpenRequest& request : open) {
     if (!nodes().contains(request.client) || (operation_ != kNoName && request.operation != operation_)) continue;
     ages.push_back(request.age.nanoseconds());
-    if (!request.may_succeed_late()) bounded_ages.push_back(ages.back());
+    // A request can take arbitrarily long only if none nearly as slow has succeeded.
+    if (!request.may_succeed_late() || ages.back() / 2 <= latency_.summary().maximum())
+      bounded_ages.push_back(ages.back());
+    if (request.may_succeed_late()) ++unknown;
     if (request.is_late) ++late;
     if (request.is_failing) ++failing;
   }
-  const std::int64_t unknown = std::ssize(ages) - std::ssize(bounded_ages);
   const auto share = [&](double part) { return range_of_share(part, ended_.total(), unknown, failing); };
   if (metric == "success_rate") return share(latency_.count());
   if (metric == "full_answer_rate") return share(latency_.count() - partial_.total());
@@ -173,7 +175,8 @@ std::optional<FigureRange> OperationsMeasure::range(std::string_view metric, std
   // An age is only a lower bound of a latency, so it cannot lower the figure.
   const double low =
       std::max(figure(metric, statistic).value_or(0), statistic_of(latency_.with(ages), statistic).value_or(0));
-  const auto endless = range_of_statistic(latency_.with(bounded_ages), statistic, unknown);
+  const auto endless =
+      range_of_statistic(latency_.with(bounded_ages), statistic, std::ssize(ages) - std::ssize(bounded_ages));
   return FigureRange{low, endless ? std::max(low, endless->high) : low, unknown > 0 ? unknown + failing : late};
 }
 

@@ -66,23 +66,26 @@ class LossComparison final : public Sink {
 
 TEST_CASE("the lost messages do not depend on how often they are counted (sampled)") {
   std::size_t runs_with_losses = 0;
+  // Every sample includes this scenario, which loses messages.
+  std::set<std::filesystem::path> files{ORRERY_SOURCE_DIR "/scenarios/publish-subscribe/deleted-unread.yaml"};
   for (const std::string folder : {"/scenarios/publish-subscribe", "/tests/patterns/publish_subscribe/cases"})
-    for (const auto& file : sample(files_in(ORRERY_SOURCE_DIR + folder), 16)) {
-      if (file.extension() != ".yaml") continue;
-      INFO(file);
-      const auto scenario = load_scenario(file.string());
-      REQUIRE(scenario);
-      const auto result = launch([&]() -> tl::expected<RunResult, std::string> {
-        LossComparison comparison;
-        auto run = run_scenario(*scenario, {.seed = 1, .until = {}, .sinks = {&comparison}, .measures = false});
-        if (!comparison.differences.empty()) return tl::unexpected(comparison.differences);
-        if (run) run->metrics.assign(comparison.has_losses ? 1 : 0, {"lost_messages", {}, {}, 1});
-        return run;
-      });
-      INFO((result ? std::string() : result.error().text));
-      REQUIRE(result);
-      runs_with_losses += result->metrics.size();
-    }
+    for (const auto& file : sample(files_in(ORRERY_SOURCE_DIR + folder), 16)) files.insert(file);
+  for (const auto& file : files) {
+    if (file.extension() != ".yaml") continue;
+    INFO(file);
+    const auto scenario = load_scenario(file.string());
+    REQUIRE(scenario);
+    const auto result = launch([&]() -> tl::expected<RunResult, std::string> {
+      LossComparison comparison;
+      auto run = run_scenario(*scenario, {.seed = 1, .until = {}, .sinks = {&comparison}, .measures = false});
+      if (!comparison.differences.empty()) return tl::unexpected(comparison.differences);
+      if (run) run->metrics.assign(comparison.has_losses ? 1 : 0, {"lost_messages", {}, {}, 1});
+      return run;
+    });
+    INFO((result ? std::string() : result.error().text));
+    REQUIRE(result);
+    runs_with_losses += result->metrics.size();
+  }
   CHECK(runs_with_losses >= (is_quick_suite() ? 1 : 10));
 }
 
