@@ -136,6 +136,8 @@ const std::vector<NodeKind>& kinds() {
                       "lets the store delete log entries before it has saved its position"},
                      {LossCause::passed, 120, Risk::kCrash, "on_missing_offset", "latest", "skipped after a restart",
                       "had saved no position before it went down", false, Risk::When::around},
+                     {LossCause::gone, 220, Risk::kCrash, "on_missing_offset", "latest", "skipped after a restart",
+                      "had saved no position before it went down", false, Risk::When::around},
                      {LossCause::gone, 50, "", "acks", "none", "not delivered",
                       "does not wait for the broker's acknowledgement", false, Risk::When::on_the_way},
                      {LossCause::gone, 80, "partition_led", "acks", "leader", "truncated",

@@ -162,7 +162,8 @@ void Migration::on_timer(Context& ctx, TimerId timer) {
     return show(ctx);
   }
   for (Moving& moving : routes_) {
-    if (moving.route.next != moving.route.step) continue;
+    // A facade that has not reported may already have the next epoch, with another route.
+    if (!is_informed(ctx) || moving.route.next != moving.route.step) continue;
     if (const auto again = std::exchange(moving.put_off, {}))
       set(ctx, moving, *again, moving.reason, true);
     else if (moving.route.is_held && moving.reason != Reason::by_hand && retry_after_ &&
