@@ -1,5 +1,6 @@
 """Settings of presets that a release accepted still run, even if the product would refuse them."""
-import suite
+import unittest
+
 from harness import ProgramTest
 
 PRODUCER = "kind: publisher, like: kafka, publishes_to: bus, "
@@ -61,4 +62,4 @@ class Presets(ProgramTest):
 
 
 if __name__ == "__main__":
-    suite.main()
+    unittest.main()
