@@ -26,6 +26,7 @@ void HalfDone::step_began(const StepOperation& step) {
   if (!book_.topology.of(step.caller).group->kind->server) {
     own->cause = {step.cause, book_.topology.reader_of(step.caller)};
     attach(handler, step.operation);
+    if (!own->handlers.empty()) forwarders_[step.effect] = step.operation;
   } else if (const Request* served = find(step.cause.operation)) {
     own->cause = served->cause;
     own->is_in_saga |= served->is_in_saga;
@@ -123,7 +124,8 @@ void HalfDone::crashed(const Record& crash) {
 }
 
 void HalfDone::took_effect(OperationNumber operation, const Effect& effect) {
-  const Request* request = find(operation);
+  const OperationNumber* forwarder = forwarders_.find(effect.key);
+  const Request* request = find(forwarder != nullptr ? *forwarder : operation);
   if (request == nullptr) return;
   for (const HandlerId handler : request->handlers) {
     Attempts& attempts = unfinished_.at(handler);

@@ -41,8 +41,8 @@ class HalfDone {
   void close(const Findings& findings);
 
  private:
-  // A handler that has succeeded is remembered while a retry is likely.
-  static constexpr std::size_t kSucceeded = 32'768;
+  // Successes and calls are remembered while a retry or a late delivery is likely.
+  static constexpr std::size_t kRemembered = 32'768;
 
   // The request or event whose retry would run a handler again.
   struct Cause {
@@ -95,7 +95,9 @@ class HalfDone {
   Book& book_;
   FlatTable<Request> requests_;  // by operation
   std::map<HandlerId, Attempts> unfinished_;
-  Recent<bool> succeeded_{kSucceeded};
+  Recent<bool> succeeded_{kRemembered};
+  // By idempotency key. A message that a consumer passes on has the key of its call, but keeps its first origin.
+  Recent<OperationNumber> forwarders_{kRemembered};
 };
 
 }  // namespace orrery::ledger

@@ -128,6 +128,17 @@ class DamageTest(ProgramTest):
         [erased] = [loss for loss in self.result["data"]["accounts"][0]["losses"] if "erased" in loss["text"]]
         self.assertIn("fallback", erased["setting"])
 
+    def test_a_forwarded_message_counts_as_an_effect_without_its_confirmation(self):
+        system = {"user": {"kind": "publisher", "publishes_to": "inbox", "arrivals": "constant rate=10/s"},
+                  "inbox": {"kind": "topic"}, "news": {"kind": "topic"}, "db": {"kind": "database"},
+                  "front": {"kind": "subscriber", "subscribes_to": "inbox", "max_attempts": 1,
+                            "calls": {"db": PATIENT, "news": {"timeout": "50ms"}}},
+                  "reader": {"kind": "subscriber", "subscribes_to": "news"}}
+        for fault, count in (("pause", 0), ("outage", 10)):
+            self.run_scenario({"orrery": 1, "title": "Forwarding", "run_for": "4s", "system": system,
+                               "faults": [{"during": "1s..2s", fault: "news"}]})
+            self.assertEqual(self.total("half_done"), count)
+
     def test_both_totals_of_acknowledged_writes(self):
         self.run_design("each-instance-credits")
         self.assertEqual([self.result["data"][key] for key in ("acknowledged", "acknowledged_by_accounts")], [100, 400])
