@@ -13,7 +13,7 @@ from harness import RELEASES, ProgramTest
 ROOT = Path(__file__).resolve().parents[2]
 SOLUTIONS = {"sharded-store": "course_project/solution"}
 
-# Each file exited with 0 in its release. These now differ, by a correction that docs/reference/files.md lists.
+# Each file exited with 0 in its release. These now differ, by a correction that docs/reference/upgrading.md lists.
 EXIT_CODES = {
     ("b23dc4a", "circuit-breaker/hung-probes"): 1,
     ("f0f4e28", "circuit-breaker/hung-probes"): 1,
