@@ -75,8 +75,8 @@ class Manual(unittest.TestCase):
     def follow(self, page):
         """A block `yaml FILE` is appended to FILE, and a block `python FILE` or `csv FILE` replaces FILE. In a
         `console` block, each command must print the lines below it, and exit with 0 unless a comment
-        `# exits N` says otherwise."""
-        environment = os.environ | {"PATH": f"{os.environ['ORRERY_BUILD']}/sim/cli:{os.environ['PATH']}"}
+        `# exits N` says otherwise. A backslash continues a command, and a line `...` stands for omitted output."""
+        environment = os.environ | {"PATH": f"{Path(os.environ['ORRERY_PROGRAM']).parent}:{os.environ['PATH']}"}
         commands = 0
         with tempfile.TemporaryDirectory() as folder:
             Path(folder, "orrery").symlink_to(os.environ["ORRERY_PROGRAM"])
@@ -85,7 +85,7 @@ class Manual(unittest.TestCase):
                     with open(Path(folder) / name, "a" if language == "yaml" else "w") as file:
                         file.write(text)
                 for step in re.split(r"^\$ ", text, flags=re.M)[1:]:
-                    command, *lines = step.splitlines()
+                    command, *lines = [line for line in step.replace("\\\n", "").splitlines() if line.strip() != "..."]
                     done = subprocess.run(command, shell=True, cwd=folder, env=environment, text=True,
                                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
                     with self.subTest(command):
@@ -115,16 +115,11 @@ class Manual(unittest.TestCase):
         self.follow("docs/start/first-node.md")
 
     @suite.long
-    def test_capacity(self):
-        self.follow("docs/guide/capacity.md")
-
-    @suite.long
-    def test_experiments(self):
-        self.follow("docs/guide/experiments.md")
-
-    @suite.long
-    def test_exporting(self):
-        self.follow("docs/guide/export.md")
+    def test_the_examples_of_each_guide(self):
+        for page in sorted(ROOT.glob("docs/guide/*.md")):
+            if "```console" in page.read_text():
+                with self.subTest(page.name):
+                    self.follow(page)
 
 
 if __name__ == "__main__":
