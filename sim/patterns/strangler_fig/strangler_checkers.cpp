@@ -215,7 +215,10 @@ void OneRecord::on_batch(const RecordBatch& batch) {
 void OneRecord::follow_router(const Record& record) {
   if (record.name == kRouteSet.id()) {
     Route& route = known_[stores_.route_to(record.peer)];
-    if (record.c > route.epoch) route = {record.c, record.b, record.b};
+    if (record.c <= route.epoch) return;
+    if (record.b != route.share)
+      for (const auto& [write, text] : route.late_writes) violate(write, text);
+    route = {record.c, record.b, record.b};
   } else if (record.name == kAlike.id()) {
     Route& route = known_[stores_.route_to(record.peer)];
     if (record.c >= route.epoch) route = {record.c, record.a, record.b};
@@ -231,14 +234,15 @@ void OneRecord::check_write(const Record& record, const Commit& write) {
   if (!place || asked == asked_.end() || std::exchange(asked->second.is_written, true)) return;
   if (asked->second.key != entity) return;  // its key was drawn by the store
   exercise();
-  const Route& route = known_[stores_.route_of(entity)];
+  Route& route = known_[stores_.route_of(entity)];
   const std::uint32_t user = audience_.hash_of(stores_.user_of(entity));
   const bool is_new = is_among(user, route.share);
   const std::string& group = stores_.group(*place);
-  if (is_new != is_among(user, route.next))
-    violate(record,
-            fmt::format("{} accepts a write from user {} during that user's cutover", group, stores_.user_of(entity)));
-  else if (is_new != (*place > 0))
+  const bool is_at_owner = is_new == (*place > 0);
+  if (is_at_owner && is_new != is_among(user, route.next))
+    route.late_writes.emplace_back(
+        record, fmt::format("{} accepts a write from user {} during that user's cutover", group, stores_.user_of(entity)));
+  else if (!is_at_owner)
     violate(record, fmt::format("{} accepts a write from user {}, whose data is owned by the {} system", group,
                                 stores_.user_of(entity), is_new ? "new" : "old"));
 }

@@ -189,6 +189,8 @@ class OneRecord final : public Checker {
     std::int64_t epoch = 0;
     Share share = 0;
     Share next = 0;  // users between both have no system
+    // Their writes to the system that they are leaving. These do no harm if the cutover is abandoned.
+    std::vector<std::pair<Record, std::string>> late_writes = {};
   };
   struct Asked {
     std::int64_t key = 0;
