@@ -217,7 +217,10 @@ void Subscriber::on_message(Context& ctx, const Envelope& envelope) {
   if (!calls_.callers().on_message(ctx, envelope))
     match(
         envelope,  //
-        [&](const Deliver& delivered) { workers_.push(ctx, client_.hold(ctx, delivered)); },
+        [&](const Deliver& delivered) {
+          workers_.push(ctx, client_.hold(ctx, delivered));
+          if (keeps_order_) ++waiting_by_key_[delivered.event.key];
+        },
         [&](const Confirmed& confirmed) { client_.on_confirmed(confirmed); });
   settle(ctx);
 }
@@ -266,8 +269,16 @@ void Subscriber::settle(Context& ctx) {
 
 void Subscriber::begin_waiting(Context& ctx) {
   const auto may_start = [&](Slot slot) { return !keeps_order_ || !keys_at_work_.contains(client_[slot].event.key); };
-  while (const auto slot = workers_.next_if(ctx, may_start)) {
-    if (keeps_order_) keys_at_work_.insert(client_[*slot].event.key);
+  // Redeliveries can queue very many messages of a few busy keys, so the keys are searched before the queue.
+  const auto is_free = [&](const auto& waiting) { return !keys_at_work_.contains(waiting.first); };
+  while (!keeps_order_ || std::ranges::any_of(waiting_by_key_, is_free)) {
+    const auto slot = workers_.next_if(ctx, may_start);
+    if (!slot) return;
+    if (keeps_order_) {
+      const std::int64_t key = client_[*slot].event.key;
+      keys_at_work_.insert(key);
+      if (--waiting_by_key_.at(key) == 0) waiting_by_key_.erase(key);
+    }
     note(ctx, kMessageBegun, *slot, place_of(0, client_[*slot].offset));
     workers_.start(ctx, *slot,
                    calls_.service_time(client_[*slot].event).sample_duration(ctx.random(service::kServiceTimeDraws)));

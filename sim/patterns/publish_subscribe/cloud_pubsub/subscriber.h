@@ -86,6 +86,7 @@ class Subscriber final : public Node, private EventCallsOwner {
   std::map<std::uint64_t, Pending> pending_;  // by timer
   std::map<Slot, FailedAttempts> retried_;
   std::set<std::int64_t> keys_at_work_;  // with ordering: one worker for a key
+  std::map<std::int64_t, std::int64_t> waiting_by_key_;  // with ordering: the number of queued messages, if any
   bool is_blocked_ = false;              // by `on_failure: block`
   bool is_closed_ = false;
 };
