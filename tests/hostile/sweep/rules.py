@@ -81,6 +81,8 @@ RULES = [
     Rule("`disk: lose` on a store", f"{MIGRATED} {QUORUM} {EVENTS} commands-once", lambda f: f.loses_disk(STORES)),
     Rule("`disk: lose` on a shard directory", "one-owner", lambda f: f.loses_disk("shard-directory")),
     Rule("`disk: lose` on a broker", f"{DELIVERY} {EVENTS}", lambda f: f.loses_disk(BROKERS)),
+    Rule("`disk: lose` on a controller, which then forgets the replicas that are in sync",
+         f"committed-is-kept {DELIVERY} {EVENTS}", lambda f: f.loses_disk("controller")),
     Rule("`disk: lose` on a read model whose topic has dropped the acknowledged messages", "all-shown",
          lambda f: f.loses_disk("read-model") and f.reads_broker("read-model") and f.has("topic mqtt-broker")),
     Rule("`disk: lose` on a facade or a migration", "users-stay retired-is-silent",
