@@ -3,7 +3,7 @@
     A limit on how long a caller waits for a response. After a timeout, the caller cannot know whether the request was
     executed.
   synonyms: [request timeout, time out]
-  related: [time limiter]
+  related: [time limiter, timed out]
   see: [call.timeout]
 - term: deadline
   definition: >-
@@ -112,7 +112,7 @@
 - term: load shedding
   definition: >-
     Rejecting some requests during overload so that the others complete in time.
-  related: [shed load, admission control]
+  related: [shed load, admission control, shed]
   see: [service.queue.limit, service.queue.drop_expired, rejected, experiments/throttle]
 - term: bounded queue
   definition: >-
@@ -148,7 +148,7 @@
   definition: >-
     A store of recent responses that serves repeated reads without calling the source, at the risk of returning stale
     data.
-  related: [caching, cache-aside, read-through cache, cache hit, cache miss]
+  related: [caching, cache-aside, read-through cache, cache hit, cache miss, cached]
   see: [call.cache, cache_hits, shared-cache]
 - term: time to live
   definition: >-
@@ -246,6 +246,7 @@
   definition: >-
     The fraction of time that workers are busy: arrival rate times mean service time, divided by the number of workers.
   synonyms: [utilization, traffic intensity]
+  related: [utilised, saturated]
 - term: queueing theory
   definition: >-
     The mathematical study of queues, which predicts delay from the arrival process, service times and number of
@@ -342,6 +343,7 @@
 - term: bottleneck
   definition: >-
     The resource that saturates first and so limits the throughput of the whole system.
+  related: [busiest]
   see: [utilisation, link_utilisation, hot spot]
 - term: link saturation
   definition: >-
@@ -545,7 +547,7 @@
     Ending a process after it has finished its requests and handed over its duties. A process that exceeds its grace
     period is killed.
   synonyms: [graceful stop]
-  related: [SIGTERM, grace period]
+  related: [SIGTERM, grace period, drained]
   see: [stop, consumer.checkpoint_on_stop, composed/rolling-restarts]
 - term: connection reset
   definition: >-
@@ -573,3 +575,142 @@
     requests. For that effect, remove the endpoint shortly before the `stop`.
   synonyms: [preStop hook]
   see: [remove-endpoint, stop]
+- term: finding
+  definition: >-
+    A sentence at the end of a run that says what went wrong, when, and after which fault. A finding does not change the
+    verdict; only expectations and invariants do.
+  see: [harm, episode, cause, verdict]
+- term: harm
+  definition: >-
+    A bad outcome that a finding counts, such as failed requests, lost writes, stale reads or a growing backlog.
+  see: [finding]
+- term: episode
+  definition: A period in which a harm occurs without a pause. A finding can have several.
+  see: [finding]
+- term: cause
+  definition: >-
+    A fault or setting without which a harm disappears or shrinks. A run names only the faults that preceded the harm.
+    `orrery explain` finds causes by running the scenario again without each of them.
+  see: [finding]
+- term: headline
+  definition: The sentence above the scene, which states the condition of the system at the moment shown.
+  see: [finding]
+- term: verdict
+  definition: >-
+    The result of checking a run against its expectations and invariants. Each of them has held, has failed or is
+    undecided. The exit code is 0 if all held, 1 if one failed, and otherwise 4.
+  related: [expected, held, failed]
+  see: [expectation, term:invariant, undecided]
+- term: undecided
+  definition: >-
+    The run gives too little evidence to say whether an expectation holds. For example, unanswered requests could still
+    change a success rate. The report gives the reason.
+  related: [not checked]
+  see: [verdict, unanswered request]
+- term: violation
+  definition: An event that breaks an invariant, such as a second leader in one term.
+  related: [violated, anomaly]
+  see: [term:invariant, verdict]
+- term: exercised
+  definition: >-
+    An invariant is exercised if the run contains an event that could have broken it. Otherwise the run says nothing
+    about that invariant.
+  related: [not exercised, untested]
+  see: [term:invariant]
+- term: caveat
+  definition: >-
+    A note that the run reached a situation in which a real product behaves differently from its model. It does not
+    change the verdict.
+  see: [verdict]
+- term: phase
+  definition: A part of a run before, during or after a fault. The report compares the figures of the phases.
+  see: [finding]
+- term: start-up
+  definition: >-
+    The beginning of a run, in which nodes still elect leaders and open connections. Requests can fail then without any
+    fault.
+  see: [term:warm-up]
+- term: overdue request
+  definition: >-
+    A request that has waited many times longer than is usual for its operation. It may still succeed, but its user
+    notices the delay.
+  synonyms: [overdue]
+  see: [unanswered request, metric:latency]
+- term: unanswered request
+  definition: >-
+    A request that is still open when the run ends. Its age is a lower bound of its latency. If it is overdue, it can
+    fail a bound or leave it undecided.
+  synonyms: [unanswered]
+  see: [overdue request, undecided]
+- term: stalled
+  definition: A client is stalled while it waits for responses and gets none. It recovers when responses arrive again.
+  related: [recovers]
+  see: [overdue request]
+- term: declined request
+  definition: >-
+    A request that a healthy application refuses because of its own rules, such as a withdrawal from an empty account.
+  synonyms: [declined]
+  related: [refused]
+  see: [business rule]
+- term: admin command
+  definition: >-
+    An action of an operator, such as adding a shard or resetting a breaker. A scenario schedules it under `faults`.
+  see: [add-shard, set-breaker]
+- term: ledger
+  definition: >-
+    Orrery's account of every write in a run, printed under "Data". At the end, an acknowledged write is kept (stored or
+    processed), pending (still on its way), set aside or lost.
+  related: [data, kept, pending, processed]
+  see: [lost write, set aside, unacknowledged write, data_kept, data_pending]
+- term: lost write
+  definition: >-
+    A write that a store or consumer should have, but that can no longer reach it. For example, it was rolled back in a
+    failover, overwritten by an older write or discarded unread.
+  synonyms: [lost]
+  related: [rolled back, overwritten, discarded]
+  see: [data_lost, ledger]
+- term: set aside
+  definition: >-
+    A write that a consumer does not process, by design. Its message is dead-lettered, is parked, or is older than the
+    subscription.
+  see: [data_set_aside, ledger]
+- term: unacknowledged write
+  definition: >-
+    A write whose sender saw no success. A store may have applied it anyway, for example when only the response was lost.
+  synonyms: [unacknowledged]
+  related: [applied]
+  see: [term:timeout, ledger]
+- term: ignored write
+  definition: A write that failed or was refused, after which its handler continued as if it had succeeded.
+  synonyms: [ignored]
+  see: [ledger]
+- term: duplicated write
+  definition: A write that took effect more than once, usually after a retry or a redelivery.
+  synonyms: [duplicated]
+  related: [repeated]
+  see: [idempotency, ledger]
+- term: half-done operation
+  definition: An operation that failed after some of its effects, and did not undo them.
+  synonyms: [half done]
+  see: [data_half_done, compensating transaction]
+- term: multiplied effect
+  definition: An effect that one event has several times in the same store, because several subscriptions deliver it.
+  synonyms: [multiplied]
+  see: [data_multiplied]
+- term: circulating write
+  definition: A write that keeps causing itself, as when two stores copy each other's changes.
+  synonyms: [circulating]
+  see: [data_circulating]
+- term: differing key
+  definition: A key whose value in a copy, such as a read model, differs from its source at the end of the run.
+  synonyms: [differing]
+  see: [data_differing]
+- term: committed
+  definition: >-
+    A write is committed once its store regards it as final. That can mean one disk, a majority of the servers or all
+    in-sync replicas, depending on the store.
+  see: [durability, commit index, high watermark]
+- term: slowdown
+  definition: A fault that makes the processor, disk or network of a node slower. A stalled disk completes no write at all.
+  related: [disk stall]
+  see: [fault:slow, fault:stall]

@@ -1,5 +1,6 @@
 #include "reference/glossary.h"
 
+#include <fstream>
 #include <sstream>
 
 #include <catch2/catch.hpp>
@@ -69,6 +70,17 @@ TEST_CASE("each core course term has a definition and a scenario") {
     CHECK(std::ranges::any_of(lookup(term), [](const Entry* entry) {
       return entry->category == Category::term && !scenarios_of(*entry).empty();
     }));
+  }
+}
+
+TEST_CASE("the terms that runs print are known") {
+  std::ifstream file(ORRERY_SOURCE_DIR "/tests/reference/printed_terms.txt");
+  for (std::string line; std::getline(file, line);) {
+    std::istringstream terms(line.starts_with('#') ? "" : line);
+    for (std::string term; std::getline(terms >> std::ws, term, ',');) {
+      INFO(term);
+      CHECK_FALSE(lookup(term).empty());
+    }
   }
 }
 

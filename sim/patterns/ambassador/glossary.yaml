@@ -47,7 +47,7 @@
   definition: Distributing requests among the instances of a service.
   synonyms: [LB]
   related: [load balancer, client-side load balancing]
-  see: [call.balance]
+  see: [call.balance, kind:ambassador]
 - term: round robin
   definition: Load balancing that uses each endpoint in turn, regardless of its load.
   see: [call.balance]
@@ -99,7 +99,7 @@
 - term: outlier detection
   definition: Temporarily ejecting an endpoint from the load balancer because too many of its real requests fail.
   synonyms: [passive health check, outlier ejection]
-  related: [ejection]
+  related: [ejection, ejected]
   see: [call.outlier_detection, host_ejected]
 - term: panic threshold
   definition: The percentage of healthy endpoints below which a load balancer ignores health and uses all endpoints.

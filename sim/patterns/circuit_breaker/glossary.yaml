@@ -37,6 +37,7 @@
   definition: >-
     A real request that a half-open circuit breaker allows in order to test whether the dependency has recovered.
   synonyms: [probe, trial call, trial request, test request]
+  related: [permit]
   see: [call.breaker.half_open_calls]
 - term: sliding window
   definition: >-
@@ -118,7 +119,7 @@
 - term: graceful degradation
   definition: >-
     Continuing to serve requests with reduced functionality or older data while a dependency is unavailable.
-  related: [degraded mode, degraded response]
+  related: [degraded mode, degraded response, degraded]
   see: [call.fallback, fallback_rate]
 - term: dependency
   definition: >-

@@ -128,7 +128,7 @@
   definition: >-
     Creating a view again by replaying all changes, usually after a schema change or bug fix.
   synonyms: [view rebuild, reprojection]
-  related: [reindexing]
+  related: [reindexing, rebuilding]
   see: [rebuild, rebuilt-is-live]
 - term: idempotent projection
   definition: >-

@@ -54,6 +54,7 @@
     Processing stored events again, to reconstruct state or build a view. A replay must not repeat external side
     effects.
   synonyms: [replaying events]
+  related: [replaying]
   see: [event-handler.start_from, effects-once]
 - term: audit log
   definition: >-
@@ -169,7 +170,7 @@
   definition: >-
     A new transaction that reverses the business effect of an earlier one, such as a refund.
   synonyms: [compensation, compensating action]
-  related: [compensating event, compensate]
+  related: [compensating event, compensate, undone]
   see: [step.undo, handler.undo_on, compensations]
 - term: process manager
   definition: >-
@@ -196,7 +197,7 @@
     An event that a subscription has stopped delivering until an operator replays it. The parked list is KurrentDB's
     dead-letter queue.
   synonyms: [parked message]
-  related: [parking]
+  related: [parking, parked]
   see: [events_parked, replay-parked]
 - term: checkpoint interval
   definition: >-

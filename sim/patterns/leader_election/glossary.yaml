@@ -224,7 +224,7 @@
   definition: >-
     The system call that flushes buffered writes to disk. A crash can lose writes that have not been flushed.
   synonyms: [disk sync]
-  related: [fdatasync]
+  related: [fdatasync, synced]
   see: [raft.disk.sync, stall]
 - term: group commit
   definition: Making several writes durable with one fsync.
@@ -236,7 +236,7 @@
   see: [leader-completeness]
 - term: availability
   definition: The fraction of time, or of requests, for which a system provides service.
-  related: [high availability, HA, uptime, downtime]
+  related: [high availability, HA, uptime, downtime, unavailable]
   see: [success_rate, leader-election/leader-crash]
 - term: fault tolerance
   definition: The ability of a system to keep working while some of its components have failed.
@@ -276,7 +276,7 @@
   see: [bridge, leader-election/hostile]
 - term: unreliable network
   definition: A network that can lose, delay, duplicate and reorder messages.
-  related: [message loss, packet loss, omission fault, network delay, message reordering]
+  related: [message loss, packet loss, omission fault, network delay, message reordering, message duplication]
   see: [loss, delay, duplicate, reorder, leader-election/hostile]
 - term: transport
   definition: >-
@@ -630,6 +630,9 @@
   synonyms: [centralized configuration]
   related: [dynamic configuration, hot reload]
   see: [publish-config, config_propagation_time, leader-election/config-change-partition]
+- term: revision
+  definition: A counter that a coordination service raises with each change, so that clients can order the changes.
+  see: [kind:etcd]
 - term: watch
   definition: >-
     A client's subscription to the changes of a key. An etcd watch streams every revision; a standard ZooKeeper watch

@@ -44,7 +44,7 @@
   definition: >-
     Several consumers that take messages from one queue, so that each message goes to only one of them.
   related: [message queue, work queue, task queue, job queue, point-to-point channel, point-to-point, queue]
-  see: [subscriber.subscription]
+  see: [kind:topic, kind:broker, subscriber.subscription]
 - term: backlog
   definition: "The messages that a subscription has stored but its subscribers have not yet acknowledged."
   synonyms: [message backlog]
@@ -129,7 +129,7 @@
   see: [subscriber.max_outstanding, mqtt-client.receive_maximum]
 - term: memory alarm
   definition: "RabbitMQ's response to low memory: it stops reading from publishing connections until memory is freed."
-  related: [blocked connection]
+  related: [blocked connection, alarm]
   see: [topic.memory, alarm_began]
 - term: push delivery
   definition: "Delivery in which the broker calls the subscriber and chooses the rate."
@@ -212,7 +212,7 @@
 - term: rebalance
   definition: "The reassignment of partitions within a consumer group when its members or the partition count change."
   synonyms: [rebalancing, consumer rebalance]
-  related: [partition assignment]
+  related: [partition assignment, rebalanced, evicts]
   see: [consumer.assignor, rebalance_time]
 - term: rebalance storm
   definition: "A series of rebalances that keeps a consumer group from making progress."
@@ -253,7 +253,7 @@
     The replicas of a partition, including its leader, that have recently caught up with the leader's log. A message is
     committed once all of them have it.
   synonyms: [ISR, in-sync replica set]
-  related: [in-sync replica]
+  related: [in-sync replica, in-sync]
   see: [broker.min_in_sync, broker.lag_max]
 - term: high watermark
   definition: >-
@@ -322,7 +322,7 @@
 - term: retained message
   definition: >-
     The last message published to an MQTT topic with the retain flag. The broker sends it to each new subscription.
-  related: [retain flag]
+  related: [retain flag, retained]
   see: [mqtt-client.retain]
 - term: last will
   definition: "A message that an MQTT broker publishes on a client's behalf when the client's connection is lost."

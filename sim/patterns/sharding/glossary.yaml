@@ -108,7 +108,7 @@
 - term: shard map
   definition: "The table that records which shard owns each chunk. A directory stores it and routers cache it."
   synonyms: [partition map]
-  related: [config server, directory-based sharding, stale routing]
+  related: [config server, directory-based sharding, stale routing, topology]
   see: [shard-directory, shard-router.refresh]
 - term: request routing
   definition: "Finding the shard that owns a request's key and forwarding the request there."
@@ -151,6 +151,7 @@
   see: [split-range, shard-directory.range_max, sharding/two-balancers]
 - term: jumbo chunk
   definition: "A chunk that exceeds the size limit but cannot be split."
+  related: [jumbo]
   see: [jumbo_chunk_found, sharding/jumbo-chunk]
 - term: heartbeat starvation
   definition: >-
@@ -252,10 +253,11 @@
 - term: tombstone
   definition: "A record that marks a key as deleted, so that the delete overrides older values on other replicas."
   synonyms: [deletion marker, delete marker]
+  related: [purged]
   see: [quorum-store.grace]
 - term: data resurrection
   definition: "Deleted data reappearing from a replica that missed the delete, after the tombstone was purged."
-  related: [zombie data, zombie row]
+  related: [zombie data, zombie row, resurrects]
   see: [deleted_rows_returned, sharding/deleted-rows-return]
 - term: anti-entropy repair
   definition: "A background exchange of data that brings replicas up to date with writes that they missed."

@@ -58,7 +58,7 @@
   definition: >-
     Checking a canary's error rate and latency to decide whether to continue or roll back.
   synonyms: [automated canary analysis]
-  related: [guardrail metric, release gate]
+  related: [guardrail metric, release gate, guard]
   see: [migration.guards.errors, migration.guards.latency, migration.guards.requests]
 - term: bake time
   definition: >-
@@ -161,7 +161,7 @@
     Retiring the legacy system after a migration. It then receives neither requests from the facade nor replicated
     changes.
   synonyms: [retirement, sunsetting]
-  related: [decommission]
+  related: [decommission, retires]
   see: [retired-is-silent]
 - term: hidden dependency
   definition: >-
