@@ -206,6 +206,11 @@ Distribution Distribution::lognormal(double median, double sigma) {
   return Shape::make(Lognormal{median, sigma});
 }
 
+Distribution Distribution::lognormal_through(double median, double p, double value) {
+  ORRERY_CHECK(p > 0.5 && p < 1.0, "a percentile above the median");
+  return lognormal(median, log(value / median) / normal_quantile(p));
+}
+
 Distribution Distribution::pareto(double scale, double shape) {
   ORRERY_CHECK(scale > 0.0 && std::isfinite(scale), "a Pareto scale above 0");
   ORRERY_CHECK(shape > 0.0 && std::isfinite(shape), "a Pareto shape above 0");

@@ -21,6 +21,8 @@ class Distribution {
   static Distribution exponential(double mean);
   static Distribution normal(double mean, double deviation);   // Box-Muller
   static Distribution lognormal(double median, double sigma);  // exp(normal(log(median), sigma))
+  // The lognormal distribution whose quantile at `p` is `value`. Needs 0.5 < p < 1 and a value of at least the median.
+  static Distribution lognormal_through(double median, double p, double value);
   static Distribution pareto(double scale, double shape);      // P(X > x) = (scale / x)^shape for x >= scale
   static Distribution empirical(std::vector<double> samples);  // each sample as likely as any other
   static Distribution mixture(std::vector<Weighted> parts);    // weights are relative, > 0

@@ -3,6 +3,7 @@
 #include <array>
 #include <cmath>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -46,6 +47,16 @@ Read<double> number(const Arguments& arguments, std::string_view key, bool above
   return *value;
 }
 
+// Among the keys of a shape, this one stands for every percentile.
+constexpr std::string_view kAnyPercentile = "p99";
+
+// 0.999 for "p99.9"; nothing for a key of another form.
+std::optional<double> percentile_of(std::string_view key) {
+  if (!key.starts_with('p')) return std::nullopt;
+  const auto percent = read_number(key.substr(1));
+  return percent ? std::optional(*percent / 100.0) : std::nullopt;
+}
+
 // What a shape is written with. `make` finds every key in its arguments.
 struct ShapeText {
   std::string_view name;
@@ -65,9 +76,22 @@ Read<Distribution> make_normal(const Arguments& arguments, const ValueFiles&) {
   });
 }
 Read<Distribution> make_lognormal(const Arguments& arguments, const ValueFiles&) {
-  const auto median = seconds(arguments, "median", true);
+  const std::string_view middle = arguments.contains("p50") ? "p50" : "median";
+  Arguments others = arguments;
+  if (others.erase(middle) != 1 || others.size() != 1 || others.contains("median"))
+    return tl::unexpected(ValueError{"expected lognormal with median= and either sigma= or one percentile such as p99="});
+  const auto median = seconds(arguments, middle, true);
   if (!median) return tl::unexpected(median.error());
-  return number(arguments, "sigma", false).map([&](double sigma) { return Distribution::lognormal(*median, sigma); });
+  const auto [key, text] = *others.begin();
+  if (key == "sigma")
+    return number(arguments, key, false).map([&](double sigma) { return Distribution::lognormal(*median, sigma); });
+  const double p = percentile_of(key).value();
+  if (p <= 0.5 || p >= 1.0) return argument_error(key, {"expected a percentile between p50 and p100, such as p99.9"});
+  const auto value = seconds(arguments, key, true);
+  if (!value) return tl::unexpected(value.error());
+  if (*value < *median)
+    return argument_error(key, {fmt::format("must not be below the median, found {}", in_quotes(text))});
+  return Distribution::lognormal_through(*median, p, *value);
 }
 Read<Distribution> make_pareto(const Arguments& arguments, const ValueFiles&) {
   const auto scale = seconds(arguments, "scale", true);
@@ -82,7 +106,8 @@ Read<Distribution> make_empirical(const Arguments& arguments, const ValueFiles& 
 const std::array<ShapeText, 5>& shapes() {
   static const std::array<ShapeText, 5> table = {
       ShapeText{"exponential", {"mean"}, make_exponential}, ShapeText{"normal", {"mean", "deviation"}, make_normal},
-      ShapeText{"lognormal", {"median", "sigma"}, make_lognormal}, ShapeText{"pareto", {"scale", "shape"}, make_pareto},
+      ShapeText{"lognormal", {}, make_lognormal, {"median", "sigma", kAnyPercentile}},
+      ShapeText{"pareto", {"scale", "shape"}, make_pareto},
       ShapeText{"empirical", {"file"}, make_empirical, {"column", "unit"}}};
   return table;
 }
@@ -91,21 +116,23 @@ const std::array<ShapeText, 5>& shapes() {
 std::string keys_text(const ShapeText& shape) {
   std::string text;
   for (const std::string_view key : shape.keys) text += fmt::format("{}{}=", text.empty() ? "" : " ", key);
-  for (const std::string_view key : shape.optional_keys) text += fmt::format(" [{}=]", key);
+  for (const std::string_view key : shape.optional_keys) text += fmt::format("{}[{}=]", text.empty() ? "" : " ", key);
   return text;
 }
 
 Read<Arguments> read_arguments(const ShapeText& shape, std::span<const std::string_view> pairs) {
   const std::string expected = fmt::format("{} with {}", shape.name, keys_text(shape));
+  std::vector<std::string_view> known = shape.keys;
+  known.insert(known.end(), shape.optional_keys.begin(), shape.optional_keys.end());
   Arguments arguments;
   for (const std::string_view pair : pairs) {
     const std::size_t equals = pair.find('=');
     if (equals == std::string_view::npos)
       return tl::unexpected(unexpected(expected, pair, "not of the form key=value"));
     const auto [key, value] = split_argument(pair);
-    if (std::ranges::count(shape.keys, key) + std::ranges::count(shape.optional_keys, key) == 0) {
+    if (std::ranges::count(known, percentile_of(key) ? kAnyPercentile : key) == 0) {
       ValueError error = unexpected(expected, key);
-      error.text += suggestion(key, shape.keys);
+      error.text += suggestion(key, known);
       return tl::unexpected(std::move(error));
     }
     if (!arguments.emplace(key, value).second)

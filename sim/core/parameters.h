@@ -92,6 +92,8 @@ constexpr Parameter as_link(LinkType type, Parameter setting) {
 
 // As the range of a text: it is a map with keys of the user's choice. Its value has one line "key=value" for each.
 inline constexpr std::string_view kAnyKeys = "any keys";
+// As the range of a text: commas separate its items. In any other text that is written as a list, spaces do.
+inline constexpr std::string_view kCommaSeparated = "comma-separated";
 
 // True where the default is `none`: nothing is set unless it is given, and `none` unsets it. Not of choices, names and
 // texts, where `none` is a word like any other.

@@ -5,6 +5,7 @@
 #include "core/check.h"
 #include "core/form.h"
 #include "reference/entry.h"
+#include "scenario/system/derived_settings.h"
 
 namespace orrery::reference {
 
@@ -76,6 +77,7 @@ std::string placeholder(std::string_view gap) {
 }  // namespace
 
 std::string setting_help(const Parameter& setting) {
+  if (is_derivable(setting)) return annotated_help(setting, value_help(setting) + "; optional if only one fits", false);
   return annotated_help(setting, value_help(setting), setting.default_text.empty());
 }
 

@@ -92,6 +92,15 @@ constexpr std::pair<std::string_view, std::string_view> kOtherNames[] = {
     {"dependencies", "calls"},
     {"upstream", "calls"},
     {"attempts", "retry"},
+    {"max_attempts", "retry"},
+    {"retries", "retry"},
+    {"max_retries", "retry"},
+    {"num_retries", "retry"},
+    {"circuit_breaker", "breaker"},
+    {"rate_limiter", "rate_limit"},
+    {"load_balancer", "balance"},
+    {"load_balancing", "balance"},
+    {"lb", "balance"},
     {"requests", "arrivals"},
     {"seconds", "run_for"},
     {"duration", "run_for"},
@@ -209,13 +218,17 @@ Diagnostics Reporter::sorted(Diagnostic::Severity severity) const {
   return Diagnostics(std::move(list));
 }
 
+std::string_view synonym_among(std::string_view text, const std::vector<std::string_view>& candidates) {
+  if (const auto same = std::ranges::find(candidates, text); same != candidates.end()) return *same;
+  for (const auto& [elsewhere, here] : kOtherNames)
+    if (text == elsewhere && std::ranges::count(candidates, here) > 0) return here;
+  return {};
+}
+
 std::string_view name_meant(std::string_view text, const std::vector<std::string_view>& candidates) {
   const std::string nearest = nearest_name(text, candidates);
   if (!nearest.empty()) return *std::find(candidates.begin(), candidates.end(), nearest);
-  for (const auto& [elsewhere, here] : kOtherNames)
-    if (const auto known = std::find(candidates.begin(), candidates.end(), here);
-        text == elsewhere && known != candidates.end())
-      return *known;
+  if (const std::string_view synonym = synonym_among(text, candidates); !synonym.empty()) return synonym;
   // What was cut short or left out letters is far from everything by count of letters.
   constexpr std::size_t kBeginning = 3;
   for (const auto fits : {is_beginning, is_abbreviation, ends_in})

@@ -97,6 +97,8 @@ class Reporter {
   std::size_t errors_ = 0;
 };
 
+// The candidate that equals the text, or for which other tools use the text; empty if there is none.
+std::string_view synonym_among(std::string_view text, const std::vector<std::string_view>& candidates);
 // The candidate that was probably meant; empty where none is near.
 std::string_view name_meant(std::string_view text, const std::vector<std::string_view>& candidates);
 // "did you mean 'server'?", or nothing where no candidate is near.

@@ -18,6 +18,7 @@
 #include "scenario/library.h"
 #include "scenario/read_choices.h"
 #include "scenario/read_scenario.h"
+#include "scenario/system/derived_settings.h"
 
 namespace orrery {
 namespace {
@@ -197,6 +198,7 @@ class Loader {
     resolve_aliases(load, root);
     apply_call_defaults(load, root);
     std::vector<Caveat> caveats = apply_presets(load, root);
+    derive_settings(root);
     Scenario scenario = read_scenario(load, root, variant != nullptr ? variant->variant.id : "");
     scenario.caveats = std::move(caveats);
     conditional_.insert(conditional_.end(), load.conditional.begin(), load.conditional.end());

@@ -3,3 +3,4 @@ orrery_tests(scenario
           presets_test.cpp schema_test.cpp selectors_test.cpp settings_test.cpp short_forms_test.cpp warnings_test.cpp
           yaml_edit_test.cpp yaml_tree_test.cpp yaml_writer_test.cpp
   LINKS orrery_scenario nlohmann_json::nlohmann_json yaml-cpp)
+orrery_python_test("scenario: own words" own_words_test.py)

@@ -30,7 +30,7 @@ Guards guards_of(const ParameterValues& values) {
 const Parameters Migration::parameters{
     {"facades", ParameterType::group_name, "facade", "facade",
      "Group of facades (routing proxies) whose traffic this controller moves from the legacy system to new services"},
-    {"plan", ParameterType::text, "shadow, 1%, 10%, 50%, primary, retired", "",
+    {"plan", ParameterType::text, "shadow, 1%, 10%, 50%, primary, retired", kCommaSeparated,
      "Steps by which traffic moves to each new service, in order. legacy: old system only; shadow: reads are also "
      "copied to the new service; a percentage: that share of users goes to the new service (canary); primary: all "
      "users go to the new service, with the legacy system on standby; retired: the legacy system is no longer used"},
@@ -83,7 +83,7 @@ const Parameters Migration::parameters{
     {"guards.latency", ParameterType::duration, "none", "1us..24h",
      "Highest 99th-percentile latency at which a new service that serves users still passes the controller's periodic "
      "check. If unset, latency is not checked"},
-    {kMetricGuardsSetting, ParameterType::text, "none", "",
+    {kMetricGuardsSetting, ParameterType::text, "none", kCommaSeparated,
      "Bounds on any metrics, separated by commas, such as `max replication_lag of db <= 500ms, success_rate of user >= "
      "99%`. A rollout starts and advances only while all of them hold"},
     {"guards.window", ParameterType::duration, "none", "1ms..24h",

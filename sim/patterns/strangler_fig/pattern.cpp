@@ -117,7 +117,7 @@ const std::vector<NodeKind>& kinds() {
        .make = ChangeCapture::make,
        .contradiction = ChangeCapture::contradiction,
        .misfit = capture_misfit,
-       .caller = CallerRole{.routing = Routing::own_rule},
+       .caller = CallerRole{.routing = Routing::own_rule, .mirrored_kind = "facade"},
        .consumer = ConsumerRole{.effect = ConsumerRole::Effect::relay},
        .orders = ChangeCapture::orders,
        .is_single = true,
@@ -134,7 +134,7 @@ const std::vector<NodeKind>& kinds() {
        .make = Reconciler::make,
        .contradiction = Reconciler::contradiction,
        .misfit = reconciler_misfit,
-       .caller = CallerRole{.routing = Routing::own_rule},
+       .caller = CallerRole{.routing = Routing::own_rule, .mirrored_kind = "facade"},
        .orders = Reconciler::orders,
        .main_settings = {"entities", "every", "repair", "recheck_after"}}};
   return kinds;

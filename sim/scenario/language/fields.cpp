@@ -6,6 +6,8 @@
 
 #include "core/value_text.h"
 #include "input/data_files.h"
+#include "patterns/registry.h"
+#include "scenario/language/everyday_names.h"
 
 namespace orrery {
 namespace {
@@ -80,6 +82,8 @@ bool is_misspelt(const YamlNode& map, std::string_view key, const std::vector<st
 
 std::string known_keys_note(std::string_view key, const std::vector<std::string_view>& known,
                             std::string_view described) {
+  if (const NodeKind* kind = find_node_kind(described); kind != nullptr && has_all_policies(*kind))
+    if (const std::string hint = policy_hint(key); !hint.empty()) return hint;
   if (const std::string nearest = did_you_mean(key, known); !nearest.empty()) return nearest;
   return fmt::format("expected {}; `orrery describe {}` explains them", one_of(known, known.size()), described);
 }

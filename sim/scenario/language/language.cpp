@@ -89,7 +89,7 @@ constexpr Key kGroup[] = {
     shaped("on", Shape::words,
            "Zones, regions or hosts on which instances are placed round-robin; by default all of them"),
     value("beside", name, "", "",
-          "Group of the same size whose hosts this group shares, instance by instance, like a sidecar"),
+          "Group whose hosts this group shares, instance by instance, like a sidecar. This group takes its `count`"),
     value("per_host", integer, "1", "1..100000", "Number of instances per host, when hosts are created automatically"),
     shaped("calls", Shape::section_map,
            "Groups that this group calls, each with its call policies (timeout, retry, breaker ...)", &call),

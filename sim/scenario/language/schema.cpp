@@ -19,6 +19,7 @@
 #include "scenario/language/language.h"
 #include "scenario/language/setting_aliases.h"
 #include "scenario/system/regions.h"
+#include "scenario/system/derived_settings.h"
 #include "services/calls/policies.h"
 #include "text/json.h"
 
@@ -127,7 +128,8 @@ Json value_schema(const Parameter& parameter) {
     case ParameterType::text:
       if (parameter.range == kAnyKeys)
         return or_none({{"type", "object"}, {"additionalProperties", {{"type", {"string", "number", "boolean"}}}}});
-      if (std::ranges::count(kListSettings, parameter.path) > 0) return {{"type", {"string", "array"}}};
+      if (parameter.range == kCommaSeparated || std::ranges::count(kListSettings, parameter.path) > 0)
+        return {{"type", {"string", "array"}}};
       return {{"type", {"string", "number", "boolean"}}};
     case ParameterType::trace: return {{"type", "string"}};
     case ParameterType::distribution: return distribution_schema();
@@ -258,7 +260,7 @@ void add_parameter(Json& object, std::string_view path, const Parameter& paramet
   }
   const bool may_be_none = is_optional(parameter) && parameter.type != ParameterType::section;
   properties[key] = described(may_be_none ? or_none(value_schema(parameter)) : value_schema(parameter), parameter);
-  if (parameter.default_text.empty()) object["required"].push_back(key);
+  if (parameter.default_text.empty() && !is_derivable(parameter)) object["required"].push_back(key);
 }
 
 void add_parameters(Json& object, const Parameters& parameters) {

@@ -30,7 +30,9 @@ const Form* form_named(const Parameter& parameter, std::string_view name) {
 tl::expected<std::string, std::string> with_argument(const Parameter& parameter, std::string_view text,
                                                      std::string_view argument, std::string_view value) {
   const std::vector<std::string_view> parts = value_words(text);
-  const std::string_view key = argument.substr(0, argument.find('.'));
+  // A dot leads into an argument, unless it is part of the argument's key, as in p99.9.
+  const bool is_whole_key = std::ranges::count(parts, argument, argument_key) > 0;
+  const std::string_view key = is_whole_key ? argument : argument.substr(0, argument.find('.'));
   const Form* form = parts.empty() ? nullptr : form_named(parameter, parts.front());
   std::vector<std::string_view> known;
   if (form != nullptr) {

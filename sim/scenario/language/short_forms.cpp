@@ -122,6 +122,8 @@ constexpr ShortForm kDistributions[] = {
     {"normal mean=5ms deviation=1ms", "a normal distribution; negative samples become 0", ""},
     {"lognormal median=5ms sigma=0.3", "a right-skewed distribution; sigma is the standard deviation of the logarithm",
      ""},
+    {"lognormal median=40ms p99=120ms",
+     "the same shape from two measured percentiles: the median (or p50) and any higher one, such as p95 or p99.9", ""},
     {"pareto scale=2ms shape=3", "never below the scale, and P(X > x) = (scale / x)^shape: a heavy tail", ""},
     {"empirical file=delays.csv",
      "a random value from a table of durations, an access log, or the results of JMeter, k6, Locust, wrk2 or "

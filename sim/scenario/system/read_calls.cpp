@@ -8,6 +8,7 @@
 #include "core/check.h"
 #include "core/value_text.h"
 #include "patterns/registry.h"
+#include "scenario/system/derived_settings.h"
 #include "scenario/system/system.h"
 #include "services/calls/policies.h"
 
@@ -184,6 +185,15 @@ void read_calls(LoadContext& load, const Fields& fields, const std::vector<const
   if (fields.has("calls"))
     for (const YamlEntry* entry : fields.entries("calls")) CallReader(load, groups, *entry, group).read();
   add_publishing_call(load, fields, groups, group);
+}
+
+void add_derived_calls(LoadContext& load, const YamlEntry& entry, const std::vector<const YamlEntry*>& groups,
+                       Group& group) {
+  const NodeKind& kind = *group.kind;
+  if (!kind.caller || !kind.contradiction || entry.value.find("calls") != nullptr) return;
+  const std::vector<YamlEntry> calls = derived_calls(entry, *kind.caller, groups);
+  if (calls.empty() || kind.contradiction(group.values).empty()) return;
+  for (const YamlEntry& call : calls) CallReader(load, groups, call, group).read();
 }
 
 void check_own(LoadContext& load, const std::vector<const YamlEntry*>& groups, const std::vector<KnownGroup>& known) {

@@ -12,6 +12,9 @@ namespace orrery {
 // `fields` are the group's; `groups` are all that the scenario names, the group itself among them. A target must be of
 // a kind that answers requests; one whose kind is not known is not held against the call.
 void read_calls(LoadContext& load, const Fields& fields, const std::vector<const YamlEntry*>& groups, Group& group);
+// Adds the derived calls (derived_settings.h) if the group contradicts itself without any. Its settings must be valid.
+void add_derived_calls(LoadContext& load, const YamlEntry& entry, const std::vector<const YamlEntry*>& groups,
+                       Group& group);
 
 // Reports each call by which calls among these groups go in a circle: a request that came back to where it was would
 // never end.

@@ -9,6 +9,7 @@
 #include "patterns/registry.h"
 #include "scenario/checks/check_links.h"
 #include "scenario/checks/idle_settings.h"
+#include "scenario/language/everyday_names.h"
 #include "scenario/system/configured_kind.h"
 #include "scenario/system/read_calls.h"
 #include "scenario/system/read_steps.h"
@@ -53,7 +54,8 @@ class ParameterReader {
     if (parameter.type == ParameterType::text && parameter.range != kAnyKeys && node.is_list() && !node.items.empty() &&
         std::ranges::all_of(node.items, &YamlNode::is_text)) {
       YamlNode joined = node.items.front();
-      for (std::size_t i = 1; i < node.items.size(); ++i) joined.text += " " + node.items[i].text;
+      const char* const separator = parameter.range == kCommaSeparated ? ", " : " ";
+      for (std::size_t i = 1; i < node.items.size(); ++i) joined.text += separator + node.items[i].text;
       return read_one(parameter, joined);
     }
     const std::optional<ParameterValue> value = read_value(load_, parameter, node);
@@ -161,7 +163,10 @@ class GroupReader {
       read_parameters(load_, entry_.value, what_, entry_.key_place, read.group.values);
     }
     read_calls(load_, fields, groups_, read.group);
-    if (kind != nullptr && load_.reporter.error_count() == errors_before) read_steps(load_, fields, read.group);
+    if (kind != nullptr && load_.reporter.error_count() == errors_before) {
+      add_derived_calls(load_, entry_, groups_, read.group);
+      read_steps(load_, fields, read.group);
+    }
     const bool agrees = load_.reporter.error_count() == errors_before;
     if (kind != nullptr && agrees && kind->contradiction) check_contradiction(read.group);
     out_.groups.push_back(std::move(read));
@@ -227,12 +232,13 @@ class GroupReader {
     const auto name = read_scalar(load_, kind->value, "the name of a node kind");
     if (!name) return nullptr;
     const NodeKind* found = find_node_kind(*name);
-    meant_ = found != nullptr ? found : find_node_kind(nearest_name(*name, kinds));
-    if (found == nullptr)
-      load_.reporter.error(kind->value.place,
-                           fmt::format("unknown node kind {}; kinds are: {}", in_quotes(*name), one_of(kinds)),
-                           did_you_mean(*name, kinds));
-    return found;
+    if (found != nullptr) return found;
+    const std::string hint = kind_hint(*name);
+    if (hint.empty()) meant_ = find_node_kind(nearest_name(*name, kinds));
+    load_.reporter.error(kind->value.place,
+                         fmt::format("unknown node kind {}; kinds are: {}", in_quotes(*name), one_of(kinds)),
+                         hint.empty() ? did_you_mean(*name, kinds) : hint);
+    return nullptr;
   }
   // Of a group whose kind is not known: all that is not a general key misspelt. Of a misspelt kind: the keys of the one
   // that was probably meant, and those of the group that some other kind has.
@@ -268,7 +274,7 @@ class GroupReader {
   const std::vector<const YamlEntry*>& groups_;
   ReadSystem& out_;
   const std::string what_;
-  const NodeKind* meant_ = nullptr;  // the kind that the group names, or the nearest one
+  const NodeKind* meant_ = nullptr;  // the nearest kind, if the group misspells its own
 };
 
 }  // namespace

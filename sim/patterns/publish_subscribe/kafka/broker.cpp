@@ -123,8 +123,8 @@ std::string Broker::contradiction(const ParameterValues& values) {
         return fmt::format("{}: a broker needs the responses of its controller '{}' itself; remove the policy", policy,
                            call.target);
   if (values.integer("replication_factor") > 1 && values.calls().empty())
-    return "replication_factor above 1 requires a controller: add calls: { GROUP: { timeout: 500ms, balance: leader } "
-           "}";
+    return "replication_factor above 1 requires a controller: add a group of kind controller. If there are several, "
+           "choose one with calls: { GROUP: { timeout: 500ms, balance: leader } }";
   if (values.integer("min_in_sync") > values.integer("replication_factor"))
     return fmt::format("min_in_sync ({}) must not exceed replication_factor ({})", values.integer("min_in_sync"),
                        values.integer("replication_factor"));

@@ -1,0 +1,94 @@
+#include "scenario/system/derived_settings.h"
+
+#include <algorithm>
+
+#include "patterns/registry.h"
+#include "scenario/document/yaml_nodes.h"
+#include "text/words.h"
+
+namespace orrery {
+
+namespace {
+
+bool can_satisfy(const Parameter& setting, const YamlNode& group) {
+  const NodeKind* kind = find_node_kind(text_at(group, "kind"));
+  if (kind == nullptr) return false;
+  if (setting.range.empty()) return is_broker(*kind);
+  return std::ranges::count(choice_words(setting), kind->name) > 0;
+}
+
+void derive_count(YamlNode& group, const YamlNode& system) {
+  const YamlNode* neighbour = child(system, text_at(group, "beside"));
+  const YamlEntry* count = neighbour != nullptr ? neighbour->find("count") : nullptr;
+  if (count != nullptr && group.find("count") == nullptr) group.entries.push_back(*count);
+}
+
+void derive_group_name(YamlEntry& group, const Parameter& setting, const YamlNode& system) {
+  if (system.find(setting.default_text) != nullptr) return;
+  const std::vector<std::string_view> keys = parts_between(setting.path, ".");
+  YamlNode* section = &group.value;
+  for (std::size_t depth = 0; depth + 1 < keys.size(); ++depth) {
+    YamlEntry* inner = section->find(keys[depth]);
+    if (inner == nullptr || !inner->value.is_map()) return;
+    section = &inner->value;
+  }
+  if (section->find(keys.back()) != nullptr) return;
+  std::vector<std::string> candidates;
+  for (const YamlEntry& other : system.entries)
+    if (&other != &group && can_satisfy(setting, other.value)) candidates.push_back(other.key);
+  if (candidates.size() == 1)
+    section->entries.push_back({std::string(keys.back()), group.key_place, text_node(candidates[0], group.key_place)});
+}
+
+// The only group of a kind. Among several, it is the only one that names `group` in a setting.
+const YamlEntry* partner_of(const YamlEntry& group, std::string_view kind, std::vector<const YamlEntry*> groups) {
+  std::erase_if(groups, [&](const YamlEntry* other) { return kind.empty() || text_at(other->value, "kind") != kind; });
+  const auto ignores_group = [&](const YamlEntry* other) {
+    return std::ranges::none_of(*find_node_kind(kind)->parameters, [&](const Parameter& setting) {
+      return setting.type == ParameterType::group_name && text_at(other->value, setting.path) == group.key;
+    });
+  };
+  if (groups.size() > 1) std::erase_if(groups, ignores_group);
+  return groups.size() == 1 ? groups.front() : nullptr;
+}
+
+// Other policies, such as a cache or a fallback, would hide the target's data. `own` needs groups of equal size.
+bool is_mirrored(const YamlEntry& policy) {
+  return policy.key == "timeout" || (policy.key == "balance" && policy.value.text != "own");
+}
+
+}  // namespace
+
+bool is_derivable(const Parameter& setting) {
+  return setting.type == ParameterType::group_name && !is_optional(setting) &&
+         (!setting.range.empty() || setting.link == LinkType::publishes);
+}
+
+void derive_settings(YamlNode& root) {
+  YamlEntry* system = root.find("system");
+  if (system == nullptr) return;
+  for (YamlEntry& group : system->value.entries) {
+    const NodeKind* kind = find_node_kind(text_at(group.value, "kind"));
+    if (kind == nullptr) continue;
+    if (!kind->is_single) derive_count(group.value, system->value);
+    for (const Parameter& setting : *kind->parameters)
+      if (is_derivable(setting)) derive_group_name(group, setting, system->value);
+  }
+}
+
+std::vector<YamlEntry> derived_calls(const YamlEntry& group, const CallerRole& role,
+                                     const std::vector<const YamlEntry*>& groups) {
+  if (!role.derived_call.empty()) {
+    const YamlEntry* target = partner_of(group, role.target_kind, groups);
+    if (target == nullptr) return {};
+    return {{target->key, group.key_place, value_node(role.derived_call)}};
+  }
+  const YamlEntry* mirrored = partner_of(group, role.mirrored_kind, groups);
+  const YamlNode* given = mirrored != nullptr ? child(mirrored->value, "calls") : nullptr;
+  if (given == nullptr) return {};
+  std::vector<YamlEntry> calls = given->entries;
+  for (YamlEntry& call : calls) std::erase_if(call.value.entries, std::not_fn(is_mirrored));
+  return calls;
+}
+
+}  // namespace orrery
