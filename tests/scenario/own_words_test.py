@@ -110,6 +110,17 @@ class OwnWords(ProgramTest):
             for kind in re.findall(r"`kind: ([a-z-]+)", said):
                 self.assertIn(f'"{kind}"', kinds)
 
+    def test_a_setting_of_another_kind_names_that_kind(self):
+        self.assertIn("is a setting of kind migration", self.refusal("\n  edge: { kind: facade, cutover_timeout: 2s }"))
+
+    def test_quotes_protect_the_commas_of_a_varied_value(self):
+        system = MIGRATION + "  cdc: { kind: change-capture }\n  rollout: { kind: migration }"
+        plans = """"shadow, 60%, primary" , primary,'60%, primary'"""
+        said = self.try_system("batch", system, f"--vary=system.rollout.plan={plans}", "--seeds=1..2", "--out=b",
+                               "--measure=success_rate of user").stdout
+        self.assertIn("3 levels", said)
+        self.assertIn("shadow, 60%, primary", said)
+
     def test_retries_lead_to_the_policy_of_a_call(self):
         system = "\n  web: { kind: service }\n  user: { kind: client, %s calls: { web: { %s timeout: 1s } } }"
         self.assertIn("calls: { TARGET: { retry: ... } }", self.refusal(system % ("retries: 3,", "")))

@@ -144,11 +144,32 @@ tl::expected<void, std::string> append_values(std::vector<std::string>& values, 
   return {};
 }
 
+namespace {
+
+// The first value of a list without its quotes, if quotes enclose that whole value.
+std::optional<std::string_view> quoted_value(std::string_view list) {
+  list = without_spaces(list);
+  if (!list.starts_with('"') && !list.starts_with('\'')) return std::nullopt;
+  const std::size_t end = list.find(list.front(), 1);
+  if (end == std::string_view::npos) return std::nullopt;
+  const std::string_view rest = without_spaces(list.substr(end + 1));
+  return rest.empty() || rest.starts_with(',') ? std::optional(list.substr(1, end - 1)) : std::nullopt;
+}
+
+}  // namespace
+
 std::vector<std::string_view> split_values(std::string_view text) {
   std::vector<std::string_view> parts;
   int depth = 0;
   std::size_t begin = 0;
   for (std::size_t i = 0; i <= text.size(); ++i) {
+    if (const auto quoted = i == begin ? quoted_value(text.substr(begin)) : std::nullopt) {
+      parts.push_back(*quoted);
+      i = std::min(text.find(',', static_cast<std::size_t>(quoted->data() - text.data()) + quoted->size()),
+                   text.size());
+      begin = i + 1;
+      continue;
+    }
     if (i < text.size() && (text[i] == '{' || text[i] == '[')) ++depth;
     if (i < text.size() && (text[i] == '}' || text[i] == ']')) --depth;
     if (i < text.size() && (text[i] != ',' || depth > 0)) continue;

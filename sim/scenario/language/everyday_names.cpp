@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "patterns/presets.h"
+#include "patterns/registry.h"
 #include "scenario/diagnostics.h"
 #include "scenario/system/system.h"
 #include "services/calls/policies.h"
@@ -70,6 +71,13 @@ std::string policy_hint(std::string_view word) {
   if (policy.empty()) return {};
   return fmt::format("'{0}' is a policy of a call: write `calls: {{ TARGET: {{ {0}: ... }} }}` in the calling group",
                      policy);
+}
+
+std::string owner_hint(std::string_view key) {
+  std::vector<std::string_view> owners;
+  for (const NodeKind& kind : node_kinds())
+    if (std::ranges::count(top_keys(*kind.parameters), key) > 0) owners.push_back(kind.name);
+  return owners.size() == 1 ? fmt::format("'{}' is a setting of kind {}", key, owners.front()) : "";
 }
 
 }  // namespace orrery

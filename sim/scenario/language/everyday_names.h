@@ -12,4 +12,7 @@ std::string kind_hint(std::string_view word);
 // Where to write a call policy that is named `word`, such as "retries". Empty if the word names none.
 std::string policy_hint(std::string_view word);
 
+// Names the kind that has a setting, if only one has it. Otherwise empty.
+std::string owner_hint(std::string_view key);
+
 }  // namespace orrery

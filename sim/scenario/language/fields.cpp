@@ -82,10 +82,13 @@ bool is_misspelt(const YamlNode& map, std::string_view key, const std::vector<st
 
 std::string known_keys_note(std::string_view key, const std::vector<std::string_view>& known,
                             std::string_view described) {
-  if (const NodeKind* kind = find_node_kind(described); kind != nullptr && has_all_policies(*kind))
+  const NodeKind* kind = find_node_kind(described);
+  if (kind != nullptr && has_all_policies(*kind))
     if (const std::string hint = policy_hint(key); !hint.empty()) return hint;
   if (const std::string nearest = did_you_mean(key, known); !nearest.empty()) return nearest;
-  return fmt::format("expected {}; `orrery describe {}` explains them", one_of(known, known.size()), described);
+  const std::string owner = kind != nullptr ? owner_hint(key) : "";
+  return fmt::format("{}{}expected {}; `orrery describe {}` explains them", owner, owner.empty() ? "" : "; ",
+                     one_of(known, known.size()), described);
 }
 
 std::optional<std::string> read_scalar(LoadContext& load, const YamlNode& node, std::string_view expected,
