@@ -385,7 +385,9 @@
   see: [idempotency key, idempotent producer, idempotent projection]
 - term: confidence interval
   definition: >-
-    A range, computed from runs with different seeds, that expresses the sampling uncertainty of an estimate.
+    A range, computed from runs with different seeds, that expresses the sampling uncertainty of an estimate. A
+    corrected interval is wider, so that all the comparisons of a report are right together with 95% confidence.
+  related: [95% interval, corrected 95% interval]
   see: [experiment, seed]
 - term: warm-up
   definition: >-
@@ -714,3 +716,40 @@
   definition: A fault that makes the processor, disk or network of a node slower. A stalled disk completes no write at all.
   related: [disk stall]
   see: [fault:slow, fault:stall]
+- term: deterministic simulation
+  definition: >-
+    Running a system on a simulated clock and network, with all randomness derived from a seed, so that every run can
+    be reproduced.
+  synonyms: [deterministic simulation testing, DST]
+  related: [determinism]
+  see: [leader-election/hostile]
+- term: discrete-event simulation
+  definition: Simulation in which the clock jumps from one scheduled event to the next.
+  synonyms: [DES]
+  related: [simulated time, virtual time]
+  see: [leader-election/first-election]
+- term: seed
+  definition: >-
+    The number from which all random choices of a run are derived. The same scenario and seed produce the same run.
+  synonyms: [random seed]
+  see: [leader-election/hostile]
+- term: fingerprint
+  definition: A hash of all the records of a run, used to check that two runs are identical.
+  synonyms: [run hash]
+  see: [deterministic simulation]
+- term: record
+  definition: One step of a run, such as a message, a timer or a change of state. `orrery log` prints those of a run file.
+  see: [fingerprint]
+- term: held up
+  definition: >-
+    A message is held up while the network delays it. A stream retransmits at growing intervals, so the delay can outlast
+    the partition that caused it.
+  see: [network partition]
+- term: level
+  definition: One design that a batch compares, with one value for each varied setting. The baseline is the level of reference.
+  related: [baseline]
+  see: [confidence interval]
+- term: percentage point
+  definition: The unit of a difference between two percentages. From 98% to 99% is one point.
+  synonyms: [point]
+  see: [confidence interval]

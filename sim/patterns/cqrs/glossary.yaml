@@ -90,7 +90,7 @@
 - term: projection lag
   definition: >-
     The time from a write until a read model reflects it.
-  related: [replication lag, replica lag, inconsistency window]
+  related: [replication lag, replica lag, inconsistency window, lag]
   see: [projection_lag]
 - term: catch-up
   definition: >-

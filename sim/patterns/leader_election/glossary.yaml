@@ -224,7 +224,7 @@
   definition: >-
     The system call that flushes buffered writes to disk. A crash can lose writes that have not been flushed.
   synonyms: [disk sync]
-  related: [fdatasync, synced]
+  related: [fdatasync, synced, unsynced, unsynced write, unflushed]
   see: [raft.disk.sync, stall]
 - term: group commit
   definition: Making several writes durable with one fsync.
@@ -354,27 +354,6 @@
   synonyms: [fault injector]
   related: [random faults]
   see: [leader-election/hostile]
-- term: deterministic simulation
-  definition: >-
-    Running a system on a simulated clock and network, with all randomness derived from a seed, so that every run can
-    be reproduced.
-  synonyms: [deterministic simulation testing, DST]
-  related: [determinism]
-  see: [leader-election/hostile]
-- term: discrete-event simulation
-  definition: Simulation in which the clock jumps from one scheduled event to the next.
-  synonyms: [DES]
-  related: [simulated time, virtual time]
-  see: [leader-election/first-election]
-- term: seed
-  definition: >-
-    The number from which all random choices of a run are derived. The same scenario and seed produce the same run.
-  synonyms: [random seed]
-  see: [leader-election/hostile]
-- term: fingerprint
-  definition: A hash of all the records of a run, used to check that two runs are identical.
-  synonyms: [run hash]
-  see: [deterministic simulation]
 - term: consistency model
   definition: >-
     A guarantee about which values reads of replicated data may return.

@@ -90,7 +90,7 @@
   definition: >-
     Sending the same request to two implementations and counting the responses that differ.
   synonyms: [parallel run, diff testing, differential testing]
-  related: [mismatch rate]
+  related: [mismatch rate, response mismatch]
   see: [answers_differ]
 - term: response noise
   definition: >-
