@@ -116,7 +116,8 @@ class Manual(unittest.TestCase):
 
     @suite.long
     def test_the_examples_of_each_guide(self):
-        for page in sorted(ROOT.glob("docs/guide/*.md")):
+        others = [ROOT / f"docs/patterns/{name}.md" for name in ("composition", "coordination", "databases")]
+        for page in sorted(ROOT.glob("docs/guide/*.md")) + others:
             if "```console" in page.read_text():
                 with self.subTest(page.name):
                     self.follow(page)
