@@ -23,6 +23,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_UNITY_BUILD)
   add_compile_options(-Wno-subobject-linkage)  # a file that another includes is no header here
   add_compile_options(--param=ggc-min-heapsize=1000000)  # in kB: collecting garbage earlier costs a tenth of the time
 endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  add_compile_options(-Wno-deprecated-declarations)  # std::stable_sort of libstdc++ 12 calls a deprecated function
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   # By default g++ clears a request or a message with `rep stos`, which takes longer to start than memset to finish.
   add_compile_options(-mstringop-strategy=libcall)
@@ -32,13 +35,17 @@ if(EMSCRIPTEN)
   add_compile_options(-fwasm-exceptions -Wno-unused-private-field)  # an X_web.cpp needs few members of its class
   # SimGrid 3.32 and Boost 1.74 use these.
   add_compile_definitions(_LIBCPP_ENABLE_CXX20_REMOVED_TYPE_TRAITS _LIBCPP_ENABLE_CXX17_REMOVED_UNARY_BINARY_FUNCTION)
-  set(cold_level -Os)  # every visitor downloads the code
   add_subdirectory(sim/site)
   include_directories(SYSTEM ${ORRERY_WEB_INCLUDES})
 else()
-  set(cold_level -O1)
   # Every run is a process of its own: what is bound before the fork need not be bound again in each of them.
   add_link_options(-Wl,-z,now)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    # The tests are about fifty programs, and lld links each several times as fast.
+    include(CheckLinkerFlag)
+    check_linker_flag(CXX -fuse-ld=lld ORRERY_HAS_LLD)
+    add_link_options($<$<BOOL:${ORRERY_HAS_LLD}>:-fuse-ld=lld>)
+  endif()
 
   find_package(PkgConfig REQUIRED)
   pkg_check_modules(simgrid REQUIRED IMPORTED_TARGET simgrid>=3.32)
@@ -62,12 +69,7 @@ endif()
 
 include(targets.cmake)
 
-# Code in which a run spends little time is optimised less, so that it compiles faster.
-set(common_headers <algorithm> <array> <cmath> <deque> <filesystem> <functional> <map> <memory> <optional> <set> <span>
-  <string> <variant> <vector> <fmt/format.h> <fmt/ranges.h> <tl/expected.hpp>
-  [["core/node.h"]] [["core/value_text.h"]] [["kit/pattern.h"]])
-orrery_profile(hot OPTIMISE -O2 HEADERS ${common_headers})
-orrery_profile(cold OPTIMISE ${cold_level} HEADERS ${common_headers} <fstream> <nlohmann/json.hpp>)
+include(profiles.cmake)
 
 foreach(folder text core input engine faults kit services program patterns scenario ledger run reference run_file
                frontend cli output presentation editing lesson experiment fuzz explain exercise export web tools)

@@ -21,13 +21,14 @@ if(CCACHE AND NOT ORRERY_PGO AND NOT EMSCRIPTEN)
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${CCACHE})
 endif()
 
-# orrery_profile(NAME OPTIMISE FLAG HEADERS HEADER... [LINKS LIBRARY...]): a level of optimisation for release builds,
-# with a precompiled header for it. List no header of sim/services or of a pattern: a change would rebuild everything.
+# orrery_profile(NAME OPTIMISE FLAG... HEADERS HEADER... [LINKS LIBRARY...]): a level of optimisation for release builds,
+# with a precompiled header for it. A header is written as in an include directive, but without quotes.
 # g++ takes the optimiser's flags from the precompiled header, so a target cannot add its own.
 function(orrery_profile name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" OPTIMISE "HEADERS;LINKS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "OPTIMISE;HEADERS;LINKS")
+  list(TRANSFORM arg_HEADERS REPLACE "^[^<].*" [["\0"]])
   add_library(orrery_${name}_flags INTERFACE)
-  target_compile_options(orrery_${name}_flags INTERFACE $<$<CONFIG:Release>:${arg_OPTIMISE}>)
+  target_compile_options(orrery_${name}_flags INTERFACE "$<$<CONFIG:Release>:${arg_OPTIMISE}>")
   target_include_directories(orrery_${name}_flags INTERFACE ${PROJECT_SOURCE_DIR}/sim)
   target_link_libraries(orrery_${name}_flags INTERFACE fmt::fmt tl::expected nlohmann_json::nlohmann_json ${arg_LINKS})
 
@@ -59,12 +60,12 @@ function(orrery_unit target name regex)
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name})
 endfunction()
 
-# orrery_library(NAME [COLD] [SOURCES|EXCEPT FILE...] [NATIVE REGEX] [LINKS ...] [PRIVATE_LINKS ...]): the library
+# orrery_library(NAME PROFILE [SOURCES|EXCEPT FILE...] [NATIVE REGEX] [LINKS ...] [PRIVATE_LINKS ...]): the library
 # orrery_NAME. Without SOURCES it holds every file in and below the folder, except main.cpp and those of EXCEPT.
 # In the WebAssembly build X_web.cpp replaces X.cpp, and the files that match the regular expression NATIVE are left out.
 # tests/project/layers.py checks which folder may include which.
-function(orrery_library name)
-  cmake_parse_arguments(arg COLD NATIVE "SOURCES;EXCEPT;LINKS;PRIVATE_LINKS" ${ARGN})
+function(orrery_library name profile)
+  cmake_parse_arguments(arg "" NATIVE "SOURCES;EXCEPT;LINKS;PRIVATE_LINKS" ${ARGN})
   if(NOT arg_SOURCES)
     file(GLOB_RECURSE arg_SOURCES RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
     list(REMOVE_ITEM arg_SOURCES main.cpp ${arg_EXCEPT})
@@ -81,9 +82,5 @@ function(orrery_library name)
   add_library(orrery_${name} STATIC ${arg_SOURCES})
   target_include_directories(orrery_${name} PUBLIC ${PROJECT_SOURCE_DIR}/sim)
   target_link_libraries(orrery_${name} PUBLIC ${arg_LINKS} PRIVATE ${arg_PRIVATE_LINKS})
-  if(arg_COLD)
-    orrery_compile(orrery_${name} cold)
-  else()
-    orrery_compile(orrery_${name} hot)
-  endif()
+  orrery_compile(orrery_${name} ${profile})
 endfunction()

@@ -66,13 +66,25 @@ def compiler_flags(build: Path) -> list[str]:
     return ["-fPIC", *flags.values()]
 
 
+def build_units(build: Path) -> dict[Path, Path]:
+    """The unit of the build that compiles each folder, unless the folder is spread over several."""
+    units: dict[Path, set[Path]] = defaultdict(set)
+    for entry in json.loads((build / "compile_commands.json").read_text()):
+        unit = Path(entry["file"])
+        if unit.parent.name == "Unity":
+            for source in re.findall(r'#include "(.+)"', unit.read_text()):
+                units[Path(source).resolve().parent].add(unit)
+    return {folder: found.pop() for folder, found in units.items() if len(found) == 1}
+
+
 def tidy_commands(files: list[Path], build: Path, scratch: Path) -> list[Command]:
-    """One translation unit per folder, because parsing the headers takes most of the time."""
+    """Folders are joined as in the build, because parsing the headers takes most of the time."""
+    units = build_units(build)
     batches: dict[Path, list[Path]] = defaultdict(list)
     for path in files:
         # X_web.cpp defines the same functions as X.cpp.
         is_alone = "int main(" in path.read_text() or path.name.endswith("_web.cpp")
-        batches[path if is_alone else path.parent].append(path.resolve())
+        batches[path if is_alone else units.get(path.resolve().parent, path.parent)].append(path.resolve())
     commands = []
     for number, batch in enumerate(batches.values()):
         unit = scratch / f"{number}.cpp"

@@ -19,15 +19,14 @@ target_include_directories(orrery_test_support INTERFACE ${PROJECT_SOURCE_DIR}/t
 target_compile_definitions(orrery_test_support INTERFACE CATCH_CONFIG_FAST_COMPILE
   ORRERY_SOURCE_DIR="${PROJECT_SOURCE_DIR}" ORRERY_PROGRAM="$<TARGET_FILE:orrery>")
 # g++ 12 sees an uninitialised variable in libstdc++'s <regex> when it sanitizes.
-target_compile_options(orrery_test_support INTERFACE -Wno-maybe-uninitialized)
+target_compile_options(orrery_test_support INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 target_link_libraries(orrery_test_support INTERFACE Catch2::Catch2)
 string(TOUPPER "${CMAKE_BUILD_TYPE}" build_type)
 if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}" MATCHES "-fsanitize=address")
   target_compile_definitions(orrery_test_support INTERFACE ORRERY_SANITIZED)
 endif()
-set(test_headers ${common_headers} <fstream> <sstream> <catch2/catch.hpp> <nlohmann/json.hpp>
-  [["run/run.h"]] [["scenario/loader.h"]])
-orrery_profile(test OPTIMISE -O0 HEADERS ${test_headers} LINKS orrery_test_support)
+set(test_headers ${common_headers} ${run_headers} <catch2/catch.hpp>)
+orrery_profile(test OPTIMISE -O0 HEADERS ${test_headers} ${service_headers} <random> <regex> LINKS orrery_test_support)
 
 # Catch2's runner is slow to compile: once, for all.
 add_library(orrery_test_main STATIC support/main.cpp support/run_tests.cpp)

@@ -41,6 +41,7 @@ class RunSession final : public QObject {
   const run_file::Frame& frame() const { return *frame_; }
   Instant time() const { return frame_->time; }
   RecordId event() const { return frame_->event; }
+  using QObject::event;
 
   // Everything up to the instant has happened; clamped to the run so far.
   void seek(Instant time);

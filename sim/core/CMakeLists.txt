@@ -1,3 +1,3 @@
-orrery_library(core
+orrery_library(core hot
   LINKS orrery_text fmt::fmt tl::expected
   PRIVATE_LINKS PkgConfig::sleef)

@@ -1,1 +1,1 @@
-orrery_library(editing COLD LINKS orrery_presentation)
+orrery_library(editing scene LINKS orrery_presentation)

@@ -32,7 +32,8 @@ configure_file(player_page.h.in ${CMAKE_CURRENT_BINARY_DIR}/generated/export/pla
 file(GLOB_RECURSE player_files ${player}/*)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${player_files})
 
-orrery_library(export COLD
+orrery_library(export scene
   LINKS orrery_core orrery_lesson orrery_presentation nlohmann_json::nlohmann_json
   PRIVATE_LINKS orrery_reference orrery_services)
+orrery_unit(orrery_export pages "^(lesson|page)/")
 target_include_directories(orrery_export PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

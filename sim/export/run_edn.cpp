@@ -13,7 +13,7 @@ namespace {
 
 // Jepsen's processes do one thing at a time, and one whose operation ended as :info is never heard of again. A client
 // of ours may have several operations open: it is then as many processes.
-class Processes {
+class JepsenProcesses {
  public:
   int begin(NodeId client, std::int64_t operation) {
     std::vector<int>& free = free_[client];
@@ -63,7 +63,7 @@ std::string_view function_of(std::string_view operation) {
 }  // namespace
 
 void write_edn(const ExportedRun& run, const TextOutput& out) {
-  Processes processes;
+  JepsenProcesses processes;
   std::map<std::pair<NodeId, std::int64_t>, Open> open;
   std::size_t index = 0;
   const auto write = [&](const Record& at, std::string_view type, int process, const Open& operation,

@@ -1,2 +1,2 @@
-orrery_library(faults
+orrery_library(faults warm
   LINKS orrery_core)

@@ -1,7 +1,7 @@
 # What the commands and the window share. It also holds what help, `list` and completion need from the folders that only
 # orrery-tools links.
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
-orrery_library(frontend COLD
+orrery_library(frontend cold
   SOURCES ${sources} ../exercise/catalog.cpp ../experiment/catalog.cpp ../experiment/seeds.cpp ../fuzz/catalog.cpp
           ../lesson/catalog.cpp
   LINKS orrery_run

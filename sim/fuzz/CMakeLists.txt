@@ -1,2 +1,2 @@
-orrery_library(fuzz COLD EXCEPT catalog.cpp
+orrery_library(fuzz cold EXCEPT catalog.cpp
   LINKS orrery_run orrery_experiment)

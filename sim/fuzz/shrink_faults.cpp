@@ -137,9 +137,9 @@ bool remove_faults(Trials& trials) {
 }
 
 bool replace_fault(Trials& trials) {
-  constexpr std::size_t kMostFaults = 8;
+  constexpr std::size_t kMostFaultsTried = 8;
   const std::vector<std::size_t> positions = removable(trials);
-  if (positions.size() < 2 || positions.size() > kMostFaults || !is_dated(trials.failure())) return false;
+  if (positions.size() < 2 || positions.size() > kMostFaultsTried || !is_dated(trials.failure())) return false;
 
   std::vector<Draft> longer, stronger;
   longer.reserve(positions.size());

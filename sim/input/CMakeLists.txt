@@ -1,4 +1,4 @@
-orrery_library(input
+orrery_library(input warm
   LINKS orrery_core
   PRIVATE_LINKS libcsv ZLIB::ZLIB)
 

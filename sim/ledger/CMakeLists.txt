@@ -1,1 +1,1 @@
-orrery_library(ledger LINKS orrery_services PRIVATE_LINKS orrery_engine orrery_registry)
+orrery_library(ledger warm LINKS orrery_services PRIVATE_LINKS orrery_engine orrery_registry)

@@ -1,1 +1,1 @@
-orrery_library(output COLD LINKS orrery_core PRIVATE_LINKS PkgConfig::xxhash)
+orrery_library(output cold LINKS orrery_core PRIVATE_LINKS PkgConfig::xxhash)

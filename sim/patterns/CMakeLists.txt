@@ -3,15 +3,15 @@
 file(GLOB patterns RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS */*.cpp */*/*.cpp)
 file(GLOB raft RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS leader_election/raft*.cpp)
 list(REMOVE_ITEM patterns ${raft})
-orrery_library(raft SOURCES ${raft} LINKS orrery_services)
-orrery_library(patterns COLD SOURCES services.cpp ${patterns} LINKS orrery_raft orrery_services)
+orrery_library(raft hot SOURCES ${raft} LINKS orrery_services)
+orrery_library(patterns warm SOURCES services.cpp ${patterns} LINKS orrery_raft orrery_services)
 foreach(pattern cqrs leader_election publish_subscribe sharding)
   orrery_unit(orrery_patterns ${pattern} ^${pattern}/)
 endforeach()
 
 # The tables are separate libraries, so that a test program can link its own.
-orrery_library(pattern_table COLD SOURCES patterns.cpp LINKS orrery_patterns orrery_program)
-orrery_library(alias_table COLD SOURCES alias_table.cpp)
+orrery_library(pattern_table warm SOURCES patterns.cpp LINKS orrery_patterns orrery_program)
+orrery_library(alias_table cold SOURCES alias_table.cpp)
 file(GLOB presets RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS preset*.cpp)
-orrery_library(registry COLD SOURCES registry.cpp aliases.cpp ${presets} risks.cpp size_limits.cpp
+orrery_library(registry cold SOURCES registry.cpp aliases.cpp ${presets} risks.cpp size_limits.cpp
   LINKS orrery_pattern_table orrery_alias_table)

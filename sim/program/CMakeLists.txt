@@ -1,4 +1,4 @@
-orrery_library(program COLD NATIVE ^process_tree LINKS orrery_services)
+orrery_library(program warm NATIVE ^process_tree LINKS orrery_services)
 orrery_unit(orrery_program all .)
 
 if(EMSCRIPTEN)

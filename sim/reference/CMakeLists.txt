@@ -11,6 +11,6 @@ foreach(path ${glossaries})
 endforeach()
 configure_file(glossary_files.cpp.in glossary_files.cpp @ONLY)
 
-orrery_library(reference COLD LINKS orrery_scenario)
+orrery_library(reference cold LINKS orrery_scenario)
 target_sources(orrery_reference PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/glossary_files.cpp)
 target_compile_options(orrery_reference PRIVATE -Wno-overlength-strings)

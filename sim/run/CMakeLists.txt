@@ -1,4 +1,4 @@
-orrery_library(run
+orrery_library(run warm
   LINKS orrery_core orrery_faults orrery_scenario nlohmann_json::nlohmann_json
   PRIVATE_LINKS orrery_engine orrery_ledger PkgConfig::xxhash)
 

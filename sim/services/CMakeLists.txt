@@ -1,4 +1,4 @@
-orrery_library(services
+orrery_library(services hot
   LINKS orrery_kit
   PRIVATE_LINKS PkgConfig::sleef PkgConfig::xxhash)
 orrery_unit(orrery_services components .)

@@ -1,4 +1,4 @@
-orrery_library(tools COLD
+orrery_library(tools scene
   LINKS orrery_cli
   PRIVATE_LINKS orrery_editing orrery_exercise orrery_experiment orrery_explain orrery_export orrery_fuzz
                 orrery_run_file orrery_services)

@@ -102,7 +102,7 @@ TEST_CASE("slow acts on the resource that it names") {
       {"cpu", Resource::cpu}, {"disk", Resource::disk}, {"network", Resource::network}};
   for (const auto& [what, resource] : kinds)
     while_it_holds("slow", "server-1", {{"what", what}, {"factor", "2.5"}},
-                   [resource = resource](FakeWorld& world) { CHECK(world.slowness("server-1", resource) == 2.5); });
+                   [slowed = resource](FakeWorld& world) { CHECK(world.slowness("server-1", slowed) == 2.5); });
 }
 
 TEST_CASE("an overload multiplies the load of the clients hit, three times where nothing else is said") {

@@ -1,8 +1,9 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test Widgets)
 find_package(GIF 5 REQUIRED)
 
-orrery_profile(window_test OPTIMISE -O0 HEADERS ${test_headers} ${qt_headers} <QSignalSpy> <QTest>
+orrery_profile(window_test OPTIMISE -O0 HEADERS ${test_headers} ${window_headers} <QSignalSpy> <QTest>
   LINKS orrery_test_support Qt6::Test Qt6::Widgets)
+target_include_directories(orrery_window_test_flags INTERFACE ${PROJECT_SOURCE_DIR}/gui)
 
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *_test.cpp)
 orrery_tests(gui PROFILE window_test

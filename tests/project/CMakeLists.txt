@@ -18,6 +18,8 @@ if(ORRERY_GUI)
 endif()
 
 string(REGEX MATCH "^[0-9]+" compiler_major ${CMAKE_CXX_COMPILER_VERSION})
+# Debian 12 and 13 have the same Clang, but other libraries.
+set(toolchain ${CMAKE_CXX_COMPILER_ID}-${compiler_major}-SimGrid-${simgrid_VERSION})
 orrery_python_test("project: instructions" instructions.py
-  ENVIRONMENT ORRERY_BUILD_KIND=${CMAKE_CXX_COMPILER_ID}-${compiler_major}-${CMAKE_SYSTEM_PROCESSOR}-$<CONFIG>)
+  ENVIRONMENT ORRERY_BUILD_KIND=${toolchain}-${CMAKE_SYSTEM_PROCESSOR}-$<CONFIG>)
 orrery_long_test("project: instructions")

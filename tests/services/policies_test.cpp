@@ -36,7 +36,6 @@ TEST_CASE("a timeout above the deadline is refused, one as long as it is not") {
 }
 
 TEST_CASE("policies that contradict one another are refused, with the reason") {
-  using Texts = std::initializer_list<std::pair<std::string_view, std::string_view>>;
   const auto reason = [](Texts texts) {
     ParameterValues policies(call_policies, {{"timeout", "1s"}});
     for (const auto& [path, text] : texts) REQUIRE(policies.set(path, text).has_value());

@@ -17,7 +17,7 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr double kZoomPerNotch = 1.25;
+constexpr double kTimeViewZoomPerNotch = 1.25;
 constexpr std::size_t kEventsAPiece = 20'000;
 
 }  // namespace
@@ -351,7 +351,7 @@ void TimeView::wheelEvent(QWheelEvent* event) {
   } else {
     double factor = 1;
     for (double left = std::abs(notches); left > 0; left -= 1)
-      factor *= left >= 1 ? kZoomPerNotch : 1 + (kZoomPerNotch - 1) * left;
+      factor *= left >= 1 ? kTimeViewZoomPerNotch : 1 + (kTimeViewZoomPerNotch - 1) * left;
     const Instant fixed = axis().timeAt(std::max(0.0, event->position().x() - gutterWidth()));
     axis_.zoom(notches > 0 ? factor : 1 / factor, fixed);
   }

@@ -41,7 +41,7 @@ void assign_in_turns(const std::map<TopicId, std::int32_t>& partitions, const Gr
   const std::vector<MemberId> order = in_order(members);
   std::size_t turn = 0;
   for (const auto& [topic, count] : partitions) {
-    const auto wants = [&, topic = topic](MemberId id) { return members.at(id).topics.contains(topic); };
+    const auto wants = [&](MemberId id) { return members.at(id).topics.contains(topic); };
     if (std::none_of(order.begin(), order.end(), wants)) continue;
     for (std::int32_t partition = 0; partition < count; ++partition) {
       while (!wants(order[turn])) turn = (turn + 1) % order.size();

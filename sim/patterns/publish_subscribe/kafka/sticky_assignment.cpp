@@ -146,7 +146,7 @@ class Balancing {
     bool has_revoked = false;
     for (auto& [id, owned] : current_) {
       const std::size_t dropped = std::erase_if(
-          owned, [&, id = id](TopicPartition partition) { return !members_.at(id).topics.contains(partition.topic); });
+          owned, [&](TopicPartition partition) { return !members_.at(id).topics.contains(partition.topic); });
       has_revoked = has_revoked || dropped > 0;
       for (const TopicPartition partition : owned) owner_[partition] = id;
     }
@@ -306,7 +306,7 @@ Assignment assign_cooperatively(const Topics& partitions, const GroupMembers& me
     std::set_difference(before.begin(), before.end(), assignment.at(id).begin(), assignment.at(id).end(),
                         std::inserter(given_up, given_up.end()));
   for (auto& [id, mine] : assignment)
-    std::erase_if(mine, [&, id = id](TopicPartition partition) {
+    std::erase_if(mine, [&](TopicPartition partition) {
       return given_up.contains(partition) && !owned.by_member.at(id).contains(partition);
     });
   return assignment;

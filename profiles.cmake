@@ -1,0 +1,34 @@
+# How much each part of sim/ is optimised, and which headers are precompiled for it (orrery_profile in targets.cmake).
+# A change to a listed header rebuilds its whole profile, so list only headers that many of its units include.
+
+if(EMSCRIPTEN)
+  # Every visitor downloads the code.
+  set(warm_level -Os)
+  set(cold_level -Os)
+else()
+  set(warm_level -O1)
+  set(cold_level -O1)
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  # The optimiser spends most of its time on inlined code. With these limits it inlines only the smallest functions.
+  list(APPEND cold_level "SHELL:-mllvm -inline-threshold=25" "SHELL:-mllvm -inlinehint-threshold=25")
+endif()
+
+set(common_headers <algorithm> <array> <cmath> <deque> <filesystem> <functional> <map> <memory> <optional> <set> <span>
+  <string> <variant> <vector> <fmt/format.h> <fmt/ranges.h> <tl/expected.hpp>
+  core/node.h core/value_text.h kit/pattern.h)
+set(service_headers faults/command_offers.h faults/fault_effects.h kit/checked_nodes.h kit/measure.h
+  services/calls/call_events.h services/calls/caller_set.h services/calls/policies.h services/data/data.h
+  services/data/journal.h services/data/synced_disk.h services/events/event_reader.h services/server/server.h)
+set(run_headers <fstream> <sstream> <nlohmann/json.hpp> patterns/registry.h run/launch.h run/run.h scenario/loader.h)
+set(scene_headers run_file/closing.h presentation/cards/content_reader.h presentation/claim/claim.h
+  presentation/patterns/diagrams/recorded_diagram.h presentation/patterns/panels/panel_kinds.h)
+
+# The engine and the services, in which a run spends most of its time.
+orrery_profile(hot OPTIMISE -O2 HEADERS ${common_headers})
+# The patterns and the other code that handles the events of a run.
+orrery_profile(warm OPTIMISE ${warm_level} HEADERS ${common_headers} ${service_headers})
+# Code that runs before or after the simulation.
+orrery_profile(cold OPTIMISE ${cold_level} HEADERS ${common_headers} ${run_headers})
+# The same for the code that shows a recorded run, which the first build does not need.
+orrery_profile(scene OPTIMISE ${cold_level} HEADERS ${common_headers} ${run_headers} ${scene_headers})
