@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
-# Usage: fetch.sh FOLDER. Unpacks Emscripten and the libraries of the WebAssembly build into FOLDER, from the Debian
-# mirror that the system uses. It needs no root, and leaves the system's package lists alone.
+# Usage: fetch.sh [--check] FOLDER. Unpacks Emscripten and the libraries of the WebAssembly build into FOLDER, from Debian
+# mirrors. It needs no root, and leaves the system's package lists alone. With --check, it only looks for the mirrors.
 set -euo pipefail
+only_checks=false
+if [[ $1 == --check ]]; then only_checks=true && shift; fi
 mkdir -p "$1"
 cd "$1"
-work=$PWD/downloads
+work=$(mktemp -d "$PWD/downloads.XXXXXX")
 apt=(apt-get -qq -o "Dir::Etc::SourceList=$work/sources.list" -o Dir::Etc::SourceParts=- -o Acquire::Languages=none
   -o "Dir::State::Lists=$work/lists" -o "Dir::Cache=$work/cache" -o Dir::State::status=/dev/null -o Acquire::Retries=3)
-rm -rf "$work"
 trap 'rm -rf "$work"' EXIT
 
 fail() {
@@ -23,16 +24,31 @@ system_mirrors() {
     awk '$2 ~ /^(bookworm|trixie|(old)*stable)$/ && $3 == "main" && $1 !~ /^cdrom:/ && !seen[$1]++ { print $1 }'
 }
 
+# find_mirror RELEASE NAME: each release can have a mirror of its own, because an old one moves to Debian's archive.
+find_mirror() {
+  local mirror
+  for mirror in ${ORRERY_DEBIAN_MIRROR:-} $(system_mirrors); do
+    if /usr/lib/apt/apt-helper download-file "${mirror%/}/dists/$1/InRelease" "$work/$1" &>>"$work/$1.log"; then
+      echo "$mirror"
+      return
+    fi
+  done
+  grep -s '^E: Failed' "$work/$1.log" >&2 || true
+  fail "the site is built from packages of $2, but no known mirror has that release.
+Check the network, or set ORRERY_DEBIAN_MIRROR to the addresses of Debian mirrors, separated by spaces.
+Ubuntu always needs this setting. A release that Debian has archived needs the address of Debian's archive."
+}
+
 need_index() {
   [[ ! -d $work/lists ]] || return 0
+  command -v apt-get >/dev/null || fail "the build needs apt; use Debian 12 or 13, for example in a container"
+  local bookworm trixie keys=/usr/share/keyrings/debian-archive-keyring.gpg
+  bookworm=$(find_mirror bookworm 'Debian 12')
+  trixie=$(find_mirror trixie 'Debian 13')
+  if $only_checks; then exit 0; fi
   mkdir -p "$work"/{lists/partial,cache}
-  local mirror key=/usr/share/keyrings/debian-archive-keyring.gpg
-  for mirror in ${ORRERY_DEBIAN_MIRROR:-$(system_mirrors)}; do
-    printf '%s\n' {deb,deb-src}" [signed-by=$key] $mirror "{bookworm,trixie}" main" >"$work/sources.list"
-    "${apt[@]}" --error-on=any update 2>>"$work/log" && return
-  done
-  [[ ! -f $work/log ]] || cat "$work/log" >&2
-  fail "found no mirror with Debian 12 and 13; check the network, or set ORRERY_DEBIAN_MIRROR to the address of one"
+  printf '%s\n' {deb,deb-src}" [signed-by=$keys] "{"$bookworm bookworm","$trixie trixie"}" main" >"$work/sources.list"
+  "${apt[@]}" --error-on=any update 2>"$work/log" || fail_download "the package lists"
 }
 
 # download APT_ARGUMENT...: into $work/files. apt checks each file against the signed index.
@@ -88,8 +104,8 @@ sleef_source() {
 # fetch NAME FUNCTION ARGUMENT...: runs the function in the new folder NAME, unless the same call has filled it before.
 fetch() {
   [[ ! -f $1/.pin || $(<"$1/.pin") != "$*" ]] || return 0
-  echo "orrery: fetching $1" >&2
   need_index
+  echo "orrery: fetching $1" >&2
   rm -rf "$1"
   mkdir "$1"
   (cd "$1" && "${@:2}")

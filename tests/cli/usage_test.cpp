@@ -117,6 +117,7 @@ TEST_CASE("the script answers help and slips without a build, and knows the comm
   const orrery::test::TemporaryFolder folder;
   const std::string script = folder.file("orrery");
   std::filesystem::copy_file(ORRERY_SOURCE_DIR "/orrery", script);
+  std::filesystem::create_directory_symlink(ORRERY_SOURCE_DIR "/tests", folder.file("tests"));
   const auto ask = [&](const std::vector<std::string>& arguments) {
     return orrery::test::run_command(script, arguments);
   };

@@ -9,6 +9,7 @@ from pathlib import Path
 import suite
 
 ROOT = Path(__file__).resolve().parents[2]
+needs_apt = unittest.skipUnless(Path("/etc/debian_version").exists(), "the script installs packages only with apt")
 
 
 class Script(unittest.TestCase):
@@ -17,7 +18,10 @@ class Script(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.home = Path(folder.name)
         shutil.copy(ROOT / "orrery", self.home)
-        for tool in ("dpkg-query", "sleep", "apt-get"):
+        for name in ("tests/commands.sh", "sim/site/fetch.sh"):
+            (self.home / name).parent.mkdir(parents=True)
+            shutil.copy(ROOT / name, self.home / name)
+        for tool in ("dpkg-query", "sleep", "apt-get", "apt-cache", "clang++-19"):
             self.mock(tool, "true")
         self.mock("sudo", '[ "$1" = -n ] || exec "$@"')
         self.mock("cmake", "echo error: reached the build; exit 1")
@@ -26,11 +30,11 @@ class Script(unittest.TestCase):
         (self.home / name).write_text(f"#!/bin/sh\n{body}\n")
         (self.home / name).chmod(0o755)
 
-    def orrery(self, *arguments):
+    def orrery(self, *arguments, **environment):
         return subprocess.run([self.home / "orrery", *arguments], cwd=self.home, capture_output=True, text=True,
-                              env={"PATH": f"{self.home}:/usr/bin:/bin", "HOME": str(self.home)})
+                              env={"PATH": f"{self.home}:/usr/bin:/bin", "HOME": str(self.home), **environment})
 
-    @unittest.skipUnless(Path("/etc/debian_version").exists(), "the script installs packages only with apt")
+    @needs_apt
     def test_waits_for_the_apt_lock_but_not_for_other_errors(self):
         self.mock("apt-get", "echo E: Unable to locate package; exit 100")
         self.assertEqual(self.orrery("list").returncode, 2)
@@ -40,6 +44,62 @@ class Script(unittest.TestCase):
         self.assertEqual((self.home / "calls").read_text().split(), ["update"] * 3 + ["install"] * 3)
         self.assertIn("waiting", done.stderr)
         self.assertIn("reached the build", done.stderr)
+
+    def calls_of_first_build(self, **environment):
+        shutil.rmtree(self.home / "build/release", ignore_errors=True)
+        (self.home / "build/.packages-run").unlink(missing_ok=True)
+        (self.home / "calls").write_text("")
+        self.orrery("list", **environment)
+        return (self.home / "calls").read_text()
+
+    @needs_apt
+    def test_clang_is_preferred_but_not_required(self):
+        for tool in ("apt-get", "cmake"):
+            self.mock(tool, 'echo "$@" >> calls')
+        self.mock("apt-cache", "echo Package: clang-19")
+        self.assertRegex(self.calls_of_first_build(), "install .* clang-19 lld-19\n.*COMPILER=clang")
+        self.assertNotIn("clang", self.calls_of_first_build(CXX="g++"))
+        self.mock("apt-cache", "exit 100")
+        self.mock("clang++-19", "exit 1")
+        calls = self.calls_of_first_build()
+        self.assertNotIn("clang", calls)
+        self.assertIn("--build", calls)
+
+    def test_the_jobs_fit_in_the_memory_of_the_machine_and_of_the_container(self):
+        script = self.home / "orrery"
+        script.write_text(script.read_text().replace("/proc/", "./").replace("/sys/fs/cgroup/", "./"))
+        self.mock("nproc", "echo 16")
+        for compiler, gibibytes, limit, jobs in [("Clang", 64, "max", 16), ("Clang", 8, "max", 7), ("GNU", 8, "max", 3),
+                                                 ("Clang", 64, 4 << 30, 3), ("GNU", 1, "max", 1)]:
+            self.mock("cmake", 'echo "$@" >> calls; d=build/release/CMakeFiles/3; mkdir -p $d\n'
+                               f"""echo 'set(CMAKE_CXX_COMPILER_ID "{compiler}")' > $d/CMakeCXXCompiler.cmake""")
+            (self.home / "meminfo").write_text(f"MemAvailable: {gibibytes << 20} kB\n")
+            (self.home / "memory.max").write_text(f"{limit}\n")
+            self.assertIn(f"--parallel {jobs} ", self.calls_of_first_build())
+
+    def test_progress_has_the_share_done_and_the_time_left(self):
+        self.mock("cmake", "printf '[%s] Building\\n' '1/80 9.5' '20/80 100.0' '21/80 101.0' '72/80 360.0'")
+        lines = [line for line in self.orrery("list").stderr.splitlines() if "building" in line]
+        self.assertEqual(lines, ["orrery: building, 1% done", "orrery: building, 25% done, about 5 min left",
+                                 "orrery: building, 90% done, less than a minute left"])
+
+    @needs_apt
+    def test_nothing_is_installed_for_a_site_without_a_mirror_of_each_release(self):
+        self.mock("apt-get", '[ "$1" = indextargets ] || { touch "$HOME/installed"; exit 100; }')
+        for folder in ("archive/dists/bookworm", "current/dists/trixie"):
+            (self.home / folder).mkdir(parents=True)
+            (self.home / folder / "InRelease").write_text("Origin: Debian\n")
+        self.home.chmod(0o755)  # apt reads a mirror as a user of its own
+        archive, current = f"copy:{self.home}/archive", f"copy:{self.home}/current"
+        for command, mirrors, lacking in [("site", "", 12), ("site", current, 12), ("test site", archive, 13),
+                                          ("install --site", "", 12), ("package --site", "", 12)]:
+            with self.subTest(command, mirrors=mirrors):
+                done = self.orrery(*command.split(), ORRERY_DEBIAN_MIRROR=mirrors)
+                self.assertEqual(done.returncode, 2)
+                self.assertIn(f"packages of Debian {lacking}", done.stderr)
+                self.assertFalse((self.home / "installed").exists())
+        self.orrery("site", ORRERY_DEBIAN_MIRROR=f"{current} {archive}")
+        self.assertTrue((self.home / "installed").exists())
 
     def test_refuses_before_it_builds(self):
         for arguments, advice in [(["gui"], "--screenshot"), (["install", "--prefix"], "needs a folder"),
