@@ -19,6 +19,8 @@ if(CCACHE AND NOT ORRERY_PGO AND NOT EMSCRIPTEN)
   # Without the sloppiness, ccache stores no unit that uses a precompiled header. Without the depend mode, it would
   # return a stale precompiled header after a change to a macro or comment, which the preprocessor's output hides.
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${CCACHE})
+  # Clang would reject a cached precompiled header whose sources have only been touched.
+  add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
 endif()
 
 # orrery_profile(NAME OPTIMISE FLAG... HEADERS HEADER... [LINKS LIBRARY...]): a level of optimisation for release builds,

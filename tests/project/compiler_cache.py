@@ -28,14 +28,15 @@ class CompilerCache(unittest.TestCase):
             folder = Path(name)
             environment = os.environ | {"CCACHE_DIR": f"{name}/cache"}
             (folder / "CMakeLists.txt").write_text(PROJECT)
-            (folder / "main.cpp").write_text('#include "value.h"\nint main() { return VALUE; }\n')
-            for value, comment in ((1, "a"), (2, "a"), (2, "b")):
+            # The last step only touches the header, so its precompiled form comes from the cache.
+            for step, (value, comment) in enumerate(((1, "a"), (2, "a"), (2, "b"), (2, "b"))):
+                (folder / "main.cpp").write_text(f'#include "value.h"\nint main() {{ return VALUE; }} // {step // 3}\n')
                 (folder / "value.h").write_text(f"#pragma once\n// {comment}\nstruct A {{}};\n#define VALUE {value}\n")
                 subprocess.run(["cmake", "-G", "Ninja", "-B", "build", f"-DCMAKE_CXX_COMPILER={self.compiler}"],
                                cwd=folder, env=environment, check=True)
                 # ccache stores nothing that includes a file of the current second.
                 for file in (*folder.glob("*.*"), *folder.glob("build/**/cmake_pch.hxx")):
-                    os.utime(file, (1e9, 1e9))
+                    os.utime(file, (1e9, 1e9 + step))
                 subprocess.run(["cmake", "--build", "build", "--clean-first"], cwd=folder, env=environment, check=True)
                 self.assertEqual(subprocess.run([folder / "build/trial"]).returncode, value)
             self.assertTrue(any((folder / "cache").iterdir()), "the build did not use ccache")
