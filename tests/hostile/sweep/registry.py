@@ -17,9 +17,19 @@ def scenario_of(groups, faults=()):
     return {"orrery": 1, "title": "Probe", "run_for": "20s", "system": groups, "faults": list(faults)}
 
 
+def with_links_required(schema):
+    """A link can be omitted only while one group fits it, so the drawn systems name every link that has no default."""
+    for key, setting in schema.get("properties", {}).items():
+        is_link = isinstance(setting, dict) and "(/.+)?" in setting.get("pattern", "") and "default" not in setting
+        if is_link and key not in schema.setdefault("required", []):
+            schema["required"].append(key)
+    return schema
+
+
 class Registry:
     def __init__(self, program, runner):
-        self.definitions = json.loads(subprocess.check_output([program, "schema"]))["$defs"]
+        schema = subprocess.check_output([program, "schema"])
+        self.definitions = json.loads(schema, object_hook=with_links_required)["$defs"]
         self.definitions["call"]["required"] = ["timeout"]  # the drawn scenarios have no call_defaults
         self.kinds = [kind for kind in self.named("group-") if kind not in EXCLUDED]
         # A fault can last for a time; an admin command cannot.
