@@ -28,19 +28,19 @@ class DeliveryCount final : public Sink {
 }  // namespace
 
 double election_in_world(Duration run_for) {
-  constexpr std::uint32_t kServers = 5;
+  constexpr std::uint32_t kWorldServers = 5;
   const ParameterValues values(Raft::parameters);
   WorldConfig config;
   config.run_for = run_for;
-  config.platform = one_zone(kServers);
+  config.platform = one_zone(kWorldServers);
   config.stream = {Duration::milliseconds(200), Duration::seconds(120), Duration::seconds(15)};
-  for (std::uint32_t server = 0; server < kServers; ++server)
+  for (std::uint32_t server = 0; server < kWorldServers; ++server)
     config.nodes.push_back({"server-" + std::to_string(server + 1), "server", "raft", host_name(server),
                             [&values] { return Raft::make(values); }, values.distribution("disk.sync")});
   auto world = World::create(std::move(config));
   ORRERY_CHECK(world.has_value(), "a world that can be made");
   std::vector<NodeId> servers;
-  for (std::uint32_t server = 0; server < kServers; ++server) servers.push_back(NodeId{server});
+  for (std::uint32_t server = 0; server < kWorldServers; ++server) servers.push_back(NodeId{server});
   Fingerprint fingerprint;
   DeliveryCount deliveries;
   ElectionSafety safety(servers);

@@ -96,7 +96,8 @@ class OwnWords(ProgramTest):
                                               f"--set=system.web.service_time.p{percent}={high}ms"), expected)
         for arguments, text in [("median=9ms p99=8ms", "below the median"), ("median=9ms p100=1s", "between p50"),
                                 ("median=9ms p10=1ms", "between p50"), ("median=9ms", "either sigma="),
-                                ("median=9ms p50=9ms", "either sigma="), ("median=9ms sigma=1 p99=1s", "either sigma=")]:
+                                ("median=9ms p50=9ms", "either sigma="),
+                                ("median=9ms sigma=1 p99=1s", "either sigma=")]:
             self.assertIn(text, self.refusal(system % arguments))
 
     def test_an_everyday_kind_leads_to_kinds_that_exist(self):
