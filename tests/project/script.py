@@ -78,7 +78,14 @@ class Script(unittest.TestCase):
             self.assertIn(f"--parallel {jobs} ", self.calls_of_first_build())
 
     def test_progress_has_the_share_done_and_the_time_left(self):
-        self.mock("cmake", "printf '[%s] Building\\n' '1/80 9.5' '20/80 100.0' '21/80 101.0' '72/80 360.0'")
+        (self.home / "build/release/Unity").mkdir(parents=True)
+        steps = ""
+        for number, (percent, seconds) in enumerate([(1, 9.5), (24, 100), (1, 101), (64, 360), (10, 380)], 1):
+            (self.home / f"{number}.cpp").write_text("x" * (1000 * percent - 1))
+            (self.home / f"build/release/Unity/{number}.cxx").write_text(f'#include "{self.home}/{number}.cpp"\n')
+            steps += f"echo '[{number}/5 {seconds}] Building CXX object Unity/{number}.cxx.o'\n"
+        for tool in ("cmake", "ninja"):
+            self.mock(tool, steps)
         lines = [line for line in self.orrery("list").stderr.splitlines() if "building" in line]
         self.assertEqual(lines, ["orrery: building, 1% done", "orrery: building, 25% done, about 5 min left",
                                  "orrery: building, 90% done, less than a minute left"])
