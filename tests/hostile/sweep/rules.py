@@ -103,7 +103,7 @@ RULES = [
                        for fallback in f.values("*", "calls.*.fallback"))),
     Rule("`effects: true` gives reads a side effect", "copy-without-effect queries-change-nothing",
          lambda f: f.has("*", "effects", True)),
-    Rule("`error_rate: 100%`", f"{ARRIVAL} both-sides-agree", lambda f: f.has("*", "error_rate", "100%")),
+    Rule("`error_rate: 100%`", f"{ARRIVAL} both-sides-agree recovery", lambda f: f.has("*", "error_rate", "100%")),
     Rule("A `versioned-row` is one row in each node's memory", SESSION, lambda f: f.has("versioned-row")),
     Rule("Each instance of a service with `data` has its own store", HISTORY,
          lambda f: any(data not in (None, "none") and (count or 1) > 1
