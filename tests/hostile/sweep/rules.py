@@ -187,6 +187,8 @@ RULES = [
          lambda f: f.has("facade", "translation.wrong") or f.has("facade", "translation.wrong_above")),
     Rule("A rollback with `reverse: false` or `force_rollback`", MIGRATED,
          lambda f: f.has("change-capture", "reverse", False) or f.has("migration", "force_rollback", True)),
+    Rule("`remove-endpoint` cuts a change capture off from its store", "both-sides-agree",
+         lambda f: f.commands("remove-endpoint") and f.has("change-capture", "calls.ambassador")),
     Rule("A `rate_limit`, `adaptive_throttle` or `breaker` holds a change capture back", "both-sides-agree",
          lambda f: any(f.has("change-capture", "calls.*." + policy)
                        for policy in ("rate_limit", "adaptive_throttle", "breaker"))),
