@@ -10,8 +10,8 @@ story: >
   backends process attempts that have already timed out. Compare the success rate with the variant that makes one
   attempt and waits up to 2 s.
 result: >
-  During the slowdown, {retries: success_rate of app during all-are-slow} of the requests succeeded with a short
-  per-try timeout, and {patient: success_rate of app during all-are-slow} of them with one long attempt.
+  During the slowdown, {retries: success_rate of app during all-are-slow} of the requests succeeded with a short per-try
+  timeout, and {patient: success_rate of app during all-are-slow} with one long attempt.
 run_for: 40s
 network: { preset: lan }
 

@@ -11,11 +11,11 @@ story: >
   some other keys move too. Maglev assigns keys through a lookup table, and moves very few other keys unless the table
   is small. Round robin ignores keys and uses the servers in turn.
 result: >
-  Keys remapped among the remaining servers: {envoys-ring: moved_keys of ambassador during removed..30s} with Envoy's
-  ring, {plain-ring: moved_keys of ambassador during removed..30s} with a plain ring,
-  {maglev: moved_keys of ambassador during removed..30s} with Maglev,
-  {small-table: moved_keys of ambassador during removed..30s} with a small Maglev table and
-  {round-robin: moved_keys of ambassador during removed..30s} with round robin.
+  Envoy's ring remapped {envoys-ring: moved_keys of ambassador during removed..30s} of the keys among the remaining
+  servers, and a plain ring {plain-ring: moved_keys of ambassador during removed..30s}. Maglev remapped
+  {maglev: moved_keys of ambassador during removed..30s}, a small Maglev table
+  {small-table: moved_keys of ambassador during removed..30s} and round robin
+  {round-robin: moved_keys of ambassador during removed..30s}.
 run_for: 30s
 network: { preset: lan }
 

@@ -10,8 +10,8 @@ story: >
   ms without a response. Watch the 99th percentile (p99) of latency fall at the cost of about 10% more backend
   requests (Dean and Barroso, The Tail at Scale, CACM 2013).
 result: >
-  The p99 latency was {patient: p99 latency of app} without hedging and {hedged: p99 latency of app} with hedging,
-  which sent {hedged: upstream_ratio of ambassador} backend requests per application request.
+  The p99 latency was {patient: p99 latency of app} without hedging and {hedged: p99 latency of app} with it. Hedging
+  sent {hedged: upstream_ratio of ambassador} backend requests per application request.
 run_for: 40s
 network: { preset: lan }
 

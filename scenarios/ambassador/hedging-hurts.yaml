@@ -10,9 +10,9 @@ story: >
   capacity, so queues grow, more requests are hedged and many time out. In the variant with a hedging budget, the
   proxy duplicates at most 5% of requests and avoids the overload.
 result: >
-  During the slowdown, {patient: success_rate of app during all-are-slow} of the requests succeeded without hedging,
-  {hedged: success_rate of app during all-are-slow} of them with unlimited hedging and
-  {sparing: success_rate of app during all-are-slow} of them with a hedging budget.
+  During the slowdown, {patient: success_rate of app during all-are-slow} of the requests succeeded without hedging and
+  {hedged: success_rate of app during all-are-slow} of them with unlimited hedging. With a hedging budget,
+  {sparing: success_rate of app during all-are-slow} of them succeeded.
 run_for: 40s
 network: { preset: lan }
 

@@ -10,7 +10,7 @@ story: >
   has its own connection, the link saturation is the same, but the two connections take turns and the small requests
   stay fast.
 result: >
-  The p99 latency of the small requests was {shared: p99 latency of app} on a shared connection, and
+  On a shared connection, the small requests' p99 latency was {shared: p99 latency of app}, against
   {separate: p99 latency of app} on a separate one. The link was {shared: link_utilisation of office -> cloud} and
   {separate: link_utilisation of office -> cloud} utilised.
 run_for: 12s

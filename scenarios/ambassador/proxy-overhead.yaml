@@ -9,8 +9,8 @@ story: >
   latency. In the slow-processor variant the proxy needs 1 ms of CPU time per request, so overlapping requests also
   compete for the processor. Compare the median latencies.
 result: >
-  Median latency was {light: p50 latency of app} in the light variant, {heavy: p50 latency of app} in the heavy
-  variant and {slow-processor: p50 latency of app} in the slow-processor variant.
+  Median latency was {light: p50 latency of app} in the light variant and {heavy: p50 latency of app} in the heavy
+  variant. In the slow-processor variant it was {slow-processor: p50 latency of app}.
 run_for: 20s
 network: { preset: lan }
 

@@ -11,8 +11,8 @@ story: >
   and failed calls but never opens, so every request waits for the slow database.
 result: >
   During the migration the database received {by-itself: requests of database during migration} requests with the
-  automatic breaker, {by-hand: requests of database during migration} with the breaker forced open, and
-  {dry-run: requests of database during migration} in metrics-only mode.
+  automatic breaker and {by-hand: requests of database during migration} with the breaker forced open. In metrics-only
+  mode it received {dry-run: requests of database during migration}.
 run_for: 30s
 network: { preset: lan }
 

@@ -10,9 +10,9 @@ story: >
   recovered. It then sends test calls. With an open duration of 500 ms, few calls are rejected needlessly. With 3 s,
   the test calls keep arriving during outages and almost no request succeeds.
 result: >
-  Over the whole run, {no-breaker: success_rate of user} of the requests succeeded without a breaker,
-  {short-wait: success_rate of user} with the short open duration, and {long-wait: success_rate of user} with the long
-  one.
+  Overall, {no-breaker: success_rate of user} of the requests succeeded without a breaker and
+  {short-wait: success_rate of user} with the short open duration. With the long one, {long-wait: success_rate of user}
+  succeeded.
 run_for: 66s
 network: { preset: lan }
 

@@ -12,8 +12,8 @@ story: >
   degradation.
 result: >
   While search was slow, {failures-only: success_rate of browser during slow-index} of the requests succeeded when the
-  breaker counted only failures, and {slow-calls-too: success_rate of browser during slow-index} when it also counted
-  slow calls (fallbacks included).
+  breaker counted only failures. When it also counted slow calls,
+  {slow-calls-too: success_rate of browser during slow-index} succeeded (fallbacks included).
 run_for: 50s
 network: { preset: lan }
 

@@ -10,9 +10,9 @@ story: >
   The totals stay correct only if it saves both in one transaction. Watch the view-is-fold invariant, which compares
   the view with its source.
 result: >
-  The read model applied {position-first: changes_shown of page} changes when it saved the checkpoint first,
-  {figures-first: changes_shown of page} when it saved the view first, and {together: changes_shown of page} with one
-  atomic write.
+  The read model applied {position-first: changes_shown of page} changes when it saved the checkpoint first, and
+  {figures-first: changes_shown of page} when it saved the view first. With one atomic write it applied
+  {together: changes_shown of page}.
 run_for: 20s
 network: { preset: lan }
 

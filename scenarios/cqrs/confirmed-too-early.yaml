@@ -10,9 +10,9 @@ story: >
   beyond the checkpoint, the database has deleted them, and the connector never recovers. Confirming only up to the
   checkpoint is safe. This bug was reported for the streaming database RisingWave.
 result: >
-  After the restart the read model applied {published: changes_shown of page during update..20s} changes when the
-  connector confirmed its published position, and {saved: changes_shown of page during update..20s} when it confirmed
-  its checkpoint.
+  When the connector confirmed its published position, the read model applied
+  {published: changes_shown of page during update..20s} changes after the restart. When it confirmed its checkpoint, the
+  model applied {saved: changes_shown of page during update..20s}.
 run_for: 20s
 network: { preset: lan }
 

@@ -9,8 +9,8 @@ story: >
   The connector gets a new slot at the end of the log, so the changes in between are out of its reach. It can stop, or
   take a snapshot and publish duplicates. If the standbys copy the slot, it simply continues.
 result: >
-  After its restart the connector published {slot-lost: changes_relayed of capture during 5s..12s} changes without its
-  slot, {snapshot: changes_relayed of capture during 5s..12s} with a snapshot, and
+  Without its slot, the connector published {slot-lost: changes_relayed of capture during 5s..12s} changes after its
+  restart. It published {snapshot: changes_relayed of capture during 5s..12s} with a snapshot and
   {slot-copied: changes_relayed of capture during 5s..12s} with a copied slot.
 run_for: 12s
 network: { preset: lan }

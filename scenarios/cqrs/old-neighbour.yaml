@@ -10,8 +10,8 @@ story: >
   appears, so change 7 is lost, a bug reported for the Java framework Axon. Measured from when the read model first
   sees the gap, the timeout is long enough.
 result: >
-  The read model applied {writer: changes_shown of page} changes when it dated gaps by event timestamps and
-  {reader: changes_shown of page} when it used its own clock.
+  The read model applied {writer: changes_shown of page} changes when it dated gaps by event timestamps, and
+  {reader: changes_shown of page} by its own clock.
 run_for: 20s
 network: { preset: lan }
 

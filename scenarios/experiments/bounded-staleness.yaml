@@ -10,8 +10,8 @@ story: >
   always share a replica, so every read sees the write, but requests take longer. The simulated disk and network
   delays come from Bailis et al., Probabilistically Bounded Staleness (VLDB 2012).
 result: >
-  With R = W = 1, {one: own_writes_missed of user} of the reads after a client's own write were stale, against
-  {two: own_writes_missed of user} with R = W = 2. Median latency was {one: p50 latency of user} and
+  With R = W = 1, {one: own_writes_missed of user} of the reads after a client's own write were stale.
+  With R = W = 2, {two: own_writes_missed of user} were. Median latency was {one: p50 latency of user} and
   {two: p50 latency of user}.
 run_for: 10s
 network: { preset: lan, latency: 0ns }

@@ -10,8 +10,8 @@ story: >
   requests per second and rejects 100. Without throttling, it would have to reject 900. Goodput, the rate of
   successful requests, stays at the backend's capacity.
 result: >
-  From 150 s to 240 s, the offered load was {offered_load of user during 150s..240s}, the backend received
-  {arrival_rate of backend during 150s..240s}, and goodput was {goodput of user during 150s..240s}.
+  From 150 s to 240 s, the offered load was {offered_load of user during 150s..240s} and the backend received
+  {arrival_rate of backend during 150s..240s}. Goodput was {goodput of user during 150s..240s}.
 run_for: 240s
 network: { preset: lan }
 

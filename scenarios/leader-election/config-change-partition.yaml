@@ -10,8 +10,8 @@ story: >
   serves users, but with stale configuration, so its requests keep failing. When the partition heals at 8 s, api-4
   reconnects and receives the change that it missed.
 result: >
-  With etcd, the change reached the connected instances in {etcd: p50 config_propagation_time of api}, and api-4 ran
-  with stale configuration for {etcd: stale_config_time of api}; with ZooKeeper, for
+  With etcd, the change reached the connected instances in {etcd: p50 config_propagation_time of api}, but api-4 kept
+  stale configuration for {etcd: stale_config_time of api}. With ZooKeeper, it did so for
   {zookeeper: stale_config_time of api}. In the meantime {etcd: success_rate of user during 5s..8s} of the requests
   succeeded.
 run_for: 14s

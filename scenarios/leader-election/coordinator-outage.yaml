@@ -8,9 +8,9 @@ story: >
   steps down, and the job stops until etcd is back. With the Kubernetes default of 15 s, it works through the outage.
   At 16 s the leader crashes, and now the long lease is the drawback: the failover must wait for it to expire.
 result: >
-  Around the outage there was no leader for {short-lease: leaderless_time of worker during outage..16s} with the short
-  lease and {long-lease: leaderless_time of worker during outage..16s} with the long one. The failover after the crash
-  took {short-lease: leaderless_time of worker during crash..42s} and
+  Around the outage, no worker led for {short-lease: leaderless_time of worker during outage..16s} with the short lease
+  and {long-lease: leaderless_time of worker during outage..16s} with the long one. The failover after the crash took
+  {short-lease: leaderless_time of worker during crash..42s} and
   {long-lease: leaderless_time of worker during crash..42s}.
 run_for: 42s
 network: { preset: lan }

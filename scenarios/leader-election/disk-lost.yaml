@@ -10,9 +10,9 @@ story: >
   loses its disk can vote twice in one election or help elect a leader that lacks committed writes. Production
   clusters therefore replace such a server with a new member.
 result: >
-  After the disk failure, {with-snapshots: success_rate of client during disk-dies..10s} of the requests succeeded
-  with recovery from a snapshot, and {whole-log: success_rate of client during disk-dies..10s} of them with recovery
-  from the log.
+  After the disk failure, {with-snapshots: success_rate of client during disk-dies..10s} of the requests succeeded with
+  recovery from a snapshot. With recovery from the log, {whole-log: success_rate of client during disk-dies..10s} of
+  them succeeded.
 run_for: 10s
 network: { preset: lan }
 

@@ -7,7 +7,7 @@ story: >
   start as followers, each with a randomized election timeout. The first server to time out becomes a candidate, votes
   for itself and requests votes from the others. Two votes of three are a majority and make it the leader. Its
   heartbeats then reset the followers' timeouts, which prevents further elections. The run is small enough to follow
-  every message with --verbose.
+  every message.
 result: >
   The cluster had no leader for {leaderless_time of server}.
 run_for: 1s

@@ -11,9 +11,9 @@ story: >
   which also fails. Compare latency: leases need no extra messages, read index adds a round trip, and the log also
   adds a disk write.
 result: >
-  After the pause, median latency was {lease: p50 latency of client during sleeps.end..10s} with lease reads,
-  {read-index: p50 latency of client during sleeps.end..10s} with read index and
-  {log: p50 latency of client during sleeps.end..10s} with reads through the log.
+  After the pause, median latency was {lease: p50 latency of client during sleeps.end..10s} with lease reads and
+  {read-index: p50 latency of client during sleeps.end..10s} with read index. With reads through the log it was
+  {log: p50 latency of client during sleeps.end..10s}.
 run_for: 10s
 network: { preset: lan }
 

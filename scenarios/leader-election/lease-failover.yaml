@@ -10,10 +10,10 @@ story: >
   wait in a queue and the next one is notified. With a Kubernetes lease, they poll, and by default a leader that shuts
   down does not release it.
 result: >
-  After the crash there was no leader for {etcd: leaderless_time of worker during crash..14s} with etcd,
-  {zookeeper: leaderless_time of worker during crash..14s} with ZooKeeper and
-  {kubernetes: leaderless_time of worker during crash..14s} with a Kubernetes lease. After the graceful shutdown, etcd's
-  recipe needed {etcd: leaderless_time of worker during deploy..22s}, and the Kubernetes lease
+  After the crash there was no leader for {etcd: leaderless_time of worker during crash..14s} with etcd and
+  {zookeeper: leaderless_time of worker during crash..14s} with ZooKeeper. A Kubernetes lease needed
+  {kubernetes: leaderless_time of worker during crash..14s}. After the graceful shutdown, etcd's recipe needed
+  {etcd: leaderless_time of worker during deploy..22s}, and the Kubernetes lease
   {kubernetes: leaderless_time of worker during deploy..22s}.
 run_for: 22s
 network: { preset: lan }

@@ -10,8 +10,8 @@ story: >
   from disk. The leader then sends it the writes that it missed.
 result: >
   From the first restart onwards, the cluster had no leader for a total of
-  {leaderless_time of server during upgrade..16s}, and {success_rate of client during upgrade..16s} of the requests
-  succeeded.
+  {leaderless_time of server during upgrade..16s}. After that restart, {success_rate of client during upgrade..16s} of
+  the requests succeeded.
 run_for: 16s
 network: { preset: lan }
 

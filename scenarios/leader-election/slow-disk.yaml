@@ -9,8 +9,8 @@ story: >
   disk need not be one of them, because the leader sends each write to its followers without waiting for its own disk.
   Compare write latency: one or two slow disks barely matter, but with three, every commit waits for a slow disk.
 result: >
-  Median write latency was {leader-slow: p50 latency of client during slow-disks} with a slow disk on the leader,
-  {two-followers-slow: p50 latency of client during slow-disks} with slow disks on two followers and
+  With a slow disk on the leader, median write latency was {leader-slow: p50 latency of client during slow-disks}. It
+  was {two-followers-slow: p50 latency of client during slow-disks} with slow disks on two followers and
   {three-followers-slow: p50 latency of client during slow-disks} with slow disks on three.
 run_for: 12s
 network: { preset: lan }

@@ -9,9 +9,9 @@ story: >
   decides where it resumes. The default policy, "latest", skips all waiting messages. The "earliest" policy resumes at
   the oldest message still stored. Only a retention period longer than the outage avoids losing messages.
 result: >
-  The reporter lost {latest: lost_messages of reporter} messages with a reset to latest,
-  {earliest: lost_messages of reporter} with a reset to earliest, and {longer: lost_messages of reporter} in the
-  long-retention variant.
+  The reporter lost {latest: lost_messages of reporter} messages with a reset to latest and
+  {earliest: lost_messages of reporter} with a reset to earliest. In the long-retention variant it lost
+  {longer: lost_messages of reporter}.
 run_for: 60s
 network: { preset: lan }
 

@@ -10,7 +10,7 @@ story: >
   consumer lag, grows steadily while the other five consumers have spare capacity. A key that combines customer and
   warehouse spreads the load evenly. However, one customer's orders then stay in sequence only within each warehouse.
 result: >
-  The longest wait for an order was {by-customer: max lag_time of packer} when keyed by customer, and
+  Orders waited up to {by-customer: max lag_time of packer} when keyed by customer, and
   {by-warehouse: max lag_time of packer} when keyed by customer and warehouse.
 run_for: 30s
 network: { preset: lan }

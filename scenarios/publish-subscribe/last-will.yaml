@@ -11,8 +11,8 @@ story: >
   broker's check for silent connections (MQTT keep-alive) closes it. "Offline" then arrives last, although the sensor
   is healthy.
 result: >
-  From 45 s to 60 s the dashboard showed the connected sensor as online with a stable client ID, but as offline with a
-  new client ID.
+  With a new client ID, the dashboard showed the connected sensor as offline from 45 s to 60 s. With a stable ID, it
+  showed the sensor as online.
 run_for: 60s
 network: { preset: lan }
 

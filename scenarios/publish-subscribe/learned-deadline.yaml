@@ -10,8 +10,8 @@ story: >
   use adaptive extensions instead: each lasts as long as the 99th percentile of past processing times. The films then
   wait up to 20 s.
 result: >
-  After the crash, the topic took up to {deadline: max abandoned_time of encoder} to requeue a film with fixed
-  extensions, and up to {learned: max abandoned_time of encoder} with adaptive extensions.
+  With fixed extensions, the topic took up to {deadline: max abandoned_time of encoder} to requeue a film after the
+  crash. With adaptive extensions it took up to {learned: max abandoned_time of encoder}.
 run_for: 100s
 network: { preset: lan }
 

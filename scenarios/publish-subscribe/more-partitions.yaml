@@ -10,8 +10,8 @@ story: >
   to a new partition. New updates for those parcels enter an empty partition and overtake older ones that still wait
   in the previous partition. If the topic has six partitions all along, the updates stay in order.
 result: >
-  The trackers processed {grown: out_of_order of tracker} updates out of order when partitions were added, and
-  {ample: out_of_order of tracker} when all partitions existed from the start.
+  When partitions were added, the trackers processed {grown: out_of_order of tracker} updates out of order. When all
+  partitions existed from the start, the count was {ample: out_of_order of tracker}.
 run_for: 25s
 network: { preset: lan }
 

@@ -10,9 +10,9 @@ story: >
   partitions that change owner. With static membership, a restarted consumer keeps its identity and gets its old
   partitions back without a rebalance. Compare how long the partitions have no consumer.
 result: >
-  Summed over partitions, the time without a consumer was {eager: unowned_time of worker} with eager rebalances,
-  {cooperative: unowned_time of worker} with cooperative ones and {named: unowned_time of worker} with static
-  membership.
+  Summed over partitions, the time without a consumer was {eager: unowned_time of worker} with eager rebalances and
+  {cooperative: unowned_time of worker} with cooperative ones. With static membership it was
+  {named: unowned_time of worker}.
 run_for: 40s
 network: { preset: lan }
 

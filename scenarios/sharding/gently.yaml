@@ -10,8 +10,8 @@ story: >
   but a request may wait for a whole batch. With 256 KiB batches and a pause after each, the migration takes about
   three times as long, and latency stays low.
 result: >
-  From the start of resharding until 20 s, p99 latency was {fast: p99 latency of user during added..20s} in the
-  unthrottled variant, and {gentle: p99 latency of user during added..20s} in the throttled variant.
+  From the start of resharding until 20 s, p99 latency was {fast: p99 latency of user during added..20s} without
+  throttling and {gentle: p99 latency of user during added..20s} with it.
 run_for: 20s
 network: { preset: lan }
 

@@ -10,8 +10,8 @@ story: >
   keys to them. One shard still serves every request for the hot key, so latency stays high. The remedy is fewer
   requests for the key, for example through a cache.
 result: >
-  The p99 latency was {p99 latency of user during 0s..3s} in the first 3 s, and {p99 latency of user during 4s..6s} from
-  4 s to 6 s, after shards were added.
+  In the first 3 s, p99 latency was {p99 latency of user during 0s..3s}. After shards were added, it was
+  {p99 latency of user during 4s..6s} from 4 s to 6 s.
 run_for: 6s
 network: { preset: lan }
 

@@ -10,7 +10,7 @@ story: >
   is freed only in whole pages, and the old shards' pages still hold other records. The disk reads therefore continue.
   Only compaction, which packs the remaining records together, frees the memory.
 result: >
-  Without compaction, p99 latency was {holes: p99 latency of user during 3s..6s} from 3 s to 6 s and
+  Without compaction, p99 latency was {holes: p99 latency of user during 3s..6s} from 3 s to 6 s. It was
   {holes: p99 latency of user during 12s..16s} from 12 s to 16 s. With compaction it was
   {compacted: p99 latency of user during 12s..16s} in the later period.
 run_for: 16s

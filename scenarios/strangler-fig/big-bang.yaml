@@ -11,9 +11,9 @@ story: >
   separately and gradually, a latency check detects the problem early. The rollback affects only the slow service, and
   the other four finish migrating.
 result: >
-  With the big bang, {big-bang: success_rate of browser during 10s..30s} of the requests succeeded from 10 s to 30 s,
-  and all five routes were rolled back. Route by route, {route-by-route: success_rate of browser} succeeded overall
-  and four routes moved.
+  With the big bang, {big-bang: success_rate of browser during 10s..30s} of the requests succeeded from 10 s to 30 s.
+  All five routes were rolled back. Route by route, {route-by-route: success_rate of browser} succeeded overall and four
+  routes moved.
 run_for: 90s
 network: { preset: lan }
 

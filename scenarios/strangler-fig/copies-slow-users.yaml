@@ -11,8 +11,8 @@ story: >
   calls both systems in turn before responding. In the last two cases, throughput falls to the capacity of the new
   service.
 result: >
-  Goodput was {beside: goodput of shopper} with asynchronous mirroring, {next-waits: goodput of shopper} when the next
-  request waited, and {in-line: goodput of shopper} when the response waited.
+  Goodput was {beside: goodput of shopper} with asynchronous mirroring and {next-waits: goodput of shopper} when the
+  next request waited. When the response waited, it was {in-line: goodput of shopper}.
 run_for: 30s
 network: { preset: lan }
 

@@ -12,8 +12,8 @@ story: >
   prices.
 result: >
   With shadow traffic, {with-shadow: answers_differ of facade} of the responses differed against noise of
-  {with-shadow: answer_noise of facade}, and the route was rolled back before it served any user. Without it, users
-  received {no-shadow: wrong_answers of facade} wrong prices.
+  {with-shadow: answer_noise of facade}. The route was rolled back before it served any user. Without shadow traffic,
+  users received {no-shadow: wrong_answers of facade} wrong prices.
 run_for: 60s
 network: { preset: lan }
 

@@ -10,7 +10,7 @@ story: >
   as with Debezium: a connector (capture) reads the old database's log and retries each change until it is copied. The
   third keeps dual writes and adds reconciliation, in which the comparison job repairs the differences.
 result: >
-  From 25 s to 40 s, the reconciler's repeated scans reported {twice: drift_found of reconciler during 25s..40s}
+  From 25 s to 40 s, repeated scans reported {twice: drift_found of reconciler during 25s..40s}
   mismatches with dual writes and {captured: drift_found of reconciler during 25s..40s} with change data capture.
 run_for: 40s
 network: { preset: lan }

@@ -10,8 +10,8 @@ story: >
   Starting its sequence above the copied ids avoids this. In a third variant the proxy writes to both stores, and each
   generates its own ids. No request fails, but a comparison job (auditor) finds different orders under the same id.
 result: >
-  From 30 s to 50 s, {forgotten: success_rate of buyer during 30s..50s} of the orders succeeded when the sequence
-  restarted and {set-ahead: success_rate of buyer during 30s..50s} when it was set ahead. Independent sequences
+  When the sequence restarted, {forgotten: success_rate of buyer during 30s..50s} of the orders succeeded from 30 s to
+  50 s. When it was set ahead, {set-ahead: success_rate of buyer during 30s..50s} succeeded. Independent sequences
   produced {both-count: drift_found of auditor during 20s..30s} mismatches from 20 s to 30 s.
 run_for: 60s
 network: { preset: lan }

@@ -10,7 +10,7 @@ story: >
   30 s the controller (migration) completes the migration, and replication stops. The legacy database still responds,
   so nothing fails. Watch the report read more and more outdated data.
 result: >
-  From 10 s to 25 s, {stale_reads of report during 10s..25s} of the report's reads were stale; from 50 s to 60 s,
+  From 10 s to 25 s, {stale_reads of report during 10s..25s} of the report's reads were stale. From 50 s to 60 s,
   {stale_reads of report during 50s..60s} were.
 run_for: 60s
 network: { preset: lan }

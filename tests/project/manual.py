@@ -1,4 +1,4 @@
-"""The manual's links lead somewhere, and its tutorials work as written."""
+"""The manual's links lead somewhere, its tutorials work as written, and the scenarios' headlines are short."""
 import os
 import re
 import subprocess
@@ -31,6 +31,38 @@ def anchors(page):
         name = re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
         found.add(next(n for n in (name, *(f"{name}-{i}" for i in range(1, 99))) if n not in found))
     return found
+
+
+def reference_rows(page):
+    """Maps each name in the tables of a reference page to its second column."""
+    return dict(re.findall(r"^\| `(.*?)` \| (.*?) \|", (ROOT / "docs/reference" / page).read_text(), re.M))
+
+
+def headlines():
+    """The first sentence of each shipped result, with a sample value of the right unit for each figure."""
+    metrics = reference_rows("metrics.md")
+    samples = {"duration": "522 ms", "size": "4 MB", "rate": "95 per second"}
+
+    def sample(figure):
+        metric = next(word for word in figure[1].split() if word in metrics)
+        return samples.get(metrics[metric].split()[1], "7")
+
+    for path in sorted(ROOT.glob("scenarios/**/*.yaml")):
+        for result in re.findall(r"^result:(?: [>|]-?)?(.*(?:\n .*)*)", path.read_text(), re.M):
+            yield str(path.relative_to(ROOT)), re.sub(r"{(.*?)}", sample, " ".join(result.split())).split(". ")[0]
+
+
+class Headlines(unittest.TestCase):
+    def test_a_headline_has_at_most_twenty_words(self):
+        lengths = {name: len(text.split()) for name, text in headlines()}
+        self.assertTrue(lengths)
+        self.assertFalse({name: length for name, length in lengths.items() if length > 20})
+
+    def test_a_headline_names_no_metric_or_invariant_by_its_id(self):
+        # An id of one word, such as latency, is also the standard term.
+        ids = {name for page in ("metrics.md", "invariants.md") for name in reference_rows(page) if not name.isalpha()}
+        self.assertFalse([(name, word) for name, text in headlines() for word in re.findall(r"[\w-]+", text)
+                          if word in ids])
 
 
 class Manual(unittest.TestCase):
