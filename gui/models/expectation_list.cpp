@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "patterns/registry.h"
+#include "presentation/cards/phrases.h"
 #include "presenters/run_session.h"
 #include "run/expectation_text.h"
 #include "run/fault_names.h"
@@ -20,6 +21,7 @@ std::size_t ExpectationList::count(Verdict verdict) const {
 
 std::string ExpectationList::summary() const {
   if (!whole) return lines.empty() ? "○ running" : fmt::format("○ {} pending", lines.size());
+  const std::string passed = scene::phrase::count(std::ssize(lines), "check") + " passed";
   const auto partly = [&](const char* sign, Verdict verdict, const char* word) {
     const std::size_t found = count(verdict);
     // An invariant may fail where nothing was said of it.
@@ -31,9 +33,9 @@ std::string ExpectationList::summary() const {
     case Verdict::undecided: return partly("?", Verdict::undecided, "undecided");
     case Verdict::held:
       if (!warning.empty())
-        return checksNothing ? "⚠ " + warning : fmt::format("⚠ {} held, but {}", lines.size(), warning);
+        return checksNothing ? "⚠ " + warning : fmt::format("⚠ {}, but {}", passed, warning);
       if (checksNothing && !lines.empty()) return "○ nothing checked";
-      return lines.empty() ? "○ no expectation" : fmt::format("✓ {} held", lines.size());
+      return lines.empty() ? "○ no expectation" : "✓ " + passed;
   }
   return {};
 }
@@ -71,9 +73,9 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
     // As in the terminal, so that both count the same.
     for (const InvariantFinding& one : result->invariants)
       if (one.breach_count > 0 && !one.breach_is_expected && !has_expectation_on(*result, one))
-        list.lines.push_back({Verdict::failed, one.name, one.breaches.front().text});
+        list.lines.push_back({Verdict::failed, "invariant " + one.name, one.breaches.front().text});
       else if (one.doubt_count > 0 && !has_expectation_on(*result, one))
-        list.lines.push_back({Verdict::undecided, one.name, one.doubts.front().text});
+        list.lines.push_back({Verdict::undecided, "invariant " + one.name, one.doubts.front().text});
     list.whole = {verdict_of(*result), "Not every expectation and invariant held.",
                   fmt::format("{} events, fingerprint {}", result->records, result->fingerprint.substr(0, 12))};
     if (result->warm_up > Duration()) list.whole->figure += ". Warm-up: " + warm_up_text({result->warm_up});
@@ -92,7 +94,7 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
             {std::nullopt, claim_text(one), one.kind == ExpectationKind::invariants ? "" : bounds_text(one)});
   }
   for (auto& line : list.lines) {
-    line.claim = faults.claim(line.claim);
+    line.claim = scene::phrase::with_plain_invariants(faults.claim(line.claim));
     // An event happens at a node, whereas a metric is of it.
     if (const std::size_t of = line.claim.find(" of "); of != std::string::npos && find_event(name_id(line.claim.substr(0, of))) != nullptr && find_metric(line.claim.substr(0, of)) == nullptr)
       line.claim = fmt::format("event “{}” at {}", line.claim.substr(0, of), line.claim.substr(of + 4));

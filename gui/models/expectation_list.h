@@ -26,7 +26,7 @@ struct ExpectationList {
   bool checksNothing = false;
 
   std::size_t count(Verdict verdict) const;
-  // "✗ 1 of 4 failed", "✓ 4 held", "○ 4 to be seen".
+  // "✗ 1 of 4 failed", "✓ 4 checks passed", "○ 4 to be seen".
   std::string summary() const;
 };
 

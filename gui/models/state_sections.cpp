@@ -3,6 +3,7 @@
 
 #include "models/qt_text.h"
 #include "models/state.h"
+#include "presentation/cards/phrases.h"
 #include "presentation/event_prose.h"
 #include "presentation/marks.h"
 #include "presentation/ribbon.h"
@@ -57,7 +58,7 @@ StateSection timersOf(const Moment& moment, NodeId node) {
   std::stable_sort(timers.begin(), timers.end(), [](const auto& a, const auto& b) { return a.due < b.due; });
   std::vector<StateRow> rows;
   for (const run_file::PendingTimer& timer : timers)
-    rows.push_back({qt(moment.file.name(timer.name)).replace('-', ' '),
+    rows.push_back({qt(scene::phrase::timer(moment.file.name(timer.name))),
                     dueText(timer.due - moment.frame.time),
                     sinceText(timer.set_at),
                     {},

@@ -6,6 +6,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
+#include "presentation/cards/phrases.h"
 #include "presenters/program_choices.h"
 
 namespace orrery::gui {
@@ -19,7 +20,9 @@ FoundFailure failureOf(const QJsonObject& finding, const QString& scenario) {
                      .record = RecordId{finding[u"record"].toVariant().toULongLong()},
                      .faults = example[u"after"][u"faults"].toInt()};
   if (kind == u"invariant")
-    found.headline = QObject::tr("the invariant “%1” is violated").arg(finding[u"name"].toString().replace(u'-', u' '));
+    found.headline =
+        QObject::tr("the invariant %1 is violated")
+            .arg(QString::fromStdString(scene::phrase::invariant(finding[u"name"].toString().toStdString())));
   else if (kind == u"expectation")
     found.headline = QObject::tr("an expectation fails");
   else if (kind == u"recovery")

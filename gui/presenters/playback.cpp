@@ -6,7 +6,6 @@
 #include "models/qt_text.h"
 #include "presentation/cards/phrases.h"
 #include "presenters/run_session.h"
-#include "services/clients/client_events.h"
 
 namespace orrery::gui {
 
@@ -65,11 +64,8 @@ QString Playback::slowFor() const {
     return tr("%1 in flight").arg(qt(scene::phrase::spaced(session_.file().name(stretch->message->name))));
   if (!stretch->wait) return tr("waiting");
   switch (stretch->wait->what) {
-    case FollowedWait::For::patience: {
-      if (stretch->wait->timer == client::kArrival.id()) return tr("waiting for the next request");
-      QString timer = qt(session_.file().name(stretch->wait->timer));
-      return tr("waiting for the %1").arg(timer.replace(QLatin1Char('-'), QLatin1Char(' ')));
-    }
+    case FollowedWait::For::patience:
+      return tr("waiting for the %1").arg(qt(scene::phrase::timer(session_.file().name(stretch->wait->timer))));
     case FollowedWait::For::disk: return tr("waiting for a disk sync");
     case FollowedWait::For::work: return tr("waiting for a response");
   }

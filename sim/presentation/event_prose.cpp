@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "presentation/cards/phrases.h"
 #include "run/state_text.h"
 
 namespace orrery::gui {
@@ -24,7 +25,7 @@ std::optional<std::string> recordSentence(const run_file::RunFile& file, const R
     case RecordKind::dropped:
       return fmt::format("never receives {} from {} ({})", name, file.node_name(record.peer),
                          file.name(static_cast<NameId>(record.c)));
-    case RecordKind::timer_fired: return fmt::format("{} timer fires after {}", spacedName(name), elapsed());
+    case RecordKind::timer_fired: return fmt::format("has waited {} for the {}", elapsed(), scene::phrase::timer(name));
     case RecordKind::synced: return fmt::format("syncs its disk in {}", elapsed());
     case RecordKind::state:
       return fmt::format("{} is now {}", spacedName(name), state_text(file.info(), record.a, ValueType{record.c}));

@@ -148,6 +148,44 @@ network: { zones: { east: {}, west: {} }, links: [{ between: east <-> west, late
         self.assertIn("check of /claims at 8 s", scene["rollout-1"])
         self.assertIn("of /claims, all fail", self.picture(11000))
 
+    def test_a_standby_keeps_its_role_in_a_canary(self) -> None:
+        system = client("user", "facade") + """
+  facade: { kind: facade, calls: { old: { timeout: 1s }, db: { timeout: 1s } } }
+  old: { kind: service }
+  db: { kind: database, count: 2 }
+  rollout: { kind: migration, plan: "25%, primary", interval: 4s }"""
+        card = self.scene(system, "{ at: 1s, set-route: rollout, route: db, state: canary }", 3000)["db-2"]
+        self.assertRegex(card, "^standby")
+        self.assertNotIn("canary", card)
+        self.assertIn("canary release of db", self.picture(3000))
+
+    def test_an_old_check_says_its_age(self) -> None:
+        system = client("user", "facade") + """
+  facade: { kind: facade, calls: { old: { timeout: 1s }, claims: { timeout: 1s } } }
+  old: { kind: service }
+  claims: { kind: service }
+  rollout: { kind: migration, plan: "50%, primary", guards: { requests: 5, bad: 1 } }"""
+        card = self.scene(system, "{ at: 1ms, outage: claims }", 19000)["rollout-1"]
+        self.assertRegex(card, r"/claims checked \d+ s ago: failed")
+
+    def test_lag_includes_messages_whose_results_are_unacknowledged(self) -> None:
+        system = KAFKA.replace("commit_every: 9s", "publishes_to: out") + """
+  out: { kind: broker, count: 1, replication_factor: 1, calls: { meta: { timeout: 1s } } }
+  meta: { kind: controller }"""
+        card = self.scene(system, "{ at: 1s, pause: out, for: 15s }", 8050)["reader-1"]
+        [(sent,)] = self.sql("run.orrery", "SELECT count(*) FROM operations WHERE began < 8.05e9")
+        [(begun,)] = self.sql("run.orrery", "SELECT count(*) FROM log WHERE name = 'message_begun'")
+        self.assertGreater(begun, 3)
+        self.assertIn(f"lag {sent}", card.split("|"))
+
+    def test_a_stalled_disk_does_not_count_toward_a_commit(self) -> None:
+        system = "\n  peer: { kind: raft, count: 5 }"
+        scene = self.scene(system, "", 2000)
+        down, *rest = [name for name, card in scene.items() if card.startswith("follower")]
+        for count, text in ((1, "can still commit with 3 of 5"), (2, "cannot commit: only 2 of 5")):
+            stalls = "".join(f", {{ at: 2s, stall: {name}, for: 5s }}" for name in rest[:count])
+            self.assertIn(text, self.scene(system, f"{{ at: 2s, crash: {down} }}{stalls}", 2050)["said"])
+
     def test_a_dead_letter_names_the_instance_that_set_it_aside(self) -> None:
         system = KAFKA.replace("commit_every: 9s", "count: 3, poison_rate: 20%, max_attempts: 1, "
                                                    "dead_letters_to: kafka/idle")

@@ -106,7 +106,7 @@ TEST_CASE("a found failure opens as a branch at its violation, with the causal c
   RunRoom& room = one.roomOfFinding();
   CHECK_FALSE(one.finder.isVisible());
   CHECK(room.branches().parentOf(room.branch()) == 0);
-  CHECK(room.note().text().contains("the invariant “view is fold” is violated"));
+  CHECK(room.note().text().contains("the invariant “view matches source” is violated"));
 
   const RunSession& session = room.session();
   const RunResult result = session.file().result().value_or(RunResult());

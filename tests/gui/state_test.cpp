@@ -52,7 +52,7 @@ TEST_CASE("a node's state is told in words, and what just changed is marked") {
   CHECK(role->value == "leader");
   CHECK(role->isChanged);
   CHECK(session->file().event(*role->event)->record.time == elected.record.time);
-  CHECK(find(sections, "Timers", "heartbeat") != nullptr);
+  CHECK(find(sections, "Timers", "next heartbeat") != nullptr);
   CHECK(sections.back().title == "Next event");
   CHECK(sections.back().rows.front().what.startsWith("in "));
   CHECK_FALSE(sections.back().rows.front().value.isEmpty());

@@ -31,7 +31,7 @@ TEST_CASE("a verdict in a word: how many failed, else how many are undecided, el
   using enum Verdict;
   CHECK(listOf({held, failed, undecided}, failed).summary() == "✗ 1 of 3 failed");
   CHECK(listOf({held, undecided}, undecided).summary() == "? 1 of 2 undecided");
-  CHECK(listOf({held, held}, held).summary() == "✓ 2 held");
+  CHECK(listOf({held, held}, held).summary() == "✓ 2 checks passed");
   // An invariant can be broken of which the scenario says nothing.
   CHECK(listOf({held}, failed).summary() == "✗ failed");
   CHECK(listOf({}, held).summary() == "○ no expectation");
@@ -59,7 +59,7 @@ expect: [{ invariants: nothing-lost }]
   const test::MadeRun run(path);
   const auto session = run.session();
   const ExpectationLine line = expectationsOf(*session, run_file::scenario_of(session->file())).lines.at(0);
-  CHECK(line.claim == "invariant nothing-lost");
+  CHECK(line.claim == "invariant “no lost writes”");
   CHECK(line.verdict == Verdict::failed);
   CHECK_THAT(line.figure, !Catch::Contains("nothing-lost"));
 }

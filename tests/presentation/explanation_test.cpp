@@ -11,7 +11,7 @@
 #include "presentation/cards/phrases.h"
 #include "presentation/claim/figures.h"
 #include "presentation/claim/framing.h"
-#include "run/captions.h"
+#include "kit/captions.h"
 #include "support/traced_run.h"
 
 namespace orrery::scene::explanation_tests {
@@ -173,7 +173,7 @@ TEST_CASE("explanations: a ring's headline names the messages that the two extre
   };
   CHECK_THAT(
       ExplainedRun(test::scenario_of("experiments/ring-election", {{"system.node.count", count}})).headline(30_ms),
-      Contains(fmt::format("take {:.0f} messages, and descending ones {:.0f}", messages_of("ascending"),
+      Contains(fmt::format("take {:.0f} messages, descending ones {:.0f}", messages_of("ascending"),
                            messages_of("descending"))));
 }
 
@@ -276,7 +276,7 @@ TEST_CASE("explanations: predictions agree with the closed formulas") {
   ExplainedRun breakers(
       test::scenario_of("experiments/half-open", {{"system.backend.error_rate", "50%"}, {"system.caller.count", "2"}}),
       2_s);
-  CHECK_THAT(breakers.headline(1900_ms), Contains("if 5 of its 10 probes fail, which has a chance of 62%"));
+  CHECK_THAT(breakers.headline(1900_ms), Contains("if 5 of 10 probes fail, with probability 62%"));
 }
 
 TEST_CASE("explanations: a card states the size and the direction of its clock's drift") {

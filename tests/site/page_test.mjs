@@ -152,7 +152,7 @@ variants: [{ id: one }, { id: two, set: { system.web.workers: 1 } }]\n`;
 
 test("the load slider reruns until something breaks, one Undo reverts it, and Compare says what changed", async t => {
   const user = await visit(t, linkTo(SERVICE)), usual = await user.ran();
-  await user.sees("#verdict", /All held/);
+  await user.sees("#verdict", /All checks passed/);
   const box = await (await user.page.$("#load")).boundingBox();
   await user.page.mouse.move(box.x + box.width * 0.2, box.y + 12);
   await user.page.mouse.down();
@@ -264,7 +264,7 @@ test("neither the verdict nor Find a failure reassures without a check", async t
   await user.sees("#batch", /No invariant was checked[^]*has no invariants/);
   await user.press("Close");
   await user.openFile("twice.yaml", SERVICE.replace("100ms", "20ms, retry: { max_attempts: 3 }").replace("workers: 2", "workers: 9, effects: true"));
-  await user.sees("#verdict", /⚠ All held, but the run repeats data/);
+  await user.sees("#verdict", /⚠ All checks passed, but the run repeats data/);
 });
 
 test("a link's text stays text, runs no program, and has limits", async t => {

@@ -24,7 +24,7 @@ namespace orrery::gui {
 
 BreakMenus::BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands, QWidget& room)
     : QObject(&room), session_(session), stage_(stage), commands_(commands), room_(room), duration_(lasts()) {
-  operate_ = makeAction(room, tr("Operate"), tr("Give an admin command or end a fault at the current time"),
+  operate_ = makeAction(room, tr("Admin command"), tr("Give an admin command or end a fault at the current time"),
                         {QKeySequence(Qt::Key_A)}, [this] {
                           auto* menu = new QMenu(&room_);
                           commands_.addAll(*menu);

@@ -208,7 +208,7 @@ QWidget* RunRoom::makeStageBox() {
   const QList<QAction*> following = makeRequestActions(*this, *stage_);
   playMenu_ << following;
   viewMenu_ << makeDiagramActions(*this, *stage_);
-  breaks->operate()->setIconText(tr("Operate"));
+  breaks->operate()->setIconText(tr("Admin"));
   breaks->cut()->setIconText(tr("Partition"));
   for (QAction* tool : {breaks->operate(), breaks->cut(), following.first(), explain_}) addTool(tool);
   return box;

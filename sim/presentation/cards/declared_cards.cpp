@@ -29,6 +29,7 @@ Text state_word(const CardInput& input, const NodeKind& kind, NodeId node) {
     standing = word->standing;
     state = {run_file::caption_of(input.file.info(), field, shown->value), picture::ink_of(standing),
              field.name == calls::kBreaker.name ? Fact::breaker : Fact::other};
+    if (field.text() == "membership" && state.text == "outside") state.text = "not in group";
   }
   return state;
 }

@@ -98,7 +98,8 @@ FaultPhrases link_fault_phrases(const run_file::RunFile& file, const gui::FaultS
                                      : from)};
   }
   if (verb == "delay")
-    return {fmt::format("Messages {} are delayed by {}", where, fault.option("by")),
+    return {phrase::fitting(fmt::format("Messages {} are delayed by {}", where, fault.option("by")),
+                            fmt::format("Messages {} are delayed", where)),
             {fmt::format("delayed, +{}", fault.option("by")), Ink::slow}};
   if (verb == "bandwidth")
     return {fmt::format("The bandwidth {} is only {}", where, fault.option("limit")),

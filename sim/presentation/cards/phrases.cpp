@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "patterns/aliases.h"
+
 namespace orrery::scene::phrase {
 
 std::string rate(double per_second) {
@@ -90,6 +92,82 @@ std::string spaced(std::string_view identifier) {
     previous = letter;
   }
   return text;
+}
+
+std::string timer(std::string_view name) {
+  static constexpr std::pair<std::string_view, std::string_view> kAwaited[] = {
+      {"acknowledge-due", "next acknowledgement"},
+      {"append_fsync", "next disk sync"},
+      {"arrival", "next request"},
+      {"autosave-due", "next autosave"},
+      {"backfill", "next backfill step"},
+      {"balancer_round", "next balancer round"},
+      {"breaker-due", "breaker's next change of state"},
+      {"bully-answer-due", "election answer timeout"},
+      {"capture-lag", "end of the replication lag"},
+      {"certificate-expiry", "certificate expiry"},
+      {"checkpoint-due", "next checkpoint"},
+      {"commitlog-sync", "next commit log sync"},
+      {"connect", "connect timeout"},
+      {"decided", "command's decision"},
+      {"delivery-due", "delivery deadline"},
+      {"facade-overhead", "end of the facade's work"},
+      {"failover-due", "failover check"},
+      {"fetch-late", "fetch timeout"},
+      {"gossip-round", "next gossip round"},
+      {"handled", "end of the event's processing"},
+      {"hedge", "end of the hedging delay"},
+      {"job-due", "job's next run"},
+      {"job-work", "end of the job"},
+      {"leader-silent", "leader timeout"},
+      {"no-news", "end of the long poll"},
+      {"outbox-due", "next outbox poll"},
+      {"overhead", "end of the proxy's work"},
+      {"projecting", "view update"},
+      {"quorum-late", "quorum timeout"},
+      {"readers-waited", "end of the long poll"},
+      {"relaying", "end of the relay's work"},
+      {"retry-due", "next retry"},
+      {"retry-pause", "next retry"},
+      {"ring-ack-due", "acknowledgement timeout"},
+      {"served", "end of the service time"},
+      {"step_worked", "end of the step"},
+      {"thought", "end of the think time"},
+      {"tls-handshake", "TLS handshake"},
+      {"worked-on", "end of the message's processing"},
+  };
+  for (const auto& [known, awaited] : kAwaited)
+    if (name == known) return std::string(awaited);
+  std::string words = spaced(name);
+  std::ranges::replace(words, '-', ' ');
+  const std::string last = words.substr(words.rfind(' ') + 1);
+  if (last == "timeout" || last == "deadline" || last == "timer") return words;
+  if (last == "heartbeat" || last == "keepalive" || last == "check" || last == "retry" || last == "renewal")
+    return "next " + words;
+  if (last == "backoff" || last == "delay" || last == "pause" || last == "interval") return "end of the " + words;
+  return "timer “" + words + "”";
+}
+
+std::string invariant(std::string_view id) {
+  const std::vector<const Alias*> plainer = aliases_of(NameCategory::invariant, id);
+  std::string words(plainer.empty() ? id : plainer.front()->spelling);
+  std::ranges::replace(words, '-', ' ');
+  return "“" + words + "”";
+}
+
+std::string with_plain_invariants(std::string text) {
+  constexpr std::string_view kBeforeId = "invariant ";
+  for (std::size_t at = text.find(kBeforeId); at != std::string::npos; at = text.find(kBeforeId, at)) {
+    at += kBeforeId.size();
+    const std::string id = text.substr(at, text.find_first_of(" ,.:;)", at) - at);
+    if (id.find('-') != std::string::npos) text.replace(at, id.size(), invariant(id));
+  }
+  return text;
+}
+
+std::string fitting(std::string full, std::string brief) {
+  constexpr std::ptrdiff_t kFittingWords = 20;
+  return std::ranges::count(full, ' ') < kFittingWords ? std::move(full) : std::move(brief);
 }
 
 }  // namespace orrery::scene::phrase

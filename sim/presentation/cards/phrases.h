@@ -25,5 +25,13 @@ std::string setting(std::string_view value);
 std::string uncapitalised(std::string label);
 // "RequestVote" and "request_vote" become "request vote". "CONNACK" stays.
 std::string spaced(std::string_view identifier);
+// What a timer waits for, to follow "the": "election timeout", "end of the think time", or else "timer “my tick”".
+std::string timer(std::string_view name);
+// The plainest spelling of an invariant, in quotes: "view-is-fold" becomes "“view matches source”".
+std::string invariant(std::string_view id);
+// The same for each hyphenated id that follows the word "invariant".
+std::string with_plain_invariants(std::string text);
+// `full` if it is short enough for a headline.
+std::string fitting(std::string full, std::string brief);
 
 }  // namespace orrery::scene::phrase

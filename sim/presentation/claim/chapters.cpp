@@ -24,6 +24,21 @@ std::string victims_name(const run_file::RunFile& file, const std::set<NodeId>& 
   return hit.size() == 1 ? nodes[index(*hit.begin())].name : fmt::format("{} nodes", hit.size());
 }
 
+// A command to a rollout is named after its effect on the route, and not after the controller that gets it.
+void name_route_command(const gui::FaultSpan& span, FaultBar& bar) {
+  const std::string route = span.option("route"), stage = span.option("state");
+  if (route.empty() || bar.tip != span.text) {
+    bar.label = bar.noun = "route change";
+    return;
+  }
+  bar.noun = stage.empty()        ? "resumed rollout"
+             : stage == "legacy"  ? "rollback"
+             : stage == "primary" ? "cutover"
+             : stage == "retired" ? "completed migration"
+                                  : stage + " release";
+  bar.label = fmt::format("{} of {}", bar.noun, route);
+}
+
 std::vector<Chapter> fault_chapters(const run_file::RunFile& file, const gui::Marks& marks) {
   const std::vector<FaultBar> bars = fault_bars(file, marks, Instant::max());
   if (bars.empty()) return {};
@@ -98,6 +113,7 @@ std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks
         hit.empty() || (verb != nullptr && verb->options != nullptr && verb->options->find("endpoint") != nullptr)
             ? bar.noun
             : fmt::format("{} {}", told, is_zone ? span.hitZone : victims_name(file, hit));
+    if (span.verb == name_id("set-route") || span.verb == name_id("release-route")) name_route_command(span, bar);
   }
   return bars;
 }

@@ -16,10 +16,10 @@ const RIVAL_DELAY_MS = 400;
 async function drawVerdict({ engine, order }, results, isComplete) {
   const { sentence, data, warning, expectsNothing, checks: [whole, ...checks] } = await engine.ask("verdict", { ...order, results });
   const waits = !isComplete && whole.verdict === "undecided";
-  const summary = whole.text[0].toUpperCase() + whole.text.slice(1);
+  const summary = (whole.text[0].toUpperCase() + whole.text.slice(1)).replace(/^All held/, "All checks passed");
   let badge = [whole.verdict, `${markOf(whole.verdict)} ${summary}`];
   if (whole.verdict === "held" && expectsNothing) badge = ["quiet", `○ ${summary}`];
-  if (whole.verdict === "held" && warning) badge = ["slow", `⚠ ${expectsNothing ? "No check failed" : "All held"}, but ${warning}`];
+  if (whole.verdict === "held" && warning) badge = ["slow", `⚠ ${expectsNothing ? "No check failed" : "All checks passed"}, but ${warning}`];
   if (waits) badge = ["quiet", "Running the other variants…"];
   element("verdict").className = badge[0];
   setText(element("verdict"), badge[1]);

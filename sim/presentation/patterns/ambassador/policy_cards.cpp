@@ -218,7 +218,7 @@ class PolicyCards final : public Contributor {
     content.settings[server->name].push_back({"can serve " + phrase::rate(capacity), Ink::text});
     content.conditions.push_back(
         {Condition::Rank::transition,
-         fmt::format("Random arrivals queue at {}, which is {} utilised. M/M/{} theory gives a mean latency of {}, "
+         fmt::format("Random arrivals queue at {}, {} utilised. M/M/{} predicts a mean latency of {}, "
                      "against {} at 50%",
                      server->name, phrase::percent(rate / capacity), workers, latency(rate / capacity), latency(0.5)),
          server->name});

@@ -199,9 +199,8 @@ class BreakerCards final : public Contributor {
     std::erase_if(content.conditions, [](const Condition& one) { return one.rank == Condition::Rank::failing; });
     content.conditions.push_back(
         {Condition::Rank::failing,
-         fmt::format(
-             "{} fails {} of calls at random. A breaker reopens if {} of its {} probes fail, which has a chance of {}",
-             link.to->name, phrase::percent(rate), failed, probes, phrase::percent(1 - closes)),
+         fmt::format("{} fails {} of calls at random. A breaker reopens if {} of {} probes fail, with probability {}",
+                     link.to->name, phrase::percent(rate), failed, probes, phrase::percent(1 - closes)),
          link.to->name});
   }
 
@@ -270,14 +269,19 @@ class BreakerCards final : public Contributor {
                  ? what + ", so not even a probe gets through"
                  : fmt::format("is {}, so calls get a fallback, except for a few probes",
                                phrase::spaced(breaker_state_text(worst.phase.state)));
-    if (worst.trips > 2 && !what.empty() && input_.marks.faults().empty())
-      what = fmt::format("has tripped {} times{}, and {}", worst.trips, error_rate_of(*link.to) > 0 ? " by chance" : "",
-                         what);
+    std::string brief = what.substr(0, what.find_first_of(",:"));
+    if (worst.trips > 2 && !what.empty() && input_.marks.faults().empty()) {
+      const std::string tripped =
+          fmt::format("has tripped {} times{}, and ", worst.trips, error_rate_of(*link.to) > 0 ? " by chance" : "");
+      what.insert(0, tripped);
+      brief.insert(0, tripped);
+    }
     const bool is_past = what.empty() && worst.opened != RecordId{};
     if (is_past) {
       const BreakerView then = view_of(link, worst.caller, endpoint, worst.opened);
       what = fmt::format("{} at {}, because {}. It is closed now", then.phase.countsProbes ? "reopened" : "opened",
                          phrase::duration(then.phase.change.time.since_start()), then.evidence());
+      brief = what.substr(0, what.find(',')) + ", and is closed now";
     }
     if (what.empty() && is_ignoring_slowness(worst, link.settings))
       what = "stays closed: calls are slow but do not fail";
@@ -300,7 +304,8 @@ class BreakerCards final : public Contributor {
         }))
       return;
     content.conditions.push_back({what.empty() ? Condition::Rank::steady : Condition::Rank::transition,
-                                  fmt::format("{} {}", name, what.empty() ? "is closed and lets calls through" : what),
+                                  what.empty() ? name + " is closed and lets calls through"
+                                               : phrase::fitting(name + " " + what, name + " " + brief),
                                   link.to->name, is_past, Fact::breaker});
   }
 

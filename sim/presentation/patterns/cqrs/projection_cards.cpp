@@ -306,17 +306,17 @@ struct ProjectionCards {
     const std::string rates =
         fmt::format("it can apply {}, and about {} arrive", phrase::rate(1 / each), phrase::rate(rate));
     const bool is_exponential = group.values.text("projection.time").starts_with("exponential") && rate * each < 1;
-    const std::string prediction = is_exponential ? ". An M/M/1 queue predicts a lag of " +
-                                                        phrase::duration(Duration::from_seconds(1 / (1 / each - rate)))
-                                                  : "";
+    const std::string detail = is_exponential ? ". An M/M/1 queue predicts a lag of " +
+                                                    phrase::duration(Duration::from_seconds(1 / (1 / each - rate)))
+                                              : ": " + rates;
     const bool has_restarted = out.frame.state.nodes[index(group.nodes[0])].since > Instant::start();
     out.say(Rank::transition, group,
             rate * each >= 1 ? fmt::format("{} falls behind: {}", name, rates)
             : static_cast<double>(behind) > rate || (has_restarted && lags(model.slowest(now)))
                 ? fmt::format("{} slowly works off {}: {}", name, counted(behind, "change"), rates)
             : has_restarted ? fmt::format("{} has caught up, using only its spare capacity: {}", name, rates)
-                            : fmt::format("{} is {} busy, so changes queue by chance: {}{}", name,
-                                          phrase::percent(rate * each), rates, prediction));
+                            : fmt::format("{} is {} busy, so changes queue by chance{}", name,
+                                          phrase::percent(rate * each), detail));
   }
 
   void say_progress() const {

@@ -121,8 +121,8 @@ void CandidateCards::describe(const GroupScene& scene) {
     scene.say_dated(Rank::steady, succession_.sentence(scene, leaders[0]));
   else if (const std::int64_t count = std::ssize(group_.nodes); is_kind(group_, "ring"))
     // Chang and Roberts, 1979, with one more lap for the announcement.
-    scene.say(Rank::steady, fmt::format("Each id travelled until it met a higher one, and {} won. Ascending ids would "
-                                        "take {} messages, and descending ones {}",
+    scene.say(Rank::steady, fmt::format("Each id travelled until it met a higher one; {} won. Ascending ids would "
+                                        "take {} messages, descending ones {}",
                                         scene.name(leaders[0]), 3 * count - 1, count * (count + 3) / 2));
   else
     scene.say(Rank::steady,
@@ -150,11 +150,14 @@ void CandidateCards::add_ranks(const GroupScene& scene, NodeSpan leaders) const 
     const auto running = std::ranges::count_if(group_.nodes, [&](NodeId other) { return scene.state(other).up; });
     const std::int64_t rank = lower - (std::ssize(group_.nodes) - running);
     scene.set_parts(
-        node, {Part{.label = std::move(text)}, Part{Part::Type::gauge,
-                                                    {fmt::format("id ranks {} of {}", running - rank + 1, running)},
-                                                    ratio(rank, running),
-                                                    {},
-                                                    system_.groups().size() > 1}});
+        node,
+        {Part{.label = std::move(text)},
+         Part{Part::Type::gauge,
+              {rank >= running ? "no higher id is up"
+                               : counted(running - rank, "higher id") + (running - rank == 1 ? " is up" : " are up")},
+              ratio(rank, running),
+              {},
+              system_.groups().size() > 1}});
   }
   if (!leaders.empty()) return;
   const bool is_electing = !scene.with_role(group_.nodes, election::kCandidate).empty();

@@ -176,20 +176,23 @@ class RaftCards final : public GroupCards {
     const bool is_over = marks_.inForce(scene.now).empty();
     scene.say(Rank::transition,
               fmt::format("At least {} of {} servers {} up and a quorum is {}, so only a leader's restart {} writes",
-                          set_size_ - 1, set_size_, is_over ? "were always" : "stay", set_size_ / 2 + 1,
+                          set_size_ - 1, set_size_, is_over ? "stayed" : "stay", set_size_ / 2 + 1,
                           is_over ? "paused" : "pauses"));
   }
 
   void describe(const GroupScene& scene) override {
     if (is_main_ && is_kind(group_, "raft")) say_rolling_restart(scene);
     const ElectionTimers timers = scene.timers(raft::kElectionTimeout);
+    std::vector<NodeId> stalled;
+    for (const gui::FaultSpan* fault : marks_.inForce(scene.now))
+      if (fault->verb == name_id("stall")) stalled.insert(stalled.end(), fault->hit.begin(), fault->hit.end());
     for (std::size_t n = 0; n < group_.nodes.size() / set_size_; ++n) {
       const RaftSet set(scene, model_, NodeSpan(group_.nodes).subspan(n * set_size_, set_size_), successions_[n],
                         timers);
       // A coordinator's own log would distract from what it stores for others.
       if (is_main_ || has_sets_) set.add_cards(has_clients_);
       if (is_main_) set.add_arrows(has_clients_);
-      set.add_conditions(is_main_);
+      set.add_conditions(is_main_, stalled);
       if (!has_sets_) scene.set_summary(group_, set.summary());
     }
   }

@@ -100,13 +100,13 @@ std::vector<NodeId> RaftSet::truncated_with(const Record& change) const {
 void RaftSet::add_aftermath(NodeId leader) const {
   const Record change = latest({raft::kChangeCommitted, raft::kSnapshotInstalled, raft::kLogTruncated}, nodes_);
   if (const Succession::Tenure tenure = succession_.tenure(leader, scene_.now); is(change, raft::kChangeCommitted))
-    scene_.say_dated(
-        Rank::steady,
-        fmt::format("{} {} at {}{}. Members change one at a time, so old and new majorities overlap",
-                    scene_.name(change.peer), is_member(change.peer) ? "joined" : "was removed", time_text(change.time),
-                    change.peer == tenure.predecessor && change.id < tenure.event
-                        ? fmt::format(" while it led, and {} took over", scene_.name(leader))
-                        : ""));
+    scene_.say_dated(Rank::steady,
+                     fmt::format("{} {} at {}{}", scene_.name(change.peer),
+                                 is_member(change.peer) ? "joined" : "was removed", time_text(change.time),
+                                 change.peer == tenure.predecessor && change.id < tenure.event
+                                     ? fmt::format(" while it led, and {} took over. Old and new majorities overlap",
+                                                   scene_.name(leader))
+                                     : ". Members change one at a time, so old and new majorities overlap"));
   if (change.id < succession_.tenure(leader, scene_.now).event) return;
   if (is(change, raft::kSnapshotInstalled))
     scene_.say(Rank::steady, fmt::format("{} recovered {} from a snapshot, because the leader had compacted its log",
@@ -116,7 +116,23 @@ void RaftSet::add_aftermath(NodeId leader) const {
                                          scene_.names(truncated_with(change)), entries_text(overwritten(change))));
 }
 
-void RaftSet::add_conditions(bool is_main) const {
+// A server whose disk is stalled acknowledges no entry, so it does not count toward a commit.
+void RaftSet::add_quorum(NodeSpan stalled) const {
+  const auto is_stalled = [&](NodeId node) { return std::ranges::count(stalled, node) > 0; };
+  std::vector<NodeId> storing = members_;
+  std::erase_if(storing, is_stalled);
+  const std::int64_t reached = scene_.reachable(foremost_, storing);
+  const NodeId predecessor = succession_.tenure(foremost_, scene_.now).predecessor;
+  const bool has_replaced_absentee = predecessor != kNoNode && scene_.reachable(foremost_, {&predecessor, 1}) == 0;
+  if (reached < majority())
+    scene_.say(Rank::transition, fmt::format("{} cannot commit: only {} of {} servers can store new entries",
+                                             scene_.name(foremost_), reached, members_.size()));
+  else if (reached < std::ssize(members_) && !has_replaced_absentee && !is_stalled(foremost_))
+    scene_.say(Rank::transition, fmt::format("{} can still commit with {} of {} servers", scene_.name(foremost_),
+                                             reached, members_.size()));
+}
+
+void RaftSet::add_conditions(bool is_main, NodeSpan stalled) const {
   const auto hears_it = [&](NodeId node) { return term(node) == term(foremost_) && is_heard_only(foremost_, node); };
   for (const NodeId leader : leaders_)
     if (leader == foremost_ && std::ranges::count_if(members_, hears_it) >= majority())
@@ -144,11 +160,7 @@ void RaftSet::add_conditions(bool is_main) const {
                                              scene_.name(foremost_), scene_.name(leaders_.back())));
   if (is_main) add_aftermath(foremost_);
   const NodeId predecessor = succession_.tenure(foremost_, scene_.now).predecessor;
-  const bool has_replaced_absentee = predecessor != kNoNode && scene_.reachable(foremost_, {&predecessor, 1}) == 0;
-  if (const std::int64_t reached = scene_.reachable(foremost_, members_);
-      is_main && reached < std::ssize(members_) && !has_replaced_absentee)
-    scene_.say(Rank::transition, fmt::format("{} can still commit with {} of {} servers", scene_.name(foremost_),
-                                             reached, members_.size()));
+  if (is_main) add_quorum(stalled);
   if (predecessor != kNoNode) return scene_.say_dated(Rank::steady, tenure_text(foremost_));
   if (!is_main) return;
   if (std::string text = tenure_text(foremost_); !text.empty()) return scene_.say(Rank::steady, std::move(text));

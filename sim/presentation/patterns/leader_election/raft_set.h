@@ -20,7 +20,8 @@ class RaftSet {
   // Without clients, a log has only one empty entry for each term, and the votes say more.
   void add_cards(bool has_clients) const;
   // `is_main`: the group is shown for its own sake, and not as a coordinator or a shard.
-  void add_conditions(bool is_main) const;
+  // `stalled`: the nodes whose disks complete no write.
+  void add_conditions(bool is_main, NodeSpan stalled) const;
   // Who sends heartbeats or entries to whom, or who has voted for whom.
   void add_arrows(bool has_clients) const;
   Card summary() const { return succession_.summary(scene_, leaders_); }
@@ -65,6 +66,7 @@ class RaftSet {
   Part leader_part(NodeId node) const;
   Text vote_text(NodeId node) const;
   void add_election() const;
+  void add_quorum(NodeSpan stalled) const;
   std::vector<NodeId> truncated_with(const Record& change) const;
   void add_aftermath(NodeId leader) const;
   // These are empty if there is nothing unusual to say.

@@ -248,7 +248,7 @@ struct ConsumerCards {
           crashes.push_back(crash);
     for (const Record& crash : crashes)
       if (out.frame.time - crash.time < session - group.values.duration("heartbeat"))
-        reason = fmt::format(", while it waits out the {} session that {} left behind", phrase::duration(session),
+        reason = fmt::format(", waiting out the {} session that {} left behind", phrase::duration(session),
                              crashes.size() == 1 ? out.name(crash.node) : "each crashed member");
     out.say(reason.empty() || formed == nullptr ? Rank::transition : Rank::failing, group,
             fmt::format("{} reads {} of {}{}", group.name,

@@ -209,8 +209,12 @@ bool TopicModel::follow_broker(const Record& record, Reader& reader) {
   if (is(pubsub::kHandedOut) || is(pubsub::kTakenBack)) {
     lease(reader, record.c, is(pubsub::kHandedOut) ? record.peer : kNoNode, record.id);
   } else if (is(pubsub::kOffsetCommitted)) {
-    if (const auto place = own_place(partition_in(record.b), offset_in(record.b)))
+    if (const auto place = own_place(partition_in(record.b), offset_in(record.b))) {
       reader.positions[partition_in(*place)].change(record.id).committed = offset_in(*place);
+      std::set<std::int64_t>& begun = unfinished_[{&reader, partition_in(*place)}];
+      begun.erase(begun.begin(), begun.lower_bound(*place));
+      count_unfinished(reader, partition_in(*place), record.id);
+    }
   } else if (is(pubsub::kSubscriptionCreated)) {
     reader.positions[0].set(record.id, {.next = record.a, .has_started = true});
   } else if (is(pubsub::kAcknowledged) || is(pubsub::kDeadLettered) || is(pubsub::kExpired) ||
@@ -248,21 +252,49 @@ bool TopicModel::follow_reader(const Record& record, Reader& reader) {
     // Without an offset, it starts at the end.
     std::optional<std::int64_t> place = own_place(record.a, std::max<std::int64_t>(0, record.c));
     if (place && record.c < 0) place = place_of(partition_in(*place), partitions_[partition_in(*place)].latest().end);
-    if (place && is_kind(*reader.group, "consumer")) move_to(reader, *place, record.id);
+    if (place && is_kind(*reader.group, "consumer")) {
+      unfinished_[{&reader, partition_in(*place)}].clear();
+      move_to(reader, *place, record.id);
+      count_unfinished(reader, partition_in(*place), record.id);
+    }
     return place.has_value();
   }
   if (is(pubsub::kMessageBegun)) {
     const std::optional<std::int64_t> place = own_place(partition_in(record.b), offset_in(record.b));
-    if (place) move_to(reader, in_progress_[record.node] = *place, record.id);
-    return place.has_value();
+    if (!place) return false;
+    move_to(reader, in_progress_[record.node] = *place, record.id);
+    if (is_kind(*reader.group, "consumer") && reader.group->linked(LinkType::publishes) != nullptr) {
+      std::set<std::int64_t>& begun = unfinished_[{&reader, partition_in(*place)}];
+      begun.erase(begun.lower_bound(*place), begun.end());  // these will be read again
+      begun.insert(*place);
+      count_unfinished(reader, partition_in(*place), record.id);
+    }
+    return true;
   }
   const bool ends_work = is(pubsub::kMessageDone) || is(pubsub::kResultPublished) || is(service::kEffectApplied) ||
                          is(pubsub::kDeadLettered);
   if (!ends_work) return follow_by_key(record, reader);
-  const auto work = in_progress_.extract(record.node);
-  if (!work.empty())
-    settle(reader, work.mapped(), is(pubsub::kDeadLettered) ? Fate::dead_lettered : Fate::processed, record.id);
-  return !work.empty();
+  std::optional<std::int64_t> ended;
+  if (is(pubsub::kMessageDone) || is(pubsub::kResultPublished))
+    ended = own_place(partition_in(record.b), offset_in(record.b));
+  if (ended && !unfinished_[{&reader, partition_in(*ended)}].contains(*ended)) ended.reset();
+  if (const auto work = in_progress_.find(record.node);
+      work != in_progress_.end() && (!ended || *ended == work->second)) {
+    ended = work->second;
+    in_progress_.erase(work);
+  }
+  if (!ended) return false;
+  settle(reader, *ended, is(pubsub::kDeadLettered) ? Fate::dead_lettered : Fate::processed, record.id);
+  unfinished_[{&reader, partition_in(*ended)}].erase(*ended);
+  count_unfinished(reader, partition_in(*ended), record.id);
+  return true;
+}
+
+void TopicModel::count_unfinished(Reader& reader, std::int32_t partition, RecordId event) {
+  const std::set<std::int64_t>& begun = unfinished_[{&reader, partition}];
+  const Position position = reader.positions[partition].latest();
+  const std::int64_t passed = std::ssize(begun) - (begun.contains(place_of(partition, position.next)) ? 1 : 0);
+  if (passed != position.unfinished) reader.positions[partition].change(event).unfinished = passed;
 }
 
 // A subscription that has deleted its acknowledged messages (c > 0) does not get them again.
@@ -305,6 +337,7 @@ void TopicModel::move_to(Reader& reader, std::int64_t place, RecordId event) {
   for (std::int64_t offset = before.next; before.has_started && offset < end; ++offset) {
     const std::int64_t passed = place_of(partition, offset);
     if (!stored_.contains(passed) || reader.fates[passed].latest() != Fate::pending) continue;
+    if (unfinished_[{&reader, partition}].contains(passed)) continue;
     reader.fates[passed].set(event, Fate::skipped);
     reader.skipped.add(event);
   }
@@ -338,8 +371,9 @@ std::int64_t TopicModel::lag(const Reader& reader, std::int32_t partition, Recor
   if (protocol_ == Protocol::sessions) return reader.queued.at(now);
   const Extent extent = value_at(partitions_, partition, now);
   const Position position = value_at(reader.positions, partition, now);
-  return std::max<std::int64_t>(
-      0, std::min(extent.end, extent.watermark) - std::max(extent.begin, position.next) - position.settled_ahead);
+  return position.unfinished +
+         std::max<std::int64_t>(0, std::min(extent.end, extent.watermark) - std::max(extent.begin, position.next) -
+                                       position.settled_ahead);
 }
 
 std::int64_t TopicModel::lag(const Reader& reader, RecordId now) const {

@@ -36,6 +36,7 @@ class TopicModel {
     std::int64_t settled_ahead = 0;  // messages from `next` on that need no processing any more
     std::int64_t committed = -1;     // -1: none
     bool has_started = false;
+    std::int64_t unfinished = 0;  // before `next`, but their results are not yet acknowledged
   };
   struct Reader {
     std::string name;
@@ -100,6 +101,7 @@ class TopicModel {
   void settle(Reader& reader, std::int64_t place, Fate fate, RecordId event);
   void lease(Reader& reader, std::int64_t offset, NodeId holder, RecordId event);
   void seek(Reader& reader, const Record& sought);
+  void count_unfinished(Reader& reader, std::int32_t partition, RecordId event);
   void move_to(Reader& reader, std::int64_t place, RecordId event);
   Reader* reader_of(NodeId node);
   // From the broker's numbering of partitions, which covers all its topics; nothing for another topic.
@@ -131,7 +133,9 @@ class TopicModel {
     std::int64_t version = 0;  // the highest that a view has applied
   };
   std::map<std::pair<const Reader*, std::int64_t>, KeyProgress> progress_by_key_;
-  std::map<NodeId, std::int64_t> in_progress_;                       // the place that a Kafka consumer works on
+  std::map<NodeId, std::int64_t> in_progress_;  // the place that a Kafka consumer works on
+  // By partition. A consumer that publishes begins further messages while it waits for acknowledgements.
+  std::map<std::pair<const Reader*, std::int32_t>, std::set<std::int64_t>> unfinished_;
   std::unordered_map<std::int64_t, std::int64_t> keys_;              // by operation
   std::map<std::pair<const Reader*, std::int64_t>, NodeId> leases_;  // by offset
 };

@@ -207,9 +207,8 @@ void add_obstacles(const ShardScene& scene, Card& map) {
                fmt::format("chunk {} is jumbo, one key of {} MB", n, jumbo.c), is_stuck ? Ink::refusing : Ink::text);
     if (is_stuck)
       scene.say(Rank::failing,
-                fmt::format(
-                    "Jumbo chunk {} is stuck on {}: it is one key of {} MB, too large to move and impossible to split",
-                    n, scene.name(chunk.owner), jumbo.c));
+                fmt::format("Jumbo chunk {} is stuck on {}: its single key of {} MB can be neither moved nor split", n,
+                            scene.name(chunk.owner), jumbo.c));
     else if (!exists(scene.latest({sharding::kShardGivenUp}, model.placer.nodes)))
       scene.say(Rank::transition,
                 fmt::format("Jumbo chunk {}, one key of {} MB, was stuck on {} until an operator forced its move", n,

@@ -214,7 +214,11 @@ class FacadeCards {
                                  : route.stage() == Stage::canary
                                      ? fmt::format("gets {} of the users", strangler::to_text(route.piece.step))
                                      : "gets all users"}});
-    for_each_card(route.service, frame, content, [&](Card& card, auto) {
+    for_each_card(route.service, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
+      // The stage is that of the whole service. A standby or follower keeps its role.
+      if (nodes.size() < route.service.nodes.size() && card.state.ink != Ink::in_charge &&
+          frame.state.nodes[index(nodes[0])].field(kRoleField.id()) != nullptr)
+        return;
       if (card.state.ink == Ink::quiet || card.state.ink == Ink::serving)
         card.state = route.stage() == Stage::legacy && !route.piece.isRollback ? Text{"new, unused"} : route.state();
       card.parts.insert(card.parts.begin(), parts.begin(), parts.end());
@@ -227,6 +231,7 @@ class FacadeCards {
     constexpr std::pair<std::string_view, Ink> kVerdicts[] = {
         {"undecided", Ink::undecided}, {"passed", Ink::good}, {"failed", Ink::refusing}};
     constexpr std::size_t kChecksShown = 7;
+    constexpr Duration kCheckIsCurrent = Duration::seconds(5);
     const auto checks = route.lane.checks.last(kChecksShown, frame.event);
     if (checks.empty() || (route.stage() >= Stage::primary && !route.piece.isRollback)) return;
     const Record& last = checks.back().value;
@@ -236,8 +241,11 @@ class FacadeCards {
     Part part{Part::Type::log};
     for (const auto& [event, check] : checks) {
       const auto& [verdict, ink] = kVerdicts[std::clamp<std::int64_t>(check.a, 0, 2)];
-      part.label.text =
-          fmt::format("check of /{} at {}: {}", route.lane.name, phrase::duration(check.time.since_start()), verdict);
+      const Duration age = frame.time - check.time;
+      part.label.text = age > kCheckIsCurrent
+                            ? fmt::format("/{} checked {} ago: {}", route.lane.name, phrase::duration(age), verdict)
+                            : fmt::format("check of /{} at {}: {}", route.lane.name,
+                                          phrase::duration(check.time.since_start()), verdict);
       part.items.push_back({.text = check.a == 0   ? "?"
                                     : check.a == 1 ? "✓"
                                                    : "✗",
@@ -310,8 +318,8 @@ class FacadeCards {
     const std::string& name = route.lane.name;
     const std::string subject = alike > 1 ? fmt::format("{} routes are", alike) : fmt::format("/{} is", name);
     if (route.piece.isRollback && route.total.toNew == 0 && route.total.differed > 0)
-      return fmt::format("{} rolled back before any user reached it: {} of its responses to shadow copies differed",
-                         subject, route.total.differed);
+      return fmt::format("{} rolled back before any user reached it: {} of its shadow responses differed", subject,
+                         route.total.differed);
     if (route.piece.isRollback)
       return fmt::format("{} rolled back{}{}{}", subject,
                          alike > 1 && !route.piece.reasonText().empty() ? " because of " + name : "",
