@@ -5,8 +5,8 @@
 #include <fmt/ranges.h>
 
 #include "explain/candidates.h"
+#include "findings/text.h"
 #include "run/fault_names.h"
-#include "run/findings_text.h"
 #include "scenario/faults/fault_plan.h"
 
 namespace orrery::explain {
@@ -70,9 +70,8 @@ class CauseSearch {
   // A few failures long after a fault can vanish with any change to the run.
   bool may_be_chance(const Fault& fault) const {
     const RunFinding& finding = inquiry_.finding;
-    const auto follows = [&](const Episode& one) { return std::ranges::count(one.faults, fault.id) > 0; };
-    return finding.total > 0 && inquiry_.amount < kBeyondChance && fault.verb != nullptr &&
-           std::ranges::none_of(finding.episodes, follows);
+    return finding.counts_requests() && inquiry_.amount < kBeyondChance && fault.verb != nullptr &&
+           std::ranges::count(finding.faults, fault.id) == 0;
   }
 
   void blame_faults(double nearly_gone) {
@@ -87,14 +86,15 @@ class CauseSearch {
     }
     // Where one removal ends the harm, a fault whose removal leaves some only made it worse.
     const auto leaves_some = [&](const Fault* fault) { return amount_without({fault}) > 0; };
-    if (inquiry_.finding.total > 0 && !std::ranges::all_of(needed, leaves_some)) std::erase_if(needed, leaves_some);
+    if (inquiry_.finding.counts_requests() && !std::ranges::all_of(needed, leaves_some))
+      std::erase_if(needed, leaves_some);
     for (const Fault* fault : needed)
       blame({fault}, may_be_chance(*fault) ? ", perhaps only by shifting the timing"
                      : needed.size() > 2   ? ", together with the other causes"
                      : needed.size() > 1   ? ", together with the other cause"
                                            : "");
     for (const Fault* fault : contributing)
-      if (!needed.empty() && std::ranges::count(needed, fault) == 0 && inquiry_.finding.total > 0 &&
+      if (!needed.empty() && std::ranges::count(needed, fault) == 0 && inquiry_.finding.counts_requests() &&
           inquiry_.amount - amount_without({fault}) >= std::max(20.0, (1 - kReduced) * inquiry_.amount))
         blame({fault}, kWorsening);
     for (const Fault* fault : all_)
@@ -120,11 +120,15 @@ class CauseSearch {
   }
 
   // What happens only with faults that make no difference is no part of the mechanism.
-  std::vector<std::string> shared_mechanism(const Faults& removed) {
+  std::vector<Reason> shared_mechanism(const Faults& removed) {
     if (removed.empty()) return inquiry_.finding.mechanism;
-    const RunFinding same = whole_harm(inquiry_.finding, reruns_.result({without(removed)})->findings);
-    std::vector<std::string> shared = inquiry_.finding.mechanism;
-    std::erase_if(shared, [&](const std::string& clause) { return std::ranges::count(same.mechanism, clause) == 0; });
+    const std::vector<RunFinding>& rerun = reruns_.result({without(removed)})->findings;
+    std::vector<Reason> shared = inquiry_.finding.mechanism;
+    std::erase_if(shared, [&](const Reason& reason) {
+      return std::ranges::none_of(rerun, [&](const RunFinding& one) {
+        return one.is_same_harm(inquiry_.finding) && std::ranges::count(one.mechanism, reason) > 0;
+      });
+    });
     return shared;
   }
 
@@ -153,7 +157,8 @@ class CauseSearch {
   // A fallback that gives way to a failure has not gone.
   double amount_without(const Faults& removed) {
     const RunResult* result = reruns_.result({without(removed)});
-    const RunFinding failures{Harm::failed_requests, inquiry_.finding.subject, "success_rate"};
+    const RunFinding failures{
+        .kind = Harm::failed_requests, .subject = inquiry_.finding.subject, .evidence = "success_rate"};
     const bool fails_instead = result != nullptr && is_absorbed(inquiry_.finding) &&
                                whole_harm(failures, result->findings).amount * kReduced >
                                    whole_harm(failures, reruns_.result()->findings).amount;
@@ -175,7 +180,7 @@ class CauseSearch {
     for (const Fault* fault : faults) {
       ids.push_back(fault->id);
       if (tells_masked && is_masked(fault))
-        removed = fmt::format("it and {}, which would then do harm of its own", fault_label(*fault));
+        removed = fmt::format("it and {}", fault_label(*fault));
       else if (labels.size() < kFaultsNamed)
         labels.push_back(fault_label(*fault));
       if (const auto* link = std::get_if<LinkSelector>(&fault->target)) {

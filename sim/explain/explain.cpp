@@ -7,10 +7,11 @@
 #include <nlohmann/json.hpp>
 
 #include "explain/inquiry.h"
+#include "findings/paths.h"
+#include "findings/text.h"
 #include "patterns/registry.h"
 #include "run/expectation_text.h"
 #include "run/fault_names.h"
-#include "run/findings_text.h"
 #include "text/json.h"
 
 namespace orrery::explain {
@@ -34,15 +35,18 @@ Inquiry inquiry_into(const RunFinding& finding, const Reruns& reruns) {
     sought = metric != nullptr && metric->harm < Harm::mechanism ? harms::of(metric->harm) : ~0U;
   }
   // Stale reads and backlogs often follow from another harm, whose remedies are run anyway.
-  if (finding.total == 0 && !is_of_data(finding.kind))
+  if (!finding.counts_requests() && !is_of_data(finding.kind))
     for (const RunFinding& other : reruns.result()->findings)
       if (is_notable(other)) sought |= harms::of(other.kind);
   Inquiry inquiry{{finding, dated_text(worded)}, sought};
+  for (const RunFinding& other : reruns.result()->findings)
+    if (other.is_same_harm(finding)) inquiry.parts.push_back(other);
   const GroupSpec* subject = system.find(finding.subject);
-  inquiry.focus = {system.find(finding.blamed), system.find(finding.saturated), finding.total > 0 ? nullptr : subject};
+  inquiry.focus = {system.find(finding.blamed), system.find(finding.saturated),
+                   finding.counts_requests() ? nullptr : subject};
   // Data also depends on those who write it, through any number of stores and brokers.
   for (const GroupSpec& group : system.groups())
-    if (subject == nullptr || finding.total == 0 || depends_on(*subject, &group)) inquiry.path.insert(&group);
+    if (subject == nullptr || !finding.counts_requests() || depends_on(*subject, &group)) inquiry.path.insert(&group);
   return inquiry;
 }
 
@@ -92,9 +96,10 @@ std::vector<Overrides> causes_of(const Inquiry& inquiry) {
 
 // The same client suffers again after the first harm is over, and for another reason.
 bool is_aftermath(const RunFinding& later, const RunFinding& first) {
-  return later.subject == first.subject && later.total > 0 && later.amount > first.amount && !first.episodes.empty() &&
-         !later.episodes.empty() && later.episodes.front().begin >= first.episodes.back().last &&
-         !later.mechanism.empty() && later.mechanism != first.mechanism;
+  return later.subject == first.subject && later.counts_requests() && later.amount > first.amount &&
+         !first.episodes.empty() && !later.episodes.empty() &&
+         later.episodes.front().begin >= first.episodes.back().last && !later.mechanism.empty() &&
+         later.mechanism != first.mechanism;
 }
 
 // Faults that were survived, then the fallbacks and rollbacks with their causes. They need no remedy.
@@ -115,7 +120,7 @@ void note_applied_writes(std::vector<Inquiry>& inquiries, const RunResult& resul
   constexpr std::int64_t kInFlight = 5;  // so many may just await their answer when the run ends
   for (const DataAccount& account : result.data.accounts) {
     const auto failures = std::ranges::find_if(inquiries, [&](const Inquiry& one) {
-      return one.finding.kind == Harm::failed_requests && one.finding.total > 0 && !one.finding.is_declined &&
+      return one.finding.kind == Harm::failed_requests && one.finding.counts_requests() && !one.finding.is_declined &&
              std::ranges::count(one.path, account.group, &GroupSpec::name) > 0;
     });
     if (failures == inquiries.end()) continue;
@@ -151,13 +156,7 @@ std::string suspect_text(const RunFinding& finding) {
   return fmt::format("{} {} ({})", finding.blamed, finding.risk, finding.setting);
 }
 
-bool depends_on(const GroupSpec& from, const GroupSpec* to) {
-  std::vector<const GroupSpec*> reached{&from};
-  for (std::size_t i = 0; i < reached.size(); ++i)
-    for (const Link& link : reached[i]->links)
-      if (std::ranges::count(reached, link.to) == 0) reached.push_back(link.to);
-  return std::ranges::count(reached, to) > 0;
-}
+bool depends_on(const GroupSpec& from, const GroupSpec* to) { return findings::dependencies_of(from).contains(to); }
 
 tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const Request& request) {
   const ParsedScenario parsed(text);
@@ -195,7 +194,7 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
       for (const RunFinding& one : result->findings)
         if ((one.is_minor && one.kind == Harm::failed_requests) ||
             (inquiries.empty() && one.kind != Harm::high_latency && !is_absorbed(one) && one.part <= 1))
-          minor.push_back(finding_text(one));
+          minor.push_back(headline_text(one));
     }
     if (const auto& error = reruns.error()) return tl::unexpected(*error);
     is_undecided = is_undecided || result == nullptr || verdict_of(*result) == Verdict::undecided;
@@ -203,7 +202,7 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
     if (!inquiries.empty() || report.is_cut_short) break;
   }
   report.summary = closing_text(report, request, is_undecided, !minor.empty());
-  if (!minor.empty()) report.summary += fmt::format(" Also: {}.", fmt::join(minor, "; "));
+  if (!minor.empty()) report.summary += fmt::format(" {}", fmt::join(minor, " "));
   return report;
 }
 

@@ -11,8 +11,8 @@
 
 #include <tl/expected.hpp>
 
+#include "findings/finding.h"
 #include "run/launch.h"
-#include "run/run_finding.h"
 #include "scenario/loader.h"
 
 namespace orrery::explain {

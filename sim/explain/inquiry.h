@@ -14,7 +14,8 @@ struct Inquiry : Explained {
   bool is_secondary = false;  // an expectation or a milder effect of an earlier cause; it gets a shorter search
   // A harm that is a finding only above a threshold is compared by this figure of RunResult::told.
   std::optional<std::size_t> gauge = {};
-  double amount = finding.amount;  // as amount_in gives it for the unchanged run
+  std::vector<RunFinding> parts = {};  // all findings of the same harm
+  double amount = finding.amount;      // as amount_in gives it for the unchanged run
 };
 
 // Of the harm, in the finding's period. Without a result, or if the run cannot decide the check, it is unchanged.

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "explain/candidates.h"
+#include "findings/text.h"
+#include "kit/captions.h"
 #include "patterns/registry.h"
-#include "run/captions.h"
-#include "run/findings_text.h"
 
 namespace orrery::explain {
 
@@ -171,11 +171,14 @@ class RemedySearch {
     const RunFinding& finding = inquiry_.finding;
     const RunResult* result = reruns_.result({candidate.overrides});
     if (result == nullptr) return 1;
-    const RunFinding failures{Harm::failed_requests, finding.subject, "success_rate", 0, 0, 0,
-                              finding.from,          finding.until};
+    const RunFinding failures{.kind = Harm::failed_requests,
+                              .subject = finding.subject,
+                              .evidence = "success_rate",
+                              .from = finding.from,
+                              .until = finding.until};
     const double added =
         requests_in_period(failures, result->findings) - requests_in_period(failures, reruns_.result()->findings);
-    const bool can_fail = finding.total > 0 && (finding.kind != Harm::failed_requests || finding.is_declined);
+    const bool can_fail = finding.counts_requests() && (finding.kind != Harm::failed_requests || finding.is_declined);
     return amount_in(inquiry_, result) / inquiry_.amount + (can_fail ? std::max(0.0, added) / finding.amount : 0);
   }
 
@@ -213,7 +216,7 @@ class RemedySearch {
     for (const RunFinding& other : changed.findings)
       if (const RunFinding rest = whole_harm(other, changed.findings);
           line.amount == 0 && other.kind == inquiry_.finding.kind && other.subject != inquiry_.finding.subject &&
-          other.total > 0 && other.part <= 1 && is_notable(other) &&
+          other.counts_requests() && other.part <= 1 && is_notable(other) &&
           rest.amount <= kWorse * whole_harm(other, reruns_.result()->findings).amount)
         line.adds.push_back("still " + harm_text(rest));
     return line;

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "explain/inquiry.h"
+#include "kit/captions.h"
 #include "patterns/presets.h"
 #include "patterns/registry.h"
-#include "run/captions.h"
 #include "run/run.h"
 #include "text/shell_word.h"
 
@@ -43,15 +43,16 @@ std::string outcome_text(const Inquiry& inquiry, const RunResult& result) {
   const bool is_count = finding.kind == Harm::violation || !finding.profile.empty();
   const MetricUnit unit = is_count ? MetricUnit::count : find_metric(finding.evidence)->unit;
   const std::string now = short_figure(unit, amount), before = short_figure(unit, inquiry.amount);
-  const std::string fate = finding.kind == Harm::lost_data                              ? " lost"
-                           : finding.kind == Harm::repeated_data                        ? " repeated"
-                           : finding.kind == Harm::overdue_requests                     ? " overdue"
-                           : finding.kind == Harm::failed_requests && finding.total > 0 ? " failed"
-                                                                                        : "";
+  const std::string fate = finding.kind == Harm::lost_data                                      ? " lost"
+                           : finding.kind == Harm::repeated_data                                ? " repeated"
+                           : finding.kind == Harm::overdue_requests                             ? " slow"
+                           : finding.kind == Harm::failed_requests && finding.counts_requests() ? " failed"
+                                                                                                : "";
   std::string text = amount == 0     ? "none" + fate
                      : now == before ? "still " + now + fate
                                      : now + fate + " instead of " + before;
   if (finding.kind == Harm::high_latency) return text + " (p90 latency in this period)";
+  if (finding.part > 0 && !finding.profile.empty()) return text + " in this incident";
   return finding.covers(Instant::start()) && finding.covers(result.end) ? text : text + " in this period";
 }
 
@@ -80,6 +81,7 @@ RunBody Reruns::body_of(const Trial& trial, const Scenario& changed) const {
     RunRequest request;
     request.seed = report_.seed + trial.seed_offset;
     request.outline = &outline;
+    if (changed.run_for <= kWriteHistoryMax) request.detail = RunDetail::findings;
     return run_scenario(changed, request);
   };
 }
@@ -155,7 +157,7 @@ double amount_in(const Inquiry& inquiry, const RunResult* result) {
   const RunFinding& finding = inquiry.finding;
   if (result == nullptr) return inquiry.amount;
   if (inquiry.gauge) return result->told[*inquiry.gauge].figure.value_or(inquiry.amount);
-  if (!finding.profile.empty()) return requests_in_period(finding, result->findings);
+  if (!finding.profile.empty()) return requests_in_rerun(finding, inquiry.parts, result->findings);
   if (const double amount = whole_harm(finding, result->findings).amount; amount > 0) return amount;
   if (finding.kind == Harm::missed_expectation) return check_in(finding, *result).verdict == Verdict::held ? 0 : 1;
   if (finding.kind != Harm::violation) return 0;

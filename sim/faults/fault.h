@@ -30,6 +30,9 @@ struct FaultSchedule {
 
 enum class FaultTarget : std::uint8_t { nodes, link };
 
+// What a fault does to a call that meets it. Findings use it to match a request's evidence with a fault.
+enum class FaultImpact : std::uint8_t { indirect, stops, cuts, fails, slows, loads };
+
 // Undoes what one strike of a fault has done; empty where there is nothing to undo.
 using FaultUndo = std::function<void()>;
 
@@ -40,9 +43,11 @@ struct FaultVerb {
   Name name;
   struct Told {
     std::string_view noun, preposition;
+    std::string_view past = {};  // a clause for a finding: "{} crashed". It begins with {} or "the"
     bool empty() const { return noun.empty(); }
     std::string text() const { return empty() ? "" : std::string(noun) + " " + std::string(preposition); }
   } told = {};  // in the story, before whom it hits: "crash of"; empty: as an order
+  FaultImpact impact = FaultImpact::indirect;
   FaultTarget target;
   bool lasting;  // false: it strikes and is over (`for` and `during` make no sense)
   const Parameters* options;
@@ -78,6 +83,11 @@ const FaultVerb* find_general_verb(NameId name);  // nullptr where there is none
 inline constexpr Name kDriftVerb{"drift"}, kIsolateVerb{"isolate"}, kStartVerb{"start"};
 
 inline bool is_admin_command(const FaultVerb& verb) { return verb.order != Name() || verb.needs_configuration; }
+
+// "clock drift"; an admin command goes by its name.
+inline std::string noun_of(const FaultVerb& verb) {
+  return verb.told.empty() ? std::string(verb.name.text()) + " command" : std::string(verb.told.noun);
+}
 
 struct Fault {
   std::string id;  // given, or "fault-1", "fault-2" ... in the order of the file

@@ -100,6 +100,8 @@ struct Metric {
   Caption caption = {};
   // A group's figure, or the maximum of its samples, is a finding of this kind if it exceeds `harmless`.
   Harm harm = Harm::none;
+  // That finding as a clause (kit/phrase_text.h). It begins with {group}, {amount} or "the".
+  std::string_view finding = {};
   double harmless = 0;
   bool is_safety = false;  // it counts incorrect behaviour, although its `harm` is not one of data
 };

@@ -24,16 +24,18 @@ struct Explanation {
   std::string_view first;    // the scenario to begin with: "circuit-breaker/first-trip"
 };
 
-// An event that can tell how a harm came about (run/mechanism_watch.h).
+// An event that can tell how a harm came about (findings/clues.h).
 struct Clue {
-  enum Stage : std::uint8_t { origin, overload, failure, reaction, recovery };
+  // The event of a `refusal` ends an attempt, and has the operation's number in a. A `queue` is a field with the number
+  // of waiting requests. Both are evidence of single requests. The other stages are circumstances of an incident.
+  enum Stage : std::uint8_t { origin, refusal, failure, queue, reaction, recovery };
 
   Name event;
   Stage stage = origin;
   unsigned explains = 0;  // a set of harms
-  // A clause in the past tense that one such event makes true; see run/phrase_text.h. {node}, {peer}, {a}, {b} and
+  // A clause in the past tense that one such event makes true; see kit/phrase_text.h. {node}, {peer}, {a}, {b} and
   // {time} are those of one event, and {duration} is its a. {group} and {target} are the groups of its node and peer.
-  // {nodes} and {peers} are those of all such events. {when} is "at 3 s", or "only at 3 s" late in the harm.
+  // {nodes} and {peers} are those of all such events. findings/clauses.cpp has the other gaps.
   std::string_view told;
   bool (*counts)(const Record&) = nullptr;  // nullptr: every such event
 };

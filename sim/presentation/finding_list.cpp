@@ -1,16 +1,15 @@
 #include "presentation/finding_list.h"
 
-#include "run/findings_text.h"
+#include "findings/text.h"
 
 namespace orrery::gui {
 
 std::vector<ListedFinding> listed_findings(const RunResult& result, const FaultNames& faults) {
   std::vector<ListedFinding> list;
   for (const RunFinding& one : result.findings) {
-    const std::string text = finding_text(one);
-    list.push_back({one, one.kind == Harm::missed_expectation ? faults.claim(text) : text, suspicion_text(one)});
-    if (const Episode* main = one.largest_episode())
-      list.back().begin = (2 * static_cast<double>(main->amount) < one.amount ? one.episodes.front() : *main).begin;
+    const bool is_missed = one.kind == Harm::missed_expectation;
+    list.push_back({one, is_missed ? faults.claim(harm_text(one)) : headline_text(one), is_missed ? "" : one.why});
+    if (!one.episodes.empty()) list.back().begin = one.episodes.front().begin;
   }
   return list;
 }

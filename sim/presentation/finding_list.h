@@ -12,8 +12,8 @@ namespace orrery::gui {
 
 struct ListedFinding {
   RunFinding finding = {};
-  std::string text = {}, suspicion = {};
-  std::optional<Instant> begin = {};  // of the episode with at least half of the harm, or else of the first
+  std::string text = {}, suspicion = {};  // the headline, and the sentence of mechanism
+  std::optional<Instant> begin = {};
 };
 
 std::vector<ListedFinding> listed_findings(const RunResult& result, const FaultNames& faults);

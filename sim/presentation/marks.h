@@ -13,7 +13,7 @@
 #include "core/observed.h"
 #include "core/record.h"
 #include "core/time.h"
-#include "run/run_finding.h"
+#include "findings/finding.h"
 
 namespace orrery::run_file {
 class RunFile;

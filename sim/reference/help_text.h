@@ -20,7 +20,7 @@ std::string_view section_role(const language::Section& section);
 std::string_view duration_help(const FaultVerb& fault);
 // "a duration"
 std::string_view unit_help(MetricUnit unit);
-// A narration phrase (run/phrase_text.h) with placeholders: "has (joined | left) the ring, which has N nodes".
+// A narration phrase (kit/phrase_text.h) with placeholders: "has (joined | left) the ring, which has N nodes".
 std::string phrase_outline(std::string_view phrase);
 
 }  // namespace orrery::reference

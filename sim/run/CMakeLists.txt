@@ -1,5 +1,5 @@
 orrery_library(run warm
-  LINKS orrery_core orrery_faults orrery_scenario nlohmann_json::nlohmann_json
+  LINKS orrery_core orrery_faults orrery_findings orrery_scenario nlohmann_json::nlohmann_json
   PRIVATE_LINKS orrery_engine orrery_ledger PkgConfig::xxhash)
 
 if(EMSCRIPTEN)

@@ -10,10 +10,6 @@
 
 namespace orrery {
 
-std::string noun_of(const FaultVerb& verb) {
-  return verb.told.empty() ? fmt::format("{} command", verb.name.text()) : std::string(verb.told.noun);
-}
-
 namespace {
 
 std::string fault_time(const Fault& fault) {

@@ -12,9 +12,6 @@
 
 namespace orrery {
 
-// "clock drift"; an admin command goes by its name.
-std::string noun_of(const FaultVerb& verb);
-
 class FaultNames {
  public:
   FaultNames() = default;

@@ -63,23 +63,27 @@ void Invariants::on_start(const RunInfo& info) {
 
 void Invariants::on_batch(const RecordBatch& batch) {
   if (bundles_.empty()) return;
-  const auto give = [this](std::uint32_t position, const Record& record) {
-    Bundle& bundle = bundles_[position];
-    if (is_traffic(record.kind) && !bundle.reads_traffic) return;
-    if (record.kind == RecordKind::invoked && bundle.origins.position(record.node) &&
-        std::ranges::none_of(bundle.observers, [&](const Observer& observer) { return selects(observer, record); }))
-      return;
+  const auto give = [this](Bundle& bundle, const Record& record) {
     bundle.records.push_back(record);
     if (bundle.records.size() == kHandedOver) hand_over(bundle);
   };
+  const auto is_foreign = [](const Bundle& bundle, const Record& invoked) {
+    return bundle.origins.position(invoked.node) &&
+           std::ranges::none_of(bundle.observers, [&](const Observer& observer) { return selects(observer, invoked); });
+  };
   for (const Record& record : batch.records) {
+    const bool is_for_all = !is_traffic(record.kind), is_invoked = record.kind == RecordKind::invoked;
     if (index(record.node) < bundles_of_.size()) {
-      for (const std::uint32_t position : bundles_of_[index(record.node)]) give(position, record);
+      for (const std::uint32_t position : bundles_of_[index(record.node)])
+        if (Bundle& bundle = bundles_[position];
+            (is_for_all || bundle.reads_traffic) && !(is_invoked && is_foreign(bundle, record)))
+          give(bundle, record);
     } else {
       const auto described = std::ranges::find(batch.descriptions, record.id, &RecordBatch::Described::record);
-      if (described != batch.descriptions.end())
-        for (Bundle& bundle : bundles_) bundle.faults.push_back(*described);
-      for (std::uint32_t position = 0; position < bundles_.size(); ++position) give(position, record);
+      for (Bundle& bundle : bundles_) {
+        if (described != batch.descriptions.end()) bundle.faults.push_back(*described);
+        if (is_for_all || bundle.reads_traffic) give(bundle, record);
+      }
     }
   }
 }

@@ -16,21 +16,6 @@
 
 namespace orrery {
 
-namespace {
-
-std::string bytes_text(double bytes) {
-  struct Unit {
-    double bytes;
-    const char* symbol;
-  };
-  constexpr Unit kUnits[] = {{1e9, "GB"}, {1e6, "MB"}, {1e3, "kB"}};
-  for (const Unit& unit : kUnits)
-    if (std::fabs(bytes) >= unit.bytes) return fmt::format("{:.2f} {}", bytes / unit.bytes, unit.symbol);
-  return fmt::format("{:.0f} B", bytes);
-}
-
-}  // namespace
-
 Metrics::Metrics(std::size_t node_count, const std::vector<MetricQuery>& queries) {
   for (const MetricQuery& query : queries) {
     const Measure* measure = &measure_for(query, node_count);
@@ -46,7 +31,8 @@ Metrics::Metrics(std::size_t node_count, const std::vector<MetricQuery>& queries
 
 Measure& Metrics::measure_for(const MetricQuery& query, std::size_t node_count) {
   const MetricFamily& family = family_of(*query.metric);
-  auto& known = measures_[{&family, query.window.begin, query.window.end, query.nodes, query.link, query.operation}];
+  auto& known = measures_[{&family, query.window.begin, query.window.end, query.window.is_sliding, query.nodes,
+                           query.link, query.operation}];
   if (known != nullptr) return *known;
   NodeSet nodes(node_count, query.nodes);
   known = family.make != nullptr ? family.make(std::move(nodes), query.window, family.metrics)
@@ -132,6 +118,14 @@ void Metrics::slide_to(Instant begin) {
   for (const auto& [subject, measure] : measures_) measure->slide_to(begin);
 }
 
+void Metrics::poll(Instant begin, Instant end) {
+  for (const auto& [subject, measure] : measures_) {
+    if (!measure->window().is_sliding) continue;
+    measure->slide_to(begin);
+    measure->finish(end);
+  }
+}
+
 void Metrics::read(const DataReport& data) {
   for (const auto& [subject, measure] : measures_) {
     if (auto* reader = dynamic_cast<DataMeasure*>(measure.get())) reader->read(data);
@@ -162,22 +156,6 @@ std::optional<FigureRange> Metrics::range(std::size_t query) const {
 
 std::string left_out_text(double share) {
   return share > 0 ? fmt::format("without the {:.0f}% that failed", std::min(99.0, 100 * share)) : "";
-}
-
-std::string figure_text(MetricUnit unit, std::optional<double> figure) {
-  if (!figure) return "-";
-  if (std::isinf(*figure)) return std::string(kNever);
-  if (unit == MetricUnit::duration && *figure == 0) return "0 s";
-  switch (unit) {
-    case MetricUnit::count: return fmt::format("{:.0f}", *figure);
-    case MetricUnit::duration: return to_text(Duration::nanoseconds(std::llround(*figure)));
-    case MetricUnit::bytes: return bytes_text(*figure);
-    // Cut, not rounded: only what is whole reads as 100%.
-    case MetricUnit::percent: return fmt::format("{:.2f}%", std::floor(*figure * 1e4 + 1e-6) / 100);
-    case MetricUnit::ratio: return fmt::format("{:.2f}", *figure);
-    case MetricUnit::rate: return fmt::format("{:.1f}/s", *figure);
-  }
-  check_failed("a unit of metrics", __FILE__, __LINE__);
 }
 
 }  // namespace orrery

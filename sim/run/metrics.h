@@ -10,6 +10,7 @@
 
 #include "core/flat_table.h"
 #include "core/sink.h"
+#include "kit/captions.h"
 #include "kit/measure.h"
 #include "kit/metric.h"
 #include "services/metrics/figure_range.h"
@@ -29,8 +30,6 @@ struct MetricQuery {
   bool is_bounded = false;     // a bound may judge the figure, so it needs Metrics::range
 };
 
-inline constexpr double kNoticeableShare = 0.01;
-
 class Metrics final : public Sink {
  public:
   Metrics(std::size_t node_count, const std::vector<MetricQuery>& queries);
@@ -44,6 +43,8 @@ class Metrics final : public Sink {
   void on_finish(Instant end) override;
   // Moves the beginning of every query's window forward. Requires Window::is_sliding, and metrics that a guard accepts.
   void slide_to(Instant begin);
+  // Brings only the queries with a sliding window up to `end`, and lets that window start at `begin`.
+  void poll(Instant begin, Instant end);
 
   // After the run, for the metrics that the ledger counts.
   void read(const DataReport& data);
@@ -77,8 +78,8 @@ class Metrics final : public Sink {
   void tell_of_fault(const Record& record, const RecordBatch& batch);
   Measure& measure_for(const MetricQuery& query, std::size_t node_count);
 
-  // What the queries of one measure have in common: the family, the window's two ends, nodes, link and operation.
-  using Subject = std::tuple<const MetricFamily*, Instant, Instant, std::vector<NodeId>, std::string, NameId>;
+  // What the queries of one measure have in common: the family, the window, nodes, link and operation.
+  using Subject = std::tuple<const MetricFamily*, Instant, Instant, bool, std::vector<NodeId>, std::string, NameId>;
   std::map<Subject, std::unique_ptr<Measure>> measures_;
   std::vector<Question> questions_;
   std::unique_ptr<Measure> open_requests_;  // an OpenRequests, if some question has a range
@@ -92,12 +93,7 @@ class Metrics final : public Sink {
   bool reads_traffic_ = false;
 };
 
-// What figure_text says of an infinite duration: what was waited for has not come.
-inline constexpr std::string_view kNever = "never";
-
 // "without the 12% that failed"; empty for 0.
 std::string left_out_text(double share);
-// "231 ms", "12", "99.95%", "1.20 MB": a figure as a reader wants it, `-` where there is none.
-std::string figure_text(MetricUnit unit, std::optional<double> figure);
 
 }  // namespace orrery

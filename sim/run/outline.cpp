@@ -182,6 +182,27 @@ Outline outline_of(std::span<const Scenario> scenarios) {
   return outline;
 }
 
+// Variants with the same figures share a line. The sentences after the last figure hold for all, and stand once.
+static std::string variants_sentences(Sentence sentence, std::span<const RunResult> results) {
+  std::string shared;
+  if (const std::size_t stop = sentence.texts.back().find(". "); stop != std::string::npos) {
+    shared = "\n" + sentence.texts.back().substr(stop + 2);
+    sentence.texts.back().resize(stop + 1);
+  }
+  std::vector<std::pair<std::string, std::string>> lines;  // the variants and their text
+  for (const RunResult& result : results) {
+    const std::string own = completed(sentence, {&result, 1});
+    const auto same = std::ranges::find(lines, own, [](const auto& line) { return line.second; });
+    if (same == lines.end())
+      lines.emplace_back(result.variant, own);
+    else
+      same->first += ", " + result.variant;
+  }
+  std::string text;
+  for (const auto& [variants, own] : lines) text += fmt::format("{}{}: {}", text.empty() ? "" : "\n", variants, own);
+  return text + shared;
+}
+
 std::string sentence_text(const Sentence& written, std::span<const RunResult> results, bool other_checks_held,
                           const FaultNames& faults) {
   const bool names_variants = std::any_of(written.figures.begin(), written.figures.end(),
@@ -191,10 +212,7 @@ std::string sentence_text(const Sentence& written, std::span<const RunResult> re
                                 : figures_only(written.figures, names_variants && results.size() > 1, faults);
   if (sentence.texts.empty()) return {};
   if (names_variants || results.size() == 1 || sentence.figures.empty()) return completed(sentence, results);
-  std::string text;
-  for (const RunResult& result : results)
-    text += fmt::format("{}{}: {}", text.empty() ? "" : "\n", result.variant, completed(sentence, {&result, 1}));
-  return text;
+  return variants_sentences(sentence, results);
 }
 
 std::string joined_sentence_text(const Sentence& sentence, std::span<const RunResult> alone) {

@@ -10,8 +10,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "kit/captions.h"
 #include "patterns/registry.h"
-#include "run/captions.h"
 #include "run/text_table.h"
 
 namespace orrery {

@@ -10,7 +10,7 @@
 #include "kit/story_clock.h"
 #include "run/comparisons.h"
 #include "run/expectation_text.h"
-#include "run/findings_text.h"
+#include "findings/text.h"
 #include "run/report_data.h"
 #include "run/report_phases.h"
 #include "run/text_table.h"
@@ -24,7 +24,7 @@ constexpr std::size_t kJudgedColumn = kVerdictColumn + 11;
 constexpr std::size_t kTopicLines = 11;        // a few figures, not all that there are
 constexpr std::size_t kJudgedLinesLeast = 10;  // before the figures may take the rest
 constexpr std::size_t kHeldLines = 5;          // if those that held need more, they are only counted
-constexpr std::size_t kFindingLines = 8;       // no further finding begins after so many
+constexpr std::size_t kFindingLines = 10;      // no further finding begins after so many
 
 std::size_t line_count(std::string_view text) {
   return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
@@ -174,16 +174,16 @@ std::string fingerprint_line(std::span<const RunResult> results, const Page& pag
                      hanging(fmt::format("{}  ({})", prints, run), 13, {page.width, true}));
 }
 
-std::string finding_with_evidence(const RunFinding& finding, bool tells_mechanism) {
-  std::string text = finding_text(finding);
-  if (tells_mechanism && !finding.mechanism.empty()) text += ": " + mechanism_text(finding, 0);
-  if (const std::string suspicion = suspicion_text(finding); !suspicion.empty())
-    text += fmt::format("; {}{}", suspicion, finding.setting.empty() ? "" : " (" + finding.setting + ")");
-  if (!is_of_data(finding.kind) && finding.kind != Harm::violation) return text;
-  // An unexpected violation has its example under "Expected".
-  if (!finding.example.empty() && (finding.kind != Harm::violation || finding.is_expected))
-    text += ". The first: " + finding.example;
-  return finding.record == RecordId{} ? text : fmt::format("{} (orrery why RUN {})", text, number(finding.record));
+// The headline, and below it the mechanism and the first case of any damage.
+std::vector<std::string> finding_sentences(const RunFinding& finding, bool tells_why, bool tells_case) {
+  std::vector<std::string> sentences{headline_text(finding)};
+  if (tells_why && !finding.why.empty()) sentences.push_back(finding.why);
+  if (tells_case && finding.kind < Harm::failed_requests && finding.record != RecordId{}) {
+    const bool is_in_why = finding.kind == Harm::violation || (finding.mechanism.empty() && finding.risk.empty());
+    if (!finding.example.empty() && !is_in_why) sentences.push_back(fmt::format("The first case: {}.", finding.example));
+    sentences.back() += fmt::format(" (orrery why RUN {})", number(finding.record));
+  }
+  return sentences;
 }
 
 std::string claim_of_invariant(std::string_view name) {
@@ -211,19 +211,21 @@ bool expects_nothing(const RunResult& result) {
 std::string findings_block(std::span<const RunResult> results, bool lists_all, const Paint& paint, const Page& page) {
   struct Row {
     std::size_t place;  // in its run, so that each variant's worst finding comes before any second one
-    std::string text;
+    std::vector<std::string> sentences;
     std::vector<std::string_view> variants = {};
   };
   std::vector<Row> rows;
   for (const RunResult& result : results)
     for (std::size_t place = 0; place < result.findings.size(); ++place) {
       const RunFinding& finding = result.findings[place];
-      if (finding.kind == Harm::missed_expectation || !(lists_all || is_notable(finding))) continue;
-      // A table of variants needs the room.
-      const std::string text =
-          finding_with_evidence(finding, lists_all || (results.size() == 1 && (place == 0 || result.told.empty())));
-      auto row = std::ranges::find(rows, text, &Row::text);
-      if (row == rows.end()) row = rows.insert(row, Row{place, text});
+      const bool is_news = is_absorbed(finding) && results.size() == 1 && finding.basis != RunFinding::Basis::background;
+      if (finding.kind == Harm::missed_expectation || !(lists_all || is_notable(finding) || is_news)) continue;
+      const bool is_explained = std::ranges::any_of(std::span(result.findings).first(place), [&](const RunFinding& one) {
+        return !one.mechanism.empty() && one.mechanism == finding.mechanism && one.faults == finding.faults;
+      });
+      const auto sentences = finding_sentences(finding, !is_explained, lists_all || place == 0);
+      auto row = std::ranges::find(rows, sentences, &Row::sentences);
+      if (row == rows.end()) row = rows.insert(row, Row{place, sentences});
       row->variants.push_back(result.variant);
     }
   std::ranges::stable_sort(rows, {}, &Row::place);
@@ -232,7 +234,9 @@ std::string findings_block(std::span<const RunResult> results, bool lists_all, c
     if (!lists_all && line_count(text) >= kFindingLines)
       return fmt::format("\n{}{:13}{} more; --metrics lists them\n", text, "", rows.size() - i);
     const std::string where = results.size() > 1 ? fmt::format("{}: ", fmt::join(rows[i].variants, ", ")) : "";
-    text += fmt::format("{}  {}\n", paint.bold(padded("Finding", 11)), hanging(where + rows[i].text, 13, page));
+    text += fmt::format("{}  {}\n", paint.bold(padded("Finding", 11)), hanging(where + rows[i].sentences[0], 13, page));
+    for (const std::string& sentence : std::span(rows[i].sentences).subspan(1))
+      text += fmt::format("{:13}{}\n", "", hanging(sentence, 13, page));
   }
   return text.empty() ? text : "\n" + text;
 }
@@ -281,7 +285,7 @@ std::string held_text(std::span<const RunResult> results) {
       for (const InvariantFinding& invariant : result.invariants)
         if (invariant.state() == InvariantFinding::State::held) held.insert(invariant.name);
     }
-    text = results.front().expectations.empty() ? "nothing was expected"
+    text = results.front().expectations.empty() ? "no expectations set"
                                                 : "nothing was checked: the system has no invariants";
     text += success.clause();
     if (!held.empty()) text += fmt::format("; {} invariant{} held", held.size(), held.size() == 1 ? "" : "s");

@@ -9,7 +9,7 @@
 #include "core/check.h"
 #include "patterns/registry.h"
 #include "run/data_json.h"
-#include "run/findings.h"
+#include "run/finding_pipeline.h"
 #include "run/tone_text.h"
 
 namespace orrery {

@@ -12,7 +12,7 @@
 #include "kit/histogram.h"
 #include "kit/program_report.h"
 #include "run/expectations.h"
-#include "run/run_finding.h"
+#include "findings/finding.h"
 #include "run/story.h"
 #include "services/metrics/data_report.h"
 

@@ -19,7 +19,7 @@
 #include "run/breaker_log.h"
 #include "run/data_verdict.h"
 #include "run/expectations.h"
-#include "run/findings.h"
+#include "run/finding_pipeline.h"
 #include "run/fingerprint.h"
 #include "run/invariants.h"
 #include "run/metrics.h"
@@ -241,8 +241,8 @@ class Judgement {
         phases_(scenario, detail == RunDetail::all ? phases_of(scenario, times) : std::vector<Phase>()),
         outline_(scenario, outline != nullptr && detail != RunDetail::verdict ? *outline : Outline(), times),
         findings_(detail >= RunDetail::findings
-                      ? std::make_unique<FindingWatch>(scenario,
-                                                       detail == RunDetail::all || scenario.run_for <= kWriteHistoryMax)
+                      ? std::make_unique<FindingPipeline>(scenario,
+                                                          detail != RunDetail::all && scenario.run_for > kWriteHistoryMax)
                       : nullptr),
         metrics_(scenario.placements.size(), all_queries()),
         story_(Weight::story, [this](const StoryLine& line) { keep(line); }) {
@@ -259,8 +259,8 @@ class Judgement {
       world.add_sink(story_);
     world.add_sink(invariants_);
     if (detail_ == RunDetail::all) world.add_sink(breakers_);
-    if (findings_) world.add_sink(*findings_);
-    if (findings_) world.add_sink(findings_->metric_episodes());
+    if (findings_)
+      for (Sink* sink : findings_->sinks()) world.add_sink(*sink);
   }
 
   void report(RunResult& result) {
@@ -291,8 +291,7 @@ class Judgement {
   // Once the rest of the result is complete.
   void report_findings(RunResult& result) {
     if (!findings_) return;
-    const std::vector<SummaryQuery>& asked = findings_->queries();
-    result.findings = findings_->finish(result, summary_findings(asked, metrics_, all_queries().size() - asked.size()));
+    result.findings = findings_->finish(result, metrics_, all_queries().size() - findings_->queries().size());
   }
 
  private:
@@ -308,8 +307,7 @@ class Judgement {
     queries.insert(queries.end(), outline_.queries().begin(), outline_.queries().end());
     if (detail_ == RunDetail::verdict) return queries;
     for (MetricQuery& query : load_queries(scenario_)) queries.push_back(std::move(query));
-    if (findings_)
-      for (const SummaryQuery& asked : findings_->queries()) queries.push_back(asked.query);
+    if (findings_) queries.insert(queries.end(), findings_->queries().begin(), findings_->queries().end());
     return queries;
   }
 
@@ -322,7 +320,7 @@ class Judgement {
   OutlineQueries outline_;
   BreakerLog breakers_;
   LinkWatch links_{scenario_.warm_up};
-  std::unique_ptr<FindingWatch> findings_;
+  std::unique_ptr<FindingPipeline> findings_;
   Metrics metrics_;
   std::vector<StoryLine> lines_;
   Story story_;

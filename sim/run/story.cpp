@@ -12,7 +12,7 @@
 #include "faults/selector.h"
 #include "patterns/registry.h"
 #include "run/name_list.h"
-#include "run/phrase_text.h"
+#include "kit/phrase_text.h"
 #include "run/run.h"
 #include "run/state_text.h"
 #include "services/calls/call_events.h"
@@ -112,8 +112,10 @@ inline void Story::follow(const Record& record) {
   for (const auto& narrator : narrators_)
     if (narrator->kind() == record.kind && narrator->follow(record, *info_->recent))
       pending_narrators_.push_back(narrator.get());
-  if (!is_of_operation(record.kind)) return;
-  follow_read(record);
+  if (is_of_operation(record.kind))
+    follow_read(record);
+  else if (record.kind != RecordKind::fault_began && record.kind != RecordKind::crashed)
+    return;
   if (index(record.node) < is_internal_.size() && is_internal_[index(record.node)]) return;
   if (const auto told = outages_->follow(record)) tell_outage(*told);
 }

@@ -5,7 +5,7 @@
 
 #include "core/recoverable_checks.h"
 #include "run/comparisons.h"
-#include "run/findings_text.h"
+#include "findings/text.h"
 #include "run/outline.h"
 #include "scenario/loader.h"
 

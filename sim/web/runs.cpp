@@ -8,6 +8,7 @@
 #include "frontend/loading.h"
 #include "kit/program_binding.h"
 #include "patterns/registry.h"
+#include "presentation/cards/phrases.h"
 #include "presentation/finding_list.h"
 #include "run/bottleneck.h"
 #include "run/comparisons.h"
@@ -102,7 +103,8 @@ Json on_verdict(const Json& request) {
   const std::vector<Finding> findings = findings_of(own, comparisons);
   Json checks = Json::array();
   for (const Finding& one : findings)
-    checks.push_back({{"verdict", verdict_text(one.verdict)}, {"text", outline.faults.claim(one.figure)}});
+    checks.push_back({{"verdict", verdict_text(one.verdict)},
+                      {"text", scene::phrase::with_plain_invariants(outline.faults.claim(one.figure))}});
   return {{"sentence", sentence},
           {"checks", std::move(checks)},
           {"warning", gui::data_warning(own.front())},

@@ -29,8 +29,8 @@ class EmptyVerdicts(ProgramTest):
     def test_without_an_expectation_the_verdict_gives_the_success_rate(self) -> None:
         for options in FORMS:
             self.assertRegex(self.output(SYSTEM, *options),
-                             r"Verdict .*nothing was expected; (lowest )?success rate 0.00% \(user\)")
-            self.assertNotIn("nothing was expected", self.output(SYSTEM + EXPECTATION, *options))
+                             r"Verdict .*no expectations set; (lowest )?success rate 0.00% \(user\)")
+            self.assertNotIn("no expectations set", self.output(SYSTEM + EXPECTATION, *options))
         self.assertEqual(self.json("run", self.write("plain.yaml", SYSTEM))["verdict"], "held")
 
     def test_the_verdict_names_the_worst_variant(self) -> None:

@@ -108,7 +108,8 @@ class Explain(ProgramTest):
 
     def test_faults_that_each_contribute(self):
         scenario = with_faults(FIRST, "{ id: second, at: 2510ms, crash: api-2, for: 500ms }")
-        self.assertEqual(self.causes(scenario), [(["first", "second"], 0), (["first"], 10), (["second"], 20)])
+        self.assertEqual(self.causes(scenario), [(["first"], 0)])
+        self.assertEqual(self.causes(scenario, position=1), [(["second"], 0)])
 
     def test_each_episode_has_its_own_cause(self):
         scenario = with_faults(FIRST, "{ id: second, at: 5s, crash: api-2, for: 500ms }")
@@ -135,7 +136,7 @@ class Explain(ProgramTest):
         scenario = with_faults("{ at: 1s, crash: idle }")
         overloaded = self.explain(scenario, "--set", "system.api.service_time=70ms")["findings"][0]
         self.assertEqual(lines(overloaded, "cause")[0]["option"], "--set system.user.arrivals.rate=20/s")
-        self.assertIn("the queue for workers at api", lines(overloaded, "how")[-1]["text"])
+        self.assertIn("requests queued at api", lines(overloaded, "how")[-1]["text"])
         self.assertEqual(lines(overloaded, "helps")[0]["option"], "--set system.api.workers=4")
         broken = self.explain(scenario, "--set", "system.api.service_time=1h")["findings"][0]
         self.assertIn("without any fault", lines(broken, "cause")[0]["text"])
@@ -145,7 +146,7 @@ class Explain(ProgramTest):
         finding = self.explain(with_faults(FIRST))["findings"][0]
         retry = next(line for line in lines(finding, "helps") if ".retry=" in line["option"])
         self.assertIn("none failed (better at 3 of 3 seeds)", retry["text"])
-        self.assertIn("overdue", retry["adds"][0])
+        self.assertIn("waited up to", retry["adds"][0])
 
     def test_the_printed_command_repeats_a_run_of_the_harmed_variant(self):
         variants = "variants: [{ id: calm, set: { faults.first: none } }, { id: rough }]\n"
@@ -177,13 +178,14 @@ class Explain(ProgramTest):
         self.assertNotIn("unclean_election", str(report))
         self.assertIn("system.bus.flush=", lines(report["findings"][0], "helps")[0]["option"])
 
-    def test_a_harm_that_partly_remains_without_faults(self):
-        fault, design = self.causes(with_faults(FIRST), "--set", "system.api.error_rate=10%")
-        self.assertEqual((fault[0], design), (["first"], ([], fault[1])))
+    def test_an_outage_and_background_errors_have_their_own_causes(self):
+        for position, cause in enumerate(([(["first"], 0)], [([], 0)])):
+            self.assertEqual(self.causes(with_faults(FIRST), "--set", "system.api.error_rate=10%", position=position),
+                             cause)
 
-    def test_a_remedy_that_replaces_the_violated_invariant_by_a_stronger_one(self):
+    def test_a_loss_that_also_violates_an_invariant_is_explained_as_a_loss(self):
         finding = self.explain(DATABASE)["findings"][0]
-        self.assertEqual(finding["evidence"], "nothing-lost")
+        self.assertEqual(finding["evidence"], "data_lost")
         self.assertIn("--set system.db.commit=synchronous", [line["option"] for line in lines(finding, "helps")])
 
     def test_the_manual_shows_real_output(self):

@@ -5,8 +5,8 @@
 #include <catch2/catch.hpp>
 
 #include "explain/explain.h"
+#include "kit/phrase_text.h"
 #include "patterns/registry.h"
-#include "run/phrase_text.h"
 #include "services/calls/policies.h"
 #include "text/words.h"
 

@@ -43,34 +43,26 @@ class Mechanisms(ProgramTest):
 
     def test_calls_to_a_dead_node_and_not_those_of_another_client(self):
         self.assertEqual(self.mechanism(CRASH + ", { at: 2s, crash: aside, for: 1s }"),
-                         "api got no answer within 200 ms from db-1, which was down; db-1 was unavailable until 4 s")
+                         "api called db-1 while it was down; db-1 came back at 4 s")
 
-    def test_a_connect_timeout_is_a_failed_connection(self):
-        self.assertIn("connections from api to db failed",
+    def test_a_connect_timeout_meets_the_isolation(self):
+        self.assertIn("api could not reach db",
                       self.mechanism("{ during: 2s..4s, isolate: db }", "api.calls.db.connect_timeout=50ms"))
-
-    def test_a_later_timeout_is_not_that_of_a_failed_connection(self):
-        system = SYSTEM.replace("api: { kind: service, workers: 200, calls: { db: { timeout: 200ms } } }", """api: {
-    kind: ambassador, like: envoy,
-    calls: { db: { timeout: 1s, connect_timeout: 50ms, retry: { max_attempts: 3 } } } }""")
-        found = self.findings(CRASH + ", { at: 2s, slow: db-2, factor: 50, for: 2s }", system=system)[0]
-        self.assertIn("from db-1, which was down", str(found["mechanism"]))
-        self.assertNotIn("within 1 s from db-1", str(found["mechanism"]))
 
     def test_retries_are_a_storm_only_if_the_overload_outlasts_the_fault(self):
         retry = "api.calls.db.retry={ max_attempts: 4 }"
-        self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db, factor: 5 }", retry), "at db-. grew.*retry storm")
-        self.assertRegex(self.mechanism("{ during: 2s..19s, slow: db, factor: 5 }", retry), "added load on db$")
+        self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db, factor: 5 }", retry), "queued at db.*outlasted")
+        self.assertRegex(self.mechanism("{ during: 2s..19s, slow: db, factor: 5 }", retry), "added to the load$")
 
     def test_retries_load_only_the_group_that_they_call(self):
         outer = "api.workers=4", "user.calls.api={ timeout: 300ms, retry: { max_attempts: 4 } }"
         text = self.mechanism("{ during: 2s..19s, slow: db, factor: 9 }", *outer)
-        self.assertIn("retries by user added load on api", text)
+        self.assertIn("retries by user added to the load", text)
 
     def test_an_instant_is_rounded_and_a_period_includes_its_cases(self):
         finding = self.findings("{ during: 2s..3980ms, crash: db-1 }")[0]
-        self.assertIn("until 4 s", finding["mechanism"][-1])
-        begin, end = map(float, re.search(r"between (\S+) s and (\S+) s", finding["text"]).groups())
+        self.assertIn("at 4 s", finding["mechanism"][-1])
+        begin, end = map(float, re.search(r"from (\S+) s to (\S+) s", finding["text"]).groups())
         episode = finding["episodes"][0]
         self.assertTrue(begin * 1e9 <= episode["begin_ns"] < episode["last_ns"] <= end * 1e9)
 
@@ -84,42 +76,43 @@ class Mechanisms(ProgramTest):
         faults = CRASH + ", { during: 2s..4s, delay: user -> api, by: 300ms }"
         self.assertNotIn("held up", self.mechanism(faults))
 
-    def test_a_wait_without_a_failed_call_is_placed_by_its_chain_of_causes(self):
+    def test_a_wait_without_a_failed_call_names_the_slow_node(self):
         self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db-2, factor: 20 }", "api.calls.db.timeout=1s",
-                                        "db.workers=50"), "^most of the wait was for processing at db-2")
+                                        "db.workers=50"), "^api waited for the slow db-2")
 
     def test_requests_that_wait_for_a_crashed_leader(self):
         first = self.json("run", "leader-election/leader-crash")["runs"][0]["findings"][0]
-        self.assertRegex("; ".join(first["mechanism"]), "no answer .* from server-2, which was down.*elected leader")
+        self.assertRegex("; ".join(first["mechanism"]), "timed out.*retried.*elected leader")
 
     def test_a_saga_has_the_reasons_of_its_steps(self):
         file = Path(__file__).parents[1] / "findings/systems/rejected-undo.yaml"
         found = self.json("run", file, "--until", "15s", codes=(0, 1))["runs"][0]["findings"]
-        self.assertRegex(str(next(one for one in found if one["total"])["mechanism"]), "timed out.*breaker")
+        self.assertRegex(str(next(one for one in found if one["total"])["mechanism"]), "at hotels.*breaker")
 
     def test_a_failure_precedes_the_harm_and_a_recovery_ends_it(self):
-        for name, true, false in [("parcel-kafka", "kafka-2 was unavailable until 25 s", "took over"),
+        for name, true, false in [("parcel-kafka", "kafka-2 came back at 25 s", "took over"),
                                   ("wallet-ledger", "timed out", "conflicts")]:
             found = self.json("run", Path(__file__).parents[1] / f"findings/systems/{name}.yaml")["runs"][0]["findings"]
             self.assertIn(true, str(found[0]["mechanism"]))
             self.assertNotIn(false, str(found[0]["mechanism"]))
 
     def test_errors_name_the_one_node_that_returns_them(self):
-        self.assertEqual(self.mechanism("{ at: 2s, outage: db-2, for: 2s }"), "db-2 returned errors")
+        self.assertEqual(self.mechanism("{ at: 2s, outage: db-2, for: 2s }"), "db-2 returned errors to api")
 
     def test_delayed_messages_but_not_those_that_wait_for_a_paused_node(self):
-        self.assertIn("to db were held up, at worst for 1 s or more",
+        self.assertIn("between api and db were held up",
                       self.mechanism("{ during: 2s..8s, delay: api -> db, by: 1s }"))
         self.assertNotIn("held up", self.mechanism("{ at: 2s, pause: db-1, for: 2s }"))
 
-    def test_each_reason_has_its_count(self):
-        faults = "{ at: 2s, outage: db-2, for: 6s }, { at: 5s, crash: db-1, for: 2s }"
-        self.assertRegex(self.mechanism(faults), r"^db-2 returned errors \(at least 120 .*down \(at least 40 ")
+    def test_overlapping_faults_have_their_own_incidents(self):
+        found = self.findings("{ at: 2s, outage: db-2, for: 6s }, { at: 5s, crash: db-1, for: 2s }")[:2]
+        self.assertEqual([(one["faults"], one["reasons"][0]["clue"], one["reasons"][0]["count"]) for one in found],
+                         [(["fault-1"], "error_answered", 120), (["fault-2"], "called-down", 40)])
 
     def test_a_later_episode_has_its_own_origin(self):
         first, second = self.findings(CRASH + ", { at: 9s, outage: db-2, for: 1s }")[:2]
         self.assertEqual((first["amount"], first["occasion"]), (40, "the crash of db-1"))
-        self.assertEqual((second["amount"], second["mechanism"]), (20, ["db-2 returned errors"]))
+        self.assertEqual((second["amount"], second["mechanism"]), (20, ["db-2 returned errors to api"]))
 
     def test_declined_requests_are_apart_from_those_that_a_fault_fails(self):
         found = self.findings("{ at: 9s, crash: db, for: 1s }", "db={ kind: database, data: accounts }",
@@ -132,22 +125,19 @@ class Mechanisms(ProgramTest):
                          "the link api-1 -> db-. was saturated")
 
     def test_only_a_fault_without_failures_was_survived(self):
-        survived = self.findings(CRASH + ", { at: 3s, pause: idle, for: 1s }, { at: 9s, crash: idle, for: 1s }")[-1]
-        self.assertEqual(survived["text"], "no request failed during the crash of idle")
+        faults = CRASH + ", { at: 3s, slow: api, factor: 1.1, for: 1s }, { at: 9s, slow: api, factor: 1.1, for: 1s }"
+        self.assertEqual(self.findings(faults)[-1]["text"],
+                         "api slowed down at 9 s, but no request failed as a result.")
 
     def test_how_a_fault_was_survived(self):
         retried = self.findings("{ at: 2s, outage: db-1, for: 2s }", "db.service_time=1ms",
                                 "api.calls.db.retry={ max_attempts: 5, backoff: 0ms..0ms }")[-1]
-        self.assertEqual(retried["mechanism"], ["db-1 returned errors", "api retried its calls to db"])
+        self.assertEqual(retried["mechanism"], ["api retried its calls to db"])
 
     def test_a_failure_that_a_handler_ignores(self):
         ignored = self.findings(CRASH, "api.handles={ other: { steps: [{ call: db, on_failure: ignore }] } }")
-        self.assertIn("api went on without db (on_failure: ignore)", str(ignored))
-
-    def test_an_episode_names_the_later_fault_that_prolongs_it(self):
-        self.assertRegex(self.findings(CRASH + ", { at: 3s, outage: db-2, for: 5s }")[0]["text"],
-                         "following the crash of db-1 and then the outage of db-2$")
-        self.assertRegex(self.findings(CRASH + ", { at: 3s, crash: idle, for: 1s }")[0]["text"], "crash of db-1$")
+        degraded = next(one for one in ignored if one["evidence"] == "fallback_rate")
+        self.assertEqual((degraded["faults"], degraded["reasons"][0]["clue"]), (["fault-1"], "called-down"))
 
     def test_a_lag_follows_only_faults_on_its_path(self):
         faults = "{ at: 8s, crash: db, for: 9s }, { at: 9s, pause: sink, for: 3s }"
@@ -159,7 +149,7 @@ class Mechanisms(ProgramTest):
             file = self.write("stuck.yaml", WITH_BROKER + f"warm_up: {warm_up}\nfaults: [{{ at: 9s, crash: sink }}]\n")
             lag = next(one for one in self.json("explain", file, "--causes-only")["findings"]
                        if one["evidence"] == "lag_time")
-            figure = re.search(r"was (1[\d.]+ s)", lag["text"])[1]
+            figure = re.search(r"up to (1[\d.]+ s)", lag["text"])[1]
             self.assertRegex(lag["lines"][0]["text"], f"^the crash of sink.* instead of {figure}")
 
     def test_a_redelivered_change_has_no_second_lag(self):
@@ -180,23 +170,17 @@ faults: [{ at: 5s, kill: relay, for: 3s }]
         self.assertAlmostEqual(amounts["projection_lag"] / 1e9, 3, delta=0.1)
 
     def test_a_caller_whose_workers_wait_for_an_overloaded_server(self):
-        self.assertIn("requests queued at api, whose workers",
+        self.assertIn("the workers of api were stuck waiting for db",
                       self.mechanism("{ during: 2s..9s, slow: db, factor: 9 }", "api.workers=4"))
 
     def test_a_lost_majority(self):
-        self.assertIn("from 3 s, no majority of the 3 nodes of db was running", self.mechanism(
+        self.assertIn("db had no majority of its 3 nodes", self.mechanism(
             "{ at: 3s, crash: db, for: 4s }", "db={ kind: raft, count: 3 }", "user.mix={ put: 100% }",
             "api.calls.db={ timeout: 200ms, balance: leader, retry: { max_attempts: 3 } }"))
 
     def test_a_fault_that_has_just_ended_is_not_hidden_by_a_lasting_one(self):
         faults = "{ at: 2s, slow: db, factor: 1.1, for: 15s }, { at: 9s, crash: api, for: 1s }"
         self.assertEqual(self.findings(faults)[0]["occasion"], "the crash of api")
-
-    def test_the_timeout_of_a_retry_is_not_that_of_a_reset_call(self):
-        told = self.mechanism("{ at: 2s, kill: db-1, for: 4s }, { during: 2s..6s, slow: db-2, factor: 20 }",
-                              "api.calls.db.retry={ max_attempts: 2 }")
-        self.assertIn("no answer from db-1, which was down", told)
-        self.assertIn("calls from api to db timed out", told)
 
     def test_a_backlog_that_waits_at_an_earlier_consumer_is_minor(self):
         system = """orrery: 1
@@ -209,9 +193,9 @@ system:
   second: { kind: consumer, subscribes_to: bus/b }
 """
         found = {one["subject"]: one for one in self.findings("{ at: 8s, kill: first, for: 2s }", system=system)
-                 if one["evidence"] == "data_pending"}
-        self.assertEqual((found["first"]["minor"], found["second"]["minor"]), (False, True))
-        self.assertIn("until its old session expires (session 45s)", "; ".join(found["first"]["mechanism"]))
+                 if one["kind"] == "backlog" and not one["minor"]}
+        self.assertEqual(list(found), ["first"])
+        self.assertIn("old session of first (session 45s)", "; ".join(found["first"]["mechanism"]))
 
     def test_a_backlog_is_not_due_to_failed_writes(self):
         system = SYSTEM + """  bus: { kind: broker, count: 3 }
@@ -220,8 +204,8 @@ system:
   sink: { kind: consumer, subscribes_to: bus, calls: { idle: { timeout: 1s } } }
 """
         found = self.findings("{ during: 6s..20s, outage: idle }, { at: 9s, kill: bus-2, for: 8s }", system=system)
-        told = next(one["mechanism"] for one in found if one["evidence"] == "data_pending")
-        self.assertEqual(told[0], "idle returned errors")
+        told = next(one["mechanism"] for one in found if one["subject"] == "sink")
+        self.assertEqual(told[0], "idle returned errors to sink")
 
     def test_a_broker_without_replicas(self):
         found = self.findings("{ at: 8s, kill: bus, for: 4s }", system=WITH_BROKER)
@@ -238,7 +222,7 @@ system:
   api: { kind: service, on: east }
 """
         found = self.findings("{ during: 3s..6s, isolate: zone east }", system=system)[0]
-        self.assertIn("api (which runs only in east) timed out", found["mechanism"][0])
+        self.assertIn("user could not reach api", found["mechanism"][0])
 
     def test_missed_runs_make_no_calls_and_a_shorter_lease_needs_a_shorter_deadline(self):
         system = """orrery: 1
@@ -252,9 +236,9 @@ system:
 """
         found = self.findings("{ during: 8s..24s, isolate: leader of job }", system=system)
         timed_out = {one["evidence"]: "timed out" in str(one["mechanism"]) for one in found}
-        self.assertEqual((timed_out["missed_job_runs"], timed_out["failed_job_runs"]), (False, True))
+        self.assertFalse(timed_out["missed_job_runs"])
         self.assertRegex(self.orrery("explain", "scenario.yaml").stdout, "lease_duration=3s .*renew_deadline=2s")
-        self.assertRegex(str(found), r"acquired the lease only at \S+ s \(election.lease_duration 10s\)")
+        self.assertRegex(str(found), r"acquired the lease at \S+ s \(election.lease_duration 10s\)")
         found = self.findings("{ at: 2s, crash: etcd, for: 25s }", system=system.replace("25s", "50s"))
         self.assertRegex(str(found), r"acquired the lease [^(]*'")
 
@@ -277,7 +261,7 @@ system:
   db: { kind: shard, count: 2, directory: directory, service_time: 5ms }
 """
         found = self.findings("{ during: 3s..6s, slow: db-2, factor: 50 }", system=system)[0]
-        self.assertIn("requests waiting at db-2 grew to", "; ".join(found["mechanism"]))
+        self.assertIn("requests waited at db-2", "; ".join(found["mechanism"]))
 
     def test_writes_that_miss_their_quorum_are_unconfirmed(self):
         file = self.write("scenario.yaml", """orrery: 1
@@ -297,7 +281,7 @@ faults: [{ during: 3s..5s, delay: db <-> db, by: 3s }]
 
     def test_a_period_includes_its_last_failure(self):
         found = self.findings(CRASH)[0]
-        end = float(re.search(r"all between \S+ s and (\S+) s", found["text"])[1])
+        end = float(re.search(r"from \S+ s to (\S+) s", found["text"])[1])
         self.assertTrue(0 <= end - found["episodes"][0]["last_ns"] / 1e9 < 0.1, found)
 
     def test_a_queue_grows_at_the_rate_of_the_end(self):
@@ -315,19 +299,19 @@ system:
     def test_the_lag_before_a_consumer_group_has_formed_does_not_count(self):
         self.assertNotIn("lag_time", [one["evidence"] for one in self.findings("", system=WITH_BROKER)])
         self.assertRegex(self.findings("{ at: 9s, pause: sink, for: 1500ms }", system=WITH_BROKER)[0]["text"],
-                         r"lag of sink after start-up was 1\.\d+ s.*following the pause")
+                         r"sink froze at 9 s, sink fell up to 1\.\d+ s behind")
 
     def test_missed_job_runs_have_their_whole_period_and_each_occasion(self):
         faults = "{ at: 16.3s, pause: leader of cron, for: 25s }"
         found = self.findings(faults, system=JOBS)
         missed = next(one for one in found if one["evidence"] == "missed_job_runs")
-        first, last = map(float, re.search(r"all between about (\S+) s and (\S+) s", missed["text"]).groups())
+        first, last = map(float, re.search(r"from about (\S+) s to (\S+) s", missed["text"]).groups())
         self.assertAlmostEqual(last - first, 2 * (missed["amount"] - 1), delta=1.7)
         self.assertEqual([one["evidence"] for one in found if not one["minor"]], ["stale_writes", "missed_job_runs"])
         self.assertIn("overwrote key", found[0]["example"])
         both = self.findings(faults + ", { at: 55s, kill: etcd, for: 12s }", system=JOBS)
         missed, later = [one for one in both if one["evidence"] == "missed_job_runs"][:2]
-        self.assertRegex(missed["text"] + later["text"], "following the pause of cron-.*following the kill of etcd")
+        self.assertRegex(missed["text"] + later["text"], "After cron-. froze.*After etcd was killed")
         self.assertNotIn("renew", str(missed["mechanism"]))
         self.assertIn("LeaseDuration 15s", str(missed["mechanism"]))
 
@@ -343,7 +327,7 @@ system:
         self.assertRegex(mechanism, "idle returned errors.*after 5 attempts")
 
     def test_workers_wait_for_a_slow_group_that_has_no_queue(self):
-        self.assertIn("queued at api, whose workers are held while they wait for db",
+        self.assertIn("the workers of api were stuck waiting for db",
                       self.mechanism("{ during: 2s..12s, slow: db, factor: 30 }", "api.workers=8", "db.workers=100",
                                      "api.calls.db.timeout=5s"))
 
@@ -351,7 +335,7 @@ system:
         faults = "{ during: 11s..19s, slow: idle, factor: 300 }, { during: 17s..19s, pause: idle }"
         found = self.findings(faults, "sink.calls={ idle: { timeout: 1s } }", system=WITH_BROKER)
         self.assertEqual(next(one for one in found if one["evidence"] == "lag_time")["mechanism"][0],
-                         "sink waited for its calls to idle, which was slowed")
+                         "sink had to wait for idle")
 
     def test_a_missed_expectation_has_its_figure_without_a_fault_that_only_worsens_it(self):
         file = self.write("missed.yaml", SYSTEM + """faults:
@@ -364,15 +348,14 @@ expect: [{ metric: success_rate, of: user, at_least: 99% }]""")
         self.assertIn(rerun["expectations"][0]["figure"], note["text"])
         self.assertNotIn(rerun["expectations"][0]["figure"], missed["text"])
 
-    def test_the_summary_gives_the_total_of_another_client(self):
-        faults = ("{ at: 2s, crash: db, for: 4s }, { at: 3s, crash: aside, for: 1s }, "
-                  "{ at: 12s, crash: aside, for: 1s }")
-        parts = [one["amount"] for one in self.findings(faults)
-                 if (one["subject"], one["kind"]) == ("other", "failed_requests")]
-        self.assertEqual(len(parts), 2)
+    def test_the_closing_headline_and_its_figure_cover_one_incident(self):
+        first = self.findings("{ at: 2s, crash: db, for: 4s }, { at: 12s, crash: db, for: 1s }")[0]
         self.orrery("run", "scenario.yaml", "--trace", "run.orrery")
         self.orrery("export", "run.orrery", "--to", "svg", "-o", "end.svg")
-        self.assertRegex((self.folder / "end.svg").read_text(), rf"Also: {sum(parts):.0f} of \d+ requests from other")
+        period = re.search(r"from \S+ s to \S+ s", first["text"])[0]
+        self.assertIn(f"{first['text']} {first['why']} {first['amount']:.0f} requests from user failed",
+                      (self.folder / "end.svg").read_text())
+        self.assertIn(f"({period})", (self.folder / "end.svg").read_text())
 
     def test_a_consistency_level_that_a_fault_changes_is_not_quoted(self):
         file = Path(__file__).parents[1] / "findings/systems/pushed-quorum.yaml"

@@ -7,11 +7,11 @@
 
 #include "export/page/tables.h"
 #include "export/run_html.h"
+#include "findings/text.h"
 #include "presentation/claim/framing.h"
 #include "presentation/scene/scene.h"
 #include "presentation/text_metrics.h"
 #include "presentation/theme.h"
-#include "run/findings_text.h"
 #include "run_file/causes.h"
 #include "run_file/event_text.h"
 #include "support/browser.h"
@@ -184,7 +184,7 @@ TEST_CASE("the page has the window's large figure at any instant, and a finding 
   }
   const RunFinding first = files[1]->result().value_or(RunResult()).findings.at(0);
   CHECK(runs.at(1).at("wasCovered") == true);
-  CHECK_THAT(runs.at(1).at("text").get<std::string>(), Catch::Contains(finding_text(first)));
+  CHECK_THAT(runs.at(1).at("text").get<std::string>(), Catch::Contains(headline_text(first)));
   CHECK(runs.at(1).at("now") == first.episodes.at(0).begin.nanoseconds());
 }
 

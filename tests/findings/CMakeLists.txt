@@ -1,8 +1,11 @@
+orrery_tests(findings SOURCES stages_test.cpp text_test.cpp LINKS orrery_findings)
+
 add_executable(orrery_headlines headlines.cpp)
 target_link_libraries(orrery_headlines PRIVATE orrery_presentation)
 orrery_compile(orrery_headlines test)
 
 orrery_python_test("findings: headlines" headlines_test.py
   ENVIRONMENT ORRERY_HEADLINES=$<TARGET_FILE:orrery_headlines> ORRERY_SWEEP_RUNNER=$<TARGET_FILE:orrery_sweep>)
+orrery_python_test("findings: properties" properties_test.py)
 orrery_python_test("findings: cards" cards_test.py ENVIRONMENT ORRERY_HEADLINES=$<TARGET_FILE:orrery_headlines>)
 orrery_tests_need(orrery_headlines orrery_sweep)

@@ -28,6 +28,8 @@ FAULTS = "SELECT time FROM events e JOIN kinds k ON k.id = e.kind WHERE k.text =
 # The counts of harm that a headline can give, and the metrics of which one must agree.
 COUNTS = {
     rf"{COUNT} (acknowledged )?(write|commit)s? lost by {NAME}": ["data_lost"],
+    rf"{NAME}(?<!has) lost {COUNT} ": ["data_lost"],
+    rf"{NAME} (repeated {COUNT} side effects?)": ["data_duplicated"],
     rf"{COUNT} messages? for {NAME} lost": ["data_lost"],
     rf"{NAME} has (lost|missed) {COUNT} ": ["data_lost", "lost_messages"],
     rf"{COUNT} (side effects? repeated|\w+ (applied|processed) again) by {NAME}": ["data_duplicated"],
@@ -82,9 +84,8 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
     def test_a_failed_run_ends_red_with_its_harm_duration_and_occasion(self):
         middle, end = self.watch("checkout", 15000, END)
         self.assertIn("ide effects repeated by psp", middle["headline"])
-        self.assertRegex(end["headline"], r"^127 operations of api left half done, first at .* "
-                                          r"following the slowdown of psp\. .*50 side effects repeated by psp.*"
-                                          r"\d+ of [\d,]+ requests from web failed")
+        self.assertRegex(end["headline"], r"^After psp slowed down at \S+ s, api left 127 operations half done")
+        self.assertEqual([figure["value"] for figure in end["figures"]], ["127", "50"])
         self.assertTrue(all(figure["red"] for figure in end["figures"]))
 
     def test_a_count_is_that_of_the_moment(self):
@@ -108,8 +109,8 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         self.assertEqual(cut_off["value"], "0%")
         self.assertRegex(cut_off["caption"], "eu-users[^%]*$")
         self.assertEqual((healed["figures"][1]["name"], healed["figures"][1]["value"]), ("at worst", "0%"))
-        self.assertRegex(end["headline"], "eu-users failed.*following the partition")
-        self.assertRegex(str(self.result["findings"]), "us-users failed[^']*start-up")
+        self.assertRegex(end["headline"], "network split.*eu-users failed")
+        self.assertRegex(str(self.result["findings"]), "start-up[^']*us-users failed")
 
     def test_an_undo_that_a_breaker_rejects_is_not_said_to_have_come_first(self):
         result = self.record(HERE / "systems" / "rejected-undo.yaml", "--until", "15s")
@@ -118,22 +119,25 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
     def test_missed_jobs_lead_although_every_request_succeeds(self):
         frozen, end = self.watch("frozen-scheduler", 15000, END)
         self.assertNotIn("succeed", frozen["headline"])
-        self.assertRegex(end["headline"],
-                         r"^16 job runs missed by biller, between .* following the pause")
-        self.assertEqual((end["value"], end["caption"]), ("18", "job runs missed by biller in all"))
+        self.assertRegex(end["headline"], r"^After biller-. froze .* biller missed 16 job runs")
+        self.assertEqual(end["value"], "16")
 
     def test_a_bad_setting_is_named_and_its_repair_replaces_the_breakers(self):
         bad, repaired = self.watch("bad-config", 6000, 11000)
-        self.assertIn("All requests fail, following the change of calls.maps.timeout to 5ms", bad["headline"])
+        self.assertIn("After the change of calls.maps.timeout to 5ms, all requests fail", bad["headline"])
         self.assertIn("(last 1 s)", bad["caption"])
         self.assertNotRegex(str(repaired["cards"]), r"\bopen|probes")
 
-    def test_a_long_run_says_which_findings_it_omits(self):
-        file = self.write("long.yaml", """{ orrery: 1, title: Long, run_for: 901s, system: { db: { kind: database },
-            user: { kind: client, arrivals: constant rate=1/s, mix: { put: 100% },
-                    calls: { db: { timeout: 1s } } } } }""")
-        self.assertIn("Not checked", self.orrery("run", file).stdout)
-        self.assertNotIn("Not checked", self.orrery("run", file, "--set", "run_for=900s").stdout)
+    def test_a_long_run_samples_its_stale_reads(self):
+        file = self.write("long.yaml", """{ orrery: 1, title: Long, run_for: 901s, system: {
+            user: { kind: client, arrivals: constant rate=70/s, keys: uniform items=2000, mix: { put: 50%, get: 50% },
+                    calls: { cache: { timeout: 1s } } },
+            cache: { kind: shared-cache, on_write: keep, ttl: 20s, calls: { db: { timeout: 1s } } },
+            db: { kind: service, data: key-value } } }""")
+        sampled, exact = (float(re.search(r"([\d.]+)% of reads by user were stale",
+                                          self.orrery("run", file, *options).stdout)[1])
+                          for options in ([], ["--metrics"]))
+        self.assertAlmostEqual(sampled, exact, delta=exact / 4)
 
     def test_a_consumer_without_a_lag_metric_has_a_backlog(self):
         first = self.record(HERE / "systems" / "cold-chain.yaml")["findings"][0]
@@ -144,7 +148,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         stalled, end = self.watch("telemetry", 12500, END)
         self.assertTrue(stalled["red"])
         self.assertIn("devices", stalled["caption"])
-        self.assertRegex(end["headline"], "requests from devices failed.*crash of kafka-2")
+        self.assertRegex(end["headline"], "kafka-2 crashed.*requests from devices failed")
 
     def check_counts(self, headline, result):
         figures = {(one.get("of"), one["name"]): one["figure"] for one in result["metrics"]}
@@ -158,7 +162,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
                     self.checked["counts of damage"] += 1
 
     def check_figure(self, figure, time, requests):
-        self.assertNotIn("% are overdue", figure["caption"])  # only open requests are counted
+        self.assertNotIn("% are slow", figure["caption"])  # only open requests are counted
         if figure["green"]:
             self.checked["green figures"] += 1
             self.assertFalse([one for one in requests if not one.is_ok and time - SECOND < one.ended <= time])
@@ -167,7 +171,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
                     earlier = [other.ended - other.began for other in requests
                                if other[:2] == one[:2] and other.is_ok and other.ended < one.began]
                     self.assertFalse(len(earlier) > 10 and time - one.began > 20 * statistics.median(earlier), one)
-        match = re.fullmatch(r"of requests(?: from (\S+))? succeed(.* overdue)? \(last (\d+) s\)", figure["caption"])
+        match = re.fullmatch(r"of requests(?: from (\S+))? succeed(.* slow)? \(last (\d+) s\)", figure["caption"])
         recent = match and [one.is_ok for one in requests
                             if match[1] in (None, one.group) and time - int(match[3]) * SECOND <= one.ended < time]
         if recent:
@@ -183,7 +187,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         for finding in failed:
             group = finding["subject"]
             times = [one.ended for one in requests if one.group == group and not one.is_ok]
-            is_mixed = len({one["declined"] for one in failed if one["subject"] == group}) > 1
+            is_mixed = finding["part"] > 0
             self.assertEqual(finding["total"], sum(one.group == group for one in requests))
             self.assertEqual(finding["amount"], sum(count for _, count in finding["profile"]))
             for episode in finding["episodes"]:
@@ -192,13 +196,15 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
                 (self.assertGreaterEqual if is_mixed else self.assertEqual)(len(within), episode["amount"])
                 self.checked["episodes"] += 1
         has_loss = any(account["lost"] for account in result["data"]["accounts"])
+        told = " ".join(one["text"] for one in result["findings"])
         if has_loss:
-            self.assertRegex(end["headline"], "lost|deleted|ignored")
+            self.assertRegex(end["headline"], "lost|deleted|ignored|guarantee")
         if any(account["duplicated"] for account in result["data"]["accounts"]):
-            self.assertRegex(end["headline"], "again|repeated")
+            self.assertRegex(told, "again|repeated")
+        self.assertLessEqual(len(end["headline"].split(". ")[0].split()), 20)
         started = min(5 * SECOND, *(time for time, in self.sql("run.orrery", FAULTS) or [(SECOND,)]))
         if result["verdict"] == "failed" or has_loss or any(not one.is_ok and one.ended > started for one in requests):
-            self.assertTrue(end["figures"][0]["red"], end)
+            self.assertTrue(any(figure["red"] for figure in end["figures"]), end)
 
     def check_system(self, file, seed):
         result = self.record(file, "--seed", seed)

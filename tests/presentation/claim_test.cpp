@@ -4,11 +4,11 @@
 
 #include <catch2/catch.hpp>
 
+#include "kit/captions.h"
 #include "patterns/registry.h"
 #include "presentation/claim/chapters.h"
 #include "presentation/claim/framing.h"
 #include "presentation/text_metrics.h"
-#include "run/captions.h"
 #include "run/summary_queries.h"
 #include "run_file/replay.h"
 #include "scenario/expectations/read_sentence.h"
@@ -276,16 +276,16 @@ TEST_CASE("claim: header and timeline are legible at every width") {
   CHECK(chapters_of(run.file, marks, Instant::max()).back().name == "checkout: rolled back");
 }
 
-TEST_CASE("claim: the headline has the effect, its cause and the reaction") {
+TEST_CASE("claim: the headline has the cause, its effect and the reaction") {
   using Rank = Condition::Rank;
   const ClaimedRun run(hanging_system());
   const ContentReader reader(run.file);
   CHECK(headline_of(reader, {.conditions = {{Rank::steady, "all is well"},
                                             {Rank::transition, "the breaker is open", "user"},
-                                            {Rank::fault, "user is slow", "user"},
-                                            {Rank::fault, "shop is down", "shop"},
+                                            {Rank::fault, "user is slow", "user", false, Fact::fault},
+                                            {Rank::fault, "shop is down", "shop", false, Fact::fault},
                                             {Rank::failing, "most requests fail", "user"}}}) ==
-        "Most requests fail. shop is down. The breaker is open.");
+        "shop is down, and most requests fail. The breaker is open.");
   CHECK(headline_of(reader, {.conditions = {{Rank::fault, "shop-1 is down"}, {Rank::transition, "shop-1 is down"}}}) ==
         "shop-1 is down.");
 }

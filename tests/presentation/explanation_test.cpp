@@ -7,11 +7,11 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
+#include "kit/captions.h"
 #include "presentation/cards/activity.h"
 #include "presentation/cards/phrases.h"
 #include "presentation/claim/figures.h"
 #include "presentation/claim/framing.h"
-#include "kit/captions.h"
 #include "support/traced_run.h"
 
 namespace orrery::scene::explanation_tests {

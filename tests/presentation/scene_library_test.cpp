@@ -68,6 +68,7 @@ void check_scenes_of(const std::string& path, std::span<const View> views, std::
     INFO(to_text(time) << ": " << headline);
     CHECK(test::untrue_in(content, file, frame) == test::Findings{});
     CHECK(test::stale_in(headline, file, frame) == test::Findings{});
+    CHECK(std::ranges::count(headline.substr(0, headline.find(". ")), ' ') < 20);
     for (const View& view : views) {
       INFO("at a width of " << view.width);
       const picture::Diagram diagram = drawn.draw(content, time, view);

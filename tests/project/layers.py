@@ -8,8 +8,8 @@ ROOT = Path(__file__).resolve().parents[2]
 # A layer may include itself and the layers before it.
 LAYERS = """text core input faults kit services/protocol services/data services/calls services/clients services/server
     services/events services/coordination services/election services/database services/metrics program patterns
-    scenario engine ledger run reference run_file frontend cli output presentation editing lesson experiment fuzz
-    explain exercise export web site tools""".split()
+    scenario engine ledger findings run reference run_file frontend cli output presentation editing lesson experiment
+    fuzz explain exercise export web site tools""".split()
 # The program `orrery` links these files of higher folders, so they belong to the layer frontend.
 CATALOGS = re.compile(r"(lesson|experiment|fuzz|exercise|export)/catalog\.|experiment/seeds\.")
 # What generic code may include of the patterns.
@@ -19,8 +19,8 @@ PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h", "patterns/risk
 MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/export/", "sim/tools/command_replay.cpp", "gui/patterns/",
                      "sim/presentation/patterns/", "gui/views/panels/panels.cpp")
 # These mean the same in every kind that declares them, so any code may ask whether a group has them.
-SHARED_SETTINGS = {"calling", "data", "deduplicate", "disk.sync", "effects", "hold_worker", "initial_balance", "keys",
-                   "mix", "rate", "service_time", "workers"}
+SHARED_SETTINGS = {"calling", "data", "deduplicate", "disk.sync", "effects", "error_rate", "hold_worker",
+                   "initial_balance", "keys", "mix", "rate", "service_time", "workers"}
 LIBRARY_HOMES = {r"(simgrid|xbt)/": "sim/engine/", r"Q[A-Zt]": "gui/"}
 
 

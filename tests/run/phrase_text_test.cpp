@@ -1,4 +1,4 @@
-#include "run/phrase_text.h"
+#include "kit/phrase_text.h"
 
 #include <catch2/catch.hpp>
 

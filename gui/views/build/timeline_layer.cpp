@@ -4,8 +4,8 @@
 #include <QMouseEvent>
 
 #include "core/value_text.h"
+#include "kit/captions.h"
 #include "models/qt_text.h"
-#include "run/captions.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/timeline.h"

@@ -8,10 +8,10 @@
 #include <QTextBrowser>
 #include <QTextFrame>
 
+#include "findings/text.h"
 #include "models/qt_text.h"
 #include "presenters/explainer.h"
 #include "presenters/run_session.h"
-#include "run/findings_text.h"
 #include "run_file/closing.h"
 #include "views/common/elided_lines.h"
 #include "views/common/look.h"
@@ -84,7 +84,8 @@ QString remarkHtml(const QString& text, const QColor& ink = Look::instance().qui
 
 QString overallHtml(const ExpectationList& list, const QString& caveat) {
   VerdictStyle style = styleOf(list.whole ? list.whole->verdict : std::nullopt);
-  if (list.checksNothing || !list.warning.empty()) style.ink = list.warning.empty() ? picture::Ink::quiet : picture::Ink::slow;
+  if (list.checksNothing || !list.warning.empty())
+    style.ink = list.warning.empty() ? picture::Ink::quiet : picture::Ink::slow;
   return cardHtml(QStringLiteral("<td><big style='color:%1'><b>%2</b></big><div>%3</div>%4</td>")
                       .arg(textColourOf(style.ink).name(), htmlOf(qt(list.summary())),
                            list.whole ? htmlOf(qt(list.whole->claim))
@@ -184,7 +185,8 @@ QWidget* makeExplainBar(Explainer& explainer, QWidget* parent) {
 }
 
 void followVerdict(RunSession& session, QWidget& view, const std::function<void()>& refresh) {
-  for (const auto changed : {&RunSession::grew, &RunSession::coverChanged}) QObject::connect(&session, changed, &view, refresh);
+  for (const auto changed : {&RunSession::grew, &RunSession::coverChanged})
+    QObject::connect(&session, changed, &view, refresh);
   followLook(view, refresh);
 }
 

@@ -5,11 +5,11 @@
 #include <QPainter>
 #include <QScrollBar>
 
+#include "kit/captions.h"
 #include "models/label_place.h"
 #include "models/qt_text.h"
 #include "patterns/registry.h"
 #include "presentation/cards/phrases.h"
-#include "run/captions.h"
 #include "run/metrics.h"
 #include "views/common/elided_lines.h"
 #include "views/common/look.h"
@@ -72,8 +72,7 @@ void alignRows(SeriesTable& own, SeriesTable& other) {
 
 }  // namespace
 
-ChartsView::ChartsView(RunSession& session, QWidget* parent)
-    : TimeView(session, tr("Charts"), parent) {
+ChartsView::ChartsView(RunSession& session, QWidget* parent) : TimeView(session, tr("Charts"), parent) {
   connect(&session, &RunSession::grew, this, &ChartsView::followRun);
   connect(verticalScrollBar(), &QScrollBar::rangeChanged, this, [this] { scrollToFirstOf(wanted_); });
   addCommand(tr("Stop or start computing"), QKeySequence(Qt::Key_C), [this] {

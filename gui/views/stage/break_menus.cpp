@@ -216,8 +216,10 @@ void BreakMenus::addOthers(QMenu& menu, std::string_view likeVerb, const std::st
   card_->addAction(menu.addAction(tr("&Other fault…"), this, [this, target, like = find_fault_verb(likeVerb)] {
     auto* verbs = new QMenu(&room_);
     // By the first verb of each section, in the order of their declaration.
-    const QMap<QString, QString> headings{{"crash", tr("Stop or start %1")}, {"pause", tr("Degrade %1")},
-                                          {"skew", tr("Clock of %1")},       {"isolate", tr("Network of %1")},
+    const QMap<QString, QString> headings{{"crash", tr("Stop or start %1")},
+                                          {"pause", tr("Degrade %1")},
+                                          {"skew", tr("Clock of %1")},
+                                          {"isolate", tr("Network of %1")},
                                           {"partition", tr("Link %1")}};
     for (const FaultVerb& verb : fault_verbs()) {
       if (verb.target != like->target || is_admin_command(verb)) continue;

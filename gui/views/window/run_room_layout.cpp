@@ -36,7 +36,8 @@ namespace {
 
 // Keys of QSettings. Sizes are in pixels at scale 1.
 constexpr const char *kBelowOpen = "details/belowOpen", *kBelowHeight = "details/height";
-constexpr const char *kBesideOpen = "details/besideOpen", *kBesideWidth = "details/width", *kDrawerWidth = "drawer/width";
+constexpr const char *kBesideOpen = "details/besideOpen", *kBesideWidth = "details/width",
+                     *kDrawerWidth = "drawer/width";
 
 QSplitter* makeSplitter(Qt::Orientation orientation, QWidget* parent) {
   auto* splitter = new QSplitter(orientation, parent);
@@ -204,7 +205,8 @@ QWidget* RunRoom::makeStageBox() {
   auto* breaks = new BreakMenus(*session_, *stage_, *commands, *this);
   connect(breaks, &BreakMenus::wanted, this, &RunRoom::breakIt);
   connect(breaks, &BreakMenus::editWanted, this, &RunRoom::settingsWanted);
-  whatIfMenu_ = QList<QAction*>{breaks->operate(), breaks->breakNode(), breaks->cut(), makeSeparator(*this)} + whatIfMenu_;
+  whatIfMenu_ =
+      QList<QAction*>{breaks->operate(), breaks->breakNode(), breaks->cut(), makeSeparator(*this)} + whatIfMenu_;
   const QList<QAction*> following = makeRequestActions(*this, *stage_);
   playMenu_ << following;
   viewMenu_ << makeDiagramActions(*this, *stage_);
@@ -293,8 +295,9 @@ void RunRoom::setDetailsOpen(bool below, bool beside) {
 void RunRoom::restoreDetails() {
   const QString id = qt(panel_id(show_.picture));
   const bool namesPanel = !id.isEmpty() && id != QLatin1String(DiagramPane::kNone) &&
-                          std::ranges::none_of(stage_->diagrams().offered(),
-                                               [&](const auto& diagram) { return diagram.id.starts_with(show_.picture); });
+                          std::ranges::none_of(stage_->diagrams().offered(), [&](const auto& diagram) {
+                            return diagram.id.starts_with(show_.picture);
+                          });
   if (namesPanel && !views().contains(id)) showFailure(tr("show.picture: %1").arg(missingViewText(id)));
   for (const auto& [tabs, setting] : {std::pair(below_, kBelowOpen), std::pair(beside_, kBesideOpen)})
     tabs->setOpen((namesPanel && tabs->choose(id)) || (!isPresenting_ && QSettings().value(setting).toBool()));

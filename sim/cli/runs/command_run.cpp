@@ -15,7 +15,7 @@
 #include "frontend/loading.h"
 #include "kit/program_binding.h"
 #include "run/comparisons.h"
-#include "run/findings_text.h"
+#include "run/harm_metrics.h"
 #include "run/launch.h"
 #include "run/narrator.h"
 #include "run/programs.h"
@@ -381,7 +381,8 @@ ExitCode run(const RunOptions& asked) {
   if (request.detail == RunDetail::findings && std::ranges::any_of(results, [](const RunResult& one) {
         return one.planned_end.since_start() > kWriteHistoryMax && one.data.acknowledged > 0;
       }))
-    print("Not checked  stale reads and lags, to save memory in a long run; --metrics finds them\n");
+    print(fmt::format("Sampled      stale reads and lags beyond {} operations; --metrics measures them all\n",
+                      short_figure(MetricUnit::count, kOperationsRemembered)));
   for (const RunResult& result : results)
     if (!result.run_file_error.empty()) complain(result.run_file_error, "run");
   if (options.fingerprint.empty() || results.front().fingerprint == options.fingerprint) return code;

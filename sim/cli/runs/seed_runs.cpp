@@ -359,7 +359,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
   ExitCode code = between.code();
   for (const Tally& tally : tallies) code = worse(code, tally.code());
   if (runs.json) return code;
-  const auto caveat = has_no_expectation && code == ExitCode::held ? "nothing was expected" + success.clause() : "";
+  const auto caveat = has_no_expectation && code == ExitCode::held ? "no expectations set" + success.clause() : "";
   if (!runs.metrics) {
     print(short_text(runs, tallies, between, medians, caveat, paint));
     return code;

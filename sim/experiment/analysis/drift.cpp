@@ -8,8 +8,8 @@
 
 #include "experiment/analysis/summary.h"
 #include "faults/fault_times.h"
+#include "kit/captions.h"
 #include "patterns/registry.h"
-#include "run/captions.h"
 #include "run/report_end.h"
 
 namespace orrery::experiment {

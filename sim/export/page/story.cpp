@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
+#include "findings/text.h"
 #include "presentation/finding_list.h"
 #include "run/fault_names.h"
-#include "run/findings_text.h"
 #include "run/programs.h"
 #include "run/state_text.h"
 #include "run/tone_text.h"

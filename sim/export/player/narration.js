@@ -44,7 +44,7 @@ function openStory() {
   element("notes").replaceChildren();
   for (const row of shownStory.rows) element("notes").append(row);
   element("found").replaceChildren(make("h2", "", "Findings"), ...run.findings.map(({ text, suspicion, begin, isNotable }) => {
-    const row = storyRow(isNotable ? "failing" : "", begin === null ? "" : seconds(begin), "", suspicion ? `${text}; ${suspicion}` : text, () => show(begin ?? 0));
+    const row = storyRow(isNotable ? "failing" : "", begin === null ? "" : seconds(begin), "", suspicion ? `${text} ${suspicion}` : text, () => show(begin ?? 0));
     return Object.assign(row, { disabled: begin === null });
   }));
 }

@@ -146,11 +146,12 @@ constexpr FaultVerb kOrders[] = {
 std::vector<Clue> ambassador_clues() {
   using namespace harms;
   return {{ambassador::kConnectFailed, Clue::origin, kStalls,
-           "[{group} could not connect to {target}, because {b|||its own|the server's} certificate had expired]"},
-          {ambassador::kRequestDenied, Clue::origin, kFailures,
+           "{group} could not connect to {target}, because {b|||its own|the server's} certificate had expired",
+           [](const Record& failure) { return failure.b == 2 || failure.b == 3; }},
+          {ambassador::kRequestDenied, Clue::refusal, kFailures,
            "{group} denied {target} for lack of {b|mutual TLS|authorization}"},
           {ambassador::kCheckFailed, Clue::recovery, kRequests,
-           "{node} marked {peer} unhealthy {when}[ ({=health_check.interval})]"}};
+           "{node} marked {peer} unhealthy at {time}[ ({=health_check.interval})]"}};
 }
 
 }  // namespace

@@ -196,7 +196,7 @@ std::vector<Clue> cqrs_clues() {
           {cqrs::kResumed, Clue::origin, kRepeats | kLoss, "{node} resumed from its last checkpoint"},
           {cqrs::kRelayBegan, Clue::origin, kRepeats, "{node} resumed relaying at {time}, from the position last saved",
            [](const Record& began) { return began.time.seconds() > 1; }},
-          {cqrs::kTooOld, Clue::failure, kRequests, "{nodes} did not yet have the versions that readers required"}};
+          {cqrs::kTooOld, Clue::refusal, kRequests, "{nodes} did not yet have the versions that readers required"}};
 }
 
 }  // namespace

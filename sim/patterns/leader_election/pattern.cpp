@@ -185,12 +185,14 @@ std::vector<Clue> leader_election_clues() {
   return {{raft::kQuorumLost, Clue::origin, kStalls, "the leader {node} lost its quorum at {time}"},
           {raft::kCampaignTimedOut, Clue::origin, kStalls, "an election in {group} found no majority"},
           {election::kLeaseEnded, Clue::failure, kStalls | kWrong,
-           "[{peer} held its lease until it {b||expired} at {time} ({=election.lease_duration})]"},
+           "{peer} held its lease until it expired at {time}",
+           [](const Record& ended) { return ended.b == 1 && ended.peer != kNoNode; }},
           {election::kLeadershipLost, Clue::failure, kStalls,
-           "[{node} {b|could not renew its lease|outlived its lease|was fenced off}]"},
+           "{node} {b|could not renew its lease|outlived its lease|was fenced off}",
+           [](const Record& lost) { return lost.b <= 2; }},
           {election::kLeadershipAcquired, Clue::recovery, kStalls,
-           "{node} acquired the lease {when}[ ({~election.lease_duration})]"},
-          {election::kBecameLeader, Clue::recovery, kStalls, "{node} was elected leader {when}"}};
+           "{node} acquired the lease at {time}[ ({~election.lease_duration})]"},
+          {election::kBecameLeader, Clue::recovery, kStalls, "{node} was elected leader at {time}"}};
 }
 
 }  // namespace

@@ -278,7 +278,8 @@ std::vector<Clue> publish_subscribe_clues() {
            "{node} exceeded max_poll_interval and left its group"},
           {kCommitRefused, Clue::origin, kRepeats, "{group} rejected an offset commit of {target} after a rebalance"},
           {kMemberEvicted, Clue::origin, harms::kBacklog | kRepeats,
-           "[{peer} stayed in its group until its session timed out at {time}]"},
+           "{peer} kept its partitions until its session timed out at {time}[ ({>session})]",
+           [](const Record& evicted) { return evicted.peer != kNoNode; }},
           {kTakenBack, Clue::origin, harms::kBacklog | kRepeats,
            "messages were requeued when their lease at {peers} expired[ ({>ack_deadline})]",
            [](const Record& requeued) { return requeued.b == 1; }},
@@ -289,15 +290,13 @@ std::vector<Clue> publish_subscribe_clues() {
            "{nodes} retried failing messages[ without limit ({=max_attempts=0})]",
            [](const Record& failure) { return failure.b > 3; }},
           {kRebalanceBegan, Clue::reaction, harms::kBacklog,
-           "a rebalance of {target} began at {time}[; after {crashed_peer} stopped, its partitions "
-           "can stay unread until its old session expires ({>session})]",
+           "a rebalance of {target} began at {time}[, which can wait for the old session of {stopped} ({>session})]",
            has_amount},
           {kDeadLettered, Clue::reaction, harms::kBacklog | kLoss, "{group} gave up on messages after {b} attempt{s}",
            [](const Record& letter) { return letter.b > 0; }},
           {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}"},
-          {kClientConnected, Clue::recovery, kStalls | kLoss, "{peers} reconnected[{several||, one}] at {time}",
-           [](const Record& connected) { return connected.time.seconds() > 1; }},
-          {kPartitionLed, Clue::recovery, kStalls, "{node} took over partitions {when}[ ({~session})]",
+          {kClientConnected, Clue::recovery, kStalls | kLoss, "{peer} reconnected at {time}"},
+          {kPartitionLed, Clue::recovery, kStalls, "{node} took over partitions at {time}[ ({~session})]",
            [](const Record& led) { return led.b > 1; }}};
 }
 

@@ -279,18 +279,18 @@ std::vector<Clue> sharding_clues() {
   return {
       {quorum::kWriteShadowed, Clue::origin, kLoss, "older writes with timestamps in the future won over newer ones"},
       {kWritesLost, Clue::origin, kLoss, "{node} discarded writes that the new master never received", has_amount},
-      {quorum::kUnavailable, Clue::origin, kFailures, "{group} reached too few replicas for the consistency level"},
+      {quorum::kUnavailable, Clue::refusal, kFailures, "{group} reached too few replicas for the consistency level"},
       {quorum::kHintStored, Clue::origin, kRequests | harms::kStale,
        "coordinators of {group} could not reach some replicas in time"},
       {sharding::kClusterDown, Clue::origin, kFailures,
        "{nodes} declared the cluster down, and rejected requests for every slot"},
       {kKeyHot, Clue::origin, kRequests, "{node} had a hot key"},
       {kLargeKeyMoves, Clue::origin, kRequests, "{node} blocked while it migrated a key of {a} MB"},
-      {sharding::kWaiting.name, Clue::overload, kStalls, "the number of requests waiting at {node} grew to {a}"},
-      {sharding::kBatchSent, Clue::overload, kRequests, "{node} was also copying data to another shard"},
+      {sharding::kWaiting.name, Clue::queue, kStalls, "up to {a} requests waited at {nodes}"},
+      {sharding::kBatchSent, Clue::origin, kRequests, "{nodes} was busy copying data to another shard"},
       {sharding::kPaused, Clue::reaction, kDelays, "{group} paused key ranges to migrate them"},
       {sharding::kPromoted, Clue::recovery, kStalls | kLoss,
-       "{node} replaced {peer} as master {when}[ ({=node_timeout})]"}};
+       "{node} replaced {peer} as master at {time}[ ({=node_timeout})]"}};
 }
 
 }  // namespace

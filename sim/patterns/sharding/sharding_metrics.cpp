@@ -50,13 +50,15 @@ constexpr Metric kOfShards[] = {
      .help = "Redis replicas promoted to master",
      .counts = kPromoted,
      .caption = {"replica~[ of ] promoted to master", Aggregation::total, Better::lower},
-     .harm = Harm::mechanism},
+     .harm = Harm::mechanism,
+     .finding = "{group} promoted {amount} replica{s} to master"},
     {.name = "writes_lost",
      .unit = MetricUnit::count,
      .help = "Writes that a Redis master acknowledged but that the replica promoted in its place never received",
      .summary = "figure",
      .caption = {"acknowledged write~ lost[ by ]", Aggregation::total, Better::zero},
-     .harm = Harm::lost_data},
+     .harm = Harm::lost_data,
+     .finding = "{group} lost {amount} acknowledged write{s}"},
 };
 
 class ShardingMeasure final : public EventMeasure {
@@ -117,7 +119,8 @@ constexpr Metric kOfDirectories[] = {
      .counts = kMoveOrdered,
      .summary = "figure",
      .caption = {"chunk move~ started[ by ]"},
-     .harm = Harm::mechanism},
+     .harm = Harm::mechanism,
+     .finding = "{group} started {amount} chunk move{s}"},
     {.name = "moves_refused",
      .unit = MetricUnit::count,
      .help = "Number of times the shard directory rejected a balancer's request to move data between shards",

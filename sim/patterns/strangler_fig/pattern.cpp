@@ -190,7 +190,7 @@ std::vector<Clue> strangler_fig_clues() {
   return {{kHalfWritten, Clue::origin, kLoss, "dual writes of {group} reached only one of the two systems"},
           {kCopied, Clue::origin, harms::of(Harm::mechanism), "{target} got shadow requests, whose answers no user sees"},
           {kRolledBack, Clue::recovery, kRequests | harms::kWrong,
-           "{group} rolled {target} back[ for its {b||errors|latency|differing responses}] {when}"}};
+           "{group} rolled {target} back[ for its {b||errors|latency|differing responses}] at {time}"}};
 }
 
 }  // namespace

@@ -47,7 +47,8 @@ constexpr Metric kOfFacades[] = {
      .summary = "figure",
      .by_phase = "figure",
      .caption = {"wrong response~[ from ] reached users", Aggregation::total, Better::zero},
-     .harm = Harm::wrong_data},
+     .harm = Harm::wrong_data,
+     .finding = "{group} gave users {amount} wrong response{s}"},
     {.name = "held_up_by_copies",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
@@ -85,7 +86,8 @@ constexpr Metric kOfControllers[] = {
      .counts = {kRolledBack},
      .summary = "figure",
      .caption = {"rollback~[ by ]"},
-     .harm = Harm::mechanism},
+     .harm = Harm::mechanism,
+     .finding = "{group} rolled back {amount} release{s}"},
 };
 
 class RoutesMeasure final : public EventMeasure {

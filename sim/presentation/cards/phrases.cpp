@@ -4,7 +4,9 @@
 
 #include <fmt/format.h>
 
+#include "findings/thresholds.h"
 #include "patterns/aliases.h"
+#include "text/words.h"
 
 namespace orrery::scene::phrase {
 
@@ -166,8 +168,7 @@ std::string with_plain_invariants(std::string text) {
 }
 
 std::string fitting(std::string full, std::string brief) {
-  constexpr std::ptrdiff_t kFittingWords = 20;
-  return std::ranges::count(full, ' ') < kFittingWords ? std::move(full) : std::move(brief);
+  return words(full).size() <= findings::kHeadlineWords ? std::move(full) : std::move(brief);
 }
 
 }  // namespace orrery::scene::phrase

@@ -177,7 +177,7 @@ void show_waiting(const CardInput& input, std::int64_t waiting, Card& card) {
 // Of one client group, or of any.
 bool has_any_failed(const CardInput& input, std::string_view group = {}) {
   return std::ranges::any_of(input.findings, [&](const RunFinding& one) {
-    return one.kind == Harm::failed_requests && one.total > 0 && !(one.is_minor && input.has_own_claim) &&
+    return one.kind == Harm::failed_requests && one.counts_requests() && !(one.is_minor && input.has_own_claim) &&
            one.record <= input.frame.event && (group.empty() || one.subject == group);
   });
 }
@@ -230,8 +230,8 @@ std::string failing_sentence(const Endings& endings, const std::string& whose) {
 // A failure counts for as long as the large figure includes it.
 bool is_affected(const CardInput& input, const std::string& client, Harm harm) {
   return std::ranges::any_of(input.findings, [&](const RunFinding& one) {
-    const Episode* episode = one.kind == harm && one.subject == client ? one.episode_at(input.frame.time) : nullptr;
-    return episode != nullptr && (harm == Harm::failed_requests || input.frame.time <= episode->last) &&
+    const Duration grace = harm == Harm::failed_requests ? activity_window(input.file.info().end) : Duration();
+    return one.kind == harm && one.subject == client && one.episode_at(input.frame.time, grace) != nullptr &&
            (harm != Harm::high_latency || !one.is_minor);
   });
 }

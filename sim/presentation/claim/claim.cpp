@@ -7,12 +7,14 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "findings/text.h"
+#include "kit/captions.h"
 #include "patterns/registry.h"
+#include "presentation/cards/activity.h"
 #include "presentation/claim/damage.h"
 #include "presentation/claim/sampler.h"
-#include "run/captions.h"
 #include "run/expectation_text.h"
-#include "run/findings_text.h"
+#include "run/outline.h"
 #include "run/summary_queries.h"
 #include "run_file/closing.h"
 #include "run_file/replay.h"
@@ -139,7 +141,7 @@ Expectation found_figure(const Scenario& scenario, const RunResult& result) {
 void add_other_harms(Claim& claim, const run_file::RunFile& file, const Scenario& scenario, const RunResult& result) {
   constexpr std::size_t kHarmsMax = 4;
   for (const RunFinding& finding : result.findings) {
-    const bool is_of_client = is_of_requests(finding.kind) && finding.total > 0;
+    const bool is_of_client = is_of_requests(finding.kind) && finding.counts_requests();
     if (finding.is_minor || finding.series.empty() ||
         !(is_of_client || is_of_data(finding.kind) || finding.kind == Harm::backlog))
       continue;
@@ -240,6 +242,40 @@ picture::Ink ink_of_value(const Claim& claim, double value, Instant time) {
   return is_success && value >= 0.99 ? Ink::good : Ink::serving;
 }
 
+std::string moment_text(Instant time) {
+  return short_figure(MetricUnit::duration, static_cast<double>(time.nanoseconds()));
+}
+
+// The first figure of `result` with the claim's metric. Its period need not be that of the claim's last value.
+std::optional<Reading> told_reading(const Claim& claim, const run_file::RunFile& file, const Scenario& scenario,
+                                    const RunResult& result) {
+  std::vector<Expectation> figures = scenario.result.figures;
+  const auto is_foreign = [&](const Expectation& one) {
+    return !one.variant.empty() && one.variant != scenario.variant;
+  };
+  if (result.told.size() != figures.size()) std::erase_if(figures, is_foreign);
+  if (result.told.size() != figures.size() || claim.is_damage || result.end < result.planned_end) return std::nullopt;
+  for (std::size_t i = 0; i < figures.size(); ++i) {
+    const Expectation& figure = figures[i];
+    const std::optional<double> value = result.told[i].figure;
+    if (is_foreign(figure) || !value || !is_same_metric(figure, claim.figure) ||
+        !is_same_scope(scenario, figure, claim.figure))
+      continue;
+    const auto bound = [&](const InstantExpression& one) {
+      return moment_text(std::min(claim.end, gui::instantOf(file, one).value_or(claim.end)));
+    };
+    const std::string period =
+        figure.during ? fmt::format("(from {} to {})", bound(figure.during->begin), bound(figure.during->end))
+        : claim.figure.warm_up > Duration() ? "(after the warm-up)"
+                                            : "(whole run)";
+    const MetricUnit unit = claim.metric->unit;
+    return Reading{unit == MetricUnit::percent ? spoken_figure(unit, *value) : short_figure(unit, *value),
+                   caption_text(*claim.metric, figure.statistic, claim.scope, value == 1.0) + " " + period,
+                   ink_of_value(claim, *value, claim.end), claim.metric->help, period};
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<double> Claim::shown(std::size_t position) const {
@@ -254,7 +290,7 @@ std::optional<double> Claim::shown(std::size_t position) const {
 
 bool Claim::is_troubled(Instant time) const {
   return std::ranges::any_of(findings, [&](const RunFinding& one) {
-    if (is_of_requests(one.kind)) return one.episode_at(time) != nullptr;
+    if (is_of_requests(one.kind)) return one.episode_at(time, activity_window(end)) != nullptr;
     return one.kind <= Harm::repeated_data && !one.is_minor &&
            time >= (one.episodes.empty() ? end : one.episodes.front().begin);
   });
@@ -375,6 +411,7 @@ tl::expected<Claim, std::string> measure_claim(const run_file::RunFile& file, co
   if (measured_nodes(scenario, claim.figure).empty()) std::ranges::fill(claim.values, std::optional<double>());
   claim.bound = bound_of(claim, file, scenario, result);
   prefer_damage(claim, file, scenario, like);
+  claim.told = told_reading(claim, file, scenario, result);
   return claim;
 } catch (const SqliteError& error) {
   return tl::unexpected(file.path() + ": " + error.what());
@@ -389,12 +426,9 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
                                                                       claim.metric->unit == MetricUnit::duration)
                            ? ""
                            : " so far";
-  const auto text_of = [](Instant one) {
-    return short_figure(MetricUnit::duration, static_cast<double>(one.nanoseconds()));
-  };
   if (claim.begin > Instant::start())
-    period = fmt::format(" (from {} {})", text_of(claim.begin),
-                         claim.until < claim.end ? "to " + text_of(claim.until) : "on");
+    period = fmt::format(" (from {} {})", moment_text(claim.begin),
+                         claim.until < claim.end ? "to " + moment_text(claim.until) : "on");
   if (claim.trailing) period = fmt::format(" (last {})", exact_text(*claim.trailing));
   // A lost message shows only when a later one overtakes it.
   if (claim.metric->harm == Harm::lost_data && claim.is_found && time < claim.end) period = " (detected so far)";
@@ -409,7 +443,7 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
   const std::string caption =
       caption_text(*claim.metric, claim.figure.statistic, names_scope ? claim.scope : "", value == 1.0);
   if (time < claim.begin && claim.begin == Instant::at(claim.figure.warm_up))
-    return {"–", fmt::format("{} (warm-up until {})", caption, text_of(claim.begin))};
+    return {"–", fmt::format("{} (warm-up until {})", caption, moment_text(claim.begin))};
   if (!value && claim.is_found && claim.metric->name == "lag_time")
     return {"0", fmt::format("new messages processed{}{}{}", claim.scope.empty() ? "" : " by ", claim.scope, period)};
   // The headline dates damage in hindsight, before its metric can count it.
@@ -428,9 +462,9 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
   if (failed >= kNotable)
     reading.caption += fmt::format(", but {} fail", short_figure(MetricUnit::percent, failed));
   else if ((overdue >= kNotable && *value > 0) || value != claim.values[position])
-    reading.caption += value == claim.values[position] ? ", some are overdue"
-                       : claim.values[position] == 1.0 ? ", the others are overdue"
-                                                       : ", the others fail or are overdue";
+    reading.caption += value == claim.values[position] ? ", some are slow"
+                       : claim.values[position] == 1.0 ? ", the others are slow"
+                                                       : ", the others fail or are slow";
   reading.caption += period;
   if (!period.empty()) reading.period = period.substr(1);
   if (reading.ink == picture::Ink::good && claim.is_troubled(time)) reading.ink = picture::Ink::serving;

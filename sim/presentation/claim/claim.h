@@ -10,12 +10,21 @@
 #include <tl/expected.hpp>
 
 #include "core/time.h"
+#include "findings/finding.h"
 #include "presentation/picture.h"
 #include "presentation/series.h"
-#include "run/run_finding.h"
 #include "scenario/scenario.h"
 
 namespace orrery::scene {
+
+// A claim at one moment.
+struct Reading {
+  std::string value;    // "90%"
+  std::string caption;  // "of requests succeed (last 1 s)"
+  picture::Ink ink = picture::Ink::quiet;
+  std::string_view help = {};  // the definition of its metric
+  std::string period = {};     // the end of the caption: "(last 1 s)"; may be empty
+};
 
 struct Claim {
   std::string name = {};  // of its line: the variant's title. A comparison replaces it by the run's name
@@ -40,6 +49,8 @@ struct Claim {
   std::vector<Claim> peers = {};                 // the same figure of other nodes, or the other harms of the findings
   std::vector<Claim> since_fault = {};           // at most one: a success rate over all the time since the first fault
 
+  std::optional<Reading> told = {};  // at the end: the figure that the scenario's `result` gives, for its own period
+
   std::vector<RunFinding> findings = {};
   bool is_found = false;    // the findings have chosen it, because the scenario names none
   bool has_failed = false;  // the run's verdict
@@ -62,14 +73,6 @@ Expectation claimed_figure(const Scenario& scenario);
 tl::expected<Claim, std::string> read_claim(const std::string& run_file, const Claim* like = nullptr,
                                             const std::function<bool()>& goes_on = {});
 
-// A claim at one moment.
-struct Reading {
-  std::string value;    // "90%"
-  std::string caption;  // "of requests succeed (last 1 s)"
-  picture::Ink ink = picture::Ink::quiet;
-  std::string_view help = {};  // the definition of its metric
-  std::string period = {};     // the end of the caption: "(last 1 s)"; may be empty
-};
 Reading reading_at(const Claim& claim, Instant time, bool names_scope = true);
 // The large figure of a run that is shown alone: the most severe harm at that time, or else the claim.
 Reading lead_reading(const Claim& claim, Instant time);

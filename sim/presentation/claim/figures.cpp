@@ -2,11 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <set>
 #include <utility>
 
-#include "run/captions.h"
-#include "run/findings_text.h"
+#include "findings/text.h"
+#include "kit/captions.h"
 
 namespace orrery::scene {
 
@@ -89,27 +88,41 @@ bool differs_more_since_fault(const Claim& own, const Claim& rival, Instant time
   return gap(own.since_fault[0], rival.since_fault[0]) > std::max(kClearShare, 2 * gap(own, rival));
 }
 
-// The totals of the findings. Otherwise a recovery would make a harmful run end looking healthy.
+// The headline's own figure, and that of the next incident. Otherwise a recovery would make a harmful run look healthy.
 std::vector<Reading> closing_readings(const Claim& claim) {
-  std::vector<Reading> readings;
-  std::set<Harm> shown;
-  const bool is_severe = std::ranges::any_of(
-      claim.findings, [](const RunFinding& one) { return one.kind <= Harm::failed_requests && !one.is_minor; });
-  const auto failed = std::ranges::find(claim.findings, Harm::failed_requests, &RunFinding::kind);
-  for (const RunFinding& part : claim.findings) {
-    // Beside one client's failures, the overdue requests of another would invite a false comparison.
-    const bool follows_failures = part.kind == Harm::overdue_requests && shown.contains(Harm::failed_requests);
-    if (follows_failures && failed->subject != part.subject) continue;
-    if (!(is_notable(part) || (readings.empty() && part.kind == Harm::missed_expectation)) ||
-        !shown.insert(part.kind).second)
-      continue;
-    const RunFinding whole = whole_harm(part, claim.findings);
-    readings.push_back({amount_text(whole),
-                        label_text(whole) + (part.part > 0 && part.kind != Harm::backlog ? " in all" : ""),
-                        claim.has_failed || is_severe ? Ink::refusing : Ink::slow});
-    if (follows_failures) readings.back().caption = "overdue (failed or not)";
-  }
+  const RunFinding* lead = leading_finding(claim.findings);
+  if (lead == nullptr) return {};
+  const bool is_severe = claim.has_failed || std::ranges::any_of(claim.findings, [](const RunFinding& one) {
+                           return one.kind <= Harm::failed_requests && !one.is_minor;
+                         });
+  const auto reading_of = [&](const RunFinding& one) {
+    const std::string period = one.basis == RunFinding::Basis::background ? "background errors"
+                               : one.kind == Harm::stale_reads            ? "whole run"
+                                                                          : period_text(one);
+    const Ink ink = one.amount == 0 ? Ink::good : is_severe ? Ink::refusing : Ink::slow;
+    Reading reading{amount_text(one), label_text(one), ink};
+    if (!period.empty()) reading.caption += " " + (reading.period = "(" + period + ")");
+    return reading;
+  };
+  std::vector<Reading> readings{reading_of(*lead)};
+  for (const RunFinding& one : claim.findings)
+    if (&one != lead && is_notable(one)) readings.push_back(reading_of(one));
   return readings;
+}
+
+// The figures of the scenario's `result` that cover the same period.
+std::vector<Figure> told_figures(std::span<const Claim> claims, const Reading& own) {
+  std::vector<Figure> figures{{claims.front().name, own}};
+  for (const Claim* rival : rivals_of(claims, true))
+    if (rival->told && rival->told->period == own.period) figures.push_back({rival->name, *rival->told});
+  return figures;
+}
+
+bool is_lagging(const Claim& line, Instant time) {
+  return std::ranges::any_of(line.findings, [&](const RunFinding& one) {
+    return one.kind == Harm::backlog && one.series == line.metric->name &&
+           (line.scope.empty() || line.scope == one.subject) && one.episode_at(time) != nullptr;
+  });
 }
 
 // What takes the place of the claim, the most severe first. Empty if the claim itself shows the worst.
@@ -138,15 +151,10 @@ std::vector<Reading> harm_readings(const Claim& claim, Instant time) {
   // The worst client may send only a few requests.
   if (worst != &claim && claim.metric->name == "success_rate" && ClaimAt{claim, time}.value().value_or(1) < 0.9)
     readings.insert(readings.end() - 1, reading_at(claim, time));
-  if (!readings.empty() && claim.metric->harm == Harm::backlog && ClaimAt{claim, time}.value() > claim.metric->harmless)
-    readings.push_back(reading_at(claim, time));
+  if (!readings.empty() && is_lagging(claim, time)) readings.push_back(reading_at(claim, time));
   // A healthy figure must not stand alone over a backlog.
   for (const Claim& lag : claim.peers)
-    if (readings.empty() && lag.metric->harm == Harm::backlog && ClaimAt{lag, time}.value() > lag.metric->harmless &&
-        std::ranges::any_of(claim.findings, [&](const RunFinding& one) {
-          return one.series == lag.metric->name && one.episode_at(time) != nullptr;
-        }))
-      readings = {reading_at(claim, time), reading_at(lag, time)};
+    if (readings.empty() && is_lagging(lag, time)) readings = {reading_at(claim, time), reading_at(lag, time)};
   return readings;
 }
 
@@ -155,7 +163,8 @@ std::vector<Reading> harm_readings(const Claim& claim, Instant time) {
 Reading lead_reading(const Claim& claim, Instant time) {
   if (claim.values.empty()) return {};
   const std::vector<Reading> harms = harm_readings(claim, time);
-  return harms.empty() ? reading_at(claim, time) : harms.front();
+  if (!harms.empty()) return harms.front();
+  return time >= claim.end && claim.told ? *claim.told : reading_at(claim, time);
 }
 
 std::vector<Figure> figures_of(std::span<const Claim> claims, Instant time, double width, picture::Font font) {
@@ -178,6 +187,8 @@ std::vector<Figure> figures_of(std::span<const Claim> claims, Instant time, doub
       if (figures.size() == 2 || !add({name.empty() ? harm.caption : name, harm})) break;
     }
   if (figures.size() > 1) figures.front().reading.caption = figures.front().name;
+  if (figures.empty() && time >= own.end && own.told)
+    for (const Figure& figure : told_figures(claims, *own.told)) add(figure);
   if (!figures.empty()) return figures;
 
   const std::vector<const Claim*> rivals =

@@ -1,16 +1,15 @@
 // Shows a run's findings on the cards and in the headline. Their amounts are those of the whole run, so they appear
 // only at its end.
 #include <algorithm>
-#include <ranges>
 
 #include <fmt/format.h>
 
+#include "findings/text.h"
 #include "presentation/cards/phrases.h"
 #include "presentation/claim/chapters.h"
 #include "presentation/claim/claim.h"
 #include "presentation/claim/headline.h"
 #include "presentation/text_metrics.h"
-#include "run/findings_text.h"
 
 namespace orrery::scene {
 
@@ -34,20 +33,6 @@ class FindingCards final : public Contributor {
       all_clear_ = result->data.acknowledged > 0 && std::ranges::none_of(result->data.accounts, is_in_doubt)
                        ? "No request has failed and no write is lost"
                        : "No request has failed";
-    constexpr std::size_t kShort = 250;
-    const auto is_severe = [](const RunFinding& one) { return one.kind <= Harm::failed_requests; };
-    if (!closing_.empty() && closing_.size() < kShort && !all_clear_.empty() &&
-        std::ranges::none_of(result->findings, is_severe))
-      closing_ += " " + all_clear_ + ".";
-    if (!closing_.empty() || has_own_claim(input_.scenario)) return;
-    if (result->findings.empty() || !is_absorbed(result->findings.back()) || !result->findings.back().subject.empty())
-      return;
-    for (const RunFinding& finding : result->findings | std::views::reverse) {
-      if (finding.kind != Harm::mechanism || (closing_.size() > kShort / 2 && !is_absorbed(finding))) continue;
-      closing_ += (closing_.empty() ? "" : " ") + sentence_case(input_.file, harm_text(finding)) + ".";
-      if (finding.subject.empty() && !finding.mechanism.empty())
-        closing_ += " Meanwhile, " + mechanism_text(finding, kShort - 30) + ".";
-    }
   }
 
   void add(const run_file::Frame& frame, Content& content) override {
@@ -63,9 +48,10 @@ class FindingCards final : public Contributor {
       if (finding.kind == Harm::stale_reads && has_begun && frame.time <= finding.episodes.back().last)
         content.conditions.push_back(
             {Rank::failing, fmt::format("Some reads by {} have been stale", finding.subject), finding.subject});
-      else if (finding.kind == Harm::failed_requests && finding.total == 0 && lasts_until_later(finding, frame.time))
+      else if (finding.kind == Harm::failed_requests && !finding.counts_requests() &&
+               lasts_until_later(finding, frame.time))
         add_trouble(finding, content);
-      else if (episode != nullptr && frame.time <= episode->last)
+      else if (episode != nullptr)
         finding.resolution > Duration() ? add_trouble(finding, content) : name_change(finding, *episode, content);
     }
     // Only an author knows that a pattern's work is what spared the clients.
@@ -97,7 +83,7 @@ class FindingCards final : public Contributor {
       for (Condition& one : content.conditions)
         if (!fault.set.empty() && episode.faults == std::vector{fault.id} && one.rank == Rank::failing &&
             one.group == finding.subject && !std::exchange(one.is_dated, true))
-          one.text += ", following " + episode.occasion;
+          one.text = fmt::format("After {}, {}", episode.occasion, phrase::uncapitalised(one.text));
   }
 
   // What the pattern says of the group becomes the first thing to say.
@@ -119,9 +105,9 @@ class FindingCards final : public Contributor {
     const std::string time = when_text(finding.episodes.front().begin);
     std::string example = picture::clauses_within(finding.example.substr(0, finding.example.find('\n')), kWidthMax);
     std::erase(example, '`');
-    if (finding.evidence.find('-') == std::string::npos || example.empty())
-      return fmt::format("{} was violated at {}", finding.evidence, time);
-    return fmt::format("Violation at {}: {}", time, example);
+    std::string brief = fmt::format("{} was violated at {}", phrase::invariant(finding.evidence), time);
+    if (finding.evidence.find('-') == std::string::npos || example.empty()) return brief;
+    return phrase::fitting(fmt::format("Violation at {}: {}", time, example), brief);
   }
 
   // A pattern's own account of the damage is more specific, and has the present count as far as it can tell.
@@ -137,7 +123,9 @@ class FindingCards final : public Contributor {
     if (!finding.risk.empty() && std::ranges::count(content.conditions, Rank::choice, &Condition::rank) == 0)
       content.conditions.push_back({Rank::choice, finding.blamed + " " + finding.risk, finding.blamed});
     if (is_told) return;
-    const auto text_of = [&](const RunFinding& one) { return is_over ? harm_text(one) : label_text(one); };
+    const auto text_of = [&](const RunFinding& one) {
+      return is_over ? amount_text(one) + " " + label_text(one) : label_text(one);
+    };
     const std::string since = is_over || finding.resolution > Duration() ? "" : onset_text(finding);
     content.conditions.push_back({Rank::loss, text_of(finding) + since, finding.subject, !since.empty()});
 

@@ -14,7 +14,7 @@ namespace orrery::scene {
 
 inline constexpr double kHeaderHeight = 76, kTimelineHeight = 128;
 
-// The present condition and its cause, in at most three short sentences.
+// The cause and the present condition in one short sentence, and the mechanism in a second one.
 std::string headline_of(const ContentReader& reader, const Content& content);
 
 // Follows another variant's run. It may throw SqliteError.

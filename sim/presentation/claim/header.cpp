@@ -10,7 +10,7 @@ namespace orrery::scene {
 
 namespace {
 
-constexpr double kHeaderLeading = 1.25, kLastLine = 65;
+constexpr double kHeaderLeading = 1.25, kLastLine = 65, kBoldAllowance = 0.98;
 
 // Users choose names such as "page" or "worker", which would read as ordinary words. After an article they are.
 std::vector<std::size_t> name_bounds(std::string_view text, const RunInfo& run) {
@@ -49,7 +49,6 @@ class HeaderDrawing {
   // In the largest font that fits the box. If none does, the last sentences are left to the tooltip.
   void add_wrapped(const std::string& text, picture::Point middle_left, double width, double height, double size,
                    Ink ink, double size_min = picture::kTextSizeMin) {
-    constexpr double kBoldAllowance = 0.98;
     if (run_ != nullptr) width *= kBoldAllowance;
     std::string shown = text;
     std::vector<std::string> lines = picture::wrapped_lines(shown, width, {size});
@@ -73,6 +72,36 @@ class HeaderDrawing {
     }
   }
 
+  // The first sentence keeps its size. The rest gets what remains of the height, or else only a tooltip.
+  // `widths` are those above and beside the last line of the figures.
+  void add_headline(const std::string& text, double left, std::pair<double, double> widths, double height,
+                    double size) {
+    constexpr double kTop = 4, kRestSize = 15;
+    const std::size_t stop = std::min(text.find(". "), text.size());
+    const std::string first = text.substr(0, stop + 1), rest = text.substr(std::min(stop + 2, text.size()));
+    const auto height_of = [](const std::string& part, double width, double font) {
+      return static_cast<double>(picture::wrapped_lines(part, width * kBoldAllowance, {font}).size()) * font *
+             kHeaderLeading;
+    };
+    const auto width_above = [&](double bottom) {
+      return bottom <= kLastLine - kRestSize ? widths.first : widths.second;
+    };
+    const double width = width_above(height_of(first, widths.first, size));
+    const double used = std::min(height, height_of(first, width, size));
+    const double rest_size = std::min(kRestSize, size - 2),
+                 rest_width = width_above(used + height_of(rest, widths.first, rest_size));
+    const bool has_room =
+        height_of(rest.substr(0, rest.find(". ")) + ".", rest_width, picture::kTextSizeMin) <= height - used;
+    const double below =
+        rest.empty() || !has_room ? 0 : std::min(height - used, height_of(rest, rest_width, rest_size));
+    const double top = kTop + std::max(0.0, std::min(height, kLastLine - kTop * 3) - used - below) * 0.75;
+    add_wrapped(first, {left, top + used / 2}, width, used + 0.01, size, Ink::text);
+    if (below > 0)
+      add_wrapped(rest, {left, top + used + below / 2}, rest_width, below + 0.01, rest_size, Ink::text);
+    else if (!rest.empty())
+      diagram.shapes.back().tip = text;
+  }
+
   // From the right edge to the left. Returns where they end.
   double add_figures(const std::vector<Figure>& figures, double right, picture::Font small, const std::string& help,
                      bool shows_periods) {
@@ -80,15 +109,16 @@ class HeaderDrawing {
     for (auto figure = figures.rbegin(); figure != figures.rend(); ++figure) {
       const bool is_own = figure + 1 == figures.rend();
       const picture::Font value{figures.size() == 1 ? 28.0 : 23.0, true}, name{small.size, is_own};
-      add_text(figure->reading.value, {right, figures.size() == 1 ? 39.0 : 42.0}, value, figure->reading.ink,
+      add_text(figure->reading.value, {right, figures.size() == 1 ? 39.0 : 24.0}, value, figure->reading.ink,
                picture::Align::right)
           .tip = help;
       if (figures.size() > 1)
-        add_text(figure->name, {right, 19}, name, is_own ? Ink::text : Ink::quiet, picture::Align::right);
+        add_text(figure->name, {right, 47}, name, is_own ? Ink::text : Ink::quiet, picture::Align::right);
       if (shows_periods && !figure->reading.period.empty() && !figure->name.ends_with(figure->reading.period))
         add_text(figure->reading.period, {right, kLastLine}, small, Ink::quiet, picture::Align::right);
       // A least width keeps the headline from being wrapped again whenever the value changes.
       right -= kGap + std::max({is_own ? kValueRoom : 0, figures.size() > 1 ? text_width(figure->name, name) : 0,
+                                shows_periods ? text_width(figure->reading.period, small) : 0,
                                 text_width(figure->reading.value, value)});
       if (!is_own)
         diagram.shapes.push_back({.form = picture::Form::series,
@@ -124,7 +154,7 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
     constexpr double kInset = 12;
     constexpr picture::Font kValue{24, true};
     header.diagram.height = 108;
-    header.add_wrapped(headline, {kInset, 36}, width - 2 * kInset, 64, 16, Ink::text);
+    header.add_headline(headline, kInset, {width - 2 * kInset, width - 2 * kInset}, 68, 15);
     if (figures.empty()) return header.diagram;
     header.add_text(reading.value, {kInset, 88}, kValue, reading.ink).tip = help;
     const double left = kInset + text_width(reading.value, kValue) + 8;
@@ -158,27 +188,7 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
                                      .is_dashed = true});
     header.diagram.summary += " " + rival;
   }
-  const double middle = has_rival ? 29 : 38;
-  // A summary of findings has the harm on its first line, and the explanation below.
-  if (const std::size_t stop = headline.find(". "); stop != std::string::npos && !claims.empty() &&
-                                                    claims[0].is_found && time >= claims[0].end && !has_rival &&
-                                                    text_width(headline.substr(0, stop), {15.5}) < beside_figures) {
-    const std::string rest = headline.substr(stop + 2);
-    const bool is_short = text_width(rest, {14.5}) < beside_figures;
-    header.add_wrapped(headline.substr(0, stop + 1), {kInset, is_short ? 25.0 : 22.0}, beside_figures, 25, 20,
-                       Ink::text);
-    header.add_wrapped(rest, {kInset, is_short ? 48.0 : 55.0}, is_short ? beside_figures : beside_both,
-                       is_short ? 22 : 38, 16, Ink::text);
-  } else if (text_width(headline, {has_rival ? 16.5 : 19.5}) <= beside_figures)
-    header.add_wrapped(headline, {kInset, middle}, beside_figures, 28, 21, Ink::text);
-  else if (has_rival)
-    header.add_wrapped(headline, {kInset, middle - 2}, beside_figures, 46, 17, Ink::text, 16);
-  else if (picture::wrapped_lines(headline, 0.98 * beside_both, {17}).size() <= 2)
-    header.add_wrapped(headline, {kInset, middle + 8}, beside_both, 50, 20, Ink::text);
-  else if (picture::wrapped_lines(headline, 0.98 * beside_figures, {15}).size() <= 2)
-    header.add_wrapped(headline, {kInset, middle - 2}, beside_figures, 50, 17, Ink::text);
-  else
-    header.add_wrapped(headline, {kInset, middle + 6}, beside_both, 64, 16, Ink::text);
+  header.add_headline(headline, kInset, {beside_figures, beside_both}, has_rival ? 50 : 70, width < 1200 ? 16 : 19);
   return header.diagram;
 }
 

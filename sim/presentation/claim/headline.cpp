@@ -1,17 +1,18 @@
 #include "presentation/claim/headline.h"
 
 #include <algorithm>
-#include <functional>
 #include <map>
 #include <set>
 
 #include <fmt/format.h>
 
+#include "findings/text.h"
+#include "findings/thresholds.h"
 #include "patterns/registry.h"
 #include "presentation/cards/phrases.h"
 #include "presentation/claim/chapters.h"
 #include "presentation/claim/framing.h"
-#include "run/findings_text.h"
+#include "text/words.h"
 
 namespace orrery::scene {
 
@@ -109,7 +110,7 @@ std::map<std::string, int> relevance_by_group(const Scenario& scenario, const Ex
   const auto group_of = [](const Selector& nodes) {
     return nodes.instance.empty() ? nodes.group : std::string(group_of_instance(nodes.instance));
   };
-  const Episode* main = findings.empty() || has_own_claim(scenario) ? nullptr : findings.front().largest_episode();
+  const RunFinding* main = has_own_claim(scenario) ? nullptr : leading_finding(findings);
   for (const Fault& fault : scenario.faults)
     if (const auto* target = std::get_if<Selector>(&fault.target)) {
       int& score = relevance[group_of(*target)];
@@ -117,122 +118,122 @@ std::map<std::string, int> relevance_by_group(const Scenario& scenario, const Ex
     }
   for (const Group& group : scenario.groups)
     if (!scenario.patterns.empty() && group.kind->pattern == scenario.patterns.front()) relevance[group.name] += 3;
+  if (main != nullptr) relevance[main->subject] += 3;
+  relevance[""] = -1;
   if (figure.of) relevance[group_of(*figure.of)] += 2;
   return relevance;
 }
 
-// Chooses the conditions of one headline.
-class Selection {
- public:
-  using Rank = Condition::Rank;
-  static constexpr std::size_t kShort = 110, kUsual = 140, kLong = 170;  // characters
-
-  Selection(std::vector<Condition> candidates, std::map<std::string, int> relevance)
-      : candidates_(std::move(candidates)) {
-    relevance[""] = -1;
-    std::ranges::stable_sort(candidates_, {}, [&](const Condition& one) { return -relevance[one.group]; });
-  }
-
-  // Adds the most relevant one of the rank, unless the headline would then exceed the length.
-  bool take(Rank rank, std::size_t limit, const std::function<bool(const Condition&)>& is_wanted = {},
-            std::size_t sentences_max = 3) {
-    const auto next = std::ranges::find_if(candidates_, [&](const Condition& one) {
-      return one.rank == rank && (is_wanted == nullptr || is_wanted(one)) &&
-             std::ranges::count(chosen, one.text, &Condition::text) == 0;
-    });
-    if (next == candidates_.end()) return false;
-    if (!chosen.empty() && (chosen.size() >= sentences_max || length + next->text.size() > limit)) return false;
-    chosen.push_back(*next);
-    length += next->text.size() + 2;
-    return true;
-  }
-  std::size_t room() const { return chosen.size() < 2 ? kLong : kUsual; }
-
-  std::vector<Condition> chosen;
-  std::size_t length = 0;
-
- private:
-  std::vector<Condition> candidates_;
-};
-
 bool is_narrated(const Condition& one) { return one.group == kNarratedGroup; }
 bool is_of_faults(const Condition& one) { return one.group == kPastFaultGroup; }
-bool is_general(const Condition& one) { return one.group.empty(); }
-bool is_of_pattern(const Condition& one) { return !is_general(one) && !is_narrated(one) && !is_of_faults(one); }
+bool fits_headline(std::string_view text) { return words(text).size() <= findings::kHeadlineWords; }
 
-// The effect, its cause and the pattern's reaction come before a second sentence of any rank.
-Selection select_conditions(const ContentReader& reader, const Content& content, bool is_rival) {
-  using enum Condition::Rank;
-  const Scenario* scenario = reader.scenario();
-  constexpr std::size_t kShort = Selection::kShort, kLong = Selection::kLong;
-  const Expectation figure = scenario != nullptr ? claimed_figure(*scenario) : Expectation();
-  const bool is_authored = scenario != nullptr && has_own_claim(*scenario);
-  const bool is_about_requests = !is_authored || figure.subject == "success_rate";
-  const bool has_choice = std::ranges::count(content.conditions, choice, &Condition::rank) > 0;
-  Selection said(content.conditions, scenario != nullptr
-                                         ? relevance_by_group(*scenario, figure, reader.marks().findings())
-                                         : std::map<std::string, int>());
+// What a condition contributes to a headline.
+enum class Topic : std::uint8_t {
+  loss,
+  failure,
+  fault,
+  strain,
+  past_fault,
+  reaction,
+  state,
+  requests,
+  averted,
+  verdict,
+  choice,
+  routine,
+  narration
+};
 
-  const bool has_loss = said.take(loss, kLong);
-  const bool is_verdict = !has_loss && is_authored && said.take(averted, kLong, is_of_faults);
-  const auto is_of_client = [&](const Condition& one) {
-    const auto is_it = [&](const Group& group) { return group.name == one.group && group.kind->has_operations; };
-    return scenario != nullptr && std::ranges::any_of(scenario->groups, is_it);
-  };
-  // The large figure shows the first finding, so the headline begins with it.
-  const std::span<const RunFinding> findings = reader.marks().findings();
-  const bool has_lead =
-      !is_authored && !findings.empty() && findings[0].total == 0 &&
-      said.take(failing, kLong, [&](const Condition& one) { return one.group == findings[0].subject; });
-  if (is_authored ? !has_loss : !said.take(failing, kLong, is_of_client) && !has_lead) said.take(failing, kLong);
-  const bool is_troubled = !said.chosen.empty();
-  // Why nothing has gone wrong is not seen in the events.
-  if (is_verdict) said.take(averted, kLong, is_of_pattern);
-  said.take(fault, is_authored ? said.room() : kLong);
-  // Naming only one of two faults would blame it.
-  if (!is_authored) said.take(fault, kLong + 30, [](const Condition& one) { return one.fact == Fact::fault; }, 4);
-  const bool is_explained = (is_rival || has_loss || figure.subject == "stale_reads") && said.take(choice, kLong);
-  bool has_reaction =
-      (has_loss && is_explained) ||
-      said.take(transition, is_explained || !is_authored ? kLong : said.room(), {}, is_authored ? 3 : 4);
-  if (is_troubled && !is_explained) has_reaction |= said.take(choice, kLong);
-  // On a user's system, the routine of some group would hide whether the whole works.
-  if (!is_authored && !is_troubled && !is_rival) said.take(steady, kLong, is_general, 4);
-  if (!has_reaction && !has_loss && (is_authored || !is_troubled))
-    has_reaction = said.take(steady, said.room(), is_of_pattern) ||
-                   (!is_troubled && !has_choice && said.take(routine, said.room()));
-  if (!is_troubled && is_about_requests) said.take(averted, Selection::kUsual);
-  if (said.chosen.empty() && is_about_requests) said.take(steady, kShort, is_general);
-  if (!is_troubled && !is_explained) said.take(choice, said.room());
-  for (const Condition::Rank rank : {failing, fault, transition}) said.take(rank, kShort);
-  if (said.chosen.empty()) has_reaction = said.take(routine, kLong);
-  // That requests succeed would only distract from a claim about something else.
-  if ((said.chosen.empty() && !is_rival) ||
-      (said.chosen.size() < 2 && said.length < kShort / 2 && is_about_requests && is_authored))
-    said.take(steady, kShort, is_general);
-  if (said.chosen.size() < 2 && !has_reaction && !is_rival) said.take(steady, kShort, is_narrated);
+Topic headline_topic(const Condition& one) {
+  switch (one.rank) {
+    case Condition::Rank::loss: return Topic::loss;
+    case Condition::Rank::failing: return Topic::failure;
+    case Condition::Rank::fault: return one.fact == Fact::fault ? Topic::fault : Topic::strain;
+    case Condition::Rank::transition: return Topic::reaction;
+    case Condition::Rank::averted: return is_of_faults(one) ? Topic::verdict : Topic::averted;
+    case Condition::Rank::choice: return Topic::choice;
+    case Condition::Rank::routine: return Topic::routine;
+    case Condition::Rank::steady: break;
+  }
+  if (is_of_faults(one)) return Topic::past_fault;
+  return is_narrated(one) ? Topic::narration : one.group.empty() ? Topic::requests : Topic::state;
+}
 
-  // A narrow header drops the last sentences, and a rival's line must keep the setting in which it differs.
-  std::ranges::stable_sort(said.chosen.begin() + (is_verdict ? 1 : 0), said.chosen.end(), {},
-                           [&](const Condition& one) { return std::pair(!is_rival || one.rank != choice, one.rank); });
-  return said;
+// The topics that can fill the two sentences, the best first.
+struct SentencePlan {
+  std::vector<Topic> effect, mechanism;
+};
+
+SentencePlan sentence_plan(const Scenario* scenario, bool is_rival) {
+  using enum Topic;
+  // A rival's line must keep the setting in which it differs.
+  if (is_rival)
+    return {{choice, loss, failure, reaction, state, averted}, {loss, failure, reaction, strain, state, averted}};
+  // An author's scenario is about its pattern. On a user's system, one group's routine would hide whether the whole
+  // works.
+  if (scenario != nullptr && has_own_claim(*scenario))
+    return {{loss, verdict, failure, reaction, strain, state, averted, routine, choice, requests, narration},
+            {reaction, choice, strain, averted, state, fault, routine, requests, narration}};
+  return {{loss, failure, requests, reaction, strain, state, routine, narration},
+          {choice, fault, strain, reaction, failure, state, routine, narration}};
+}
+
+// The conditions that have not been said yet, the most relevant first.
+class Candidates {
+ public:
+  Candidates(const ContentReader& reader, std::vector<Condition> conditions) : all_(std::move(conditions)) {
+    const Scenario* scenario = reader.scenario();
+    if (scenario == nullptr) return;
+    auto relevance = relevance_by_group(*scenario, claimed_figure(*scenario), reader.marks().findings());
+    std::ranges::stable_sort(all_, {}, [&](const Condition& one) { return -relevance[one.group]; });
+  }
+
+  // Its text is empty if there is none.
+  Condition take(const std::vector<Topic>& topics, bool is_for_headline) {
+    for (const Topic topic : topics)
+      for (Condition one : all_) {
+        if (headline_topic(one) != topic || (is_for_headline && !fits_headline(one.text))) continue;
+        std::erase_if(all_, [&](const Condition& other) { return other.text == one.text; });
+        return one;
+      }
+    return {};
+  }
+
+ private:
+  std::vector<Condition> all_;
+};
+
+// One sentence if that is short enough. Otherwise a present cause has its own, and a past one is left out.
+std::vector<std::string> cause_and_effect(const Condition& cause, const Condition& effect) {
+  const bool is_past = headline_topic(cause) == Topic::past_fault;
+  const Topic topic = headline_topic(effect);
+  if (cause.text.empty() || topic == Topic::verdict) return {effect.text};
+  const bool is_unharmed = topic == Topic::requests || topic == Topic::averted;
+  const std::string both = cause.text +
+                           (is_past       ? ", "
+                            : is_unharmed ? "; "
+                                          : ", and ") +
+                           phrase::uncapitalised(effect.text);
+  const bool can_join =
+      !effect.text.empty() && !effect.is_dated && topic != Topic::choice && cause.text.find(':') == std::string::npos;
+  if (can_join && fits_headline(both)) return {both};
+  return {is_past ? "" : cause.text, effect.text};
 }
 
 std::string compose(const ContentReader& reader, const Content& content, bool is_rival) {
-  Selection said = select_conditions(reader, content, is_rival);
-  if (said.chosen.empty()) return is_rival ? "" : "No fault is active.";
-  Condition& first = said.chosen.front();
-  const auto past = std::ranges::find_if(content.conditions, [](const Condition& one) {
-    return one.rank == Condition::Rank::steady && is_of_faults(one);
-  });
-  if (past != content.conditions.end() && !is_rival && !first.is_dated && first.rank != Condition::Rank::choice &&
-      said.length + past->text.size() <= Selection::kLong + 10) {
-    first.text = fmt::format("{}, {}", past->text, phrase::uncapitalised(first.text));
-  }
-  std::string headline;
-  for (const Condition& condition : said.chosen)
-    headline.append(headline.empty() ? "" : " ").append(sentence_case(reader.file(), condition.text)).append(".");
-  return headline;
+  const SentencePlan plan = sentence_plan(reader.scenario(), is_rival);
+  Candidates candidates(reader, content.conditions);
+  const Condition effect = candidates.take(plan.effect, true);
+  const Condition cause = is_rival ? Condition() : candidates.take({Topic::fault, Topic::past_fault}, true);
+  std::vector<std::string> sentences = cause_and_effect(cause, effect);
+  // A setting explains a loss better than any reaction does.
+  if (effect.rank == Condition::Rank::loss) sentences.push_back(candidates.take({Topic::choice}, false).text);
+  sentences.push_back(candidates.take(plan.mechanism, false).text);
+  std::erase(sentences, "");
+  if (sentences.empty()) return is_rival ? "" : "No fault is active.";
+  const std::string headline = sentence_case(reader.file(), sentences[0]) + ".";
+  return sentences.size() == 1 ? headline : headline + " " + sentence_case(reader.file(), sentences[1]) + ".";
 }
 
 }  // namespace

@@ -5,10 +5,10 @@
 #include <map>
 #include <set>
 
+#include "kit/captions.h"
 #include "patterns/registry.h"
 #include "presentation/cards/activity.h"
-#include "run/captions.h"
-#include "run/request_watch.h"
+#include "services/metrics/open_requests.h"
 #include "services/metrics/operation_metrics.h"
 
 namespace orrery::scene {
@@ -90,8 +90,7 @@ class TrailingSampler final : public Sink {
     for (const Record& record : batch.records) {
       if (is_of_other_operation(record)) continue;
       const bool is_own = nodes_.contains(record.node);
-      if (is_own || reads_all_nodes_ || (is_of_operations() && record.kind == RecordKind::fault_began))
-        records_.push_back(record);
+      if (is_own || reads_all_nodes_) records_.push_back(record);
       if (record.kind == RecordKind::fault_began) ++faults_;
       if (record.kind == RecordKind::invoked) ++(is_own ? own_requests_ : other_requests_);
     }
@@ -113,7 +112,9 @@ class TrailingSampler final : public Sink {
     // A step can cost as much as the Records that it covers, so a long run gets fewer steps.
     const double share_fed = claim_.trailing ? window.seconds() / std::max(claim_.end.seconds(), 1e-9) : 0.5;
     const double steps = std::clamp(kRecordsFed / (share_fed * static_cast<double>(records_.size() + 1)), 120.0, 500.0);
-    divide_run(claim_, shares_window() ? window / kWindowSteps : round_share(claim_.end, 1 / steps));
+    // The large figure of failures must end at the playhead, because an outage changes it within one window.
+    constexpr std::int64_t kFineSteps = 10 * kWindowSteps;
+    divide_run(claim_, shares_window() ? window / kFineSteps : round_share(claim_.end, 1 / steps));
     sample_all();
   }
 
@@ -198,20 +199,30 @@ class TrailingSampler final : public Sink {
     if (claim_.missing[step] < 1e-9) claim_.missing[step] = 0;
   }
 
+  // The findings decide which requests are overdue. Those of earlier releases have no limit for each operation.
+  std::optional<Instant> due_of(const Record& invoked) const {
+    for (const RunFinding& one : claim_.findings) {
+      if (one.kind != Harm::overdue_requests || one.subject != info_.nodes[index(invoked.node)].group) continue;
+      const auto known = one.overdue_after.find(std::string(info_.names->text(invoked.name)));
+      const Duration limit =
+          known != one.overdue_after.end() ? known->second : std::max(kOverdueMin, one.usual * kOverdueFactor);
+      if (one.episode_at(invoked.time + limit) != nullptr) return invoked.time + limit;
+    }
+    return std::nullopt;
+  }
+
   double count_overdue(std::span<const Record> records, Instant now) {
     for (const Record& record : records) {
-      if (record.kind == RecordKind::fault_began) {
-        for (auto& [group, watch] : watches_) watch.follow(record);
-        continue;
+      if (record.kind == RecordKind::invoked) {
+        if (const auto due = due_of(record)) dues_[{record.node, record.a}] = *due;
+      } else if (record.kind == RecordKind::crashed) {
+        std::erase_if(dues_, [&](const auto& one) { return one.first.first == record.node; });
+      } else if (ends_operation(record.kind)) {
+        if (const auto open = dues_.extract({record.node, record.a}); open && open.mapped() < record.time)
+          late_ends_.push_back({open.mapped(), record.time, record.kind == RecordKind::ok});
       }
-      RequestWatch& watch = watches_[query_.system->group_of(record.node)];
-      if (const Instant due = ends_operation(record.kind) ? watch.due_of(record) : Instant::max(); due < record.time)
-        late_ends_.push_back({due, record.time, record.kind == RecordKind::ok});
-      watch.follow(record);
     }
-    std::int64_t overdue = 0;
-    for (const auto& [group, watch] : watches_) overdue += watch.overdue_at(now);
-    return static_cast<double>(overdue);
+    return static_cast<double>(std::ranges::count_if(dues_, [&](const auto& one) { return one.second < now; }));
   }
 
   void count_open(const Record& record) {
@@ -234,10 +245,10 @@ class TrailingSampler final : public Sink {
   bool reads_all_nodes_ = false, reads_traffic_ = false;
   RunInfo info_;
   std::vector<Record> records_;
-  std::map<const GroupSpec*, RequestWatch> watches_;
-  std::vector<LateEnd> late_ends_;           // in the window
-  double usual_count_ = 0;                   // of the last window without overdue requests
-  std::set<std::int64_t> other_operations_;  // those in progress, by number
+  std::map<std::pair<NodeId, std::int64_t>, Instant> dues_;  // of the open requests that can become overdue
+  std::vector<LateEnd> late_ends_;                           // in the window
+  double usual_count_ = 0;                                   // of the last window without overdue requests
+  std::set<std::int64_t> other_operations_;                  // those in progress, by number
   std::int64_t faults_ = 0;
   double own_requests_ = 0, other_requests_ = 0;
   std::map<NodeId, std::int64_t> open_;  // by client: its open operations when the window begins

@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
+#include "kit/captions.h"
 #include "presentation/claim/chapters.h"
 #include "presentation/claim/framing.h"
 #include "presentation/claim/sampler.h"
 #include "presentation/text_metrics.h"
-#include "run/captions.h"
 
 namespace orrery::scene {
 
@@ -105,6 +105,27 @@ class TimelineDrawing {
     tag("line");
   }
 
+  // The plot may show another harm, or a latency that omits the failures.
+  void add_failures(std::span<const RunFinding> findings) {
+    bool is_named = false;
+    for (const RunFinding& finding : findings) {
+      if (finding.kind != Harm::failed_requests || !finding.counts_requests() || finding.is_minor ||
+          finding.is_declined || finding.basis == RunFinding::Basis::background)
+        continue;
+      for (const Episode& episode : finding.episodes) {
+        const double left = x_of(episode.begin),
+                     right = std::min(x_of(view_.time), std::max(left + 2, x_of(episode.last)));
+        if (right <= left || episode.last < view_.span.from) continue;
+        shapes_.push_back({.points = {{left, bottom_ + 2}, {right, bottom_ + 6}},
+                           .fill = {Ink::refusing},
+                           .tip = fmt::format("Requests from {} fail", finding.subject)});
+        const Point label{left - picture::text_width(kStripLabel) - 5, bottom_};
+        is_named = is_named || add_label(kStripLabel, label, {Ink::refusing}, {}, 0.85);
+      }
+    }
+    tag("line");
+  }
+
   void add_claims(std::span<const Claim> claims) {
     constexpr Colour kOthers[] = {{Ink::quiet}, {Ink::slow}, {Ink::in_charge}, {Ink::owner, 0}, {Ink::owner, 5}};
     const Claim& own = claims.front();
@@ -176,6 +197,7 @@ class TimelineDrawing {
 
  private:
   static constexpr double kTop = 25, kRow = 15;
+  static constexpr const char* kStripLabel = "requests fail";
   static constexpr picture::Font kBold{picture::kTextSizeMin, true};
 
   double x_of(Instant time) const { return axis_.xOf(std::clamp(time, view_.span.from, view_.span.to())); }
@@ -384,6 +406,7 @@ picture::Diagram draw_timeline(const run_file::RunFile& file, const gui::Marks& 
   drawing.add_faults(fault_bars(file, marks, view.seen));
   if (!claims.empty() && !claims.front().values.empty()) {
     drawing.add_claims(claims);
+    if (claims.front().is_found) drawing.add_failures(claims.front().findings);
     if (scale != nullptr) *scale = drawing.scale();
   }
   drawing.add_violations(marks);

@@ -8,8 +8,14 @@ namespace orrery {
 
 namespace {
 
-constexpr Metric data_metric(std::string_view name, std::string_view help, std::string_view caption = {}) {
-  return {.name = name, .unit = MetricUnit::count, .help = help, .is_final = true, .caption = {caption}};
+constexpr Metric data_metric(std::string_view name, std::string_view help, std::string_view caption = {},
+                             std::string_view finding = {}) {
+  return {.name = name,
+          .unit = MetricUnit::count,
+          .help = help,
+          .is_final = true,
+          .caption = {caption},
+          .finding = finding};
 }
 
 constexpr Metric kOfData[] = {
@@ -21,26 +27,26 @@ constexpr Metric kOfData[] = {
     data_metric("data_pending",
                 "Acknowledged writes that can still arrive when the run ends: in flight, in a backlog, or on the disk "
                 "of a node that is down",
-                "write~ not yet processed[ by ]"),
+                "write~ not yet processed[ by ]", "{group} ended the run {amount} write{s} behind"),
     data_metric("data_set_aside",
                 "Acknowledged writes that were dead-lettered or parked, or published before the consumer group first "
                 "subscribed",
-                "event~ set aside[ by ]"),
+                "event~ set aside[ by ]", "{group} set {amount} event{s} aside unprocessed"),
     data_metric("data_lost",
                 "Acknowledged writes that a store no longer holds, or that can no longer reach a consumer. For a "
                 "consumer it includes committed writes whose client saw no success",
-                "write~ lost[ by ]"),
+                "write~ lost[ by ]", "{group} lost {amount} write{s}"),
     data_metric("data_duplicated",
                 "Times that a consumer processed an event again, a service repeated a side effect, or a store applied "
                 "a retry again",
-                "write~ processed again[ by ]"),
+                "write~ processed again[ by ]", "{group} processed {amount} write{s} again"),
     data_metric("data_unknown",
                 "Acknowledged writes whose outcome Orrery cannot tell, such as those of a program node"),
     data_metric("data_differing", "Keys whose final value in a copy or view differs from that of its source",
-                "key~ left with a wrong value[ in ]"),
+                "key~ left with a wrong value[ in ]", "{group} ended with a wrong value for {amount} key{s}"),
     data_metric("data_ignored",
                 "Writes and messages that never arrived, because a handler ignored the failure or refusal of its call",
-                "write~[ to ] failed and ignored"),
+                "write~[ to ] failed and ignored", "{amount} write{s} to {group} got lost in ignored failures"),
     data_metric("data_refused", "Processed events for which a consumer's calls ended with a refusal"),
     data_metric("data_unacknowledged",
                 "Writes that a store applied or a consumer processed, although their sender saw no success. "
@@ -48,18 +54,20 @@ constexpr Metric kOfData[] = {
     data_metric("data_half_done",
                 "Requests and events whose handler did not succeed and left only some of its effects, such as a "
                 "message without its write. Handlers with an undo count in sagas_broken instead",
-                "operation~[ of ] left half done"),
+                "operation~[ of ] left half done", "{group} left {amount} operation{s} half done"),
     data_metric("data_multiplied",
                 "Times that an event had the same effect in a store or service again, through another subscription",
-                "effect~[ in ] repeated by another subscription"),
+                "effect~[ in ] repeated by another subscription",
+                "{group} repeated {amount} effect{s} for another subscription"),
     data_metric("data_circulating",
                 "Writes that never come to rest, because a consumer keeps getting them back as new events",
-                "write~ circulating endlessly[ through ]"),
+                "write~ circulating endlessly[ through ]", "{amount} write{s} circulated endlessly through {group}"),
     data_metric("sagas_done", "Sagas (handlers that compensate) that succeeded with all their steps in effect"),
     data_metric("sagas_undone", "Sagas that did not succeed and left none of their steps in effect"),
-    data_metric("sagas_broken", "Sagas that ended neither done nor undone", "saga~[ of ] left half done"),
+    data_metric("sagas_broken", "Sagas that ended neither done nor undone", "saga~[ of ] left half done",
+                "{group} left {amount} saga{s} half done"),
     data_metric("sagas_overwritten", "Sagas that succeeded, and whose write ends erased by the undo of another saga",
-                "saga~[ of ] overwritten by another's undo"),
+                "saga~[ of ] overwritten by another's undo", "{group} erased {amount} saga{s} by undoing another"),
 };
 
 }  // namespace

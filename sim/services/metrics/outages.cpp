@@ -1,13 +1,27 @@
 #include "services/metrics/outages.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
 namespace orrery {
 
+namespace {
+
+// A wait for a success is told once it is this many times the usual one. A reader would not notice a shorter wait.
+constexpr std::int64_t kWaitFactor = 10;
+constexpr Duration kWaitMin = Duration::milliseconds(300);
+// The operations that ended within this span decide whether a group is served. Fewer than kEndsMin decide nothing.
+constexpr Duration kRecentSpan = Duration::seconds(1);
+constexpr std::int64_t kEndsMin = 10;
+// Failures go on while their share exceeds this multiple of the usual share.
+constexpr std::int64_t kShareFactor = 3;
+
+}  // namespace
+
 void Outages::RecentEnds::add(Instant now, bool is_answer) {
-  const std::int64_t present = now.since_start() / (kSpan / kParts);
+  const std::int64_t present = now.since_start() / (kRecentSpan / kParts);
   // Those in between are as empty as the present one.
   for (std::int64_t part = std::max(latest_, present - kParts) + 1; part <= present; ++part) {
     Ends& past = parts_[static_cast<std::size_t>(part % kParts)];
@@ -20,14 +34,16 @@ void Outages::RecentEnds::add(Instant now, bool is_answer) {
     ++(is_answer ? ends->answered : ends->failed);
 }
 
-Outages::Outages(const std::vector<std::uint32_t>& groups, StoryClock clock) : groups_(groups), clock_(clock) {
+Outages::Outages(const std::vector<std::uint32_t>& groups, StoryClock clock)
+    : groups_(groups), open_(groups.size()), clock_(clock) {
   followed_.resize(groups.empty() ? 0 : *std::max_element(groups.begin(), groups.end()) + 1);
 }
 
-Duration Outages::patience(const Group& group) {
-  const Duration soon = std::clamp(group.last_wait * 5, kSpan, kLongAgo);
-  const bool is_slow = group.last_wait > Duration() && *group.since - group.waited_long < soon;
-  return is_slow ? group.last_wait * 2 : kLong;
+// Without a fault or a failure, a long wait may be the system's normal speed.
+Instant Outages::due(const Group& group) const {
+  if (!group.since || (group.failed == 0 && !first_fault_)) return Instant::max();
+  const Duration patience = std::max(kWaitMin, group.waited / std::max<std::int64_t>(1, group.waits) * kWaitFactor);
+  return std::max({*group.since + patience, group.failed_at, first_fault_.value_or(Instant())});
 }
 
 std::vector<Outages::Told> Outages::settle(Instant now) {
@@ -36,13 +52,15 @@ std::vector<Outages::Told> Outages::settle(Instant now) {
   earliest_ = Instant::max();
   for (std::size_t i = 0; i < followed_.size(); ++i) {
     Group& group = followed_[i];
-    if (!group.since || group.is_lost) continue;
-    const Instant when = *group.since + patience(group);
+    if (!group.since || group.outage) continue;
+    const Instant when = due(group);
     if (when > now) {
       earliest_ = std::min(earliest_, when);
       continue;
     }
-    group.is_lost = group.waits = true;
+    group.outage = Outage{*group.since};
+    if (!first_fault_) group.calm.failed -= std::min(group.calm.failed, group.failed);
+    if (group.failed > 0) group.outage->last_failure = group.failed_at;
     told.push_back({when, i, false, waits_text(group)});
   }
   std::stable_sort(told.begin(), told.end(), [](const Told& a, const Told& b) { return a.time < b.time; });
@@ -57,70 +75,97 @@ std::string Outages::waits_text(const Group& group) const {
 }
 
 std::optional<Outages::Told> Outages::follow(const Record& record) {
-  const bool ends =
-      record.kind == RecordKind::ok || record.kind == RecordKind::failed || record.kind == RecordKind::info;
-  if (!ends && record.kind != RecordKind::invoked) return std::nullopt;
+  if (record.kind == RecordKind::fault_began && !first_fault_) first_fault_ = earliest_ = record.time;
+  if (!is_of_operation(record.kind) && record.kind != RecordKind::crashed) return std::nullopt;
   const std::size_t position = groups_[index(record.node)];
-  if (ends) return on_end(position, record);
   Group& group = followed_[position];
-  ++group.open;
-  if (!group.since) group.since = record.time;
-  earliest_ = std::min(earliest_, *group.since + kLong);
-  return std::nullopt;
+  Open& own = open_[index(record.node)];
+  std::optional<Told> told;
+  if (record.kind == RecordKind::crashed) {
+    group.open = {group.open.all - own.all, group.open.waiting - own.waiting};
+    own = {};
+    if (group.open.all == 0) group.since.reset();
+  } else if (record.kind == RecordKind::invoked) {
+    ++own.all;
+    ++group.open.all;
+    last_operation_ = record.a;
+    if (!group.since) group.since = record.time;
+  } else if (own.all > 0) {
+    const bool has_waited = group.outage && record.a <= group.outage->last_waiting && own.waiting > 0;
+    for (Open* open : {&own, &group.open}) *open = {open->all - 1, open->waiting - (has_waited ? 1 : 0)};
+    told = on_end(position, record);
+  }
+  if (group.since && !group.outage) earliest_ = std::min(earliest_, *group.since + kWaitMin);
+  return told;
 }
 
 std::optional<Outages::Told> Outages::on_end(std::size_t position, const Record& record) {
   Group& group = followed_[position];
-  if (group.open > 0) --group.open;
   const bool is_answer = record.kind == RecordKind::ok;
   group.ends.add(record.time, is_answer);
+  if (is_answer) {
+    end_wait(position, record.time);
+  } else {
+    ++group.failed;
+    group.failed_at = record.time;
+  }
+  if (group.outage) {
+    Ends& later = group.outage->later;
+    ++(is_answer ? later.answered : later.failed);
+    const bool is_unusual = later.failed >= later.answered ||
+                            later.failed * group.calm.answered >= kShareFactor * group.calm.failed * later.answered;
+    if (!is_answer && is_unusual) {
+      group.outage->last_failure = record.time;
+      later = {};
+    }
+  } else if (!first_fault_ && group.waits > 0) {
+    ++(is_answer ? group.calm.answered : group.calm.failed);
+  }
+  if (const auto text = error_rate_text(group, record.time)) return Told{record.time, position, false, *text};
+  const auto recovery = is_answer ? recovery_text(group, record.time) : std::nullopt;
+  if (!recovery) return std::nullopt;
+  group.outage.reset();
+  return Told{record.time, position, true, *recovery};
+}
+
+void Outages::end_wait(std::size_t position, Instant now) {
+  Group& group = followed_[position];
+  if (!group.outage) {
+    group.waited += now - group.since.value_or(now);
+    ++group.waits;
+  } else if (!group.outage->answered || now >= due(group)) {
+    // The operations that are still open may yet fail.
+    group.outage->answered = now;
+    group.outage->last_waiting = last_operation_;
+    group.open.waiting = group.open.all;
+    for (std::size_t node = 0; node < open_.size(); ++node)
+      if (groups_[node] == position) open_[node].waiting = open_[node].all;
+  }
+  group.failed = 0;
+  group.since = group.open.all > 0 ? std::optional(now) : std::nullopt;
+}
+
+std::optional<std::string> Outages::error_rate_text(Group& group, Instant now) {
   const Ends ends = group.ends.sum();
   // Whether half of them failed may go to and fro; that less than a third did says that it is over.
-  const bool fails = ends.all() >= kLeast && ends.failed >= ends.answered;
-  if (ends.all() < kLeast || ends.failed * 3 < ends.all()) group.failing_since.reset();
-  if (fails && !group.failing_since) group.failing_since = record.time;
-  const bool lasts = fails && record.time - std::max(*group.failing_since, group.waited_last) >= kLasts;
-  std::optional<Told> told;
-  if (lasts && !group.waits && !group.is_told_to_fail) {
-    told = {
-        record.time, position, false,
-        fmt::format("sees a high error rate: {} of {} operations failed in the last second", ends.failed, ends.all())};
-    group.is_lost = group.is_told_to_fail = true;
-  }
-  // Who has no success goes on waiting for one.
-  if (!is_answer) {
-    ++group.failed;
-    return told;
-  }
-  constexpr std::int64_t kFewFail = 5;  // at most one of so many
-  if (group.is_lost && ends.failed * kFewFail <= ends.all()) {
-    group.is_lost = group.is_told_to_fail = false;
-    told = {record.time, position, true,
-            "recovers" + (group.waits ? wait_text(group, record.time) : failures_text(ends))};
-  }
-  if (group.since && record.time - *group.since >= kLong) group.waited_long = record.time;
-  if (group.waits) {
-    group.last_wait = record.time - *group.since;
-    group.waited_last = record.time;
-  }
-  group.waits = false;
-  group.since.reset();
-  group.failed = 0;
-  if (group.open > 0) {
-    group.since = record.time;
-    earliest_ = std::min(earliest_, record.time + kLong);
-  }
-  return told;
+  const bool fails = ends.all() >= kEndsMin && ends.failed >= ends.answered;
+  if (ends.all() < kEndsMin || ends.failed * 3 < ends.all()) group.failing_since.reset();
+  if (!fails) return std::nullopt;
+  if (!group.failing_since) group.failing_since = now;
+  const Instant since = group.outage ? group.outage->answered.value_or(now) : Instant();
+  if (group.failed_at - std::max(*group.failing_since, since) < kRecentSpan / 2) return std::nullopt;
+  if (!group.outage) group.outage = Outage{.begin = now, .last_failure = group.failed_at};
+  if (std::exchange(group.outage->is_told_to_fail, true)) return std::nullopt;
+  return fmt::format("sees a high error rate: {} of {} operations failed in the last second", ends.failed, ends.all());
 }
 
-std::string Outages::wait_text(const Group& group, Instant now) const {
-  return fmt::format(" after {} without {}", clock_.between(*group.since, now),
-                     group.failed == 0 ? "a response" : "a success");
-}
-
-std::string Outages::failures_text(const Ends& ends) {
-  if (ends.failed == 0) return ": no operation failed in the last second";
-  return fmt::format(": {} of {} operations failed in the last second", ends.failed, ends.all());
+std::optional<std::string> Outages::recovery_text(const Group& group, Instant now) const {
+  if (!group.outage || group.open.waiting > 0) return std::nullopt;
+  const Outage& outage = *group.outage;
+  if (!outage.last_failure) return fmt::format("recovers after {} of long waits", clock_.between(outage.begin, now));
+  if (group.failing_since || outage.later.answered < kEndsMin || now - *outage.last_failure < kRecentSpan)
+    return std::nullopt;
+  return fmt::format("has recovered: the outage ended at {}", clock_.text(*outage.last_failure));
 }
 
 }  // namespace orrery

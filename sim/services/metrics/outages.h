@@ -1,5 +1,5 @@
-// Stretches in which a group of clients is not served: none of its operations succeeds, or most of them fail. Each is
-// told when it has lasted, and that it is over once most operations succeed.
+// Narrates the periods in which a group of clients is not served: none of its operations succeeds, or most of them
+// fail. It works as the run goes and shares no code with sim/findings, so tests can compare the two.
 #pragma once
 
 #include <array>
@@ -16,18 +16,6 @@ namespace orrery {
 
 class Outages {
  public:
-  // A wait that is told: several times what an answer takes between continents. One that follows soon on another is
-  // told only where it is twice as long, so that a service that is merely slow is not told again and again.
-  static constexpr Duration kLong = Duration::milliseconds(300);
-  // After so long, or five times the last one's length, a wait is no matter of a slow service any more.
-  static constexpr Duration kLongAgo = Duration::seconds(3);
-  // What ended within it says whether a group is served; measured in tenths.
-  static constexpr Duration kSpan = Duration::seconds(1);
-  // For so long half of that and more must have failed.
-  static constexpr Duration kLasts = Duration::milliseconds(500);
-  // Fewer operations say nothing.
-  static constexpr std::int64_t kLeast = 10;
-
   // `groups`: by node, the position of its group.
   Outages(const std::vector<std::uint32_t>& groups, StoryClock clock);
 
@@ -60,29 +48,44 @@ class Outages {
     Ends sum_;
     std::int64_t latest_ = 0;  // the tenth that was written last, counted from the start
   };
+  // An outage that has been told, and is not yet over.
+  struct Outage {
+    Instant begin;
+    bool is_told_to_fail = false;
+    std::optional<Instant> answered = {};      // the first success after the last long wait
+    std::int64_t last_waiting = 0;             // the number of the last operation that had begun by then
+    std::optional<Instant> last_failure = {};  // that exceeded the usual share
+    Ends later = {};                           // since that failure
+  };
+  struct Open {
+    std::int64_t all = 0, waiting = 0;  // `waiting`: those up to Outage::last_waiting
+  };
   struct Group {
-    std::uint64_t open = 0;        // operations under way
+    Open open;
     std::optional<Instant> since;  // the last success, or the first operation after one that waits
     std::int64_t failed = 0;       // operations since then
+    Instant failed_at;             // the latest
     RecentEnds ends;
     std::optional<Instant> failing_since;  // most of what ends fails
-    bool is_lost = false;                  // as told
-    bool is_told_to_fail = false;          // that most fail, in this outage
-    bool waits = false;                    // no success since it was told that it waits
-    Instant waited_last;                   // when it did
-    Duration last_wait;                    // that was told
-    Instant waited_long;                   // when the last long wait ended, told or not
+    Ends calm;                             // before the first fault, and outside outages
+    Duration waited;                       // the sum of the waits for a success outside outages
+    std::int64_t waits = 0;
+    std::optional<Outage> outage;
   };
-  // How long it may wait before that is told.
-  static Duration patience(const Group& group);
+  // When its present wait for a success becomes worth telling.
+  Instant due(const Group& group) const;
   std::optional<Told> on_end(std::size_t position, const Record& record);
+  void end_wait(std::size_t position, Instant now);
+  static std::optional<std::string> error_rate_text(Group& group, Instant now);
+  std::optional<std::string> recovery_text(const Group& group, Instant now) const;
   std::string waits_text(const Group& group) const;
-  std::string wait_text(const Group& group, Instant now) const;
-  static std::string failures_text(const Ends& ends);
 
   std::vector<std::uint32_t> groups_;
+  std::vector<Open> open_;  // by node
   std::vector<Group> followed_;
   StoryClock clock_;
+  std::int64_t last_operation_ = 0;
+  std::optional<Instant> first_fault_;
   Instant earliest_ = Instant::max();  // when the next of them has waited long
 };
 

@@ -94,7 +94,8 @@ constexpr Metric kOfCalls[] = {
              "detection); two callers that remove the same host count twice",
      .counts = {kHostEjected},
      .caption = {"host ejection~[ by ]"},
-     .harm = Harm::mechanism},
+     .harm = Harm::mechanism,
+     .finding = "{group} ejected a host {amount} time{s}"},
     {.name = "calls_given_up",
      .unit = MetricUnit::count,
      .help = "Number of calls that failed with no further retry, even if the caller then used a substitute response (a "
@@ -172,7 +173,8 @@ constexpr Metric kOfRequests[] = {
              "both instances are measured",
      .summary = "figure",
      .caption = {"side effect~ repeated[ by ]", Aggregation::total, Better::zero},
-     .harm = Harm::repeated_data},
+     .harm = Harm::repeated_data,
+     .finding = "{group} repeated {amount} side effect{s}"},
 };
 
 constexpr Metric kOfQueues[] = {

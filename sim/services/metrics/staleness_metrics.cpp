@@ -14,7 +14,8 @@ constexpr Metric kOfStaleness[] = {
              "before the read started. A put that began after another was seen is newer, whatever its version or "
              "timestamp",
      .caption = {"of reads of written keys[ by ] are stale", Aggregation::trailing, Better::zero},
-     .harm = Harm::stale_reads},
+     .harm = Harm::stale_reads,
+     .finding = "{amount} of reads by {group} were stale"},
     {.name = "own_writes_missed",
      .unit = MetricUnit::percent,
      .help = "Percentage of reads that missed the same client's earlier write (read-your-writes violations). Only "
@@ -22,6 +23,7 @@ constexpr Metric kOfStaleness[] = {
      .summary = "figure",
      .caption = {"of reads of own keys[ by ] miss the reader's write", Aggregation::trailing, Better::zero},
      .harm = Harm::stale_reads,
+     .finding = "{group} missed its own write in {amount} of reads",
      .is_safety = true},
     {.name = "reads_gone_back",
      .unit = MetricUnit::percent,

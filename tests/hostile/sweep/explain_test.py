@@ -29,12 +29,23 @@ def parts(finding, run):
             if all(one[key] == finding[key] for key in ("kind", "subject", "evidence"))]
 
 
-def amount(finding, run):
-    if not finding["profile"]:
-        return sum(one["amount"] for one in parts(finding, run))
-    return sum(count for one in parts(finding, run) if one["declined"] == finding["declined"]
-               for second, count in one["profile"]
+def in_period(finding, others):
+    def sort_of(one):
+        return one["declined"], one["basis"] == "background"
+    return sum(count for one in others if sort_of(one) == sort_of(finding) for second, count in one["profile"]
                if finding["from_ns"] <= second * 10**9 < finding.get("until_ns", float("inf")))
+
+
+def amount(finding, run):
+    """What the other incidents of the original run keep does not count."""
+    found = parts(finding, run)
+    if not finding["profile"]:
+        return sum(one["amount"] for one in found)
+
+    def kept(other):
+        same = [one for one in found if (one["faults"] or one["basis"]) == (other["faults"] or other["basis"])]
+        return min(in_period(finding, same), in_period(finding, [other]))
+    return in_period(finding, found) - sum(map(kept, finding["others"]))
 
 
 def without(scenario, ids):
@@ -59,6 +70,7 @@ class RandomSystems(unittest.TestCase):
                 if finding["kind"] in ("backlog", "high_latency"):
                     continue  # a plain run omits these figures below their thresholds
                 own = next(one for one in parts(finding, run) if one["part"] == finding["part"])
+                own = {**own, "others": [one for one in parts(finding, run) if one is not own]}
                 yield from ((seed, configuration.scenario, own, line) for line in finding["lines"])
 
     @suite.sampled

@@ -47,7 +47,7 @@ TEST_CASE("without enough traffic a step is neither good nor bad") {
   CHECK(judge(Stage::canary, answered(50), guards) == Judgement{strangler::Verdict::good});
   Guards strict;
   strict.without_traffic = strangler::Verdict::bad;
-  CHECK(judge(Stage::canary, answered(0), strict) == Judgement{strangler::Verdict::bad, Reason::no_traffic});
+  CHECK(judge(Stage::canary, answered(0), strict) == Judgement{strangler::Verdict::bad, strangler::Reason::no_traffic});
   CHECK(judge(Stage::canary, answered(1), strict) == Judgement{});
 }
 
@@ -55,13 +55,13 @@ TEST_CASE("errors, latency and differences beyond their limits are bad, each wit
   Guards guards;
   guards.latency = Duration::milliseconds(20);
   CHECK(judge(Stage::canary, answered(99, 1), guards) == Judgement{strangler::Verdict::good});
-  CHECK(judge(Stage::canary, answered(98, 2), guards) == Judgement{strangler::Verdict::bad, Reason::errors});
+  CHECK(judge(Stage::canary, answered(98, 2), guards) == Judgement{strangler::Verdict::bad, strangler::Reason::errors});
   CHECK(judge(Stage::primary, answered(100, 0, Duration::milliseconds(21)), guards) ==
-        Judgement{strangler::Verdict::bad, Reason::latency});
+        Judgement{strangler::Verdict::bad, strangler::Reason::latency});
   RouteFigures seen;
   seen.raw = differences(20, 1000);
   seen.noise = differences(0, 1000);
-  CHECK(judge(Stage::shadow, seen, guards) == Judgement{strangler::Verdict::bad, Reason::differences});
+  CHECK(judge(Stage::shadow, seen, guards) == Judgement{strangler::Verdict::bad, strangler::Reason::differences});
 }
 
 TEST_CASE("a shadow is not good while requests of one size are never compared") {
@@ -73,7 +73,7 @@ TEST_CASE("a shadow is not good while requests of one size are never compared") 
   seen.by_size[21] = {49, 0};  // too few to tell
   CHECK(judge(Stage::shadow, seen, guards) == Judgement{strangler::Verdict::good});
   seen.by_size[21] = {200, 0};
-  CHECK(judge(Stage::shadow, seen, guards) == Judgement{strangler::Verdict::undecided, Reason::coverage});
+  CHECK(judge(Stage::shadow, seen, guards) == Judgement{strangler::Verdict::undecided, strangler::Reason::coverage});
   seen.by_size[21] = {200, 20};
   CHECK(judge(Stage::shadow, seen, guards) == Judgement{strangler::Verdict::good});
 }

@@ -44,6 +44,7 @@ TEST_CASE("a metric guard names a metric that its nodes have, and a bound in its
 
 TEST_CASE("the worst of a check and its metric guards decides") {
   using namespace strangler;
+  using strangler::Reason;
   using State = MetricGuards::State;
   using strangler::Judgement, strangler::Verdict;
   Guards guards;

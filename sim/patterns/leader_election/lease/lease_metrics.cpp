@@ -90,7 +90,8 @@ constexpr Metric kOfCandidates[] = {
              "Both leaders must be among the selected nodes",
      .summary = "figure",
      .caption = {"stale write~ by a deposed leader[ of ]", Aggregation::total, Better::zero},
-     .harm = Harm::wrong_data},
+     .harm = Harm::wrong_data,
+     .finding = "the deposed leader of {group} made {amount} stale write{s}"},
     {.name = "fenced_writes",
      .unit = MetricUnit::count,
      .help = "Number of writes that a store rejected because it had seen a higher fencing token",
@@ -111,13 +112,15 @@ constexpr Metric kOfJobs[] = {
      .counts = {kJobFailed},
      .summary = "figure",
      .caption = {"job run~[ of ] failed", Aggregation::total, Better::zero},
-     .harm = Harm::failed_requests},
+     .harm = Harm::failed_requests,
+     .finding = "{amount} job run{s} of {group} failed"},
     {.name = "missed_job_runs",
      .unit = MetricUnit::count,
      .help = "Number of scheduled times for which none of the selected workers of a group started a run",
      .summary = "figure",
      .caption = {"job run~ missed[ by ]", Aggregation::total, Better::zero},
-     .harm = Harm::failed_requests},
+     .harm = Harm::failed_requests,
+     .finding = "{group} missed {amount} job run{s}"},
     {.name = "duplicate_job_runs",
      .unit = MetricUnit::count,
      .help =
@@ -125,6 +128,7 @@ constexpr Metric kOfJobs[] = {
      .summary = "figure",
      .caption = {"duplicate job run~[ by ]", Aggregation::total, Better::zero},
      .harm = Harm::failed_requests,
+     .finding = "{group} repeated {amount} job run{s}",
      .is_safety = true}};
 
 bool is_candidate_kind(const NodeKind& kind) {

@@ -205,7 +205,8 @@ constexpr Metric kQuorumMetrics[] = {
      .counts = kWriteShadowed,
      .summary = "figure",
      .caption = {"write~ lost to clock skew", Aggregation::total, Better::zero},
-     .harm = Harm::lost_data},
+     .harm = Harm::lost_data,
+     .finding = "{group} lost {amount} write{s} to clock skew"},
 };
 
 }  // namespace

@@ -1,13 +1,45 @@
-#include "run/captions.h"
+#include "kit/captions.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "run/metrics.h"
+#include "core/check.h"
+#include "core/time.h"
 
 namespace orrery {
+
+namespace {
+
+std::string bytes_text(double bytes) {
+  struct Unit {
+    double bytes;
+    const char* symbol;
+  };
+  constexpr Unit kUnits[] = {{1e9, "GB"}, {1e6, "MB"}, {1e3, "kB"}};
+  for (const Unit& unit : kUnits)
+    if (std::fabs(bytes) >= unit.bytes) return fmt::format("{:.2f} {}", bytes / unit.bytes, unit.symbol);
+  return fmt::format("{:.0f} B", bytes);
+}
+
+}  // namespace
+
+std::string figure_text(MetricUnit unit, std::optional<double> figure) {
+  if (!figure) return "-";
+  if (std::isinf(*figure)) return std::string(kNever);
+  if (unit == MetricUnit::duration && *figure == 0) return "0 s";
+  switch (unit) {
+    case MetricUnit::count: return fmt::format("{:.0f}", *figure);
+    case MetricUnit::duration: return to_text(Duration::nanoseconds(std::llround(*figure)));
+    case MetricUnit::bytes: return bytes_text(*figure);
+    // Cut, not rounded: only what is whole reads as 100%.
+    case MetricUnit::percent: return fmt::format("{:.2f}%", std::floor(*figure * 1e4 + 1e-6) / 100);
+    case MetricUnit::ratio: return fmt::format("{:.2f}", *figure);
+    case MetricUnit::rate: return fmt::format("{:.1f}/s", *figure);
+  }
+  check_failed("a unit of metrics", __FILE__, __LINE__);
+}
 
 Caption caption_of(const Metric& metric) {
   if (!metric.caption.text.empty()) return metric.caption;

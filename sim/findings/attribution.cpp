@@ -1,0 +1,203 @@
+#include "findings/attribution.h"
+
+#include <algorithm>
+#include <optional>
+#include <tuple>
+
+#include "core/check.h"
+#include "findings/bursts.h"
+#include "findings/thresholds.h"
+#include "services/protocol/service_events.h"
+
+namespace orrery::findings {
+
+namespace {
+
+bool slows(const Strike& strike, const Evidence& call) {
+  if (strike.verb->impact != FaultImpact::slows || call.is_refusal() || !strike.overlaps(call.from, call.to))
+    return false;
+  return strike.verb->target == FaultTarget::link ? strike.separates(call.node, call.peer) : strike.hits(call.peer);
+}
+
+// A breaker's refusal stands for the failure that opened it.
+const Evidence& root_of(const Evidence& evidence) {
+  return evidence.trigger && evidence.queue.clue == nullptr ? *evidence.trigger : evidence;
+}
+
+}  // namespace
+
+const Attribution::Surroundings& Attribution::around(const GroupSpec& group) const {
+  const auto [known, is_new] = surroundings_.try_emplace(&group);
+  if (is_new) known->second = {dependencies_of(group), sources_of(group, system_), component_of(group, system_)};
+  return known->second;
+}
+
+Attribution::Nearness Attribution::nearness(const Strike& strike, const Onset& onset) const {
+  if (onset.place == nullptr) return Nearness::on_path;
+  const Surroundings& near = around(*onset.place);
+  if (!strike.hits_any(near.component)) return Nearness::apart;
+  const GroupSet& path = onset.caller != nullptr ? near.dependencies : near.sources;
+  const auto is_on_path = [&](NodeId node) {
+    const GroupSpec* group = system_.group_of(node);
+    return group == onset.caller || path.contains(group);
+  };
+  const auto loads_path = [&](const GroupSpec* client) {
+    return std::ranges::any_of(around(*client).dependencies, [&](const GroupSpec* one) { return path.contains(one); });
+  };
+  const FaultVerb& verb = *strike.verb;
+  bool is_near = strike.hits_any(path) || (verb.needs_configuration && strike.groups.contains(onset.caller));
+  if (verb.impact == FaultImpact::loads) is_near = std::ranges::any_of(strike.groups, loads_path);
+  if (verb.target == FaultTarget::link)
+    is_near =
+        std::ranges::any_of(strike.victims.from, is_on_path) && std::ranges::any_of(strike.victims.to, is_on_path);
+  if (!is_near) return Nearness::connected;
+  if (verb.impact == FaultImpact::slows && onset.caller != nullptr && !felt_.contains(&strike)) return Nearness::mild;
+  const bool can_delay =
+      is_admin_command(verb) || (verb.impact != FaultImpact::indirect && verb.impact != FaultImpact::fails);
+  return onset.is_wait && !can_delay ? Nearness::unlikely : Nearness::on_path;
+}
+
+const Strike* Attribution::suspect(const Onset& onset) const {
+  const Strike* best = nullptr;
+  std::tuple<bool, Nearness, Duration> least;
+  for (const Strike& strike : faults_.strikes()) {
+    if (strike.begin > onset.latest) continue;
+    // What a fault has piled up can take as long again to go away.
+    const bool is_past = onset.time - strike.end > strike.end - strike.begin;
+    if (is_past && !onset.may_be_late) continue;
+    const Nearness near = nearness(strike, onset);
+    const Duration delay = onset.time - (strike.end <= onset.time ? strike.end : strike.begin);
+    // Requests that a fault has held back can overload any group, so the latest past fault is the nearest.
+    const std::tuple distance(is_past, is_past && onset.caller != nullptr ? Nearness::connected : near,
+                              std::max(delay, -delay));
+    if (near == Nearness::apart || (best != nullptr && least <= distance)) continue;
+    best = &strike;
+    least = distance;
+  }
+  return best;
+}
+
+std::vector<const Strike*> Attribution::suspects(const GroupSpec* place) const {
+  std::map<Nearness, std::vector<const Strike*>> by_nearness;
+  for (const Strike& strike : faults_.strikes()) by_nearness[nearness(strike, {place})].push_back(&strike);
+  by_nearness[Nearness::apart].clear();
+  return by_nearness.begin()->second;
+}
+
+Onset Attribution::onset_of(const Evidence& evidence) const {
+  const GroupSpec *caller = system_.group_of(evidence.node), *called = system_.group_of(evidence.peer);
+  const bool is_call = called != nullptr && around(*caller).dependencies.contains(called);
+  Onset onset{is_call ? called : caller, caller, evidence.from, evidence.to, !evidence.is_refusal()};
+  if (const Queue& queue = evidence.queue; queue.clue != nullptr) {
+    // A fault did not cause a queue that had done most of its growing before it.
+    onset.time = queue.since;
+    onset.latest = queue.since + (evidence.to - queue.since) / 2;
+    onset.is_wait = true;
+  }
+  return onset;
+}
+
+// A node that was down, cut off or in an outage harms whatever request meets it.
+Blame Attribution::conclusive(const Evidence& evidence) const {
+  Blame found{.reason = {evidence.clue, evidence.node, evidence.peer, evidence.to, evidence.detail, evidence.detail}};
+  const auto met = [&](const Strike* strike, Name clue) {
+    found.reason.clue = clue_named(clue);
+    return Blame{strike, strike != nullptr, false, found.reason};
+  };
+  const bool is_call = !evidence.is_refusal() && evidence.peer != kNoNode;
+  if (const Absence* absence = is_call ? faults_.absence(evidence.peer, evidence.from, evidence.to) : nullptr)
+    return met(absence->strike, absence->is_pause ? kCalledPaused : kCalledDown);
+  for (const Strike& strike : faults_.strikes()) {
+    if (!strike.overlaps(evidence.from, evidence.to)) continue;
+    if (strike.verb->impact == FaultImpact::cuts && is_call && strike.separates(evidence.node, evidence.peer))
+      return met(&strike, kCalledCutOff);
+    if (strike.verb->impact == FaultImpact::fails && evidence.clue->event == service::kErrorAnswered &&
+        strike.hits(evidence.node))
+      return met(&strike, evidence.clue->event);
+  }
+  // A caller that stops while it waits loses the answer.
+  if (const Absence* own = faults_.absence(evidence.node, evidence.from, evidence.to)) found.strike = own->strike;
+  if (const Blame held = evidence.trigger ? conclusive(*evidence.trigger) : Blame(); held.is_met) {
+    found.strike = held.strike;
+    found.is_met = true;
+  }
+  if (is_call && evidence.queue.clue != nullptr)
+    found.reason = {evidence.queue.clue, evidence.peer, kNoNode, evidence.from, evidence.queue.length};
+  return found;
+}
+
+void Attribution::note_slowdowns(std::span<const Case> cases) {
+  for (const Strike& strike : faults_.strikes())
+    if (std::ranges::any_of(
+            cases, [&](const Case& one) { return slows(strike, one.evidence) && !conclusive(one.evidence).is_met; }))
+      felt_.insert(&strike);
+}
+
+// A later fault takes a queue over if that queue is new, or if it then grows far beyond its trend.
+void Attribution::follow_queue(Site& site, const Evidence& evidence, Onset onset) const {
+  const Queue& queue = evidence.queue;
+  if (site.queued_since != queue.since) {
+    site = {site.strike, site.unexplained, queue.since};
+    const Strike* next = site.strike != nullptr && site.strike->end < queue.since ? suspect(onset) : nullptr;
+    if (next != nullptr && next->begin > site.strike->begin) site.strike = next;
+  }
+  if (!site.peaks.empty() && queue.length <= site.peaks.rbegin()->second) return;
+  site.peaks[evidence.from] = queue.length;
+  onset.time = onset.latest = evidence.from;
+  const Strike* next = suspect(onset);
+  if (next == nullptr || next->begin <= site.peaks.begin()->first) return;
+  const auto before = static_cast<double>(std::prev(site.peaks.lower_bound(next->begin))->second);
+  const double trend = before * (evidence.from - queue.since).seconds() / (next->begin - queue.since).seconds();
+  if (static_cast<double>(queue.length) < kBurstFactor * trend) return;
+  site.strike = next;
+  site.is_overtaken = true;
+}
+
+// Harm at a site stays with its fault, even after that has ended, until another fault takes over.
+void Attribution::follow_burst(std::span<const Case> burst, std::span<Blame> blames, Harm harm) const {
+  const bool may_be_late = harm == Harm::failed_requests && count_of(burst) >= kFewCases;
+  std::map<NodeId, Site> sites;
+  for (std::size_t i = 0; i < burst.size(); ++i) {
+    const Evidence& evidence = root_of(burst[i].evidence);
+    Blame& blame = blames[i];
+    Site& site = sites[evidence.is_refusal() ? evidence.node : evidence.peer];
+    Onset onset = onset_of(evidence);
+    onset.may_be_late = may_be_late;
+    const bool is_queued = evidence.queue.clue != nullptr;
+    if (is_queued) follow_queue(site, evidence, onset);
+    if (site.is_overtaken && blame.reason.clue->stage == Clue::queue) {
+      blame.is_met &= blame.strike == site.strike;
+    } else if (blame.strike != nullptr) {
+      site.strike = blame.strike;
+    } else if (site.strike == nullptr) {
+      if (site.unexplained < kFewCases) site.strike = suspect(onset);
+      site.unexplained += burst[i].count;
+    } else if (site.strike->end < onset.time && !is_queued) {
+      if (const Strike* next = suspect(onset); next != nullptr && slows(*next, evidence)) site.strike = next;
+    }
+    blame.is_in_burst = true;
+    blame.strike = site.strike;
+  }
+}
+
+std::vector<Blame> Attribution::blame(std::span<const Case> cases, std::span<const std::span<const Case>> bursts,
+                                      Harm harm) const {
+  std::vector<Blame> blames;
+  for (const Case& one : cases) blames.push_back(conclusive(root_of(one.evidence)));
+  for (const std::span<const Case> burst : bursts) {
+    const auto first = static_cast<std::size_t>(burst.data() - cases.data());
+    ORRERY_CHECK(first + burst.size() <= cases.size(), "a burst to be a part of the cases");
+    follow_burst(burst, std::span(blames).subspan(first, burst.size()), harm);
+  }
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    Blame& one = blames[i];
+    one.reason.count = cases[i].count;
+    if (one.strike == nullptr || !slows(*one.strike, root_of(cases[i].evidence))) continue;
+    one.is_met = true;
+    if (one.reason.clue->stage != Clue::queue)
+      one.reason.clue = clue_named(one.strike->verb->target == FaultTarget::link ? kSlowLink : kSlowWork);
+  }
+  return blames;
+}
+
+}  // namespace orrery::findings

@@ -1,0 +1,74 @@
+// Names the fault behind a harm: from the evidence of a request where that is possible, and otherwise by timing.
+#pragma once
+
+#include <map>
+#include <span>
+#include <vector>
+
+#include "findings/requests.h"
+#include "findings/strikes.h"
+
+namespace orrery::findings {
+
+// Where and when a harm began.
+struct Onset {
+  const GroupSpec* place = nullptr;   // nullptr: anywhere
+  const GroupSpec* caller = nullptr;  // of a request's call to `place`
+  Instant time = {};
+  Instant latest = time;     // a fault that began later cannot be its cause
+  bool is_wait = false;      // errors, clocks and duplicates are then unlikely causes
+  bool may_be_late = false;  // it can follow a fault that has long been over
+};
+
+// What one case is attributed to.
+struct Blame {
+  const Strike* strike = nullptr;
+  bool is_met = false;  // the request met the fault itself
+  bool is_in_burst = false;
+  Sighting reason = {};
+};
+
+class Attribution {
+ public:
+  Attribution(const SystemGraph& system, const FaultLog& faults) : system_(system), faults_(faults) {}
+
+  // Before blame(), for the failed and overdue requests of all clients. A slowdown that none of them met may be mild.
+  void note_slowdowns(std::span<const Case> cases);
+
+  // For each case. Outside the bursts, which must be parts of `cases`, only conclusive evidence names a fault.
+  std::vector<Blame> blame(std::span<const Case> cases, std::span<const std::span<const Case>> bursts, Harm harm) const;
+  // The fault that is nearest to the onset, first in the system and then in time; nullptr if none can be its cause.
+  const Strike* suspect(const Onset& onset) const;
+  // For a harm without a date: all those that are equally near in the system.
+  std::vector<const Strike*> suspects(const GroupSpec* place) const;
+
+ private:
+  enum class Nearness : std::uint8_t { on_path, mild, unlikely, connected, apart };
+  struct Surroundings {
+    GroupSet dependencies, sources, component;
+  };
+
+  // The harm at one node, or on the calls to it, within a burst.
+  struct Site {
+    const Strike* strike = nullptr;
+    std::int64_t unexplained = 0;  // the cases before any suspect
+    // Of its present queue.
+    Instant queued_since = {};
+    std::map<Instant, std::int64_t> peaks = {};  // each length that was the highest so far
+    bool is_overtaken = false;
+  };
+
+  const Surroundings& around(const GroupSpec& group) const;
+  Nearness nearness(const Strike& strike, const Onset& onset) const;
+  Onset onset_of(const Evidence& evidence) const;
+  Blame conclusive(const Evidence& evidence) const;
+  void follow_queue(Site& site, const Evidence& evidence, Onset onset) const;
+  void follow_burst(std::span<const Case> burst, std::span<Blame> blames, Harm harm) const;
+
+  const SystemGraph& system_;
+  const FaultLog& faults_;
+  std::set<const Strike*> felt_;  // of the slowdowns
+  mutable std::map<const GroupSpec*, Surroundings> surroundings_;
+};
+
+}  // namespace orrery::findings

@@ -1,0 +1,170 @@
+#include "findings/clauses.h"
+
+#include <algorithm>
+
+#include <fmt/ranges.h>
+
+#include "findings/text.h"
+#include "findings/thresholds.h"
+#include "kit/captions.h"
+#include "kit/phrase_text.h"
+#include "patterns/presets.h"
+
+namespace orrery::findings {
+
+namespace {
+
+struct Wording {
+  const Incident& incident;
+  const Scenario& scenario;
+  const SystemGraph& system;
+  const RunInfo& info;
+
+  std::string name_of(NodeId node, bool means_group = false) const {
+    const GroupSpec* group = system.group_of(node);
+    if (group == nullptr) return {};
+    return means_group || group->nodes.size() == 1 ? group->name : info.nodes[index(node)].name;
+  }
+
+  std::string victims_text(std::span<const NodeId> nodes) const {
+    const GroupSpec* group = system.group_of(nodes.front());
+    if (group != system.group_of(nodes.back())) return fmt::format("{} nodes", nodes.size());
+    if (nodes.size() == 1 || nodes.size() == group->nodes.size()) return name_of(nodes[0], nodes.size() > 1);
+    return fmt::format("{} {} nodes", nodes.size(), group->name);
+  }
+
+  // The change of a single setting; nullptr for any other fault.
+  const ConfigurationChange* change_of(const Strike& strike) const {
+    const auto given = std::ranges::find(scenario.faults, strike.id, &Fault::id);
+    return given != scenario.faults.end() && given->set.size() == 1 ? given->set.data() : nullptr;
+  }
+
+  // "the crash of db-1"
+  std::string label_of(const Strike& strike) const {
+    if (const ConfigurationChange* change = change_of(strike))
+      return fmt::format("the change of {} to {}", change->path, change->text);
+    if (strike.verb->told.empty() || strike.verb->target == FaultTarget::link) return "the " + noun_of(*strike.verb);
+    return fmt::format("the {} {}", strike.verb->told.text(), victims_text(strike.victims.nodes));
+  }
+
+  std::string occasion_text() const {
+    std::vector<std::string> labels;
+    for (const Strike* strike : incident.strikes)
+      if (const std::string label = label_of(*strike); std::ranges::count(labels, label) == 0) labels.push_back(label);
+    return labels.size() > kFaultsNamed ? "several faults" : fmt::to_string(fmt::join(labels, " and "));
+  }
+
+  // "db-1 crashed at 2 s"
+  std::string cause_text() const {
+    if (incident.finding.faults.size() != 1) return {};
+    const Strike& first = *incident.strikes[0];
+    const bool has_same_victims = std::ranges::all_of(
+        incident.strikes, [&](const Strike* one) { return one->victims.nodes == first.victims.nodes; });
+    const std::string whom =
+        has_same_victims ? victims_text(first.victims.nodes) : name_of(first.victims.nodes[0], true) + " nodes";
+    std::string text = fmt::format(fmt::runtime(first.verb->told.past), whom);
+    if (const std::size_t verb = text.find(" nodes was "); verb != std::string::npos)
+      text.replace(verb, 10, " nodes were");
+    if (text.empty()) text = fmt::format("the operator ran {}", first.verb->name.text());
+    if (const ConfigurationChange* change = change_of(first))
+      text = fmt::format("{} set {} to {}", whom, change->path, change->text);
+    if (incident.strikes.size() > 1) return text + " repeatedly";
+    return first.begin > Instant::start() ? text + " at " + when_text(first.begin) : text;
+  }
+
+  // A clause must not quote the initial value of a setting that a fault changes.
+  bool is_changed(std::string_view key) const {
+    return std::ranges::any_of(scenario.faults, [&](const Fault& fault) {
+      return fault.is_enabled &&
+             std::ranges::any_of(fault.set, [&](const auto& change) { return change.path.ends_with(key); });
+    });
+  }
+
+  // {=key} is a setting of either group, and {>key} one of the target; {>key=1} is left out for other values. {~key} is
+  // a timeout of either, and is left out unless the event came about that long after the fault.
+  std::string setting_text(std::string_view gap, const Sighting& seen) const {
+    const std::size_t equals = gap.find('=', 1);
+    const std::string_view key = gap.substr(0, equals).substr(1);
+    const GroupSpec* owner = system.group_of(seen.node);
+    if (gap[0] == '>' || !owner->values.has(key)) owner = system.group_of(seen.peer);
+    if (owner == nullptr || !owner->values.has(key) || is_changed(key)) return {};
+    if (equals != std::string_view::npos && owner->values.text(key) != gap.substr(equals + 1)) return {};
+    if (gap[0] == '~') {
+      const Duration timeout = owner->values.duration(key);
+      const Duration error = seen.time - timeout - (incident.strikes.empty() ? seen.time : incident.strikes[0]->begin);
+      if (std::max(error, -error) > timeout / 2) return {};
+    }
+    return fmt::format("{} {}", written_name(*owner->kind, owner->values, key, scenario.source),
+                       owner->values.text(key));
+  }
+
+  // The consistency level of the calls, which decides how many replicas they wait for.
+  std::string level_text(const Sighting& seen) const {
+    for (const Link& link : system.group_of(seen.node)->links)
+      for (const char* key : {"write_consistency", "consistency"})
+        if (link.to == system.group_of(seen.peer) && link.call != nullptr && link.call->policies.word(key) != "none" &&
+            !is_changed("consistency"))
+          return fmt::format("{} {}", key, link.call->policies.word(key));
+    return {};
+  }
+
+  // The nodes of the target that the incident's fault has stopped.
+  std::string stopped_text(const Sighting& seen) const {
+    for (const Strike* strike : incident.strikes)
+      if (strike->verb->impact == FaultImpact::stops && strike->groups.contains(system.group_of(seen.peer)))
+        return victims_text(strike->victims.nodes);
+    return {};
+  }
+
+  std::string gap_text(std::string_view gap, const Sighting& seen) const {
+    if (gap.find_first_of("=>~") == 0) return setting_text(gap, seen);
+    if (gap == "link") return std::string(info.names->text(static_cast<NameId>(seen.a)));
+    if (gap == "level") return level_text(seen);
+    if (gap == "stopped") return stopped_text(seen);
+    const auto amount = static_cast<double>(seen.a);
+    const std::map<std::string_view, std::string> gaps{
+        {"node", name_of(seen.node)},
+        {"nodes", name_of(seen.node, seen.has_several_nodes)},
+        {"group", name_of(seen.node, true)},
+        {"peer", name_of(seen.peer)},
+        {"peers", name_of(seen.peer, seen.has_several_peers)},
+        {"target", name_of(seen.peer, true)},
+        {"a", short_figure(MetricUnit::count, amount)},
+        {"b", std::to_string(seen.b)},
+        {"several", seen.has_several_peers ? "1" : "0"},
+        {"duration", amount > 0 ? short_figure(MetricUnit::duration, amount) : ""},
+        {"time", when_text(seen.time)}};
+    return gaps.at(gap);
+  }
+
+  Reason reason_of(const Sighting& seen, std::int64_t count) const {
+    const std::string text = fill_phrase(seen.clue->told, [&](std::string_view gap) -> std::optional<std::string> {
+      if (std::string filled = gap_text(gap, seen); !filled.empty()) return filled;
+      return std::nullopt;
+    });
+    return {std::string(seen.clue->event.text()), name_of(seen.node, true), name_of(seen.peer, true), count, text};
+  }
+};
+
+}  // namespace
+
+RunFinding worded(const Incident& incident, const Scenario& scenario, const SystemGraph& system, const RunInfo& info) {
+  const Wording wording{incident, scenario, system, info};
+  RunFinding finding = incident.finding;
+  finding.occasion = wording.occasion_text();
+  finding.cause = wording.cause_text();
+  for (Episode& episode : finding.episodes) {
+    episode.faults = finding.faults;
+    episode.occasion = finding.occasion;
+  }
+  for (const Sighting& one : incident.reasons) finding.mechanism.push_back(wording.reason_of(one, one.count));
+  for (const Sighting& one : incident.circumstances) finding.mechanism.push_back(wording.reason_of(one, 0));
+  // A second wait says less than how the first one came about.
+  if (incident.reasons.size() == 2 && incident.reasons[1].clue->stage != Clue::refusal &&
+      !incident.circumstances.empty())
+    std::swap(finding.mechanism[1], finding.mechanism[2]);
+  finding.why = why_text(finding);
+  return finding;
+}
+
+}  // namespace orrery::findings

@@ -1,0 +1,12 @@
+// The last stage. It puts an incident's faults and clues into words, for which it needs the scenario.
+#pragma once
+
+#include "core/sink.h"
+#include "findings/incident.h"
+#include "scenario/scenario.h"
+
+namespace orrery::findings {
+
+RunFinding worded(const Incident& incident, const Scenario& scenario, const SystemGraph& system, const RunInfo& info);
+
+}  // namespace orrery::findings

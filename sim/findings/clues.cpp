@@ -1,0 +1,150 @@
+#include "findings/clues.h"
+
+#include <algorithm>
+
+#include "core/check.h"
+#include "core/life_cycle.h"
+#include "findings/thresholds.h"
+#include "patterns/registry.h"
+#include "services/calls/call_events.h"
+#include "services/clients/client_events.h"
+#include "services/data/log_capture.h"
+#include "services/database/database_events.h"
+#include "services/protocol/service_events.h"
+#include "services/server/shared_cache.h"
+
+namespace orrery::findings {
+
+namespace {
+
+// A clue that explains no harm is never searched for. It is the evidence of a request, or follows from a fault.
+std::vector<Clue> service_clues() {
+  using namespace harms;
+  using enum Clue::Stage;
+  constexpr unsigned kSurvival = of(Harm::mechanism);
+  return {
+      {kCalledDown, origin, 0,
+       "{group} called {peers}{several| while it was| nodes that were} down[ ({>replication_factor=1})]"},
+      {kCalledPaused, origin, 0, "{group} waited for {peers}{several| while it was| nodes that were} frozen"},
+      {kCalledCutOff, origin, 0, "{group} could not reach {peers}"},
+      {kSlowWork, origin, 0, "{group} waited for the slow {peers}[ until its timeout of {duration}]"},
+      {kSlowLink, origin, 0, "messages between {group} and {peers} were held up[ past the timeout of {duration}]"},
+      {kWaited, origin, 0, "{group} waited for {target}"},
+      {kCallRefused, failure, 0, "{target} could not serve calls from {group}[ with {level}]"},
+      {kConfiguredError, refusal, 0, "{group} is set to fail some requests[ ({=error_rate})]"},
+      {kDeclined, refusal, 0, "the application answered with a refusal or a version conflict"},
+      {kWorkersHeld, origin, 0, "the workers of {group} were stuck waiting for {peers}"},
+      {kHeldUp, origin, 0, "{group} had to wait for {peers}"},
+      {kOutrun, origin, 0, "events came faster than {group} processed them"},
+      {kOutlasted, origin, 0, "the overload outlasted the fault"},
+      {kRetryLoad, reaction, 0, "retries by {group} added to the load"},
+      {kEntryMissing, origin, 0, "cache misses at {group} added to the load"},
+
+      {kNoMajority, origin, kStalls, "{group} had no majority of its {b} nodes"},
+      {life_cycle::kLinkSaturated, origin, kStalls | kStale, "the link {link} was saturated"},
+      {kLogPositionGone, origin, kLoss | kStale | kBacklog, "{group} lost its position in the log of {target}"},
+      {database::kRewound, origin, kLoss, "{node} discarded changes that the new primary never received", has_amount},
+      {database::kLogDiskChanged, origin, kStalls, "the log filled the disk of {node}", has_amount},
+      {kEntryFound, origin, of(Harm::stale_reads), "{group} served cached entries[ ({=ttl})]"},
+      {database::kLagMeasured, origin, of(Harm::stale_reads), "a standby of {group} lagged by up to {duration}",
+       has_amount},
+      {service::kQueueLength.name, queue, kStalls, "up to {a} requests queued at {nodes}"},
+
+      {service::kErrorAnswered, refusal, kStalls | kLoss, "{nodes} returned errors[ to {target}]"},
+      {service::kQueueFull, refusal, kStalls | kLoss, "{nodes} rejected requests because its queue was full"},
+      {service::kCodelDropped, refusal, kStalls, "{nodes} shed requests that had queued too long"},
+      {calls::kBreakerRefused, refusal, kStalls | kLoss | kSurvival,
+       "the breaker of {group} rejected calls[ to {target}]"},
+      {calls::kNoHost, refusal, kFailures, "{group} considered none of its hosts healthy"},
+      {calls::kBulkheadRefused, refusal, kFailures, "the bulkhead of {group} was full"},
+      {calls::kRateLimitRefused, refusal, kFailures, "the rate limit of {group} rejected calls"},
+      {calls::kThrottleRefused, refusal, kFailures, "{group} throttled its own calls"},
+      {calls::kLimitRefused, refusal, kFailures, "{group} reached its limit of connections or requests"},
+      {kCallTimedOut, failure, kDelays | kBacklog | kLoss | kRepeats,
+       "calls from {group} to {target}[ with {level}] timed out[ after {duration}]"},
+      {kCallReset, failure, kBacklog | kLoss | kRepeats, "connections from {group} to {target} failed"},
+
+      {calls::kBudgetRefused, reaction, kFailures, "the retry budget of {group} ran out"},
+      {calls::kFellBack, reaction, kSurvival, "{group} used its fallback"},
+      {calls::kHostEjected, reaction, kSurvival, "{group} stopped calling {peer} at {time}"},
+      {calls::kHedged, reaction, kSurvival, "{group} hedged its calls to {target}"},
+      {client::kRetried, reaction, kDelays | of(Harm::repeated_data) | kSurvival,
+       "{group} retried its calls[ to {target}]"},
+      {database::kPromoted, recovery, kStalls | kLoss,
+       "{node} became primary at {time}[ {b|by failover} ({=failover.after})]"},
+      {kNodeBack, recovery, kStalls | kStale, "{node} came back at {time}"}};
+}
+
+class ClueTable {
+ public:
+  ClueTable() {
+    for (const Pattern* pattern : patterns()) std::ranges::copy(pattern->clues, std::back_inserter(all_));
+    std::ranges::copy(service_clues(), std::back_inserter(all_));
+    for (const Clue& clue : all_) by_event_.set(static_cast<std::uint64_t>(clue.event.id()), &clue);
+  }
+  const Clue* find(NameId event) const {
+    const Clue* const* found = by_event_.find(static_cast<std::uint64_t>(event));
+    return found != nullptr ? *found : nullptr;
+  }
+
+ private:
+  std::vector<Clue> all_;
+  FlatTable<const Clue*> by_event_;
+};
+
+}  // namespace
+
+const Clue* find_clue(NameId event) {
+  static const ClueTable kTable;
+  return kTable.find(event);
+}
+
+const Clue* clue_named(Name event) {
+  const Clue* clue = find_clue(event.id());
+  ORRERY_CHECK(clue != nullptr, "a clue that is declared");
+  return clue;
+}
+
+void Sighting::add(const Sighting& other) {
+  ORRERY_CHECK(other.clue == clue, "sightings of the same clue");
+  count += other.count;
+  has_several_nodes |= other.has_several_nodes || other.node != node;
+  has_several_peers |= other.has_several_peers || other.peer != peer;
+  a = std::max(a, other.a);
+}
+
+std::span<const Sighting> ClueLog::Track::during(Instant from, Instant to) const {
+  const auto first = std::ranges::lower_bound(sightings, from, {}, &Sighting::time);
+  return {first, std::max(first, std::ranges::upper_bound(sightings, to, {}, &Sighting::time))};
+}
+
+ClueLog::ClueLog(const SystemGraph& system) : system_(system) {
+  std::uint64_t number = 0;
+  for (const GroupSpec& group : system.groups())
+    group_numbers_.insert(group_numbers_.end(), group.nodes.size(), ++number);
+}
+
+void ClueLog::add(const Sighting& sighting) {
+  const auto number_of = [&](NodeId node) {
+    return index(node) < group_numbers_.size() ? group_numbers_[index(node)] : 0;
+  };
+  const std::uint64_t pair = number_of(sighting.node) * (system_.groups().size() + 1) + number_of(sighting.peer);
+  const std::uint64_t key = pair << 32 | static_cast<std::uint64_t>(sighting.clue->event.id());
+  if (!positions_.contains(key)) {
+    positions_.set(key, tracks_.size());
+    tracks_.push_back({sighting.clue, system_.group_of(sighting.node), system_.group_of(sighting.peer)});
+  }
+  Track& track = tracks_[*positions_.find(key)];
+  std::vector<Sighting>& all = track.sightings;
+  if (!all.empty() && all.back().count < track.stride) return all.back().add(sighting);
+  all.push_back(sighting);
+  if (all.size() < kSightingsKept) return;
+  for (std::size_t i = 0; i < kSightingsKept / 2; ++i) {
+    all[i] = all[2 * i];
+    all[i].add(all[2 * i + 1]);
+  }
+  all.resize(kSightingsKept / 2);
+  track.stride *= 2;
+}
+
+}  // namespace orrery::findings

@@ -1,0 +1,60 @@
+// The clues (kit/pattern.h) of all patterns and services, and where and when a run has shown them.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "core/flat_table.h"
+#include "kit/pattern.h"
+#include "kit/system_graph.h"
+
+namespace orrery::findings {
+
+// Clues that no single event is.
+inline constexpr Name kCalledDown{"called-down"}, kCalledPaused{"called-paused"}, kCalledCutOff{"called-cut-off"},
+    kCallTimedOut{"call-timed-out"}, kCallReset{"call-reset"}, kCallRefused{"call-refused"}, kWaited{"waited"},
+    kSlowWork{"slow-work"}, kSlowLink{"slow-link"}, kConfiguredError{"configured-error"}, kDeclined{"declined"},
+    kWorkersHeld{"workers-held"}, kHeldUp{"held-up"}, kOutrun{"outrun"}, kOutlasted{"outlasted"},
+    kRetryLoad{"retry-load"}, kNodeBack{"node-back"}, kNoMajority{"no-majority"};
+
+// nullptr if the event or field is no clue. The addresses of clues are in the order of their declaration.
+const Clue* find_clue(NameId event);
+const Clue* clue_named(Name event);
+
+// One or more events of a clue. The numbers and the time are those of one of them.
+struct Sighting {
+  const Clue* clue = nullptr;
+  NodeId node = kNoNode, peer = kNoNode;
+  Instant time = {};
+  std::int64_t a = 0, b = 0;
+  std::int64_t count = 1;
+  bool has_several_nodes = false, has_several_peers = false;
+
+  // It keeps the highest `a`, which is the peak of a queue or lag.
+  void add(const Sighting& other);
+};
+
+class ClueLog {
+ public:
+  // The sightings of one clue between two groups.
+  struct Track {
+    const Clue* clue;
+    const GroupSpec *group, *target;
+    std::vector<Sighting> sightings = {};  // in order
+    std::int64_t stride = 1;               // so many events share a sighting
+
+    std::span<const Sighting> during(Instant from, Instant to) const;
+  };
+
+  explicit ClueLog(const SystemGraph& system);
+  void add(const Sighting& sighting);
+  const std::vector<Track>& tracks() const { return tracks_; }
+
+ private:
+  const SystemGraph& system_;
+  std::vector<std::uint64_t> group_numbers_;  // by node, from 1
+  std::vector<Track> tracks_;
+  FlatTable<std::size_t> positions_;  // in tracks_
+};
+
+}  // namespace orrery::findings

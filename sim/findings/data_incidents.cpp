@@ -1,0 +1,104 @@
+// The ledger's report as incidents.
+#include <algorithm>
+#include <set>
+
+#include "findings/incident.h"
+#include "findings/thresholds.h"
+
+namespace orrery::findings {
+
+namespace {
+
+Incident damage_incident(Harm kind, const DataAccount& account, std::string_view metric, const DataIncident& first) {
+  Incident incident{{.kind = kind,
+                     .source = RunFinding::Source::ledger,
+                     .subject = account.group,
+                     .evidence = std::string(metric),
+                     .amount = static_cast<double>(account.count(metric)),
+                     .record = first.record,
+                     .example = first.text,
+                     .blamed = first.blamed,
+                     .setting = first.blamed_setting,
+                     .risk = first.risk,
+                     .is_expected = first.is_chosen || first.is_expected}};
+  if (first.is_dated)
+    incident.finding.episodes.push_back({first.time, first.time});
+  else if (first.time > Instant::start())
+    incident.written = first.time;
+  return incident;
+}
+
+// There is one for each group that lacks writes. Consumers downstream lose the same writes, and get none.
+void add_losses(const DataAccount& account, std::vector<Incident>& incidents) {
+  std::set<std::string> losers;
+  for (const DataIncident& loss : account.losses) {
+    if (loss.place != account.group || !losers.insert(account.loser(loss)).second) continue;
+    Incident lost = damage_incident(Harm::lost_data, account, "data_lost", loss);
+    lost.finding.subject = account.loser(loss);
+    lost.finding.amount = static_cast<double>(account.lost_by(lost.finding.subject));
+    const auto known =
+        std::ranges::find_if(incidents, [&](const Incident& one) { return one.finding.is_same_harm(lost.finding); });
+    if (known == incidents.end())
+      incidents.push_back(std::move(lost));
+    else
+      known->finding.amount += lost.finding.amount;
+  }
+}
+
+void add_anomalies(const DataAccount& account, std::vector<Incident>& incidents) {
+  std::vector<Damage> damages{{Anomaly::ignored, "data_ignored", Harm::lost_data},
+                              {Anomaly::not_isolated, "sagas_overwritten", Harm::wrong_data},
+                              {Anomaly::set_aside, "data_set_aside", Harm::backlog}};
+  damages.insert(damages.end(), std::begin(kDamages), std::end(kDamages));
+  for (const Damage& damage : damages) {
+    const DataAnomaly* first = nullptr;
+    for (const DataAnomaly& one : account.anomalies)
+      if (one.anomaly == damage.anomaly && (first == nullptr || one.time < first->time)) first = &one;
+    if (first != nullptr && account.count(damage.metric) > 0)
+      incidents.push_back(damage_incident(damage.harm, account, damage.metric, *first));
+  }
+}
+
+Incident differences_of(const DataAccount& account) {
+  Incident incident = damage_incident(Harm::wrong_data, account, "data_differing", account.differences.front());
+  incident.written.reset();
+  incident.is_by_product = std::ranges::all_of(account.differences, [](const DataAnomaly& one) {
+    return one.anomaly == Anomaly::lost || one.anomaly == Anomaly::ignored;
+  });
+  return incident;
+}
+
+Incident duplicates_of(const DataAccount& account) {
+  Incident incident =
+      damage_incident(Harm::repeated_data, account, "data_duplicated", account.repeated.value_or(DataIncident()));
+  if (account.first_duplicate != RecordId{}) {
+    incident.finding.episodes = {{account.duplicates_begin, account.duplicates_end, account.duplicated}};
+    incident.finding.record = account.first_duplicate;
+  }
+  incident.is_by_product = account.role == "consumer";  // at-least-once delivery
+  return incident;
+}
+
+bool ends_behind(const DataAccount& account) {
+  return account.role == "consumer" &&
+         static_cast<double>(account.pending - kFewCases) > kPendingShare * static_cast<double>(account.acknowledged);
+}
+
+}  // namespace
+
+std::vector<Incident> data_incidents(const DataReport& data) {
+  std::vector<Incident> incidents;
+  for (const DataAccount& account : data.accounts) {
+    add_losses(account, incidents);
+    if (account.broken_saga)
+      incidents.push_back(damage_incident(Harm::wrong_data, account, "sagas_broken", *account.broken_saga));
+    if (!account.differences.empty()) incidents.push_back(differences_of(account));
+    if (account.duplicated > 0) incidents.push_back(duplicates_of(account));
+    add_anomalies(account, incidents);
+    if (ends_behind(account))
+      incidents.emplace_back(damage_incident(Harm::backlog, account, "data_pending", {})).finding.is_ongoing = true;
+  }
+  return incidents;
+}
+
+}  // namespace orrery::findings

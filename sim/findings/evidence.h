@@ -1,0 +1,58 @@
+// From the steps of one request to the innermost thing that it met.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+
+#include "findings/clues.h"
+
+namespace orrery::findings {
+
+// A node's queue, while it is at least kLongQueue long.
+struct Queue {
+  const Clue* clue = nullptr;  // nullptr while it is shorter
+  std::int64_t length = 0;
+  Instant since = {};
+};
+
+struct Evidence;
+// The failure of an earlier request, which opened a breaker or held a worker. It has no trigger of its own.
+using Trigger = std::shared_ptr<const Evidence>;
+
+// Something that a node did for a request, at any depth of its calls.
+struct Step {
+  enum class Type : std::uint8_t {
+    attempt,   // `node` sends it to `peer`, which is kNoNode if the sender does not record that
+    refusal,   // `node` refuses it, as `clue` tells
+    failure,   // `node` gives up its call to `peer`; `clue` is kCallTimedOut, kCallReset or kCallRefused
+    fallback,  // `node` covers the failure before this step
+  };
+  Type type = Type::attempt;
+  NodeId node = kNoNode, peer = kNoNode;
+  Instant time = {};
+  const Clue* clue = nullptr;
+  std::int64_t detail = 0;  // of a refusal, Record::b; of a failure, its timeout in nanoseconds
+  Queue queue = {};         // that an attempt or a refusal found
+  Trigger trigger = {};     // of that queue or refusal
+};
+
+// A refusal by `node`, or a call from `node` to `peer` that failed or took long.
+struct Evidence {
+  const Clue* clue = nullptr;
+  NodeId node = kNoNode, peer = kNoNode;
+  Instant from = {}, to = {};
+  std::int64_t detail = 0;  // as in Step
+  Queue queue = {};
+  Trigger trigger = {};
+
+  bool is_refusal() const { return clue->stage == Clue::refusal; }
+};
+
+// Where the request spent most of its time until `end`. The steps must begin with an attempt.
+Evidence longest_wait(std::span<const Step> steps, Instant end);
+// What made its last call fail; nothing if none did. With `is_covered`, it looks only at those that had a fallback.
+std::optional<Evidence> last_failure(std::span<const Step> steps, bool is_covered = false);
+
+}  // namespace orrery::findings

@@ -1,0 +1,47 @@
+#include "findings/incident.h"
+
+#include <algorithm>
+
+#include "core/check.h"
+
+namespace orrery::findings {
+
+void Incident::attribute_to(const Strike* strike) {
+  if (strike == nullptr || std::find(strikes.rbegin(), strikes.rend(), strike) != strikes.rend()) return;
+  strikes.insert(std::ranges::upper_bound(strikes, strike->begin, {}, &Strike::begin), strike);
+  if (std::ranges::count(finding.faults, strike->id) == 0) finding.faults.push_back(strike->id);
+  finding.basis = std::max(finding.basis, RunFinding::Basis::timing);
+}
+
+void attribute_by_timing(Incident& incident, const RunFacts& run) {
+  const RunFinding& finding = incident.finding;
+  if (!finding.episodes.empty()) {
+    const Instant seen = finding.episodes.front().begin;
+    return incident.attribute_to(run.attribution.suspect(
+        {.place = incident.place, .time = seen - finding.resolution, .latest = seen, .may_be_late = true}));
+  }
+  // A fault can destroy a write long after it was made, but not before.
+  if (incident.written)
+    return incident.attribute_to(
+        run.attribution.suspect({.place = incident.place, .time = *incident.written, .latest = run.end}));
+  for (const Strike* strike : run.attribution.suspects(incident.place)) incident.attribute_to(strike);
+}
+
+void number_parts(std::vector<Incident>& parts, const RunFacts& run) {
+  if (parts.size() < 2) return;
+  std::ranges::stable_sort(parts, std::greater(), [](const Incident& one) { return one.finding.amount; });
+  int number = 0;
+  for (Incident& part : parts) {
+    RunFinding& finding = part.finding;
+    ORRERY_CHECK(!finding.episodes.empty(), "a part of a harm to have a date");
+    finding.part = ++number;
+    if (!part.strikes.empty()) finding.from = run.step_of(std::min(part.strikes[0]->begin, finding.episodes[0].begin));
+  }
+  // A period lasts until the next incident, so that a remedy gains nothing by postponing the harm.
+  for (Incident& part : parts)
+    for (const Incident& other : parts)
+      if (other.finding.from > part.finding.episodes.back().last)
+        part.finding.until = std::min(part.finding.until, other.finding.from);
+}
+
+}  // namespace orrery::findings

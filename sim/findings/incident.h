@@ -1,0 +1,82 @@
+// An incident is a finding that has no words yet. These stages make, rank and explain incidents, in this order.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "findings/attribution.h"
+#include "findings/finding.h"
+#include "services/metrics/data_report.h"
+
+namespace orrery::findings {
+
+struct Incident {
+  RunFinding finding;
+  const GroupSpec* place = nullptr;          // the subject, or where an invariant was violated
+  std::vector<const Strike*> strikes = {};   // that it is attributed to, in order
+  std::vector<Sighting> reasons = {};        // what its requests met, the most frequent first
+  std::vector<Sighting> circumstances = {};  // the most telling first
+  std::optional<Instant> written = {};       // of damage without a date: when the first of its writes was made
+  std::int64_t failed = 0;                   // of overdue requests
+  bool is_stall = false;                     // see kStallFactor
+  bool is_by_product = false;                // it only follows from another harm, or the design accepts it
+
+  // Keeps the finding's `faults` and `basis` in step.
+  void attribute_to(const Strike* strike);
+};
+
+// What the stages know of a run.
+struct RunFacts {
+  const SystemGraph& system;
+  const FaultLog& faults;
+  const ClueLog& clues;
+  const NameTable& names;
+  Instant end;
+  Duration step;  // of profiles
+  Attribution attribution{system, faults};
+
+  Instant step_of(Instant time) const { return time - time.since_start() % step; }
+};
+
+// A metric that declares a harm, for one group.
+struct Series {
+  struct Sample {
+    Instant time;  // the end of its step
+    double value = 0;
+  };
+  const Metric* metric = nullptr;
+  const GroupSpec* group = nullptr;
+  double figure = 0;                 // of the whole run
+  bool can_be_drawn = false;         // over time
+  Duration step = {};                // 0 if it was not polled
+  std::vector<Sample> samples = {};  // of the steps that have a figure
+  std::int64_t events = 0;           // of a lag: how many were measured
+};
+
+// Its failed, overdue and slow requests. Each cause has an incident of its own.
+std::vector<Incident> request_incidents(const GroupSpec& client, const ClientLog& log, const RunFacts& run);
+// Gives the incident of the client's fallbacks the cause of most of them.
+void attribute_fallbacks(Incident& fallbacks, const ClientLog& log, const RunFacts& run);
+
+// They are not yet attributed.
+std::vector<Incident> data_incidents(const DataReport& data);
+// For the incidents of the ledger, the checkers and metrics without samples.
+void attribute_by_timing(Incident& incident, const RunFacts& run);
+
+// Whether the ledger counts the same harm. The metric then only shows it over time.
+bool is_in_ledger(const Metric& metric, const GroupSpec& group);
+// `incidents` must have those of the ledger and of growing queues.
+void add_metric_incidents(const Series& series, const RunFacts& run, std::vector<Incident>& incidents);
+
+// Numbers the parts of one harm by size, and gives each its period for reruns.
+void number_parts(std::vector<Incident>& parts, const RunFacts& run);
+
+// Decides which are minor, and puts the most severe first.
+void rank(std::vector<Incident>& incidents, Instant end);
+// The faults that no ranked incident is attributed to, and during which no request failed.
+std::optional<Incident> survived_faults(std::span<const Incident> incidents, const RunFacts& run);
+
+void add_circumstances(Incident& incident, const RunFacts& run);
+
+}  // namespace orrery::findings

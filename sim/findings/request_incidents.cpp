@@ -1,0 +1,234 @@
+// Groups harmed requests by their evidence first, and by time second.
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "core/check.h"
+#include "findings/bursts.h"
+#include "findings/incident.h"
+#include "findings/thresholds.h"
+#include "kit/store_operations.h"
+#include "services/calls/call_events.h"
+
+namespace orrery::findings {
+
+namespace {
+
+using Basis = RunFinding::Basis;
+
+// The cases of one incident have the same cause. All strikes of a repeated fault are one cause.
+struct Cause {
+  Basis basis = Basis::none;
+  std::string fault = {};
+  bool is_declined = false;
+
+  auto operator<=>(const Cause&) const = default;
+};
+struct BlamedCases {
+  std::vector<Case> cases;
+  std::vector<Blame> blames;
+};
+
+bool is_intended(const Case& one) {
+  return one.evidence.clue->event == kConfiguredError || one.evidence.clue->event == kDeclined;
+}
+
+// The first stretch of harm, if it began before the first success and ended by itself before `calm_end`.
+std::span<const Case> start_up_of(std::span<const Case> cases, const ClientLog& log, Instant calm_end) {
+  if (cases.empty() || !cases[0].is_early) return {};
+  const std::span<const Case> first = find_bursts(cases, 0).front();
+  const Instant end = std::ranges::max(first, {}, &Case::end).end;
+  const bool has_ended =
+      end < calm_end && !lasts_until(first, calm_end) && log.operations.at(first.back().operation).last_success >= end;
+  return has_ended ? first : std::span<const Case>();
+}
+
+// The share of the requests before the first fault that had this harm.
+double normal_level(std::span<const Case> cases, const ClientLog& log, Instant first_fault, Harm harm) {
+  const double least = harm == Harm::high_latency       ? kNormalSlowShare
+                       : harm == Harm::overdue_requests ? kNormalOverdueShare
+                                                        : 0;
+  const std::int64_t all = log.calm.value_or(0);
+  if (all < kFewCases) return least;
+  std::int64_t harmed = 0;
+  for (const Case& one : cases) harmed += one.end < first_fault ? one.count : 0;
+  return std::clamp(static_cast<double>(harmed) / static_cast<double>(all), least, 1.0);
+}
+
+// Many faults would make many findings, so all but the most harmful become one cause.
+void merge_small_causes(std::vector<Cause>& causes, std::span<const Case> cases) {
+  std::map<std::string, std::int64_t> counts;
+  for (std::size_t i = 0; i < cases.size(); ++i)
+    if (!causes[i].fault.empty()) counts[causes[i].fault] += cases[i].count;
+  if (counts.size() <= kPartsMax) return;
+  for (std::size_t kept = 1; kept < kPartsMax; ++kept)
+    counts.erase(std::ranges::max_element(counts, {}, [](const auto& one) { return one.second; }));
+  for (Cause& cause : causes)
+    if (counts.contains(cause.fault)) cause.fault.clear();
+}
+
+std::map<Cause, BlamedCases> group_by_cause(std::vector<Case> cases, Harm harm, const GroupSpec& client,
+                                            const ClientLog& log, const RunFacts& run) {
+  const auto intended = std::ranges::stable_partition(cases, std::not_fn(is_intended));
+  const Instant first_fault = run.faults.first_strike(component_of(client, run.system));
+  std::span<const Case> others(cases.begin(), intended.begin());
+  const std::size_t started = start_up_of(others, log, std::min(first_fault, run.end)).size();
+  others = others.subspan(started);
+  const std::vector<Blame> blames =
+      run.attribution.blame(cases, find_bursts(others, normal_level(others, log, first_fault, harm)), harm);
+  std::vector<Cause> causes;
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    const Case& one = cases[i];
+    if (one.evidence.clue->event == kDeclined)
+      causes.push_back({.is_declined = true});
+    else if (one.evidence.clue->event == kConfiguredError)
+      causes.push_back({Basis::background});
+    else if (blames[i].strike != nullptr)
+      causes.push_back({Basis::timing, blames[i].strike->id});
+    else
+      causes.push_back({i < started ? Basis::start_up : Basis::none});
+  }
+  merge_small_causes(causes, cases);
+  std::map<Cause, BlamedCases> groups;
+  const bool is_lateness = harm == Harm::overdue_requests || harm == Harm::high_latency;
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    // Every failure counts, but a stray late request is only the tail of the usual latency.
+    const bool hangs = !log.operations.at(cases[i].operation).pace;
+    if (is_lateness && causes[i].basis != Basis::timing && !blames[i].is_in_burst && !hangs && i >= started) continue;
+    BlamedCases& group = groups[causes[i]];
+    group.cases.push_back(cases[i]);
+    group.blames.push_back(blames[i]);
+  }
+  return groups;
+}
+
+std::vector<Sighting> main_reasons(const BlamedCases& group, const SystemGraph& system) {
+  std::map<std::tuple<const Clue*, const GroupSpec*, const GroupSpec*>, Sighting> sums;
+  std::vector<Sighting> met;
+  for (std::size_t i = 0; i < group.cases.size(); ++i) {
+    met.push_back(group.blames[i].reason);
+    if (const Evidence& own = group.cases[i].evidence; own.trigger && own.clue->event == calls::kBreakerRefused)
+      met.push_back({.clue = own.clue, .node = own.node, .peer = own.peer, .count = group.cases[i].count});
+  }
+  for (Sighting& reason : met) {
+    const GroupSpec* caller = system.group_of(reason.node);
+    if (reason.peer == kNoNode && reason.clue->stage != Clue::refusal && reason.clue->stage != Clue::queue) {
+      if (caller->links.empty()) continue;
+      reason.peer = caller->links[0].to->nodes[0];
+      reason.has_several_peers = true;
+    }
+    const auto [sum, is_new] = sums.try_emplace({reason.clue, caller, system.group_of(reason.peer)}, reason);
+    if (!is_new) sum->second.add(reason);
+  }
+  std::vector<Sighting> reasons;
+  reasons.reserve(sums.size());
+  for (const auto& [source, sum] : sums) reasons.push_back(sum);
+  std::ranges::stable_sort(reasons, std::greater(), &Sighting::count);
+  const double least = kReasonShare * static_cast<double>(count_of(group.cases));
+  const auto is_frequent = [&](const Sighting& one) { return static_cast<double>(one.count) >= least; };
+  // A wait alone says little.
+  const auto is_vague = [](const Sighting& one) { return one.clue->event == kWaited; };
+  if (const auto clear = std::ranges::find_if_not(reasons, is_vague); clear != reasons.end() && is_frequent(*clear))
+    std::erase_if(reasons, is_vague);
+  const bool has_second = reasons.size() > 1 && is_frequent(reasons[1]);
+  reasons.resize(std::min<std::size_t>(reasons.size(), has_second ? 2 : 1));
+  std::ranges::stable_partition(reasons, [](const Sighting& one) { return one.clue->event != calls::kBreakerRefused; });
+  return reasons;
+}
+
+void add_cause(Incident& incident, const Cause& cause, const BlamedCases& group, const SystemGraph& system) {
+  incident.finding.basis = cause.basis;
+  incident.finding.is_declined = cause.is_declined;
+  incident.reasons = main_reasons(group, system);
+  if (cause.basis != Basis::timing) return;
+  for (const Blame& blame : group.blames) {
+    incident.attribute_to(blame.strike);
+    if (blame.is_met) incident.finding.basis = Basis::evidence;
+  }
+}
+
+// A few failures can spare an operation by chance.
+void add_operations(RunFinding& finding, std::span<const Case> cases, const ClientLog& log, const NameTable& names) {
+  std::set<NameId> harmed;
+  for (const Case& one : cases) harmed.insert(one.operation);
+  if (harmed.size() == 1 && log.operations.size() > 1) finding.operation = names.text(*harmed.begin());
+  const auto is_served_read = [&](const auto& one) {
+    return is_query(one.first) && one.second.last_success >= finding.episodes.front().begin;
+  };
+  finding.spares_reads = finding.amount >= kFewCases && std::ranges::any_of(log.operations, is_served_read) &&
+                         std::ranges::none_of(harmed, [](NameId operation) { return is_query(operation); });
+}
+
+void add_waits(Incident& incident, const Case& slowest, const ClientLog& log, const NameTable& names) {
+  RunFinding& finding = incident.finding;
+  const std::optional<Pace>& pace = log.operations.at(slowest.operation).pace;
+  if (pace) finding.usual = pace->usual;
+  if (finding.kind != Harm::overdue_requests) return;
+  incident.is_stall = !pace || slowest.wait / kStallFactor >= pace->overdue;
+  // A latency shows a long stall only when it is over.
+  if (incident.is_stall) finding.series = "success_rate";
+  for (const auto& [name, operation] : log.operations)
+    if (operation.pace) finding.overdue_after.emplace(names.text(name), operation.pace->overdue);
+}
+
+Incident incident_of(std::span<const Case> cases, Harm harm, const GroupSpec& client, const ClientLog& log,
+                     const RunFacts& run) {
+  const bool are_failures = harm == Harm::failed_requests;
+  const char* metric = are_failures ? "success_rate" : "latency";
+  const Case& slowest = *std::ranges::max_element(cases, {}, &Case::wait);
+  const Case& last = *std::ranges::max_element(cases, {}, &Case::end);
+  Incident incident{
+      {.kind = harm,
+       .source = RunFinding::Source::requests,
+       .subject = client.name,
+       .evidence = metric,
+       .amount = static_cast<double>(count_of(cases)),
+       .total = are_failures ? log.ended : log.sent,
+       .longest = slowest.wait,
+       .episodes = episodes_of(cases),
+       .is_ongoing = lasts_until(cases, run.end) || (last.failed > 0 && cases.back().last + 1 >= log.ended &&
+                                                     log.operations.at(last.operation).last_success < last.end),
+       .record = std::ranges::min(cases, {}, &Case::begin).record,
+       .series = metric},
+      &client};
+  ORRERY_CHECK(count_of(cases) <= incident.finding.total, "no more harmed requests than requests");
+  for (const Case& one : cases) {
+    incident.failed += one.failed;
+    if (is_of_requests(harm))
+      incident.finding.profile[run.step_of(one.begin).since_start() / Duration::seconds(1)] += one.count;
+  }
+  if (are_failures)
+    add_operations(incident.finding, cases, log, run.names);
+  else
+    add_waits(incident, slowest, log, run.names);
+  return incident;
+}
+
+}  // namespace
+
+std::vector<Incident> request_incidents(const GroupSpec& client, const ClientLog& log, const RunFacts& run) {
+  std::vector<Incident> incidents;
+  for (const auto& [harm, list] :
+       {std::pair(Harm::failed_requests, &log.failed), std::pair(Harm::overdue_requests, &log.overdue),
+        std::pair(Harm::high_latency, &log.slow)}) {
+    std::vector<Incident> parts;
+    for (const auto& [cause, group] : group_by_cause(list->in_order(), harm, client, log, run)) {
+      Incident incident = incident_of(group.cases, harm, client, log, run);
+      add_cause(incident, cause, group, run.system);
+      // A stable queue has busy periods too. Without a fault, only a stall is more than that.
+      if (harm == Harm::failed_requests || !incident.strikes.empty() || incident.is_stall)
+        parts.push_back(std::move(incident));
+    }
+    number_parts(parts, run);
+    std::ranges::move(parts, std::back_inserter(incidents));
+  }
+  return incidents;
+}
+
+void attribute_fallbacks(Incident& fallbacks, const ClientLog& log, const RunFacts& run) {
+  const auto groups = group_by_cause(log.degraded.in_order(), Harm::failed_requests, *fallbacks.place, log, run);
+  const auto main = std::ranges::max_element(groups, {}, [](const auto& one) { return count_of(one.second.cases); });
+  if (main != groups.end()) add_cause(fallbacks, main->first, main->second, run.system);
+}
+
+}  // namespace orrery::findings

@@ -1,0 +1,137 @@
+#include "findings/requests.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "core/check.h"
+#include "findings/thresholds.h"
+#include "services/metrics/open_requests.h"
+
+namespace orrery::findings {
+
+namespace {
+
+// The bounds keep the multiples of a latency positive and in range.
+Duration bounded(Duration latency) {
+  return std::clamp(latency, Duration::nanoseconds(1), Duration::max() / (kOverdueFactor * kStallFactor));
+}
+
+}  // namespace
+
+Pace pace_of(std::vector<Duration> latencies) {
+  ORRERY_CHECK(!latencies.empty(), "a latency to measure a pace by");
+  // The first requests can still queue behind the start-up.
+  if (latencies.size() >= 2 * kTailSamples)
+    latencies.erase(latencies.begin(), latencies.begin() + std::ssize(latencies) / 4);
+  std::ranges::sort(latencies);
+  const auto percentile = [&](std::size_t percent) {
+    return bounded(latencies[(latencies.size() - 1) * percent / 100]);
+  };
+  const Duration overdue = std::max(percentile(50) * kOverdueFactor, percentile(99) * kTailFactor);
+  return {percentile(50), latencies.size() >= kTailSamples ? percentile(90) * kTailFactor : overdue, overdue};
+}
+
+void CaseList::add(const Case& added) {
+  ORRERY_CHECK(added.evidence.clue != nullptr, "a harmed request to have evidence");
+  ORRERY_CHECK(added.begin <= added.end, "a harm to begin before it ends");
+  cases_.push_back(added);
+  if (cases_.size() >= std::max(kCasesKept, 2 * merged_)) merge_neighbours();
+}
+
+// It merges pairs, but not across the widest gaps, which may divide two incidents.
+void CaseList::merge_neighbours() {
+  const auto sort_of = [&](const Case& one) {
+    return std::tuple(one.begin.since_start() / step_, one.evidence.clue, one.evidence.node, one.evidence.peer,
+                      one.operation, one.is_early);
+  };
+  std::ranges::sort(cases_, {}, [&](const Case& one) { return std::pair(sort_of(one), one.first); });
+  const auto gap_after = [&](std::size_t i) { return cases_[i + 1].first - cases_[i].first; };
+  std::vector<Case> merged;
+  for (std::size_t i = 0; i < cases_.size(); ++i) {
+    Case& one = merged.emplace_back(cases_[i]);
+    if (i + 2 >= cases_.size() || sort_of(cases_[i + 2]) != sort_of(one) || gap_after(i) > 2 * gap_after(i + 1))
+      continue;
+    const Case& next = cases_[++i];
+    one.last = std::max(one.last, next.last);
+    one.count += next.count;
+    one.failed += next.failed;
+    one.begin = std::min(one.begin, next.begin);
+    one.end = std::max(one.end, next.end);
+    one.wait = std::max(one.wait, next.wait);
+  }
+  cases_ = std::move(merged);
+  merged_ = cases_.size();
+}
+
+std::vector<Case> CaseList::in_order() const {
+  std::vector<Case> sorted = cases_;
+  std::ranges::sort(sorted, {}, &Case::first);
+  return sorted;
+}
+
+void ClientLog::disturb() {
+  if (!calm) calm = ended;
+  for (auto& [name, operation] : operations)
+    if (operation.latencies.size() >= kMedianSamples) settle(operation, {});
+}
+
+void ClientLog::end(const Request& request, Request::Outcome outcome, Instant time, RecordId record,
+                    const Evidence& failure) {
+  Operation& operation = operations[request.invoked.name];
+  const Duration wait = time - request.invoked.time;
+  const bool is_early = !operation.first_success || request.invoked.time < *operation.first_success;
+  const bool has_failed = outcome == Request::Outcome::failed;
+  const auto case_of = [&](const Evidence& evidence, RecordId first) {
+    return Case{request.number, request.number,       1,     has_failed ? 1 : 0, time,    time,
+                wait,           request.invoked.name, first, evidence,           is_early};
+  };
+  if (outcome != Request::Outcome::open) ++ended;
+  if (outcome == Request::Outcome::succeeded) {
+    operation.first_success = operation.first_success.value_or(time);
+    operation.last_success = time;
+  }
+  if (has_failed) failed.add(case_of(failure, record));
+  if (request.is_degraded) {
+    // A handler can also go on without a call that has failed.
+    const Evidence ignored = last_failure(request.steps).value_or(longest_wait(request.steps, time));
+    degraded.add(case_of(last_failure(request.steps, true).value_or(ignored), record));
+  }
+  if (operation.pace && wait <= operation.pace->slow) return;
+
+  const Case waited = case_of(longest_wait(request.steps, time), request.invoked.id);
+  if (operation.pace) return judge(waited, outcome, *operation.pace);
+  operation.unjudged.emplace_back(waited, outcome);
+  if (outcome == Request::Outcome::succeeded && request.is_untroubled && !is_early) operation.latencies.push_back(wait);
+  if (operation.latencies.size() == kPaceSamples || operation.unjudged.size() == kCasesKept) settle(operation, time);
+}
+
+void ClientLog::finish(Instant end) {
+  for (auto& [name, operation] : operations)
+    if (!operation.pace) settle(operation, end);
+}
+
+void ClientLog::settle(Operation& operation, Instant now) {
+  if (operation.latencies.empty())
+    for (const auto& [waited, outcome] : operation.unjudged)
+      if (outcome == Request::Outcome::succeeded) operation.latencies.push_back(waited.wait);
+  if (!operation.latencies.empty()) operation.pace = pace_of(std::exchange(operation.latencies, {}));
+  // An operation that has never succeeded has no usual latency. Its requests hang if they wait for most of the run.
+  const Duration half = now.since_start() / 2;
+  for (const auto& [waited, outcome] : std::exchange(operation.unjudged, {}))
+    judge(waited, outcome, operation.pace.value_or(Pace{{}, half, half}));
+}
+
+void ClientLog::judge(Case waited, Request::Outcome outcome, const Pace& pace) {
+  const Instant sent_at = waited.end - waited.wait;
+  if (waited.wait > pace.slow && outcome == Request::Outcome::succeeded) {
+    waited.begin = sent_at + pace.slow;
+    slow.add(waited);
+  }
+  if (waited.wait > pace.overdue) {
+    waited.begin = sent_at + pace.overdue;
+    overdue.add(waited);
+  }
+}
+
+}  // namespace orrery::findings

@@ -1,0 +1,86 @@
+// Judges the requests of one client group against its own usual latency, and keeps only those that were harmed.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "findings/evidence.h"
+
+namespace orrery::findings {
+
+// How long an operation usually takes, and from when on it is late.
+struct Pace {
+  Duration usual, slow, overdue;
+};
+// From at least one latency, in the order of the run.
+Pace pace_of(std::vector<Duration> latencies);
+
+// One harmed request, or several neighbours with the same evidence.
+struct Case {
+  std::int64_t first = 0, last = first;  // their numbers among the group's requests, in the order of sending
+  std::int64_t count = 1, failed = 0;
+  Instant begin = {}, end = {};  // of the harm
+  Duration wait = {};            // the longest
+  NameId operation = kNoName;
+  RecordId record = {};
+  Evidence evidence = {};
+  bool is_early = false;  // it was sent before the operation's first success
+};
+
+class CaseList {
+ public:
+  // Cases are merged only within one such step of the run, so that a profile stays exact.
+  explicit CaseList(Duration step) : step_(step) {}
+  void add(const Case& added);
+  std::vector<Case> in_order() const;
+
+ private:
+  void merge_neighbours();
+
+  Duration step_;
+  std::vector<Case> cases_;
+  std::size_t merged_ = 0;  // the size after the last merging
+};
+
+struct Request {
+  enum class Outcome : std::uint8_t { succeeded, failed, open };
+  Record invoked = {};
+  std::int64_t number = 0;  // as in Case
+  std::vector<Step> steps = {};
+  bool is_untroubled = true;  // it has had no retry, refusal or failure
+  bool is_degraded = false;   // its answer includes a fallback
+};
+
+class ClientLog {
+ public:
+  struct Operation {
+    std::optional<Pace> pace;
+    std::optional<Instant> first_success;
+    Instant last_success;
+    // Until the pace is known.
+    std::vector<Duration> latencies;
+    std::vector<std::pair<Case, Request::Outcome>> unjudged;
+  };
+
+  explicit ClientLog(Duration step) : failed(step), overdue(step), slow(step), degraded(step) {}
+
+  // A fault has struck the client's part of the system. What follows is no longer usual.
+  void disturb();
+  // A failed request needs the evidence of its failure.
+  void end(const Request& request, Request::Outcome outcome, Instant time, RecordId record = {},
+           const Evidence& failure = {});
+  // After end() for the requests that are still open.
+  void finish(Instant end);
+
+  CaseList failed, overdue, slow, degraded;
+  std::map<NameId, Operation> operations;
+  std::int64_t sent = 0, ended = 0;
+  std::optional<std::int64_t> calm;  // the requests that had ended before the first fault
+
+ private:
+  void settle(Operation& operation, Instant now);
+  void judge(Case waited, Request::Outcome outcome, const Pace& pace);
+};
+
+}  // namespace orrery::findings

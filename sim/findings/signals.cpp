@@ -1,0 +1,253 @@
+#include "findings/signals.h"
+
+#include <algorithm>
+
+#include "findings/thresholds.h"
+#include "patterns/registry.h"
+#include "services/calls/connect_timer.h"
+#include "services/clients/client_events.h"
+#include "services/protocol/service_call.h"
+#include "services/protocol/service_events.h"
+
+namespace orrery::findings {
+
+Duration profile_step(Duration run_for) { return Duration::seconds(1 + run_for / Duration::seconds(kProfileSteps)); }
+
+Signals::Signals(const SystemGraph& system, Duration run_for) : system_(system), clues_(system) {
+  for (const GroupSpec& group : system.groups()) {
+    NodeState state{.has_error_rate = group.values.has("error_rate") && group.values.number("error_rate") > 0};
+    if (group.kind->has_operations)
+      state.client =
+          &clients_.emplace_back(Client{&group, component_of(group, system), ClientLog(profile_step(run_for))}).log;
+    if (group.links.size() == 1 && group.links[0].to->nodes.size() == 1)
+      state.only_target = group.links[0].to->nodes[0];
+    nodes_.insert(nodes_.end(), group.nodes.size(), state);
+  }
+}
+
+void Signals::on_batch(const RecordBatch& batch) {
+  using enum RecordKind;
+  for (const Record& record : batch.records) {
+    if (record.kind == fault_began || record.kind == fault_ended) follow_fault(record, batch);
+    if (index(record.node) >= nodes_.size()) continue;
+    if (record.kind == event)
+      follow_event(record);
+    else if (record.kind == state)
+      follow_queue(record);
+    else if (record.kind == invoked)
+      begin_request(record);
+    else if (ends_operation(record.kind))
+      end_request(record);
+    else if (record.kind == crashed || record.kind == paused)
+      follow_stop(record);
+    else if ((record.kind == restarted || record.kind == resumed) && faults_.resume(record.node, record.time))
+      clues_.add({clue_named(kNodeBack), record.node, kNoNode, record.time});
+  }
+}
+
+void Signals::on_finish(Instant end) {
+  abandon_requests(kNoNode, end);
+  for (Client& client : clients_) client.log.finish(end);
+}
+
+void Signals::follow_fault(const Record& record, const RecordBatch& batch) {
+  const FaultVerb* verb = find_fault_verb(info_.names->text(static_cast<NameId>(record.a)));
+  if (verb == nullptr || record.peer == kNoNode) return;
+  if (record.kind == RecordKind::fault_ended) return faults_.end(info_.names->text(record.name), record.time);
+  Strike strike{std::string(info_.names->text(record.name)), verb, record.time};
+  const auto described = std::ranges::find(batch.descriptions, record.id, &RecordBatch::Described::record);
+  if (described != batch.descriptions.end()) strike.victims = victims_of(described->description, info_.nodes);
+  std::set<NodeId> all{record.peer};
+  for (std::vector<NodeId>* side : {&strike.victims.nodes, &strike.victims.from, &strike.victims.to}) {
+    std::ranges::sort(*side);
+    all.insert(side->begin(), side->end());
+  }
+  strike.victims.nodes.assign(all.begin(), all.end());
+  for (const NodeId node : all) strike.groups.insert(system_.group_of(node));
+  for (Client& client : clients_)
+    if (strike.hits_any(client.component)) client.log.disturb();
+  faults_.begin(std::move(strike));
+}
+
+void Signals::follow_stop(const Record& record) {
+  faults_.stop(record.node, record.time, record.kind == RecordKind::paused);
+  if (record.kind == RecordKind::crashed) {
+    nodes_[index(record.node)].queue = {};
+    nodes_[index(record.node)].holder.reset();
+    abandon_requests(record.node, record.time);
+  }
+  const GroupSpec& group = *system_.group_of(record.node);
+  if (replication_of(*group.kind) != StoreRole::Replication::consensus) return;
+  const std::int64_t size = std::ssize(group.nodes);
+  const std::int64_t absent = std::ranges::count_if(
+      group.nodes, [&](NodeId node) { return faults_.absence(node, record.time, record.time) != nullptr; });
+  if (size > 1 && absent == (size + 1) / 2)
+    clues_.add({clue_named(kNoMajority), record.node, kNoNode, record.time, absent, size});
+}
+
+void Signals::follow_queue(const Record& record) {
+  if (std::max(record.a, record.b) < kLongQueue) return;
+  const Clue* clue = find_clue(record.name);
+  if (clue == nullptr || clue->stage != Clue::queue) return;
+  Queue& queue = nodes_[index(record.node)].queue;
+  queue = record.a < kLongQueue ? Queue() : Queue{clue, record.a, queue.clue != nullptr ? queue.since : record.time};
+  if (queue.clue == nullptr) nodes_[index(record.node)].holder.reset();
+}
+
+void Signals::follow_event(const Record& record) {
+  const NameId name = record.name;
+  if (name == calls::kAttempted.id() || name == client::kRetried.id() || name == calls::kRedirected.id())
+    return follow_attempt(record);
+  if (name == calls::kGaveUp.id()) {
+    const Step failure = failure_before(record);
+    if (record.peer != kNoNode) remember_failure(record.a, failure);
+    return add_step(record.a, failure);
+  }
+  if (name == calls::kBreakerClosed.id()) last_failures_.erase({record.node, system_.group_of(record.peer)});
+  if (name == calls::kFellBack.id()) add_step(record.a, {Step::Type::fallback, record.node, kNoNode, record.time});
+  if (name == calls::kPartAnswered.id())
+    if (Request* request = find_request(record.a)) request->is_degraded = true;
+  if (const Clue* clue = find_clue(name)) follow_clue(record, clue);
+}
+
+void Signals::follow_attempt(const Record& record) {
+  if (record.peer == kNoNode) return;
+  if (record.b > 1 && record.name != calls::kRedirected.id()) {
+    remember_failure(record.a, failure_before(record));
+    clues_.add({clue_named(client::kRetried), record.node, record.peer, record.time});
+  }
+  const NodeState& called = nodes_[index(record.peer)];
+  add_step(
+      record.a,
+      {.node = record.node, .peer = record.peer, .time = record.time, .queue = called.queue, .trigger = called.holder});
+}
+
+void Signals::follow_clue(const Record& record, const Clue* clue) {
+  if (clue->counts != nullptr && !clue->counts(record)) return;
+  const NodeState& state = nodes_[index(record.node)];
+  if (record.name == service::kErrorAnswered.id() && record.b == 0 && state.has_error_rate)
+    clue = clue_named(kConfiguredError);
+  clues_.add({clue, record.node, record.peer, record.time, record.a, record.b});
+  if (clue->stage != Clue::refusal) return;
+  Step refusal{Step::Type::refusal, record.node, record.peer, record.time, clue, record.b};
+  if (record.name == calls::kBreakerRefused.id()) {
+    if (record.b > 1) remember_failure(record.a, failure_before(record));
+    refusal.trigger = last_failures_[{record.node, system_.group_of(record.peer)}];
+  } else if (record.name != service::kErrorAnswered.id()) {
+    refusal.queue = state.queue;
+    refusal.trigger = state.holder;
+  }
+  add_step(record.a, refusal);
+}
+
+// `failure.peer` may be any node of the group that was called.
+void Signals::remember_failure(std::int64_t operation, Step failure) {
+  clues_.add({failure.clue, failure.node, failure.peer, failure.time, failure.detail});
+  const GroupSpec* target = system_.group_of(failure.peer);
+  const bool is_timeout = failure.clue->event == kCallTimedOut;
+  // If its client has already given up, only this call is known.
+  Evidence cause{failure.clue, failure.node,  failure.peer, failure.time - Duration::nanoseconds(failure.detail),
+                 failure.time, failure.detail};
+  if (Request* request = find_request(operation)) {
+    std::vector<Step>& steps = request->steps;
+    const auto attempt = std::find_if(steps.rbegin(), steps.rend(), [&](const Step& one) {
+      return one.type == Step::Type::attempt && one.node == failure.node && system_.group_of(one.peer) == target;
+    });
+    if (attempt != steps.rend()) failure.peer = attempt->peer;
+    steps.push_back(failure);
+    cause = last_failure(steps).value_or(cause);
+    steps.pop_back();
+    request->is_untroubled = false;
+  }
+  // Neither says why a breaker opens in an outage.
+  if (cause.clue->event == kConfiguredError || cause.clue->event == kCallRefused) return;
+  const Trigger trigger = cause.trigger ? cause.trigger : std::make_shared<const Evidence>(cause);
+  if (trigger->clue->event != calls::kBreakerRefused) last_failures_[{failure.node, target}] = trigger;
+  if (NodeState& state = nodes_[index(failure.node)]; is_timeout && state.queue.clue != nullptr) state.holder = trigger;
+}
+
+Step Signals::failure_before(const Record& next) const {
+  Step failure{Step::Type::failure, next.node, next.peer, next.time, clue_named(kCallRefused)};
+  const Record* cause = info_.recent->find(next.cause);
+  if (cause != nullptr && cause->name == calls::kPause.id()) cause = info_.recent->find(cause->cause);
+  if (cause == nullptr) return failure;
+  if (cause->kind == RecordKind::reset || cause->name == calls::kConnectTimer.id()) {
+    failure.clue = clue_named(kCallReset);
+  } else if (cause->kind == RecordKind::timer_fired && next.b > 0 && cause->name == calls::kTimeout.id()) {
+    failure.clue = clue_named(kCallTimedOut);
+    failure.detail = cause->time.nanoseconds() - cause->a;
+  }
+  return failure;
+}
+
+Request* Signals::find_request(std::int64_t operation) {
+  const std::uint32_t* slot = slots_.find(static_cast<std::uint64_t>(operation));
+  return slot != nullptr ? &requests_[*slot] : nullptr;
+}
+
+void Signals::add_step(std::int64_t operation, const Step& step) {
+  Request* request = find_request(operation);
+  if (request == nullptr) return;
+  request->steps.push_back(step);
+  request->is_untroubled &= step.type == Step::Type::attempt;
+}
+
+void Signals::begin_request(const Record& invoked) {
+  const NodeState& state = nodes_[index(invoked.node)];
+  const auto operation = static_cast<std::uint64_t>(invoked.a);
+  const std::uint32_t slot = requests_.acquire();
+  slots_.set(operation, slot);
+  Request& request = requests_[slot];
+  request = {invoked, state.client != nullptr ? state.client->sent++ : 0, std::move(request.steps)};
+  // Not every client records its first attempt.
+  request.steps.assign(1, {.node = invoked.node, .peer = state.only_target, .time = invoked.time});
+  if (const auto undone = saga_failures_.find(invoked.cause); undone != saga_failures_.end())
+    undone_failures_.set(operation, undone->second);
+}
+
+void Signals::end_request(const Record& ended) {
+  const auto operation = static_cast<std::uint64_t>(ended.a);
+  const std::optional<std::uint32_t> slot = slots_.take(operation);
+  if (!slot) return;
+  const Request& request = requests_[*slot];
+  const bool is_success = ended.kind == RecordKind::ok;
+  std::optional<Evidence> failure = undone_failures_.take(operation);
+  if (!failure && !is_success) failure = failure_of(request, ended);
+  if (ClientLog* client = nodes_[index(ended.node)].client) {
+    client->end(request, is_success ? Request::Outcome::succeeded : Request::Outcome::failed, ended.time, ended.id,
+                failure.value_or(Evidence()));
+  } else if (failure) {
+    while (!saga_failures_.empty() && info_.recent->find(saga_failures_.begin()->first) == nullptr)
+      saga_failures_.erase(saga_failures_.begin());
+    saga_failures_.emplace(ended.cause, *failure);
+  }
+  requests_.release(*slot);
+}
+
+Evidence Signals::failure_of(const Request& request, const Record& ended) const {
+  const auto is_answer = [](const Record* one) { return one != nullptr && one->name == ServiceAnswer::name.id(); };
+  const std::optional<Evidence> own = last_failure(request.steps);
+  if (own && own->clue->event != kCallRefused) return *own;
+  for (const Record* answer = info_.recent->origin(ended); is_answer(answer); answer = info_.recent->origin(*answer))
+    if (const auto step = saga_failures_.find(answer->cause); step != saga_failures_.end()) return step->second;
+  if (own) return *own;
+  if (is_answer(info_.recent->find(ended.cause)))
+    return {clue_named(kDeclined), ended.node, kNoNode, ended.time, ended.time};
+  return longest_wait(request.steps, ended.time);
+}
+
+void Signals::abandon_requests(NodeId node, Instant time) {
+  std::vector<std::uint64_t> operations;
+  requests_.for_each_acquired([&](const Request& request) {
+    if (node != kNoNode && request.invoked.node != node) return;
+    operations.push_back(static_cast<std::uint64_t>(request.invoked.a));
+    if (ClientLog* client = nodes_[index(request.invoked.node)].client)
+      client->end(request, Request::Outcome::open, time);
+  });
+  for (const std::uint64_t operation : operations) {
+    if (const auto slot = slots_.take(operation)) requests_.release(*slot);
+    undone_failures_.take(operation);
+  }
+}
+
+}  // namespace orrery::findings

@@ -1,0 +1,80 @@
+// The first stage, and the only one that reads Records. It fills the logs of faults, clues and harmed requests.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <vector>
+
+#include "core/sink.h"
+#include "core/slab.h"
+#include "findings/requests.h"
+#include "findings/strikes.h"
+
+namespace orrery::findings {
+
+// The length of a step of RunFinding::profile, in whole seconds.
+Duration profile_step(Duration run_for);
+
+class Signals final : public Sink {
+ public:
+  struct Client {
+    const GroupSpec* group;
+    GroupSet component;
+    ClientLog log;
+  };
+
+  Signals(const SystemGraph& system, Duration run_for);
+
+  bool reads_traffic() const override { return false; }
+  void on_start(const RunInfo& info) override { info_ = info; }
+  void on_batch(const RecordBatch& batch) override;
+  void on_finish(Instant end) override;
+
+  const SystemGraph& system() const { return system_; }
+  const RunInfo& info() const { return info_; }
+  const FaultLog& faults() const { return faults_; }
+  const ClueLog& clues() const { return clues_; }
+  const std::deque<Client>& clients() const { return clients_; }
+
+ private:
+  struct NodeState {
+    ClientLog* client = nullptr;
+    NodeId only_target = kNoNode;  // if its group has one link, to a single node
+    bool has_error_rate = false;
+    Queue queue = {};
+    Trigger holder = {};  // its latest call that timed out, while it has a queue
+  };
+
+  void follow_fault(const Record& record, const RecordBatch& batch);
+  void follow_stop(const Record& record);
+  void follow_queue(const Record& record);
+  void follow_event(const Record& record);
+  void follow_attempt(const Record& record);
+  void follow_clue(const Record& record, const Clue* clue);
+  // How the attempt ended that `next` retries or gives up.
+  Step failure_before(const Record& next) const;
+  void remember_failure(std::int64_t operation, Step failure);
+  void add_step(std::int64_t operation, const Step& step);
+  Request* find_request(std::int64_t operation);
+
+  void begin_request(const Record& invoked);
+  void end_request(const Record& ended);
+  Evidence failure_of(const Request& request, const Record& ended) const;
+  // Ends the open requests of a node, or of all with kNoNode.
+  void abandon_requests(NodeId node, Instant time);
+
+  const SystemGraph& system_;
+  RunInfo info_;
+  FaultLog faults_;
+  ClueLog clues_;
+  std::deque<Client> clients_;
+  std::vector<NodeState> nodes_;
+  std::map<std::pair<NodeId, const GroupSpec*>, Trigger> last_failures_;  // by caller and target
+  Slab<Request> requests_;          // a slot keeps the capacity of its steps, so a request allocates nothing
+  FlatTable<std::uint32_t> slots_;  // by operation
+  // The steps of a saga are operations of their own. The failure of one passes through its undos to the response.
+  std::map<RecordId, Evidence> saga_failures_;  // by the recent event whose handler ended the step
+  FlatTable<Evidence> undone_failures_;         // by the operation that this handler began
+};
+
+}  // namespace orrery::findings

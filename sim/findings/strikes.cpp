@@ -1,0 +1,72 @@
+#include "findings/strikes.h"
+
+#include <algorithm>
+
+#include "core/check.h"
+
+namespace orrery::findings {
+
+bool Strike::hits(NodeId node) const { return std::ranges::binary_search(victims.nodes, node); }
+
+bool Strike::hits_any(const GroupSet& others) const {
+  return std::ranges::any_of(groups, [&](const GroupSpec* group) { return others.contains(group); });
+}
+
+bool Strike::separates(NodeId one, NodeId other) const {
+  if (verb->target == FaultTarget::nodes) return hits(one) != hits(other);
+  const auto crosses = [&](NodeId from, NodeId to) {
+    return std::ranges::binary_search(victims.from, from) && std::ranges::binary_search(victims.to, to);
+  };
+  return crosses(one, other) || crosses(other, one);
+}
+
+void FaultLog::begin(Strike strike) {
+  ORRERY_CHECK(!strike.victims.nodes.empty(), "a strike to hit a node");
+  ORRERY_CHECK(std::ranges::is_sorted(strike.victims.nodes), "the victims of a strike to be sorted");
+  Strike& added = strikes_.emplace_back(std::move(strike));
+  if (!added.verb->lasting && !is_admin_command(*added.verb)) added.end = added.begin;
+  if (added.verb->name != kStartVerb) return;
+  // A late start is recorded when it is over.
+  added.begin = Instant::start();
+  for (const NodeId node : added.victims.nodes) absences_[node] = {{added.begin, added.end, false, &added}};
+}
+
+void FaultLog::end(std::string_view id, Instant time) {
+  const auto open =
+      std::ranges::find_if(strikes_, [&](const Strike& one) { return one.end == Instant::max() && one.id == id; });
+  if (open != strikes_.end()) open->end = time;
+}
+
+void FaultLog::stop(NodeId node, Instant time, bool is_pause) {
+  resume(node, time);
+  const auto cause = std::find_if(strikes_.rbegin(), strikes_.rend(), [&](const Strike& one) {
+    return one.verb->impact == FaultImpact::stops && time <= one.end && one.hits(node);
+  });
+  absences_[node].push_back({time, Instant::max(), is_pause, cause != strikes_.rend() ? &*cause : nullptr});
+}
+
+bool FaultLog::resume(NodeId node, Instant time) {
+  const auto known = absences_.find(node);
+  if (known == absences_.end() || known->second.back().end != Instant::max()) return false;
+  Absence& last = known->second.back();
+  last.end = time;
+  // Another fault can restart the node, and so end a crash that has no end of its own.
+  if (last.strike != nullptr && last.strike->victims.nodes.size() == 1) last.strike->end = time;
+  return true;
+}
+
+const Absence* FaultLog::absence(NodeId node, Instant from, Instant to) const {
+  const auto known = absences_.find(node);
+  if (known == absences_.end()) return nullptr;
+  const auto first = std::ranges::upper_bound(known->second, from, {}, &Absence::end);
+  return first != known->second.end() && first->begin <= to ? &*first : nullptr;
+}
+
+Instant FaultLog::first_strike(const GroupSet& groups) const {
+  Instant first = Instant::max();
+  for (const Strike& strike : strikes_)
+    if (strike.hits_any(groups)) first = std::min(first, strike.begin);
+  return first;
+}
+
+}  // namespace orrery::findings

@@ -1,0 +1,225 @@
+#include "findings/text.h"
+
+#include <algorithm>
+
+#include <fmt/ranges.h>
+
+#include "findings/clues.h"
+#include "findings/thresholds.h"
+#include "kit/captions.h"
+#include "kit/phrase_text.h"
+#include "patterns/registry.h"
+#include "text/words.h"
+
+namespace orrery {
+
+namespace {
+
+using Source = RunFinding::Source;
+
+// nullptr unless the amount is a metric's figure. A series has the more specific words.
+const Metric* metric_of_amount(const RunFinding& finding) {
+  if (finding.source != Source::metric && finding.source != Source::ledger) return nullptr;
+  return find_metric(finding.series.empty() ? finding.evidence : finding.series);
+}
+
+std::string short_duration(Duration length) {
+  return short_figure(MetricUnit::duration, static_cast<double>(length.nanoseconds()));
+}
+
+Duration time_unit(Instant time) { return Duration::milliseconds(time.seconds() < 1 ? 10 : 100); }
+
+// A period is rounded outwards, so that it includes its first and last case.
+std::string begin_text(Instant time) {
+  const std::int64_t hundredths = (time - time.since_start() % time_unit(time)).nanoseconds() / 10'000'000;
+  return fmt::format("{} s", static_cast<double>(hundredths) / 100);
+}
+std::string end_text(Instant time) { return begin_text(time + time_unit(time) - Duration::nanoseconds(1)); }
+
+bool has_period(const RunFinding& finding) {
+  return !finding.episodes.empty() &&
+         when_text(finding.episodes.front().begin) != when_text(finding.episodes.back().last);
+}
+
+std::string capitalised(std::string text) {
+  if (!text.empty() && text[0] >= 'a' && text[0] <= 'z') text[0] = static_cast<char>(text[0] - 'a' + 'A');
+  return text;
+}
+
+// "requests from web", or "writes from web" if no read failed.
+std::string requests_text(const RunFinding& finding) {
+  return fmt::format("{}{} from {}", finding.spares_reads ? "write" : "request", finding.amount == 1 ? "" : "s",
+                     finding.subject);
+}
+
+std::string fate_text(const RunFinding& finding) {
+  if (finding.is_declined) return finding.amount == 1 ? "was declined" : "were declined";
+  if (finding.kind == Harm::failed_requests) return "failed";
+  return fmt::format("{} {}{}", finding.kind == Harm::overdue_requests ? "waited" : "took",
+                     finding.amount == 1 ? "" : "up to ", short_duration(finding.longest));
+}
+
+std::string brief_harm_text(const RunFinding& finding) {
+  const std::string amount = amount_text(finding);
+  switch (finding.source) {
+    case Source::requests: return fmt::format("{} {} {}", amount, requests_text(finding), fate_text(finding));
+    case Source::invariant:
+      return "the system broke a guarantee" + (finding.amount == 1 ? "" : fmt::format(" {} times", amount));
+    case Source::expectation: return "the run missed an expectation";
+    case Source::survival: return "no request failed as a result";
+    case Source::metric:
+    case Source::ledger: break;
+  }
+  return fill_phrase(metric_of_amount(finding)->finding,
+                     [&](std::string_view gap) { return gap == "group" ? finding.subject : amount; });
+}
+
+// The words before the harm, the fullest first. Only evidence allows "and"; timing gives "after".
+std::vector<std::string> openings_of(const RunFinding& finding) {
+  using enum RunFinding::Basis;
+  if (finding.basis == start_up) return {"During the start-up, "};
+  if (finding.basis == background) return {"Because of background errors, "};
+  if (finding.basis == none) return {""};
+  const bool is_survival = finding.source == Source::survival;
+  if (finding.cause.empty() && is_survival)
+    return {"The system survived " + finding.occasion + ": ", "The system survived several faults: "};
+  std::vector<std::string> openings{"After " + finding.occasion + ", ",
+                                    finding.faults.size() > 1 ? "After several faults, " : "After a fault, "};
+  if (finding.cause.empty()) return openings;
+  const std::string full = is_survival                 ? finding.cause + ", but "
+                           : finding.basis == evidence ? finding.cause + ", and "
+                                                       : "After " + finding.cause + ", ";
+  openings.insert(openings.begin(), full);
+  return openings;
+}
+
+// The words after the harm, the fullest first. All of them have what a headline must say.
+std::vector<std::string> endings_of(const RunFinding& finding) {
+  const std::string spared = finding.spares_reads && !finding.is_declined ? ", but no reads" : "";
+  if (finding.is_ongoing && !finding.faults.empty() && !finding.episodes.empty() &&
+      finding.kind >= Harm::failed_requests) {
+    if (finding.kind == Harm::backlog) return {" and never caught up"};
+    return {spared + "; the system never recovered", "; the system never recovered", ", without recovery"};
+  }
+  // A share is one of the whole run, so a period beside it would mislead.
+  if (finding.episodes.empty() || finding.kind == Harm::stale_reads || finding.basis == RunFinding::Basis::background)
+    return {""};
+  const std::string period = period_text(finding);
+  std::vector<std::string> endings{(period.starts_with("first") ? ", " : " ") + period + spared};
+  if (has_period(finding)) endings.push_back(" until " + end_text(finding.episodes.back().last) + spared);
+  endings.push_back(spared);
+  return endings;
+}
+
+// As many as fit, as one list.
+std::string joined_clauses(std::span<const Reason> mechanism, std::size_t room) {
+  std::vector<std::string> clauses;
+  std::size_t length = 0;
+  for (const Reason& one : mechanism) {
+    length += words(one.text).size();
+    if (!clauses.empty() && (length > room || clauses.size() == findings::kMechanismClauses)) break;
+    clauses.push_back(one.text);
+  }
+  // The name of a node keeps its case.
+  const Clue* first = findings::find_clue(name_id(mechanism[0].clue));
+  if (first != nullptr && !first->told.starts_with('{')) clauses[0] = capitalised(clauses[0]);
+  if (clauses.size() > 1) clauses.back().insert(0, "and ");
+  return fmt::to_string(fmt::join(clauses, ", "));
+}
+
+}  // namespace
+
+std::string when_text(Instant time) { return begin_text(time + time_unit(time) / 2); }
+
+std::string amount_text(const RunFinding& finding) {
+  const Metric* metric = metric_of_amount(finding);
+  return short_figure(metric != nullptr ? metric->unit : MetricUnit::count, finding.amount);
+}
+
+std::string label_text(const RunFinding& finding) {
+  const bool is_one = finding.amount == 1;
+  if (const Metric* metric = metric_of_amount(finding))
+    return caption_text(*metric, metric->form == MetricForm::histogram ? "max" : "", finding.subject, is_one);
+  if (finding.source == Source::invariant) return is_one ? "violation of a guarantee" : "violations of a guarantee";
+  if (finding.source == Source::expectation) return "expectation missed";
+  if (finding.source == Source::survival) return "requests failed because of it";
+  return fmt::format("{} {}", requests_text(finding),
+                     finding.kind == Harm::failed_requests ? fate_text(finding)
+                     : is_one                              ? "was slow"
+                                                           : "were slow");
+}
+
+std::string harm_text(const RunFinding& finding) {
+  const std::string brief = brief_harm_text(finding);
+  if (finding.source == Source::survival) return "no request failed because of " + finding.occasion;
+  if (finding.source == Source::invariant) return fmt::format("{} ({})", brief, finding.evidence);
+  if (finding.source == Source::expectation)
+    return fmt::format("the expectation on {} was missed: {}", finding.evidence, finding.example);
+  if (!finding.counts_requests()) return brief;
+  if (finding.usual > Duration()) return fmt::format("{} instead of {}", brief, short_duration(finding.usual));
+  return brief;
+}
+
+std::string period_text(const RunFinding& finding) {
+  if (finding.episodes.empty()) return {};
+  const Episode &first = finding.episodes.front(), &last = finding.episodes.back();
+  const bool is_polled = finding.resolution > Duration();
+  if (has_period(finding))
+    return fmt::format("from {}{} to {}", is_polled ? "about " : "", begin_text(first.begin),
+                       finding.is_ongoing ? "the end" : end_text(last.last));
+  if (is_polled) return "at about " + when_text(first.begin);
+  return (first.amount == 0 && finding.amount > 1 ? "first at " : "at ") + when_text(first.begin);
+}
+
+std::string dated_text(const RunFinding& finding) {
+  return harm_text(finding) + (finding.episodes.empty() ? "" : ", " + period_text(finding));
+}
+
+std::string onset_text(const RunFinding& finding) {
+  const Instant begin = finding.episodes.front().begin;
+  return has_period(finding) ? " since " + begin_text(begin) : ", first at " + when_text(begin);
+}
+
+std::string mechanism_text(const RunFinding& finding) {
+  std::string text;
+  for (const Reason& one : finding.mechanism) text += (text.empty() ? "" : "; ") + one.text;
+  return text;
+}
+
+std::string headline_text(const RunFinding& finding) {
+  const std::string harm = brief_harm_text(finding);
+  const auto sentence = [&](const std::string& opening, const std::string& ending) {
+    const std::string text = opening + harm + ending + ".";
+    return text.starts_with("the ") ? capitalised(text) : text;
+  };
+  for (const std::string& opening : openings_of(finding))
+    for (const std::string& ending : endings_of(finding))
+      if (std::string text = sentence(opening, ending); words(text).size() <= findings::kHeadlineWords) return text;
+  return sentence("", "");
+}
+
+std::string why_text(const RunFinding& finding) {
+  const std::string example = finding.example.substr(0, finding.example.find('\n'));
+  if (finding.source == Source::expectation) {
+    std::string claim = finding.evidence;
+    std::ranges::replace(claim, '_', ' ');
+    return fmt::format("For {}, it found {}.", claim, example);
+  }
+  const std::string risk =
+      fmt::format("{} {}{}", finding.blamed, finding.risk, finding.setting.empty() ? "" : " (" + finding.setting + ")");
+  const bool has_clauses = !finding.mechanism.empty() && (finding.source != Source::invariant || example.empty());
+  if (has_clauses && !finding.risk.empty())
+    return fmt::format("{}, and {}.", joined_clauses(finding.mechanism, 0), risk);
+  if (has_clauses) return joined_clauses(finding.mechanism, findings::kMechanismWords) + ".";
+  if (!finding.risk.empty()) return fmt::format("The likely reason is that {}.", risk);
+  if (!finding.saturated.empty()) return fmt::format("{} was at the limit of its capacity.", finding.saturated);
+  return example.empty() ? "" : fmt::format("The first case: {}.", example);
+}
+
+std::string summary_text(std::span<const RunFinding> findings) {
+  const RunFinding* lead = leading_finding(findings);
+  if (lead == nullptr) return {};
+  return headline_text(*lead) + (lead->why.empty() ? "" : " " + lead->why);
+}
+
+}  // namespace orrery

@@ -1,0 +1,104 @@
+#include "run/finding_pipeline.h"
+
+#include <algorithm>
+
+#include "findings/clauses.h"
+#include "findings/text.h"
+#include "findings/thresholds.h"
+
+namespace orrery {
+
+namespace {
+
+// Those of the ledger, the checkers, the expectations and the growing queues.
+std::vector<findings::Incident> incidents_in(const RunResult& result, const SystemGraph& system) {
+  std::vector<findings::Incident> incidents = findings::data_incidents(result.data);
+  for (const auto& [group, rate] : result.load.growing)
+    incidents.push_back(
+        {{.kind = Harm::backlog, .subject = group, .evidence = "queue_growth", .amount = rate, .is_ongoing = true}});
+  for (findings::Incident& one : incidents) one.place = system.find(one.finding.subject);
+  for (const InvariantFinding& invariant : result.invariants) {
+    if (invariant.breaches.empty() || invariant.is_of_ledger) continue;
+    const InvariantFinding::Breach& first = invariant.breaches.front();
+    incidents.push_back({{.kind = Harm::violation,
+                          .source = RunFinding::Source::invariant,
+                          .evidence = invariant.name,
+                          .amount = static_cast<double>(invariant.breach_count),
+                          .episodes = {{first.time, first.time}},
+                          .record = first.record,
+                          .example = first.text,
+                          .is_expected = invariant.breach_is_expected},
+                         system.find(group_of_instance(first.node))});
+  }
+  for (const ExpectationFinding& one : result.expectations)
+    if (one.finding.verdict == Verdict::failed)
+      incidents.push_back({{.kind = Harm::missed_expectation,
+                            .source = RunFinding::Source::expectation,
+                            .evidence = one.claim,
+                            .amount = 1,
+                            .example = one.finding.figure}});
+  return incidents;
+}
+
+void note_saturation(findings::Incident& incident, const LoadFinding& load, const SystemGraph& system) {
+  RunFinding& finding = incident.finding;
+  if (load.utilisation < findings::kSaturation) return;
+  if (finding.counts_requests() ? findings::dependencies_of(*incident.place).contains(system.find(load.busiest))
+                                : finding.kind == Harm::backlog && finding.subject == load.busiest)
+    finding.saturated = load.busiest;
+}
+
+}  // namespace
+
+std::vector<RunFinding> verdict_findings(const RunResult& result) {
+  std::vector<findings::Incident> incidents = incidents_in(result, SystemGraph());
+  findings::rank(incidents, result.end);
+  std::vector<RunFinding> all;
+  for (const findings::Incident& one : incidents) all.emplace_back(one.finding).why = why_text(one.finding);
+  return all;
+}
+
+FindingPipeline::FindingPipeline(const Scenario& scenario, bool is_sampled)
+    : scenario_(scenario),
+      signals_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values),
+               scenario.run_for),
+      queries_(harm_queries(signals_.system(), is_sampled)),
+      polled_(queries_.polled, scenario.run_for, scenario.placements.size(), false),
+      sampled_(queries_.sampled, scenario.run_for, scenario.placements.size(), is_sampled) {}
+
+std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const Metrics& metrics,
+                                                std::size_t first_query) const {
+  const SystemGraph& system = signals_.system();
+  findings::RunFacts run{system,           signals_.faults(),
+                         signals_.clues(), *signals_.info().names,
+                         result.end,       findings::profile_step(scenario_.run_for)};
+  for (const findings::Signals::Client& client : signals_.clients())
+    for (const findings::CaseList* cases : {&client.log.failed, &client.log.overdue})
+      run.attribution.note_slowdowns(cases->in_order());
+
+  std::vector<findings::Incident> incidents = incidents_in(result, system);
+  for (findings::Incident& one : incidents)
+    if (one.finding.source != RunFinding::Source::expectation) attribute_by_timing(one, run);
+  for (const PolledMetrics* polled : {&polled_, &sampled_})
+    for (const findings::Series& series : polled->series()) add_metric_incidents(series, run, incidents);
+  for (const MetricQuery& query : queries_.whole)
+    add_metric_incidents(series_of(query, metrics.figure(first_query++).value_or(0)), run, incidents);
+  for (const findings::Signals::Client& client : signals_.clients()) {
+    for (findings::Incident& one : incidents)
+      if (one.place == client.group && is_absorbed(one.finding)) attribute_fallbacks(one, client.log, run);
+    std::ranges::move(request_incidents(*client.group, client.log, run), std::back_inserter(incidents));
+  }
+
+  findings::rank(incidents, result.end);
+  if (const auto survival = survived_faults(incidents, run)) incidents.push_back(*survival);
+
+  std::vector<RunFinding> all;
+  for (findings::Incident& one : incidents) {
+    add_circumstances(one, run);
+    note_saturation(one, result.load, system);
+    all.push_back(worded(one, scenario_, system, signals_.info()));
+  }
+  return all;
+}
+
+}  // namespace orrery

@@ -1,0 +1,34 @@
+// Passes a run through the stages of sim/findings.
+#pragma once
+
+#include <vector>
+
+#include "findings/signals.h"
+#include "run/harm_metrics.h"
+#include "run/result.h"
+
+namespace orrery {
+
+// For a stored result without findings: those that follow from its checks and its ledger, without faults.
+std::vector<RunFinding> verdict_findings(const RunResult& result);
+
+class FindingPipeline {
+ public:
+  // `is_sampled` is as for PolledMetrics.
+  FindingPipeline(const Scenario& scenario, bool is_sampled);
+
+  // The run must feed these sinks, and measure these queries.
+  std::vector<Sink*> sinks() { return {&signals_, &polled_, &sampled_}; }
+  const std::vector<MetricQuery>& queries() const { return queries_.whole; }
+
+  // `result` is otherwise complete, and `metrics` has the answers from the position `first_query` on.
+  std::vector<RunFinding> finish(const RunResult& result, const Metrics& metrics, std::size_t first_query) const;
+
+ private:
+  const Scenario& scenario_;
+  findings::Signals signals_;
+  HarmQueries queries_;
+  PolledMetrics polled_, sampled_;
+};
+
+}  // namespace orrery

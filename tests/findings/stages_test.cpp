@@ -1,0 +1,189 @@
+// Each stage of sim/findings, on values made by hand.
+#include <random>
+
+#include <catch2/catch.hpp>
+
+#include "findings/bursts.h"
+#include "findings/incident.h"
+#include "findings/thresholds.h"
+#include "patterns/registry.h"
+#include "scenario/loader.h"
+#include "services/calls/call_events.h"
+#include "services/protocol/service_events.h"
+
+namespace orrery::findings {
+namespace {
+
+using namespace literals;
+
+constexpr NodeId kUser{0}, kApi{1}, kDb{2}, kIdle{3};
+
+Instant ms(std::int64_t count) { return Instant::at(Duration::milliseconds(count)); }
+
+Step attempt(NodeId node, NodeId peer, int time) { return {.node = node, .peer = peer, .time = ms(time)}; }
+Step failure(NodeId node, NodeId peer, int time, Name how) {
+  return {Step::Type::failure, node, peer, ms(time), clue_named(how)};
+}
+
+// Request n is sent at n ms, and times out on db.
+std::vector<Case> cases_where(std::int64_t requests, const auto& is_harmed) {
+  std::vector<Case> cases;
+  for (std::int64_t n = 0; n < requests; ++n)
+    if (is_harmed(n))
+      cases.push_back(
+          {.first = n, .begin = ms(n), .end = ms(n), .evidence = {clue_named(kCallTimedOut), kApi, kDb, ms(n), ms(n)}});
+  return cases;
+}
+
+struct TwoTiers {
+  static Scenario load() {
+    ScenarioText text;
+    text.text = R"({ orrery: 1, title: Two tiers, run_for: 10s, system: {
+      user: { kind: client, calls: { api: { timeout: 1s } } }, api: { kind: service, calls: { db: { timeout: 1s } } },
+      db: { kind: service }, idle: { kind: service } } })";
+    return load_scenario_text(text, {}).value();
+  }
+  const Strike* strike(const char* verb, NodeId node, int begin, int end) {
+    faults.begin({verb, find_fault_verb(verb), ms(begin), ms(end), {{node}, {}, {}}, {system.group_of(node)}});
+    return &faults.strikes().back();
+  }
+
+  Scenario scenario = load();
+  const SystemGraph& system = system_of(scenario.groups[0].values);
+  FaultLog faults;
+  ClueLog clues{system};
+  NameTable names;
+  RunFacts run{system, faults, clues, names, ms(10'000), 1_s};
+};
+
+TEST_CASE("evidence: an error that spreads to the client is that of the innermost call") {
+  const std::vector steps{attempt(kUser, kApi, 0), attempt(kApi, kDb, 1), failure(kApi, kDb, 101, kCallTimedOut),
+                          failure(kUser, kApi, 102, kCallRefused)};
+  const Evidence found = last_failure(steps).value_or(Evidence());
+  CHECK(found.clue == clue_named(kCallTimedOut));
+  CHECK(found.peer == kDb);
+}
+
+TEST_CASE("evidence: a timeout lies where the request waited longest, and not where it was last") {
+  const int forwarded = GENERATE(10, 990);
+  const std::vector steps{attempt(kUser, kApi, 0), attempt(kApi, kDb, forwarded),
+                          failure(kUser, kApi, 1000, kCallTimedOut)};
+  CHECK(last_failure(steps).value_or(Evidence()).peer == (forwarded == 10 ? kDb : kApi));
+}
+
+TEST_CASE("evidence: a failure with a fallback fails no request") {
+  const std::vector steps{attempt(kUser, kApi, 0), attempt(kApi, kDb, 1), failure(kApi, kDb, 2, kCallReset),
+                          Step{Step::Type::fallback, kApi, kNoNode, ms(2)}};
+  CHECK(!last_failure(steps));
+  CHECK(last_failure(steps, true).value_or(Evidence()).peer == kDb);
+}
+
+TEST_CASE("pace: the limits grow with the latency and with its tail") {
+  const Duration usual = GENERATE(1_ms, 1_s);
+  std::vector latencies(200, usual);
+  CHECK(pace_of(latencies).slow == usual * 2);
+  CHECK(pace_of(latencies).overdue == usual * 10);
+  for (std::size_t i = 0; i < latencies.size(); i += 20) latencies[i] = usual * 50;
+  CHECK(pace_of(latencies).overdue == usual * 100);
+}
+
+TEST_CASE("bursts: chance makes none, and an outage is found beside any normal level") {
+  const unsigned percent = GENERATE(1U, 5U, 20U);
+  std::mt19937 random(percent);
+  CHECK(find_bursts(cases_where(5000, [&](auto) { return random() % 100 < percent; }), percent / 100.0).empty());
+  const auto cases = cases_where(5000, [&](auto n) { return random() % 100 < percent || (n >= 2000 && n < 3000); });
+  const auto bursts = find_bursts(cases, percent / 100.0);
+  REQUIRE(bursts.size() == 1);
+  CHECK(std::abs(bursts[0].front().first - 2000) < 100);
+  CHECK(std::abs(bursts[0].back().first - 3000) < 100);
+}
+
+TEST_CASE("episodes: healthy requests divide them, and only the last can reach the end") {
+  const auto cases = cases_where(1000, [](auto n) { return n % 3 == 0 && (n < 300 || n >= 600); });
+  const std::vector<Episode> episodes = episodes_of(cases);
+  REQUIRE(episodes.size() == 2);
+  CHECK(episodes[0].amount == 100);
+  CHECK(episodes[1].begin == ms(600));
+  CHECK(lasts_until(cases, ms(1001)));
+  CHECK(!lasts_until(cases, ms(1100)));
+}
+
+TEST_CASE("cases: merging bounds the memory, and keeps the count and the episodes") {
+  const auto cases = cases_where(100'000, [](auto n) { return n < 30'200 || n >= 30'700; });
+  CaseList list(1_s);
+  for (const Case& one : cases) list.add(one);
+  const std::vector<Case> kept = list.in_order();
+  CHECK(kept.size() < 2 * kCasesKept);
+  CHECK(count_of(kept) == std::ssize(cases));
+  REQUIRE(episodes_of(kept).size() == 2);
+  CHECK(episodes_of(kept)[1].begin == ms(30'700));
+}
+
+TEST_CASE("attribution: evidence outweighs a fault that is nearer in time, and the aftermath stays with it") {
+  TwoTiers tiers;
+  const Strike* crash = tiers.strike("crash", kDb, 1000, 3000);
+  tiers.faults.stop(kDb, ms(1000), false);
+  tiers.strike("overload", kUser, 1999, 9000);
+  tiers.faults.resume(kDb, ms(3000));
+  const auto cases = cases_where(3500, [](auto n) { return n >= 2000; });
+  const auto blames = tiers.run.attribution.blame(cases, find_bursts(cases, 0), Harm::failed_requests);
+  CHECK(std::ranges::count(blames, crash, &Blame::strike) == 1500);
+  CHECK(std::ranges::count(blames, true, &Blame::is_met) == 1000);
+  CHECK(blames[0].reason.clue == clue_named(kCalledDown));
+}
+
+TEST_CASE("attribution: a fault that is disconnected, later or long over is no suspect") {
+  TwoTiers tiers;
+  const Strike* past = tiers.strike("slow", kDb, 100, 200);
+  tiers.strike("pause", kIdle, 4000, 6000);
+  tiers.strike("crash", kDb, 5001, 6000);
+  Onset onset{.place = tiers.system.find("api"), .time = ms(5000)};
+  CHECK(tiers.run.attribution.suspect(onset) == nullptr);
+  onset.may_be_late = true;
+  CHECK(tiers.run.attribution.suspect(onset) == past);
+}
+
+TEST_CASE("lags: neither a steady lag nor that of the start-up is an incident") {
+  TwoTiers tiers;
+  tiers.strike("pause", kDb, 5000, 7000);
+  const double usual = GENERATE(1e7, 2e9);
+  Series lag{find_metric("lag_time"), tiers.system.find("api"), 90 * usual, true, 100_ms, {}, 5000};
+  for (std::int64_t step = 1; step <= 100; ++step)
+    lag.samples.push_back({ms(100 * step), step < 5 ? 90 * usual : usual});
+  std::vector<Incident> incidents;
+  add_metric_incidents(lag, tiers.run, incidents);
+  CHECK(incidents.empty());
+  lag.samples[60].value = 50 * usual;
+  add_metric_incidents(lag, tiers.run, incidents);
+  REQUIRE(incidents.size() == 1);
+  CHECK(incidents[0].finding.amount == 50 * usual);
+  CHECK(incidents[0].finding.faults == std::vector<std::string>{"pause"});
+}
+
+TEST_CASE("ranking: an outage precedes more background errors, and its own waits are minor") {
+  const auto of_user = [](Harm kind, double amount, RunFinding::Basis basis) {
+    return Incident{
+        {.kind = kind, .source = RunFinding::Source::requests, .subject = "user", .amount = amount, .basis = basis}};
+  };
+  std::vector incidents{of_user(Harm::overdue_requests, 40, RunFinding::Basis::evidence),
+                        of_user(Harm::failed_requests, 900, RunFinding::Basis::background),
+                        of_user(Harm::failed_requests, 50, RunFinding::Basis::evidence)};
+  rank(incidents, ms(10'000));
+  CHECK(incidents[0].finding.amount == 50);
+  CHECK(!incidents[1].finding.is_minor);
+  CHECK(incidents[2].finding.is_minor);
+}
+
+TEST_CASE("circumstances: a clue counts only if it was rare before the fault") {
+  TwoTiers tiers;
+  const int first_error = GENERATE(0, 5000);
+  for (int time = first_error; time < 10'000; time += 50)
+    tiers.clues.add({clue_named(service::kErrorAnswered), kDb, kApi, ms(time)});
+  Incident backlog{{.kind = Harm::backlog}, tiers.system.find("api")};
+  backlog.attribute_to(tiers.strike("outage", kDb, 5000, 10'000));
+  add_circumstances(backlog, tiers.run);
+  CHECK(backlog.circumstances.size() == (first_error == 0 ? 0U : 1U));
+}
+
+}  // namespace
+}  // namespace orrery::findings
