@@ -16,6 +16,7 @@ namespace {
 bool slows(const Strike& strike, const Evidence& call) {
   if (strike.verb->impact != FaultImpact::slows || call.is_refusal() || !strike.overlaps(call.from, call.to))
     return false;
+  if (call.peer == kNoNode) return strike.verb->target == FaultTarget::link && strike.hits(call.node);
   return strike.verb->target == FaultTarget::link ? strike.separates(call.node, call.peer) : strike.hits(call.peer);
 }
 
@@ -41,20 +42,30 @@ Attribution::Nearness Attribution::nearness(const Strike& strike, const Onset& o
     const GroupSpec* group = system_.group_of(node);
     return group == onset.caller || path.contains(group);
   };
-  const auto loads_path = [&](const GroupSpec* client) {
+  const auto uses_path = [&](const GroupSpec* client) {
     return std::ranges::any_of(around(*client).dependencies, [&](const GroupSpec* one) { return path.contains(one); });
   };
   const FaultVerb& verb = *strike.verb;
-  bool is_near = strike.hits_any(path) || (verb.needs_configuration && strike.groups.contains(onset.caller));
-  if (verb.impact == FaultImpact::loads) is_near = std::ranges::any_of(strike.groups, loads_path);
+  // A controller or a caller acts on the path from outside.
+  bool is_near = strike.hits_any(path);
+  if (verb.impact == FaultImpact::loads || is_admin_command(verb))
+    is_near = std::ranges::any_of(strike.groups, uses_path);
   if (verb.target == FaultTarget::link)
     is_near =
         std::ranges::any_of(strike.victims.from, is_on_path) && std::ranges::any_of(strike.victims.to, is_on_path);
   if (!is_near) return Nearness::connected;
-  if (verb.impact == FaultImpact::slows && onset.caller != nullptr && !felt_.contains(&strike)) return Nearness::mild;
-  const bool can_delay =
-      is_admin_command(verb) || (verb.impact != FaultImpact::indirect && verb.impact != FaultImpact::fails);
-  return onset.is_wait && !can_delay ? Nearness::unlikely : Nearness::on_path;
+  const auto is_pure_client = [](const GroupSpec* group) {
+    return group->kind->has_operations && !group->kind->consumer;
+  };
+  switch (verb.impact) {
+    case FaultImpact::indirect: return is_admin_command(verb) ? Nearness::on_path : Nearness::unlikely;
+    case FaultImpact::stops:
+      return std::ranges::all_of(strike.groups, is_pure_client) ? Nearness::unlikely : Nearness::on_path;
+    case FaultImpact::fails: return onset.is_wait ? Nearness::unlikely : Nearness::on_path;
+    case FaultImpact::slows:
+      return onset.caller != nullptr && !felt_.contains(&strike) ? Nearness::mild : Nearness::on_path;
+    default: return Nearness::on_path;
+  }
 }
 
 const Strike* Attribution::suspect(const Onset& onset) const {
@@ -105,10 +116,13 @@ Blame Attribution::conclusive(const Evidence& evidence) const {
     return Blame{strike, strike != nullptr, false, found.reason};
   };
   const bool is_call = !evidence.is_refusal() && evidence.peer != kNoNode;
-  if (const Absence* absence = is_call ? faults_.absence(evidence.peer, evidence.from, evidence.to) : nullptr)
+  // A fault near the end of a wait did not cause that wait, but it can reset a connection.
+  const Instant decided =
+      evidence.clue->event == kCallReset ? evidence.to : evidence.from + (evidence.to - evidence.from) / 2;
+  if (const Absence* absence = is_call ? faults_.absence(evidence.peer, evidence.from, decided) : nullptr)
     return met(absence->strike, absence->is_pause ? kCalledPaused : kCalledDown);
   for (const Strike& strike : faults_.strikes()) {
-    if (!strike.overlaps(evidence.from, evidence.to)) continue;
+    if (!strike.overlaps(evidence.from, decided)) continue;
     if (strike.verb->impact == FaultImpact::cuts && is_call && strike.separates(evidence.node, evidence.peer))
       return met(&strike, kCalledCutOff);
     if (strike.verb->impact == FaultImpact::fails && evidence.clue->event == service::kErrorAnswered &&
@@ -116,20 +130,22 @@ Blame Attribution::conclusive(const Evidence& evidence) const {
       return met(&strike, evidence.clue->event);
   }
   // A caller that stops while it waits loses the answer.
-  if (const Absence* own = faults_.absence(evidence.node, evidence.from, evidence.to)) found.strike = own->strike;
+  if (const Absence* own = faults_.absence(evidence.node, evidence.from, decided)) found.strike = own->strike;
   if (const Blame held = evidence.trigger ? conclusive(*evidence.trigger) : Blame(); held.is_met) {
     found.strike = held.strike;
     found.is_met = true;
   }
   if (is_call && evidence.queue.clue != nullptr)
-    found.reason = {evidence.queue.clue, evidence.peer, kNoNode, evidence.from, evidence.queue.length};
+    found.reason = {evidence.queue.clue, evidence.peer,         kNoNode,
+                    evidence.from,       evidence.queue.length, evidence.clue->event == kCallTimedOut ? 1 : 0};
   return found;
 }
 
 void Attribution::note_slowdowns(std::span<const Case> cases) {
   for (const Strike& strike : faults_.strikes())
-    if (std::ranges::any_of(
-            cases, [&](const Case& one) { return slows(strike, one.evidence) && !conclusive(one.evidence).is_met; }))
+    if (std::ranges::count_if(cases, [&](const Case& one) {
+          return slows(strike, one.evidence) && !conclusive(one.evidence).is_met;
+        }) >= kFewCases)
       felt_.insert(&strike);
 }
 
@@ -165,7 +181,10 @@ void Attribution::follow_burst(std::span<const Case> burst, std::span<Blame> bla
     onset.may_be_late = may_be_late;
     const bool is_queued = evidence.queue.clue != nullptr;
     if (is_queued) follow_queue(site, evidence, onset);
-    if (site.is_overtaken && blame.reason.clue->stage == Clue::queue) {
+    // Failures that hold workers do not take a queue from a fault that is still filling it.
+    const bool is_held = site.strike != nullptr && blame.strike != nullptr &&
+                         blame.strike->begin > evidence.queue.since && site.strike->end > blame.strike->begin;
+    if ((site.is_overtaken || is_held) && blame.reason.clue->stage == Clue::queue) {
       blame.is_met &= blame.strike == site.strike;
     } else if (blame.strike != nullptr) {
       site.strike = blame.strike;

@@ -16,7 +16,7 @@ struct Onset {
   const GroupSpec* caller = nullptr;  // of a request's call to `place`
   Instant time = {};
   Instant latest = time;     // a fault that began later cannot be its cause
-  bool is_wait = false;      // errors, clocks and duplicates are then unlikely causes
+  bool is_wait = false;      // errors are then an unlikely cause
   bool may_be_late = false;  // it can follow a fault that has long been over
 };
 
@@ -32,7 +32,7 @@ class Attribution {
  public:
   Attribution(const SystemGraph& system, const FaultLog& faults) : system_(system), faults_(faults) {}
 
-  // Before blame(), for the failed and overdue requests of all clients. A slowdown that none of them met may be mild.
+  // Before blame(), for the harmed requests of all clients. A slowdown that few of them met may be mild.
   void note_slowdowns(std::span<const Case> cases);
 
   // For each case. Outside the bursts, which must be parts of `cases`, only conclusive evidence names a fault.

@@ -34,10 +34,13 @@ class CircumstanceSearch {
     add_impact();
     if (overloaded_ != nullptr) add_loads();
     add_first_of(Clue::origin);
+    add_first([&](const ClueLog::Track& track) {
+      return track.clue->event == kResent && !is_of_data(finding_.kind) && is_in_area(track);
+    });
     // Requests have their own refusals and failures as reasons.
     if (incident_.reasons.empty() && !add_first_of(Clue::refusal)) add_first_of(Clue::failure);
     if (is_vague() && add_first_of(Clue::failure)) incident_.reasons.clear();
-    if (overloaded_ == nullptr) add_first_of(Clue::reaction);
+    if (overloaded_ == nullptr || finding_.kind == Harm::failed_requests) add_first_of(Clue::reaction);
     if (strike_ != nullptr && !finding_.is_ongoing) add_recovery();
   }
 
@@ -125,7 +128,8 @@ class CircumstanceSearch {
   }
 
   void add_protections() {
-    if (incident_.reasons.empty()) add_first_of(Clue::refusal);
+    if (!incident_.reasons.empty()) return;  // they say why the fallback was needed
+    add_first_of(Clue::refusal);
     add_first_of(Clue::reaction);
     if (strike_ != nullptr) add_first_of(Clue::origin);
     add_first([&](const ClueLog::Track& track) {
@@ -136,13 +140,13 @@ class CircumstanceSearch {
 
   // How the fault reached the site of the harm, if it struck elsewhere.
   void add_impact() {
-    if (strike_ == nullptr || site_ == nullptr || is_of_data(finding_.kind) || finding_.kind == Harm::violation) return;
+    if (strike_ == nullptr || site_ == nullptr || (harms::of(finding_.kind) & harms::kStalls) == 0) return;
     const FaultImpact impact = strike_->verb->impact;
     if (impact == FaultImpact::loads && finding_.kind == Harm::backlog && site_->kind->consumer)
       return incident_.circumstances.push_back({clue_named(kOutrun), site_->nodes[0]});
     if (impact != FaultImpact::slows && impact != FaultImpact::stops && impact != FaultImpact::cuts) return;
     const GroupSpec* site = overloaded_ != nullptr ? overloaded_ : site_;
-    const GroupSet behind = dependencies_of(*site);
+    const GroupSet behind = finding_.counts_requests() ? dependencies_of(*site) : area_;
     const std::vector<NodeId>& victims = strike_->victims.nodes;
     const auto victim = std::find_if(victims.rbegin(), victims.rend(), [&](NodeId node) {
       return run_.system.group_of(node) != site && behind.contains(run_.system.group_of(node));
@@ -212,11 +216,18 @@ class CircumstanceSearch {
 
 }  // namespace
 
-void add_circumstances(Incident& incident, const RunFacts& run) {
+void add_circumstances(Incident& incident, std::span<const Incident> all, const RunFacts& run) {
   const RunFinding& finding = incident.finding;
   // Clues from separate faults would read as one story.
   if (finding.faults.size() > kFaultsNamed || finding.is_declined || finding.basis == RunFinding::Basis::background)
     return;
+  // The lag of a view on the path explains stale reads.
+  for (const Incident& lag : finding.kind == Harm::stale_reads ? all : all.first(0))
+    if (lag.finding.kind == Harm::backlog && lag.finding.resolution > Duration() &&
+        lag.finding.faults == finding.faults && dependencies_of(*incident.place).contains(lag.place))
+      incident.circumstances.push_back({.clue = clue_named(kLagged),
+                                        .node = lag.place->nodes[0],
+                                        .a = static_cast<std::int64_t>(lag.finding.amount)});
   if (is_notable(finding) || is_absorbed(finding)) CircumstanceSearch(incident, run).add_all();
 }
 

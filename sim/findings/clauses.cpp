@@ -119,6 +119,8 @@ struct Wording {
   std::string gap_text(std::string_view gap, const Sighting& seen) const {
     if (gap.find_first_of("=>~") == 0) return setting_text(gap, seen);
     if (gap == "link") return std::string(info.names->text(static_cast<NameId>(seen.a)));
+    if (gap == "one")
+      return (seen.has_several_nodes ? "one node of " : "") + name_of(seen.node, seen.has_several_nodes);
     if (gap == "level") return level_text(seen);
     if (gap == "stopped") return stopped_text(seen);
     const auto amount = static_cast<double>(seen.a);
@@ -162,7 +164,7 @@ RunFinding worded(const Incident& incident, const Scenario& scenario, const Syst
   // A second wait says less than how the first one came about.
   if (incident.reasons.size() == 2 && incident.reasons[1].clue->stage != Clue::refusal &&
       !incident.circumstances.empty())
-    std::swap(finding.mechanism[1], finding.mechanism[2]);
+    std::rotate(finding.mechanism.begin() + 1, finding.mechanism.begin() + 2, finding.mechanism.end());
   finding.why = why_text(finding);
   return finding;
 }

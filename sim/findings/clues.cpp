@@ -37,6 +37,8 @@ std::vector<Clue> service_clues() {
       {kHeldUp, origin, 0, "{group} had to wait for {peers}"},
       {kOutrun, origin, 0, "events came faster than {group} processed them"},
       {kOutlasted, origin, 0, "the overload outlasted the fault"},
+      {kResent, origin, 0, "TCP's backoff held messages back until {time}"},
+      {kLagged, origin, 0, "{group} showed writes up to {duration} late"},
       {kRetryLoad, reaction, 0, "retries by {group} added to the load"},
       {kEntryMissing, origin, 0, "cache misses at {group} added to the load"},
 
@@ -48,9 +50,9 @@ std::vector<Clue> service_clues() {
       {kEntryFound, origin, of(Harm::stale_reads), "{group} served cached entries[ ({=ttl})]"},
       {database::kLagMeasured, origin, of(Harm::stale_reads), "a standby of {group} lagged by up to {duration}",
        has_amount},
-      {service::kQueueLength.name, queue, kStalls, "up to {a} requests queued at {nodes}"},
+      {service::kQueueLength.name, queue, kStalls, "up to {a} requests queued at {one}[ until calls {b||timed out}]"},
 
-      {service::kErrorAnswered, refusal, kStalls | kLoss, "{nodes} returned errors[ to {target}]"},
+      {service::kErrorAnswered, refusal, kStalls | kLoss, "{nodes} returned errors"},
       {service::kQueueFull, refusal, kStalls | kLoss, "{nodes} rejected requests because its queue was full"},
       {service::kCodelDropped, refusal, kStalls, "{nodes} shed requests that had queued too long"},
       {calls::kBreakerRefused, refusal, kStalls | kLoss | kSurvival,
@@ -64,7 +66,7 @@ std::vector<Clue> service_clues() {
        "calls from {group} to {target}[ with {level}] timed out[ after {duration}]"},
       {kCallReset, failure, kBacklog | kLoss | kRepeats, "connections from {group} to {target} failed"},
 
-      {calls::kBudgetRefused, reaction, kFailures, "the retry budget of {group} ran out"},
+      {calls::kBudgetRefused, reaction, kFailures, "{group} reached its limit on retries"},
       {calls::kFellBack, reaction, kSurvival, "{group} used its fallback"},
       {calls::kHostEjected, reaction, kSurvival, "{group} stopped calling {peer} at {time}"},
       {calls::kHedged, reaction, kSurvival, "{group} hedged its calls to {target}"},
@@ -103,6 +105,10 @@ const Clue* clue_named(Name event) {
   const Clue* clue = find_clue(event.id());
   ORRERY_CHECK(clue != nullptr, "a clue that is declared");
   return clue;
+}
+
+bool reacts_to_failures(const Clue& clue) {
+  return clue.event == calls::kBreakerRefused || clue.event == calls::kThrottleRefused || clue.event == calls::kNoHost;
 }
 
 void Sighting::add(const Sighting& other) {

@@ -14,12 +14,14 @@ namespace orrery::findings {
 inline constexpr Name kCalledDown{"called-down"}, kCalledPaused{"called-paused"}, kCalledCutOff{"called-cut-off"},
     kCallTimedOut{"call-timed-out"}, kCallReset{"call-reset"}, kCallRefused{"call-refused"}, kWaited{"waited"},
     kSlowWork{"slow-work"}, kSlowLink{"slow-link"}, kConfiguredError{"configured-error"}, kDeclined{"declined"},
-    kWorkersHeld{"workers-held"}, kHeldUp{"held-up"}, kOutrun{"outrun"}, kOutlasted{"outlasted"},
-    kRetryLoad{"retry-load"}, kNodeBack{"node-back"}, kNoMajority{"no-majority"};
+    kWorkersHeld{"workers-held"}, kHeldUp{"held-up"}, kOutrun{"outrun"}, kOutlasted{"outlasted"}, kResent{"resent"},
+    kLagged{"lagged"}, kRetryLoad{"retry-load"}, kNodeBack{"node-back"}, kNoMajority{"no-majority"};
 
 // nullptr if the event or field is no clue. The addresses of clues are in the order of their declaration.
 const Clue* find_clue(NameId event);
 const Clue* clue_named(Name event);
+// A policy refuses the call because earlier ones failed.
+bool reacts_to_failures(const Clue& clue);
 
 // One or more events of a clue. The numbers and the time are those of one of them.
 struct Sighting {

@@ -20,11 +20,15 @@ void attribute_by_timing(Incident& incident, const RunFacts& run) {
     return incident.attribute_to(run.attribution.suspect(
         {.place = incident.place, .time = seen - finding.resolution, .latest = seen, .may_be_late = true}));
   }
-  // A fault can destroy a write long after it was made, but not before.
-  if (incident.written)
-    return incident.attribute_to(
-        run.attribution.suspect({.place = incident.place, .time = *incident.written, .latest = run.end}));
-  for (const Strike* strike : run.attribution.suspects(incident.place)) incident.attribute_to(strike);
+  if (!incident.written) {
+    for (const Strike* strike : run.attribution.suspects(incident.place)) incident.attribute_to(strike);
+    return;
+  }
+  // Damage from the first writes on is that of the design. Only an admin command destroys such old writes.
+  const Instant written = *incident.written;
+  const Strike* strike = run.attribution.suspect({.place = incident.place, .time = written, .latest = run.end});
+  if (strike != nullptr && (is_admin_command(*strike->verb) || strike->begin - written < written.since_start()))
+    incident.attribute_to(strike);
 }
 
 void number_parts(std::vector<Incident>& parts, const RunFacts& run) {

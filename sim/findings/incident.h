@@ -77,6 +77,6 @@ void rank(std::vector<Incident>& incidents, Instant end);
 // The faults that no ranked incident is attributed to, and during which no request failed.
 std::optional<Incident> survived_faults(std::span<const Incident> incidents, const RunFacts& run);
 
-void add_circumstances(Incident& incident, const RunFacts& run);
+void add_circumstances(Incident& incident, std::span<const Incident> all, const RunFacts& run);
 
 }  // namespace orrery::findings

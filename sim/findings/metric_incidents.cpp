@@ -94,7 +94,8 @@ std::vector<Incident> lag_incidents(const Series& series, Polled calm, bool ends
   for (const Polled stretch : stretches_above(Polled(series.samples).subspan(started), limit)) {
     // The lag began when the event was written that waited longest in its first step.
     const Instant written = stretch[0].time - Duration::nanoseconds(std::llround(stretch[0].value));
-    const Strike* strike = run.attribution.suspect({.place = series.group, .time = written, .latest = stretch[0].time});
+    const Strike* strike = run.attribution.suspect(
+        {.place = series.group, .time = written, .latest = written + Duration::nanoseconds(std::llround(limit))});
     const double peak = peak_of(stretch);
     if (strike == nullptr && peak < kStallFactor * limit && !(ends_behind && stretch.back().time == run.end)) continue;
     Incident& part = part_for(strike, series, parts);
@@ -121,12 +122,14 @@ Instant first_recovery(const GroupSpec* group, const ClueLog& clues) {
 
 std::vector<Incident> job_incidents(const Series& series, const RunFacts& run) {
   std::vector<Incident> parts;
+  const Strike* strike = nullptr;
   for (const Polled stretch : stretches_above(series.samples, 0)) {
     const Instant seen = stretch[0].time;
-    Incident& part =
-        part_for(run.attribution.suspect(
-                     {.place = series.group, .time = seen - series.step, .latest = seen, .may_be_late = true}),
-                 series, parts);
+    const Strike* nearest = run.attribution.suspect(
+        {.place = series.group, .time = seen - series.step, .latest = seen, .may_be_late = true});
+    // The trouble stays with its fault until a later one strikes.
+    if (strike == nullptr || (nearest != nullptr && nearest->begin > strike->begin)) strike = nearest;
+    Incident& part = part_for(strike, series, parts);
     add_episode(part, stretch, series, run.end).amount = std::llround(sum_of(stretch));
     part.finding.amount += sum_of(stretch);
     for (const Series::Sample& sample : stretch)
@@ -139,6 +142,13 @@ std::vector<Incident> job_incidents(const Series& series, const RunFacts& run) {
       part.finding.basis = RunFinding::Basis::start_up;
   number_parts(parts, run);
   return parts;
+}
+
+// The harm goes on at about the rate that it had between the start-up and the first fault.
+bool is_routine(const Series& series, Polled calm) {
+  const Polled settled = calm.subspan(calm.size() / 2);
+  return kBurstFactor * sum_of(settled) * static_cast<double>(series.samples.size()) >
+         series.figure * static_cast<double>(settled.size());
 }
 
 // A fault is named only if the harm is mostly more than its level before that fault.
@@ -176,7 +186,8 @@ void add_metric_incidents(const Series& series, const RunFacts& run, std::vector
     const bool ends_behind =
         std::ranges::any_of(incidents, [&](const Incident& one) { return is_alike(one) && one.finding.is_ongoing; });
     std::ranges::move(lag_incidents(series, calm, ends_behind, run), std::back_inserter(incidents));
-  } else if (metric.harm == Harm::failed_requests && sum_of(series.samples) == series.figure) {
+  } else if (metric.harm == Harm::failed_requests && sum_of(series.samples) == series.figure &&
+             !is_routine(series, calm)) {
     std::ranges::move(job_incidents(series, run), std::back_inserter(incidents));
   } else {
     Incident incident = undated_incident(series);

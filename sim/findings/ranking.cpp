@@ -51,7 +51,9 @@ bool is_small(const Incident& incident, Instant end) {
 // Whether `other` already tells what `incident` would.
 bool repeats(const Incident& incident, const Incident& other) {
   const RunFinding &own = incident.finding, &told = other.finding;
-  const bool is_same_incident = own.subject == told.subject && own.faults == told.faults;
+  const bool is_same_incident =
+      own.subject == told.subject &&
+      (own.faults == told.faults || std::ranges::find_first_of(own.faults, told.faults) != own.faults.end());
   switch (own.kind) {
     case Harm::violation:
       return (is_of_data(told.kind) && own.record == told.record) ||

@@ -8,7 +8,6 @@
 #include "findings/incident.h"
 #include "findings/thresholds.h"
 #include "kit/store_operations.h"
-#include "services/calls/call_events.h"
 
 namespace orrery::findings {
 
@@ -55,6 +54,21 @@ double normal_level(std::span<const Case> cases, const ClientLog& log, Instant f
   return std::clamp(static_cast<double>(harmed) / static_cast<double>(all), least, 1.0);
 }
 
+// A fault that did no harm until another one struck the same group has used up its redundancy. The two are one cause.
+void merge_joint_causes(std::vector<Cause>& causes, std::span<const Case> cases, std::span<const Blame> blames) {
+  std::map<std::string, std::size_t> first_cases;
+  for (std::size_t i = 0; i < cases.size(); ++i)
+    if (!causes[i].fault.empty()) first_cases.emplace(causes[i].fault, i);
+  for (const auto& [fault, own] : first_cases)
+    for (const auto& [other_fault, other] : first_cases) {
+      const Strike &earlier = *blames[own].strike, &later = *blames[other].strike;
+      if (later.begin <= earlier.begin || later.begin >= earlier.end || later.groups != earlier.groups ||
+          cases[own].evidence.from < later.begin)
+        continue;
+      std::ranges::replace(causes, Cause(causes[own]), Cause(causes[other]));
+    }
+}
+
 // Many faults would make many findings, so all but the most harmful become one cause.
 void merge_small_causes(std::vector<Cause>& causes, std::span<const Case> cases) {
   std::map<std::string, std::int64_t> counts;
@@ -88,6 +102,7 @@ std::map<Cause, BlamedCases> group_by_cause(std::vector<Case> cases, Harm harm, 
     else
       causes.push_back({i < started ? Basis::start_up : Basis::none});
   }
+  merge_joint_causes(causes, cases, blames);
   merge_small_causes(causes, cases);
   std::map<Cause, BlamedCases> groups;
   const bool is_lateness = harm == Harm::overdue_requests || harm == Harm::high_latency;
@@ -107,7 +122,7 @@ std::vector<Sighting> main_reasons(const BlamedCases& group, const SystemGraph& 
   std::vector<Sighting> met;
   for (std::size_t i = 0; i < group.cases.size(); ++i) {
     met.push_back(group.blames[i].reason);
-    if (const Evidence& own = group.cases[i].evidence; own.trigger && own.clue->event == calls::kBreakerRefused)
+    if (const Evidence& own = group.cases[i].evidence; own.trigger && reacts_to_failures(*own.clue))
       met.push_back({.clue = own.clue, .node = own.node, .peer = own.peer, .count = group.cases[i].count});
   }
   for (Sighting& reason : met) {
@@ -128,11 +143,12 @@ std::vector<Sighting> main_reasons(const BlamedCases& group, const SystemGraph& 
   const auto is_frequent = [&](const Sighting& one) { return static_cast<double>(one.count) >= least; };
   // A wait alone says little.
   const auto is_vague = [](const Sighting& one) { return one.clue->event == kWaited; };
-  if (const auto clear = std::ranges::find_if_not(reasons, is_vague); clear != reasons.end() && is_frequent(*clear))
+  if (const auto clear = std::ranges::find_if_not(reasons, is_vague);
+      clear != reasons.end() && (clear->clue->stage == Clue::origin || is_frequent(*clear)))
     std::erase_if(reasons, is_vague);
   const bool has_second = reasons.size() > 1 && is_frequent(reasons[1]);
   reasons.resize(std::min<std::size_t>(reasons.size(), has_second ? 2 : 1));
-  std::ranges::stable_partition(reasons, [](const Sighting& one) { return one.clue->event != calls::kBreakerRefused; });
+  std::ranges::stable_partition(reasons, [](const Sighting& one) { return !reacts_to_failures(*one.clue); });
   return reasons;
 }
 

@@ -28,6 +28,10 @@ Signals::Signals(const SystemGraph& system, Duration run_for) : system_(system),
 void Signals::on_batch(const RecordBatch& batch) {
   using enum RecordKind;
   for (const Record& record : batch.records) {
+    if (is_traffic(record.kind)) {
+      if (record.kind == delivered && record.a < healed_.nanoseconds()) follow_held_message(record);
+      continue;
+    }
     if (record.kind == fault_began || record.kind == fault_ended) follow_fault(record, batch);
     if (index(record.node) >= nodes_.size()) continue;
     if (record.kind == event)
@@ -53,6 +57,7 @@ void Signals::on_finish(Instant end) {
 void Signals::follow_fault(const Record& record, const RecordBatch& batch) {
   const FaultVerb* verb = find_fault_verb(info_.names->text(static_cast<NameId>(record.a)));
   if (verb == nullptr || record.peer == kNoNode) return;
+  if (record.kind == RecordKind::fault_ended && verb->impact == FaultImpact::cuts) healed_ = record.time;
   if (record.kind == RecordKind::fault_ended) return faults_.end(info_.names->text(record.name), record.time);
   Strike strike{std::string(info_.names->text(record.name)), verb, record.time};
   const auto described = std::ranges::find(batch.descriptions, record.id, &RecordBatch::Described::record);
@@ -67,6 +72,15 @@ void Signals::follow_fault(const Record& record, const RecordBatch& batch) {
   for (Client& client : clients_)
     if (strike.hits_any(client.component)) client.log.disturb();
   faults_.begin(std::move(strike));
+}
+
+// A stream doubles its wait after each loss, so it can stay silent long after a partition has healed.
+void Signals::follow_held_message(const Record& delivered) {
+  for (const Strike& cut : faults_.strikes())
+    if (cut.end == healed_ && cut.verb->impact == FaultImpact::cuts && cut.separates(delivered.node, delivered.peer) &&
+        (delivered.time - cut.end).seconds() > kRecoveryShare * (cut.end - cut.begin).seconds() &&
+        faults_.absence(delivered.node, cut.end, delivered.time) == nullptr)
+      clues_.add({clue_named(kResent), delivered.node, delivered.peer, delivered.time});
 }
 
 void Signals::follow_stop(const Record& record) {
@@ -130,8 +144,8 @@ void Signals::follow_clue(const Record& record, const Clue* clue) {
   clues_.add({clue, record.node, record.peer, record.time, record.a, record.b});
   if (clue->stage != Clue::refusal) return;
   Step refusal{Step::Type::refusal, record.node, record.peer, record.time, clue, record.b};
-  if (record.name == calls::kBreakerRefused.id()) {
-    if (record.b > 1) remember_failure(record.a, failure_before(record));
+  if (reacts_to_failures(*clue)) {
+    if (record.b > 1 && record.peer != kNoNode) remember_failure(record.a, failure_before(record));
     refusal.trigger = last_failures_[{record.node, system_.group_of(record.peer)}];
   } else if (record.name != service::kErrorAnswered.id()) {
     refusal.queue = state.queue;
@@ -162,7 +176,8 @@ void Signals::remember_failure(std::int64_t operation, Step failure) {
   // Neither says why a breaker opens in an outage.
   if (cause.clue->event == kConfiguredError || cause.clue->event == kCallRefused) return;
   const Trigger trigger = cause.trigger ? cause.trigger : std::make_shared<const Evidence>(cause);
-  if (trigger->clue->event != calls::kBreakerRefused) last_failures_[{failure.node, target}] = trigger;
+  if (!reacts_to_failures(*trigger->clue))
+    last_failures_[{failure.node, target}] = last_failures_[{failure.node, nullptr}] = trigger;
   if (NodeState& state = nodes_[index(failure.node)]; is_timeout && state.queue.clue != nullptr) state.holder = trigger;
 }
 

@@ -25,7 +25,6 @@ class Signals final : public Sink {
 
   Signals(const SystemGraph& system, Duration run_for);
 
-  bool reads_traffic() const override { return false; }
   void on_start(const RunInfo& info) override { info_ = info; }
   void on_batch(const RecordBatch& batch) override;
   void on_finish(Instant end) override;
@@ -46,6 +45,7 @@ class Signals final : public Sink {
   };
 
   void follow_fault(const Record& record, const RecordBatch& batch);
+  void follow_held_message(const Record& delivered);
   void follow_stop(const Record& record);
   void follow_queue(const Record& record);
   void follow_event(const Record& record);
@@ -67,9 +67,10 @@ class Signals final : public Sink {
   RunInfo info_;
   FaultLog faults_;
   ClueLog clues_;
+  Instant healed_;  // when the latest partition ended
   std::deque<Client> clients_;
   std::vector<NodeState> nodes_;
-  std::map<std::pair<NodeId, const GroupSpec*>, Trigger> last_failures_;  // by caller and target
+  std::map<std::pair<NodeId, const GroupSpec*>, Trigger> last_failures_;  // by caller and target, or any
   Slab<Request> requests_;          // a slot keeps the capacity of its steps, so a request allocates nothing
   FlatTable<std::uint32_t> slots_;  // by operation
   // The steps of a saga are operations of their own. The failure of one passes through its undos to the response.

@@ -79,7 +79,8 @@ std::vector<std::string> openings_of(const RunFinding& finding) {
   using enum RunFinding::Basis;
   if (finding.basis == start_up) return {"During the start-up, "};
   if (finding.basis == background) return {"Because of background errors, "};
-  if (finding.basis == none) return {""};
+  if (finding.basis == none)
+    return {finding.saturated.empty() || finding.is_declined ? "" : finding.saturated + " was saturated, and "};
   const bool is_survival = finding.source == Source::survival;
   if (finding.cause.empty() && is_survival)
     return {"The system survived " + finding.occasion + ": ", "The system survived several faults: "};
@@ -212,7 +213,8 @@ std::string why_text(const RunFinding& finding) {
     return fmt::format("{}, and {}.", joined_clauses(finding.mechanism, 0), risk);
   if (has_clauses) return joined_clauses(finding.mechanism, findings::kMechanismWords) + ".";
   if (!finding.risk.empty()) return fmt::format("The likely reason is that {}.", risk);
-  if (!finding.saturated.empty()) return fmt::format("{} was at the limit of its capacity.", finding.saturated);
+  if (!finding.saturated.empty() && !finding.faults.empty())
+    return fmt::format("{} was at the limit of its capacity.", finding.saturated);
   return example.empty() ? "" : fmt::format("The first case: {}.", example);
 }
 

@@ -73,7 +73,7 @@ std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const M
                          signals_.clues(), *signals_.info().names,
                          result.end,       findings::profile_step(scenario_.run_for)};
   for (const findings::Signals::Client& client : signals_.clients())
-    for (const findings::CaseList* cases : {&client.log.failed, &client.log.overdue})
+    for (const findings::CaseList* cases : {&client.log.failed, &client.log.overdue, &client.log.slow})
       run.attribution.note_slowdowns(cases->in_order());
 
   std::vector<findings::Incident> incidents = incidents_in(result, system);
@@ -94,7 +94,7 @@ std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const M
 
   std::vector<RunFinding> all;
   for (findings::Incident& one : incidents) {
-    add_circumstances(one, run);
+    add_circumstances(one, incidents, run);
     note_saturation(one, result.load, system);
     all.push_back(worded(one, scenario_, system, signals_.info()));
   }

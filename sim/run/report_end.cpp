@@ -25,6 +25,7 @@ constexpr std::size_t kTopicLines = 11;        // a few figures, not all that th
 constexpr std::size_t kJudgedLinesLeast = 10;  // before the figures may take the rest
 constexpr std::size_t kHeldLines = 5;          // if those that held need more, they are only counted
 constexpr std::size_t kFindingLines = 10;      // no further finding begins after so many
+constexpr std::size_t kVariantsInFull = 2;     // with more, each has room for one finding
 
 std::size_t line_count(std::string_view text) {
   return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
@@ -225,13 +226,15 @@ std::string findings_block(std::span<const RunResult> results, bool lists_all, c
       });
       const auto sentences = finding_sentences(finding, !is_explained, lists_all || place == 0);
       auto row = std::ranges::find(rows, sentences, &Row::sentences);
-      if (row == rows.end()) row = rows.insert(row, Row{place, sentences});
+      const bool is_background = finding.basis == RunFinding::Basis::background;
+      if (row == rows.end()) row = rows.insert(row, Row{place + (is_background ? result.findings.size() : 0), sentences});
       row->variants.push_back(result.variant);
     }
   std::ranges::stable_sort(rows, {}, &Row::place);
   std::string text;
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    if (!lists_all && line_count(text) >= kFindingLines)
+    const bool is_extra = results.size() > kVariantsInFull && i > 0 && rows[i].place > 0;
+    if (!lists_all && (line_count(text) >= kFindingLines || is_extra))
       return fmt::format("\n{}{:13}{} more; --metrics lists them\n", text, "", rows.size() - i);
     const std::string where = results.size() > 1 ? fmt::format("{}: ", fmt::join(rows[i].variants, ", ")) : "";
     text += fmt::format("{}  {}\n", paint.bold(padded("Finding", 11)), hanging(where + rows[i].sentences[0], 13, page));

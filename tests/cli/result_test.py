@@ -60,14 +60,14 @@ class Result(ProgramTest):
     def test_findings_replace_the_bare_figure(self) -> None:
         text = self.output(CHAIN + "faults: [{ at: 1s, crash: back, for: 1s }]\n"
                            "expect: [{ metric: success_rate, of: user, at_least: 99% }]\n")
-        self.assertRegex(text, r"the run ends\n\nFinding +\d+ of \d+ requests from user failed")
+        self.assertRegex(text, r"the run ends\n\nFinding +back crashed at 1 s, and \d+ requests from user failed")
         self.assertNotIn("Success rate", text)
         self.orrery(*shlex.split(re.findall(r"orrery (explain .*)", text)[0]), "--runs", "5", codes=(0, 1))
         self.assertNotIn("explain", self.output(CHAIN))
 
     def test_a_loss_points_to_its_first_record(self) -> None:
         text = self.output(STORE + "faults: [{ at: 1s, crash: db, disk: lose, for: 1s }]\n")
-        self.assertRegex(" ".join(text.split()), r"Finding \d+ [a-z ]*lost.*\(orrery why RUN \d+\)")
+        self.assertRegex(" ".join(text.split()), r"Finding After db crashed.* lost \d+.*\(orrery why RUN \d+\)")
 
     def test_a_failing_optional_call_is_no_outage_of_its_caller(self) -> None:
         self.assertNotIn("no success", self.output(STORE + "faults: [{ at: 1s, outage: index, for: 2s }]\n"))

@@ -89,7 +89,7 @@ class CapacityTest(BatchTest):
         file = self.queue(20, 130, 1, "500ms")
         self.assertAlmostEqual(self.json("run", file)["runs"][0]["load"]["growing_queues"]["server"], 30, delta=10)
         text = " ".join(self.orrery("run", file).stdout.split())
-        self.assertIn("server is saturated", text)
+        self.assertIn("server was saturated", text)
         self.assertRegex(text, r"ms \(without the \d\d% that failed\)")
         text = " ".join(self.batch("--vary", "system.user.arrivals.rate=50/s,130/s").stdout.split())
         self.assertIn("The queue of server is still growing when the runs end at 130/s.", text)

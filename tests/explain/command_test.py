@@ -136,7 +136,7 @@ class Explain(ProgramTest):
         scenario = with_faults("{ at: 1s, crash: idle }")
         overloaded = self.explain(scenario, "--set", "system.api.service_time=70ms")["findings"][0]
         self.assertEqual(lines(overloaded, "cause")[0]["option"], "--set system.user.arrivals.rate=20/s")
-        self.assertIn("requests queued at api", lines(overloaded, "how")[-1]["text"])
+        self.assertIn("requests queued at one node of api", lines(overloaded, "how")[-1]["text"])
         self.assertEqual(lines(overloaded, "helps")[0]["option"], "--set system.api.workers=4")
         broken = self.explain(scenario, "--set", "system.api.service_time=1h")["findings"][0]
         self.assertIn("without any fault", lines(broken, "cause")[0]["text"])

@@ -62,8 +62,7 @@ TEST_CASE("the safer sections of call policies are valid") {
 }
 
 TEST_CASE("clues name distinct events and known gaps") {
-  const auto gaps =
-      parts_between("node nodes peer peers group target a b time when duration several crashed_peer", " ");
+  const auto gaps = parts_between("node nodes peer peers group target a b time one duration several stopped", " ");
   std::set<NameId> events;
   for (const Pattern* pattern : patterns())
     for (const Clue& clue : pattern->clues) {

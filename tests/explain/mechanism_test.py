@@ -51,7 +51,7 @@ class Mechanisms(ProgramTest):
 
     def test_retries_are_a_storm_only_if_the_overload_outlasts_the_fault(self):
         retry = "api.calls.db.retry={ max_attempts: 4 }"
-        self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db, factor: 5 }", retry), "queued at db.*outlasted")
+        self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db, factor: 5 }", retry), "queued at one node of db.*outlasted")
         self.assertRegex(self.mechanism("{ during: 2s..19s, slow: db, factor: 5 }", retry), "added to the load$")
 
     def test_retries_load_only_the_group_that_they_call(self):
@@ -97,7 +97,7 @@ class Mechanisms(ProgramTest):
             self.assertNotIn(false, str(found[0]["mechanism"]))
 
     def test_errors_name_the_one_node_that_returns_them(self):
-        self.assertEqual(self.mechanism("{ at: 2s, outage: db-2, for: 2s }"), "db-2 returned errors to api")
+        self.assertEqual(self.mechanism("{ at: 2s, outage: db-2, for: 2s }"), "db-2 returned errors")
 
     def test_delayed_messages_but_not_those_that_wait_for_a_paused_node(self):
         self.assertIn("between api and db were held up",
@@ -112,7 +112,7 @@ class Mechanisms(ProgramTest):
     def test_a_later_episode_has_its_own_origin(self):
         first, second = self.findings(CRASH + ", { at: 9s, outage: db-2, for: 1s }")[:2]
         self.assertEqual((first["amount"], first["occasion"]), (40, "the crash of db-1"))
-        self.assertEqual((second["amount"], second["mechanism"]), (20, ["db-2 returned errors to api"]))
+        self.assertEqual((second["amount"], second["mechanism"]), (20, ["db-2 returned errors"]))
 
     def test_declined_requests_are_apart_from_those_that_a_fault_fails(self):
         found = self.findings("{ at: 9s, crash: db, for: 1s }", "db={ kind: database, data: accounts }",
@@ -173,6 +173,16 @@ faults: [{ at: 5s, kill: relay, for: 3s }]
         self.assertIn("the workers of api were stuck waiting for db",
                       self.mechanism("{ during: 2s..9s, slow: db, factor: 9 }", "api.workers=4"))
 
+    def test_faults_that_do_harm_only_together_are_one_incident(self):
+        found = self.findings("{ during: 2s..9s, kill: db-1 }, { during: 5s..9s, kill: db-2 }", "db.workers=9",
+                              "user.arrivals.rate=5/s", "api.calls.db.retry={ max_attempts: 3, backoff: 1ms..1ms }")
+        self.assertEqual([sorted(one["faults"]) for one in found if one["kind"] == "failed_requests"],
+                         [["fault-1", "fault-2"]])
+
+    def test_an_outage_that_outlasts_its_partition(self):
+        self.assertIn("backoff held messages back until 8.2 s",
+                      self.mechanism("{ during: 2s..5500ms, partition: api <-> db }", "db.workers=999"))
+
     def test_a_lost_majority(self):
         self.assertIn("db had no majority of its 3 nodes", self.mechanism(
             "{ at: 3s, crash: db, for: 4s }", "db={ kind: raft, count: 3 }", "user.mix={ put: 100% }",
@@ -205,7 +215,7 @@ system:
 """
         found = self.findings("{ during: 6s..20s, outage: idle }, { at: 9s, kill: bus-2, for: 8s }", system=system)
         told = next(one["mechanism"] for one in found if one["subject"] == "sink")
-        self.assertEqual(told[0], "idle returned errors to sink")
+        self.assertEqual(told[0], "idle returned errors")
 
     def test_a_broker_without_replicas(self):
         found = self.findings("{ at: 8s, kill: bus, for: 4s }", system=WITH_BROKER)

@@ -62,7 +62,7 @@ class CardsTest(ProgramTest):
         [(waiting,)] = self.sql("run.orrery", "SELECT count(*) FROM operations WHERE began <= 8e9 AND ended IS NULL")
         self.assertIn(f"{waiting}+ unanswered", scene["source-1"])
         self.assertNotRegex(scene["reader-1"], r"lag \d\d")
-        self.assertRegex(self.picture(8000), "kafka-2 is down, and requests wait for an answer. waiter is paused.")
+        self.assertRegex(self.picture(8000), "kafka-2 is down, waiter is paused, and requests wait for an answer.")
 
     def test_one_breaker_does_not_stand_for_its_group(self) -> None:
         system = client("web", "api", "breaker: {}").replace("client,", "client, count: 2,")

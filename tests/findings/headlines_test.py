@@ -134,7 +134,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
                     calls: { cache: { timeout: 1s } } },
             cache: { kind: shared-cache, on_write: keep, ttl: 20s, calls: { db: { timeout: 1s } } },
             db: { kind: service, data: key-value } } }""")
-        sampled, exact = (float(re.search(r"([\d.]+)% of reads by user were stale",
+        sampled, exact = (float(re.search(r"([\d.]+)% of reads of written keys",
                                           self.orrery("run", file, *options).stdout)[1])
                           for options in ([], ["--metrics"]))
         self.assertAlmostEqual(sampled, exact, delta=exact / 4)

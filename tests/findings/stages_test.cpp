@@ -94,8 +94,8 @@ TEST_CASE("bursts: chance makes none, and an outage is found beside any normal l
   const auto cases = cases_where(5000, [&](auto n) { return random() % 100 < percent || (n >= 2000 && n < 3000); });
   const auto bursts = find_bursts(cases, percent / 100.0);
   REQUIRE(bursts.size() == 1);
-  CHECK(std::abs(bursts[0].front().first - 2000) < 100);
-  CHECK(std::abs(bursts[0].back().first - 3000) < 100);
+  CHECK(std::abs(bursts[0].front().first - 2000) * percent < 300);
+  CHECK(std::abs(bursts[0].back().first - 3000) * percent < 300);
 }
 
 TEST_CASE("episodes: healthy requests divide them, and only the last can reach the end") {
@@ -146,17 +146,18 @@ TEST_CASE("attribution: a fault that is disconnected, later or long over is no s
 TEST_CASE("lags: neither a steady lag nor that of the start-up is an incident") {
   TwoTiers tiers;
   tiers.strike("pause", kDb, 5000, 7000);
-  const double usual = GENERATE(1e7, 2e9);
+  const double usual = GENERATE(1e7, 1.2e9);
   Series lag{find_metric("lag_time"), tiers.system.find("api"), 90 * usual, true, 100_ms, {}, 5000};
   for (std::int64_t step = 1; step <= 100; ++step)
     lag.samples.push_back({ms(100 * step), step < 5 ? 90 * usual : usual});
   std::vector<Incident> incidents;
   add_metric_incidents(lag, tiers.run, incidents);
   CHECK(incidents.empty());
-  lag.samples[60].value = 50 * usual;
+  for (std::size_t step = 50; step < 100; ++step)
+    lag.samples[step].value = usual + 1e8 * static_cast<double>(step - 49);
   add_metric_incidents(lag, tiers.run, incidents);
   REQUIRE(incidents.size() == 1);
-  CHECK(incidents[0].finding.amount == 50 * usual);
+  CHECK(incidents[0].finding.amount == usual + 5e9);
   CHECK(incidents[0].finding.faults == std::vector<std::string>{"pause"});
 }
 
@@ -181,7 +182,7 @@ TEST_CASE("circumstances: a clue counts only if it was rare before the fault") {
     tiers.clues.add({clue_named(service::kErrorAnswered), kDb, kApi, ms(time)});
   Incident backlog{{.kind = Harm::backlog}, tiers.system.find("api")};
   backlog.attribute_to(tiers.strike("outage", kDb, 5000, 10'000));
-  add_circumstances(backlog, tiers.run);
+  add_circumstances(backlog, {}, tiers.run);
   CHECK(backlog.circumstances.size() == (first_error == 0 ? 0U : 1U));
 }
 

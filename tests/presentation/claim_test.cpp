@@ -285,7 +285,7 @@ TEST_CASE("claim: the headline has the cause, its effect and the reaction") {
                                             {Rank::fault, "user is slow", "user", false, Fact::fault},
                                             {Rank::fault, "shop is down", "shop", false, Fact::fault},
                                             {Rank::failing, "most requests fail", "user"}}}) ==
-        "shop is down, and most requests fail. The breaker is open.");
+        "shop is down, user is slow, and most requests fail. The breaker is open.");
   CHECK(headline_of(reader, {.conditions = {{Rank::fault, "shop-1 is down"}, {Rank::transition, "shop-1 is down"}}}) ==
         "shop-1 is down.");
 }

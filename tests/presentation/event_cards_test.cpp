@@ -89,7 +89,7 @@ TEST_CASE("event cards: a missed change is shown as missed from then on") {
   const std::int64_t lost = run.ledger("page", "data_lost");
   CHECK(run.losses(run.at(1900)).empty());
   CHECK(run.reader.at(run.at(1900)).settings.at("orders").at(0).text == "commits first and publishes later");
-  CHECK(run.losses(run.end()) == fmt::format("{} writes lost by page", lost));
+  CHECK(run.losses(run.end()) == fmt::format("page lost {} writes", lost));
   CHECK_THAT(picture::diagrams_of(run.file).at(0).source->at(run.end()).summary,
              Catch::Contains(fmt::format(" {} missed", lost)) && !Catch::Contains("caught up"));
 }

@@ -35,7 +35,7 @@ HandMadeRun with_clients() {
 TEST_CASE("a stall is over only when the operations that it held have ended") {
   HandMadeRun run = with_clients();
   operate(run, 0_s, 2_s, 0);
-  run.at(2_s).add(RecordKind::fault_began, 0, "nap", static_cast<std::int64_t>(name_id("pause")));
+  run.at(2_s).add(RecordKind::fault_began, index(kNoNode), "nap", static_cast<std::int64_t>(name_id("pause")));
   run.at(2_s).add(RecordKind::invoked, 1, "get", 201);
   run.at(2100_ms).add(RecordKind::invoked, 2, "get", 202);
   run.at(4_s).add(RecordKind::ok, 2, "get", 202);
@@ -53,8 +53,8 @@ TEST_CASE("that most operations of a group fail is told once that lasts, and so 
   operate(run, 9_s, 10_s, 1);
   CHECK(narrated(run) ==
         "    2.300 s  client    has had no success since 2.000 s: 15 operations failed\n"
-        "    4.521 s  client    sees a high error rate: 34 of 47 operations failed in the last second\n"
-        "    6.981 s  client    has recovered: the outage ended at 5.981 s\n"
+        "    4.501 s  client    sees a high error rate: 33 of 46 operations failed in the last second\n"
+        "    6.981 s  client    has recovered: the failures ended at 5.981 s\n"
         "    9.300 s  client    has had no success since 9.000 s: 15 operations failed\n"
         "   10.000 s  the run ends\n");
 }
@@ -65,7 +65,7 @@ TEST_CASE("answers among many failures do not make a group served, and few failu
   operate(run, 2_s, 5_s, 2);
   operate(run, 5_s, 10_s, 10);
   CHECK_THAT(narrated(run), Catch::Contains("3.421 s  client    sees a high error rate") &&
-                                Catch::Contains("has recovered: the outage ended at 4.981 s"));
+                                Catch::Contains("has recovered: the failures ended at 4.981 s"));
 }
 
 TEST_CASE("a failure or two of a group that hardly asks are no outage") {

@@ -286,7 +286,7 @@ std::vector<Clue> sharding_clues() {
        "{nodes} declared the cluster down, and rejected requests for every slot"},
       {kKeyHot, Clue::origin, kRequests, "{node} had a hot key"},
       {kLargeKeyMoves, Clue::origin, kRequests, "{node} blocked while it migrated a key of {a} MB"},
-      {sharding::kWaiting.name, Clue::queue, kStalls, "up to {a} requests waited at {nodes}"},
+      {sharding::kWaiting.name, Clue::queue, kStalls, "up to {a} requests waited at {one}[ until calls {b||timed out}]"},
       {sharding::kBatchSent, Clue::origin, kRequests, "{nodes} was busy copying data to another shard"},
       {sharding::kPaused, Clue::reaction, kDelays, "{group} paused key ranges to migrate them"},
       {sharding::kPromoted, Clue::recovery, kStalls | kLoss,

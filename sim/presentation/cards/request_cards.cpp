@@ -236,6 +236,20 @@ bool is_affected(const CardInput& input, const std::string& client, Harm harm) {
   });
 }
 
+// Whether a configured error rate is all that fails the requests of the client, or of all clients, at present.
+bool has_only_background(const CardInput& input, std::string_view client = {}) {
+  bool has_background = false;
+  for (const RunFinding& one : input.findings) {
+    if (one.kind != Harm::failed_requests || !one.counts_requests() || (!client.empty() && one.subject != client))
+      continue;
+    if (one.basis == RunFinding::Basis::background)
+      has_background = true;
+    else if (one.episode_at(input.frame.time, activity_window(input.file.info().end)) != nullptr)
+      return false;
+  }
+  return has_background && !input.has_own_claim;
+}
+
 // A folded group would hide that some of its queues are long while other nodes are idle.
 void show_queues(const CardInput& input, const CardGroup& group, Content& content) {
   constexpr std::size_t kColumnsMax = 48;
@@ -391,6 +405,7 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
       show_waiting(input, all_waiting, card);
     }
     if (group.nodes.size() > 1) show_outcomes(input, group.name, all, all_waiting, is_late, content.groups[group.name]);
+    if (!is_late && has_only_background(input, group.name)) sentence.clear();
     if (all.endings.total() == all.endings.failed() && all.endings.total() < 2 &&
         all_waiting > 1 + 10 * all.endings.total())
       sentence = fmt::format("Requests{} wait for an answer", whose);
@@ -421,10 +436,12 @@ void add_steady_state(const CardInput& input, Content& content) {
   std::string text;
   if (all.endings.total() > 0 && !is_troubled) {
     const double degraded = all.endings.share(all.endings.of(Ending::fallback));
-    text = all.endings.failing() > kNotableFailures          ? "Some recent requests failed"
-           : is_late                                         ? "Some requests take much longer than usual"
+    const bool is_background = all.endings.failed() > 0 && has_only_background(input);
+    text = all.endings.failing() > kNotableFailures && !is_background ? "Some recent requests failed"
+           : is_late                                                  ? "Some requests take much longer than usual"
            : all.requests > 3 * all.endings.total() / 2 + 20 ? "Requests are sent faster than they are answered"
            : degraded > kNotableFailures                     ? phrase::amount(degraded) + " requests get a fallback"
+           : is_background                                   ? "Only background errors fail requests"
            : all.endings.failed() > 0                        ? "Nearly all requests succeed"
            : has_any_failed(input)                           ? "Requests succeed now"
                                                              : "Requests succeed";

@@ -51,8 +51,8 @@ class FindingCards final : public Contributor {
       else if (finding.kind == Harm::failed_requests && !finding.counts_requests() &&
                lasts_until_later(finding, frame.time))
         add_trouble(finding, content);
-      else if (episode != nullptr)
-        finding.resolution > Duration() ? add_trouble(finding, content) : name_change(finding, *episode, content);
+      else if (episode != nullptr && (finding.counts_requests() || finding.resolution > Duration()))
+        finding.counts_requests() ? sharpen_failure(finding, content) : add_trouble(finding, content);
     }
     // Only an author knows that a pattern's work is what spared the clients.
     if (!has_own_claim(input_.scenario))
@@ -77,13 +77,18 @@ class FindingCards final : public Contributor {
            later->faults == (later - 1)->faults;
   }
 
-  // A change of a setting is never in force as a fault is, so no other condition names it.
-  void name_change(const RunFinding& finding, const Episode& episode, Content& content) const {
-    for (const Fault& fault : input_.scenario.faults)
-      for (Condition& one : content.conditions)
-        if (!fault.set.empty() && episode.faults == std::vector{fault.id} && one.rank == Rank::failing &&
-            one.group == finding.subject && !std::exchange(one.is_dated, true))
-          one.text = fmt::format("After {}, {}", episode.occasion, phrase::uncapitalised(one.text));
+  // Adds what only the finding knows. A change of a setting is never in force as a fault is, so nothing else names it.
+  void sharpen_failure(const RunFinding& finding, Content& content) const {
+    const bool follows_change = std::ranges::any_of(input_.scenario.faults, [&](const Fault& fault) {
+      return !fault.set.empty() && finding.faults == std::vector{fault.id};
+    });
+    for (Condition& one : content.conditions) {
+      if (one.rank != Rank::failing || one.group != finding.subject || one.is_dated) continue;
+      if (finding.spares_reads && !finding.faults.empty())
+        one.text = fmt::format("Writes from {} fail, but reads succeed", finding.subject);
+      if (follows_change) one.text = fmt::format("After {}, {}", finding.occasion, phrase::uncapitalised(one.text));
+      one.is_dated = follows_change;
+    }
   }
 
   // What the pattern says of the group becomes the first thing to say.

@@ -174,9 +174,9 @@ SentencePlan sentence_plan(const Scenario* scenario, bool is_rival) {
   // works.
   if (scenario != nullptr && has_own_claim(*scenario))
     return {{loss, verdict, failure, reaction, strain, state, averted, routine, choice, requests, narration},
-            {reaction, choice, strain, averted, state, fault, routine, requests, narration}};
+            {reaction, choice, strain, averted, state, routine, requests, narration}};
   return {{loss, failure, requests, reaction, strain, state, routine, narration},
-          {choice, fault, strain, reaction, failure, state, routine, narration}};
+          {choice, strain, reaction, failure, state, narration}};
 }
 
 // The conditions that have not been said yet, the most relevant first.
@@ -227,6 +227,15 @@ std::string compose(const ContentReader& reader, const Content& content, bool is
   const Condition effect = candidates.take(plan.effect, true);
   const Condition cause = is_rival ? Condition() : candidates.take({Topic::fault, Topic::past_fault}, true);
   std::vector<std::string> sentences = cause_and_effect(cause, effect);
+  // Naming only one of two faults would blame it.
+  if (const Condition second = is_rival ? Condition() : candidates.take({Topic::fault}, true); !second.text.empty()) {
+    Condition both = cause;
+    both.text += ", " + phrase::uncapitalised(second.text);
+    if (std::vector<std::string> joined = cause_and_effect(both, effect); joined.size() == 1)
+      sentences = std::move(joined);
+    else
+      sentences.push_back(second.text);
+  }
   // A setting explains a loss better than any reaction does.
   if (effect.rank == Condition::Rank::loss) sentences.push_back(candidates.take({Topic::choice}, false).text);
   sentences.push_back(candidates.take(plan.mechanism, false).text);

@@ -141,7 +141,7 @@ class TrailingSampler final : public Sink {
 
   // Long enough for a steady figure, and short enough to follow a fault.
   Duration suitable_window() const {
-    const double wanted = query_.statistic.starts_with("p99") ? 500 : 40;
+    const double wanted = query_.statistic.starts_with("p99") && !claim_.is_found ? 500 : 40;
     const double requests = std::max(1.0, own_requests_ > 0 ? own_requests_ : other_requests_);
     const Duration window =
         round_share(claim_.end, std::clamp(wanted / requests, 1.0 / 60, std::clamp(1 / requests, 1.0 / 12, 0.25)));

@@ -98,9 +98,16 @@ bool divides(const Wall& wall, const SceneGroup& group) {
 }
 
 // The heading names both sides, in the colours of their grounds.
-void draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, const Wall& wall) {
+void draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, const Wall& wall, const Content& content) {
   const std::size_t count = group.nodes.size(), inside = members_on(smaller_side(wall), group);
+  const auto running_on = [&](bool is_from) -> std::size_t {
+    return std::ranges::count_if(is_from ? wall.from : wall.to, [&](NodeId node) {
+      return group.has(node) && content.nodes[index(node)].state.fact != Fact::down;
+    });
+  };
   const auto heading = [&](std::size_t side, bool is_from) {
+    if (2 * side > count && 2 * running_on(is_from) <= count)
+      return fmt::format("Only {} of {} up", running_on(is_from), count);
     return fmt::format("{}: {} of {}{}",
                        2 * side > count   ? "Majority"
                        : 2 * side < count ? "Minority"
@@ -109,7 +116,7 @@ void draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, con
   };
   const bool is_from_inside = &smaller_side(wall) == &wall.from;
   const std::string outer = heading(count - inside, !is_from_inside);
-  draw_ground(sheet, block.area, group, {outer, 2 * inside < count ? Ink::good : Ink::quiet});
+  draw_ground(sheet, block.area, group, {outer, 2 * running_on(!is_from_inside) > count ? Ink::good : Ink::quiet});
   const double x = block.area.x + text_width(outer, kStrong) + 28;
   const std::string inner = clauses_within(heading(inside, is_from_inside), block.area.right() - 8 - x, kStrong);
   const Rect line{x, block.area.y + 5, text_width(inner, kStrong), kLineHeight};
@@ -173,7 +180,7 @@ void draw_grounds(const Drawing& drawing) {
     if (block.places.size() < 2) continue;
     const auto wall = std::ranges::find_if(walls, [&](const Wall& one) { return divides(one, group); });
     if (wall != walls.end() && group.are_peers && group.set_size == 0 && block.has_heading)
-      draw_divided(drawing.sheet, block, group, *wall);
+      draw_divided(drawing.sheet, block, group, *wall, drawing.content);
     else
       draw_ground(drawing.sheet, block.area, group,
                   {!block.has_heading   ? ""

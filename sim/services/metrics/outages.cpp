@@ -165,7 +165,7 @@ std::optional<std::string> Outages::recovery_text(const Group& group, Instant no
   if (!outage.last_failure) return fmt::format("recovers after {} of long waits", clock_.between(outage.begin, now));
   if (group.failing_since || outage.later.answered < kEndsMin || now - *outage.last_failure < kRecentSpan)
     return std::nullopt;
-  return fmt::format("has recovered: the outage ended at {}", clock_.text(*outage.last_failure));
+  return fmt::format("has recovered: the failures ended at {}", clock_.text(*outage.last_failure));
 }
 
 }  // namespace orrery

@@ -15,7 +15,7 @@ constexpr Metric kOfStaleness[] = {
              "timestamp",
      .caption = {"of reads of written keys[ by ] are stale", Aggregation::trailing, Better::zero},
      .harm = Harm::stale_reads,
-     .finding = "{amount} of reads by {group} were stale"},
+     .finding = "{amount} of reads of written keys by {group} were stale"},
     {.name = "own_writes_missed",
      .unit = MetricUnit::percent,
      .help = "Percentage of reads that missed the same client's earlier write (read-your-writes violations). Only "

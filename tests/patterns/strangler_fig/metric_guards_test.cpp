@@ -44,9 +44,8 @@ TEST_CASE("a metric guard names a metric that its nodes have, and a bound in its
 
 TEST_CASE("the worst of a check and its metric guards decides") {
   using namespace strangler;
-  using strangler::Reason;
   using State = MetricGuards::State;
-  using strangler::Judgement, strangler::Verdict;
+  using strangler::Judgement, strangler::Reason, strangler::Verdict;
   Guards guards;
   const Judgement good{Verdict::good}, bad{Verdict::bad, Reason::errors};
   CHECK(with_metrics(good, {State::held}, guards) == good);
