@@ -579,23 +579,34 @@
   see: [remove-endpoint, stop]
 - term: finding
   definition: >-
-    A sentence at the end of a run that says what went wrong, when, and after which fault. A finding does not change the
-    verdict; only expectations and invariants do.
-  see: [harm, episode, cause, verdict]
+    A report of one incident at the end of a run. It says what went wrong, after which fault, and how. A finding does
+    not change the verdict; only expectations and invariants do.
+  see: [incident, harm, episode, cause, verdict]
+- term: incident
+  definition: >-
+    The cases of one harm that are attributed to the same cause, such as the requests that failed at a crashed node.
+    Each incident has a finding of its own.
+  see: [finding, episode, background errors]
+- term: background errors
+  definition: >-
+    Failures that come from a configured error rate and need no fault. A run reports them apart from the harm of faults.
+  see: [incident, service.error_rate]
 - term: harm
   definition: >-
     A bad outcome that a finding counts, such as failed requests, lost writes, stale reads or a growing backlog.
   see: [finding]
 - term: episode
-  definition: A period in which a harm occurs without a pause. A finding can have several.
-  see: [finding]
+  definition: A period in which the cases of a harm follow each other closely. An incident can have several.
+  see: [incident, finding]
 - term: cause
   definition: >-
-    A fault or setting without which a harm disappears or shrinks. A run names only the faults that preceded the harm.
-    `orrery explain` finds causes by running the scenario again without each of them.
+    A fault or setting without which a harm disappears or shrinks. A run names the faults that the harmed requests met,
+    or else those that preceded the harm. `orrery explain` tests them by running the scenario again without each.
   see: [finding]
 - term: headline
-  definition: The sentence above the scene, which states the condition of the system at the moment shown.
+  definition: >-
+    The sentence above the scene, which states the condition of the system at the moment shown. The first sentence of a
+    finding is also called its headline.
   see: [finding]
 - term: verdict
   definition: >-
@@ -634,8 +645,8 @@
   see: [term:warm-up]
 - term: overdue request
   definition: >-
-    A request that has waited many times longer than is usual for its operation. It may still succeed, but its user
-    notices the delay.
+    A request that has waited many times longer than is usual for its operation. The limit is relative, so a fast
+    system has a short one. The request may still succeed.
   synonyms: [overdue]
   see: [unanswered request, metric:latency]
 - term: unanswered request
@@ -645,7 +656,9 @@
   synonyms: [unanswered]
   see: [overdue request, undecided]
 - term: stalled
-  definition: A client is stalled while it waits for responses and gets none. It recovers when responses arrive again.
+  definition: >-
+    A client is stalled while it waits for responses and gets none. It recovers when its long waits and its unusual
+    failures have ended.
   related: [recovers]
   see: [overdue request]
 - term: declined request
