@@ -9,7 +9,7 @@ story: >
   uses event sourcing and is replicated by Raft under an elected leader. A relay publishes the shards' events to a Kafka
   topic (news), and a read model (page) shows them to the customers who query their orders (viewer).
 result: >
-  {success_rate of browser} of the orders were confirmed, and the read model showed {changes_shown of page} orders.
+  {success_rate of browser} of the orders were confirmed, and the read model showed {changes_shown of page}.
   Every confirmed order was published, and was stored and shown exactly once.
 run_for: 30s
 network: { preset: lan, stream: { retransmit_limit: 1s } }

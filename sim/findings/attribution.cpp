@@ -21,7 +21,7 @@ bool slows(const Strike& strike, const Evidence& call) {
 }
 
 // A breaker's refusal stands for the failure that opened it.
-const Evidence& root_of(const Evidence& evidence) {
+Evidence root_of(const Evidence& evidence) {
   return evidence.trigger && evidence.queue.clue == nullptr ? *evidence.trigger : evidence;
 }
 
@@ -174,7 +174,7 @@ void Attribution::follow_burst(std::span<const Case> burst, std::span<Blame> bla
   const bool may_be_late = harm == Harm::failed_requests && count_of(burst) >= kFewCases;
   std::map<NodeId, Site> sites;
   for (std::size_t i = 0; i < burst.size(); ++i) {
-    const Evidence& evidence = root_of(burst[i].evidence);
+    const Evidence evidence = root_of(burst[i].evidence);
     Blame& blame = blames[i];
     Site& site = sites[evidence.is_refusal() ? evidence.node : evidence.peer];
     Onset onset = onset_of(evidence);

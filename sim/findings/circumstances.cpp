@@ -197,7 +197,9 @@ class CircumstanceSearch {
           !is_in_area(track))
         continue;
       for (const Sighting& one : track.during(std::max(begin_, from), to))
-        if ((one.clue->event != kNodeBack || strike_->hits(one.node)) && (best == nullptr || one.clue < best->clue))
+        if ((one.clue->event != kNodeBack ||
+             (strike_->verb->impact == FaultImpact::stops && strike_->hits(one.node))) &&
+            (best == nullptr || one.clue < best->clue))
           best = &one;
     }
     if (best != nullptr) incident_.circumstances.push_back(*best);
@@ -221,6 +223,8 @@ void add_circumstances(Incident& incident, std::span<const Incident> all, const 
   // Clues from separate faults would read as one story.
   if (finding.faults.size() > kFaultsNamed || finding.is_declined || finding.basis == RunFinding::Basis::background)
     return;
+  // The ledger's example names the step that went wrong. Calls that failed meanwhile need not have been that step.
+  if (finding.kind == Harm::wrong_data && finding.source == RunFinding::Source::ledger) return;
   // The lag of a view on the path explains stale reads.
   for (const Incident& lag : finding.kind == Harm::stale_reads ? all : all.first(0))
     if (lag.finding.kind == Harm::backlog && lag.finding.resolution > Duration() &&

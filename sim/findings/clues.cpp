@@ -66,12 +66,12 @@ std::vector<Clue> service_clues() {
        "calls from {group} to {target}[ with {level}] timed out[ after {duration}]"},
       {kCallReset, failure, kBacklog | kLoss | kRepeats, "connections from {group} to {target} failed"},
 
-      {calls::kBudgetRefused, reaction, kFailures, "{group} reached its limit on retries"},
+      {calls::kBudgetRefused, reaction, kFailures, "{group} had no retry budget left"},
       {calls::kFellBack, reaction, kSurvival, "{group} used its fallback"},
       {calls::kHostEjected, reaction, kSurvival, "{group} stopped calling {peer} at {time}"},
       {calls::kHedged, reaction, kSurvival, "{group} hedged its calls to {target}"},
       {client::kRetried, reaction, kDelays | of(Harm::repeated_data) | kSurvival,
-       "{group} retried its calls[ to {target}]"},
+       "{group} retried calls[ to {target}]"},
       {database::kPromoted, recovery, kStalls | kLoss,
        "{node} became primary at {time}[ {b|by failover} ({=failover.after})]"},
       {kNodeBack, recovery, kStalls | kStale, "{node} came back at {time}"}};

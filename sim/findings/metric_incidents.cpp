@@ -154,10 +154,12 @@ bool is_routine(const Series& series, Polled calm) {
 // A fault is named only if the harm is mostly more than its level before that fault.
 void date_whole(Incident& incident, const Series& series, Polled calm, const RunFacts& run) {
   for (const Polled stretch : stretches_above(series.samples, 0)) add_episode(incident, stretch, series, run.end);
-  const std::vector<Polled> bursts = stretches_above(series.samples, peak_of(calm));
+  const double normal = sum_of(calm) / static_cast<double>(std::max<std::size_t>(1, calm.size()));
+  if (sum_of(series.samples) < kBurstFactor * normal * static_cast<double>(series.samples.size())) return;
+  const std::vector<Polled> bursts = stretches_above(series.samples, normal * kBurstFactor);
   if (bursts.empty()) return;
   const Polled main = sum_of(calm) > 0 ? std::ranges::max(bursts, {}, sum_of) : bursts.front();
-  if (sum_of(calm) > 0 && sum_of(main) < sum_of(series.samples) / 2) return;
+
   incident.attribute_to(run.attribution.suspect(
       {.place = series.group, .time = main[0].time - series.step, .latest = main[0].time, .may_be_late = true}));
 }

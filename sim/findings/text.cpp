@@ -151,7 +151,7 @@ std::string label_text(const RunFinding& finding) {
 }
 
 std::string harm_text(const RunFinding& finding) {
-  const std::string brief = brief_harm_text(finding);
+  std::string brief = brief_harm_text(finding);
   if (finding.source == Source::survival) return "no request failed because of " + finding.occasion;
   if (finding.source == Source::invariant) return fmt::format("{} ({})", brief, finding.evidence);
   if (finding.source == Source::expectation)

@@ -222,7 +222,8 @@ std::string findings_block(std::span<const RunResult> results, bool lists_all, c
       const bool is_news = is_absorbed(finding) && results.size() == 1 && finding.basis != RunFinding::Basis::background;
       if (finding.kind == Harm::missed_expectation || !(lists_all || is_notable(finding) || is_news)) continue;
       const bool is_explained = std::ranges::any_of(std::span(result.findings).first(place), [&](const RunFinding& one) {
-        return !one.mechanism.empty() && one.mechanism == finding.mechanism && one.faults == finding.faults;
+        return !one.mechanism.empty() && one.mechanism == finding.mechanism && one.faults == finding.faults &&
+               one.kind == finding.kind;
       });
       const auto sentences = finding_sentences(finding, !is_explained, lists_all || place == 0);
       auto row = std::ranges::find(rows, sentences, &Row::sentences);

@@ -51,7 +51,8 @@ class Mechanisms(ProgramTest):
 
     def test_retries_are_a_storm_only_if_the_overload_outlasts_the_fault(self):
         retry = "api.calls.db.retry={ max_attempts: 4 }"
-        self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db, factor: 5 }", retry), "queued at one node of db.*outlasted")
+        self.assertRegex(self.mechanism("{ during: 2s..4s, slow: db, factor: 5 }", retry),
+                         "queued at one node of db.*outlasted")
         self.assertRegex(self.mechanism("{ during: 2s..19s, slow: db, factor: 5 }", retry), "added to the load$")
 
     def test_retries_load_only_the_group_that_they_call(self):
@@ -132,7 +133,7 @@ class Mechanisms(ProgramTest):
     def test_how_a_fault_was_survived(self):
         retried = self.findings("{ at: 2s, outage: db-1, for: 2s }", "db.service_time=1ms",
                                 "api.calls.db.retry={ max_attempts: 5, backoff: 0ms..0ms }")[-1]
-        self.assertEqual(retried["mechanism"], ["api retried its calls to db"])
+        self.assertEqual(retried["mechanism"], ["api retried calls to db"])
 
     def test_a_failure_that_a_handler_ignores(self):
         ignored = self.findings(CRASH, "api.handles={ other: { steps: [{ call: db, on_failure: ignore }] } }")

@@ -1,6 +1,7 @@
 // The sentences of findings.
 #include "findings/text.h"
 
+#include <fmt/format.h>
 #include <catch2/catch.hpp>
 
 #include "patterns/registry.h"

@@ -381,7 +381,7 @@ ExitCode run(const RunOptions& asked) {
   if (request.detail == RunDetail::findings && std::ranges::any_of(results, [](const RunResult& one) {
         return one.planned_end.since_start() > kWriteHistoryMax && one.data.acknowledged > 0;
       }))
-    print(fmt::format("Sampled      stale reads and lags beyond {} operations; --metrics measures them all\n",
+    print(fmt::format("Sampled      after {} operations, stale reads are estimated, and lags need --metrics\n",
                       short_figure(MetricUnit::count, kOperationsRemembered)));
   for (const RunResult& result : results)
     if (!result.run_file_error.empty()) complain(result.run_file_error, "run");
