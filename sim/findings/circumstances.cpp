@@ -120,10 +120,16 @@ class CircumstanceSearch {
            static_cast<double>(events_in(track.during(begin_, end_))) >= kReasonShare * finding_.amount;
   }
 
+  // Calls that failed only after data was damaged did not damage it.
+  bool can_precede(const ClueLog::Track& track) const {
+    return !is_of_data(finding_.kind) || finding_.episodes.empty() ||
+           !track.during(begin_, finding_.episodes[0].begin).empty();
+  }
+
   bool add_first_of(Clue::Stage stage) {
     return add_first([&](const ClueLog::Track& track) {
       return track.clue->stage == stage && (track.clue->explains & harms::of(finding_.kind)) != 0 &&
-             is_in_area(track) && (stage == Clue::origin || is_frequent(track));
+             is_in_area(track) && (stage == Clue::origin || (is_frequent(track) && can_precede(track)));
     });
   }
 

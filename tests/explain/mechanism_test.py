@@ -184,6 +184,11 @@ faults: [{ at: 5s, kill: relay, for: 3s }]
         self.assertIn("backoff held messages back until 8.2 s",
                       self.mechanism("{ during: 2s..5500ms, partition: api <-> db }", "db.workers=999"))
 
+    def test_timeouts_after_a_loss_do_not_explain_it(self):
+        loss = self.findings("{ at: 5s, crash: db }", "db={ kind: quorum-store, count: 3, like: cassandra }",
+                             "user.mix={ put: 100% }")[0]
+        self.assertEqual((loss["kind"], loss["mechanism"]), ("lost_data", []))
+
     def test_a_lost_majority(self):
         self.assertIn("db had no majority of its 3 nodes", self.mechanism(
             "{ at: 3s, crash: db, for: 4s }", "db={ kind: raft, count: 3 }", "user.mix={ put: 100% }",
