@@ -259,7 +259,7 @@ test("Explain agrees with orrery explain, can be cancelled, and compares a remed
 
 test("neither the verdict nor Find a failure reassures without a check", async t => {
   const user = await visit(t, linkTo(SERVICE.split("expect:")[0].replace("50/s", "5/s")));
-  await user.sees("#verdict.quiet", /^○ Nothing was expected/);
+  await user.sees("#verdict.quiet", /^○ No expectations set/);
   await user.press("Find a failure");
   await user.sees("#batch", /No invariant was checked[^]*has no invariants/);
   await user.press("Close");
