@@ -69,6 +69,7 @@ struct Expectation {
   std::string hint = {};  // shown after the figure unless the expectation holds
   std::optional<Place> unchecked_link = {};  // where `of` names a link of a platform file, which only a run can check
   Duration warm_up = {};                     // the scenario's, if this figure excludes it
+  std::optional<bool> goal = {};             // if the file says it; see run/goals.h
 };
 
 // What came of a run in a sentence with figures: texts[0] figures[0] texts[1] ... texts[n].

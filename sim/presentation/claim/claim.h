@@ -53,7 +53,7 @@ struct Claim {
 
   std::vector<RunFinding> findings = {};
   bool is_found = false;    // the findings have chosen it, because the scenario names none
-  bool has_failed = false;  // the run's verdict
+  bool has_failed = false;  // it has missed a goal
 
   // The value as it is shown. Overdue requests count against a share of successes.
   std::optional<double> shown(std::size_t position) const;

@@ -1,0 +1,48 @@
+// What a run did to all its clients and stores. Whatever calls one run better than another compares these.
+#pragma once
+
+#include <array>
+#include <compare>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "run/result.h"
+#include "scenario/scenario.h"
+
+namespace orrery {
+
+// The parts of an outcome, in the order in which they are compared. Less is better for each.
+enum class Cost : std::uint8_t {
+  damaged,   // cases of lost, wrong or repeated data, and violations of invariants
+  failed,    // requests that failed or got no answer
+  late,      // requests that were answered far later than usual
+  behind,    // groups that fell behind with their work
+  degraded,  // fallbacks and stale reads
+  capacity,  // the workers of all instances; an instance without a pool counts as one
+};
+inline constexpr std::array kCosts{Cost::damaged, Cost::failed,   Cost::late,
+                                   Cost::behind,  Cost::degraded, Cost::capacity};
+
+struct RunOutcome {
+  std::array<double, kCosts.size()> amounts = {};
+  double requests = 0;  // of all clients
+
+  double& operator[](Cost cost) { return amounts.at(static_cast<std::size_t>(cost)); }
+  double operator[](Cost cost) const { return amounts.at(static_cast<std::size_t>(cost)); }
+  // What is compared. Requests count as a share of all, so that runs can differ in load and length.
+  double level(Cost cost) const;
+};
+
+// The result must have findings (RunDetail::all).
+RunOutcome run_outcome(const Scenario& scenario, const RunResult& result);
+
+// The first cost in which they differ.
+std::optional<Cost> deciding_cost(const RunOutcome& one, const RunOutcome& other);
+// The lesser is the better one.
+std::weak_ordering compare_outcomes(const RunOutcome& one, const RunOutcome& other);
+
+std::string_view cost_label(Cost cost);            // "Failed requests"
+std::string cost_text(Cost cost, double amount);  // "716 requests failed", "no request failed"
+
+}  // namespace orrery
