@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "editing/runs_compared.h"
 #include "export/page/events.h"
 #include "export/page/pictures.h"
 #include "export/page/run_frame.h"
@@ -13,6 +12,7 @@
 #include "presentation/claim/framing.h"
 #include "presentation/claim/sampler.h"
 #include "presentation/scene/layout.h"
+#include "web/comparison.h"
 #include "web/open_run.h"
 
 // The page carries the layout from the Worker of one run to that of the next.
@@ -197,16 +197,7 @@ Json on_compare(const Json& request) {
     shown.compared_claims.front().name = "This run";
     add_claim(shown.compared_claims, shown.compared->file, request);
   }
-  const auto found = required(gui::compareRuns(request.at("trace"), shown.run.file.path(), [] { return true; }));
-  Json metrics = Json::array();
-  for (const gui::RunsCompared::Metric& one : found.metrics)
-    metrics.push_back({one.name, one.a, one.b, !one.isBetter ? "" : *one.isBetter ? "better" : "worse"});
-  const auto event = [](const std::string& text) { return text.empty() ? "it has ended" : text; };
-  const std::string summary =
-      found.areSame ? fmt::format("The two runs are identical in all {} events.", found.common)
-                    : fmt::format("The runs diverge at {}, after {} identical events.\nThis run: {}\nThe other: {}",
-                                  to_text(found.partsAt), found.common, event(found.b), event(found.a));
-  return {{"summary", summary}, {"metrics", std::move(metrics)}};
+  return comparison_json(request, shown.run.file.path());
 }
 
 }  // namespace orrery::web
