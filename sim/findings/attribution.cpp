@@ -13,12 +13,23 @@ namespace orrery::findings {
 
 namespace {
 
-bool slows(const Strike& strike, const Evidence& call) {
-  if (strike.verb->impact != FaultImpact::slows || call.is_refusal() || !strike.overlaps(call.from, call.to))
-    return false;
-  if (call.peer == kNoNode) return strike.verb->target == FaultTarget::link && strike.hits(call.node);
-  return strike.verb->target == FaultTarget::link ? strike.separates(call.node, call.peer) : strike.hits(call.peer);
+// The share of the time or the load that is due to a fault with this factor.
+double share_of_factor(double factor) { return 1 - 1 / factor; }
+
+// The share of the call's wait that a slowdown can account for. One of unknown strength is taken to account for half.
+double share_of_wait(const Strike& strike, const Evidence& call) {
+  if (strike.verb->impact != FaultImpact::slows || call.is_refusal()) return 0;
+  const bool is_on_link = strike.verb->target == FaultTarget::link;
+  const bool is_met = is_on_link && call.peer != kNoNode
+                          ? strike.holds(call.node, call.peer, call.from, call.to)
+                          : strike.overlaps(call.from, call.to) && strike.hits(is_on_link ? call.node : call.peer);
+  if (!is_met) return 0;
+  const auto wait = static_cast<double>((call.to - call.from).nanoseconds());
+  if (strike.delay) return *strike.delay >= wait ? 1 : *strike.delay / wait;
+  return strike.factor ? share_of_factor(*strike.factor) : 0.5;
 }
+
+bool slows(const Strike& strike, const Evidence& call) { return share_of_wait(strike, call) >= kReasonShare; }
 
 // A breaker's refusal stands for the failure that opened it.
 Evidence root_of(const Evidence& evidence) {
@@ -37,6 +48,7 @@ Attribution::Nearness Attribution::nearness(const Strike& strike, const Onset& o
   if (onset.place == nullptr) return Nearness::on_path;
   const Surroundings& near = around(*onset.place);
   if (!strike.hits_any(near.component)) return Nearness::apart;
+  if (strike.factor && share_of_factor(*strike.factor) < kReasonShare) return Nearness::faint;
   const GroupSet& path = onset.caller != nullptr ? near.dependencies : near.sources;
   const auto is_on_path = [&](NodeId node) {
     const GroupSpec* group = system_.group_of(node);
@@ -89,10 +101,10 @@ const Strike* Attribution::suspect(const Onset& onset) const {
 }
 
 std::vector<const Strike*> Attribution::suspects(const GroupSpec* place) const {
-  std::map<Nearness, std::vector<const Strike*>> by_nearness;
-  for (const Strike& strike : faults_.strikes()) by_nearness[nearness(strike, {place})].push_back(&strike);
-  by_nearness[Nearness::apart].clear();
-  return by_nearness.begin()->second;
+  std::vector<const Strike*> found;
+  for (const Strike& strike : faults_.strikes())
+    if (nearness(strike, {place}) == Nearness::on_path) found.push_back(&strike);
+  return found;
 }
 
 Onset Attribution::onset_of(const Evidence& evidence) const {
@@ -121,14 +133,17 @@ Blame Attribution::conclusive(const Evidence& evidence) const {
       evidence.clue->event == kCallReset ? evidence.to : evidence.from + (evidence.to - evidence.from) / 2;
   if (const Absence* absence = is_call ? faults_.absence(evidence.peer, evidence.from, decided) : nullptr)
     return met(absence->strike, absence->is_pause ? kCalledPaused : kCalledDown);
+  const Strike* cut = nullptr;
   for (const Strike& strike : faults_.strikes()) {
-    if (!strike.overlaps(evidence.from, decided)) continue;
-    if (strike.verb->impact == FaultImpact::cuts && is_call && strike.separates(evidence.node, evidence.peer))
-      return met(&strike, kCalledCutOff);
+    if (strike.verb->impact == FaultImpact::cuts && is_call &&
+        strike.holds(evidence.node, evidence.peer, evidence.from, decided) &&
+        (cut == nullptr || (cut->end <= evidence.from && cut->end < strike.end)))
+      cut = &strike;
     if (strike.verb->impact == FaultImpact::fails && evidence.clue->event == service::kErrorAnswered &&
-        strike.hits(evidence.node))
+        strike.overlaps(evidence.from, decided) && strike.hits(evidence.node))
       return met(&strike, evidence.clue->event);
   }
+  if (cut != nullptr) return met(cut, kCalledCutOff);
   // A caller that stops while it waits loses the answer.
   if (const Absence* own = faults_.absence(evidence.node, evidence.from, decided)) found.strike = own->strike;
   if (const Blame held = evidence.trigger ? conclusive(*evidence.trigger) : Blame(); held.is_met) {
@@ -149,16 +164,51 @@ void Attribution::note_slowdowns(std::span<const Case> cases) {
       felt_.insert(&strike);
 }
 
+// A surge that has brought most of a queue, unless the queue needed a later fault to begin; nullptr if there is none.
+const Strike* Attribution::surge_behind(const Site& site, const Evidence& evidence, Onset onset) const {
+  const Queue& queue = evidence.queue;
+  onset.latest = queue.since;
+  for (const Strike& surge : faults_.strikes()) {
+    if (surge.verb->impact != FaultImpact::loads || nearness(surge, onset) != Nearness::on_path) continue;
+    const Duration overlap = std::min(surge.end, evidence.from) - std::max(surge.begin, queue.since);
+    const auto during = site.peaks.lower_bound(surge.begin);
+    const bool has_doubled = during == site.peaks.begin() || queue.length >= 2 * std::prev(during)->second;
+    if (has_doubled && (surge.factor.value_or(1) - 1) * overlap.seconds() > (evidence.from - queue.since).seconds() &&
+        (surge.begin > queue.since || suspect(onset) == &surge))
+      return &surge;
+  }
+  return nullptr;
+}
+
+// For a call that neither queued nor has conclusive evidence, at a site that has a fault.
+void Attribution::follow_call(Site& site, const Evidence& evidence, const Onset& onset) const {
+  const bool has_ended = site.strike->end < onset.time;
+  if (!has_ended && site.strike->verb->impact != FaultImpact::slows) return;
+  for (const Strike& other : faults_.strikes())
+    if (slows(other, evidence) && share_of_wait(other, evidence) > share_of_wait(*site.strike, evidence))
+      site.strike = &other;
+  if (!has_ended || slows(*site.strike, evidence)) return;
+  // The site is back at its earlier harm, or it had recovered before the next fault.
+  if (evidence.clue == site.chronic)
+    site.strike = nullptr;
+  else if (const Strike* next = suspect(onset); next != nullptr && next->begin > site.harmed)
+    site.strike = next;
+}
+
 // A later fault takes a queue over if that queue is new, or if it then grows far beyond its trend.
 void Attribution::follow_queue(Site& site, const Evidence& evidence, Onset onset) const {
   const Queue& queue = evidence.queue;
   if (site.queued_since != queue.since) {
-    site = {site.strike, site.unexplained, queue.since};
+    site = {site.strike, site.unexplained, site.chronic, site.harmed, queue.since};
     const Strike* next = site.strike != nullptr && site.strike->end < queue.since ? suspect(onset) : nullptr;
     if (next != nullptr && next->begin > site.strike->begin) site.strike = next;
   }
   if (!site.peaks.empty() && queue.length <= site.peaks.rbegin()->second) return;
   site.peaks[evidence.from] = queue.length;
+  if (const Strike* surge = site.is_overtaken ? nullptr : surge_behind(site, evidence, onset)) {
+    site.strike = surge;
+    site.is_overtaken = true;
+  }
   onset.time = onset.latest = evidence.from;
   const Strike* next = suspect(onset);
   if (next == nullptr || next->begin <= site.peaks.begin()->first) return;
@@ -176,6 +226,9 @@ void Attribution::follow_burst(std::span<const Case> burst, std::span<Blame> bla
   for (std::size_t i = 0; i < burst.size(); ++i) {
     const Evidence evidence = root_of(burst[i].evidence);
     Blame& blame = blames[i];
+    blame.is_in_burst = true;
+    // An error is answered at once, so it leaves nothing behind at its site.
+    if (blame.is_met && blame.strike->verb->impact == FaultImpact::fails) continue;
     Site& site = sites[evidence.is_refusal() ? evidence.node : evidence.peer];
     Onset onset = onset_of(evidence);
     onset.may_be_late = may_be_late;
@@ -188,13 +241,17 @@ void Attribution::follow_burst(std::span<const Case> burst, std::span<Blame> bla
       blame.is_met &= blame.strike == site.strike;
     } else if (blame.strike != nullptr) {
       site.strike = blame.strike;
-    } else if (site.strike == nullptr) {
-      if (site.unexplained < kFewCases) site.strike = suspect(onset);
-      site.unexplained += burst[i].count;
-    } else if (site.strike->end < onset.time && !is_queued) {
-      if (const Strike* next = suspect(onset); next != nullptr && slows(*next, evidence)) site.strike = next;
+    } else {
+      if (site.strike == nullptr) {
+        if (site.unexplained < kFewCases)
+          site.strike = suspect(onset);
+        else
+          site.chronic = evidence.clue;
+        site.unexplained += burst[i].count;
+      }
+      if (site.strike != nullptr && !is_queued) follow_call(site, evidence, onset);
     }
-    blame.is_in_burst = true;
+    site.harmed = std::max(site.harmed, evidence.from);
     blame.strike = site.strike;
   }
 }

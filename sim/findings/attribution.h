@@ -39,11 +39,11 @@ class Attribution {
   std::vector<Blame> blame(std::span<const Case> cases, std::span<const std::span<const Case>> bursts, Harm harm) const;
   // The fault that is nearest to the onset, first in the system and then in time; nullptr if none can be its cause.
   const Strike* suspect(const Onset& onset) const;
-  // For a harm without a date: all those that are equally near in the system.
+  // For a harm without a date: all those on its path.
   std::vector<const Strike*> suspects(const GroupSpec* place) const;
 
  private:
-  enum class Nearness : std::uint8_t { on_path, mild, unlikely, connected, apart };
+  enum class Nearness : std::uint8_t { on_path, mild, unlikely, connected, faint, apart };
   struct Surroundings {
     GroupSet dependencies, sources, component;
   };
@@ -51,7 +51,9 @@ class Attribution {
   // The harm at one node, or on the calls to it, within a burst.
   struct Site {
     const Strike* strike = nullptr;
-    std::int64_t unexplained = 0;  // the cases before any suspect
+    std::int64_t unexplained = 0;   // the cases before any suspect
+    const Clue* chronic = nullptr;  // what those cases met, if they were many
+    Instant harmed = {};            // when its latest case began
     // Of its present queue.
     Instant queued_since = {};
     std::map<Instant, std::int64_t> peaks = {};  // each length that was the highest so far
@@ -62,6 +64,8 @@ class Attribution {
   Nearness nearness(const Strike& strike, const Onset& onset) const;
   Onset onset_of(const Evidence& evidence) const;
   Blame conclusive(const Evidence& evidence) const;
+  const Strike* surge_behind(const Site& site, const Evidence& evidence, Onset onset) const;
+  void follow_call(Site& site, const Evidence& evidence, const Onset& onset) const;
   void follow_queue(Site& site, const Evidence& evidence, Onset onset) const;
   void follow_burst(std::span<const Case> burst, std::span<Blame> blames, Harm harm) const;
 

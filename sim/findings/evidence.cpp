@@ -74,6 +74,9 @@ Evidence longest_wait(std::span<const Step> steps, Instant end) {
   if (longest + 1 < steps.size() && !found.is_refusal())
     if (const Step& next = steps[longest + 1]; next.type == Step::Type::failure && next.node == found.node)
       return cause_of_failure(steps.first(longest + 2));
+  // While a retry queues, servers still work on the attempt before it. Those steps did not hold the request up.
+  for (std::size_t i = longest; i-- > 0 && !found.is_refusal() && found.queue.clue == nullptr;)
+    if (steps[i].is_retry && steps[i].queue.clue != nullptr) return evidence_of(steps[i], found.to);
   return found;
 }
 

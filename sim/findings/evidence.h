@@ -18,7 +18,8 @@ struct Queue {
 };
 
 struct Evidence;
-// The failure of an earlier request, which opened a breaker or held a worker. It has no trigger of its own.
+// The failure of an earlier request, which opened a breaker or held a worker. Only the former can have a trigger
+// itself.
 using Trigger = std::shared_ptr<const Evidence>;
 
 // Something that a node did for a request, at any depth of its calls.
@@ -36,6 +37,7 @@ struct Step {
   std::int64_t detail = 0;  // of a refusal, Record::b; of a failure, its timeout in nanoseconds
   Queue queue = {};         // that an attempt or a refusal found
   Trigger trigger = {};     // of that queue or refusal
+  bool is_retry = false;
 };
 
 // A refusal by `node`, or a call from `node` to `peer` that failed or took long.

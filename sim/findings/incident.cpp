@@ -13,24 +13,6 @@ void Incident::attribute_to(const Strike* strike) {
   finding.basis = std::max(finding.basis, RunFinding::Basis::timing);
 }
 
-void attribute_by_timing(Incident& incident, const RunFacts& run) {
-  const RunFinding& finding = incident.finding;
-  if (!finding.episodes.empty()) {
-    const Instant seen = finding.episodes.front().begin;
-    return incident.attribute_to(run.attribution.suspect(
-        {.place = incident.place, .time = seen - finding.resolution, .latest = seen, .may_be_late = true}));
-  }
-  if (!incident.written) {
-    for (const Strike* strike : run.attribution.suspects(incident.place)) incident.attribute_to(strike);
-    return;
-  }
-  // Damage from the first writes on is that of the design. Only an admin command destroys such old writes.
-  const Instant written = *incident.written;
-  const Strike* strike = run.attribution.suspect({.place = incident.place, .time = written, .latest = run.end});
-  if (strike != nullptr && (is_admin_command(*strike->verb) || strike->begin - written < written.since_start()))
-    incident.attribute_to(strike);
-}
-
 void number_parts(std::vector<Incident>& parts, const RunFacts& run) {
   if (parts.size() < 2) return;
   std::ranges::stable_sort(parts, std::greater(), [](const Incident& one) { return one.finding.amount; });

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "findings/attribution.h"
+#include "findings/backlogs.h"
 #include "findings/finding.h"
 #include "services/metrics/data_report.h"
 
@@ -31,6 +32,7 @@ struct RunFacts {
   const SystemGraph& system;
   const FaultLog& faults;
   const ClueLog& clues;
+  const BacklogLog& backlogs;
   const NameTable& names;
   Instant end;
   Duration step;  // of profiles
@@ -47,11 +49,12 @@ struct Series {
   };
   const Metric* metric = nullptr;
   const GroupSpec* group = nullptr;
-  double figure = 0;                 // of the whole run
-  bool can_be_drawn = false;         // over time
-  Duration step = {};                // 0 if it was not polled
-  std::vector<Sample> samples = {};  // of the steps that have a figure
-  std::int64_t events = 0;           // of a lag: how many were measured
+  double figure = 0;                        // of the whole run
+  bool can_be_drawn = false;                // over time
+  Duration step = {};                       // 0 if it was not polled
+  std::vector<Sample> samples = {};         // of the steps that have a figure
+  std::int64_t events = 0;                  // of a lag: how many were measured
+  Instant measured_until = Instant::max();  // a long run ends its measurement of lags early
 };
 
 // Its failed, overdue and slow requests. Each cause has an incident of its own.
@@ -62,10 +65,12 @@ void attribute_fallbacks(Incident& fallbacks, const ClientLog& log, const RunFac
 // They are not yet attributed.
 std::vector<Incident> data_incidents(const DataReport& data);
 // For the incidents of the ledger, the checkers and metrics without samples.
-void attribute_by_timing(Incident& incident, const RunFacts& run);
+void attribute_by_timing(Incident& incident, std::span<const Incident> attributed, const RunFacts& run);
 
 // Whether the ledger counts the same harm. The metric then only shows it over time.
 bool is_in_ledger(const Metric& metric, const GroupSpec& group);
+// Continues a lag after Series::measured_until, with estimates from its group's backlog.
+void estimate_later_lags(Series& series, std::span<const Backlog> steps);
 // `incidents` must have those of the ledger and of growing queues.
 void add_metric_incidents(const Series& series, const RunFacts& run, std::vector<Incident>& incidents);
 

@@ -94,8 +94,11 @@ std::vector<Incident> lag_incidents(const Series& series, Polled calm, bool ends
   for (const Polled stretch : stretches_above(Polled(series.samples).subspan(started), limit)) {
     // The lag began when the event was written that waited longest in its first step.
     const Instant written = stretch[0].time - Duration::nanoseconds(std::llround(stretch[0].value));
-    const Strike* strike = run.attribution.suspect(
-        {.place = series.group, .time = written, .latest = written + Duration::nanoseconds(std::llround(limit))});
+    Instant latest = written + Duration::nanoseconds(std::llround(limit));
+    // But a redelivered event can be older than the last one that was on time.
+    if (const Polled earlier = samples_before(series.samples, stretch[0].time - series.step); !earlier.empty())
+      latest = std::max(latest, earlier.back().time - Duration::nanoseconds(std::llround(earlier.back().value)));
+    const Strike* strike = run.attribution.suspect({.place = series.group, .time = written, .latest = latest});
     const double peak = peak_of(stretch);
     if (strike == nullptr && peak < kStallFactor * limit && !(ends_behind && stretch.back().time == run.end)) continue;
     Incident& part = part_for(strike, series, parts);
@@ -151,11 +154,31 @@ bool is_routine(const Series& series, Polled calm) {
          series.figure * static_cast<double>(settled.size());
 }
 
-// A fault is named only if the harm is mostly more than its level before that fault.
+// The fault that adds most to a harm which also occurs without it. The harm must be a burst while the fault is recent.
+const Strike* aggravating_strike(const Series& series, const RunFacts& run) {
+  const double all = sum_of(series.samples);
+  double most = kReasonShare * all;
+  const Strike* found = nullptr;
+  for (const Strike* strike : run.attribution.suspects(series.group)) {
+    const Instant end = std::min(strike->end, run.end);
+    const Polled inside = samples_before(series.samples, end + (end - strike->begin) + series.step)
+                              .subspan(samples_before(series.samples, strike->begin).size());
+    if (inside.size() == series.samples.size()) continue;
+    const double expected = (all - sum_of(inside)) * static_cast<double>(inside.size()) /
+                            static_cast<double>(series.samples.size() - inside.size());
+    if (sum_of(inside) < kBurstFactor * expected || sum_of(inside) - expected <= most) continue;
+    most = sum_of(inside) - expected;
+    found = strike;
+  }
+  return found;
+}
+
+// The fault at the onset is named only if the harm is mostly more than its level before that fault.
 void date_whole(Incident& incident, const Series& series, Polled calm, const RunFacts& run) {
   for (const Polled stretch : stretches_above(series.samples, 0)) add_episode(incident, stretch, series, run.end);
   const double normal = sum_of(calm) / static_cast<double>(std::max<std::size_t>(1, calm.size()));
-  if (sum_of(series.samples) < kBurstFactor * normal * static_cast<double>(series.samples.size())) return;
+  if (sum_of(series.samples) < kBurstFactor * normal * static_cast<double>(series.samples.size()))
+    return incident.attribute_to(aggravating_strike(series, run));
   const std::vector<Polled> bursts = stretches_above(series.samples, normal * kBurstFactor);
   if (bursts.empty()) return;
   const Polled main = sum_of(calm) > 0 ? std::ranges::max(bursts, {}, sum_of) : bursts.front();
@@ -168,6 +191,16 @@ void date_whole(Incident& incident, const Series& series, Polled calm, const Run
 
 bool is_in_ledger(const Metric& metric, const GroupSpec& group) {
   return (metric.harm == Harm::lost_data || metric.harm == Harm::repeated_data) && data_metrics.concerns(*group.kind);
+}
+
+void estimate_later_lags(Series& series, std::span<const Backlog> steps) {
+  if (!is_lag(*series.metric)) return;
+  for (const Backlog& step : steps) {
+    if (step.time <= series.measured_until) continue;
+    series.samples.push_back({step.time, static_cast<double>(step.lag.nanoseconds())});
+    series.figure = std::max(series.figure, series.samples.back().value);
+    series.events += step.arrivals;
+  }
 }
 
 void add_metric_incidents(const Series& series, const RunFacts& run, std::vector<Incident>& incidents) {
@@ -197,7 +230,7 @@ void add_metric_incidents(const Series& series, const RunFacts& run, std::vector
     if (!series.samples.empty())
       date_whole(incident, series, calm, run);
     else if (metric.harm != Harm::mechanism)
-      attribute_by_timing(incident, run);
+      attribute_by_timing(incident, incidents, run);
     incidents.push_back(std::move(incident));
   }
 }

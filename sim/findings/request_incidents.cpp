@@ -54,7 +54,15 @@ double normal_level(std::span<const Case> cases, const ClientLog& log, Instant f
   return std::clamp(static_cast<double>(harmed) / static_cast<double>(all), least, 1.0);
 }
 
-// A fault that did no harm until another one struck the same group has used up its redundancy. The two are one cause.
+bool harms_before(const Strike& strike, Instant time, std::span<const Case> cases, std::span<const Blame> blames) {
+  std::int64_t before = 0, after = 0;
+  for (std::size_t i = 0; i < cases.size(); ++i)
+    if (blames[i].strike == &strike) (cases[i].evidence.from < time ? before : after) += cases[i].count;
+  return before >= std::min(kFewCases, after);
+}
+
+// A fault that did hardly any harm until another one struck the same group has used up its redundancy. The two are one
+// cause.
 void merge_joint_causes(std::vector<Cause>& causes, std::span<const Case> cases, std::span<const Blame> blames) {
   std::map<std::string, std::size_t> first_cases;
   for (std::size_t i = 0; i < cases.size(); ++i)
@@ -63,7 +71,7 @@ void merge_joint_causes(std::vector<Cause>& causes, std::span<const Case> cases,
     for (const auto& [other_fault, other] : first_cases) {
       const Strike &earlier = *blames[own].strike, &later = *blames[other].strike;
       if (later.begin <= earlier.begin || later.begin >= earlier.end || later.groups != earlier.groups ||
-          cases[own].evidence.from < later.begin)
+          harms_before(earlier, later.begin, cases, blames))
         continue;
       std::ranges::replace(causes, Cause(causes[own]), Cause(causes[other]));
     }

@@ -50,6 +50,7 @@ struct Request {
   std::vector<Step> steps = {};
   bool is_untroubled = true;  // it has had no retry, refusal or failure
   bool is_degraded = false;   // its answer includes a fallback
+  bool has_ended = false;     // for its client; servers may still work on it
 };
 
 class ClientLog {

@@ -11,9 +11,20 @@
 
 namespace orrery::findings {
 
+namespace {
+
+void add_strength(Strike& strike, const Fault& fault) {
+  if (fault.options.has("factor")) strike.factor = fault.options.number("factor");
+  if (const auto* link = std::get_if<LinkSelector>(&fault.target); link != nullptr && fault.options.has("by"))
+    strike.delay = fault.options.distribution("by").mean() * (link->both_ways ? 2 : 1);
+}
+
+}  // namespace
+
 Duration profile_step(Duration run_for) { return Duration::seconds(1 + run_for / Duration::seconds(kProfileSteps)); }
 
-Signals::Signals(const SystemGraph& system, Duration run_for) : system_(system), clues_(system) {
+Signals::Signals(const SystemGraph& system, std::span<const Fault> planned, Duration run_for)
+    : system_(system), planned_(planned), clues_(system), backlogs_(system, run_for) {
   for (const GroupSpec& group : system.groups()) {
     NodeState state{.has_error_rate = group.values.has("error_rate") && group.values.number("error_rate") > 0};
     if (group.kind->has_operations)
@@ -27,6 +38,7 @@ Signals::Signals(const SystemGraph& system, Duration run_for) : system_(system),
 
 void Signals::on_batch(const RecordBatch& batch) {
   using enum RecordKind;
+  for (const LoadSample& sample : batch.loads) backlogs_.add(sample);
   for (const Record& record : batch.records) {
     if (is_traffic(record.kind)) {
       if (record.kind == delivered && record.a < healed_.nanoseconds()) follow_held_message(record);
@@ -50,6 +62,7 @@ void Signals::on_batch(const RecordBatch& batch) {
 }
 
 void Signals::on_finish(Instant end) {
+  backlogs_.finish(end);
   abandon_requests(kNoNode, end);
   for (Client& client : clients_) client.log.finish(end);
 }
@@ -57,9 +70,13 @@ void Signals::on_finish(Instant end) {
 void Signals::follow_fault(const Record& record, const RecordBatch& batch) {
   const FaultVerb* verb = find_fault_verb(info_.names->text(static_cast<NameId>(record.a)));
   if (verb == nullptr || record.peer == kNoNode) return;
-  if (record.kind == RecordKind::fault_ended && verb->impact == FaultImpact::cuts) healed_ = record.time;
+  if (record.kind == RecordKind::fault_ended &&
+      (verb->impact == FaultImpact::cuts || verb->target == FaultTarget::link))
+    healed_ = record.time;
   if (record.kind == RecordKind::fault_ended) return faults_.end(info_.names->text(record.name), record.time);
   Strike strike{std::string(info_.names->text(record.name)), verb, record.time};
+  if (const auto planned = std::ranges::find(planned_, strike.id, &Fault::id); planned != planned_.end())
+    add_strength(strike, *planned);
   const auto described = std::ranges::find(batch.descriptions, record.id, &RecordBatch::Described::record);
   if (described != batch.descriptions.end()) strike.victims = victims_of(described->description, info_.nodes);
   std::set<NodeId> all{record.peer};
@@ -76,8 +93,11 @@ void Signals::follow_fault(const Record& record, const RecordBatch& batch) {
 
 // A stream doubles its wait after each loss, so it can stay silent long after a partition has healed.
 void Signals::follow_held_message(const Record& delivered) {
+  const Instant sent = Instant::at(Duration::nanoseconds(delivered.a));
+  faults_.release(delivered.peer, delivered.node, sent, delivered.time);
   for (const Strike& cut : faults_.strikes())
-    if (cut.end == healed_ && cut.verb->impact == FaultImpact::cuts && cut.separates(delivered.node, delivered.peer) &&
+    if (sent < cut.end && cut.end <= healed_ && cut.verb->impact == FaultImpact::cuts &&
+        cut.separates(delivered.node, delivered.peer) &&
         (delivered.time - cut.end).seconds() > kRecoveryShare * (cut.end - cut.begin).seconds() &&
         faults_.absence(delivered.node, cut.end, delivered.time) == nullptr)
       clues_.add({clue_named(kResent), delivered.node, delivered.peer, delivered.time});
@@ -126,14 +146,18 @@ void Signals::follow_event(const Record& record) {
 
 void Signals::follow_attempt(const Record& record) {
   if (record.peer == kNoNode) return;
-  if (record.b > 1 && record.name != calls::kRedirected.id()) {
+  const bool is_retry = record.b > 1 && record.name != calls::kRedirected.id();
+  if (is_retry) {
     remember_failure(record.a, failure_before(record));
     clues_.add({clue_named(client::kRetried), record.node, record.peer, record.time});
   }
   const NodeState& called = nodes_[index(record.peer)];
-  add_step(
-      record.a,
-      {.node = record.node, .peer = record.peer, .time = record.time, .queue = called.queue, .trigger = called.holder});
+  add_step(record.a, {.node = record.node,
+                      .peer = record.peer,
+                      .time = record.time,
+                      .queue = called.queue,
+                      .trigger = called.holder,
+                      .is_retry = is_retry});
 }
 
 void Signals::follow_clue(const Record& record, const Clue* clue) {
@@ -159,7 +183,7 @@ void Signals::remember_failure(std::int64_t operation, Step failure) {
   clues_.add({failure.clue, failure.node, failure.peer, failure.time, failure.detail});
   const GroupSpec* target = system_.group_of(failure.peer);
   const bool is_timeout = failure.clue->event == kCallTimedOut;
-  // If its client has already given up, only this call is known.
+  // If the request is no longer followed, only this call is known.
   Evidence cause{failure.clue, failure.node,  failure.peer, failure.time - Duration::nanoseconds(failure.detail),
                  failure.time, failure.detail};
   if (Request* request = find_request(operation)) {
@@ -175,10 +199,12 @@ void Signals::remember_failure(std::int64_t operation, Step failure) {
   }
   // Neither says why a breaker opens in an outage.
   if (cause.clue->event == kConfiguredError || cause.clue->event == kCallRefused) return;
-  const Trigger trigger = cause.trigger ? cause.trigger : std::make_shared<const Evidence>(cause);
+  const Trigger trigger =
+      cause.trigger && cause.queue.clue == nullptr ? cause.trigger : std::make_shared<const Evidence>(cause);
   if (!reacts_to_failures(*trigger->clue))
     last_failures_[{failure.node, target}] = last_failures_[{failure.node, nullptr}] = trigger;
-  if (NodeState& state = nodes_[index(failure.node)]; is_timeout && state.queue.clue != nullptr) state.holder = trigger;
+  if (NodeState& state = nodes_[index(failure.node)]; is_timeout && state.queue.clue != nullptr)
+    state.holder = trigger->trigger ? trigger->trigger : trigger;
 }
 
 Step Signals::failure_before(const Record& next) const {
@@ -203,6 +229,11 @@ Request* Signals::find_request(std::int64_t operation) {
 void Signals::add_step(std::int64_t operation, const Step& step) {
   Request* request = find_request(operation);
   if (request == nullptr) return;
+  // A consumer can retry the event of an ended request for the rest of the run.
+  if (request->has_ended && request->steps.size() >= kStragglerSteps) {
+    slots_.take(static_cast<std::uint64_t>(operation));
+    return;
+  }
   request->steps.push_back(step);
   request->is_untroubled &= step.type == Step::Type::attempt;
 }
@@ -222,9 +253,9 @@ void Signals::begin_request(const Record& invoked) {
 
 void Signals::end_request(const Record& ended) {
   const auto operation = static_cast<std::uint64_t>(ended.a);
-  const std::optional<std::uint32_t> slot = slots_.take(operation);
-  if (!slot) return;
-  const Request& request = requests_[*slot];
+  const std::uint32_t* slot = slots_.find(operation);
+  if (slot == nullptr || requests_[*slot].has_ended) return;
+  Request& request = requests_[*slot];
   const bool is_success = ended.kind == RecordKind::ok;
   std::optional<Evidence> failure = undone_failures_.take(operation);
   if (!failure && !is_success) failure = failure_of(request, ended);
@@ -236,7 +267,18 @@ void Signals::end_request(const Record& ended) {
       saga_failures_.erase(saga_failures_.begin());
     saga_failures_.emplace(ended.cause, *failure);
   }
-  requests_.release(*slot);
+  if (request.is_untroubled) return release(*slot);
+  // Calls that fail after their client has given up still open breakers and hold workers.
+  request.has_ended = true;
+  stragglers_.push_back(*slot);
+  if (stragglers_.size() <= kStragglersKept) return;
+  release(stragglers_.front());
+  stragglers_.pop_front();
+}
+
+void Signals::release(std::uint32_t slot) {
+  slots_.take(static_cast<std::uint64_t>(requests_[slot].invoked.a));
+  requests_.release(slot);
 }
 
 Evidence Signals::failure_of(const Request& request, const Record& ended) const {
@@ -254,7 +296,7 @@ Evidence Signals::failure_of(const Request& request, const Record& ended) const 
 void Signals::abandon_requests(NodeId node, Instant time) {
   std::vector<std::uint64_t> operations;
   requests_.for_each_acquired([&](const Request& request) {
-    if (node != kNoNode && request.invoked.node != node) return;
+    if (request.has_ended || (node != kNoNode && request.invoked.node != node)) return;
     operations.push_back(static_cast<std::uint64_t>(request.invoked.a));
     if (ClientLog* client = nodes_[index(request.invoked.node)].client)
       client->end(request, Request::Outcome::open, time);

@@ -7,6 +7,7 @@
 
 #include "core/sink.h"
 #include "core/slab.h"
+#include "findings/backlogs.h"
 #include "findings/requests.h"
 #include "findings/strikes.h"
 
@@ -23,8 +24,9 @@ class Signals final : public Sink {
     ClientLog log;
   };
 
-  Signals(const SystemGraph& system, Duration run_for);
+  Signals(const SystemGraph& system, std::span<const Fault> planned, Duration run_for);
 
+  bool wants_loads() const override { return true; }
   void on_start(const RunInfo& info) override { info_ = info; }
   void on_batch(const RecordBatch& batch) override;
   void on_finish(Instant end) override;
@@ -33,6 +35,7 @@ class Signals final : public Sink {
   const RunInfo& info() const { return info_; }
   const FaultLog& faults() const { return faults_; }
   const ClueLog& clues() const { return clues_; }
+  const BacklogLog& backlogs() const { return backlogs_; }
   const std::deque<Client>& clients() const { return clients_; }
 
  private:
@@ -59,20 +62,24 @@ class Signals final : public Sink {
 
   void begin_request(const Record& invoked);
   void end_request(const Record& ended);
+  void release(std::uint32_t slot);
   Evidence failure_of(const Request& request, const Record& ended) const;
   // Ends the open requests of a node, or of all with kNoNode.
   void abandon_requests(NodeId node, Instant time);
 
   const SystemGraph& system_;
+  std::span<const Fault> planned_;
   RunInfo info_;
   FaultLog faults_;
   ClueLog clues_;
-  Instant healed_;  // when the latest partition ended
+  BacklogLog backlogs_;
+  Instant healed_;  // when the latest fault of the network ended
   std::deque<Client> clients_;
   std::vector<NodeState> nodes_;
   std::map<std::pair<NodeId, const GroupSpec*>, Trigger> last_failures_;  // by caller and target, or any
-  Slab<Request> requests_;          // a slot keeps the capacity of its steps, so a request allocates nothing
-  FlatTable<std::uint32_t> slots_;  // by operation
+  Slab<Request> requests_;                // a slot keeps the capacity of its steps, so a request allocates nothing
+  FlatTable<std::uint32_t> slots_;        // by operation
+  std::deque<std::uint32_t> stragglers_;  // the slots of ended requests whose calls may go on, the oldest first
   // The steps of a saga are operations of their own. The failure of one passes through its undos to the response.
   std::map<RecordId, Evidence> saga_failures_;  // by the recent event whose handler ended the step
   FlatTable<Evidence> undone_failures_;         // by the operation that this handler began

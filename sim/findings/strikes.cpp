@@ -20,6 +20,12 @@ bool Strike::separates(NodeId one, NodeId other) const {
   return crosses(one, other) || crosses(other, one);
 }
 
+bool Strike::holds(NodeId one, NodeId other, Instant from, Instant to) const {
+  if (overlaps(from, to)) return separates(one, other);
+  const auto last = released.find(std::minmax(one, other));
+  return last != released.end() && begin <= to && from < last->second;
+}
+
 void FaultLog::begin(Strike strike) {
   ORRERY_CHECK(!strike.victims.nodes.empty(), "a strike to hit a node");
   ORRERY_CHECK(std::ranges::is_sorted(strike.victims.nodes), "the victims of a strike to be sorted");
@@ -53,6 +59,13 @@ bool FaultLog::resume(NodeId node, Instant time) {
   // Another fault can restart the node, and so end a crash that has no end of its own.
   if (last.strike != nullptr && last.strike->victims.nodes.size() == 1) last.strike->end = time;
   return true;
+}
+
+void FaultLog::release(NodeId sender, NodeId receiver, Instant sent, Instant delivered) {
+  for (Strike& strike : strikes_)
+    if (sent < strike.end && strike.end < delivered && strike.separates(sender, receiver) &&
+        absence(receiver, strike.end, delivered) == nullptr)
+      strike.released[std::minmax(sender, receiver)] = delivered;
 }
 
 const Absence* FaultLog::absence(NodeId node, Instant from, Instant to) const {

@@ -3,6 +3,7 @@
 
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,12 +20,19 @@ struct Strike {
   Instant begin, end = Instant::max();  // the effect of an admin command never ends
   FaultVictims victims = {};            // each list is sorted; `nodes` includes both sides of a link
   GroupSet groups = {};                 // of the victims
+  // Its strength, where the scenario gives one.
+  std::optional<double> factor = {};
+  std::optional<double> delay = {};  // the mean of a round trip, in nanoseconds; it can be infinite
+  // By pair of nodes, the lower first: when the last message arrived that it held back beyond its end.
+  std::map<std::pair<NodeId, NodeId>, Instant> released = {};
 
   bool hits(NodeId node) const;
   bool hits_any(const GroupSet& others) const;
   // It acts on the link between the two, or on just one of them.
   bool separates(NodeId one, NodeId other) const;
   bool overlaps(Instant from, Instant to) const { return begin <= to && from < end; }
+  // It acts on the messages between the two in that period, or they wait behind one that it has held back.
+  bool holds(NodeId one, NodeId other, Instant from, Instant to) const;
 };
 
 // A period in which a node did not run.
@@ -41,6 +49,8 @@ class FaultLog {
   void stop(NodeId node, Instant time, bool is_pause);
   // Returns whether the node had been absent.
   bool resume(NodeId node, Instant time);
+  // For a message that was on its way when a fault ended.
+  void release(NodeId sender, NodeId receiver, Instant sent, Instant delivered);
 
   const std::deque<Strike>& strikes() const { return strikes_; }
   // The first one that overlaps the period; nullptr if there is none.

@@ -29,13 +29,6 @@ std::string short_duration(Duration length) {
 
 Duration time_unit(Instant time) { return Duration::milliseconds(time.seconds() < 1 ? 10 : 100); }
 
-// A period is rounded outwards, so that it includes its first and last case.
-std::string begin_text(Instant time) {
-  const std::int64_t hundredths = (time - time.since_start() % time_unit(time)).nanoseconds() / 10'000'000;
-  return fmt::format("{} s", static_cast<double>(hundredths) / 100);
-}
-std::string end_text(Instant time) { return begin_text(time + time_unit(time) - Duration::nanoseconds(1)); }
-
 bool has_period(const RunFinding& finding) {
   return !finding.episodes.empty() &&
          when_text(finding.episodes.front().begin) != when_text(finding.episodes.back().last);
@@ -106,8 +99,12 @@ std::vector<std::string> endings_of(const RunFinding& finding) {
   if (finding.episodes.empty() || finding.kind == Harm::stale_reads || finding.basis == RunFinding::Basis::background)
     return {""};
   const std::string period = period_text(finding);
-  std::vector<std::string> endings{(period.starts_with("first") ? ", " : " ") + period + spared};
-  if (has_period(finding)) endings.push_back(" until " + end_text(finding.episodes.back().last) + spared);
+  // A time must not run into the duration before it.
+  const bool has_duration = finding.kind > Harm::failed_requests;
+  std::vector<std::string> endings{(has_duration || period.starts_with("first") ? ", " : " ") + period + spared};
+  if (has_period(finding) && !finding.is_ongoing)
+    endings.push_back((has_duration ? "; this ended at " : " until ") + when_text(finding.episodes.back().last) +
+                      spared);
   endings.push_back(spared);
   return endings;
 }
@@ -130,7 +127,11 @@ std::string joined_clauses(std::span<const Reason> mechanism, std::size_t room) 
 
 }  // namespace
 
-std::string when_text(Instant time) { return begin_text(time + time_unit(time) / 2); }
+std::string when_text(Instant time) {
+  const Duration unit = time_unit(time);
+  const Duration rounded = unit * ((time.since_start() + unit / 2) / unit);
+  return fmt::format("{} s", static_cast<double>(rounded.nanoseconds()) / 1e9);
+}
 
 std::string amount_text(const RunFinding& finding) {
   const Metric* metric = metric_of_amount(finding);
@@ -166,8 +167,8 @@ std::string period_text(const RunFinding& finding) {
   const Episode &first = finding.episodes.front(), &last = finding.episodes.back();
   const bool is_polled = finding.resolution > Duration();
   if (has_period(finding))
-    return fmt::format("from {}{} to {}", is_polled ? "about " : "", begin_text(first.begin),
-                       finding.is_ongoing ? "the end" : end_text(last.last));
+    return fmt::format("from {}{} to {}", is_polled ? "about " : "", when_text(first.begin),
+                       finding.is_ongoing ? "the end" : when_text(last.last));
   if (is_polled) return "at about " + when_text(first.begin);
   return (first.amount == 0 && finding.amount > 1 ? "first at " : "at ") + when_text(first.begin);
 }
@@ -178,7 +179,7 @@ std::string dated_text(const RunFinding& finding) {
 
 std::string onset_text(const RunFinding& finding) {
   const Instant begin = finding.episodes.front().begin;
-  return has_period(finding) ? " since " + begin_text(begin) : ", first at " + when_text(begin);
+  return (has_period(finding) ? " since " : ", first at ") + when_text(begin);
 }
 
 std::string mechanism_text(const RunFinding& finding) {

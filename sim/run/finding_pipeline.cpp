@@ -48,6 +48,13 @@ void note_saturation(findings::Incident& incident, const LoadFinding& load, cons
     finding.saturated = load.busiest;
 }
 
+// A queue has no figure if it includes events that were lost, which would seem to wait forever.
+bool is_queue_known(const GroupSpec* group, std::span<const findings::Series> whole) {
+  return std::ranges::any_of(whole, [&](const findings::Series& one) {
+    return one.group == group && one.metric->harm == Harm::backlog && one.figure > 0;
+  });
+}
+
 }  // namespace
 
 std::vector<RunFinding> verdict_findings(const RunResult& result) {
@@ -60,7 +67,7 @@ std::vector<RunFinding> verdict_findings(const RunResult& result) {
 
 FindingPipeline::FindingPipeline(const Scenario& scenario, bool is_sampled)
     : scenario_(scenario),
-      signals_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values),
+      signals_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values), scenario.faults,
                scenario.run_for),
       queries_(harm_queries(signals_.system(), is_sampled)),
       polled_(queries_.polled, scenario.run_for, scenario.placements.size(), false),
@@ -69,20 +76,30 @@ FindingPipeline::FindingPipeline(const Scenario& scenario, bool is_sampled)
 std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const Metrics& metrics,
                                                 std::size_t first_query) const {
   const SystemGraph& system = signals_.system();
-  findings::RunFacts run{system,           signals_.faults(),
-                         signals_.clues(), *signals_.info().names,
-                         result.end,       findings::profile_step(scenario_.run_for)};
+  findings::RunFacts run{system,
+                         signals_.faults(),
+                         signals_.clues(),
+                         signals_.backlogs(),
+                         *signals_.info().names,
+                         result.end,
+                         findings::profile_step(scenario_.run_for)};
   for (const findings::Signals::Client& client : signals_.clients())
     for (const findings::CaseList* cases : {&client.log.failed, &client.log.overdue, &client.log.slow})
       run.attribution.note_slowdowns(cases->in_order());
 
   std::vector<findings::Incident> incidents = incidents_in(result, system);
   for (findings::Incident& one : incidents)
-    if (one.finding.source != RunFinding::Source::expectation) attribute_by_timing(one, run);
-  for (const PolledMetrics* polled : {&polled_, &sampled_})
-    for (const findings::Series& series : polled->series()) add_metric_incidents(series, run, incidents);
+    if (one.finding.source != RunFinding::Source::expectation) attribute_by_timing(one, incidents, run);
+  std::vector<findings::Series> whole;
+  whole.reserve(queries_.whole.size());
   for (const MetricQuery& query : queries_.whole)
-    add_metric_incidents(series_of(query, metrics.figure(first_query++).value_or(0)), run, incidents);
+    whole.push_back(series_of(query, metrics.figure(first_query++).value_or(0)));
+  for (const findings::Series& series : polled_.series()) add_metric_incidents(series, run, incidents);
+  for (findings::Series series : sampled_.series()) {
+    if (is_queue_known(series.group, whole)) estimate_later_lags(series, run.backlogs.of(series.group));
+    add_metric_incidents(series, run, incidents);
+  }
+  for (const findings::Series& series : whole) add_metric_incidents(series, run, incidents);
   for (const findings::Signals::Client& client : signals_.clients()) {
     for (findings::Incident& one : incidents)
       if (one.place == client.group && is_absorbed(one.finding)) attribute_fallbacks(one, client.log, run);

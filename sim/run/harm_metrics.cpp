@@ -31,7 +31,7 @@ HarmQueries harm_queries(const SystemGraph& system, bool is_sampled) {
     const std::vector<const Metric*> metrics = harms_of(group);
     const bool has_lag =
         std::ranges::any_of(metrics, [](const Metric* one) { return is_backlog_in(one, MetricUnit::duration); });
-    // A long queue shows better as late requests or as a lag. But a sampled run does not measure the lag to its end.
+    // A long queue shows better as late requests or as a lag. But a sampled run estimates the lag from the queue.
     const bool needs_queue = has_lag ? is_sampled : !group.kind->server;
     for (const Metric* metric : metrics) {
       const bool is_in_ledger = findings::is_in_ledger(*metric, group);
@@ -89,7 +89,10 @@ void PolledMetrics::on_batch(const RecordBatch& batch) {
   if (is_sampled_) operations_ += std::ranges::count(batch.records, RecordKind::invoked, &Record::kind);
   if (operations_ < kOperationsRemembered) return;
   end_sample(batch.records.back().time);
-  std::erase_if(measured_, [&](std::size_t query) { return queries_[query].metric->unit != MetricUnit::percent; });
+  const auto ends = [&](std::size_t query) { return queries_[query].metric->unit != MetricUnit::percent; };
+  for (const std::size_t query : measured_)
+    if (ends(query)) series_[query].measured_until = polled_;
+  std::erase_if(measured_, ends);
   begin_sample(info_.nodes.size());
   metrics_->on_start(info_);
 }

@@ -11,6 +11,7 @@
 #include "core/life_cycle.h"
 #include "faults/selector.h"
 #include "patterns/registry.h"
+#include "run/background_errors.h"
 #include "run/name_list.h"
 #include "kit/phrase_text.h"
 #include "run/run.h"
@@ -117,7 +118,7 @@ inline void Story::follow(const Record& record) {
   else if (record.kind != RecordKind::fault_began && record.kind != RecordKind::crashed)
     return;
   if (index(record.node) < is_internal_.size() && is_internal_[index(record.node)]) return;
-  if (const auto told = outages_->follow(record)) tell_outage(*told);
+  if (const auto told = outages_->follow(with_background_error(record, *info_))) tell_outage(*told);
 }
 
 void Story::on_batch(const RecordBatch& batch) {

@@ -52,8 +52,9 @@ struct TwoTiers {
   const SystemGraph& system = system_of(scenario.groups[0].values);
   FaultLog faults;
   ClueLog clues{system};
+  BacklogLog backlogs{system, 10_s};
   NameTable names;
-  RunFacts run{system, faults, clues, names, ms(10'000), 1_s};
+  RunFacts run{system, faults, clues, backlogs, names, ms(10'000), 1_s};
 };
 
 TEST_CASE("evidence: an error that spreads to the client is that of the innermost call") {

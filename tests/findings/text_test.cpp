@@ -24,13 +24,22 @@ RunFinding outage_finding() {
 
 TEST_CASE("a headline claims a cause only on evidence, and says what is special about the failures") {
   RunFinding finding = outage_finding();
-  CHECK(headline_text(finding) == "db crashed at 2 s, and 1,200 requests from user failed from 2 s to 4.1 s.");
+  CHECK(headline_text(finding) == "db crashed at 2 s, and 1,200 requests from user failed from 2 s to 4 s.");
   finding.basis = RunFinding::Basis::timing;
   finding.spares_reads = true;
   CHECK_THAT(headline_text(finding),
              Catch::Contains("After db crashed at 2 s, 1,200 writes") && Catch::Contains("but no reads"));
   finding.is_ongoing = true;
   CHECK_THAT(headline_text(finding), Catch::Contains("never recovered"));
+}
+
+TEST_CASE("a time is rounded to the nearest, and is kept apart from a duration") {
+  CHECK(when_text(Instant::at(Duration::milliseconds(14'502))) == "14.5 s");
+  CHECK(when_text(Instant::at(Duration::milliseconds(996))) == "1 s");
+  RunFinding finding = outage_finding();
+  finding.kind = Harm::overdue_requests;
+  finding.longest = Duration::milliseconds(522);
+  CHECK_THAT(headline_text(finding), Catch::EndsWith("waited up to 522 ms; this ended at 4 s."));
 }
 
 TEST_CASE("every harm after every fault has a headline of at most twenty words, without an id") {

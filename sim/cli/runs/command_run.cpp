@@ -381,7 +381,7 @@ ExitCode run(const RunOptions& asked) {
   if (request.detail == RunDetail::findings && std::ranges::any_of(results, [](const RunResult& one) {
         return one.planned_end.since_start() > kWriteHistoryMax && one.data.acknowledged > 0;
       }))
-    print(fmt::format("Sampled      after {} operations, stale reads are estimated, and lags need --metrics\n",
+    print(fmt::format("Sampled      after {} operations, stale reads and lags are estimated; --metrics is exact\n",
                       short_figure(MetricUnit::count, kOperationsRemembered)));
   for (const RunResult& result : results)
     if (!result.run_file_error.empty()) complain(result.run_file_error, "run");

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "services/protocol/service_events.h"
+
 namespace orrery {
 
 namespace {
@@ -112,9 +114,15 @@ std::optional<Outages::Told> Outages::on_end(std::size_t position, const Record&
   if (group.outage) {
     Ends& later = group.outage->later;
     ++(is_answer ? later.answered : later.failed);
-    const bool is_unusual = later.failed >= later.answered ||
-                            later.failed * group.calm.answered >= kShareFactor * group.calm.failed * later.answered;
-    if (!is_answer && is_unusual) {
+    const auto is_unusual = [&](const Ends& ends) {
+      return ends.failed >= ends.answered ||
+             ends.failed * group.calm.answered >= kShareFactor * group.calm.failed * ends.answered;
+    };
+    if (record.name == service::kErrorAnswered.id()) {
+      // A background error (run/background_errors.h) prolongs only an outage that consists of such errors.
+      if (later.answered == 0 || (later.failed >= kEndsMin && is_unusual(later) && is_unusual(group.ends.sum())))
+        group.outage->last_failure = record.time;
+    } else if (!is_answer && is_unusual(later)) {
       group.outage->last_failure = record.time;
       later = {};
     }

@@ -1,0 +1,67 @@
+#include "findings/backlogs.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/check.h"
+#include "findings/thresholds.h"
+
+namespace orrery::findings {
+
+BacklogLog::BacklogLog(const SystemGraph& system, Duration run_for)
+    : system_(system), step_(std::max(Duration::nanoseconds(1), run_for / kPolls)) {
+  for (const GroupSpec& group : system.groups()) requests_.insert(requests_.end(), group.nodes.size(), 0);
+  events_ = requests_;
+}
+
+Backlog& BacklogLog::advance(Group& group, Instant now) const {
+  if (group.steps.empty()) group.steps.push_back({Instant::at(step_)});
+  while (group.steps.back().time < now) {
+    Backlog& last = group.steps.back();
+    for (const auto& [node, reader] : group.readers)
+      if (!reader.waiting.empty()) last.lag = std::max(last.lag, last.time - reader.waiting.front().time);
+    group.steps.push_back({last.time + step_, group.length});
+  }
+  return group.steps.back();
+}
+
+void BacklogLog::add(const LoadSample& sample) {
+  const bool is_of_events = sample.kind == LoadSample::Kind::backlog;
+  if (!is_of_events && sample.kind != LoadSample::Kind::workers && sample.kind != LoadSample::Kind::crashed) return;
+  const std::int64_t length = is_of_events ? sample.a : sample.b;
+  const std::int64_t added = length - std::exchange((is_of_events ? events_ : requests_)[index(sample.node)], length);
+  if (added == 0) return;
+  Group& group = groups_[system_.group_of(sample.node)];
+  Backlog& step = advance(group, sample.time);
+  group.length += added;
+  ORRERY_CHECK(group.length >= 0, "no more work to leave a queue than has entered it");
+  step.length = std::max(step.length, group.length);
+  if (!is_of_events) return;
+
+  auto& [arrived, waiting] = group.readers[sample.node];
+  if (added > 0) {
+    arrived += added;
+    step.arrivals += added;
+    // The longer the queue, the fewer arrivals are dated.
+    if (waiting.empty() || arrived - waiting.back().number > length / kDatedArrivals)
+      waiting.push_back({arrived, sample.time});
+  }
+  for (; !waiting.empty() && waiting.front().number <= arrived - length; waiting.pop_front())
+    step.lag = std::max(step.lag, sample.time - waiting.front().time);
+}
+
+void BacklogLog::finish(Instant end) {
+  for (auto& [spec, group] : groups_) {
+    advance(group, end).time = end;
+    // A step includes the events that still wait only once the next one has begun.
+    advance(group, end + Duration::nanoseconds(1));
+    group.steps.pop_back();
+  }
+}
+
+std::span<const Backlog> BacklogLog::of(const GroupSpec* group) const {
+  const auto known = groups_.find(group);
+  return known != groups_.end() ? known->second.steps : std::span<const Backlog>();
+}
+
+}  // namespace orrery::findings

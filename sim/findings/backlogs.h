@@ -1,0 +1,54 @@
+// How much work waited at each group in each step of the run. It remembers no single event, so its memory is bounded.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <vector>
+
+#include "core/load_sample.h"
+#include "kit/system_graph.h"
+
+namespace orrery::findings {
+
+// The peaks of one step.
+struct Backlog {
+  Instant time;             // the end of the step
+  std::int64_t length = 0;  // over all nodes of the group
+  Duration lag = {};        // of a consumer, if it takes its events in the order of their arrival
+  std::int64_t arrivals = 0;
+};
+
+class BacklogLog {
+ public:
+  BacklogLog(const SystemGraph& system, Duration run_for);
+
+  void add(const LoadSample& sample);
+  void finish(Instant end);
+  // Empty if nothing ever waited there.
+  std::span<const Backlog> of(const GroupSpec* group) const;
+
+ private:
+  struct Arrival {
+    std::int64_t number;
+    Instant time;
+  };
+  struct Reader {
+    std::int64_t arrived = 0;
+    std::deque<Arrival> waiting;  // a sample of them
+  };
+  struct Group {
+    std::int64_t length = 0;
+    std::vector<Backlog> steps;
+    std::map<NodeId, Reader> readers;
+  };
+
+  // Returns the step that includes `now`.
+  Backlog& advance(Group& group, Instant now) const;
+
+  const SystemGraph& system_;
+  Duration step_;
+  std::vector<std::int64_t> requests_, events_;  // that wait, by node
+  std::map<const GroupSpec*, Group> groups_;
+};
+
+}  // namespace orrery::findings
