@@ -39,6 +39,11 @@ class Branches final : public QAbstractItemModel {
   void setAside(int branch) { all_[static_cast<std::size_t>(branch)]->isAside = true; }
   bool isAside(int branch) const { return one(branch).isAside; }
 
+  // Whether a fault or command began the branch, so that it should play on from there. True only once.
+  bool takeAction(int branch) {
+    return !std::exchange(all_[static_cast<std::size_t>(branch)]->wasPlayed, true) && one(branch).at.has_value();
+  }
+
   // A run that was chosen in a batch. It has a document of its own.
   void setOfBatch(int branch) { all_[static_cast<std::size_t>(branch)]->isOfBatch = true; }
   bool isOfBatch(int branch) const { return one(branch).isOfBatch; }
@@ -101,7 +106,7 @@ class Branches final : public QAbstractItemModel {
     QString why;  // of failed
     std::optional<Instant> at;
     int document = newDocument();
-    bool isAside = false, isOfBatch = false;
+    bool isAside = false, isOfBatch = false, wasPlayed = false;
     std::unique_ptr<ReproductionCheck> check;  // of a stored run, from its first branch on
   };
 

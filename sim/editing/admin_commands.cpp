@@ -376,20 +376,26 @@ std::vector<std::string> overridesWith(const run_file::RunFile& file, const std:
   return overrides;
 }
 
-std::string errorOfOverrides(const run_file::RunFile& file, const std::vector<std::string>& overrides) {
+tl::expected<Scenario, std::string> scenarioWith(const run_file::RunFile& file,
+                                                 const std::vector<std::string>& overrides) {
   const run_file::Head& head = file.head();
   LoadOptions options;
   options.variant = head.variant;
   for (const std::string& text : overrides) {
     const auto parsed = parse_override(text);
-    if (!parsed) return parsed.error().text;
+    if (!parsed) return tl::unexpected(parsed.error().text);
     options.overrides.push_back(*parsed);
   }
   const std::string directory = std::filesystem::path(head.path).parent_path().string();
-  const auto scenario = load_scenario_text({head.source, head.scenario, head.scenario, head.path, directory}, options);
-  if (scenario) return {};
+  auto scenario = load_scenario_text({head.source, head.scenario, head.scenario, head.path, directory}, options);
+  if (scenario) return *std::move(scenario);
   const Diagnostic& first = scenario.error().front();
-  return first.note.empty() ? first.text : first.text + "\n" + first.note;
+  return tl::unexpected(first.note.empty() ? first.text : first.text + "\n" + first.note);
+}
+
+std::string errorOfOverrides(const run_file::RunFile& file, const std::vector<std::string>& overrides) {
+  const auto scenario = scenarioWith(file, overrides);
+  return scenario ? "" : scenario.error();
 }
 
 }  // namespace orrery::gui

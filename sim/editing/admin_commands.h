@@ -39,6 +39,8 @@ std::vector<AdminCommand> commandsToEndFaults(const RunMoment& moment, const std
 // The overrides ("path=value") of the run with these settings, and with these faults at `at`.
 std::vector<std::string> overridesWith(const run_file::RunFile& file, const std::vector<std::string>& settings,
                                        const std::vector<std::string>& faults, Instant at);
+tl::expected<Scenario, std::string> scenarioWith(const run_file::RunFile& file,
+                                                 const std::vector<std::string>& overrides);
 // Why the run's scenario is invalid with these overrides; empty if it is valid.
 std::string errorOfOverrides(const run_file::RunFile& file, const std::vector<std::string>& overrides);
 

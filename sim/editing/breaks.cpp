@@ -26,6 +26,43 @@ std::string_view slowed(const NodeKind* kind) {
   return answersCalls(kind) && !can_lead(*kind) ? "service" : hasDisk(kind) ? "disk" : "network";
 }
 
+// A click on the only node in charge of its group means whichever node has that role, so that the fault tells the same
+// story at other seeds. There the group can be without one.
+std::string clickedTarget(const run_file::RunFile& file, const run_file::Frame& frame, NodeId node) {
+  const auto& nodes = file.info().nodes;
+  const RunInfo::NodeInfo& info = nodes[index(node)];
+  const NodeKind* kind = find_node_kind(info.kind);
+  const run_file::ShownField* own = frame.state.nodes[index(node)].field(kRoleField.id());
+  if (kind == nullptr || own == nullptr) return info.name;
+  const auto field = std::ranges::find(kind->fields, kRoleField.id(), &Field::id);
+  const Word* role = field == kind->fields.end() ? nullptr : find_word(*field, own->value);
+  if (role == nullptr || role->standing != Standing::in_charge) return info.name;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    const run_file::ShownField* other = frame.state.nodes[i].field(kRoleField.id());
+    if (other != nullptr && other != own && other->value == own->value && nodes[i].group == info.group) return info.name;
+  }
+  return fmt::format("{} of {}, optional: true", role->text(), info.group);
+}
+
+std::vector<Break> breaksOfTarget(const run_file::RunFile& file, NodeId node, const std::string& target) {
+  const RunInfo::NodeInfo& info = file.info().nodes[index(node)];
+  const NodeKind* kind = find_node_kind(info.kind);
+  const std::string& name = info.name;
+  std::vector<Break> all{{"&Crash", fmt::format("crash {}", name), {"crash: " + target}},
+                         {"&Pause", fmt::format("pause {}", name), {"pause: " + target}},
+                         {"&Slow",
+                          fmt::format("slow {}", name),
+                          {fmt::format("slow: {}, what: {}, factor: {}", target, slowed(kind), kSlowFactor)}},
+                         {"&Isolate", fmt::format("isolate {}", name), {"isolate: " + target}},
+                         {"&Kill", fmt::format("kill {}", name), {"kill: " + target}},
+                         {"Stop &gracefully", fmt::format("stop {}", name), {"stop: " + target}}};
+  if (hasDisk(kind))
+    all.push_back({"Stall its &disk", fmt::format("stall the disk of {}", name), {"stall: " + target}});
+  if (answersCalls(kind))
+    all.push_back({"Return &errors", fmt::format("outage of {}", name), {"outage: " + target}});
+  return all;
+}
+
 }  // namespace
 
 Break lastingFor(Break fault, std::optional<Duration> lasts) {
@@ -80,28 +117,13 @@ Instant breakTime(const run_file::RunFile& file, const run_file::Frame& frame) {
 }
 
 std::vector<Break> breaksOf(const run_file::RunFile& file, const run_file::Frame& frame, NodeId node) {
-  if (frame.state.nodes[index(node)].up) return breaksOf(file, node);
+  if (frame.state.nodes[index(node)].up) return breaksOfTarget(file, node, clickedTarget(file, frame, node));
   const std::string name(file.node_name(node));
   return {{"&Restart", fmt::format("restart {}", name), {"restart: " + name}, false}};
 }
 
 std::vector<Break> breaksOf(const run_file::RunFile& file, NodeId node) {
-  const RunInfo::NodeInfo& info = file.info().nodes[index(node)];
-  const NodeKind* kind = find_node_kind(info.kind);
-  const std::string& name = info.name;
-  std::vector<Break> all{{"&Crash", fmt::format("crash {}", name), {"crash: " + info.name}},
-                         {"&Pause", fmt::format("pause {}", name), {"pause: " + info.name}},
-                         {"&Slow",
-                          fmt::format("slow {}", name),
-                          {fmt::format("slow: {}, what: {}, factor: {}", info.name, slowed(kind), kSlowFactor)}},
-                         {"&Isolate", fmt::format("isolate {}", name), {"isolate: " + info.name}},
-                         {"&Kill", fmt::format("kill {}", name), {"kill: " + info.name}},
-                         {"Stop &gracefully", fmt::format("stop {}", name), {"stop: " + info.name}}};
-  if (hasDisk(kind))
-    all.push_back({"Stall its &disk", fmt::format("stall the disk of {}", name), {"stall: " + info.name}});
-  if (answersCalls(kind))
-    all.push_back({"Return &errors", fmt::format("outage of {}", name), {"outage: " + info.name}});
-  return all;
+  return breaksOfTarget(file, node, std::string(file.node_name(node)));
 }
 
 std::vector<Break> breaksOfLink(const std::string& from, const std::string& to) {

@@ -41,7 +41,7 @@ Instant breakTime(const run_file::RunFile& file, const run_file::Frame& frame);
 
 // Each fault once and without a duration, the common ones first.
 std::vector<Break> breaksOf(const run_file::RunFile& file, NodeId node);
-// The same at one moment: a node that is down can only be started.
+// The same at one moment: a node that is down can only be started, and a leader is named by its role.
 std::vector<Break> breaksOf(const run_file::RunFile& file, const run_file::Frame& frame, NodeId node);
 // Of the link between two nodes.
 std::vector<Break> breaksOfLink(const std::string& from, const std::string& to);

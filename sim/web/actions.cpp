@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "core/value_text.h"
+#include "editing/action_time.h"
 #include "editing/admin_commands.h"
 #include "editing/branch_scenario.h"
 #include "editing/breaks.h"
@@ -22,6 +22,7 @@ struct Offers {
     if (subject.peer != kNoNode) {
       const auto [from, to] = gui::endsOf(run.file, subject);
       title = from + " ↔ " + to;
+      usual = gui::usualDuration(run.file, {from, to});
       faults = gui::breaksOfLink(from, to);
       commands = gui::commandsToEndFaults(moment, {subject.node, subject.peer});
       return;
@@ -30,6 +31,7 @@ struct Offers {
     commands = gui::commandsFor(moment, subject);
     if (subject.node == kNoNode) return;
     title = run.scene.reader().at(frame).nodes.at(index(subject.node)).state.text;
+    usual = gui::usualDuration(run.file, {std::string(run.file.node_name(subject.node))});
     faults = gui::breaksOf(run.file, frame, subject.node);
     why = gui::latestChangeOf(subject.node, run.source.marks, frame).value_or(RecordId{});
     if (commands.empty()) commands = gui::commandsFor(moment, {.node = subject.node});
@@ -38,7 +40,7 @@ struct Offers {
 
   OpenRun& run = shown_run();
   const run_file::Frame& frame;
-  const Duration usual = gui::whileOf(run.source.end.since_start());
+  Duration usual = gui::whileOf(run.source.end.since_start());
   picture::Subject subject;
   std::string title;
   RecordId why{};
@@ -96,10 +98,7 @@ Json on_act(const Json& request) {
   const gui::AdminCommand command = chosen_command(offers, request);
   const Instant at = gui::breakTime(file, offers.frame);
   run_file::Head head = file.head();
-  // A fault at the very end would have no effect, so the run is extended.
-  if (at >= file.info().end)
-    head.overrides.emplace_back("run_for", duration_text(file.info().end.since_start() + offers.usual * 5));
-  for (const std::string& change : gui::overridesWith(file, command.settings, command.faults, at))
+  for (const std::string& change : gui::overridesOfAction(file, command.settings, command.faults, at))
     head.overrides.push_back(required(parse_override(change).map_error(&Diagnostic::str)));
   const std::string text = required(gui::scenarioOfBranch(head));
   const auto loaded = load_scenario_text(scenario_text_as(text, head.scenario), {head.variant, {}});

@@ -2,6 +2,7 @@
 
 #include <QMenu>
 
+#include "editing/action_time.h"
 #include "editing/admin_commands.h"
 #include "editing/breaks.h"
 #include "models/qt_text.h"
@@ -98,7 +99,7 @@ void CommandMenus::choose(const AdminCommand& command, Instant at) {
 }
 
 std::string CommandMenus::issue(const AdminCommand& command, Instant at) {
-  const auto overrides = overridesWith(session_.file(), command.settings, command.faults, at);
+  const auto overrides = overridesOfAction(session_.file(), command.settings, command.faults, at);
   std::string error = errorOfOverrides(session_.file(), overrides);
   if (!error.empty()) return error;
   QStringList set;

@@ -7,6 +7,7 @@
 #include <QMenu>
 
 #include "core/value_text.h"
+#include "editing/action_time.h"
 #include "editing/admin_commands.h"
 #include "models/qt_text.h"
 #include "patterns/registry.h"
@@ -23,7 +24,7 @@
 namespace orrery::gui {
 
 BreakMenus::BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands, QWidget& room)
-    : QObject(&room), session_(session), stage_(stage), commands_(commands), room_(room), duration_(lasts()) {
+    : QObject(&room), session_(session), stage_(stage), commands_(commands), room_(room), duration_(usual_) {
   operate_ = makeAction(room, tr("Admin command"), tr("Give an admin command or end a fault at the current time"),
                         {QKeySequence(Qt::Key_A)}, [this] {
                           auto* menu = new QMenu(&room_);
@@ -46,7 +47,12 @@ BreakMenus::BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands
 
 std::string BreakMenus::nameOf(NodeId node) const { return std::string(session_.file().node_name(node)); }
 Instant BreakMenus::now() const { return breakTime(session_.file(), session_.frame()); }
-Duration BreakMenus::lasts() const { return whileOf(session_.file().info().end.since_start()); }
+
+// The user's choice stays for as long as the choices do.
+void BreakMenus::offerDurationsFor(const std::vector<std::string>& targets) {
+  const Duration usual = usualDuration(session_.file(), targets);
+  if (std::exchange(usual_, usual) != usual && duration_) duration_ = usual;
+}
 
 void BreakMenus::openAtSelection() {
   if (stage_.actOnSelection()) return;
@@ -91,6 +97,7 @@ void BreakMenus::openCard(const picture::Subject& subject, const QRectF& beside,
 
 void BreakMenus::fillForNode(ActionCard& card, const picture::Subject& subject) {
   const NodeId node = subject.node;
+  offerDurationsFor({nameOf(node)});
   QAction* why = nullptr;
   if (const auto change = latestChangeOf(node, stage_.marks(), session_.frame())) {
     why = card.addAction(tr("&Why?"), this, [this, change] { session_.askWhy(change); });
@@ -127,6 +134,7 @@ void BreakMenus::fillForNode(ActionCard& card, const picture::Subject& subject) 
 
 void BreakMenus::fillForLink(ActionCard& card, const picture::Subject& link) {
   const auto [from, to] = endsOf(session_.file(), link);
+  offerDurationsFor({from, to});
   card.addTitle(tr("%1 ↔ %2").arg(qt(from), qt(to)), nullptr);
   const auto shapes = stage_.shapes();
   if (const auto line = std::ranges::find(shapes, link, &picture::Shape::subject); line != shapes.end())
@@ -149,7 +157,7 @@ QMenu& BreakMenus::addFaults(ActionCard& card, const std::vector<Break>& all, qs
 QAction* BreakMenus::makeDurationChooser(ActionCard& card) {
   auto* menu = new QMenu(&card);
   auto* choices = new QActionGroup(menu);
-  for (const std::optional<Duration>& length : durationsAround(lasts())) {
+  for (const std::optional<Duration>& length : durationsAround(usual_)) {
     const QString text = qt(lastingText(length));
     QAction* choice = choices->addAction(menu->addAction(text, this, [this, menu, length, text] {
       duration_ = length;
@@ -182,10 +190,13 @@ void BreakMenus::openForLine(const Divider& line, QPoint where) {
   for (std::uint32_t node = 0; node < places.size(); ++node)
     if (const auto place = stage_.placeOf(NodeId{node})) places[node] = {place->center().x(), place->center().y()};
   auto* menu = new QMenu(&room_);
-  if (const auto sides = sidesOfLine(system, places, line))
-    add(*menu, breaksOfCut(*sides, lasts()));
-  else
+  if (const auto sides = sidesOfLine(system, places, line)) {
+    std::vector<std::string> both = sides->left;
+    both.insert(both.end(), sides->right.begin(), sides->right.end());
+    add(*menu, breaksOfCut(*sides, usualDuration(session_.file(), both)));
+  } else {
     menu->addAction(tr("All nodes are on one side of the line"))->setEnabled(false);
+  }
   // What is asked about stays to be seen until it is answered or left.
   connect(menu, &QMenu::aboutToHide, &stage_, &Stage::forgetLine);
   popUpMenu(menu, where);

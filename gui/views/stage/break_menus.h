@@ -47,6 +47,7 @@ class BreakMenus final : public QObject {
  private:
   void openAtSelection();
   void openCard(const picture::Subject& subject, const QRectF& beside, bool takesFocus);
+  void offerDurationsFor(const std::vector<std::string>& targets);
   void fillForNode(ActionCard& card, const picture::Subject& subject);
   void fillForLink(ActionCard& card, const picture::Subject& link);
   // The first `common` ones get a button. Returns the menu with the others.
@@ -61,7 +62,6 @@ class BreakMenus final : public QObject {
   void askFault(const FaultVerb& verb, const std::string& target);
   std::string nameOf(NodeId node) const;
   Instant now() const;
-  Duration lasts() const;
 
   RunSession& session_;
   Stage& stage_;
@@ -71,6 +71,7 @@ class BreakMenus final : public QObject {
   QAction* cut_ = nullptr;
   QAction* operate_ = nullptr;
   QPointer<ActionCard> card_;
+  Duration usual_;                    // of a fault on the subject of the card
   std::optional<Duration> duration_;  // of the next fault; nothing: until the run ends
 };
 

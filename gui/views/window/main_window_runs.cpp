@@ -173,6 +173,7 @@ void MainWindow::seekWhenThere() {
     if (room->session().isRecording() && room->session().reached() < *seekTo_) return;
     room->session().seek(*seekTo_);
     seekTo_.reset();
+    if (room->branches().takeAction(room->branch())) room->playback().play();
   };
   connect(&room_->session(), &RunSession::grew, room_, seek);
   // The run has gone on while the room was built, so its first picture can often be the right one.

@@ -19,7 +19,8 @@ Parameters RankedNode::parameters_with(std::initializer_list<Parameter> own) {
   std::vector<Parameter> all{
       {"election_timeout", ParameterType::duration_range, "150ms..300ms", "1ms..1h",
        "Time without a heartbeat from the leader after which a node starts an election. Each timeout is drawn from "
-       "this range"},
+       "this range",
+       against(harms::kRequests, "<heartbeat*3>..<heartbeat*6>")},
       {"heartbeat", ParameterType::duration, "50ms", "100us..1h",
        "Interval at which the leader sends a heartbeat to every other node"},
       {"answer_timeout", ParameterType::duration, "50ms", "100us..1h",
