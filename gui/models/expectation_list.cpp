@@ -9,35 +9,15 @@
 #include "presenters/run_session.h"
 #include "run/expectation_text.h"
 #include "run/fault_names.h"
+#include "run/goals.h"
 #include "run/report_end.h"
 #include "run_file/sqlite.h"
 
 namespace orrery::gui {
 
-std::size_t ExpectationList::count(Verdict verdict) const {
-  return static_cast<std::size_t>(
-      std::count_if(lines.begin(), lines.end(), [&](const ExpectationLine& one) { return one.verdict == verdict; }));
-}
-
 std::string ExpectationList::summary() const {
-  if (!whole) return lines.empty() ? "○ running" : fmt::format("○ {} pending", lines.size());
-  const std::string passed = scene::phrase::count(std::ssize(lines), "check") + " passed";
-  const auto partly = [&](const char* sign, Verdict verdict, const char* word) {
-    const std::size_t found = count(verdict);
-    // An invariant may fail where nothing was said of it.
-    return found == 0 ? fmt::format("{} {}", sign, word)
-                      : fmt::format("{} {} of {} {}", sign, found, lines.size(), word);
-  };
-  switch (whole->verdict.value_or(Verdict::undecided)) {
-    case Verdict::failed: return partly("✗", Verdict::failed, "failed");
-    case Verdict::undecided: return partly("?", Verdict::undecided, "undecided");
-    case Verdict::held:
-      if (!warning.empty())
-        return checksNothing ? "⚠ " + warning : fmt::format("⚠ {}, but {}", passed, warning);
-      if (checksNothing && !lines.empty()) return "○ nothing checked";
-      return lines.empty() ? "○ no expectation" : "✓ " + passed;
-  }
-  return {};
+  if (whole) return badge.text;
+  return lines.empty() ? "○ running" : fmt::format("○ {} pending", lines.size());
 }
 
 namespace {
@@ -67,6 +47,9 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
   }
   const FaultNames faults = scenario ? FaultNames({&*scenario, 1}) : FaultNames();
   if (result) {
+    const bool isChanged = scenario && (is_changed(*scenario) || !session.consequence().empty());
+    list.badge = badge_of(scenario.value_or(Scenario()), *result, isChanged);
+    if (isChanged) result = without_demonstrations(*scenario, *std::move(result));
     list.findings = listed_findings(*result, faults);
     for (const ExpectationFinding& one : result->expectations)
       list.lines.push_back({one.finding.verdict, one.claim, figureOf(one, *result, scenario)});
@@ -82,10 +65,9 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
     for (const std::string& limit : result->unmodelled) list.whole->figure += ". Caveat for " + limit;
     if (list.whole->verdict == Verdict::held) {
       const std::string held = held_text({&*result, 1});
-      list.whole->claim =
-          held == "all held" ? "The run went as the scenario expects." : "Overall result: " + held + ".";
-      list.warning = data_warning(*result);
-      list.checksNothing = expects_nothing(*result);
+      list.whole->claim = isChanged            ? "No goal was missed."
+                          : held == "all held" ? "The run went as the scenario expects."
+                                               : "Overall result: " + held + ".";
     }
   } else if (scenario) {
     for (const Expectation& one : scenario->expectations)

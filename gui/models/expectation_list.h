@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "presentation/badge.h"
 #include "presentation/finding_list.h"
 #include "run/verdict.h"
 #include "scenario/scenario.h"
@@ -22,11 +23,9 @@ struct ExpectationList {
   std::vector<ExpectationLine> lines;
   std::optional<ExpectationLine> whole = {};  // of the run; nothing while it goes on
   std::vector<ListedFinding> findings = {};
-  std::string warning = {};  // about data, in a run that held
-  bool checksNothing = false;
+  Badge badge = {};  // once there is a result
 
-  std::size_t count(Verdict verdict) const;
-  // "✗ 1 of 4 failed", "✓ 4 checks passed", "○ 4 to be seen".
+  // The text of the badge, or "○ 4 pending".
   std::string summary() const;
 };
 

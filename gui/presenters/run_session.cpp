@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "presentation/claim/consequence.h"
 #include "run_file/sqlite.h"
 
 namespace orrery::gui {
@@ -115,6 +116,28 @@ void RunSession::askWhy(std::optional<RecordId> event) {
 bool RunSession::isInChain(RecordId event) const {
   return std::any_of(chain_.causes.begin(), chain_.causes.end(),
                      [&](const run_file::Cause& cause) { return cause.event.record.id == event; });
+}
+
+void RunSession::setAncestors(std::vector<std::string> paths) {
+  ancestors_ = std::move(paths);
+  connect(this, &RunSession::grew, this, &RunSession::findConsequence);
+  findConsequence();
+}
+
+// It skips the runs that were cancelled, and those that equal this one, as after moving a card.
+void RunSession::findConsequence() try {
+  if (ancestors_.empty() || isRecording()) return;
+  const std::optional<scene::FinishedRun> own = scene::finished_run(*file_);
+  for (const std::string& path : std::exchange(ancestors_, {})) {
+    const auto other = run_file::RunFile::open(path);
+    std::optional<scene::FinishedRun> earlier = other ? scene::finished_run(*other) : std::nullopt;
+    if (!own || !earlier || earlier->result.fingerprint == own->result.fingerprint) continue;
+    if (!scene::is_change_of(earlier->result, own->result)) return;
+    consequence_ = scene::consequence_text(*earlier, *own, *file_);
+    return;
+  }
+} catch (const SqliteError& error) {
+  fail(error);
 }
 
 }  // namespace orrery::gui

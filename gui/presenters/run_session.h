@@ -37,6 +37,11 @@ class RunSession final : public QObject {
   // Reads how far a recording has come. A timer calls it too.
   void lookAgain();
 
+  // What the user's latest change did; empty if there was none, or while this run is being recorded.
+  const std::string& consequence() const { return consequence_; }
+  // The files of the runs that this one was derived from, the latest first.
+  void setAncestors(std::vector<std::string> paths);
+
   // The moment shown. Valid until it moves.
   const run_file::Frame& frame() const { return *frame_; }
   Instant time() const { return frame_->time; }
@@ -85,6 +90,7 @@ class RunSession final : public QObject {
   explicit RunSession(run_file::RunFile file);
   // Another moment is shown.
   void see();
+  void findConsequence();
   // Says what a damaged file says, instead of dying of it. False where it failed.
   template <class Body>
   bool guarded(Body body);
@@ -103,6 +109,8 @@ class RunSession final : public QObject {
   std::optional<Seen> seen_;  // nothing: there is no cover
   QTimer tail_;
   QString failure_;
+  std::vector<std::string> ancestors_;
+  std::string consequence_;
 };
 
 }  // namespace orrery::gui

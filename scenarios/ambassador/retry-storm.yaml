@@ -54,6 +54,7 @@ expect:
   - { metric: success_rate, of: app, during: 40s..60s, at_most: 40%, variant: no-budget }
   - { metric: upstream_ratio, of: ambassador, during: 20s..60s, at_least: 2.5, variant: no-budget }
   - { metric: success_rate, of: app, during: 40s..60s, at_least: 99%, variant: budget }
+  - { metric: success_rate, of: app, at_least: 80%, variant: budget }
   - { metric: upstream_ratio, of: ambassador, during: 20s..60s, at_most: 1.5, variant: budget }
   - { metric: time_to_recover, of: app, at_most: 30s, variant: budget }
   - { metric: time_to_recover, of: app, at_least: 40s, variant: no-budget }

@@ -14,14 +14,4 @@ std::vector<ListedFinding> listed_findings(const RunResult& result, const FaultN
   return list;
 }
 
-std::string data_warning(const RunResult& result) {
-  for (const RunFinding& one : result.findings) {
-    if (!is_notable(one)) continue;
-    if (one.kind == Harm::lost_data) return "the run loses data";
-    if (one.kind == Harm::wrong_data) return "the run damages data";
-    if (one.kind == Harm::repeated_data) return "the run repeats data";
-  }
-  return {};
-}
-
 }  // namespace orrery::gui

@@ -18,7 +18,4 @@ struct ListedFinding {
 
 std::vector<ListedFinding> listed_findings(const RunResult& result, const FaultNames& faults);
 
-// What a badge must add to "held": "data was lost". Empty if the data is intact.
-std::string data_warning(const RunResult& result);
-
 }  // namespace orrery::gui

@@ -8,6 +8,7 @@
 #include "presentation/run_scenario.h"
 #include "run/expectation_text.h"
 #include "run/fault_names.h"
+#include "run/goals.h"
 #include "run/metrics.h"
 #include "run/summary_queries.h"
 #include "run_file/replay.h"
@@ -47,7 +48,8 @@ std::optional<ExpectedBound> boundOf(const run_file::RunFile& file, const Scenar
   ExpectedBound bound{.claim = FaultNames({&scenario, 1}).claim(claim_text(expectation)),
                       .figure = bounds_text(expectation),
                       .from = Instant::at(expectation.warm_up),
-                      .to = file.info().end};
+                      .to = file.info().end,
+                      .isGoal = is_goal(expectation)};
   if (expectation.during) {
     const auto from = instantOf(file, expectation.during->begin);
     const auto to = instantOf(file, expectation.during->end);

@@ -44,6 +44,7 @@ struct ExpectedBound {
   std::optional<double> bound = {};     // in the base unit
   bool isLeast = false;                 // otherwise: at most
   bool isExact = false;
+  bool isGoal = false;
 };
 
 // Nothing where the fault has not struck.

@@ -18,7 +18,7 @@ enum class Cost : std::uint8_t {
   failed,    // requests that failed or got no answer
   late,      // requests that were answered far later than usual
   behind,    // groups that fell behind with their work
-  degraded,  // fallbacks and stale reads
+  degraded,  // the highest share of fallbacks or stale reads that a client got
   capacity,  // the workers of all instances; an instance without a pool counts as one
 };
 inline constexpr std::array kCosts{Cost::damaged, Cost::failed,   Cost::late,
@@ -42,7 +42,8 @@ std::optional<Cost> deciding_cost(const RunOutcome& one, const RunOutcome& other
 // The lesser is the better one.
 std::weak_ordering compare_outcomes(const RunOutcome& one, const RunOutcome& other);
 
-std::string_view cost_label(Cost cost);            // "Failed requests"
-std::string cost_text(Cost cost, double amount);  // "716 requests failed", "no request failed"
+std::string_view cost_label(Cost cost);             // "Failed requests"
+std::string cost_figure(Cost cost, double amount);  // "716", "9%"
+std::string cost_text(Cost cost, double amount);    // "716 requests failed", "no request failed"
 
 }  // namespace orrery

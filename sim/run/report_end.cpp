@@ -156,8 +156,13 @@ Finding overall_finding(std::vector<Judged> rows, std::span<const RunResult> res
 std::string verdict_line(const std::vector<Judged>& rows, std::span<const RunResult> results, const Paint& paint,
                          const Page& page) {
   const auto [verdict, text] = overall_finding(rows, results);
+  // An outage is never green, even if it was expected.
+  const bool hides_harm = verdict == Verdict::held && std::ranges::any_of(results, [](const RunResult& one) {
+    return std::ranges::any_of(one.findings, is_notable);
+  });
+  const std::string words = hanging(text, 13, page);
   return unmodelled_text(results, page) +
-         fmt::format("{}  {}\n", padded("Verdict", 11), paint.verdict(verdict, hanging(text, 13, page)));
+         fmt::format("{}  {}\n", padded("Verdict", 11), hides_harm ? words : paint.verdict(verdict, words));
 }
 
 std::string fingerprint_line(std::span<const RunResult> results, const Page& page) {

@@ -6,6 +6,7 @@
 #include "core/recoverable_checks.h"
 #include "run/comparisons.h"
 #include "findings/text.h"
+#include "run/goals.h"
 #include "run/outline.h"
 #include "scenario/loader.h"
 
@@ -50,9 +51,10 @@ std::string closing_sentence(const RunFile& file, const Scenario& scenario, std:
   const auto result = result_alone(file, scenario.result);
   if (!result) return {};
   // An author's sentence describes the run as written, and only its expectations vouch for it.
-  if (scenario.result.texts.empty() || verdict_of(*result) == Verdict::failed)
-    if (std::string summary = summary_text(result->findings); !summary.empty() || scenario.result.texts.empty())
-      return summary;
+  if (scenario.result.texts.empty() || verdict_of(*result) == Verdict::failed) {
+    std::string summary = summary_text(as_judged(scenario, *result).findings);
+    if (!summary.empty() || scenario.result.texts.empty()) return summary;
+  }
   std::vector<RunResult> all{*result};
   const auto origin_of = [](const RunFile& run) {
     return std::tie(run.head().source, run.head().seed, run.head().overrides);

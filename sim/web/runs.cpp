@@ -8,11 +8,13 @@
 #include "frontend/loading.h"
 #include "kit/program_binding.h"
 #include "patterns/registry.h"
+#include "presentation/badge.h"
 #include "presentation/cards/phrases.h"
-#include "presentation/finding_list.h"
+#include "presentation/claim/consequence.h"
 #include "run/bottleneck.h"
 #include "run/comparisons.h"
 #include "run/expectation_text.h"
+#include "run/goals.h"
 #include "run/launch.h"
 #include "run/report_data.h"
 #include "run/report_end.h"
@@ -20,6 +22,7 @@
 #include "run_file/writer.h"
 #include "text/json.h"
 #include "web/handlers.h"
+#include "web/open_run.h"
 
 namespace orrery::web {
 namespace {
@@ -60,10 +63,13 @@ std::vector<RunResult> results_of(const Json& request) {
   return results;
 }
 
-// The prose of a shipped scenario's `result` is about that scenario, so a changed one gets only the figures.
-bool differs_from_library(const ScenarioText& text) {
-  const auto shipped = read_scenario_text(text.name);
-  return shipped && shipped->text != text.text;
+// What the user's latest change did; empty if there was none. `before` has the earlier run's order and result.
+std::string consequence_of(const Json& request, const scene::FinishedRun& shown) {
+  if (!request.contains("before")) return {};
+  const Json& given = request.at("before");
+  const scene::FinishedRun before{scenario_of(given), required(result_from_json(given.at("result")))};
+  return scene::is_change_of(before.result, shown.result) ? scene::consequence_text(before, shown, shown_run().file)
+                                                          : "";
 }
 
 }  // namespace
@@ -86,29 +92,35 @@ Json on_run(const Json& request) {
     return result;
   });
   if (!outcome) throw std::runtime_error(outcome.error().text);
-  return {{"result", to_json(*outcome)}, {"verdict", verdict_text(verdict_of(*outcome))}};
+  return {{"result", to_json(*outcome)}, {"verdict", verdict_text(verdict_of(as_judged(scenario, *outcome)))}};
 }
 
 // `results` has that of the request's variant, then those of the other variants that have run.
 Json on_verdict(const Json& request) {
   const Scenario scenario = scenario_of(request);
   const Outline outline = outline_of({&scenario, 1});
-  const std::vector<RunResult> results = results_of(request), own{outline.faults.reworded(results.at(0))};
-  const auto comparisons = find_comparisons({&scenario, 1}, results);
-  const ScenarioText text = text_of(request);
+  const std::vector<RunResult> results = results_of(request);
+  const std::string consequence = consequence_of(request, {scenario, results.at(0)});
+  const bool is_after_change = is_changed(scenario) || !consequence.empty();
+  const gui::Badge badge = gui::badge_of(scenario, results[0], is_after_change);
+  const std::vector own{
+      outline.faults.reworded(is_after_change ? without_demonstrations(scenario, results[0]) : results[0])};
+  const auto comparisons =
+      is_after_change ? std::vector<ExpectationFinding>() : find_comparisons({&scenario, 1}, results);
+  // The prose of a `result` is about the scenario as it was written, so a changed one gets only the figures.
   const bool has_prose =
-      !differs_from_library(text) && all_held(find_comparisons(required(cli::load_each(text, {}, {})), results));
+      !is_after_change && all_held(find_comparisons(required(cli::load_each(text_of(request), {}, {})), results));
   std::string sentence = has_prose ? joined_sentence_text(scenario.result, results) : "";
   if (sentence.empty()) sentence = sentence_text(outline.sentence, own, has_prose, outline.faults);
   const std::vector<Finding> findings = findings_of(own, comparisons);
   Json checks = Json::array();
-  for (const Finding& one : findings)
+  for (const Finding& one : std::span(findings).subspan(1))
     checks.push_back({{"verdict", verdict_text(one.verdict)},
                       {"text", scene::phrase::with_plain_invariants(outline.faults.claim(one.figure))}});
   return {{"sentence", sentence},
           {"checks", std::move(checks)},
-          {"warning", gui::data_warning(own.front())},
-          {"expectsNothing", expects_nothing(own.front())},
+          {"consequence", consequence},
+          {"badge", {{"light", static_cast<int>(badge.light)}, {"text", badge.text}, {"note", badge.note}}},
           {"data", load_text(own, {}) + data_text(own, DataDetail::brief, {}) + unmodelled_text(own, {})}};
 }
 
@@ -116,7 +128,8 @@ Json on_verdict(const Json& request) {
 Json on_summarise(const Json& request) {
   const Scenario scenario = scenario_of(request);
   const Outline outline = outline_of({&scenario, 1});
-  const std::vector<RunResult> results = results_of(request);
+  std::vector<RunResult> results = results_of(request);
+  for (RunResult& result : results) result = as_judged(scenario, std::move(result));
   Json figures = Json::array(), notes = Json::array();
   for (std::size_t i = 0; i < outline.sentence.figures.size(); ++i) {
     const Expectation& figure = outline.sentence.figures[i];
@@ -135,7 +148,7 @@ Json on_summarise(const Json& request) {
   if (notes.empty() && !results.empty() && expects_nothing(results.front())) {
     LowestSuccess success;
     for (const RunResult& result : results) success.add(result);
-    notes.push_back("Nothing was expected" + success.clause());
+    notes.push_back("The scenario sets no expectations" + success.clause());
   }
   for (const RunResult& result : results)
     if (has_idle_nemesis(result)) notes.push_back(fmt::format("Seed {}: {}", result.seed, kIdleNemesis));

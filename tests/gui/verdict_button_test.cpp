@@ -20,26 +20,8 @@
 namespace orrery::gui {
 namespace {
 
-ExpectationList listOf(std::initializer_list<Verdict> verdicts, Verdict whole) {
-  ExpectationList list;
-  for (const Verdict one : verdicts) list.lines.push_back({one, "claim", "figure"});
-  list.whole = ExpectationLine{whole, "Overall result", ""};
-  return list;
-}
-
-TEST_CASE("a verdict in a word: how many failed, else how many are undecided, else that all held") {
-  using enum Verdict;
-  CHECK(listOf({held, failed, undecided}, failed).summary() == "✗ 1 of 3 failed");
-  CHECK(listOf({held, undecided}, undecided).summary() == "? 1 of 2 undecided");
-  CHECK(listOf({held, held}, held).summary() == "✓ 2 checks passed");
-  // An invariant can be broken of which the scenario says nothing.
-  CHECK(listOf({held}, failed).summary() == "✗ failed");
-  CHECK(listOf({}, held).summary() == "○ no expectation");
-  ExpectationList idle = listOf({held}, held);
-  idle.checksNothing = true;
-  CHECK(idle.summary() == "○ nothing checked");
-  ExpectationList open = listOf({}, held);
-  open.whole.reset();
+TEST_CASE("a run without a result counts its pending expectations") {
+  ExpectationList open;
   open.lines.push_back({std::nullopt, "claim", "at most 1"});
   CHECK(open.summary() == "○ 1 pending");
 }
@@ -78,7 +60,7 @@ TEST_CASE("a failed expectation is seen in the top bar, and explained by a click
   auto* button = window.room()->findChild<VerdictButton*>();
   REQUIRE(button != nullptr);
   CHECK(button->isVisible());
-  CHECK(button->text() == "✗ 2 of 4 failed");
+  CHECK(button->text().startsWith("✗ 1 goal missed"));
   CHECK(button->toolTip().contains("(V)"));
   const auto opens = [&](auto act) {
     window.room()->bringToFront("stage");

@@ -82,16 +82,18 @@ QString remarkHtml(const QString& text, const QColor& ink = Look::instance().qui
   return text.isEmpty() ? text : QStringLiteral("<div style='color:%1'>%2</div>").arg(ink.name(), htmlOf(text));
 }
 
-QString overallHtml(const ExpectationList& list, const QString& caveat) {
-  VerdictStyle style = styleOf(list.whole ? list.whole->verdict : std::nullopt);
-  if (list.checksNothing || !list.warning.empty())
-    style.ink = list.warning.empty() ? picture::Ink::quiet : picture::Ink::slow;
+picture::Ink badgeInk(const ExpectationList& list) {
+  constexpr std::array kInks{picture::Ink::good, picture::Ink::slow, picture::Ink::refusing};
+  return list.whole ? kInks.at(static_cast<std::size_t>(list.badge.light)) : picture::Ink::quiet;
+}
+
+QString overallHtml(const ExpectationList& list) {
   return cardHtml(QStringLiteral("<td><big style='color:%1'><b>%2</b></big><div>%3</div>%4</td>")
-                      .arg(textColourOf(style.ink).name(), htmlOf(qt(list.summary())),
+                      .arg(textColourOf(badgeInk(list)).name(), htmlOf(qt(list.summary())),
                            list.whole ? htmlOf(qt(list.whole->claim))
                                       : QObject::tr("Play to the end, or press U to see the result."),
-                           remarkHtml(caveat)),
-                  colourOf({style.ink, 0, 0.12}));
+                           remarkHtml(qt(list.badge.note))),
+                  colourOf({badgeInk(list), 0, 0.12}));
 }
 
 QString expectationsHtml(const ExpectationList& list, std::initializer_list<std::optional<Verdict>> verdicts) {
@@ -198,8 +200,7 @@ VerdictButton::VerdictButton(RunSession& session, const std::optional<Scenario>&
     const ExpectationList list = expectationsOf(session, scenario);
     setText(QString::fromStdString(list.summary()));
     setAccessibleName(tr("Verdict: %1").arg(text()));
-    setInk(list.whole && list.whole->verdict == Verdict::failed ? picture::Ink::refusing : picture::Ink::quiet);
-    if (!list.warning.empty()) setInk(picture::Ink::slow);
+    setInk(badgeInk(list));
     setVisible(!session.isCovered());
   });
 }
@@ -228,13 +229,10 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
     if (link.scheme() == u"seek") return session.seek(Instant::nanoseconds(link.path().toLongLong()));
     explainer->compare(link.path().toInt(), link.fragment().toInt());
   });
-  // The expectations were written for the scenario as it stands, so a changed run may miss them and be better for it.
-  const QString caveat =
-      session.file().head().overrides.empty() ? QString() : tr("Changed run: the expectations describe the original.");
-  const auto refresh = [text, explainer, &session, caveat, scenario = run_file::scenario_of(session.file())] {
+  const auto refresh = [text, explainer, &session, scenario = run_file::scenario_of(session.file())] {
     const ExpectationList list = expectationsOf(session, scenario);
     const bool isExplained = explainer != nullptr && !session.isCovered();
-    text->setHtml(overallHtml(list, caveat) + expectationsHtml(list, {Verdict::failed, Verdict::undecided}) +
+    text->setHtml(overallHtml(list) + expectationsHtml(list, {Verdict::failed, Verdict::undecided}) +
                   findingsHtml(list.findings, isExplained ? explainer->state() : Explainer::State()) +
                   expectationsHtml(list, {Verdict::held, std::nullopt}) +
                   (list.whole ? tr("<h4>This run</h4>") + remarkHtml(qt(list.whole->figure)) : QString()));

@@ -3,7 +3,7 @@
 #include <QMenu>
 #include <QPainter>
 
-#include "editing/admin_commands.h"
+#include "editing/action_time.h"
 #include "editing/branch_scenario.h"
 #include "models/qt_text.h"
 #include "presentation/run_scenario.h"
@@ -30,6 +30,10 @@ tl::expected<std::unique_ptr<RunRoom>, QString> RunRoom::open(Branches& branches
   const QString path = branches.path(branch);
   auto session = RunSession::open(path.toStdString());
   if (!session) return tl::unexpected(QString::fromStdString(session.error()));
+  std::vector<std::string> ancestors;
+  for (auto parent = branches.parentOf(branch); parent; parent = branches.parentOf(*parent))
+    ancestors.push_back(branches.path(*parent).toStdString());
+  (*session)->setAncestors(std::move(ancestors));
   try {
     return std::unique_ptr<RunRoom>(new RunRoom(*std::move(session), branches, branch));
   } catch (const SqliteError& error) {
@@ -225,7 +229,7 @@ void RunRoom::showStatus() {
 // The run is repeated with one fault more: up to there it is the same, event for event.
 void RunRoom::breakIt(const Break& what, Instant at) {
   QStringList overrides;
-  for (const std::string& one : overridesWith(session_->file(), {}, what.faults, at)) overrides << qt(one);
+  for (const std::string& one : overridesOfAction(session_->file(), {}, what.faults, at)) overrides << qt(one);
   branchWith(overrides, qt(what.told), at);
 }
 

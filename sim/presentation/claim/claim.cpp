@@ -14,6 +14,7 @@
 #include "presentation/claim/damage.h"
 #include "presentation/claim/sampler.h"
 #include "run/expectation_text.h"
+#include "run/goals.h"
 #include "run/outline.h"
 #include "run/summary_queries.h"
 #include "run_file/closing.h"
@@ -217,7 +218,7 @@ std::optional<gui::ExpectedBound> bound_of(const Claim& claim, const run_file::R
       continue;
     }
     if (bound.verdict) return bound;
-    if (!first || (is_goal(*claim.metric, bound) && !is_goal(*claim.metric, *first))) first = bound;
+    if (!first || (bound.isGoal && !first->isGoal)) first = bound;
   }
   return first;
 }
@@ -229,7 +230,7 @@ picture::Ink ink_of_value(const Claim& claim, double value, Instant time) {
   if ((is_success && value < 0.95) || (caption.better == Better::zero && value > 0) ||
       (caption.better == Better::higher && claim.trailing && value == 0 && time > Instant::start() + *claim.trailing))
     return Ink::refusing;
-  if (const auto& expected = claim.bound; expected && is_goal(*claim.metric, *expected)) {
+  if (const auto& expected = claim.bound; expected && expected->isGoal) {
     const double limit = expected->bound.value_or(0);
     const bool is_met = caption.better == Better::higher ? is_at_least(value, limit) : is_at_most(value, limit);
     const Instant begin = std::max(Instant::start(), time - claim.trailing.value_or(Duration()));
@@ -328,12 +329,6 @@ double contrast_of(const Claim& one, const Claim& other, Instant time) {
   return total > 0 ? difference / total : 0;
 }
 
-bool is_goal(const Metric& metric, const gui::ExpectedBound& bound) {
-  const Better better = caption_of(metric).better;
-  if (bound.isExact) return better != Better::neither && bound.bound == (better == Better::higher ? 1.0 : 0.0);
-  return better != Better::neither && bound.isLeast == (better == Better::higher);
-}
-
 Expectation claimed_figure(const Scenario& scenario) {
   if (scenario.show.claim) return *scenario.show.claim;
   std::vector<Expectation> told = scenario.result.figures;
@@ -378,7 +373,7 @@ tl::expected<Claim, std::string> measure_claim(const run_file::RunFile& file, co
   const Scenario& scenario = *loaded;
   if (file.info().nodes.empty()) return tl::unexpected(file.path() + ": the run has not started");
   if (like != nullptr && like->metric == nullptr) like = nullptr;
-  const RunResult result = file.result().value_or(RunResult());
+  const RunResult result = without_demonstrations(scenario, file.result().value_or(RunResult()));
   const bool is_found = !has_own_claim(scenario);
   Claim claim = unmeasured_claim(file, scenario,
                                  like != nullptr ? like->figure

@@ -83,7 +83,4 @@ std::vector<const Claim*> rivals_of(std::span<const Claim> claims, bool by_contr
 // The area between two lines up to the time, as a share of the area beneath the higher one.
 double contrast_of(const Claim& one, const Claim& other, Instant time);
 
-// Whether the bound asks for a good value. Others document the failure that a scenario demonstrates.
-bool is_goal(const Metric& metric, const gui::ExpectedBound& bound);
-
 }  // namespace orrery::scene

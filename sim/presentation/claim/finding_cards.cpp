@@ -10,6 +10,7 @@
 #include "presentation/claim/claim.h"
 #include "presentation/claim/headline.h"
 #include "presentation/text_metrics.h"
+#include "run_file/closing.h"
 
 namespace orrery::scene {
 
@@ -22,7 +23,7 @@ class FindingCards final : public Contributor {
   void refresh() override {
     const std::optional<RunResult> result = input_.file.result();
     if (!result || !input_.scenario.result.texts.empty()) return;
-    closing_ = summary_text(result->findings);
+    closing_ = run_file::closing_sentence(input_.file, input_.scenario);
     const auto is_rate = [](const MetricFinding& one) { return one.name == "success_rate"; };
     const auto is_flawed = [&](const MetricFinding& one) { return is_rate(one) && one.figure != 1.0; };
     const auto is_in_doubt = [](const DataAccount& one) { return one.set_aside + one.unknown + one.lost > 0; };

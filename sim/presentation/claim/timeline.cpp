@@ -184,7 +184,7 @@ class TimelineDrawing {
     }
     tag("playhead");
     // A bound that only documents the failure would look like a goal.
-    if (view_.shows_bound && own.bound && is_goal(*own.metric, *own.bound)) add_bound(*own.bound, own);
+    if (view_.shows_bound && own.bound && own.bound->isGoal) add_bound(*own.bound, own);
     tag("scale");
   }
 

@@ -109,6 +109,9 @@ class ExpectationReader {
     if (fields_.has("metric")) read_metric();
     if (fields_.has("event")) read_event();
     if (fields_.has("state")) read_state();
+    out_.goal = fields_.value<bool>("goal");
+    if (!out_.than.empty()) refuse("a comparison of variants", {"goal"});
+    if (out_.kind == ExpectationKind::invariants) refuse("'invariants'", {"goal"});
     if (has_times_) warn_if_late();
     if (load_.reporter.error_count() != errors_before) return std::nullopt;
     return std::move(out_);

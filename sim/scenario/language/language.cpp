@@ -204,6 +204,9 @@ constexpr Key kExpectation[] = {
            "Upper bound; for a metric, `0.5 times VARIANT` means half its value in that variant"),
     shaped("is", Shape::bound, "Exact value required"),
     value("variant", name, "", "", "Check the expectation only in this variant"),
+    value("goal", boolean, "", "",
+          "Whether this is a goal of the system, or only describes the example and is set aside after a change. By "
+          "default, the goals are the invariants and the bounds that only ask for a good value"),
     value("hint", text, "", "", "Explanation that is shown with the result unless the expectation holds"),
 };
 

@@ -22,6 +22,8 @@ const TRACE = "/tmp/shown.orrery";
  * @property {import("./types.js").Outline} outline
  * @property {import("./engine.js").Engine} engine
  * @property {object} result
+ * @property {string} fingerprint
+ * @property {import("./types.js").Order & {result: object}} [before] the latest earlier run that differs from it
  * @property {import("./types.js").Override[]} [rerun] the change from Explain that was last compared
  * @property {AbortController} life ends its engine and all work for it
  */
@@ -91,8 +93,10 @@ async function runAndShow(order, life) {
   if (!session.shown && order.text === session.link.text && !view.run.fingerprint.startsWith(session.link.run ?? ""))
     notify("This run differs from the one that the link was made of. "
       + (session.link.warning ?? "The link may come from another version of Orrery."), true);
-  session.shown?.life.abort();
-  Object.assign(session, { previous: session.shown?.order, shown: { order, outline, engine, result, life }, next: {} });
+  const last = session.shown, { fingerprint } = view.run;
+  const before = last?.fingerprint === fingerprint ? last.before : last && { ...last.order, result: last.result };
+  last?.life.abort();
+  Object.assign(session, { previous: last?.order, shown: { order, outline, engine, result, fingerprint, before, life }, next: {} });
   dispatchEvent(new Event("ran"));
 }
 

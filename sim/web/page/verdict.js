@@ -11,20 +11,19 @@ import { refreshStage } from "./stage.js";
 const MOST_RIVAL_EVENTS = 500000;
 // The user may be about to change the run again.
 const RIVAL_DELAY_MS = 400;
+// The classes for green, amber and red.
+const LIGHTS = ["held", "slow", "failed"];
 
 /** @param {import("./session.js").ShownRun} shown @param {object[]} results @param {boolean} isComplete */
-async function drawVerdict({ engine, order }, results, isComplete) {
-  const { sentence, data, warning, expectsNothing, checks: [whole, ...checks] } = await engine.ask("verdict", { ...order, results });
-  const waits = !isComplete && whole.verdict === "undecided";
-  const summary = (whole.text[0].toUpperCase() + whole.text.slice(1)).replace(/^All held/, "All checks passed");
-  let badge = [whole.verdict, `${markOf(whole.verdict)} ${summary}`];
-  if (whole.verdict === "held" && expectsNothing) badge = ["quiet", `○ ${summary}`];
-  if (whole.verdict === "held" && warning) badge = ["slow", `⚠ ${expectsNothing ? "No check failed" : "All checks passed"}, but ${warning}`];
-  if (waits) badge = ["quiet", "Running the other variants…"];
-  element("verdict").className = badge[0];
-  setText(element("verdict"), badge[1]);
+async function drawVerdict({ engine, order, before }, results, isComplete) {
+  const { sentence, consequence, data, badge, checks } = await engine.ask("verdict", { ...order, results, before });
+  element("verdict").className = LIGHTS[badge.light];
+  element("checks").ariaBusy = String(!isComplete);
+  setText(element("verdict"), badge.text);
+  view.run.consequence = consequence;
   setText(element("outcome"), view.run.result = sentence);
-  element("checks").replaceChildren(...checks.map(({ verdict, text }) => make("li", "", make("b", verdict, `${markOf(verdict)} ${verdict} `), inWords(text))));
+  element("checks").replaceChildren(...checks.map(({ verdict, text }) => make("li", "", make("b", verdict, `${markOf(verdict)} ${verdict} `), inWords(text))),
+    badge.note && make("li", "quiet", badge.note));
   // The terminal sets its labels in a column.
   element("accounts").replaceChildren(data.replace(/^(\w+) +/gm, "$1: "));
   refreshStage();

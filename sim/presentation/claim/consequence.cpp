@@ -1,0 +1,152 @@
+#include "presentation/claim/consequence.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "findings/text.h"
+#include "presentation/cards/phrases.h"
+#include "presentation/claim/chapters.h"
+#include "run/outcome.h"
+#include "run_file/closing.h"
+
+namespace orrery::scene {
+
+namespace {
+
+class Consequence {
+ public:
+  Consequence(const FinishedRun& before, const FinishedRun& after, const run_file::RunFile& file)
+      : before_(before),
+        after_(after),
+        earlier_(run_outcome(before.scenario, before.result)),
+        later_(run_outcome(after.scenario, after.result)) {
+    for (const Fault& fault : after.scenario.faults)
+      if (std::ranges::count(before.scenario.faults, fault.id, &Fault::id) == 0) added_.push_back(fault.id);
+    const gui::Marks marks(file);
+    for (const FaultBar& bar : fault_bars(file, marks, Instant::max())) {
+      const auto span = std::ranges::find(marks.faults(), bar.event, &gui::FaultSpan::began);
+      if (span == marks.faults().end() || std::ranges::count(added_, file.name(span->id)) == 0) continue;
+      action_ = "the " + bar.label;
+      acted_ = bar.from;
+    }
+  }
+
+  std::string text() const {
+    const std::vector<RunFinding> caused = caused_harms();
+    const std::string reaction = reaction_sentence();
+    if (!caused.empty())
+      return joined(headline_text(caused.front()), caused.front().why.empty() ? reaction : caused.front().why);
+    if (const std::string harm = changed_harm(); !harm.empty())
+      return joined(after_action(harm), reaction.empty() ? remaining_harm() : reaction);
+    if (const std::string work = changed_work(); !work.empty()) return joined(after_action(work), reaction);
+    return joined(after_action(unchanged_harm()), reaction);
+  }
+
+ private:
+  static std::string joined(const std::string& first, const std::string& second) {
+    return second.empty() ? first : first + " " + second;
+  }
+
+  std::string after_action(const std::string& clause) const {
+    return phrase::fitting(fmt::format("After {}, {}.", action_, clause),
+                           fmt::format("After your change, {}.", clause));
+  }
+
+  // The first cost that a reader would see differ. A longer run has more of a harm that never ends, so its count and
+  // its share must have moved in the same direction.
+  std::optional<Cost> changed_cost() const {
+    for (const Cost cost : kCosts)
+      if (cost != Cost::capacity && cost_figure(cost, earlier_[cost]) != cost_figure(cost, later_[cost]) &&
+          (later_[cost] < earlier_[cost]) == (later_.level(cost) < earlier_.level(cost)))
+        return cost;
+    return std::nullopt;
+  }
+
+  // The findings that name the added faults. An action that helped is not told by what it left.
+  std::vector<RunFinding> caused_harms() const {
+    std::vector<RunFinding> caused;
+    if (const auto cost = changed_cost(); cost && later_[*cost] < earlier_[*cost]) return caused;
+    std::ranges::copy_if(after_.result.findings, std::back_inserter(caused), [&](const RunFinding& one) {
+      return is_notable(one) && std::ranges::find_first_of(one.faults, added_) != one.faults.end();
+    });
+    return caused;
+  }
+
+  std::string changed_harm() const {
+    const std::optional<Cost> cost = changed_cost();
+    if (!cost) return {};
+    const bool is_longer =
+        after_.result.end > before_.result.end && earlier_[*cost] > 0 && later_[*cost] > earlier_[*cost];
+    return fmt::format("{}{}, instead of {}", cost_text(*cost, later_[*cost]), is_longer ? " in a longer run" : "",
+                       earlier_[*cost] == 0 ? "none" : cost_figure(*cost, earlier_[*cost]));
+  }
+
+  // Elections, trips, moves and the like.
+  std::string changed_work() const {
+    for (const RunFinding& one : after_.result.findings) {
+      if (one.source != RunFinding::Source::metric || one.kind != Harm::mechanism) continue;
+      const RunFinding earlier = whole_harm(one, before_.result.findings);
+      if (amount_text(earlier) == amount_text(one)) continue;
+      return harm_text(one) + (earlier.amount == 0 ? "" : ", instead of " + amount_text(earlier));
+    }
+    return {};
+  }
+
+  std::string unchanged_harm() const {
+    const bool was_harmed =
+        std::ranges::any_of(kCosts, [&](Cost cost) { return cost != Cost::capacity && earlier_[cost] > 0; });
+    if (was_harmed) return "the outcome is about the same as before";
+    return later_.requests > 0 ? "still no request failed" : "no harm was done";
+  }
+
+  std::string remaining_harm() const {
+    const auto worst = std::ranges::find_if(after_.result.findings, is_notable);
+    return worst == after_.result.findings.end() ? "" : headline_text(*worst);
+  }
+
+  // A line of the narration that follows the action, and that the earlier run lacks.
+  std::string reaction_sentence() const {
+    std::set<std::pair<std::string, std::string>> known;
+    for (const StoryLine& line : before_.result.story)
+      if (line.time >= acted_) known.emplace(line.who, line.text);
+    const StoryLine* best = nullptr;
+    for (const StoryLine& line : after_.result.story) {
+      if (line.time < acted_ || line.who == "fault" || line.tone == Tone::down || line.tone == Tone::paused ||
+          known.contains({line.who, line.text}))
+        continue;
+      if (best == nullptr || news_value(line) > news_value(*best)) best = &line;
+    }
+    if (best == nullptr) return {};
+    return fmt::format("At {}, {} {}.", when_text(best->time), best->who, best->text);
+  }
+
+  // A command that took no effect comes first. Then comes the end of a reaction, such as a new leader.
+  static int news_value(const StoryLine& line) { return line.is_warning ? 2 : line.tone == Tone::serving ? 1 : 0; }
+
+  const FinishedRun &before_, &after_;
+  const RunOutcome earlier_, later_;
+  std::vector<std::string> added_;  // the ids of the new faults and commands
+  std::string action_ = "your change";
+  Instant acted_ = Instant::max();
+};
+
+}  // namespace
+
+std::optional<FinishedRun> finished_run(const run_file::RunFile& file) {
+  std::optional<RunResult> result = file.result();
+  std::optional<Scenario> scenario = run_file::scenario_of(file);
+  if (!result || !scenario || result->end < result->planned_end) return std::nullopt;
+  return FinishedRun{*std::move(scenario), *std::move(result)};
+}
+
+bool is_change_of(const RunResult& before, const RunResult& after) {
+  return before.seed == after.seed && before.variant == after.variant && before.fingerprint != after.fingerprint;
+}
+
+std::string consequence_text(const FinishedRun& before, const FinishedRun& after, const run_file::RunFile& file) {
+  return Consequence(before, after, file).text();
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,26 @@
+// The closing headline of a run that the user has changed: what the change did.
+#pragma once
+
+#include <string>
+
+#include "run/result.h"
+#include "run_file/run_file.h"
+#include "scenario/scenario.h"
+
+namespace orrery::scene {
+
+struct FinishedRun {
+  Scenario scenario;
+  RunResult result;
+};
+
+// Nothing if the run was cut short, or this version cannot read its scenario.
+std::optional<FinishedRun> finished_run(const run_file::RunFile& file);
+
+// Whether `after` is `before` with a change that had an effect. Another seed or variant is no change.
+bool is_change_of(const RunResult& before, const RunResult& after);
+
+// A headline and at most one more sentence. `file` is that of `after`. May throw SqliteError.
+std::string consequence_text(const FinishedRun& before, const FinishedRun& after, const run_file::RunFile& file);
+
+}  // namespace orrery::scene

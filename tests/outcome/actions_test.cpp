@@ -1,0 +1,147 @@
+// Applies the actions that a click offers, as both front ends do, and looks for their consequences.
+#include <fmt/format.h>
+
+#include "editing/action_time.h"
+#include "editing/admin_commands.h"
+#include "editing/breaks.h"
+#include "findings/thresholds.h"
+#include "outcome/finished.h"
+#include "scenario/library.h"
+#include "support/suite.h"
+#include "support/test_part.h"
+#include "text/words.h"
+
+namespace orrery::gui {
+namespace {
+
+struct Action {
+  AdminCommand command;
+  Instant at;
+};
+
+struct WatchedRun {
+  explicit WatchedRun(const Scenario& scenario)
+      : run{scenario, test::run_traced(scenario, scenario.seed, folder.file("run"))} {}
+
+  // Without the commands that ask for values. `share` is the moment, as a share of the run.
+  std::vector<Action> actionsAt(double share) const {
+    run_file::FrameReader frames(file);
+    const run_file::Frame& frame =
+        frames.at(Instant::nanoseconds(std::llround(share * static_cast<double>(run.result.end.nanoseconds()))));
+    const RunMoment moment{run.scenario, file, frame, marks};
+    std::vector<Action> all;
+    const auto add = [&](const std::vector<AdminCommand>& commands) {
+      for (const AdminCommand& one : commands)
+        if (one.asks.empty() &&
+            std::ranges::none_of(all, [&](const Action& known) { return known.command.faults == one.faults; }))
+          all.push_back({one, breakTime(file, frame)});
+    };
+    const auto addFaults = [&](const std::vector<Break>& faults, const std::vector<std::string>& targets) {
+      const Duration usual = usualDuration(file, targets);
+      for (const Break& one : faults) add({{one.told, {}, lastingFor(one, usual).faults}});
+    };
+    for (std::uint32_t i = 0; i < file.info().nodes.size(); ++i) {
+      addFaults(breaksOf(file, frame, NodeId{i}), {file.info().nodes[i].name});
+      add(commandsFor(moment, {.node = NodeId{i}}));
+    }
+    for (const run_file::Link& link : file.links()) addFaults(breaksOfLink(link.from, link.to), {link.from, link.to});
+    for (const Group& group : run.scenario.groups) add(commandsFor(moment, {.name = group.name}));
+    add(commandsToEndFaults(moment, {}));
+    return all;
+  }
+
+  Action actionAt(double share, std::string_view part) const {
+    for (const Action& one : actionsAt(share))
+      if (one.command.faults.back().find(part) != std::string::npos) return one;
+    FAIL("no action has " << part);
+    return {};
+  }
+
+  Scenario with(const Action& action) const {
+    const auto changed =
+        scenarioWith(file, overridesOfAction(file, action.command.settings, action.command.faults, action.at));
+    if (!changed) FAIL(changed.error());
+    return *changed;
+  }
+
+  std::string headlineAfter(const Action& action) const {
+    const WatchedRun after(with(action));
+    return scene::consequence_text(run, after.run, after.file);
+  }
+
+  test::TemporaryFolder folder;
+  scene::FinishedRun run;
+  run_file::RunFile file = test::open_run(folder.file("run"));
+  Marks marks{file};
+};
+
+// Elections, trips, moves and rollbacks.
+std::map<std::string, double> reactionsOf(const RunResult& result) {
+  std::map<std::string, double> all;
+  for (const RunFinding& one : result.findings)
+    if (one.kind == Harm::mechanism && one.source == RunFinding::Source::metric && one.evidence != "fallback_rate")
+      all[one.evidence] += one.amount;
+  return all;
+}
+
+bool endsInOutage(const RunResult& result) {
+  return std::ranges::any_of(result.findings, [](const RunFinding& one) {
+    return one.kind == Harm::failed_requests && one.is_ongoing && std::ranges::count(one.faults, "break-1") > 0;
+  });
+}
+
+void checkAction(const WatchedRun& before, const Action& action) {
+  const WatchedRun after(before.with(action));
+  const std::string text = scene::consequence_text(before.run, after.run, after.file);
+  INFO(fmt::format("{} at {} of {}: {} => {}", before.run.scenario.name, to_text(action.at),
+                   to_text(after.run.result.end), action.command.faults.back(), text));
+  CHECK(words(text.substr(0, text.find(". "))).size() <= findings::kHeadlineWords);
+  CHECK(std::ranges::count(after.marks.faults(), name_id("break-1"), &FaultSpan::id) > 0);
+  // A much longer run is the judge: it must show no further reaction, and no recovery that this one lacks.
+  Scenario longer = after.run.scenario;
+  longer.run_for = longer.run_for * 3;
+  const RunResult whole = test::finished(longer).result;
+  if (endsInOutage(whole)) return;
+  CHECK_FALSE(endsInOutage(after.run.result));
+  CHECK(reactionsOf(after.run.result) == reactionsOf(whole));
+}
+
+TEST_CASE("every action on a starter has its consequence inside the run", "[.actions]") {
+  std::size_t turn = 0;
+  for (const LibraryEntry& entry : library_entries()) {
+    if (entry.name.find(test::test_part()) == std::string::npos) continue;
+    const WatchedRun before(test::loaded(entry.name));
+    for (const double share : {0.0, 0.5, 1.0})
+      for (const Action& action : test::sample(before.actionsAt(share), 23, ++turn)) checkAction(before, action);
+  }
+}
+
+TEST_CASE("a crash of the leader is followed by an election, at any moment and at other seeds") {
+  const WatchedRun before(test::loaded("leader-election/first-election"));
+  for (const double share : {0.5, 0.8, 0.95, 1.0})
+    CHECK_THAT(before.headlineAfter(before.actionAt(share, "crash: leader of server")),
+               Catch::Contains("becomes leader"));
+  Scenario changed = before.with(before.actionAt(0.9, "crash: leader of server"));
+  for (changed.seed = 2; changed.seed < 10; ++changed.seed)
+    CHECK(std::ranges::any_of(test::finished(changed).result.story, [](const StoryLine& line) {
+      return line.time.seconds() > 0.9 && line.text.starts_with("becomes leader");
+    }));
+}
+
+TEST_CASE("the headline says what an invited command did") {
+  const WatchedRun shards(test::loaded("sharding/first-rebalance"));
+  CHECK_THAT(shards.headlineAfter(shards.actionAt(1, "add-shard: shard-4")),
+             Catch::Contains("8 chunk moves, instead of 4"));
+  const WatchedRun migration(test::loaded("strangler-fig/first-migration"));
+  CHECK_THAT(migration.headlineAfter(migration.actionAt(0.5, "state: legacy")), Catch::Contains("After the rollback"));
+}
+
+TEST_CASE("a fault outlasts the time that its target's peers need to notice it") {
+  const Scenario slow =
+      test::loaded("leader-election/first-election", {"", {{"system.server.election_timeout", "2s..4s"}}});
+  CHECK(reactionTime(slow, {"server-2"}) == Duration::seconds(4));
+  CHECK(usualDuration(WatchedRun(slow).file, {"server"}) == Duration::seconds(8));
+}
+
+}  // namespace
+}  // namespace orrery::gui

@@ -1,0 +1,81 @@
+// Goals, demonstrations and the counts of an outcome.
+#include "run/goals.h"
+
+#include <fmt/format.h>
+
+#include "outcome/finished.h"
+#include "presentation/badge.h"
+
+namespace orrery {
+namespace {
+
+tl::expected<Scenario, Diagnostics> two_clients(const std::string& rest) {
+  const std::string system = R"(orrery: 1
+title: Two clients
+run_for: 10s
+system:
+  hasty: { kind: client, arrivals: constant rate=10/s, calls: { web: { timeout: 50ms } } }
+  patient: { kind: client, arrivals: constant rate=10/s, calls: { web: { timeout: 1h } } }
+  web: { kind: service, count: 2, workers: 3, service_time: 1ms }
+)";
+  return load_scenario_text(scenario_text_as(system + rest, "two-clients.yaml"), {});
+}
+
+TEST_CASE("a bound is a goal if it only asks for a good value, unless the file says otherwise") {
+  const auto is_goal_text = [](std::string_view text) {
+    return is_goal(two_clients(fmt::format("expect: [{{ {} }}]", text)).value().expectations.at(0));
+  };
+  CHECK(is_goal_text("metric: success_rate, of: hasty, at_least: 99%"));
+  CHECK(is_goal_text("metric: success_rate, of: hasty, is: 100%"));
+  CHECK(is_goal_text("metric: latency, stat: p99, of: hasty, at_most: 1s"));
+  CHECK(is_goal_text("metric: retries, of: hasty, is: 0"));
+  CHECK(is_goal_text("metric: operations, of: hasty, at_least: 5, goal: true"));
+  CHECK_FALSE(is_goal_text("metric: success_rate, of: hasty, at_most: 40%"));
+  CHECK_FALSE(is_goal_text("metric: success_rate, of: hasty, at_least: 20%, at_most: 40%"));
+  CHECK_FALSE(is_goal_text("metric: retries, of: hasty, is: 4"));
+  CHECK_FALSE(is_goal_text("metric: operations, of: hasty, at_least: 5"));
+  CHECK_FALSE(is_goal_text("metric: success_rate, of: hasty, at_least: 99%, goal: false"));
+  CHECK_FALSE(two_clients("expect: [{ invariants: all, goal: false }]"));
+}
+
+TEST_CASE("failures are accepted only as far as every client's goal for the whole run allows") {
+  const auto accepted = [](const std::string& second) {
+    return accepted_failures(
+        two_clients("expect: [{ metric: success_rate, of: hasty, at_least: 50% }" + second + "]").value());
+  };
+  CHECK(accepted("") == 0);
+  CHECK(accepted(", { metric: success_rate, of: patient, at_least: 75% }") == 0.25);
+  CHECK(accepted(", { metric: success_rate, of: patient, at_least: 75%, during: 0s..1s }") == 0);
+}
+
+TEST_CASE("an outcome counts the failed and the unanswered requests of all clients") {
+  const auto [scenario, result] = test::finished(two_clients("faults: [{ at: 5s, pause: web }]").value());
+  const RunOutcome outcome = run_outcome(scenario, result);
+  // Each client sends 50 requests after the pause. The last one can be too young to count.
+  CHECK(std::abs(outcome[Cost::failed] - 100) <= 2);
+  CHECK(std::abs(outcome.requests - 200) <= 2);
+  CHECK(outcome[Cost::damaged] == 0);
+  CHECK(outcome[Cost::capacity] == 6);
+}
+
+TEST_CASE("any amount of a cost is worse than any amount of the later ones") {
+  for (const Cost severe : kCosts)
+    for (const Cost mild : kCosts) {
+      RunOutcome little{.requests = 1000}, much{.requests = 1000};
+      little[severe] = 1;
+      much[mild] = 1000;
+      CHECK(std::is_gt(compare_outcomes(little, much)) == (severe < mild));
+    }
+}
+
+TEST_CASE("a missed demonstration is red only until the user changes the scenario") {
+  const auto [scenario, result] =
+      test::finished(two_clients("expect: [{ metric: success_rate, of: hasty, at_most: 40% }]").value());
+  CHECK(verdict_of(result) == Verdict::failed);
+  CHECK(gui::badge_of(scenario, result, false).text == "✗ 1 expectation missed");
+  CHECK(gui::badge_of(scenario, result, true).text == "✓ No request failed");
+  CHECK(gui::badge_of(scenario, result, true).note.starts_with("Changed run: 1 expectation is set aside"));
+}
+
+}  // namespace
+}  // namespace orrery

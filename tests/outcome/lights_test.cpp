@@ -1,0 +1,69 @@
+// The badges of shipped scenarios, for every variant and knob value.
+#include <fmt/format.h>
+
+#include "outcome/finished.h"
+#include "presentation/badge.h"
+#include "run/goals.h"
+#include "scenario/library.h"
+#include "support/test_part.h"
+
+namespace orrery {
+namespace {
+
+struct Lit {
+  RunOutcome outcome;
+  gui::Light light;
+  std::string text;
+};
+
+Lit lit(const Scenario& scenario) {
+  const RunResult result = test::finished(scenario).result;
+  const gui::Badge badge = gui::badge_of(scenario, result, is_changed(scenario));
+  std::string text = scenario.variant;
+  for (const auto& [path, value] : scenario.overrides) text += fmt::format(" {}={}", path, value);
+  for (const ExpectationFinding& one : without_demonstrations(scenario, result).expectations)
+    if (one.finding.verdict != Verdict::held) text += fmt::format(" (line {})", one.line);
+  return {run_outcome(scenario, result), badge.light, text + ": " + badge.text};
+}
+
+std::vector<Lit> all_lights(const std::string& name) {
+  const Scenario first = test::loaded(name);
+  std::vector<Lit> all;
+  for (const Variant& variant : first.variants.empty() ? std::vector<Variant>(1) : first.variants) {
+    all.push_back(lit(test::loaded(name, {variant.id, {}})));
+    for (const Knob& knob : first.knobs)
+      for (const std::string& value : knob.values.empty() ? std::vector{knob.low, knob.high} : knob.values)
+        // A knob need not fit every variant.
+        if (const auto turned = load_scenario(name, {variant.id, {{knob.path, value}}})) all.push_back(lit(*turned));
+  }
+  return all;
+}
+
+void check_lights(const std::string& name) {
+  INFO(name);
+  const std::vector<Lit> all = all_lights(name);
+  for (const Lit& one : all) {
+    const auto worse = std::ranges::find_if(all, [&](const Lit& other) {
+      return compare_outcomes(one.outcome, other.outcome) < 0 && one.light > other.light;
+    });
+    INFO(one.text);
+    CHECK((worse == all.end() ? "" : worse->text) == std::string());
+  }
+}
+
+TEST_CASE("a better outcome never gets a worse light", "[.lights]") {
+  for (const LibraryEntry& entry : library_entries())
+    if (entry.name.starts_with(test::test_part())) check_lights(entry.name);
+}
+
+TEST_CASE("the retry storm is red, and both of its cures are green (long)") {
+  const auto light_of = [](const LoadOptions& options) {
+    return lit(test::loaded("ambassador/retry-storm", options)).light;
+  };
+  CHECK(light_of({"no-budget", {}}) == gui::Light::red);
+  CHECK(light_of({"budget", {}}) == gui::Light::green);
+  CHECK(light_of({"no-budget", {{"system.ambassador.calls.backend.retry.max_attempts", "1"}}}) == gui::Light::green);
+}
+
+}  // namespace
+}  // namespace orrery
