@@ -1,6 +1,7 @@
 # The shipped scenarios in teaching order, each with the question that it answers.
 # A second item has everyday words by which the search also finds the scenario.
 
+leader-election/first-failover: Who takes over when the leader dies?
 leader-election/first-election: ["How do three servers agree on a leader?", vote choose pick consensus basics]
 leader-election/leader-crash: ["What happens when the leader dies?", down]
 leader-election/split-votes: ["Why does an election take so long?", tie nobody wins candidates randomized timeout tuning]
@@ -112,6 +113,7 @@ publish-subscribe/old-command: Why does a device repeat an old command?
 publish-subscribe/last-will: Why does a connected device appear offline?
 publish-subscribe/two-tabs: Why do two clients keep disconnecting?
 
+cqrs/first-own-write: Why can you not read your own write?
 cqrs/first-stale-read: ["Why does a read return old data?", eventual consistency replication lag]
 cqrs/my-own-order: ["Why can you not see what you have just saved?", refresh reload page edit visible old value]
 cqrs/hundred-reads-a-write: ["How do you serve a hundred reads for each write?", read-heavy replicas offload]

@@ -60,4 +60,4 @@ expect:
   - { event: resharding_ended, of: directory, after: added, within: 10s }
   - { metric: success_rate, of: client, is: 100% }
 
-show: { layout: layers, slow_motion: [resharding_began, resharding_ended], claim: moved_share of directory }
+show: { layout: layers, slow_motion: [resharding_began], claim: moved_share of directory }

@@ -206,7 +206,7 @@ TEST_CASE("completion knows commands, options, scenarios, variants, settings and
     return orrery_command(words).out;
   };
   CHECK(completed({"va"}) == "validate\n");
-  CHECK(completed({"run", "leader-election/fi"}) == "leader-election/first-election\n");
+  CHECK(completed({"run", "leader-election/first-e"}) == "leader-election/first-election\n");
   CHECK(completed({"run", "x", "--see"}) == "--seed\n--seeds\n");
   CHECK(completed({"run", "leader-election/leader-crash", "--set", "system.server.cou"}) ==
         "system.server.count=3\nsystem.server.count=5\nsystem.server.count=7\nsystem.server.count=\n");

@@ -185,7 +185,7 @@ TEST_CASE("a moment after the run's end that was asked for is told above the run
 TEST_CASE("a scenario chosen from the gallery is run and watched, and run again at the same moment") {
   GalleryWindow one;
   one.window.showGallery();
-  emit one.window.gallery()->opened("leader-election/first-election");
+  emit one.window.gallery()->opened("leader-election/first-failover");
   REQUIRE(test::comes(one.opened));
   RunRoom* first = one.window.room();
   REQUIRE(first != nullptr);

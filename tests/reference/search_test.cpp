@@ -65,7 +65,7 @@ TEST_CASE("each meaning of an ambiguous term has the scenarios of its own patter
 
 TEST_CASE("scenarios are found by name, pattern, synonym, product and nearest concept") {
   CHECK(search_library("LEADER crash").hits.at(0)->name == "leader-election/leader-crash");
-  CHECK(search_library("leader election").hits.at(0)->name == "leader-election/first-election");
+  CHECK(search_library("leader election").hits.at(0)->name == "leader-election/first-failover");
   CHECK(search_library("DLQ").hits.at(0)->name == "publish-subscribe/poison-message");
   CHECK(contains(search_library("debezium").hits.at(0)->patterns, "cqrs"));
   CHECK(contains(search_library("paxos").hits.at(0)->owners, "raft"));

@@ -216,7 +216,7 @@ const Pattern& cqrs_pattern() {
                     "not lose or duplicate changes, and must be rebuilt when their schema changes.",
            .systems = "Projections in Marten, Axon and EventStoreDB; change data capture with Debezium into "
                       "Elasticsearch; PostgreSQL read replicas; MongoDB causal sessions.",
-           .first = "cqrs/first-stale-read"},
+           .first = "cqrs/first-own-write"},
       .kinds = kinds(),
       .metrics = {&projection_metrics, &view_metrics, &relay_metrics, &backlog_metrics, &database::replication_metrics,
                   &database::database_metrics},

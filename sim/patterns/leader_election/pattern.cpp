@@ -213,7 +213,7 @@ const Pattern& leader_election_pattern() {
                                "and the next election, and whenever no majority is connected.",
                       .systems = "etcd (Kubernetes), Consul, CockroachDB and Kafka's KRaft use Raft. ZooKeeper uses "
                                  "Zab, and Chubby uses Paxos.",
-                      .first = "leader-election/first-election"},
+                      .first = "leader-election/first-failover"},
       .kinds = kinds(),
       .metrics = {&leadership_metrics, &election_traffic_metrics, &candidate_metrics, &job_metrics,
                   &config::config_metrics},

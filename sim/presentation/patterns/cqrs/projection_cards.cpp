@@ -274,8 +274,8 @@ struct ProjectionCards {
       out.say(Rank::steady, group, fmt::format("{} has caught up with {}, so a read now is fresh", name, newest));
     else if (last.is_stale)
       out.say(Rank::failing, group,
-              fmt::format("{} got a stale answer: {} is written, but {} has not applied it yet", out.name(last.client),
-                          newest, name));
+              fmt::format("{} {}: {} is written, but {} has not applied it yet", out.name(last.client),
+                          last.misses_own ? "missed its own write" : "got a stale answer", newest, name));
     else
       out.say(Rank::transition, group, fmt::format("{} has not applied {} yet, so a read now is stale", name, newest));
   }

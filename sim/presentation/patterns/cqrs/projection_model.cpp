@@ -234,13 +234,14 @@ bool ProjectionModel::follow_operation(const Record& record) {
   done.version = record.b;
   done.newest = newest(done.key, record.id);
   done.is_stale = age && age->versions > 0;
+  done.misses_own = age && age->misses_own;
   operations_.set(record.id, done);
   if (done.is_query) reads_.all.add(record.id);
   if (done.is_query && contains(group_, done.server)) reads_.from_views.add(record.id);
   if (age) reads_.of_written.add(record.id);
   if (!done.is_stale) return true;
   reads_.stale.add(record.id);
-  if (age && age->misses_own) reads_.own_missed.add(record.id);
+  if (done.misses_own) reads_.own_missed.add(record.id);
   for (const NodeId node : {done.client, done.server}) by_node_[node].stale.add(record.id);
   return true;
 }

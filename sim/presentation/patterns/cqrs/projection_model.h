@@ -48,7 +48,7 @@ class ProjectionModel {
     NodeId client = kNoNode, server = kNoNode;
     std::int64_t key = 0, version = 0;
     std::int64_t newest = 0;  // on the write side, when it ended
-    bool is_query = false, is_stale = false;
+    bool is_query = false, is_stale = false, misses_own = false;
   };
   struct NodeCounts {
     Tally applied, repeated;
