@@ -13,6 +13,7 @@ import { storedDraft } from "./drafts.js";
 import { currentText, redoEdit, revealCursor, undoEdit } from "./editor.js";
 import { deskEngine } from "./engine.js";
 import { explainRun } from "./findings.js";
+import { showFirstHarm } from "./first_harm.js";
 import { isAtHomework, leaveHomework, openHomework } from "./homework.js";
 import { limitLoad, showKnobs } from "./knobs.js";
 import { fragmentOf, isCutAddress, linkOf } from "./link.js";
@@ -81,6 +82,7 @@ async function openFile(file) {
   const { text } = await deskEngine().ask("read", { scenario: file.name, trace: file.name, file: bytes });
   notify("");
   openNew(file.name, text);
+  showFirstHarm();
 }
 
 /** @type {Record<string, () => unknown>} */
