@@ -1,14 +1,18 @@
 // The data of the start screen. The site's build stores it in the page, which then needs no engine to show it.
 #include "editing/template_texts.h"
+#include "experiment/catalog.h"
 #include "export/page/tables.h"
 #include "export/page/theme_style.h"
 #include "fuzz/catalog.h"
 #include "input/installation.h"
 #include "presentation/patterns/emblems.h"
+#include "presentation/recorded_batches.h"
 #include "presentation/thumbnail.h"
 #include "reference/search.h"
 #include "reference/shelves.h"
 #include "scenario/document/text_file.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/library.h"
 #include "text/json.h"
 #include "web/handlers.h"
 
@@ -17,6 +21,17 @@ namespace {
 
 Json picture_json(const picture::Diagram& diagram, page::ShapeTable& shapes) {
   return {{"width", diagram.width}, {"height", diagram.height}, {"shapes", shapes.add(diagram.shapes)}};
+}
+
+Json batch_json(const scene::RecordedBatch& batch, page::ShapeTable& shapes) {
+  Json json{{"name", batch.name},
+            {"outcome", batch.outcome},
+            {"rows", batch.table},
+            {"picture", picture_json(scene::batch_picture(batch), shapes)}};
+  const std::string path = library_directory() + "/" + batch.name + std::string(experiment::kFileEnding);
+  const YamlNode file = parse_map(read_text_file(path).value_or("")).value_or(YamlNode());
+  for (const char* key : {"title", "story", "scenario", "source"}) json[key] = text_at(file, key);
+  return json;
 }
 
 }  // namespace
@@ -33,6 +48,9 @@ Json on_gallery(const Json& request) {
   page::ShapeTable shapes;
   for (const auto& [name, question, picture] : picture::emblems())
     gallery["patterns"].push_back({{"name", name}, {"question", question}, {"picture", picture_json(picture, shapes)}});
+  gallery["batches"] = Json::array();
+  for (const scene::RecordedBatch& batch : scene::recorded_batches())
+    gallery["batches"].push_back(batch_json(batch, shapes));
   Json data = parse_json("{\"runs\":[]," + shapes.members_text() + "}");
   data["gallery"] = std::move(gallery);
   return {{"data", page::script_text(data)}, {"style", page::themed(request.at("style").get<std::string>())}};

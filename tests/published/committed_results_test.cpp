@@ -1,12 +1,15 @@
 // Keeps the files in results/ consistent with the program and the experiment files.
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <regex>
 #include <sstream>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <boost/algorithm/string/replace.hpp>
 #include <catch2/catch.hpp>
+#include <nlohmann/json.hpp>
 
 #include "experiment/planning/experiment_file.h"
 #include "published/measurement.h"
@@ -14,6 +17,7 @@
 #include "support/golden_text.h"
 #include "support/suite.h"
 #include "support/temporary_folder.h"
+#include "text/json.h"
 
 namespace orrery::published {
 
@@ -35,6 +39,62 @@ std::vector<std::string> read_csv_row(std::istream& input) {
       fields.back() += c;
   }
   return fields;
+}
+
+using CsvRecord = std::map<std::string, std::string>;
+
+std::vector<CsvRecord> read_csv(const std::filesystem::path& path) {
+  std::istringstream csv(test::file_text(path));
+  const auto header = read_csv_row(csv);
+  std::vector<CsvRecord> records;
+  while (csv.peek() != EOF) {
+    const auto row = read_csv_row(csv);
+    records.emplace_back();
+    for (std::size_t i = 0; i < header.size(); ++i) records.back()[header[i]] = row.at(i);
+  }
+  return records;
+}
+
+// Each level's figure for the measure and statistic of the first published value.
+nlohmann::ordered_json recorded_levels(const experiment::Experiment& planned) {
+  const experiment::Published& first = planned.published.at(0);
+  const experiment::Measure& measure = planned.measures[first.measure];
+  auto rows = read_csv(kResults / planned.name / "summary.csv");
+  std::erase_if(rows, [&](const CsvRecord& row) { return row.at("measure") != measure.text; });
+  REQUIRE(rows.size() == planned.levels.size());
+  const auto figure = [&](std::size_t level) { return std::stod(rows[level].at(first.statistic)); };
+  nlohmann::ordered_json levels;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    std::string name = planned.levels[i].label();
+    if (name.find_first_not_of("0123456789") == std::string::npos)
+      name = fmt::format("{} {}", planned.factors.at(0).name, name);
+    levels.push_back({{"name", name}, {"simulated", {figure(i), experiment::mean_text(measure.unit, figure(i))}}});
+  }
+  for (const experiment::Published& one : planned.published)
+    if (one.measure == first.measure && one.statistic == first.statistic)
+      levels[one.level]["published"] = {one.value * (one.baseline ? figure(*one.baseline) : 1),
+                                        compared_text(planned, {&one, {}}).published};
+  return levels;
+}
+
+// See presentation/recorded_batches.h.
+std::string recorded_batch(const std::string& name) {
+  const auto planned = load_experiment(name).value();
+  nlohmann::ordered_json table;
+  int met = 0;
+  for (const CsvRecord& row : read_csv(kResults / planned.name / "published.csv")) {
+    const bool is_met = row.at("holds") == "yes";
+    met += is_met ? 1 : 0;
+    const experiment::Published& value = planned.published.at(table.size());
+    table.push_back({planned.levels[value.level].label(), row.at("figure"), row.at("published"), row.at("here"),
+                     row.at("tolerance"), is_met ? "met" : "missed: " + value.because});
+  }
+  const experiment::Published& first = planned.published.at(0);
+  return dump_json({{"name", name},
+                    {"measure", fmt::format("{} ({})", planned.measures[first.measure].name, first.statistic)},
+                    {"outcome", fmt::format("Published values met: {} of {}", met, table.size())},
+                    {"levels", recorded_levels(planned)},
+                    {"table", table}});
 }
 
 // The report names the commit that wrote it.
@@ -86,6 +146,13 @@ TEST_CASE("the table of published values matches the experiment files and the co
     }
   }
   test::check_golden_text(kResults / "published.md", table);
+}
+
+TEST_CASE("the start screens' table of published values matches the committed results") {
+  std::vector<std::string> batches;
+  std::ranges::transform(experiment::experiment_names(), std::back_inserter(batches), recorded_batch);
+  test::check_golden_text(ORRERY_SOURCE_DIR "/scenarios/results.json",
+                          fmt::format("[\n{}\n]\n", fmt::join(batches, ",\n")));
 }
 
 }  // namespace orrery::published

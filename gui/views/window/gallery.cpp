@@ -14,6 +14,7 @@
 #include "models/file_kind.h"
 #include "models/qt_text.h"
 #include "presentation/patterns/emblems.h"
+#include "presentation/recorded_batches.h"
 #include "reference/catalog.h"
 #include "reference/search.h"
 #include "views/common/shape_painter.h"
@@ -169,6 +170,7 @@ void Gallery::addPatterns() {
     }
     GalleryCard& card =
         addSubject(qt(one.scenarios.front()->name), qt(one.title), qt(emblem->question), &emblem->picture);
+    card.setPattern();
     card.addLink(tr("▶ Watch"), [&card] { card.click(); });
     if (const auto taught = std::ranges::find(lessons_, one.name, &lesson::Entry::pattern); taught != lessons_.end())
       card.addLink(tr("Lesson"), [this, taught] { emit opened(qt(taught->name)); });
@@ -192,6 +194,7 @@ void Gallery::addRecent() {
 
 void Gallery::addShelf(const reference::Shelf& shown) {
   addText(qt(shown.title), qt(shown.about));
+  if (addBatches(shown)) addText(tr("Single runs"), tr("Watch one run of the systems behind these results."));
   addEntries(shown.scenarios);
   if (const Explanation* text = shown.explanation) {
     addText(tr("In everyday life"), qt(text->everyday));
@@ -199,13 +202,26 @@ void Gallery::addShelf(const reference::Shelf& shown) {
     addText(tr("Trade-offs"), qt(text->costs));
     addText(tr("Real systems"), qt(text->systems));
   }
-  std::vector<std::string> batches = experiment::experiment_names();
-  std::erase_if(batches, [&](const std::string& name) { return !name.starts_with(shown.name + "/"); });
-  if (!batches.empty()) addText(tr("Compare settings over many seeds"));
-  for (const std::string& name : batches) {
+}
+
+bool Gallery::addBatches(const reference::Shelf& shown) {
+  const std::vector<scene::RecordedBatch>& recorded = scene::recorded_batches();
+  const auto resultOf = [&](const std::string& name) {
+    return std::ranges::find(recorded, name, &scene::RecordedBatch::name);
+  };
+  std::vector<std::string> names = experiment::experiment_names();
+  std::erase_if(names, [&](const std::string& name) { return !name.starts_with(shown.name + "/"); });
+  std::ranges::stable_sort(names, {}, resultOf);
+  for (const std::string& name : names) {
     const LibraryEntry batch = read_library_entry(experiment::find_experiment(name));
-    addSubject(qt(batch.path), qt(batch.title), qt(batch.story));
+    const auto result = resultOf(name);
+    const bool hasResult = result != recorded.end();
+    if (hasResult) batchPictures_[name] = scene::batch_picture(*result);
+    GalleryCard& card = addSubject(qt(batch.path), qt(batch.title), qt(hasResult ? result->outcome : batch.story),
+                                   hasResult ? &batchPictures_[name] : nullptr);
+    card.addLink(tr("▶ Run the batch"), [&card] { card.click(); });
   }
+  return !names.empty();
 }
 
 void Gallery::addCourse() {

@@ -49,6 +49,8 @@ class Gallery final : public QWidget {
   void fill();
   void addPatterns();
   void addShelf(const reference::Shelf& shown);
+  // False if the shelf has no experiment files.
+  bool addBatches(const reference::Shelf& shown);
   void addCourse();
   void addRecent();
   void addResults(const QString& query);
@@ -71,6 +73,7 @@ class Gallery final : public QWidget {
   std::vector<lesson::Entry> lessons_;
   std::vector<reference::Entry> lessonEntries_, recent_;
   std::map<QString, Thumbnail> thumbnails_;  // by scenario
+  std::map<std::string, picture::Diagram> batchPictures_;  // by experiment
   QTimer thumbnailDelay_;
   TopBar* bar_;
   QWidget* head_;

@@ -35,8 +35,7 @@ void GalleryCard::addLink(const QString& label, const std::function<void()>& act
 }
 
 QFont GalleryCard::fontOf(bool isTitle) const {
-  return shapeFont(scaledPixels(layout() != nullptr && diagram_ != nullptr ? (isTitle ? 18 : 15) : (isTitle ? 15 : 14)),
-                   isTitle);
+  return shapeFont(scaledPixels(isPattern_ ? (isTitle ? 18 : 15) : (isTitle ? 15 : 14)), isTitle);
 }
 
 QStringList GalleryCard::lines(bool isTitle, int cardWidth) const {
@@ -47,7 +46,7 @@ QStringList GalleryCard::lines(bool isTitle, int cardWidth) const {
 // The patterns' pictures shrink in a low window, so that two rows of them and one of tiles fit.
 int GalleryCard::pictureHeight(int cardWidth) const {
   if (diagram_ == nullptr) return 0;
-  if (layout() == nullptr) return qRound(0.565 * cardWidth);
+  if (!isPattern_) return qRound(0.565 * cardWidth);
   const int room = window()->height() - parentWidget()->parentWidget()->mapTo(window(), QPoint()).y();
   return std::min(qRound(0.55 * cardWidth), std::max(scaledPixels(96), room / 2 - scaledPixels(180)));
 }

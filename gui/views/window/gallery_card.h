@@ -17,6 +17,8 @@ class GalleryCard final : public QAbstractButton {
   void addLink(const QString& label, const std::function<void()>& act);
   // Shown faintly while the diagram has no shapes. It must outlive the card.
   void setPlaceholder(const picture::Diagram& placeholder) { placeholder_ = &placeholder; }
+  // A pattern's card has larger text, and a picture that shrinks in a low window.
+  void setPattern() { isPattern_ = true; }
   int heightForWidth(int cardWidth) const override;
 
  protected:
@@ -29,6 +31,7 @@ class GalleryCard final : public QAbstractButton {
   int pictureHeight(int cardWidth) const;
 
   const picture::Diagram *diagram_, *placeholder_ = diagram_;
+  bool isPattern_ = false;
 };
 
 }  // namespace orrery::gui

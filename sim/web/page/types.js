@@ -21,6 +21,7 @@
  * @property {{name: string, title: string, question: string}[]} scenarios in teaching order
  * @property {{name: string, title: string, about: string}[]} shelves
  * @property {{name: string, question: string, picture: StoredPicture}[]} patterns
+ * @property {(Record<"name" | "title" | "story" | "scenario" | "source" | "outcome", string> & {rows: string[][], picture: StoredPicture})[]} batches
  * @property {string} template the text of a new system
  * @property {string} version
  * @property {number} mostBytes of a scenario's text
@@ -72,7 +73,7 @@
  * @property {{typed: number, options: {label: string, info: string}[]}} complete
  * @property {{text: string}} edit
  * @property {{result: object, verdict: string, file?: Uint8Array}} run
- * @property {{sentence: string, data: string, warning: string, expectsNothing: boolean, checks: {verdict: string, text: string}[]}} verdict the first check is the whole
+ * @property {{sentence: string, consequence: string, data: string, badge: {light: number, text: string, note: string}, checks: {verdict: string, text: string}[]}} verdict the first check is the whole
  * @property {{findings: Explained[], summary: string}} explain
  * @property {{figures: string[][], notes: string[]}} summarise
  * @property {{report: object, hasFailed: boolean}} fuzz
@@ -80,7 +81,7 @@
  * @property {import("../../export/player/events.js").Events} open without its methods
  * @property {Frame} frame
  * @property {{}} rival
- * @property {{summary: string, metrics: string[][]}} compare
+ * @property {import("./comparison.js").Comparison} compare
  * @property {Exercise} exercise
  * @property {{}} python
  * @property {{}} submit

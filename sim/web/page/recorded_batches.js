@@ -1,0 +1,25 @@
+// The recorded results of the shipped experiments: a tile for each, and the page behind it.
+import { make } from "../../export/player/support.js";
+import { gallery, table, tile } from "./controls.js";
+import { canvasOf } from "./thumbnails.js";
+
+const batches = gallery.batches.map(batch => ({ ...batch, canvas: canvasOf(batch.picture) }));
+
+/** @param {string} name */
+export const findBatch = name => batches.find(batch => batch.name === name);
+
+/** @param {string} shelf */
+export const batchTiles = shelf => batches.filter(({ name }) => name.startsWith(shelf + "/")).map(({ name, title, outcome, canvas }) => {
+  const link = tile("#shelf=" + name, title, outcome);
+  link.prepend(canvas);
+  return link;
+});
+
+/** @param {typeof batches[0]} batch */
+export function batchReport({ name, outcome, rows, source, canvas }) {
+  const report = make("section", "tile", canvas, make("b", "", outcome),
+    table(["Level", "Statistic", "Published", "Simulated", "Tolerance", "Result"], rows), make("p", "quiet", `Source: ${source}`),
+    make("p", "quiet", "These results are recorded. To repeat the batch, run ", make("code", "", `orrery batch ${name}`)));
+  report.style.cssText = "grid-column: 1 / -1; gap: 8px; max-width: 60em; overflow-x: auto";
+  return report;
+}
