@@ -1,6 +1,7 @@
 #include "views/compare/batch_room.h"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 
 #include <QComboBox>
@@ -13,7 +14,9 @@
 #include <QTabBar>
 
 #include "experiment/analysis/capacity.h"
+#include "experiment/catalog.h"
 #include "models/qt_text.h"
+#include "scenario/library.h"
 #include "views/common/actions.h"
 #include "views/common/elided_lines.h"
 #include "views/common/failure_note.h"
@@ -87,6 +90,23 @@ QString rowText(MetricUnit unit, const experiment::LevelFigures& figures) {
   if (figures.missing > 0) parts << QObject::tr("%1 without a value").arg(figures.missing);
   if (figures.aborted > 0) parts << QObject::tr("%1 aborted").arg(figures.aborted);
   return parts.join(QStringLiteral(", "));
+}
+
+void addPublished(std::vector<RunsChart::Level>& levels, const experiment::Experiment& experiment,
+                  const experiment::Summary& summary, std::size_t measure) {
+  for (const experiment::Compared& one : experiment::compare(experiment, summary)) {
+    const double figure = one.published->value * one.scale;
+    if (one.published->measure != measure || !std::isfinite(figure)) continue;
+    const experiment::ComparedText words = experiment::compared_text(experiment, one);
+    // A level's title would take the room of the plot.
+    const auto shortened = [](const std::string& text) {
+      return qt(text).replace(QRegularExpression(" times .*"), "×");
+    };
+    const QString text = QObject::tr("◇ published %1 %2, here %3: %4")
+                             .arg(qt(one.published->statistic), shortened(words.published), shortened(words.simulated),
+                                  qt(words.result));
+    levels[one.published->level].published.push_back({figure, text, one.holds()});
+  }
 }
 
 }  // namespace
@@ -176,6 +196,7 @@ BatchRoom::BatchRoom(const QString& program, QWidget* parent)
 void BatchRoom::offerVariation(const RunOrder& order, const Scenario& scenario, const YamlNode& root) {
   origin_ = order;
   subject_ = order.scenario;
+  plannedTitle_ = tr("Run a batch: vary a setting over many seeds");
   form_ = new VariationForm(scenario, root, this);
   column_->insertWidget(0, form_);
   static_cast<QGridLayout*>(form_->layout())->addWidget(go_, 1, 4, 1, 2);
@@ -191,6 +212,7 @@ void BatchRoom::chooseSetting(const QString& path) { form_->choose(path); }
 
 void BatchRoom::runExperiment(const QString& file) {
   subject_ = file;
+  plannedTitle_ = qt(read_library_entry(experiment::find_experiment(file.toStdString())).title);
   start_ = [this, file] { batch_.runExperiment(file); };
   startOrCancel();
 }
@@ -204,7 +226,7 @@ QString BatchRoom::openResults(const QString& path) {
 
 QString BatchRoom::title() const {
   const std::string& title = batch_.results().experiment.title;
-  return !title.empty() ? qt(title) : origin_ ? tr("Vary a setting over seeds") : subject_;
+  return !title.empty() ? qt(title) : plannedTitle_.isEmpty() ? subject_ : plannedTitle_;
 }
 
 void BatchRoom::startOrCancel() {
@@ -285,6 +307,7 @@ void BatchRoom::showChart() {
     levels[i].figures = results.summary->figures[measure()][i];
     levels[i].text = rowText(unit, results.summary->figures[measure()][i]);
   }
+  if (results.summary) addPublished(levels, worded, *results.summary, measure());
   chart_->show(unit, std::move(levels));
 }
 

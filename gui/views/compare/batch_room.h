@@ -73,6 +73,7 @@ class BatchRoom final : public QWidget {
   std::optional<RunOrder> origin_;
   std::function<void()> start_;  // none for stored results
   QString subject_;              // the scenario, the experiment file or the results
+  QString plannedTitle_;         // until the results have one
   QTimer redraw_;
   TopBar* bar_;
   QVBoxLayout* column_;  // below the bar

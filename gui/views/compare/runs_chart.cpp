@@ -19,7 +19,7 @@ namespace orrery::gui {
 namespace {
 
 constexpr double kDot = 3.2, kClickReach = 9;  // a dot's radius, and how far beside it a click counts
-constexpr double kLeastRow = 30, kColumn = 70;
+constexpr double kLeastRow = 30, kColumn = 70, kRowLine = 16;
 
 // Runs of one figure lie above one another: each seed has a height of its own, by the golden section.
 double heightOf(std::uint64_t seed) {
@@ -61,6 +61,9 @@ void RunsChart::show(MetricUnit unit, std::vector<Level> levels) {
       hasNever_ |= std::isinf(run.figure);
       hasMissing_ |= std::isnan(run.figure);
     }
+  for (const Level& level : levels_)
+    for (const Published& value : level.published)
+      low_ = std::min(low_, value.figure), high_ = std::max(high_, value.figure);
   if (!(low_ <= high_)) low_ = 0, high_ = 1;
   if (low_ > 0 && low_ < 0.4 * high_) low_ = 0;
   if (high_ - low_ <= 1e-9 * std::fabs(high_)) low_ = std::min(low_, 0.0), high_ = high_ > 0 ? high_ : 1;
@@ -73,11 +76,15 @@ void RunsChart::measureTexts() {
   const double s = Look::instance().scale();
   const QFontMetricsF words(Look::instance().words(12));
   namesWidth_ = 60 * s, textsWidth_ = 90 * s;
+  double row = kLeastRow;
   for (const Level& level : levels_) {
     namesWidth_ = std::max(namesWidth_, words.horizontalAdvance(level.name));
     textsWidth_ = std::max(textsWidth_, words.horizontalAdvance(level.text));
+    for (const Published& value : level.published)
+      textsWidth_ = std::max(textsWidth_, words.horizontalAdvance(value.text));
+    row = std::max(row, kRowLine * static_cast<double>(level.published.size() + 1));
   }
-  setMinimumHeight(qRound(std::max(160.0, 34 + kLeastRow * static_cast<double>(levels_.size())) * s));
+  setMinimumHeight(qRound(std::max(160.0, 34 + row * static_cast<double>(levels_.size())) * s));
   update();
 }
 
@@ -113,6 +120,16 @@ std::vector<double> RunsChart::ticks() const {
   return ticks;
 }
 
+// The diamond is hollow, so that the mark of an equal mean stays visible inside it.
+void RunsChart::paintPublished(QPainter& painter, const Published& value, QPointF mark, QRectF line) const {
+  const Look& look = Look::instance();
+  const double radius = 8 * look.scale();
+  painter.setPen(QPen(value.isMet ? look.ink() : look.of(Tone::failing), 1.5 * look.scale()));
+  painter.setBrush(Qt::NoBrush);
+  painter.drawPolygon(QPolygonF(QList<QPointF>{{-radius, 0}, {0, -radius}, {radius, 0}, {0, radius}}).translated(mark));
+  painter.drawText(line, Qt::AlignVCenter | Qt::TextDontClip, value.text);
+}
+
 void RunsChart::paintLevel(QPainter& painter, std::size_t number) const {
   const Look& look = Look::instance();
   const double s = look.scale(), row = rowHeight();
@@ -125,8 +142,13 @@ void RunsChart::paintLevel(QPainter& painter, std::size_t number) const {
   const double margin = 8 * s;
   painter.drawText(QRectF(margin, top, area.left() - 2 * margin, row), Qt::AlignVCenter | Qt::AlignRight,
                    painter.fontMetrics().elidedText(level.name, Qt::ElideMiddle, int(area.left() - 2 * margin)));
-  painter.drawText(QRectF(area.right() + columnsWidth() + 32 * s, top, textsWidth_ + margin, row),
-                   Qt::AlignVCenter | Qt::AlignLeft, level.text);
+  const double texts = kRowLine * s * static_cast<double>(level.published.size() + 1);
+  QRectF line(area.right() + columnsWidth() + 32 * s, top + (row - texts) / 2, textsWidth_ + margin, kRowLine * s);
+  painter.drawText(line, Qt::AlignVCenter | Qt::TextDontClip, level.text);
+  for (const Published& value : level.published) {
+    line.translate(0, line.height());
+    paintPublished(painter, value, {xOf(value.figure), top + 0.82 * row}, line);
+  }
 
   const QColor colour = look.ofOwner(static_cast<std::int64_t>(number));
   QColor pale = colour;
@@ -264,8 +286,10 @@ void RunsChart::mousePressEvent(QMouseEvent* event) {
 
 QString RunsChart::textEquivalent() const {
   QStringList rows;
-  for (const Level& level : levels_)
+  for (const Level& level : levels_) {
     rows << tr("%1: %2 runs, %3").arg(level.name, QString::number(level.runs.size()), level.text);
+    for (const Published& value : level.published) rows << value.text;
+  }
   return rows.join(QStringLiteral("; "));
 }
 

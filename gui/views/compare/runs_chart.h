@@ -17,10 +17,16 @@ class RunsChart final : public QWidget, public TextEquivalent {
  public:
   explicit RunsChart(QWidget* parent);
 
+  struct Published {
+    double figure = 0;  // finite
+    QString text;
+    bool isMet = true;
+  };
   struct Level {
     QString name, text;  // to the left and to the right of the row
     std::vector<experiment::SeedFigure> runs;  // the figure is infinite for "never", and NaN without a value
     std::optional<experiment::LevelFigures> figures;
+    std::vector<Published> published = {};
   };
   void show(MetricUnit unit, std::vector<Level> levels);
 
@@ -57,6 +63,7 @@ class RunsChart final : public QWidget, public TextEquivalent {
   double rowHeight() const;
   double xOf(double figure) const;
   std::vector<double> ticks() const;
+  void paintPublished(QPainter& painter, const Published& value, QPointF mark, QRectF line) const;
   void paintAxis(QPainter& painter) const;
   void paintLevel(QPainter& painter, std::size_t level) const;
 

@@ -33,6 +33,7 @@ VariationForm::VariationForm(const Scenario& scenario, const YamlNode& root, QWi
   setting_->setToolTip(tr("Choose a setting, type a part of its name, or type a path such as system.server.count"));
   values_->setObjectName(QStringLiteral("values"));
   values_->setToolTip(tr("Comma-separated values, or a range such as 3 to 9 by 2"));
+  values_->setPlaceholderText(values_->toolTip());
   seeds_->setRange(2, 10'000);
   seeds_->setValue(50);
   seeds_->setToolTip(tr("Number of seeds. All values use the same seeds, so the comparison is paired"));
@@ -61,7 +62,10 @@ VariationForm::VariationForm(const Scenario& scenario, const YamlNode& root, QWi
   grid->setColumnStretch(3, 3);
   for (const QComboBox* box : {setting_, question_})
     connect(box, &QComboBox::currentIndexChanged, this, &VariationForm::suggestValues);
-  for (const QLineEdit* field : findChildren<QLineEdit*>())
+  connect(setting_, &QComboBox::editTextChanged, this, &VariationForm::suggestValues);
+  // Queued, because the completer applies its choice after the field has seen the key.
+  connect(setting_->lineEdit(), &QLineEdit::returnPressed, this, &VariationForm::chooseTyped, Qt::QueuedConnection);
+  for (const QLineEdit* field : {values_, seeds_->findChild<QLineEdit*>()})
     connect(field, &QLineEdit::returnPressed, this, &VariationForm::entered);
   setFocusProxy(values_);
   suggestValues();
@@ -71,8 +75,15 @@ void VariationForm::suggestValues() {
   const bool searches = question_->currentIndex() > 0;
   target_->setEnabled(searches);
   const auto known = std::ranges::find(variations_, path().toStdString(), &Variation::path);
-  if (known != variations_.end())
-    values_->setText(qt(searches && !known->range.empty() ? known->range : known->values));
+  if (known == variations_.end()) return values_->clear();
+  values_->setText(qt(searches && !known->range.empty() ? known->range : known->values));
+}
+
+// A part of a name stands for the first setting that has it.
+void VariationForm::chooseTyped() {
+  const int first = setting_->findText(path(), Qt::MatchContains);
+  if (setting_->findData(path()) < 0 && first >= 0) setting_->setCurrentIndex(first);
+  values_->setFocus(Qt::TabFocusReason);
 }
 
 void VariationForm::choose(const QString& path) {

@@ -29,6 +29,7 @@ class VariationForm final : public QWidget {
 
  private:
   void suggestValues();
+  void chooseTyped();
 
   std::vector<Variation> variations_;
   std::vector<Target> targets_;

@@ -229,6 +229,7 @@ std::vector<Compared> compare(const Experiment& experiment, const Summary& summa
     const double divisor =
         published.baseline ? statistic_of(summary.figures[published.measure][*published.baseline], published.statistic)
                            : 1;
+    all.back().scale = divisor;
     if (figures.runs > 0 && divisor != 0) all.back().ours = statistic_of(figures, published.statistic) / divisor;
   }
   return all;

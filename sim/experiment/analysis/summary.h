@@ -101,6 +101,7 @@ std::vector<std::size_t> ranked_levels(std::span<const LevelFigures> levels);
 struct Compared {
   const Published* published = nullptr;
   std::optional<double> ours;
+  double scale = 1;    // times either value gives the measure's base unit: the baseline's figure, if they are relative
   bool holds() const;  // within the tolerance
 };
 std::vector<Compared> compare(const Experiment& experiment, const Summary& summary);
