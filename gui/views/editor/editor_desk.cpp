@@ -7,6 +7,7 @@
 #include <QMenu>
 #include <QSettings>
 #include <QStackedWidget>
+#include <QTimer>
 
 #include "editing/branch_scenario.h"
 #include "editing/knob_values.h"
@@ -17,6 +18,7 @@
 #include "presenters/explanation.h"
 #include "views/common/actions.h"
 #include "views/common/command_menu.h"
+#include "views/common/later.h"
 #include "views/common/save_dialog.h"
 #include "views/editor/code_edit.h"
 #include "views/editor/scenario_editor.h"
@@ -72,11 +74,10 @@ WrittenRun writtenInto(QString source, const RunOrder& order) {
   return {qt(text), beside};
 }
 
+std::string withFixedSeed(const QString& text) { return withSeed(text.toStdString(), 0).value_or(text.toStdString()); }
+
 // Another seed alone is not worth a question.
 bool hasUnsavedEdits(ScenarioEditor* editor) {
-  const auto withFixedSeed = [](const QString& text) {
-    return withSeed(text.toStdString(), 0).value_or(text.toStdString());
-  };
   return editor != nullptr && editor->isModified() &&
          withFixedSeed(editor->savedText()) != withFixedSeed(editor->draft().text());
 }
@@ -94,6 +95,54 @@ EditorDesk::EditorDesk(QWidget& window, QString program)
 }
 
 QWidget& EditorDesk::drawer() { return *drawer_; }
+
+void EditorDesk::guard() {
+  constexpr int kFileCheckMs = 400;
+  isGuarded_ = true;
+  auto* timer = new QTimer(this);
+  timer->setSingleShot(true);
+  connect(timer, &QTimer::timeout, this, [this, timer] {
+    afterGestures(*this, [this, timer] {
+      checkFile();
+      timer->start();
+    });
+  });
+  timer->start(kFileCheckMs);
+}
+
+void EditorDesk::checkFile() {
+  if (!isActive() || !current().file.poll()) return;
+  const ScenarioDraft& draft = editor()->draft();
+  if (draft.text() == draft.textOnDisk() || draft.text() == current().file.text()) return reload();
+  current().hasConflict = draft.textOnDisk() != current().file.text();
+  showState();
+}
+
+void EditorDesk::reload() {
+  if (!isActive()) return;
+  ScenarioEditor& own = *editor();
+  own.replaceText(current().file.text());
+  if (own.draft().followFile()) own.setSaved();
+  current().hasConflict = false;
+  showState();
+  if (own.draft().text() == own.textOfRun()) return;
+  if (order()) emit reloaded(own.draft().fileName());
+  run(tr("reloaded"));
+}
+
+void EditorDesk::keepEdits() {
+  if (isActive()) current().hasConflict = false;
+  showState();
+}
+
+bool EditorDesk::Document::hasOnlyInjections() const {
+  const std::string text = withFixedSeed(editor != nullptr ? editor->draft().text() : opened);
+  return text == withFixedSeed(opened) || injected.contains(text);
+}
+
+void EditorDesk::noteInjection(const QString& text) {
+  if (current().hasOnlyInjections()) current().injected.insert(withFixedSeed(text));
+}
 
 void EditorDesk::makeActions() {
   const auto add = [this](const QString& text, const QString& tip, const QList<QKeySequence>& keys,
@@ -269,9 +318,11 @@ void EditorDesk::attach(RunRoom& room) {
   current_ = room.branches().documentOf(room.branch());
   const RunOrder order = room.order();
   const WrittenRun shown = writtenInto(room.scenarioText(), order);
-  Document& document =
-      documents_.try_emplace(current_, Document{order, room.scenarioText(), shown.text, !order.draft.isEmpty()})
-          .first->second;
+  const auto [entry, isNew] =
+      documents_.try_emplace(current_, Document{order, room.scenarioText(), shown.text, !order.draft.isEmpty()});
+  Document& document = entry->second;
+  // A stored run stays as it is, whatever becomes of its scenario.
+  if (isNew && !document.isCopy && room.child() != nullptr) document.file = {order.scenario, document.source};
   document.beside = shown.beside;
   document.origin.variant = order.variant;
   // A look at another document leaves this one as it was, even if its text is ahead of its run.
@@ -300,6 +351,7 @@ void EditorDesk::begin(const KeptDraft& draft) {
   current_ = Branches::newDocument();
   documents_.emplace(current_,
                      Document{{draft.subject, 1, draft.variant, {}}, draft.source, draft.source, draft.isCopy});
+  if (!draft.isCopy) current().file = {draft.subject, draft.source};
   isOpen_ = true;
   editor()->replaceText(draft.text);
   // The page of a system without a run, also while its first run starts.
@@ -337,6 +389,7 @@ void EditorDesk::edit(const std::string& text, const QString& name, const std::o
 }
 
 void EditorDesk::change(RunOrder order, const QString& name, std::optional<Instant> at) {
+  if (at) noteInjection(writtenInto(room_->scenarioText(), order).text);
   ScenarioEditor* own = current().editor;
   if (own == nullptr) return emit runWanted(order, name, at);
   const RunOrder shown = room_->order();
@@ -352,6 +405,7 @@ void EditorDesk::change(RunOrder order, const QString& name, std::optional<Insta
   order.set.removeIf([&](const QString& one) { return shown.set.contains(one); });
   const WrittenRun written = writtenInto(own->draft().text(), order);
   if (!written.beside.isEmpty()) return emit failed(tr("The scenario's text has errors. F8 goes to the first."));
+  if (at) noteInjection(written.text);
   own->replaceText(written.text);
   own->draft().setVariant(order.variant);
   run(name, at);
@@ -360,6 +414,7 @@ void EditorDesk::change(RunOrder order, const QString& name, std::optional<Insta
 bool EditorDesk::mayLeave() {
   for (auto& [number, document] : documents_) {
     if (!isGuarded_ || !hasUnsavedEdits(document.editor)) continue;
+    if (document.editor->draft().isOfLibrary() && document.hasOnlyInjections()) continue;
     const auto answer = questions_.unsaved(QFileInfo(document.editor->draft().fileName()).fileName());
     if (answer != QMessageBox::Discard && (answer != QMessageBox::Save || !save(document, false))) return false;
   }
@@ -408,7 +463,8 @@ bool EditorDesk::write(Document& document, const QString& path) {
     return false;
   }
   document.editor->setSaved();
-  document.isCopy = false;
+  document.isCopy = document.hasConflict = false;
+  document.file = {path, document.editor->draft().text()};
   document.backup.reset();
   system_.reset();
   emit saved(path);

@@ -5,10 +5,12 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 
 #include <QMessageBox>
 
 #include "models/system_builder.h"
+#include "models/watched_file.h"
 #include "presenters/child_run.h"
 #include "presenters/draft_backup.h"
 
@@ -34,8 +36,14 @@ class EditorDesk final : public QObject {
   // Its actions are the window's. `program` is the command orrery.
   EditorDesk(QWidget& window, QString program);
   Questions& questions() { return questions_; }
-  // From now on it asks before unsaved edits are dropped, and keeps a backup of them.
-  void guard() { isGuarded_ = true; }
+  // From now on it asks before unsaved edits are dropped, keeps a backup of them, and calls checkFile() regularly.
+  void guard();
+  // Reloads the current document if its file has changed. If the document has edits, that is a conflict instead.
+  void checkFile();
+  bool hasConflict() const { return isActive() && documents_.at(current_).hasConflict; }
+  // Each ends a conflict. Reloading is one step of Undo.
+  void reload();
+  void keepEdits();
   // Asks about the drafts that a crash has left.
   void offerRecovery();
 
@@ -62,6 +70,9 @@ class EditorDesk final : public QObject {
   void edit(const std::string& text, const QString& name = {}, const std::optional<QString>& variant = {});
   // The room asks for its run with other overrides, another seed or another variant.
   void change(RunOrder order, const QString& name, std::optional<Instant> at);
+  // The present text is about to become this one by a fault or an admin command. A shipped scenario with no other
+  // changes is left without a question.
+  void noteInjection(const QString& text);
   bool save();
   bool saveAs();
 
@@ -93,6 +104,8 @@ class EditorDesk final : public QObject {
   // The key was pressed without a document.
   void choiceWanted();
   void newWanted(const orrery::gui::KeptDraft& draft);
+  // The run of the new text is about to start.
+  void reloaded(const QString& path);
   void saved(const QString& path);
   void failed(const QString& why);
 
@@ -105,7 +118,12 @@ class EditorDesk final : public QObject {
     ScenarioEditor* editor = nullptr;
     std::string baseline = {};
     std::unique_ptr<DraftBackup> backup = {};
-    QString shown = {};  // the text of its run that was shown last
+    QString shown = {};                   // the text of its run that was shown last
+    std::set<std::string> injected = {};  // the texts that only injections have led to, without their seeds
+    WatchedFile file = {};
+    bool hasConflict = false;
+
+    bool hasOnlyInjections() const;
   };
 
   Document& current() { return documents_.at(current_); }

@@ -15,6 +15,7 @@
 
 #include "lesson_options.h"
 #include "models/file_kind.h"
+#include "models/qt_text.h"
 #include "models/text_scale.h"
 #include "presenters/branches.h"
 #include "presenters/lesson_export.h"
@@ -41,6 +42,7 @@
 #include "views/window/gallery.h"
 #include "views/window/hand_out.h"
 #include "views/window/key_help.h"
+#include "views/window/manual.h"
 #include "views/window/program_bar.h"
 #include "views/window/run_room.h"
 
@@ -108,6 +110,7 @@ MainWindow::~MainWindow() {
   delete std::exchange(compareRoom_, nullptr);
   delete std::exchange(room_, nullptr);
   Look::instance().setPictureScale(1);
+  Look::instance().setRoomScale(1);
 }
 
 // At its first start.
@@ -150,6 +153,8 @@ void MainWindow::makeMenus() {
         open(QFileDialog::getOpenFileName(this, tr("Open"), {},
                                           tr("Orrery files (*.yaml *.yml *.json *.orrery *.sqlite);;All files (*)")));
       });
+  QMenu* recentFiles = file.addMenu(tr("Open recent"));
+  connect(&file, &QMenu::aboutToShow, this, [this, recentFiles] { fillRecent(*recentFiles); });
   add(file, tr("Open a results folder…"), tr("Open the folder that a batch has written"),
       {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)},
       [this] { open(QFileDialog::getExistingDirectory(this, tr("Open a results folder"))); });
@@ -215,6 +220,8 @@ void MainWindow::makeMenus() {
       tr("Show the keyboard shortcuts, the stage's symbols and the glossary"),
       {QKeySequence(Qt::Key_F1), QKeySequence(Qt::Key_Question)}, [this] { showKeys(); });
   ofGallery_.last()->setIconText(tr("Help"));
+  help.addAction(tr("Manual"), this, [this] { showManual(*this); });
+  help.addAction(tr("About Orrery"), this, [this] { showAbout(*this); });
   resetRoomMenus();
   edit.addActions(desk_->actions() + QList{makeSeparator(*this)} + builder_->actions());
   finder_ = new FailureFinder(*this, program_);
@@ -243,6 +250,18 @@ void MainWindow::setTextScale(double scale) {
 }
 
 QStringList MainWindow::recent() { return QSettings().value(QStringLiteral("recent")).toStringList(); }
+
+void MainWindow::fillRecent(QMenu& menu) {
+  menu.clear();
+  for (const QString& path : recent()) {
+    const QFileInfo file(path);
+    if (!file.exists()) continue;
+    const QString folder = fontMetrics().elidedText(file.path(), Qt::ElideLeft, scaledPixels(260));
+    menu.addAction(withoutMnemonic(tr("%1 (%2)").arg(file.fileName(), folder)), this,
+                   [this, path] { afterDialogs(*this, [this, path] { open(path); }); });
+  }
+  if (menu.isEmpty()) menu.addAction(tr("No recent files"))->setEnabled(false);
+}
 
 void MainWindow::remember(const QString& path) {
   QStringList all = recent();

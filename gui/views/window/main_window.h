@@ -153,6 +153,7 @@ class MainWindow final : public QMainWindow {
   void showKeys();
   void remember(const QString& path);
   static QStringList recent();
+  void fillRecent(QMenu& menu);
   static RunOrder completed(RunOrder order);
 
   QString program_;

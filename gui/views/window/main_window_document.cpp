@@ -12,6 +12,7 @@
 #include "views/common/failure_note.h"
 #include "views/common/later.h"
 #include "views/common/top_bar.h"
+#include "views/editor/changed_file_bar.h"
 #include "views/editor/editor_desk.h"
 #include "views/editor/scenario_editor.h"
 #include "views/panels/story_panel.h"
@@ -30,6 +31,7 @@ void MainWindow::makeDesk(QWidget& centre) {
   columns->addWidget(&builder_->palette());
   columns->addWidget(rooms_);
   columns->setStretchFactor(1, 1);
+  centre.layout()->addWidget(makeChangedFileBar(*desk_, &centre));
   static_cast<QBoxLayout*>(centre.layout())->addWidget(columns, 1);
 
   connect(rooms_, &QStackedWidget::currentChanged, this, &MainWindow::followPage);
@@ -39,6 +41,12 @@ void MainWindow::makeDesk(QWidget& centre) {
   connect(desk_, &EditorDesk::saved, this, [this](const QString& path) {
     remember(path);
     if (room_ != nullptr) room_->story().showSavedAs(QFileInfo(path).fileName());
+  });
+  connect(desk_, &EditorDesk::reloaded, this, [this](const QString& path) {
+    const auto tell = [this, path] {
+      room_->showDone(tr("Reloaded %1, which has changed on disk").arg(QFileInfo(path).fileName()));
+    };
+    connect(this, &MainWindow::roomOpened, desk_->editor(), tell, Qt::SingleShotConnection);
   });
   connect(desk_, &EditorDesk::runWanted, this,
           [this](const RunOrder& order, const QString& name, std::optional<Instant> at) {
