@@ -155,6 +155,12 @@ std::vector<Block> paletteBlocks() {
   return blocks;
 }
 
+EditedText withDuplicate(const SystemBuilder& system, const std::string& group) {
+  const YamlNode* original = yaml_at(system.root(), {"system", group});
+  if (original == nullptr) return tl::unexpected(fmt::format("There is no group {}.", group));
+  return with_yaml_value(system.text(), {"system", system.freeName(group)}, flow_yaml(*original));
+}
+
 EditedText withBlock(const SystemBuilder& system, const Block& block, const ScenarioPart& droppedOn) {
   if (block.type == Block::Type::pattern) return withPattern(system, block, droppedOn);
   const std::string name = system.freeName(block.groupName());

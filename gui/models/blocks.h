@@ -26,5 +26,7 @@ Block blockOf(const NodeKind& kind);
 // Adds a group or a pattern. A group that is dropped on a call goes between its ends, and one that is dropped on a
 // group is connected with it, if that is valid. A pattern is applied to the call, or to a call of the group.
 EditedText withBlock(const SystemBuilder& system, const Block& block, const ScenarioPart& droppedOn = {});
+// Adds a group with the same settings and outgoing links, under a free name.
+EditedText withDuplicate(const SystemBuilder& system, const std::string& group);
 
 }  // namespace orrery::gui

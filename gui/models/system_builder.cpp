@@ -22,8 +22,12 @@ namespace orrery::gui {
 namespace {
 
 // A single worker would wait out each timeout in turn, which gives a breaker too few failures to count.
+// By default, a consumer waits 3 s for its group, and skips what is published meanwhile.
 constexpr std::pair<std::string_view, std::string_view> kStartingSettings[] = {
-    {"service", "workers: 16"}, {"database", "count: 3, failover: { after: 500ms }"}};
+    {"service", "workers: 16"},
+    {"database", "count: 3, failover: { after: 500ms }"},
+    {"broker", "initial_delay: 0ms"},
+    {"consumer", "start_from: earliest"}};
 
 // Diagnostics quote the names of groups and keys, whatever their wording.
 bool mentions(const std::string& error, std::string_view name) {

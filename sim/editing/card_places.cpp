@@ -17,4 +17,24 @@ EditedText withPlaces(const std::string& text, const CardPlaces& places) {
   return edited;
 }
 
+Vec2 freePlace(Vec2 wish, Vec2 size, std::span<const scene::Rect> cards) {
+  constexpr int kSteps = 50;
+  const auto inside = [&](Vec2 at) {
+    return Vec2{std::clamp(at.x, size.x / 2, 1 - size.x / 2), std::clamp(at.y, size.y / 2, 1 - size.y / 2)};
+  };
+  const auto cost = [&](Vec2 at) {
+    double overlap = 0;
+    for (const scene::Rect& card : cards)
+      overlap += std::max(0.0, (size.x + card.width) / 2 - std::abs(at.x - card.centre().x)) *
+                 std::max(0.0, (size.y + card.height) / 2 - std::abs(at.y - card.centre().y));
+    // A stage is about twice as wide as high.
+    return std::pair(overlap, std::hypot(2 * (at.x - wish.x), at.y - wish.y));
+  };
+  Vec2 best = inside(wish);
+  for (int column = 0; column <= kSteps; ++column)
+    for (int row = 0; row <= kSteps; ++row)
+      if (const Vec2 at = inside({1.0 * column / kSteps, 1.0 * row / kSteps}); cost(at) < cost(best)) best = at;
+  return best;
+}
+
 }  // namespace orrery::gui

@@ -2,6 +2,7 @@
 
 #include <QMouseEvent>
 
+#include "editing/card_places.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/editor/editor_desk.h"
@@ -70,6 +71,20 @@ std::map<std::string, QRectF> LinkLayer::areas() const {
 CardPlaces LinkLayer::placesWith(const std::string& group, QPointF centre) const {
   CardPlaces places{{group, scene_.placeAt(centre)}};
   for (const auto& [other, area] : areas()) places.try_emplace(other, scene_.placeAt(area.center()));
+  return places;
+}
+
+CardPlaces LinkLayer::placesWithNew(const std::string& group, QPointF wish, bool hasSeveralNodes) const {
+  std::vector<scene::Rect> cards;
+  for (const auto& [other, area] : areas()) {
+    const auto [left, top] = scene_.placeAt(area.topLeft());
+    const auto [right, bottom] = scene_.placeAt(area.bottomRight());
+    cards.push_back({left, top, right - left, bottom - top});
+  }
+  CardPlaces places = placesWith(group, wish);
+  // The card's size is known only after the run. These are usual sizes, with room for a line.
+  const Vec2 place = freePlace({places[group].first, places[group].second}, {0.27, hasSeveralNodes ? 0.7 : 0.3}, cards);
+  places[group] = {place.x, place.y};
   return places;
 }
 

@@ -276,11 +276,11 @@ bool SettingsCard::eventFilter(QObject* watched, QEvent* event) {
   return true;
 }
 
-// Plain keys belong to the card, and are not the window's shortcuts.
+// Plain keys belong to the card, and are not the window's shortcuts. Delete is one while no field has the focus.
 bool SettingsCard::event(QEvent* event) {
   const auto* key = dynamic_cast<QKeyEvent*>(event);
   if (key == nullptr || (key->modifiers() & (Qt::ControlModifier | Qt::AltModifier)) != 0 ||
-      key->key() == Qt::Key_Tab || key->key() == Qt::Key_Backtab ||
+      key->key() == Qt::Key_Tab || key->key() == Qt::Key_Backtab || (key->key() == Qt::Key_Delete && hasFocus()) ||
       (key->key() >= Qt::Key_F1 && key->key() <= Qt::Key_F35))
     return QWidget::event(event);
   event->accept();

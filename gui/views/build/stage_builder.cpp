@@ -6,6 +6,7 @@
 #include "core/value_text.h"
 #include "editing/breaks.h"
 #include "editing/card_places.h"
+#include "editing/knob_values.h"
 #include "experiment/planning/measures.h"
 #include "models/qt_text.h"
 #include "models/timeline_edits.h"
@@ -111,6 +112,12 @@ void StageBuilder::makeActions() {
   settings->setIconText(tr("All settings…"));
   add(tr("Remove…"), tr("Remove a group, link, fault or expectation"), Qt::Key_X,
       offering([this](QMenu& menu) { fillParts(menu, true); }, tr("There is nothing to remove")));
+  delete_ = makeAction(window_, tr("Delete"), tr("Remove the selected group, link, fault or expectation"),
+                       {QKeySequence(Qt::Key_Delete)}, [this] {
+                         if (desk_.isOpen() && selection().type != PartType::scenario) remove(selection());
+                       });
+  actions_ << delete_;
+  add(tr("Duplicate"), tr("Add a copy of the selected group"), Qt::Key_D, [this] { duplicate(selection()); });
   QAction* expect = add(tr("Add an expectation"), tr("Add a bound on the chart's figure, and open its card"), Qt::Key_T,
                         [this] { addExpectation(); });
   expect->setIconText(tr("Expectation"));
@@ -133,6 +140,7 @@ LinkLayer* StageBuilder::layer() const { return room() != nullptr ? ofRoom_ : of
 
 void StageBuilder::refresh() {
   for (QAction* action : actions_) action->setEnabled(desk_.isActive());
+  delete_->setEnabled(desk_.isOpen());
   palette_->setVisible(desk_.isOpen());
   if (card() != nullptr && !desk_.drawer().isHidden()) card_->close();
   palette_->followText();
@@ -152,7 +160,7 @@ LinkLayer* StageBuilder::makeLayer(QWidget& canvas, LinkLayer::Scene scene) {
     if (card_ != nullptr) card_->close();
   });
   connect(made, &LinkLayer::clicked, this,
-          [this](const LinkLayer::Hit& hit) { openCard(partOf(hit.group, hit.other), hit.node); });
+          [this](const LinkLayer::Hit& hit) { select(partOf(hit.group, hit.other), hit.node); });
   connect(made, &LinkLayer::linkDrawn, this, &StageBuilder::link);
   connect(made, &LinkLayer::cardMoved, this, [this, made](const std::string& group, CardPlaces places) {
     // In a run, cards grow and shrink, so their centre is not exactly their place.
@@ -182,7 +190,7 @@ void StageBuilder::workOn(RunRoom& room) {
   timeline_ = new TimelineLayer(room, desk_);
   connect(timeline_, &TimelineLayer::edited, this, &StageBuilder::take);
   connect(timeline_, &TimelineLayer::removalWanted, this, &StageBuilder::remove);
-  connect(timeline_, &TimelineLayer::cardWanted, this, [this](const ScenarioPart& part) { openCard(part); });
+  connect(timeline_, &TimelineLayer::cardWanted, this, [this](const ScenarioPart& part) { select(part); });
   auto* load = new LoadSlider(room, desk_, loads_[{desk_.document(), room.order().variant}]);
   connect(load, &LoadSlider::edited, this, &StageBuilder::take);
 }
@@ -209,13 +217,11 @@ void StageBuilder::drop(const Block& block, std::optional<QPoint> onScreen) {
   if (block.type != Block::Type::fault) {
     const SystemBuilder& system = desk_.system();
     const ScenarioPart under = partOf(hit.group, hit.other);
-    EditedText edited = withBlock(system, block, under);
-    const std::vector<std::string> groups = system.with(edited.value_or("")).groups();
-    const std::size_t first = system.groups().size();
-    // A whole system on an empty stage is arranged automatically.
-    if (onScreen && under.type != PartType::group && groups.size() > first && (first > 0 || groups.size() == 1))
-      edited = withKnownPlaces(system.with(*edited), room(), groups[first],
-                               layer()->placesWith(groups[first], layer()->mapFromGlobal(*onScreen)));
+    const std::string last = system.groups().empty() ? "" : system.groups().back();
+    const QPointF wish = under.type == PartType::group ? placeAfter(under.name)
+                         : onScreen                    ? QPointF(layer()->mapFromGlobal(*onScreen))
+                                                       : placeAfter(last);
+    const EditedText edited = withCardsKept(withBlock(system, block, under), wish);
     return take(edited, tr("add %1").arg(qt(block.label).toLower()));
   }
   if (room() == nullptr) return refuse(tr("Complete the system first: a fault needs a run."));
@@ -228,6 +234,47 @@ void StageBuilder::drop(const Block& block, std::optional<QPoint> onScreen) {
     if (i < kListedOfGroup || nodes[i - kListedOfGroup].group != nodes[i].group)
       menu->addAction(menuText(nodes[i].name), room_, [this, block, i] { addFault(block, NodeId{i}); });
   popUp(menu);
+}
+
+// The automatic layout depends on all groups and links, so any change of those would rearrange it.
+EditedText StageBuilder::withCardsKept(const EditedText& edited, QPointF wish) {
+  if (!edited || layer() == nullptr) return edited;
+  const SystemBuilder after = desk_.system().with(*edited);
+  const std::vector<std::string> groups = after.groups();
+  const std::size_t known = desk_.system().groups().size();
+  // A whole system on an empty stage is arranged automatically.
+  if (structureOf(*edited) == structureOf(desk_.system().text()) || (known == 0 && groups.size() > 1)) return edited;
+  if (groups.size() <= known) return withKnownPlaces(after, room(), {}, layer()->placesWith({}, {}));
+  const std::string& added = groups[known];
+  const bool hasSeveralNodes = givenValue(after.root(), "system." + added + ".count").value_or("1") != "1";
+  return withKnownPlaces(after, room(), added, layer()->placesWithNew(added, wish, hasSeveralNodes));
+}
+
+QPointF StageBuilder::placeAfter(const std::string& group) const {
+  const std::map<std::string, QRectF> areas = layer()->areas();
+  if (!areas.contains(group)) return {0, layer()->height() / 2.0};
+  return areas.at(group).center() + QPointF(layer()->width() / 4.0, 0);
+}
+
+ScenarioPart StageBuilder::selection() {
+  if (card() != nullptr) return card_->part();
+  const std::optional<NodeId> node = room() != nullptr ? room_->session().selectedNode() : std::nullopt;
+  return partOf(node ? room_->session().file().info().nodes[index(*node)].group : "", {});
+}
+
+void StageBuilder::select(const ScenarioPart& part, NodeId node) {
+  openCard(part, node);
+  if (card() != nullptr) card_->setFocus();
+}
+
+void StageBuilder::duplicate(const ScenarioPart& part) {
+  if (part.type != PartType::group || layer() == nullptr) return refuse(tr("Click the card to duplicate first."));
+  if (card_ != nullptr) card_->close();
+  const QRectF original = layer()->areas()[part.name];
+  const std::string copy = desk_.system().freeName(part.name);
+  take(withCardsKept(withDuplicate(desk_.system(), part.name), {original.center().x(), original.bottom()}),
+       tr("duplicate %1").arg(qt(part.name)));
+  if (desk_.isActive() && desk_.system().kindOf(copy) != nullptr) select({PartType::group, copy});
 }
 
 void StageBuilder::moveCard(const std::string& group, CardPlaces places) {
@@ -243,7 +290,9 @@ void StageBuilder::addFault(const Block& block, NodeId node) {
   for (const Break& one : breaksOf(session.file(), node))
     if (one.faults.front().starts_with(block.source + ":")) {
       const Break lasting = lastingFor(one, lasts);
-      return take(withNewFault(desk_.system(), lasting.faults.front(), roundedTime(at, run)), qt(lasting.told));
+      const EditedText edited = withNewFault(desk_.system(), lasting.faults.front(), roundedTime(at, run));
+      if (edited) desk_.noteInjection(qt(*edited));
+      return take(edited, qt(lasting.told));
     }
   refuse(tr("%1 answers no requests, so it cannot return errors.").arg(qt(session.file().node_name(node))));
 }
@@ -270,12 +319,8 @@ void StageBuilder::link(const std::string& from, const std::string& to, QPoint o
   popUpMenu(menu, onScreen);
 }
 
-// The layout depends on the links, so the cards get the places that they have now.
 void StageBuilder::addLink(const GroupLink& link) {
-  EditedText edited = desk_.system().withLink(link);
-  if (edited && layer() != nullptr)
-    edited = withKnownPlaces(desk_.system().with(*edited), room(), {}, layer()->placesWith({}, {}));
-  take(edited, qt(link.text()));
+  take(withCardsKept(desk_.system().withLink(link)), qt(link.text()));
 }
 
 void StageBuilder::remove(const ScenarioPart& part) {
@@ -286,7 +331,7 @@ void StageBuilder::remove(const ScenarioPart& part) {
     });
   };
   const auto expected = count() - (part.type == PartType::fault || part.type == PartType::expectation ? 1 : 0);
-  take(desk_.system().without(part), tr("remove %1").arg(qt(formOf(desk_.system().root(), part).title)));
+  take(withCardsKept(desk_.system().without(part)), tr("remove %1").arg(qt(formOf(desk_.system().root(), part).title)));
   if (!desk_.isActive() || count() >= expected) return;
   desk_.open();
   palette_->setNote(tr("The faults and expectations that referred to it were removed too (%1). Undo brings all back.")
@@ -366,8 +411,10 @@ void StageBuilder::openCard(const ScenarioPart& part, NodeId node) {
             addFault(block, hit);
           });
     });
-  if (part.type == PartType::group)
+  if (part.type == PartType::group) {
     addMenu(tr("Connect ▾"), [this, card](QMenu& menu) { fillLinks(menu, card->part().name); });
+    connect(card->addButton(tr("Duplicate")), &Pill::clicked, this, [this] { duplicate(selection()); });
+  }
   if (part.type != PartType::scenario)
     connect(card->addButton(part.type == PartType::link ? tr("Disconnect") : tr("Remove")), &Pill::clicked, this,
             [this, card] { remove(ScenarioPart(card->part())); });

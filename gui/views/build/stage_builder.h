@@ -49,12 +49,21 @@ class StageBuilder final : public QObject {
   void refuse(const QString& why);
 
   void drop(const Block& block, std::optional<QPoint> onScreen);
+  // The edit with the present places of all cards. The first new group gets the free place nearest to `wish`.
+  EditedText withCardsKept(const EditedText& edited, QPointF wish = {});
+  // The place to the right of the group, or the left edge of the stage if it has no card.
+  QPointF placeAfter(const std::string& group) const;
   void moveCard(const std::string& group, CardPlaces places);
   void addFault(const Block& block, NodeId node);
   void addExpectation();
   void link(const std::string& from, const std::string& to, QPoint onScreen);
   void addLink(const GroupLink& link);
   void remove(const ScenarioPart& part);
+  void duplicate(const ScenarioPart& part);
+  // The part whose card is open, or else the group of the selected node, or else the scenario.
+  ScenarioPart selection();
+  // Opens its card without putting the keyboard into a field, so that Delete means the part.
+  void select(const ScenarioPart& part, NodeId node = kNoNode);
   void keepAsVariant();
   ScenarioPart partOf(const std::string& group, const std::string& other);
   void openCard(const ScenarioPart& part, NodeId node = kNoNode);
@@ -70,6 +79,7 @@ class StageBuilder final : public QObject {
   EditorDesk& desk_;
   BlockPalette* palette_ = nullptr;
   QList<QAction*> actions_;
+  QAction* delete_ = nullptr;
   QPointer<RunRoom> room_;
   QPointer<LinkLayer> ofRoom_, ofSketch_;
   QPointer<TimelineLayer> timeline_;

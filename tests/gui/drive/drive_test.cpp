@@ -203,7 +203,8 @@ QString toolName(const QKeySequence& keys) {
       {".", "period"},      {",", "comma"},    {"[", "bracketleft"}, {"]", "bracketright"},
       {"+", "plus"},        {"-", "minus"},    {"=", "equal"},       {"?", "question"},
       {"Space", "space"},   {"PgUp", "Prior"}, {"PgDown", "Next"},   {"Esc", "Escape"},
-      {"Return", "Return"}, {"Home", "Home"},  {"End", "End"},       {"Enter", "KP_Enter"}};
+      {"Return", "Return"}, {"Home", "Home"},  {"End", "End"},       {"Enter", "KP_Enter"},
+      {"Del", "Delete"}};
   QStringList out;
   QStringList parts = keys.toString(QKeySequence::PortableText).split('+', Qt::SkipEmptyParts);
   if (keys.toString().endsWith('+')) parts << "+";

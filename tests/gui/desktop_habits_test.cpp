@@ -1,0 +1,266 @@
+// What users expect of a desktop program: its menus, the Delete key, and files that change elsewhere.
+#include <QComboBox>
+#include <QCompleter>
+#include <QMenuBar>
+#include <QScrollBar>
+#include <QTextBlock>
+
+#include "editing/card_places.h"
+#include "gui/gallery_window.h"
+#include "gui/run_files.h"
+#include "gui/texts.h"
+#include "input/installation.h"
+#include "models/save_file.h"
+#include "presenters/explainer.h"
+#include "views/build/block_palette.h"
+#include "views/build/stage_builder.h"
+#include "views/common/verdict_button.h"
+#include "views/compare/batch_room.h"
+#include "views/compare/runs_chart.h"
+#include "views/compare/variation_form.h"
+#include "views/editor/editor_desk.h"
+#include "views/editor/scenario_editor.h"
+#include "views/window/gallery.h"
+#include "views/window/gallery_card.h"
+#include "views/window/manual.h"
+
+namespace orrery::gui {
+namespace {
+
+const QString kOwnSystem = QStringLiteral(R"(orrery: 1
+title: Mine
+run_for: 4s
+system:
+  users: { kind: client, arrivals: constant rate=50/s, calls: { web: { timeout: 100ms } } }
+  web: { kind: service, workers: 1, service_time: 10ms }
+faults: [{ at: 2s, slow: web, factor: 3, for: 1s }]
+)");
+
+struct OwnFile : GalleryWindow {
+  explicit OwnFile(const QString& text = kOwnSystem) {
+    write(text);
+    reruns([&] { window.open(path); });
+  }
+  void write(const QString& text) const { REQUIRE(saveFile(path, text.toUtf8()).isEmpty()); }
+  void reruns(const std::function<void()>& act) {
+    opened.clear();
+    act();
+    REQUIRE(test::comes(opened));
+    REQUIRE(settles());
+  }
+  void changeElsewhere(const QString& text) {
+    write(text);
+    for (int look = 0; look < 2; ++look) window.desk().checkFile();
+  }
+  void click(const QString& label) {
+    for (QAbstractButton* button : window.findChildren<QAbstractButton*>())
+      if (button->isVisible() && button->text().startsWith(label)) return QTest::mouseClick(button, Qt::LeftButton);
+    FAIL("no button " << label.toStdString());
+  }
+  void choose(const QStringList& entries) const {
+    QList<QAction*> actions = window.menuBar()->actions();
+    for (const QString& entry : entries) {
+      actions.removeIf([&](const QAction* one) { return !one->iconText().startsWith(entry); });
+      REQUIRE(actions.size() == 1);
+      QMenu* menu = QMenu::menuInAction(actions[0]);
+      if (menu == nullptr) return actions[0]->trigger();
+      emit menu->aboutToShow();
+      actions = menu->actions();
+    }
+  }
+  bool showsHarm() {
+    const RunSession& session = window.room()->session();
+    const RunResult result = session.file().result().value_or(RunResult());
+    return !session.isCovered() && result.findings.at(0).episode_at(session.time()) != nullptr;
+  }
+  QString text() { return window.desk().editor()->draft().text(); }
+  std::map<std::string, QRectF> cards() { return window.room()->findChild<LinkLayer*>()->areas(); }
+
+  QTemporaryDir folder;
+  QString path = folder.filePath("mine.yaml");
+};
+
+TEST_CASE("one's own file opens at its first harm, but a demo or a presentation at its start") {
+  OwnFile one;
+  CHECK(one.showsHarm());
+  const bool presents = GENERATE(false, true);
+  one.window.setPresenting(presents);
+  one.reruns([&] { one.window.open(presents ? one.path : "leader-election/first-election"); });
+  CHECK(one.window.room()->session().isCovered());
+  CHECK(one.window.room()->session().time() == Instant::start());
+}
+
+TEST_CASE("a button leads to a batch, where Enter only chooses the setting") {
+  OwnFile one;
+  one.click("Run a batch");
+  REQUIRE(one.window.showsBatch());
+  auto& form = *one.window.findChild<VariationForm*>();
+  auto& setting = *form.findChild<QComboBox*>();
+  setting.setFocus();
+  setting.lineEdit()->selectAll();
+  QTest::keyClicks(&setting, "service time");
+  QWidget* list = setting.completer()->popup();
+  if (GENERATE(false, true)) QTest::keyClick(list, Qt::Key_Down);
+  QTest::keyClick(list, Qt::Key_Return);
+  QCoreApplication::processEvents();
+  CHECK_FALSE(one.window.batchRoom()->batch().isRunning());
+  CHECK(form.path().toStdString() == "system.web.service_time");
+  CHECK(form.values().contains("10ms"));
+}
+
+TEST_CASE("a batch shows its published values, and opens a run at its first harm") {
+  OwnFile one;
+  one.path = one.folder.filePath("mine.experiment.yaml");
+  one.write(
+      "experiment: 1\ntitle: Slow\nscenario: mine.yaml\nseeds: 1..2\nmeasures: [success_rate]\nsource: A guess\n"
+      "published: [{ is: 5%, within: 1% }]\n");
+  one.window.open(one.path);
+  BatchRoom& page = *one.window.batchRoom();
+  CHECK(page.title() == "Slow");
+  REQUIRE(QTest::qWaitFor([&] { return !page.batch().isRunning(); }, test::kPatienceMs));
+  CHECK_THAT(page.chart().textEquivalent().toStdString(), Catch::Contains("published mean 5.00%"));
+  CHECK(page.chart().textEquivalent().endsWith("missed"));
+  CHECK(page.chart().placeOf(0, {1, 0.05}).x() > 0);
+  one.reruns([&] { emit page.chart().chosen(0, 2, false); });
+  CHECK(one.showsHarm());
+}
+
+TEST_CASE("the shelf of experiments begins with recorded results") {
+  GalleryWindow one;
+  one.window.showGallery();
+  one.window.gallery()->showShelf("experiments");
+  const auto* first = one.window.gallery()->findChild<QScrollArea*>()->findChild<GalleryCard*>();
+  CHECK(first->objectName().endsWith(".experiment.yaml"));
+  CHECK(first->accessibleDescription().startsWith("Published values met"));
+}
+
+TEST_CASE("a file that changes elsewhere is reloaded, but never over edits") {
+  OwnFile one;
+  EditorDesk& desk = one.window.desk();
+  one.changeElsewhere("");
+  CHECK(one.text() == kOwnSystem);
+  one.reruns([&] { one.changeElsewhere(kOwnSystem + "seed: 2\n"); });
+  CHECK(one.window.room()->session().file().head().seed == 2);
+  CHECK_FALSE(desk.editor()->isModified());
+
+  const QString mine = kOwnSystem + "# mine\n", theirs = kOwnSystem + "# theirs\n";
+  one.reruns([&] { desk.edit(mine.toStdString()); });
+  one.changeElsewhere(kOwnSystem);
+  one.click("Keep my version");
+  desk.checkFile();
+  CHECK_FALSE(desk.hasConflict());
+  desk.questions().writeOver = [](const QString&) { return false; };
+  CHECK_FALSE(desk.save());
+  one.changeElsewhere(theirs);
+  CHECK(one.text() == mine);
+  one.reruns([&] { one.click("Reload"); });
+  CHECK(one.text() == theirs);
+  one.reruns([&] { desk.tools().undo->trigger(); });
+  REQUIRE(desk.save());
+  CHECK(test::textOf(one.path) == mine);
+}
+
+TEST_CASE("only a demo with nothing but injected faults is left without a question") {
+  const auto [isDemo, isEdited] = GENERATE(std::pair(true, false), std::pair(true, true), std::pair(false, false));
+  OwnFile one(test::scenarioText("leader-election/first-election"));
+  if (isDemo) one.reruns([&] { one.window.open("leader-election/first-election"); });
+  EditorDesk& desk = one.window.desk();
+  desk.guard();
+  desk.questions().unsaved = [](const QString&) { return QMessageBox::Cancel; };
+  if (isEdited) one.reruns([&] { desk.edit(one.text().toStdString() + "# mine\n"); });
+  for (const int node : {1, 2}) {
+    RunOrder order = one.window.room()->order();
+    order.set << QStringLiteral("faults.break-%1={ at: 300ms, crash: server-%1 }").arg(node);
+    one.reruns([&] { emit one.window.room()->breakWanted(order, "crash", Instant::start()); });
+  }
+  CHECK(desk.mayLeave() == (isDemo && !isEdited));
+}
+
+TEST_CASE("a card is duplicated and deleted, and parts are added, while the other cards stay") {
+  OwnFile one;
+  one.window.resize(1366, 768);
+  one.window.desk().open();
+  QTest::qWait(1);
+  const auto before = one.cards();
+  const auto leaves = [&](const std::vector<std::string>& groups) {
+    CHECK(one.window.desk().system().groups() == groups);
+    for (const auto& [group, area] : before) CHECK(area.contains(one.cards().at(group).center()));
+  };
+  QTest::mouseClick(&one.window.room()->stage(), Qt::LeftButton, {}, before.at("users").center().toPoint());
+  one.reruns([&] { one.click("Duplicate"); });
+  leaves({"users", "web", "users2"});
+  CHECK(one.text().count("calls: { web") == 2);
+  one.reruns([&] { one.press(Qt::Key_Delete); });
+  leaves({"users", "web"});
+  one.reruns([&] { one.click("Service"); });
+  leaves({"users", "web", "service"});
+
+  // In a field, Delete edits the value.
+  QTest::mouseClick(&one.window.room()->stage(), Qt::LeftButton, {}, one.cards().at("service").center().toPoint());
+  one.window.builder().palette().findChild<QLineEdit*>("workers")->setFocus();
+  one.press(Qt::Key_Delete);
+  leaves({"users", "web", "service"});
+}
+
+TEST_CASE("a new card takes the nearest free place on the stage") {
+  const std::vector<scene::Rect> cards{{0.4, 0, 0.2, 1}};
+  CHECK(freePlace({0.15, 0.33}, {0.2, 0.2}, cards) == Vec2{0.15, 0.33});
+  CHECK(norm(freePlace({0.55, 0.5}, {0.2, 0.2}, cards) - Vec2{0.71, 0.5}) < 0.011);
+  CHECK(freePlace({-1, 0}, {0.2, 0.2}, cards) == Vec2{0.1, 0.1});
+}
+
+TEST_CASE("a new consumer skips no messages") {
+  OwnFile one;
+  SystemBuilder system = one.window.desk().system().with("orrery: 1\ntitle: Mine\nrun_for: 4s\nsystem:\n");
+  std::string last;
+  for (const char* kind : {"client", "broker", "consumer"}) {
+    const ScenarioPart target{ScenarioPart::Type::group, std::exchange(last, kind)};
+    system = system.with(withBlock(system, {Block::Type::group, kind, kind, ""}, target).value_or(""));
+  }
+  REQUIRE(system.errors().empty());
+  one.write(qt(system.text()));
+  QProcess run;
+  run.start(ORRERY_PROGRAM, {"run", one.path});
+  REQUIRE(run.waitForFinished(test::kPatienceMs));
+  CHECK_THAT(run.readAll().simplified().toStdString(),
+             Catch::Contains("processed by consumer") && !Catch::Contains("set aside"));
+}
+
+TEST_CASE("Explain's first remedy is in view, even after many missed expectations") {
+  QString text = kOwnSystem + "expect:\n";
+  for (int bound = 92; bound < 100; ++bound)
+    text += QStringLiteral("  - { metric: success_rate, at_least: %1% }\n").arg(bound);
+  OwnFile one(text);
+  QSignalSpy ended(one.window.room()->session().findChild<Explainer*>(), &Explainer::ended);
+  one.click("Explain");
+  REQUIRE(test::comes(ended));
+  const auto& list = *one.window.findChild<VerdictView*>()->findChild<QTextBrowser*>();
+  const QTextCursor remedy = list.document()->find("HELPS");
+  REQUIRE_FALSE(remedy.isNull());
+  CHECK(list.viewport()->rect().adjusted(0, 0, 0, -80).contains(list.cursorRect(remedy)));
+}
+
+TEST_CASE("the menus offer recent files, the manual and the version") {
+  OwnFile one;
+  one.window.showGallery();
+  one.reruns([&] { one.choose({"File", "Open recent", "mine.yaml"}); });
+  CHECK(one.text() == kOwnSystem);
+
+  one.choose({"Help", "Manual"});
+  auto& manual = *one.window.findChild<Manual*>();
+  const auto& page = *manual.findChild<QTextBrowser*>();
+  CHECK(page.toPlainText().startsWith("The window"));
+  manual.follow(QUrl("../reference/window.md#stored-files"));
+  CHECK(page.textCursor().block().text() == "Stored files");
+  CHECK(page.verticalScrollBar()->value() > 0);
+  manual.follow(QUrl("gone.md"));
+  CHECK(page.toPlainText().contains("not part of this installation"));
+
+  one.choose({"Help", "About"});
+  auto& about = *one.window.findChild<QMessageBox*>();
+  CHECK(about.text().contains(qt(program_version())));
+  about.close();
+}
+
+}  // namespace
+}  // namespace orrery::gui
