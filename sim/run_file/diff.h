@@ -10,11 +10,13 @@
 
 namespace orrery::run_file {
 
-// The first event at which two runs differ. Up to there they are the same, event for event.
+// The first event at which two runs differ in time, node or text. Earlier ones can differ in internal numbers, such as
+// that of a timer.
 struct Divergence {
   RecordId at;             // the same number in both; what stands before it is common
   std::optional<Event> a;  // nothing where that run has ended before
   std::optional<Event> b;
+  bool is_internal = false;  // the runs differ only in internal numbers, and this is the first such event
 };
 
 // Nothing where the runs are the same as far as both files go, or where `progress` ended the search. Costs reading both

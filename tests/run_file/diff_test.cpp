@@ -1,5 +1,6 @@
 #include "run_file/diff.h"
 
+#include "run_file/event_text.h"
 #include "support/traced_run.h"
 
 using namespace orrery;
@@ -42,4 +43,28 @@ TEST_CASE("a run that ends earlier parts from its twin where it ends") {
   CHECK(parting->at == RecordId{static_cast<std::uint64_t>(a.last()) + 1});
   CHECK_FALSE(parting->a.has_value());
   CHECK(parting->b.has_value());
+}
+
+TEST_CASE("runs diverge at the first event that reads differently, not at a renumbered timer") {
+  const TemporaryFolder directory;
+  const auto run = [&](const std::string& name, const std::string& detection) {
+    run_traced(scenario_of("ambassador/slow-replica", {{"system.app.arrivals", "poisson rate=5/s"},
+                                                       {"system.ambassador.calls.backend.outlier_detection", detection}}),
+               1, directory.file(name));
+    return open_run(directory.file(name));
+  };
+  const RunFile a = run("a.orrery", "none"), b = run("b.orrery", "{ consecutive: 3, max_ejected: 50% }");
+  const auto line = [](const RunFile& file, std::uint64_t id) {
+    const Event event = file.events(RecordId{id}, 1).at(0);
+    const EventText told = EventTeller(file).tell(event);
+    return std::tuple(event.record.time, told.who, told.text);
+  };
+  std::uint64_t first = 1;
+  while (line(a, first) == line(b, first)) ++first;
+  const Divergence found = find_divergence(a, b).value_or(Divergence());
+  CHECK(found.at == RecordId{first});
+  CHECK_FALSE(found.is_internal);
+
+  const RunFile idle = run("idle.orrery", "{ consecutive: 1000, interval: 1h }");
+  CHECK(find_divergence(a, idle).value_or(Divergence()).is_internal);
 }

@@ -112,6 +112,12 @@ ExitCode diff(const DiffOptions& options) {
       print(fmt::format("The runs are the same, event for event: {} events.\n", static_cast<std::uint64_t>(a->last())));
       return ExitCode::held;
     }
+    if (parting->is_internal) {
+      print(fmt::format("The runs differ only in internal numbers, such as those of timers, from event #{} on.\n",
+                        static_cast<std::uint64_t>(parting->at)));
+      print_metrics(*a, *b, paint);
+      return ExitCode::failed;
+    }
     print(fmt::format("{}\n", paint.bold(fmt::format("They are the same up to event #{}; then in a",
                                                      static_cast<std::uint64_t>(parting->at) - 1))));
     print_parting(*a, parting->a, paint);
