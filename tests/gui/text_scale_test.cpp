@@ -90,5 +90,23 @@ TEST_CASE("Ctrl+plus makes the texts of a room larger, and they are so in the ne
   CHECK(QSettings().value("window/textScale").toDouble() == 1);
 }
 
+TEST_CASE("on a projector the headline and the timeline grow with the window") {
+  const AsItComes after;
+  const test::MadeRun run("leader-election/first-election");
+  MainWindow window{ORRERY_PROGRAM};
+  window.show();
+  window.openRunFile(QString::fromStdString(run.path()));
+  const auto heightsAt = [&](int width, int height) {
+    window.resize(width, height);
+    QTest::qWait(1);
+    return std::pair(named(window, "Headline").height(), named(window, "Timeline").height());
+  };
+  const auto laptop = heightsAt(1366, 768), projector = heightsAt(1920, 1080);
+  CHECK(projector.first > laptop.first * 1.25);
+  CHECK(projector.second > laptop.second * 1.25);
+  heightsAt(1600, 900);
+  CHECK(Look::instance().scale() == 1);
+}
+
 }  // namespace
 }  // namespace orrery::gui

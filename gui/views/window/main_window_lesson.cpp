@@ -79,10 +79,20 @@ QWidget* MainWindow::makeLessonBar() {
   return lessonBar_;
 }
 
+namespace {
+
+// In steps of a tenth. A presentation enlarges a frame of 1200 by 670 pixels, so that the scene keeps its detail.
+// Otherwise only a window of a projector's size is enlarged, by as much as the scene would enlarge its cards.
+double roomScaleFor(QSize window, bool isPresenting) {
+  if (isPresenting) return std::max(11, std::min(window.width() / 120, window.height() / 67)) / 10.0;
+  if (window.width() < 1920 || window.height() < 960) return 1;
+  return std::min(window.width() / 144, window.height() / 76) / 10.0;
+}
+
+}  // namespace
+
 void MainWindow::fitToLesson() {
-  // A presentation enlarges a frame of 1200 by 670 pixels, in steps of a tenth, so that the scene keeps its detail.
-  const int tenths = std::clamp(std::min(width() / 120, height() / 67), 11, 16);
-  Look::instance().setRoomScale(isPresenting_ && !showsLesson() ? tenths / 10.0 : 1);
+  Look::instance().setRoomScale(showsLesson() ? 1 : roomScaleFor(size(), isPresenting_));
   lessonTop_->setVisible(showsLesson() && !isPresenting_);
   Look::instance().setPictureScale(showsLesson() ? lesson_->pictureScale() : 1);
   const bool isAway = lesson_ != nullptr && !showsLesson();

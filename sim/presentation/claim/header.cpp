@@ -30,6 +30,20 @@ std::vector<std::size_t> name_bounds(std::string_view text, const RunInfo& run) 
   return bounds;
 }
 
+std::string first_sentence_of(const std::string& text) {
+  return text.substr(0, std::min(text.find(". "), text.size()) + 1);
+}
+
+// At most three lines, of which the last may be cut short. `widths` are those of the first two and of the third.
+std::vector<std::string> sentence_lines(const std::string& sentence, std::pair<double, double> widths, double size) {
+  std::vector<std::string> lines = picture::wrapped_lines(sentence, widths.first * kBoldAllowance, {size});
+  if (lines.size() <= 2) return lines;
+  std::string last = fmt::format("{}", fmt::join(lines.begin() + 2, lines.end(), " "));
+  if (const double width = widths.second * kBoldAllowance; picture::text_width(last, {size}) > width)
+    last = picture::wrapped_lines(last, width - picture::text_width("…", {size}), {size}).front() + "…";
+  return {lines[0], lines[1], last};
+}
+
 class HeaderDrawing {
  public:
   HeaderDrawing(double width, const std::string& headline, const RunInfo* run)
@@ -63,10 +77,15 @@ class HeaderDrawing {
         shown = picture::elided(shown, picture::text_width(shown) * 0.9);
       lines = picture::wrapped_lines(shown, width, {size});
     }
+    add_lines(lines, middle_left, size, ink, shown == text ? "" : text);
+  }
+
+  void add_lines(const std::vector<std::string>& lines, picture::Point middle_left, double size, Ink ink,
+                 const std::string& tip) {
     middle_left.y -= (static_cast<double>(lines.size()) - 1) * size * kHeaderLeading / 2;
     for (const std::string& line : lines) {
       picture::Shape& label = add_text(line, middle_left, {size}, ink);
-      label.tip = shown == text ? "" : text;
+      label.tip = tip;
       if (run_ != nullptr && ink == Ink::text) label.weight_changes = name_bounds(line, *run_);
       middle_left.y += size * kHeaderLeading;
     }
@@ -77,8 +96,7 @@ class HeaderDrawing {
   void add_headline(const std::string& text, double left, std::pair<double, double> widths, double height,
                     double size) {
     constexpr double kTop = 4, kRestSize = 15;
-    const std::size_t stop = std::min(text.find(". "), text.size());
-    const std::string first = text.substr(0, stop + 1), rest = text.substr(std::min(stop + 2, text.size()));
+    const std::string first = first_sentence_of(text), rest = text.substr(std::min(first.size() + 1, text.size()));
     const auto height_of = [](const std::string& part, double width, double font) {
       return static_cast<double>(picture::wrapped_lines(part, width * kBoldAllowance, {font}).size()) * font *
              kHeaderLeading;
@@ -86,8 +104,9 @@ class HeaderDrawing {
     const auto width_above = [&](double bottom) {
       return bottom <= kLastLine - kRestSize ? widths.first : widths.second;
     };
-    const double width = width_above(height_of(first, widths.first, size));
-    const double used = std::min(height, height_of(first, width, size));
+    const std::vector<std::string> lines = sentence_lines(first, widths, size);
+    if (lines.empty()) return;
+    const double used = static_cast<double>(lines.size()) * size * kHeaderLeading;
     const double rest_size = std::min(kRestSize, size - 2),
                  rest_width = width_above(used + height_of(rest, widths.first, rest_size));
     const bool has_room =
@@ -95,11 +114,9 @@ class HeaderDrawing {
     const double below =
         rest.empty() || !has_room ? 0 : std::min(height - used, height_of(rest, rest_width, rest_size));
     const double top = kTop + std::max(0.0, std::min(height, kLastLine - kTop * 3) - used - below) * 0.75;
-    add_wrapped(first, {left, top + used / 2}, width, used + 0.01, size, Ink::text);
-    if (below > 0)
-      add_wrapped(rest, {left, top + used + below / 2}, rest_width, below + 0.01, rest_size, Ink::text);
-    else if (!rest.empty())
-      diagram.shapes.back().tip = text;
+    const bool is_cut = lines.back().ends_with("…") || (below == 0 && !rest.empty());
+    add_lines(lines, {left, top + used / 2}, size, Ink::text, is_cut ? text : "");
+    if (below > 0) add_wrapped(rest, {left, top + used + below / 2}, rest_width, below + 0.01, rest_size, Ink::text);
   }
 
   // From the right edge to the left. Returns where they end.
@@ -173,8 +190,10 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
   if (!figures.empty())
     header.add_text(caption, {width - kInset, kLastLine}, small, Ink::quiet, picture::Align::right).tip = help;
   const std::string rival = fmt::format("{}: {}", extras.rival, extras.rival_text);
+  const double size = width < 1200 ? 16 : 19;
   const bool has_rival =
       !extras.rival_text.empty() && !headline.empty() &&
+      sentence_lines(first_sentence_of(headline), {beside_figures, beside_both}, size).size() <= 2 &&
       text_width(rival.substr(0, rival.find(". ")), {kRivalSize}) < 0.97 * (beside_caption - kKeyWidth);
   if (has_rival) {
     header.add_wrapped(rival, {kInset + kKeyWidth, kLastLine}, beside_caption - kKeyWidth, 20, kRivalSize + 1,
@@ -188,7 +207,7 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
                                      .is_dashed = true});
     header.diagram.summary += " " + rival;
   }
-  header.add_headline(headline, kInset, {beside_figures, beside_both}, has_rival ? 50 : 70, width < 1200 ? 16 : 19);
+  header.add_headline(headline, kInset, {beside_figures, beside_both}, has_rival ? 50 : 70, size);
   return header.diagram;
 }
 
