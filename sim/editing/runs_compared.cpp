@@ -1,14 +1,10 @@
 #include "editing/runs_compared.h"
 
 #include <algorithm>
-#include <cmath>
 
 #include <fmt/format.h>
 
-#include "patterns/registry.h"
-#include "presentation/event_prose.h"
-#include "run/fault_names.h"
-#include "run/metrics.h"
+#include "editing/run_changes.h"
 #include "run_file/closing.h"
 #include "run_file/diff.h"
 #include "run_file/event_text.h"
@@ -21,100 +17,72 @@ namespace {
 using run_file::RunFile;
 
 std::string eventSentence(const RunFile& run, const std::optional<run_file::Event>& event) {
-  if (!event) return {};
-  run_file::EventTeller teller(run);
-  const run_file::EventText told = proseOf(run, teller, *event);
+  if (!event) return "the run has ended";
+  const run_file::EventText told = run_file::EventTeller(run).tell(*event);
   return told.who.empty() || told.who == "fault" ? told.text : told.who + " " + told.text;
 }
 
-// What a user of the system feels, and whether more of it is better.
-std::optional<bool> isMoreBetter(std::string_view metric) {
-  constexpr std::string_view kMore[] = {"success_rate", "goodput", "throughput", "full_answer_rate"};
-  constexpr std::string_view kLess[] = {"latency",           "leaderless_time", "time_to_recover", "errors",
-                                        "staleness",         "stale_reads",     "wrong_answers",   "lost_messages",
-                                        "own_writes_missed", "double_effects",  "unowned_time",    "election_time",
-                                        "events_behind",     "projection_lag",  "lag_time"};
-  if (std::find(std::begin(kMore), std::end(kMore), metric) != std::end(kMore)) return true;
-  if (std::find(std::begin(kLess), std::end(kLess), metric) != std::end(kLess)) return false;
-  return std::nullopt;
+Instant timeOrNever(const std::optional<run_file::Event>& event) { return event ? event->record.time : Instant::max(); }
+
+// Of two events at different times only the earlier one is the difference. The other may well be in both runs.
+std::string divergenceText(const RunFile& before, const RunFile& after, const run_file::Divergence& divergence) {
+  if (divergence.is_internal) return "The runs differ only in internal numbers, such as those of timers.";
+  const Instant first = timeOrNever(divergence.a), second = timeOrNever(divergence.b);
+  const std::string one = eventSentence(before, divergence.a), other = eventSentence(after, divergence.b);
+  return fmt::format("The runs diverge at {}. {}", to_text(std::min(first, second)),
+                     first < second   ? fmt::format("Only before the change: {}.", one)
+                     : second < first ? fmt::format("Only after the change: {}.", other)
+                                      : fmt::format("Before the change: {}. After it: {}.", one, other));
 }
 
-// Three times as much, and a third, are equally far away; from nothing to something is as far as it goes.
-double changeOf(std::optional<double> a, std::optional<double> b) {
-  constexpr double kMost = 10;
-  const double before = a.value_or(0), after = b.value_or(0);
-  if (before <= 0 || after <= 0) return before == after ? 0 : kMost;
-  return std::min(kMost, std::abs(std::log(after / before)));
+// The scenario's result, if it compares these two variants; otherwise empty.
+std::string jointResult(const RunFile& before, const Scenario& scenario, const RunFile& after) {
+  if (before.head().variant == after.head().variant) return {};
+  const std::string joint = run_file::closing_sentence(before, scenario, {&after, 1});
+  return joint == run_file::closing_sentence(before, scenario) ? "" : joint.substr(0, joint.find_last_not_of(" \n") + 1);
 }
 
-// Checks are paired by their claim, because an edit moves their lines.
-void addChecks(std::vector<RunsCompared::Metric>& checks, const RunResult& result, std::size_t side) {
-  const std::string absent = "not checked";
-  const auto text = side == 0 ? &RunsCompared::Metric::a : &RunsCompared::Metric::b;
-  const auto add = [&](const std::string& name, std::string_view figure, bool hasFailed) {
-    auto check = std::ranges::find_if(checks, [&](const auto& one) { return one.name == name && one.*text == absent; });
-    if (check == checks.end()) check = checks.insert(check, RunsCompared::Metric{name, absent, absent});
-    (*check).*text = fmt::format("{}{}", hasFailed ? "✗ " : "", figure);
-    check->hasFailed[side] = hasFailed;
-    check->change = !check->hasFailed[1] ? 100 : check->hasFailed[0] ? 200 : 300;
-  };
-  for (const ExpectationFinding& one : result.expectations)
-    add(one.claim, one.finding.figure, one.finding.verdict == Verdict::failed);
-  for (const InvariantFinding& one : result.invariants) {
-    std::string words = one.name;
-    std::ranges::replace(words, '-', ' ');
-    add(fmt::format("invariant “{}”", words), one.state_text(), one.breach_count > 0 && !one.breach_is_expected);
+void addResults(RunsCompared& found, const RunFile& before, const RunFile& after, const std::function<bool()>& goesOn) {
+  const auto earlier = run_file::scenario_of(before), later = run_file::scenario_of(after);
+  if (!earlier || !later) {
+    found.figures.verdict = "The scenario of one run cannot be read, so the outcomes cannot be compared.";
+    return;
   }
-}
-
-std::vector<RunsCompared::Metric> metricsOf(const RunResult& a, const RunResult& b, const FaultNames& faults) {
-  std::vector<RunsCompared::Metric> all;
-  addChecks(all, faults.reworded(a), 0);
-  addChecks(all, faults.reworded(b), 1);
-  std::erase_if(all, [](const auto& check) { return !check.hasFailed[0] && !check.hasFailed[1]; });
-  for (const run_file::MetricDifference& one : run_file::differences(a, b)) {
-    const Metric* declared = find_metric(one.name);
-    std::string name = one.statistic.empty() ? one.name : fmt::format("{} {}", one.statistic, one.name);
-    if (!one.of.empty()) name += " of " + one.of;
-    RunsCompared::Metric metric{std::move(name),
-                                figure_text(declared->unit, one.a),
-                                figure_text(declared->unit, one.b)};
-    metric.change = changeOf(one.a, one.b);
-    if (const std::optional<bool> isMore = isMoreBetter(one.name)) {
-      constexpr double kFelt = 20;
-      // Whether people are served at all comes before how.
-      metric.change += one.name == "success_rate" ? 2 * kFelt : kFelt;
-      if (one.a && one.b) metric.isBetter = (*one.b > *one.a) == *isMore;
-    }
-    all.push_back(std::move(metric));
+  found.changes = changesInWords(*earlier, before.head().seed, *later, after.head().seed);
+  const auto first = before.result(), second = after.result();
+  if (!first || !second) {
+    found.figures.verdict = "One run is incomplete, so the outcomes cannot be compared.";
+    return;
   }
-  std::stable_sort(all.begin(), all.end(), [](const RunsCompared::Metric& one, const RunsCompared::Metric& other) {
-    return one.change > other.change;
-  });
-  return all;
+  found.figures = compareFigures({*earlier, *first}, {*later, *second});
+  found.chart.before = measureLine(before, *earlier, found.figures.charted, nullptr, goesOn);
+  found.chart.after = measureLine(after, *later, found.figures.charted, &found.chart.before, goesOn);
+  if (std::string result = jointResult(before, *earlier, after); !result.empty())
+    found.notes.push_back(std::move(result));
 }
 
-RunsCompared compared(const RunFile& a, const RunFile& b, const std::function<bool()>& goesOn) {
+RunsCompared compared(const RunFile& before, const RunFile& after, const std::function<bool()>& goesOn) {
   RunsCompared found;
-  const auto parting = run_file::find_divergence(a, b, [&](RecordId) { return goesOn(); });
-  const auto ofA = a.result(), ofB = b.result();
-  const auto scenario = run_file::scenario_of(b);
-  if (ofA && ofB) found.metrics = metricsOf(*ofA, *ofB, scenario ? FaultNames({&*scenario, 1}) : FaultNames());
-  if (!parting) {
+  addResults(found, before, after, goesOn);
+  if (const auto divergence = run_file::find_divergence(before, after, [&](RecordId) { return goesOn(); })) {
+    found.partsAt = std::min(timeOrNever(divergence->a), timeOrNever(divergence->b));
+    found.notes.push_back(divergenceText(before, after, *divergence));
+  } else {
     found.areSame = true;
-    found.common = static_cast<std::uint64_t>(a.last());
-    return found;
+    found.notes.push_back(fmt::format("The runs are identical in all {} events.", static_cast<std::uint64_t>(before.last())));
   }
-  found.common = static_cast<std::uint64_t>(parting->at) - 1;
-  found.partsAt = parting->a && parting->b ? std::min(parting->a->record.time, parting->b->record.time)
-                  : parting->a             ? parting->a->record.time
-                                           : parting->b->record.time;
-  found.a = eventSentence(a, parting->a);
-  found.b = eventSentence(b, parting->b);
   return found;
 }
 
 }  // namespace
+
+std::vector<std::string> RunsCompared::mainChanges() const {
+  constexpr std::size_t kLinesMax = 3;
+  if (changes.size() <= kLinesMax) return changes;
+  std::vector<std::string> lines(changes.begin(), changes.begin() + kLinesMax - 1);
+  lines.push_back(fmt::format("and {} more changes", changes.size() - lines.size()));
+  return lines;
+}
 
 tl::expected<RunsCompared, std::string> compareRuns(const std::string& a, const std::string& b,
                                                     const std::function<bool()>& goesOn) {

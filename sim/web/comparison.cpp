@@ -1,22 +1,48 @@
 #include "web/comparison.h"
 
-#include <fmt/format.h>
-
 #include "editing/runs_compared.h"
+#include "export/page/tables.h"
 
 namespace orrery::web {
+namespace {
+
+Json figure_changes_json(const std::vector<gui::FigureChange>& figures) {
+  Json rows = Json::array();
+  for (const gui::FigureChange& one : figures)
+    rows.push_back(
+        {{"label", one.label}, {"before", one.before}, {"after", one.after}, {"trend", gui::trendWord(one.trend)}});
+  return rows;
+}
+
+// It has tables of its own, because those of the stage are replaced from time to time.
+Json comparison_chart_json(const gui::ComparisonChart& chart) {
+  const picture::Diagram drawn = gui::drawComparisonChart(chart, 360, 140);
+  page::ShapeTable shapes;
+  const page::Indices indices = shapes.add(drawn.shapes);
+  return {{"width", drawn.width},
+          {"height", drawn.height},
+          {"summary", drawn.summary},
+          {"shapes", indices},
+          {"tables", "{" + shapes.members_text() + "}"}};
+}
+
+}  // namespace
 
 Json comparison_json(const Json& request, const std::string& shown_path) {
-  const auto found = required(gui::compareRuns(request.at("trace"), shown_path, [] { return true; }));
-  Json metrics = Json::array();
-  for (const gui::RunsCompared::Metric& one : found.metrics)
-    metrics.push_back({one.name, one.a, one.b, !one.isBetter ? "" : *one.isBetter ? "better" : "worse"});
-  const auto event = [](const std::string& text) { return text.empty() ? "it has ended" : text; };
-  const std::string summary =
-      found.areSame ? fmt::format("The two runs are identical in all {} events.", found.common)
-                    : fmt::format("The runs diverge at {}, after {} identical events.\nThis run: {}\nThe other: {}",
-                                  to_text(found.partsAt), found.common, event(found.b), event(found.a));
-  return {{"summary", summary}, {"metrics", std::move(metrics)}};
+  std::string before = request.at("trace"), after = shown_path;
+  if (request.value("isAfter", false)) std::swap(before, after);
+  const auto found = required(gui::compareRuns(before, after, [] {
+    report_progress(1);
+    return true;
+  }));
+  return {{"verdict", found.figures.verdict},
+          {"trend", gui::trendWord(found.figures.trend)},
+          {"mainChanges", found.mainChanges()},
+          {"changes", found.changes},
+          {"leading", figure_changes_json(found.figures.leading)},
+          {"all", figure_changes_json(found.figures.all)},
+          {"chart", comparison_chart_json(found.chart)},
+          {"notes", found.notes}};
 }
 
 }  // namespace orrery::web

@@ -7,7 +7,7 @@
 
 namespace orrery::web {
 
-// The request's `trace` is the other run file.
+// The request's `trace` is the other run file. It is the run before the change, unless `isAfter` is set.
 Json comparison_json(const Json& request, const std::string& shown_path);
 
 }  // namespace orrery::web

@@ -128,11 +128,8 @@ TEST_CASE("two runs move under one playhead and are compared up to where they pa
   const RunsCompared& found = *(*comparison)->found();
   CHECK_FALSE(found.areSame);
   CHECK(found.partsAt == Instant::at(200000001_ns));
-  CHECK_THAT(found.b, Catch::Contains("crash of server-1"));
-  REQUIRE_FALSE(found.metrics.empty());
-  // The largest changes come first.
-  CHECK(std::is_sorted(found.metrics.rbegin(), found.metrics.rend(),
-                       [](const auto& less, const auto& more) { return less.change < more.change; }));
+  CHECK_THAT(found.notes.back(), Catch::Contains("Only after the change: crash of server-1"));
+  CHECK_FALSE(found.figures.all.empty());
 }
 
 TEST_CASE("the room of two runs has two large scenes over one timeline, and the differences on demand") {
@@ -167,7 +164,7 @@ TEST_CASE("a run is the same as itself") {
   const auto found = compareRuns(one.path(), one.path(), [] { return true; });
   REQUIRE(found);
   CHECK(found->areSame);
-  CHECK(found->common > 0);
+  CHECK(found->changes.empty());
   CHECK_FALSE(compareRuns(one.path(), one.path() + ".gone", [] { return true; }));
 }
 

@@ -82,11 +82,14 @@ TEST_CASE("a variant and its found failure are compared by name, each with a cur
   emit room.comparisonWanted(0, room.branch());
   REQUIRE(QTest::qWaitFor([&] { return one.window.compareRoom() != nullptr; }, test::kPatienceMs));
   CompareRoom& compared = *one.window.compareRoom();
+  REQUIRE(QTest::qWaitFor([&] { return compared.comparison().found().has_value(); }, test::kPatienceMs));
+  for (QAction* action : compared.actions())
+    if (action->text() == "Differences") action->trigger();
   const auto& charts = *compared.findChild<ChartsView*>();
   REQUIRE(QTest::qWaitFor([&] { return charts.isReady(); }, test::kPatienceMs));
   CHECK(compared.stage(0).accessibleName() == "Stage of Leader only (acks=1)");
   CHECK(compared.stage(1).accessibleName().startsWith("Stage of Found: "));
-  CHECK(compared.summary().contains("invariant “nothing lost”"));
+  CHECK(compared.summary().contains("Invariant “nothing lost”"));
   for (const Comparison::Side& side : compared.comparison().sides()) {
     const auto table = readSeries(side.session->file().path(), 20, [](double) { return true; });
     REQUIRE(table);

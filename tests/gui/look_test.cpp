@@ -70,7 +70,7 @@ TEST_CASE("a dialog dims its window only while it is open, and shows all of a lo
   CHECK(lightness() == before);
 }
 
-TEST_CASE("a comparison leads with the failed expectation and its chart") {
+TEST_CASE("a comparison leads with the outcome and its chart") {
   const QTemporaryDir folder;
   const std::string scenario = folder.filePath("shop.yaml").toStdString();
   std::ofstream(scenario) << R"(orrery: 1
@@ -89,16 +89,15 @@ system:
     CompareRoom room(*std::move(comparison), "before", "after");
     room.resize(1366, 768);
     room.show();
-    const auto& charts = *room.findChild<ChartsView*>();
-    REQUIRE(QTest::qWaitFor([&] { return charts.isReady(); }, test::kPatienceMs));
-    CHECK_THAT(room.summary().toStdString(), Catch::Matchers::StartsWith(lead + ": success rate"));
-    const int row = charts.verticalScrollBar()->value() / charts.verticalScrollBar()->pageStep();
-    CHECK(charts.textEquivalent().section(u'\n', row, row).startsWith("success rate"));
+    REQUIRE(QTest::qWaitFor([&] { return room.comparison().found().has_value(); }, test::kPatienceMs));
+    CHECK_THAT(room.summary().toStdString(),
+               Catch::Matchers::StartsWith(lead) && Catch::Contains("Chart: % of requests"));
+    CHECK_FALSE(room.findChild<ChartsView*>()->isVisible());
   };
-  checkLead(calm, broken, "Expectation failed on the right");
-  checkLead(unchecked, broken, "Expectation failed on the right");
-  checkLead(broken, calm, "Expectation failed on the left");
-  checkLead(broken, broken, "Expectation failed in both runs");
+  checkLead(calm, broken, "Worse: failed requests rose from 0 to");
+  checkLead(unchecked, broken, "Worse: failed requests rose from 0 to");
+  checkLead(broken, calm, "Better: failed requests fell");
+  checkLead(broken, broken, "The outcome is the same.");
 }
 
 }  // namespace

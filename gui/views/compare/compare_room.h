@@ -16,6 +16,7 @@ class QTextBrowser;
 namespace orrery::gui {
 
 class ChartsView;
+class ComparisonSummary;
 class Stage;
 class Timeline;
 class TopBar;
@@ -23,7 +24,7 @@ class TopBar;
 class CompareRoom final : public QWidget {
   Q_OBJECT
  public:
-  // The names of the two are those of their branches.
+  // The first run is the one before the change. The names of the two are those of their branches.
   CompareRoom(std::unique_ptr<Comparison> comparison, const QString& a, const QString& b, QWidget* parent = nullptr);
   ~CompareRoom() override;
 
@@ -41,13 +42,10 @@ class CompareRoom final : public QWidget {
   void left();  // back to the room that it was opened from
 
  private:
+  QString titleOf(std::size_t side) const;
   QWidget* makeSide(std::size_t side);
   void makeTable();
   QWidget* makeLead();
-  // A failed check, or else the scenario's result, or else the largest change that users feel. Rich text.
-  QString verdict() const;
-  // The scenario's result, if it compares these two variants; otherwise empty.
-  QString outcome() const;
   void showFound();
   void fillMetrics(const RunsCompared& found);
 
@@ -56,7 +54,8 @@ class CompareRoom final : public QWidget {
   std::size_t leading_;  // the side whose faults and solid line the timeline shows
   Claims claims_;
   std::array<Stage*, 2> stages_{};
-  QTextBrowser* summary_ = nullptr;
+  ComparisonSummary* summary_ = nullptr;
+  QTextBrowser* notes_ = nullptr;
   TopBar* bar_ = nullptr;
   Timeline* timeline_ = nullptr;
   ChartsView* charts_ = nullptr;

@@ -79,8 +79,7 @@ TEST_CASE("Page Down leads through both variants to their comparison, and an err
   test::pressKey("Next");
   REQUIRE(test::waitUntil(
       [&] { return laptop.window.compareRoom() != nullptr && laptop.window.compareRoom()->comparison().found(); }));
-  // The result comes first, and the divergence on a later line.
-  CHECK(laptop.window.compareRoom()->summary().contains(u'\n'));
+  CHECK(laptop.window.compareRoom()->summary().contains("Before\nAfter"));
   test::picture(laptop.window, "variants compared");
 }
 

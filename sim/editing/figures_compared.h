@@ -1,0 +1,39 @@
+// The figures of two runs: which of them matter, and whether each became better or worse.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "run/result.h"
+#include "scenario/scenario.h"
+
+namespace orrery::gui {
+
+// Neutral if the change is slight, if neither direction is good, or if the two figures are not comparable.
+enum class Trend : std::uint8_t { neutral, better, worse };
+std::string_view trendWord(Trend trend);  // empty if neutral
+
+struct FigureChange {
+  std::string name;           // as charts know it: "success_rate of client"
+  std::string label;          // "Success rate of client"
+  std::string before, after;  // with their units; "-" if nothing was measured
+  Trend trend = Trend::neutral;
+};
+
+struct FiguresCompared {
+  std::string verdict;  // "Better: failed requests fell from 716 to 0."
+  Trend trend = Trend::neutral;
+  std::vector<FigureChange> leading;  // three to five; the cost that decides the verdict is the first
+  std::vector<FigureChange> all;      // the checks that failed in either run, and then each metric that differs
+  Expectation charted;                // the metric that best shows the difference over time
+};
+
+struct FinishedRun {
+  const Scenario& scenario;
+  const RunResult& result;
+};
+FiguresCompared compareFigures(const FinishedRun& before, const FinishedRun& after);
+
+}  // namespace orrery::gui
