@@ -9,7 +9,7 @@ const browser = launch(), server = serve();
 after(async () => (await browser).close());
 
 const shipped = name => readFileSync(`scenarios/${name}.yaml`, "utf8");
-const ELECTION = shipped("leader-election/first-election");
+const ELECTION = shipped("leader-election/first-failover");
 const SERVICE = `orrery: 1
 title: A service
 run_for: 2s
@@ -45,7 +45,7 @@ test("from a disk: play the election, crash the leader, change a timeout, and sh
   const changed = await user.ran(crashed);
   await user.seek(0.6);
   await user.sees("#headline", /is down|crash/);
-  const link = await user.copyLink(), text = await user.download("first-election.yaml");
+  const link = await user.copyLink(), text = await user.download("first-failover.yaml");
   assert.match(text, new RegExp(`crash: ${native("run", ELECTION).match(/, at (server-\d)/)[1]}`));
   assert.match(text, /election_timeout: 100ms\.\.200ms/);
   assert.equal(changed, fingerprintOf(text));
@@ -166,7 +166,9 @@ test("the load slider reruns until something breaks, one Undo reverts it, and Co
   assert.equal(heavy, fingerprintOf(SERVICE.replace("50/s", rate)));
   await user.sees("#verdict", /Failed/);
   await user.press("Compare");
-  await user.sees("#differences", /success rate of users\s+100.00%\s+\d+.\d+%\s+worse/);
+  await user.sees("#differences", /Success rate of users\s+100.00%\s+\d+.\d+%\s+worse/);
+  await user.sees("#differences", /^Worse: failed requests rose from 0 .*\s+users: arrivals .*50\/s → /);
+  await user.press("The other run");
   await user.sees("#other-headline", /\w/);
   await user.press("Undo");
   assert.equal(await user.ran(heavy), usual);
@@ -248,7 +250,7 @@ test("Explain agrees with orrery explain, can be cancelled, and compares a remed
   await user.press(finding.text);
   await user.sees("#here", /^1\./);
   await user.press(finding.lines.find(({ type }) => type === "helps").text);
-  await user.sees("#differences", /success rate of users.*worse/);
+  await user.sees("#differences", /^Better: [^]*Success rate of users.*better/);
 
   await user.enter("#seed", "2");
   await user.ran(first);
@@ -345,6 +347,7 @@ for (const [theme, device] of [["light", {}], ["dark", { width: 390, height: 844
     await user.seek(0.9);
     for (const [label, selector] of [["Story", "#checks"], ["Knobs", "#knobs"], ["Scenario", "#editor"], ["Compare", "#differences table"],
       ["Details", "#notes"], ["Help", "#help"], ["Close", "#title"], ["100 seeds", "#batch table"]]) {
+      if (device.hasTouch && ["Help", "100 seeds"].includes(label)) await user.press("Menu");
       await user.press(label);
       await user.sees(selector, /\w/);
       await check();

@@ -9,15 +9,15 @@ const decodedShapes = [];
 // In the order of picture::Motion::Outside.
 const OUTSIDE = ["rests", "vanishes", "repeats"];
 
-/** @param {import("./types.js").StoredShape} stored @returns {import("./types.js").Shape} */
-function decodeShape([index, coordinates, text = 0, tip = 0, event = 0, node = 0, motion]) {
-  const style = page.styles[index], isArc = style.form === "arc";
+/** @param {import("./types.js").StoredShape} stored @param {import("./types.js").Page} tables @returns {import("./types.js").Shape} */
+export function decodeShape([index, coordinates, text = 0, tip = 0, event = 0, node = 0, motion], tables = page) {
+  const style = tables.styles[index], isArc = style.form === "arc";
   /** @type {import("./types.js").Point[]} */
   const points = [];
   for (let i = 0; i < coordinates.length - (isArc ? 2 : 0); i += 2) points.push([coordinates[i], coordinates[i + 1]]);
-  return { style, points, turns: isArc ? coordinates.slice(-2) : undefined, text: page.strings[text], tip: page.strings[tip],
+  return { style, points, turns: isArc ? coordinates.slice(-2) : undefined, text: tables.strings[text], tip: tables.strings[tip],
     event, node: node ? node - 1 : undefined,
-    motion: motion && { from: motion[0], to: motion[0] + motion[1], path: page.paths[motion[2]], outside: OUTSIDE[motion[3]] } };
+    motion: motion && { from: motion[0], to: motion[0] + motion[1], path: tables.paths[motion[2]], outside: OUTSIDE[motion[3]] } };
 }
 
 /** @param {number[]} indices */

@@ -31,4 +31,5 @@ export function frameAt({ at, views }, time, room) {
  * @param {{width: number, height: number}} frame @param {HTMLElement} box @param {boolean} mayGrow the box, in height
  */
 export const sceneScale = ({ width, height }, box, mayGrow, least = 1) =>
-  clamp(Math.min(box.clientWidth / width, mayGrow ? LARGEST_STACK_SCALE : box.clientHeight / height), least, LARGEST_SCENE_SCALE);
+  clamp(Math.min(box.clientWidth / width, mayGrow ? LARGEST_STACK_SCALE : box.clientHeight / height), least,
+    LARGEST_SCENE_SCALE * Math.max(1, box.clientWidth / 1920));

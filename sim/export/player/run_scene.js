@@ -9,6 +9,8 @@ import { canvasOf, countUpTo, element, isNarrow, make, seconds, setText, valueAt
 import { view } from "./view.js";
 
 const DIAGRAM_MARGIN = 8;
+// Of a scene that shares a phone's screen with a tab.
+const PHONE_SCALE = 0.7;
 let isDiagramFitted = false;
 
 export function toggleFit() {
@@ -32,8 +34,12 @@ function withNames(text) {
 
 export function drawHeadline() {
   const { scene, timeline } = view.run, [value, caption, role] = valueAt(timeline.readings, view.now);
-  const headline = page.strings[valueAt(scene.headlines, view.now)];
-  if (element("headline").textContent !== headline) element("headline").replaceChildren(...withNames(headline));
+  const headline = (view.now >= view.run.end && view.run.consequence) || page.strings[valueAt(scene.headlines, view.now)];
+  if (element("headline").textContent !== headline) {
+    const split = headline.indexOf(". ") + 1 || headline.length;
+    element("headline").replaceChildren(make("span", "", ...withNames(headline.slice(0, split))), make("small", "", ...withNames(headline.slice(split))));
+    element("headline").title = headline;
+  }
   setText(element("value"), value);
   setText(element("measure"), value ? page.strings[caption] : "");
   element("value").style.color = textColour(role);
@@ -58,19 +64,28 @@ function currentScene(room) {
   return { ...frame, summary: sceneSummary(), watched: 1e6 * watchedAt(view.now) };
 }
 
+/** True if the scene's box takes the height of the scene, as it does on a phone unless a tab is open. */
+const isFlowing = () => getComputedStyle(element("scene-box")).flexGrow === "0";
+
+/** The size for which to lay out the scene. A height of 0 is unlimited. */
+export function sceneRoom() {
+  const { offsetWidth, offsetHeight } = element("scene-box"), scale = isNarrow() ? PHONE_SCALE : 1;
+  return isFlowing() ? { width: offsetWidth, height: 0 } : { width: offsetWidth / scale, height: offsetHeight / scale };
+}
+
 export function drawScene() {
   const diagram = currentDiagram(), canvas = canvasOf("scene"), box = element("scene-box");
   const scene = diagram ? undefined : currentScene(box.clientWidth), frame = diagram ? diagram.frames && diagramAt(diagram.frames, view.now) : scene;
   if (!frame) return;
   const margin = diagram ? DIAGRAM_MARGIN : 0, size = { width: frame.width + 2 * margin, height: frame.height + 2 * margin };
   // The live scene keeps its arrangement beside a drawer, and may have to be reduced.
-  const least = scene && !isNarrow() ? 0.7 : 1;
+  const least = !isFlowing() && (scene || isNarrow()) ? 0.7 : 1;
   const lags = scene && !view.isPlaying && seconds(scene.sampled) !== seconds(view.now), overflows = least * size.width > box.clientWidth;
   setText(element("sampled"), lags ? `Cards as of ${seconds(scene.sampled)}` : "");
   element("fit").hidden = !overflows;
   setText(element("fit"), isDiagramFitted ? "Enlarge" : "Fit to the screen");
   box.style.minHeight = isNarrow() ? "" : size.height + "px";
-  const scale = overflows && isDiagramFitted ? box.clientWidth / size.width : sceneScale(size, box, isNarrow(), least);
+  const scale = overflows && isDiagramFitted ? box.clientWidth / size.width : sceneScale(size, box, isFlowing(), least);
   const find = paintDiagram(canvas, frame, scale, margin);
   makeShapesClickable(canvas, pointer => {
     const shape = find(pointer);
