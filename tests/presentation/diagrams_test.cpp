@@ -195,8 +195,14 @@ TEST_CASE("the monolith empties, bands have one scale, shadow traffic is dashed 
            one.record.time.seconds() > 5 && one.record.time.seconds() < 7;
   });
   CHECK(served == 3);
-  CHECK(split[1].tip == "3 of 4");
-  CHECK(split[1].stroke_width == Approx(3 * split[0].stroke_width));
+  // The bands have the configured share all the same, also before the canary's first request.
+  for (const auto& both : {split, bands(5001, "catalog")}) {
+    REQUIRE(both.size() == 2);
+    CHECK(both[0].tip == "50% of users");
+    CHECK(both[1].tip == "50% of users");
+    CHECK(both[1].stroke_width == Approx(both[0].stroke_width));
+  }
+  for (std::int64_t time = 1; time < 20'000; time += 500) CHECK_FALSE(bands(time, "catalog").empty());
   CHECK(split[0].stroke_width + split[1].stroke_width == Approx(bands(7000, "checkout").at(0).stroke_width));
   CHECK(bands(19'000, "catalog").size() == 1);
   CHECK_THAT(run.at(15'500).summary, !Contains("rollback"));

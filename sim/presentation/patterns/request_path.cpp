@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "patterns/strangler_fig/route.h"
+#include "patterns/strangler_fig/strangler_events.h"
 #include "presentation/patterns/call_cards.h"
 #include "presentation/request_trace.h"
 
@@ -28,21 +30,13 @@ class RequestPath final : public Contributor {
 
   void refresh() override { traced_.reset(); }
 
-  // The request changes rarely, so that its numbers can be read. It began long enough ago to have had its effects.
   void add(const run_file::Frame& frame, Content& content) override {
     for (const GroupSpec& group : input_.system.groups()) {
       for (const NodeId node : group.nodes) drop_routine_parts(content.nodes[index(node)], group);
       if (content.groups.contains(group.name)) drop_routine_parts(content.groups[group.name], group);
     }
     if (input_.marks.faults().empty()) content.links.clear();
-    const Duration period = std::max(input_.scenario.run_for / 15, Duration::milliseconds(1));
-    const Instant until = frame.time - frame.time.since_start() % period;
-    if (until == Instant::start() || !input_.marks.inForce(frame.event).empty()) return;
-    if (traced_ != until) {
-      const auto invoked = gui::requestNear(input_.file, input_.file.last_until(until - period / 4), std::nullopt);
-      trace_ = invoked ? gui::traceRequest(input_.file, *invoked, until) : gui::RequestTrace();
-      traced_ = until;
-    }
+    if (!input_.marks.inForce(frame.event).empty() || !choose_request(frame)) return;
     std::set<std::pair<const GroupSpec*, const GroupSpec*>> passed;
     const gui::Hop* last = nullptr;
     std::set<std::string> patterns;
@@ -81,6 +75,35 @@ class RequestPath final : public Contributor {
   }
 
  private:
+  // The request changes rarely, so that its numbers can be read. It began long enough ago to have had its effects,
+  // but after the latest cutover or rollback. Returns false if there is none.
+  bool choose_request(const run_file::Frame& frame) {
+    const Duration period = std::max(input_.scenario.run_for / 15, Duration::milliseconds(1));
+    const Instant rerouted = latest_rerouting(frame);
+    const Instant regular = frame.time - frame.time.since_start() % period;
+    const Instant until = std::max(regular, rerouted + period * 3 / 8);
+    if (regular == Instant::start() || until > frame.time) return false;
+    if (traced_ != until) {
+      const auto invoked = gui::requestNear(input_.file, input_.file.last_until(until - period / 4), std::nullopt);
+      trace_ = invoked ? gui::traceRequest(input_.file, *invoked, until) : gui::RequestTrace();
+      traced_ = until;
+    }
+    return trace_.began >= rerouted;
+  }
+
+  // When a facade last sent all users of a route to one side. A canary leaves both paths in use.
+  Instant latest_rerouting(const run_file::Frame& frame) const {
+    Instant latest = Instant::start();
+    for (const GroupSpec& group : input_.system.groups()) {
+      if (!splits_traffic(group)) continue;
+      for (const NodeId node : group.nodes)
+        for (const run_file::Event& change : input_.file.latest_of(RecordKind::event, strangler::kRouteSet.id(), node,
+                                                                   frame.event, group.values.calls().size()))
+          if (change.record.b == 0 || change.record.b == strangler::kAll) latest = std::max(latest, change.record.time);
+    }
+    return latest;
+  }
+
   // Routes stay, and whatever warns; in a run with faults also chunks and partitions. Other routine figures only fill
   // spare room.
   void drop_routine_parts(Card& card, const GroupSpec& group) const {

@@ -136,13 +136,15 @@ void StranglerDiagram::draw_slot(Canvas& canvas, const gui::RouteLane& route, co
     canvas.text(slot.line(1), is_retired ? "moved out" : "on standby", Ink::quiet);
 }
 
+// The bands show the configured shares. A few requests can all go to one side, and a new stage has none yet.
 void StranglerDiagram::draw_bands(Canvas& canvas, const gui::RouteLane& route, const Box& row, double full_width,
                                   RecordId now) const {
   const Step step = route.piecesUntil(now).back().step;
   const std::optional<run_file::Event> latest = file().event(now);
-  const gui::RouteCounts recent = history_.recent(route, now, latest ? latest->record.time : Instant::start());
-  if (recent.requests() == 0) return;
-  const double y = band_level(row), share = recent.newShare();
+  const Instant time = latest ? latest->record.time : Instant::start();
+  if (std::ranges::any_of(history_.outages(), [&](const auto& one) { return one.first <= time && time < one.second; }))
+    return;
+  const double y = band_level(row), share = new_share_of(step);
   const auto band = [&](double from, double to, double part, Colour colour, std::string text) -> Shape& {
     const double width = std::max(1.5, full_width * part);
     if (row.height >= 40)
@@ -153,11 +155,8 @@ void StranglerDiagram::draw_bands(Canvas& canvas, const gui::RouteLane& route, c
     shape.subject = subject_of(route);
     return shape;
   };
-  // A percentage of a few requests would contradict the share of a canary.
-  const auto amount = [&, all = recent.toOld + recent.toNew](double part) {
-    return step.stage == Stage::canary && all < gui::RouteHistory::kEnough
-               ? fmt::format("{:.0f} of {}", part * all, all)
-               : fmt::format("{:.0f}%", 100 * part);
+  const auto amount = [&](double part) {
+    return fmt::format("{:g}%{}", 100 * part, step.stage == Stage::canary ? " of users" : "");
   };
   if (share < 1) band(kFacade.x, kMonolith.right() - 8, 1 - share, {Ink::in_charge}, amount(1 - share));
   if (share > 0) band(kFacade.right(), row.x, share, {Ink::serving}, amount(share));
