@@ -61,7 +61,8 @@ struct Part {
   Text label = {};  // above the rest, or beside a log if it has at most four characters; may be empty
   double value = 0;
   std::vector<Item> items = {};
-  bool is_filler = false;  // the layout makes no room for it
+  bool is_filler = false;   // the layout makes no room for it
+  bool is_heading = false;  // of the parts after it; shown only if the first of those fits too
 };
 
 struct Card {

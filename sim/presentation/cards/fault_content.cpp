@@ -9,6 +9,7 @@
 #include "core/life_cycle.h"
 #include "faults/fault.h"
 #include "presentation/cards/generic_content.h"
+#include "presentation/cards/partition_words.h"
 #include "presentation/cards/phrases.h"
 
 namespace orrery::scene {
@@ -77,7 +78,8 @@ FaultPhrases node_fault_phrases(const run_file::RunFile& file, const gui::FaultS
   return {};
 }
 
-FaultPhrases link_fault_phrases(const run_file::RunFile& file, const gui::FaultSpan& fault) {
+FaultPhrases link_fault_phrases(const CardInput& input, const gui::FaultSpan& fault) {
+  const run_file::RunFile& file = input.file;
   const std::string_view verb = file.name(fault.verb);
   if (lacks_options(fault)) return {"Active fault: " + fault.text};
   const std::string from = fault.fromZone.empty() ? phrase::nodes(file, fault.fromSide) : fault.fromZone;
@@ -88,14 +90,7 @@ FaultPhrases link_fault_phrases(const run_file::RunFile& file, const gui::FaultS
   if (fault.cuts) {
     if (!fault.bothWays || fault.fromSide == fault.toSide) return {fmt::format("No message gets through {}", where)};
     if (!fault.fromZone.empty()) return {fmt::format("A partition cuts {} off from {}", from, to)};
-    const bool is_smaller = fault.fromSide.size() <= fault.toSide.size();
-    const std::size_t others = std::max(fault.fromSide.size(), fault.toSide.size());
-    const auto& nodes = file.info().nodes;
-    const bool is_within = others > 2 && nodes[index(fault.fromSide[0])].group == nodes[index(fault.toSide[0])].group;
-    return {fmt::format("A partition cuts {} off from {}", is_smaller ? from : to,
-                        is_within    ? fmt::format("{} others", others)
-                        : is_smaller ? to
-                                     : from)};
+    return {partition_sentence(input, fault)};
   }
   if (verb == "delay")
     return {phrase::fitting(fmt::format("Messages {} are delayed by {}", where, fault.option("by")),
@@ -230,7 +225,7 @@ void add_faults(const CardInput& input, Content& content) {
       else if (!felt.hit.empty())
         say(node_fault_phrases(input.file, felt).sentence, is_surge ? kNoNode : fault->hit[0]);
     } else if (has_sides) {
-      const FaultPhrases phrases = link_fault_phrases(input.file, *fault);
+      const FaultPhrases phrases = link_fault_phrases(input, *fault);
       say(phrases.sentence, fault->toSide[0]);
       if (!fault->cuts) add_link_notes(input, *fault, phrases.label, content);
     }
@@ -283,11 +278,13 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
     for (const CardGroup& group : input.groups) {
       const auto is_within = [&](NodeId node) { return group.nodes.front() <= node && node <= group.nodes.back(); };
       const auto from = std::ranges::count_if(wall.from, is_within), to = std::ranges::count_if(wall.to, is_within);
-      if (from == 0 || to == 0 || (wall.from.size() + wall.to.size() > 2 && !wall.is_of_zones)) continue;
+      const bool is_split =
+          wall.is_of_zones || (wall.from.size() + wall.to.size() > 2 && from + to == std::ssize(group.nodes));
+      if (from == 0 || to == 0 || (wall.from.size() + wall.to.size() > 2 && !is_split)) continue;
       std::vector<Part>& parts = content.groups[group.name].parts;
-      const std::string text = wall.is_of_zones ? fmt::format("partitioned ({} and {})", from, to)
-                                                : fmt::format("link cut ({} to {})", input.file.node_name(wall.from[0]),
-                                                              input.file.node_name(wall.to[0]));
+      const std::string text = is_split ? fmt::format("partitioned ({} and {})", from, to)
+                                        : fmt::format("link cut ({} to {})", input.file.node_name(wall.from[0]),
+                                                      input.file.node_name(wall.to[0]));
       parts.insert(parts.begin(), {.label = {text, Ink::refusing}});
     }
   for (const CardGroup& group : input.groups) {

@@ -14,6 +14,13 @@ namespace {
 
 constexpr double kPartGap = 3, kCardRadius = 9, kBottomPadding = 6;
 
+bool fits_below(const Part& heading, const Part& part, Rect room) {
+  Sheet scratch({});
+  const double used = draw_part(scratch, heading, room);
+  room.height -= used + kPartGap;
+  return used > 0 && draw_part(scratch, part, room) > 0;
+}
+
 // Returns the height that it needs.
 double draw_face(Sheet& sheet, const Rect& area, const std::string& title, const Card& card, double dots = 0) {
   const Rect inner{area.x + kCardPadding, area.y, area.width - 2 * kCardPadding, area.height - kBottomPadding};
@@ -44,11 +51,17 @@ double draw_face(Sheet& sheet, const Rect& area, const std::string& title, const
   const bool has_tags = !card.settings.empty() && is_emphasised(card.settings.front().ink);
   const double tags =
       has_tags ? draw_settings(scratch, card.settings, {0, 0, inner.width, inner.bottom() - y}) + kPartGap : 0;
+  bool is_section_shown = true;
   for (auto part = parts.begin(); part != parts.end(); ++part) {
     // A routine part leaves a line for each later warning.
     const auto warns = [](const Part* one) { return one->label.ink == Ink::refusing; };
     const auto warnings = is_emphasised((*part)->label.ink) ? 0 : std::count_if(part + 1, parts.end(), warns);
-    add(**part, inner.bottom() - tags - static_cast<double>(warnings) * (kLineHeight + kPartGap));
+    const double bottom = inner.bottom() - tags - static_cast<double>(warnings) * (kLineHeight + kPartGap);
+    if ((*part)->is_heading)
+      is_section_shown = part + 1 != parts.end() &&
+                         fits_below(**part, *part[1],
+                                    {inner.x, y, inner.width, (warns(part[1]) ? inner.bottom() - tags : bottom) - y});
+    if (is_section_shown || warns(*part)) add(**part, bottom);
   }
   const double footer = draw_settings(sheet, card.settings, {inner.x, y, inner.width, inner.bottom() - y});
   const double needed = y + footer + kBottomPadding - area.y;

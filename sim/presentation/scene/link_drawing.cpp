@@ -30,6 +30,7 @@ struct Line {
   bool is_sparse = false, is_claimed = false;  // the latter: the claim states how many of its requests fail
   std::optional<Text> label = {};              // in place of its own rate
   bool is_severed = false;                     // a fault cuts this link, or some of those that it stands for
+  bool has_opposite = false;                   // another line runs beside it, in the other direction
   std::string receiver = {};
   LinkNote note = {};
   std::int64_t ended = 0, failed = 0, redirected = 0, waiting = 0;  // as in Traffic
@@ -96,10 +97,13 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
   if (from.places.empty() || to.places.empty()) return {};
   const Joint &exit = drawing.plan.joints.at({link.from, link.to}),
               &entry = drawing.plan.joints.at({link.to, link.from});
-  const Line whole = measured(drawing.content, {exit.area, source.nodes}, {entry.area, target.nodes});
+  const Line whole = measured(drawing.content, {joint_area(drawing, link.from, link.to), source.nodes},
+                              {joint_area(drawing, link.to, link.from), target.nodes});
   std::vector<const LinkNote*> notes;
   for (const LinkNote& note : drawing.content.links)
-    if (std::minmax(note.from, note.to) == std::minmax(source.name, target.name)) notes.push_back(&note);
+    if (std::minmax(note.from, note.to) == std::minmax(source.name, target.name) &&
+        (!link.is_mutual || note.from == source.name))
+      notes.push_back(&note);
 
   std::vector<Line> lines;
   if (std::ranges::none_of(notes, [](const LinkNote* note) { return note->endpoint == kNoNode; })) {
@@ -128,6 +132,7 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
   for (Line& line : lines) {
     if (do_all_fail) line.label = &line == lines.data() && link.carries_data ? rate_label(whole, " total") : Text{};
     line.is_minor = !link.carries_data || (link.is_background && !line.is_failing());
+    line.has_opposite = link.is_mutual;
     line.is_claimed = source.claims_success;
     if (to.places.size() > 1 && line.to.nodes.size() > 1 && &line == lines.data())
       line.receiver = sole_receiver(drawing.content, line, target);
@@ -238,12 +243,11 @@ void mark_if_cut(const Drawing& drawing, Line& line) {
       };
       // Its calls stay within their zone.
       if (wall.is_of_zones && !is_whole && std::ranges::none_of(drawing.content.traffic, is_stopped)) continue;
-      const auto shows_wall = [&](NodeId node) {
-        return is_fence(drawing, wall, group_at(drawing, node)) && drawing.plan.place_of(node)->nodes.size() == 1;
-      };
-      const bool is_shown = shows_wall(senders[0]) || shows_wall(receivers[0]);
+      const bool is_shown = are_fenced_in(drawing, wall, senders) || are_fenced_in(drawing, wall, receivers);
       line.is_severed |= !is_shown;
-      if (is_shown || !line.note.label.text.empty() || (is_whole && wall.is_both_ways && line.is_failing())) continue;
+      if ((is_shown && (wall.is_both_ways || !is_whole)) || !line.note.label.text.empty() ||
+          (is_whole && wall.is_both_ways && line.is_failing()))
+        continue;
       line.note.label = {
           is_whole && wall.is_both_ways
               ? "link cut"
@@ -261,6 +265,17 @@ void draw_switch(Sheet& sheet, Vec2 hinge, Vec2 contact, LinkNote::Switch state)
   for (const Vec2 end : {hinge, contact}) sheet.dot(end, std::min(4.0, norm(along) / 6), colour);
   const Vec2 middle = (hinge + contact) * 0.5;
   sheet.take(Rect{middle.x, middle.y}.grown(norm(along) / 2 + 3));
+}
+
+// Opposite lines share a way, and each keeps to its right.
+Polyline right_lane(const Polyline& way) {
+  constexpr double kOffset = 8;
+  Polyline lane = way;
+  for (std::size_t i = 0; i < way.size(); ++i) {
+    const Vec2 along = way[std::min(i + 1, way.size() - 1)] - way[i > 0 ? i - 1 : 0];
+    if (norm(along) > 0) lane[i] = way[i] + Vec2{-along.y, along.x} * (kOffset / norm(along));
+  }
+  return lane;
 }
 
 bool has_path(const Content& content) {
@@ -287,7 +302,7 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
                                                           : 1.4;
   const auto stroke = [&](const Polyline& part, bool is_live, bool is_last) {
     Shape& shape = sheet.line(part, tinted(is_live ? ink : Ink::quiet, opacity), is_live ? width : 1.4);
-    shape.is_dashed = is_within ? line.is_severed : !is_live;
+    shape.is_dashed = is_within && !is_cut ? line.is_severed : !is_live || (is_within && line.is_severed);
     shape.has_arrow = is_last && (!line.is_minor || is_noted);
     shape.subject = {"link", fmt::format("{} <-> {}", selector_of(drawing, line.from), selector_of(drawing, line.to)),
                      line.from.nodes.front(), line.to.nodes.front()};
@@ -295,7 +310,12 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
   };
   const double length = polylineLength(way), half_gap = std::min(16.0, length / 4);
   const bool is_open = line.note.breaker == LinkNote::Switch::open;
-  if (is_cut && is_within) {
+  if (const auto stop = distance_to_fence(drawing, way, line.from.nodes, line.to.nodes)) {
+    const Polyline before = slice(way, 0, *stop);
+    stroke(before, is_within || (is_busy && !is_open), false);
+    stroke(slice(way, *stop, length), false, !is_within);
+    sheet.cross(before.back());
+  } else if (is_cut && is_within) {
     const Polyline part = slice(way, 0, length * (line.is_severed || length < 70 ? 0.5 : kWayToWall));
     stroke(line.is_severed ? way : part, true, false);
     sheet.cross(part.back());
@@ -334,10 +354,15 @@ void draw_links(const Drawing& drawing) {
   for (const Block& block : drawing.plan.blocks)
     if (block.is_ring) append(lines_within(drawing.content, block));
   for (std::size_t group = 0; group < drawing.plan.blocks.size(); ++group) add_cut_lines(drawing, group, lines);
-  for (const GroupLink& link : drawing.survey.links) append(lines_of(drawing, link));
+  for (GroupLink link : drawing.survey.links) {
+    append(lines_of(drawing, link));
+    std::swap(link.from, link.to);
+    if (link.is_mutual) append(lines_of(drawing, link));
+  }
   for (Line& line : lines) mark_if_cut(drawing, line);
   const auto way_of = [&](const Line& line) {
     const Router& router = drawing.plan.router;
+    if (line.has_opposite) return right_lane(router.way(line.from.area, line.to.area));
     if (line.is_within && !drawing.plan.blocks[drawing.plan.seats[index(line.from.nodes[0])].block].is_ring)
       return router.way(line.from.area, line.to.area, 40);
     return line.is_within ? router.direct_way(line.from.area, line.to.area) : router.way(line.from.area, line.to.area);
@@ -379,9 +404,10 @@ void draw_links(const Drawing& drawing) {
   };
   for (const Line& line : lines)
     if (line.note.label.text.empty() && is_notable(line) && (line.is_failing() || !has_path(drawing.content)))
-      drawing.sheet.label(
-          way_of(line), line.label.value_or(rate_label(line)),
-          line.is_failing() || line.is_unserved() || line.note.breaker != LinkNote::Switch::none ? 60 : 0);
+      drawing.sheet.label(way_of(line), line.label.value_or(rate_label(line)),
+                          line.is_failing() || line.is_unserved() || line.note.breaker != LinkNote::Switch::none ? 60
+                          : line.has_opposite                                                                    ? 12
+                                                                                                                 : 0);
 }
 
 }  // namespace orrery::scene

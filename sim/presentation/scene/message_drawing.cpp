@@ -12,7 +12,8 @@ namespace orrery::scene {
 namespace {
 
 // Empty if a node is hidden, or if both are on one card without dots.
-Polyline way_between(const Plan& plan, NodeId from, NodeId to, double length_min = 0) {
+Polyline way_between(const Drawing& drawing, NodeId from, NodeId to, double length_min = 0) {
+  const Plan& plan = drawing.plan;
   const Place *source = plan.place_of(from), *target = plan.place_of(to);
   if (source == nullptr || target == nullptr || from == to) return {};
   if (source == target)
@@ -23,7 +24,7 @@ Polyline way_between(const Plan& plan, NodeId from, NodeId to, double length_min
   if (first == second) return plan.router.way(source->area, target->area, std::max(length_min, 40.0));
   const auto end = [&](std::size_t group, std::size_t other, const Place& place) {
     const auto joint = plan.joints.find({group, other});
-    return joint == plan.joints.end() || joint->second.fans ? place.area : joint->second.area;
+    return joint == plan.joints.end() || joint->second.fans ? place.area : joint_area(drawing, group, other);
   };
   return plan.router.way(end(first, second, *source), end(second, first, *target));
 }
@@ -52,7 +53,7 @@ void draw_hops(const Drawing& drawing) {
   std::size_t number = 0;
   for (const gui::Hop& hop : drawing.overlay.hops) {
     ++number;
-    const Polyline way = way_between(drawing.plan, hop.from, hop.to, 80);
+    const Polyline way = way_between(drawing, hop.from, hop.to, 80);
     if (way.empty() || hop.sent > drawing.time) continue;
     // All messages between two cards share one line.
     const auto is_near = [](Vec2 one, Vec2 other) { return norm(one - other) < 12; };
@@ -87,7 +88,7 @@ void draw_transfers(const Drawing& drawing) {
   std::set<std::pair<NodeId, NodeId>> drawn;
   for (const Transfer& transfer : drawing.content.transfers) {
     if (drawing.plan.place_of(transfer.from) == drawing.plan.place_of(transfer.to)) continue;
-    const Polyline way = way_between(drawing.plan, transfer.from, transfer.to, 60);
+    const Polyline way = way_between(drawing, transfer.from, transfer.to, 60);
     if (drawing.plan.router.length_hidden(way) > 30) continue;
     const bool has_room = drawing.plan.blocks[drawing.plan.seats[index(transfer.from)].block].is_ring;
     if (way.empty() || drawn.size() >= (has_room ? 6U : 2U) || !drawn.emplace(transfer.from, transfer.to).second)
@@ -131,12 +132,15 @@ void draw_messages(const Drawing& drawing) {
       --on_way[{from, to}];
       continue;
     }
-    Polyline way = way_between(drawing.plan, flight.from, flight.to);
+    Polyline way = way_between(drawing, flight.from, flight.to);
     if (way.empty() || (from != to && drawing.plan.router.length_hidden(way) > 30)) continue;
     // The line of a transfer or a rate already stands for it.
     if (from != to && !is_vote && is_routine(drawing, flight)) continue;
     if (++count > kMessagesMax) break;
-    if (is_stopped) way = slice(way, 0, polylineLength(way) * kWayToWall);
+    if (is_stopped)
+      way = slice(way, 0,
+                  distance_to_fence(drawing, way, {&flight.from, 1}, {&flight.to, 1})
+                      .value_or(polylineLength(way) * kWayToWall));
     const Ink ink = is_stopped ? Ink::refusing : flight.name.ink;
     if (from != to && earlier == 0 && named < kNamedMax) {
       ++named;

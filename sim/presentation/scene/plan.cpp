@@ -19,7 +19,7 @@ void add_joints(Plan& plan, const Survey& survey, std::size_t group, int side) {
     if ((link.from != group && link.to != group) || plan.blocks[other].places.empty()) continue;
     const Rect& area = plan.blocks[other].area;
     if (side != (area.x > block.area.right() ? 1 : area.right() < block.area.x ? -1 : 0)) continue;
-    ends.emplace_back(area.centre().y, other, link.carries_data);
+    ends.emplace_back(area.centre().y, other, link.carries_data && !link.is_mutual);
     with_data += link.carries_data ? 1 : 0;
   }
   std::ranges::sort(ends);
@@ -31,11 +31,11 @@ void add_joints(Plan& plan, const Survey& survey, std::size_t group, int side) {
                            ? (block.area.height - 24) / std::max(1.0, count - 1)
                            : std::min(block.area.height / (count + 1), block.places.size() > 1 ? 40.0 : 16.0);
   double offset = -pitch * (count - 1) / 2;
-  for (const auto& [y, other, carries_data] : ends) {
-    const double shift = fans && carries_data && block.is_column ? 0 : offset;
+  for (const auto& [y, other, may_fan] : ends) {
+    const double shift = fans && may_fan && block.is_column ? 0 : offset;
     plan.joints[{group, other}] = {{block.area.x, block.area.y + std::max(0.0, 2 * shift), block.area.width,
                                     block.area.height - 2 * std::abs(shift)},
-                                   fans && carries_data};
+                                   fans && may_fan};
     offset += pitch;
   }
 }
@@ -51,6 +51,12 @@ const Place* Plan::place_of(NodeId node) const {
 Rect Plan::spot_of(NodeId node) const {
   const Place& place = *place_of(node);
   return place.dot_pitch > 0 ? place.dot(index(node) - index(place.nodes.front())) : place.area;
+}
+
+std::vector<Polyline> Plan::outlines(const Enclosure& enclosure) const {
+  for (const auto& [known, lines] : known_outlines)
+    if (known == enclosure) return lines;
+  return known_outlines.emplace_back(enclosure, outlines_of(enclosure)).second;
 }
 
 Plan plan_of(const Survey& survey, const View& view, const Layout* layout) {

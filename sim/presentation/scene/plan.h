@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "presentation/scene/enclosure.h"
 #include "presentation/scene/routing.h"
 #include "presentation/scene/survey.h"
 
@@ -50,11 +51,14 @@ struct Plan {
   std::vector<Seat> seats = {};                                      // by node
   std::map<std::pair<std::size_t, std::size_t>, Joint> joints = {};  // by a group and the one that it is linked to
   Router router = {};
+  mutable std::vector<std::pair<Enclosure, std::vector<Polyline>>> known_outlines = {};
 
   // nullptr if the node is hidden or unknown.
   const Place* place_of(NodeId node) const;
   // Its dot, or else its card. The node is not hidden.
   Rect spot_of(NodeId node) const;
+  // The cached result of outlines_of().
+  std::vector<Polyline> outlines(const Enclosure& enclosure) const;
 };
 
 // Without a layout, it searches for the best one for this view.

@@ -59,10 +59,11 @@ std::vector<Place> fitted_to_content(const Drawing& drawing, const Block& block,
   return places;
 }
 
-picture::Diagram draw_all(const Drawing& drawing) {
+picture::Diagram draw_all(Drawing drawing) {
   const Plan& plan = drawing.plan;
   for (const Block& block : plan.blocks)
     for (const Place& place : block.places) drawing.sheet.take(place.outline());
+  drawing.fences = draw_fences(drawing);
   draw_grounds(drawing);
   draw_transfers(drawing);
   draw_links(drawing);
@@ -74,7 +75,7 @@ picture::Diagram draw_all(const Drawing& drawing) {
       if (std::ranges::binary_search(place.nodes, selected))
         around = (place.dot_pitch > 0 ? plan.spot_of(selected) : place.area).grown(3);
     }
-  draw_fences(drawing);
+  draw_sides(drawing);
   draw_messages(drawing);
   if (around.width > 0) drawing.sheet.box(around, std::min(12.0, around.width / 2), {}, {Ink::text}).stroke_width = 1.5;
   picture::Diagram diagram = drawing.sheet.finish(plan.scale);

@@ -33,6 +33,8 @@ void add_links(Survey& survey, const std::vector<gui::LayoutLink>& links) {
       survey.links.push_back(added);
     else if (!known->carries_data && added.carries_data)
       *known = added;
+    else if (added.carries_data && added.from == known->to)
+      known->is_mutual = true;
   }
 }
 
@@ -155,6 +157,7 @@ void orient_by_traffic(Survey& survey) {
         if (from.has(traffic.from) && to.has(traffic.to)) forward += traffic.rate;
         if (to.has(traffic.from) && from.has(traffic.to)) backward += traffic.rate;
       }
+    link.is_mutual &= forward > 0 && backward > 0;
     if (link.carries_data && backward > 2 * forward) std::swap(link.from, link.to);
   }
 }

@@ -38,6 +38,7 @@ struct GroupLink {
   std::size_t from = 0, to = 0;  // in Survey::groups
   bool carries_data = true;      // false: one group only consults or controls the other
   bool is_background = false;    // of a job that copies or compares data among groups that others call
+  bool is_mutual = false;        // data flows both ways, as with a consumer that also publishes
 };
 
 struct Survey {

@@ -88,6 +88,17 @@ struct BrokerCards {
     return !is_replicated();
   }
 
+  // One row, so that a broker's card has room for all its topics.
+  Part topic_row(std::span<const std::int32_t> led) const {
+    std::string note = led.empty() ? "leads none" : "";
+    for (const std::int32_t partition : led) note.append(note.empty() ? "" : " ").append(partition_name(partition));
+    if (led.size() > kLogsMax) note = counted(std::ssize(led), "partition");
+    return {.type = Part::Type::rows,
+            .items = {{.text = std::string(model.topic()),
+                       .note = note,
+                       .tip = "A topic, and the partitions of it that this broker leads"}}};
+  }
+
   Parts kafka_parts(Nodes nodes, Card& card) const {
     const bool is_whole = nodes.size() == group.nodes.size();
     std::vector<std::int32_t> led = partitions_at(model, now);
@@ -108,9 +119,13 @@ struct BrokerCards {
     }
     for (const std::int32_t partition : led) deleted += extent_of(partition).begin;
     Parts parts;
+    const bool is_one_row = slot.count > 1 && !is_whole;
     if (slot.count > 1 && (!led.empty() || lacked + truncated > 0))
       parts.push_back(
-          {.label = {fmt::format("topic {} ({} of {})", model.topic(), slot.index + 1, slot.count), Ink::text}});
+          is_one_row ? topic_row(led)
+                     : Part{.label = {fmt::format("topic {} ({} of {})", model.topic(), slot.index + 1, slot.count),
+                                      Ink::text},
+                            .is_heading = true});
     if (lacked > 0 && can_lose_in_election())
       parts.push_back(
           {.label = {(is_replicated() ? "elected without " : "restarted without ") + counted(lacked, "message"),
@@ -122,6 +137,17 @@ struct BrokerCards {
     if (!is_whole && truncated > 0)
       parts.push_back(can_lose_in_election() ? lost_part(counted(truncated, "message") + " truncated", truncated)
                                              : count_part(truncated, "", "uncommitted truncated"));
+    if (!is_one_row) add_partitions(led, is_whole, parts);
+    // The later topics are already on the card. What holds for several is said once, below them.
+    const Part replication = replication_part(led, nodes);
+    if (!is_one_row ||
+        std::ranges::none_of(card.parts, [&](const Part& part) { return part.label.text == replication.label.text; }))
+      parts.push_back(replication);
+    parts.push_back(count_part(deleted, "", "deleted by retention"));
+    return parts;
+  }
+
+  void add_partitions(std::span<const std::int32_t> led, bool is_whole, Parts& parts) const {
     if (!is_whole && partitions_at(model, now).size() > kLogsMax) {
       Part& owned = parts.emplace_back(Part{Part::Type::owned});
       for (const std::int32_t partition : led) owned.items.push_back({partition_name(partition)});
@@ -130,9 +156,6 @@ struct BrokerCards {
     } else {
       for (const std::int32_t partition : led) parts.push_back(partition_cells(model, partition, model.readers(), now));
     }
-    parts.push_back(replication_part(led, nodes));
-    parts.push_back(count_part(deleted, "", "deleted by retention"));
-    return parts;
   }
 
   bool has_alarm() const {
