@@ -24,12 +24,21 @@ double share_of_wait(const Strike& strike, const Evidence& call) {
                           ? strike.holds(call.node, call.peer, call.from, call.to)
                           : strike.overlaps(call.from, call.to) && strike.hits(is_on_link ? call.node : call.peer);
   if (!is_met) return 0;
-  const auto wait = static_cast<double>((call.to - call.from).nanoseconds());
+  const double wait = (call.to - call.from).seconds();
   if (strike.delay) return *strike.delay >= wait ? 1 : *strike.delay / wait;
   return strike.factor ? share_of_factor(*strike.factor) : 0.5;
 }
 
 bool slows(const Strike& strike, const Evidence& call) { return share_of_wait(strike, call) >= kReasonShare; }
+
+bool stops_only_clients(const Strike& strike) {
+  return strike.verb->impact == FaultImpact::stops && std::ranges::all_of(strike.groups, [](const GroupSpec* group) {
+           return group->kind->has_operations && !group->kind->consumer;
+         });
+}
+
+// What a fault has piled up can take as long again to go away.
+bool is_long_over(const Strike& strike, Instant time) { return time - strike.end > strike.end - strike.begin; }
 
 // A breaker's refusal stands for the failure that opened it.
 Evidence root_of(const Evidence& evidence) {
@@ -45,7 +54,7 @@ const Attribution::Surroundings& Attribution::around(const GroupSpec& group) con
 }
 
 Attribution::Nearness Attribution::nearness(const Strike& strike, const Onset& onset) const {
-  if (onset.place == nullptr) return Nearness::on_path;
+  if (onset.place == nullptr) return stops_only_clients(strike) ? Nearness::unlikely : Nearness::on_path;
   const Surroundings& near = around(*onset.place);
   if (!strike.hits_any(near.component)) return Nearness::apart;
   if (strike.factor && share_of_factor(*strike.factor) < kReasonShare) return Nearness::faint;
@@ -66,13 +75,9 @@ Attribution::Nearness Attribution::nearness(const Strike& strike, const Onset& o
     is_near =
         std::ranges::any_of(strike.victims.from, is_on_path) && std::ranges::any_of(strike.victims.to, is_on_path);
   if (!is_near) return Nearness::connected;
-  const auto is_pure_client = [](const GroupSpec* group) {
-    return group->kind->has_operations && !group->kind->consumer;
-  };
   switch (verb.impact) {
     case FaultImpact::indirect: return is_admin_command(verb) ? Nearness::on_path : Nearness::unlikely;
-    case FaultImpact::stops:
-      return std::ranges::all_of(strike.groups, is_pure_client) ? Nearness::unlikely : Nearness::on_path;
+    case FaultImpact::stops: return stops_only_clients(strike) ? Nearness::unlikely : Nearness::on_path;
     case FaultImpact::fails: return onset.is_wait ? Nearness::unlikely : Nearness::on_path;
     case FaultImpact::slows:
       return onset.caller != nullptr && !felt_.contains(&strike) ? Nearness::mild : Nearness::on_path;
@@ -85,8 +90,7 @@ const Strike* Attribution::suspect(const Onset& onset) const {
   std::tuple<bool, Nearness, Duration> least;
   for (const Strike& strike : faults_.strikes()) {
     if (strike.begin > onset.latest) continue;
-    // What a fault has piled up can take as long again to go away.
-    const bool is_past = onset.time - strike.end > strike.end - strike.begin;
+    const bool is_past = is_long_over(strike, onset.time);
     if (is_past && !onset.may_be_late) continue;
     const Nearness near = nearness(strike, onset);
     const Duration delay = onset.time - (strike.end <= onset.time ? strike.end : strike.begin);
@@ -180,6 +184,16 @@ const Strike* Attribution::surge_behind(const Site& site, const Evidence& eviden
   return nullptr;
 }
 
+// `previous` is the fault of the case before. Without a recent suspect, its harm has spread to this site.
+void Attribution::follow_unexplained(Site& site, const Case& one, const Onset& onset, const Strike* previous) const {
+  if (site.unexplained < kFewCases)
+    site.strike = suspect(onset);
+  else
+    site.chronic = root_of(one.evidence).clue;
+  if (site.strike != nullptr && previous != nullptr && is_long_over(*site.strike, onset.time)) site.strike = previous;
+  site.unexplained += one.count;
+}
+
 // For a call that neither queued nor has conclusive evidence, at a site that has a fault.
 void Attribution::follow_call(Site& site, const Evidence& evidence, const Onset& onset) const {
   const bool has_ended = site.strike->end < onset.time;
@@ -191,7 +205,8 @@ void Attribution::follow_call(Site& site, const Evidence& evidence, const Onset&
   // The site is back at its earlier harm, or it had recovered before the next fault.
   if (evidence.clue == site.chronic)
     site.strike = nullptr;
-  else if (const Strike* next = suspect(onset); next != nullptr && next->begin > site.harmed)
+  else if (const Strike* next = suspect(onset);
+           next != nullptr && next->begin > site.harmed && !is_long_over(*next, onset.time))
     site.strike = next;
 }
 
@@ -242,13 +257,7 @@ void Attribution::follow_burst(std::span<const Case> burst, std::span<Blame> bla
     } else if (blame.strike != nullptr) {
       site.strike = blame.strike;
     } else {
-      if (site.strike == nullptr) {
-        if (site.unexplained < kFewCases)
-          site.strike = suspect(onset);
-        else
-          site.chronic = evidence.clue;
-        site.unexplained += burst[i].count;
-      }
+      if (site.strike == nullptr) follow_unexplained(site, burst[i], onset, i > 0 ? blames[i - 1].strike : nullptr);
       if (site.strike != nullptr && !is_queued) follow_call(site, evidence, onset);
     }
     site.harmed = std::max(site.harmed, evidence.from);

@@ -67,6 +67,11 @@ Evidence longest_wait(std::span<const Step> steps, Instant end) {
   for (std::size_t i = 1; i < steps.size(); ++i)
     if (steps[i].type != Step::Type::fallback && end_of(i) - steps[i].time > end_of(longest) - steps[longest].time)
       longest = i;
+  // While a retry queues, servers still work on the attempt before it. The time after that work is spent in the queue.
+  const bool goes_on = longest + 1 < steps.size() && steps[longest + 1].node == steps[longest].node;
+  for (std::size_t i = longest; i-- > 0 && !goes_on && steps[longest].queue.clue == nullptr;)
+    if (steps[i].is_retry && steps[i].queue.clue != nullptr && steps[i].node != steps[longest].node)
+      return evidence_of(steps[i], end_of(longest));
   // A pause before a retry is due to the failure before it.
   if (steps[longest].type == Step::Type::failure) return cause_of_failure(steps.first(longest + 1));
   Evidence found = evidence_of(steps[longest], end_of(longest));
@@ -74,9 +79,6 @@ Evidence longest_wait(std::span<const Step> steps, Instant end) {
   if (longest + 1 < steps.size() && !found.is_refusal())
     if (const Step& next = steps[longest + 1]; next.type == Step::Type::failure && next.node == found.node)
       return cause_of_failure(steps.first(longest + 2));
-  // While a retry queues, servers still work on the attempt before it. Those steps did not hold the request up.
-  for (std::size_t i = longest; i-- > 0 && !found.is_refusal() && found.queue.clue == nullptr;)
-    if (steps[i].is_retry && steps[i].queue.clue != nullptr) return evidence_of(steps[i], found.to);
   return found;
 }
 

@@ -9,7 +9,13 @@ namespace orrery::findings {
 void Incident::attribute_to(const Strike* strike) {
   if (strike == nullptr || std::find(strikes.rbegin(), strikes.rend(), strike) != strikes.rend()) return;
   strikes.insert(std::ranges::upper_bound(strikes, strike->begin, {}, &Strike::begin), strike);
-  if (std::ranges::count(finding.faults, strike->id) == 0) finding.faults.push_back(strike->id);
+  if (std::ranges::count(finding.faults, strike->id) == 0) {
+    // The order is that of the strikes, whichever of them did harm first.
+    const auto is_later = [&](const std::string& id) {
+      return (*std::ranges::find(strikes, id, &Strike::id))->begin > strike->begin;
+    };
+    finding.faults.insert(std::ranges::find_if(finding.faults, is_later), strike->id);
+  }
   finding.basis = std::max(finding.basis, RunFinding::Basis::timing);
 }
 

@@ -54,11 +54,14 @@ double normal_level(std::span<const Case> cases, const ClientLog& log, Instant f
   return std::clamp(static_cast<double>(harmed) / static_cast<double>(all), least, 1.0);
 }
 
-bool harms_before(const Strike& strike, Instant time, std::span<const Case> cases, std::span<const Blame> blames) {
-  std::int64_t before = 0, after = 0;
-  for (std::size_t i = 0; i < cases.size(); ++i)
-    if (blames[i].strike == &strike) (cases[i].evidence.from < time ? before : after) += cases[i].count;
-  return before >= std::min(kFewCases, after);
+bool harms_before(const Strike& earlier, const Strike& later, std::span<const Case> cases,
+                  std::span<const Blame> blames) {
+  std::int64_t before = 0, both = 0;
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    if (blames[i].strike == &earlier || blames[i].strike == &later) both += cases[i].count;
+    if (blames[i].strike == &earlier && cases[i].evidence.from < later.begin) before += cases[i].count;
+  }
+  return before >= kFewCases || static_cast<double>(before) >= kReasonShare * static_cast<double>(both);
 }
 
 // A fault that did hardly any harm until another one struck the same group has used up its redundancy. The two are one
@@ -71,7 +74,7 @@ void merge_joint_causes(std::vector<Cause>& causes, std::span<const Case> cases,
     for (const auto& [other_fault, other] : first_cases) {
       const Strike &earlier = *blames[own].strike, &later = *blames[other].strike;
       if (later.begin <= earlier.begin || later.begin >= earlier.end || later.groups != earlier.groups ||
-          harms_before(earlier, later.begin, cases, blames))
+          harms_before(earlier, later, cases, blames))
         continue;
       std::ranges::replace(causes, Cause(causes[own]), Cause(causes[other]));
     }

@@ -22,7 +22,7 @@ struct Strike {
   GroupSet groups = {};                 // of the victims
   // Its strength, where the scenario gives one.
   std::optional<double> factor = {};
-  std::optional<double> delay = {};  // the mean of a round trip, in nanoseconds; it can be infinite
+  std::optional<double> delay = {};  // the mean of a round trip, in seconds; it can be infinite
   // By pair of nodes, the lower first: when the last message arrived that it held back beyond its end.
   std::map<std::pair<NodeId, NodeId>, Instant> released = {};
 

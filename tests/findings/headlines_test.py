@@ -139,6 +139,15 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
                           for options in ([], ["--metrics"]))
         self.assertAlmostEqual(sampled, exact, delta=exact / 4)
 
+    @suite.long
+    def test_a_long_run_estimates_a_late_lag(self):
+        file = self.write("long.yaml", """{ orrery: 1, title: Long, run_for: 901s, system: {
+            user: { kind: client, arrivals: constant rate=65/s, mix: { put: 100% }, calls: { db: { timeout: 1s } } },
+            db: { kind: service, data: key-value }, view: { kind: read-model, follows: db } },
+            faults: [{ during: 830s..860s, pause: view }] }""")
+        lag = re.search(r"view froze at 830 s, view fell up to ([\d.]+) s", self.orrery("run", file).stdout)[1]
+        self.assertAlmostEqual(float(lag), 30, delta=0.5)
+
     def test_a_consumer_without_a_lag_metric_has_a_backlog(self):
         first = self.record(HERE / "systems" / "cold-chain.yaml")["findings"][0]
         self.assertEqual((first["kind"], first["subject"], first["minor"]), ("backlog", "ingest", False))

@@ -8,6 +8,7 @@ from collections import Counter
 from functools import cache
 
 import random_systems as systems
+import raw_harm
 import suite
 
 FIRST, LAST = map(int, os.environ.get("ORRERY_SYSTEMS", "1..40").split(".."))
@@ -42,11 +43,19 @@ def reasons(finding):
     return {(one["clue"], one["group"], one["target"]) for one in finding["reasons"] if one["count"]}
 
 
-def is_same_incident(before, after, scale):
+def disputed_periods(before: dict, after: dict | None, scale: int) -> list[tuple[float, float]]:
+    """The periods about which two findings of one incident disagree."""
     begin, end = period(before)
+    if after is None or reasons(before) and not reasons(before) & reasons(after):
+        return [(begin, end)]
     tolerance = max(0.5, (end - begin) / 4)
-    has_period = all(abs(old - new) <= tolerance for old, new in zip((begin, end), period(after, scale)))
-    return has_period and bool(reasons(before) & reasons(after) or not reasons(before))
+    first, last = (sorted(pair) for pair in zip((begin, end), period(after, scale)))
+    edges = (first[0], first[1] - tolerance), (last[0] + tolerance, last[1])
+    return [(low, high) for low, high in edges if low < high]
+
+
+def is_another_harm(before: Counter, after: Counter) -> bool:
+    return ((before - after) + (after - before)).total() > max(before.total(), after.total()) / 4
 
 
 def account(scenario):
@@ -69,34 +78,33 @@ class Properties(unittest.TestCase):
                 check(systems.faulty_system(seed))
         if self.counts:
             print(self.id(), dict(self.counts))
-            self.assertGreater(self.counts["compared"], 4 * self.counts["another harm"])
+            self.assertGreater(self.counts["same"], 4 * self.counts["the run changed"])
+            self.assertEqual(self.counts["only the finding changed"], 0)
 
     def compare_incidents(self, scenario, changed, scale=1):
         after = incidents(changed)
         for key, one in incidents(scenario).items():
             if one["minor"] or one["amount"] < CLEAR:
                 continue
-            # A change can tip a breaker or a queue, and the harm itself is then another.
-            totals = [sum(part["amount"] for other, part in found.items() if other[:2] == key[:2])
-                      for found in (incidents(scenario), after)]
-            is_same_harm = abs(totals[0] - totals[1]) <= one["amount"] / 4
-            self.counts["compared" if is_same_harm else "another harm"] += 1
-            if not is_same_harm:
+            disputed = disputed_periods(one, after.get(key), scale)
+            if not disputed:
+                self.counts["same"] += 1
                 continue
-            if key not in after or not is_same_incident(one, after[key], scale):
-                self.counts["changed"] += 1
-                print(scenario["seed"], one["text"], "became", after.get(key, {}).get("text"))
+            # A change can tip a breaker or a queue. The events of the two runs must then show that.
+            harms = [(raw_harm.harmed(scenario, 1, *key[:2], span), raw_harm.harmed(changed, scale, *key[:2], span))
+                     for span in disputed]
+            is_real = all(is_another_harm(*pair) for pair in harms)
+            verdict = "the run changed" if is_real else "only the finding changed"
+            self.counts[verdict] += 1
+            print(scenario["seed"], verdict, one["text"], "became", after.get(key, {}).get("text"), harms)
 
     @suite.sampled
     def test_background_errors_change_no_incident(self):
         self.for_each_system(lambda one: self.compare_incidents(one, systems.with_errors(one)))
-        # The errors change the run itself, so the border between overlapping incidents can move.
-        self.assertLessEqual(self.counts["changed"], 0.05 * self.counts["compared"])
 
     @suite.sampled
     def test_ten_times_the_times_change_no_incident(self):
         self.for_each_system(lambda one: self.compare_incidents(one, systems.scaled(one, 10), 10))
-        self.assertEqual(self.counts["changed"], 0)
 
     @suite.sampled
     def test_a_disconnected_system_changes_nothing(self):
@@ -147,9 +155,7 @@ class Properties(unittest.TestCase):
                     print(seed, one["text"], whole, removed, alone, calm)
         print(dict(verdicts))
         self.assertGreater(verdicts["needed"], 0)
-        # A sample may exceed 5% by one standard deviation.
-        allowed = 0.05 * verdicts.total()
-        self.assertLessEqual(verdicts["wrong"], allowed + allowed**0.5)
+        self.assertLessEqual(verdicts["wrong"], 0.05 * verdicts.total())
 
     @suite.sampled
     def test_headlines_are_short_and_plain(self):
@@ -172,6 +178,17 @@ class Properties(unittest.TestCase):
                             self.assertFalse(episode["begin_ns"] < line["time_ns"] < episode["last_ns"],
                                              (line, one["text"]))
         self.for_each_system(check)
+
+    def test_background_errors_do_not_move_the_end_of_the_failures_in_the_narration(self):
+        system = {"web": {"kind": "client", "arrivals": "poisson rate=60/s", "calls": {"api": {"timeout": "2s"}}},
+                  "api": {"kind": "service", "workers": 50, "calls": {"db": {"timeout": "200ms"}}},
+                  "db": {"kind": "service", "workers": 50, "error_rate": "2%"}}
+        for seed in range(1, 9):
+            result = run({"orrery": 1, "title": "Outage", "seed": seed, "run_for": "7s", "system": system,
+                          "faults": [{"during": "2s..4s", "kill": "db"}]})
+            told = float(re.search(r"the failures ended at ([\d.]+) s", str(result["story"]))[1])
+            self.assertAlmostEqual(told, period(result["findings"][0])[1], delta=0.001)
+            self.assertIn(f"to {round(told, 1):g} s", result["findings"][0]["text"])
 
 
 if __name__ == "__main__":

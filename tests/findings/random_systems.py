@@ -5,6 +5,7 @@ import random
 import re
 
 RUN_SECONDS = 24
+CALM_SECONDS = 4
 
 
 def service_time(draw, mean):
@@ -64,7 +65,7 @@ def faulty_system(seed):
             {"slow": whom, "factor": draw.choice([1.2, 8, 40])},
             {"delay": link, "by": f"{draw.choice([1, 100, 800])}ms"},
             {"overload": "web", "factor": draw.choice([1.2, 12])}])
-        scenario["faults"].append({"id": f"fault{number}", "at": f"{draw.randint(4000, 12000)}ms",
+        scenario["faults"].append({"id": f"fault{number}", "at": f"{draw.randint(CALM_SECONDS * 1000, 12000)}ms",
                                    "for": f"{draw.randint(500, 3000)}ms", "optional": True, **fault})
     return scenario
 

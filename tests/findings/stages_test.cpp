@@ -43,8 +43,8 @@ struct TwoTiers {
       db: { kind: service }, idle: { kind: service } } })";
     return load_scenario_text(text, {}).value();
   }
-  const Strike* strike(const char* verb, NodeId node, int begin, int end) {
-    faults.begin({verb, find_fault_verb(verb), ms(begin), ms(end), {{node}, {}, {}}, {system.group_of(node)}});
+  const Strike* strike(const char* verb, NodeId node, int begin, int end, std::optional<double> factor = {}) {
+    faults.begin({verb, find_fault_verb(verb), ms(begin), ms(end), {{node}, {}, {}}, {system.group_of(node)}, factor});
     return &faults.strikes().back();
   }
 
@@ -70,6 +70,15 @@ TEST_CASE("evidence: a timeout lies where the request waited longest, and not wh
   const std::vector steps{attempt(kUser, kApi, 0), attempt(kApi, kDb, forwarded),
                           failure(kUser, kApi, 1000, kCallTimedOut)};
   CHECK(last_failure(steps).value_or(Evidence()).peer == (forwarded == 10 ? kDb : kApi));
+}
+
+TEST_CASE("evidence: a queued retry does not wait for the calls of the attempt before it") {
+  Step retry = attempt(kUser, kApi, 1000);
+  retry.is_retry = true;
+  retry.queue = {clue_named(service::kQueueLength.name), 500};
+  const std::vector steps{attempt(kUser, kApi, 0), retry, attempt(kApi, kDb, 1100),
+                          failure(kUser, kApi, 2000, kCallTimedOut)};
+  CHECK(last_failure(steps).value_or(Evidence()).queue.length == 500);
 }
 
 TEST_CASE("evidence: a failure with a fallback fails no request") {
@@ -142,6 +151,42 @@ TEST_CASE("attribution: a fault that is disconnected, later or long over is no s
   CHECK(tiers.run.attribution.suspect(onset) == nullptr);
   onset.may_be_late = true;
   CHECK(tiers.run.attribution.suspect(onset) == past);
+}
+
+TEST_CASE("attribution: a mild slowdown takes no harm from a strong one") {
+  TwoTiers tiers;
+  const Strike* strong = tiers.strike("slow", kDb, 1000, 3000, 40);
+  tiers.strike("slow", kDb, 1999, 9000, 1.2);
+  const auto cases = cases_where(3500, [](auto n) { return n >= 2000; });
+  const auto blames = tiers.run.attribution.blame(cases, find_bursts(cases, 0), Harm::failed_requests);
+  CHECK(std::ranges::count(blames, strong, &Blame::strike) == 1500);
+}
+
+TEST_CASE("strikes: a cut holds a link until its last message arrives") {
+  TwoTiers tiers;
+  const Strike* cut = tiers.strike("isolate", kDb, 1000, 2000);
+  tiers.faults.release(kDb, kApi, ms(1500), ms(3000));
+  CHECK(cut->holds(kApi, kDb, ms(2500), ms(2600)));
+  CHECK(!cut->holds(kApi, kDb, ms(3000), ms(3100)));
+  CHECK(!cut->holds(kUser, kDb, ms(2500), ms(2600)));
+}
+
+TEST_CASE("backlogs: a fault is named only if the growth began with it, and a final check follows suit") {
+  TwoTiers tiers;
+  tiers.strike("pause", kDb, 4000, 5000);
+  const int stuck_at = GENERATE(0, 4000);
+  for (int time = stuck_at; time < 10'000; ++time)
+    tiers.backlogs.add({.kind = LoadSample::Kind::backlog, .a = time - stuck_at + 1, .node = kApi, .time = ms(time)});
+  tiers.backlogs.finish(ms(10'000));
+  const GroupSpec* api = tiers.system.find("api");
+  CHECK(tiers.backlogs.of(api).back().lag == ms(10'000) - ms(stuck_at));
+  std::vector<Incident> incidents{
+      {{.kind = Harm::backlog, .source = RunFinding::Source::ledger, .is_ongoing = true}, api},
+      {{.kind = Harm::violation, .source = RunFinding::Source::invariant, .episodes = {{ms(9999), ms(9999)}}}, api}};
+  for (Incident& one : incidents) {
+    attribute_by_timing(one, incidents, tiers.run);
+    CHECK(one.strikes.empty() == (stuck_at == 0));
+  }
 }
 
 TEST_CASE("lags: neither a steady lag nor that of the start-up is an incident") {
