@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "presentation/followed.h"
+#include "presentation/requests/history_chart.h"
 #include "presentation/run_scenario.h"
 
 namespace orrery::gui {
@@ -21,7 +22,7 @@ void seekInScene(RunSession& session, const lesson::Scene& scene, Instant time) 
 }
 
 LessonRun::LessonRun(const std::string& path)
-    : session_(openLessonSession(path)), diagrams_(picture::diagrams_of(session_->file())) {
+    : session_(openLessonSession(path)), diagrams_(requests::lesson_diagrams_of(session_->file())) {
   if (const auto scenario = run_file::scenario_of(session_->file())) show_ = scenario->show;
   slowMotion_ = slowMotionOf(session_->file(), show_);
 }

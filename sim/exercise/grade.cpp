@@ -39,6 +39,17 @@ tl::expected<void, std::string> bind_stage(const Stage& stage, const Unpacked& u
   return bind_programs(std::move(bindings));
 }
 
+// A shrunk scenario has other requests than its stage.
+std::optional<RequestName> request_named_by(const fuzz::Shrunk& example) {
+  const auto scenario = load_scenario_text(example.scenario);
+  if (!scenario) return std::nullopt;
+  RunRequest request;
+  request.seed = example.seed;
+  request.detail = RunDetail::verdict;
+  const auto result = launch([&] { return run_naming_requests(*scenario, request); });
+  return result ? request_named_in(failure_reason(*result, false)) : std::nullopt;
+}
+
 // Adds the stages of an exercise to a grade, in their order.
 class StageRuns {
  public:
@@ -117,6 +128,7 @@ class StageRuns {
         result && !(failure && failure->is_undecided())) {
       one.verdict = Verdict::failed;
       one.example = fuzz::Shrunk{.scenario = run.stage.text, .seed = run.seed};
+      one.request = request_named_in(one.reason);
       // Each further run of an endless loop would cost seconds.
       one.can_shrink = !failure || failure->kind != "endless-loop";
     }
@@ -210,8 +222,10 @@ void shrink_failure(StageGrade& failed, const Unpacked& unpacked, const Sandbox&
   options.jobs = settings.jobs;
   options.runs = kShrinkBudget;
   options.goes_on = [&](std::size_t) { return !settings.is_cancelled(); };
-  if (auto shrunk = fuzz::shrink(failed.example->scenario, {}, options).value_or(std::nullopt))
+  if (auto shrunk = fuzz::shrink(failed.example->scenario, {}, options).value_or(std::nullopt)) {
+    failed.request = request_named_by(*shrunk);
     failed.example = std::move(shrunk);
+  }
   failed.can_shrink = false;
 }
 

@@ -14,6 +14,7 @@
 #include "exercise/sandbox.h"
 #include "exercise/unpack.h"
 #include "fuzz/shrink.h"
+#include "run/request_name.h"
 #include "run/result.h"
 
 namespace orrery::exercise {
@@ -31,6 +32,7 @@ struct StageGrade {
   bool is_private = false;
   std::string reason = {};  // its first line is a summary
   std::optional<fuzz::Shrunk> example = {};
+  std::optional<RequestName> request = {};  // the one that the grader names in the example
   bool can_shrink = false;                  // false once the example is shrunk
   std::filesystem::path example_file = {};  // set by GradeFolder::save()
 

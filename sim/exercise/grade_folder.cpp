@@ -95,6 +95,7 @@ std::string record_text(const Grade& graded, const GradeRow& revision) {
     if (const auto& example = graded.stages[i].example) {
       record["stages"][i]["scenario"] = example->scenario.text;
       record["stages"][i]["can_shrink"] = graded.stages[i].can_shrink;
+      if (const auto& request = graded.stages[i].request) record["stages"][i]["request"] = request->argument();
     }
   return dump_json(record, 2) + "\n";
 }
@@ -108,6 +109,7 @@ StageGrade recorded_stage(const Stage& stage, const nlohmann::ordered_json& reco
   record.at("reason").get_to(one.reason);
   record.at("can_shrink").get_to(one.can_shrink);
   one.verdict = Verdict::failed;
+  one.request = read_request_name(record.value("request", ""));
   one.seed = example.seed;
   one.example = std::move(example);
   return one;

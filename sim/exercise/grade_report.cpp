@@ -15,8 +15,9 @@ std::string watch_command(const StageGrade& graded, const std::string& example, 
   Stage stage = *graded.stage;
   for (Part& part : stage.parts)
     if (unpacked.programs.contains(part.file)) part.file = unpacked.programs.at(part.file);
-  return fmt::format("orrery gui {} --seed {}{}", experiment::shell_word(example), graded.seed.value_or(1),
-                     node_options(stage, unpacked.home));
+  return fmt::format("orrery gui {} --seed {}{}{}", experiment::shell_word(example), graded.seed.value_or(1),
+                     node_options(stage, unpacked.home),
+                     graded.request ? " --request " + experiment::shell_word(graded.request->argument()) : "");
 }
 
 std::string indented_lines(const std::string& text) {

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "presentation/requests/history_chart.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "run_file/writer.h"
@@ -117,7 +118,7 @@ RecordedRun::RecordedRun(run_file::RunFile opened)
     : file(std::move(opened)),
       events(file.events(RecordId{1}, number(file.last()))),
       operations(file.operations(RecordId{1}, next(file.last()))),
-      diagrams(picture::diagrams_of(file)),
+      diagrams(requests::lesson_diagrams_of(file)),
       panels(picture::panels_of(file)) {
   for (std::size_t i = 0; i < operations.size(); ++i) {
     operation_of[operations[i].invoked] = i;

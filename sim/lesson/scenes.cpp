@@ -6,6 +6,7 @@
 
 #include "core/value_text.h"
 #include "lesson/highlight.h"
+#include "presentation/requests/history_chart.h"
 #include "presentation/scene/card_drawing.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/picture_name.h"
@@ -134,7 +135,7 @@ Scene scene_of(const RunView& run, const YamlNode& step, const Scene* previous, 
     scene.diagram = previous->diagram;
     scene.panel = previous->panel;
     scene.time_ns = previous->time_ns;
-  } else if (!recorded.diagrams.empty()) {
+  } else if (recorded.diagrams.front().id != requests::kHistoryDiagram) {
     scene.diagram = recorded.diagrams.front().id;
   }
   if (child(step, "view") != nullptr) choose_view(scene, recorded, items_at(step, "view"));

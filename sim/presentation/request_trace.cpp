@@ -32,18 +32,6 @@ bool endsOperation(RecordKind kind) {
   return kind == RecordKind::ok || kind == RecordKind::failed || kind == RecordKind::info;
 }
 
-// 0: the event names none.
-std::int64_t operationNamedBy(const run_file::Event& event) {
-  const Record& record = event.record;
-  if (record.kind == RecordKind::invoked || endsOperation(record.kind)) return record.a;
-  if (!isMessage(record.kind)) return hasGap(record, "{op}") ? record.a : 0;
-  constexpr std::string_view kNumber = "{\"number\":";
-  std::int64_t number = 0;
-  if (event.details.starts_with(kNumber))
-    std::from_chars(event.details.data() + kNumber.size(), event.details.data() + event.details.size(), number);
-  return number;
-}
-
 class RequestTracer {
  public:
   RequestTracer(const run_file::RunFile& file, const Record& invoked)
@@ -187,6 +175,7 @@ class RequestTracer {
     const auto hop =
         std::find_if(hops_.rbegin(), hops_.rend(), [&](const auto& entry) { return entry.second.to == record.node; });
     if (hop == hops_.rend()) return;
+    hop->second.result = record.id;
     std::string& text = hop->second.text;
     const run_file::Event event = *events_.find(record.id);
     text = fmt::format("{}; {} {}", text.substr(0, text.find(';')), file_.node_name(record.node),
@@ -215,6 +204,17 @@ std::vector<run_file::Operation> operationsAround(const run_file::RunFile& file,
 }
 
 }  // namespace
+
+std::int64_t operationNamedBy(const run_file::Event& event) {
+  const Record& record = event.record;
+  if (record.kind == RecordKind::invoked || endsOperation(record.kind)) return record.a;
+  if (!isMessage(record.kind)) return hasGap(record, "{op}") ? record.a : 0;
+  constexpr std::string_view kNumber = "{\"number\":";
+  std::int64_t number = 0;
+  if (event.details.starts_with(kNumber))
+    std::from_chars(event.details.data() + kNumber.size(), event.details.data() + event.details.size(), number);
+  return number;
+}
 
 std::size_t RequestTrace::hopsBegun(RecordId event, Instant time) const {
   std::size_t begun = 0;

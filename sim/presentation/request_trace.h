@@ -22,6 +22,7 @@ struct Hop {
   Kind kind = Kind::request;
   bool hasFailed = false;  // lost, or an error response
   std::string text = {};   // "news-3 → page-1: FetchedMessages; page-1 applies version 1 of entity 175"
+  RecordId result = {};    // the receiver's event that the text tells; 0 if there is none
 };
 
 struct RequestTrace {
@@ -33,6 +34,9 @@ struct RequestTrace {
   // The number of hops that have been sent by the time.
   std::size_t hopsBegun(RecordId event, Instant time) const;
 };
+
+// The number of the client's operation that the event names; 0 if it names none.
+std::int64_t operationNamedBy(const run_file::Event& event);
 
 // These may throw SqliteError.
 // `invoked`: the event that begins a client's operation. Reads a bounded number of later events, none after `until`.

@@ -58,6 +58,9 @@ Json on_grade(const Json& request);
 Json on_bind(const Json& request);
 Json on_program(const Json& request);
 
+// follow.cpp
+Json on_follow(const Json& request);
+
 // actions.cpp
 Json on_offers(const Json& request);
 Json on_act(const Json& request);

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "export/page/source.h"
+#include "presentation/requests/request_viewer.h"
 #include "presentation/scene/scene.h"
 #include "web/handlers.h"
 
@@ -20,6 +21,7 @@ struct OpenRun {
   run_file::FrameReader frames{file};
   scene::Scene scene{file};
   run_file::Frame stepped = frames.after(RecordId{});
+  std::unique_ptr<requests::RequestViewer> followed;  // made by the first on_follow()
 };
 
 // That of on_open().

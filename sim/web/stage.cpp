@@ -11,6 +11,7 @@
 #include "export/page/story.h"
 #include "presentation/claim/framing.h"
 #include "presentation/claim/sampler.h"
+#include "presentation/opening_time.h"
 #include "presentation/scene/layout.h"
 #include "web/comparison.h"
 #include "web/open_run.h"
@@ -61,7 +62,11 @@ page::Json scene_json(OpenRun& run, const run_file::Frame& frame, const Json& re
   page::ShapeTable& shapes = stage().shapes;
   const scene::View view{request.at("width"), request.at("height"), request.at("groups")};
   const scene::Content content = run.scene.reader().at(frame);
-  const scene::Overlay overlay{.names_messages = request.at("namesMessages"), .names_all = request.at("isSlow")};
+  scene::Overlay overlay{.names_messages = request.at("namesMessages"), .names_all = request.at("isSlow")};
+  if (run.followed != nullptr && request.value("follows", false)) {
+    overlay.hops = run.followed->trace().hops;
+    overlay.hops.resize(run.followed->trace().hopsBegun(frame.event, frame.time));
+  }
   const picture::Diagram drawn = run.scene.draw(content, frame.time, view, overlay);
   const page::Indices indices = shapes.add(drawn.shapes);
   page::Json subjects = page::Json::array();
@@ -85,6 +90,16 @@ page::Json scene_json(OpenRun& run, const run_file::Frame& frame, const Json& re
           {"summaries", summaries.json()},
           {"areas", std::move(areas)},
           {"subjects", std::move(subjects)}};
+}
+
+page::Json chart_json(const requests::Chart& chart, const Json& size, Instant time) {
+  requests::ChartRoom room{.width = size.at("width"), .now = time};
+  room.height = size.value("height", room.height);
+  const picture::Diagram drawn = requests::draw_chart(chart, room);
+  return {{"width", drawn.width},
+          {"height", drawn.height},
+          {"summary", drawn.summary},
+          {"shapes", stage().shapes.add(drawn.shapes)}};
 }
 
 // The lanes cover the whole run, so they are sent only when the panel or its size changes.
@@ -137,6 +152,7 @@ Json on_open(const Json& request) {
   const page::Source& source = shown_run().source;
   page::Json run = page::story_json(source, {&source, 1});
   run["pace"] = page::Pace(source).json();
+  run["opening"] = scene::opening_time(shown_run().file, source.marks).nanoseconds();
   run["diagrams"] = run["panels"] = page::Json::array();
   for (const auto& one : stage().diagrams) run["diagrams"].push_back({{"id", one.id}, {"title", one.title}});
   for (const auto& one : stage().panels) run["panels"].push_back({{"id", one.id}, {"title", one.title}});
@@ -176,6 +192,8 @@ Json on_frame(const Json& request) {
   for (const auto& panel : shown.panels)
     if (request.contains("panel") && request["panel"].at("id") == panel.id)
       json["panel"] = live_panel_json(*panel.source, request["panel"], frame.time, frame_at);
+  if (shown.run.followed != nullptr && request.contains("chart"))
+    json["chart"] = chart_json(shown.run.followed->chart(), request["chart"], frame.time);
   shown.sent_bytes += shown.shapes.bytes();
   json["tables"] = "{" + shown.shapes.take_members_text() + "}";
   return json;

@@ -176,7 +176,7 @@ TEST_CASE("the event store panel has the lag of each reader on the time axis") {
   CHECK_THAT(run.source->captions(Instant::at(2_s)).at(2), StartsWith("auditor "));
 }
 
-TEST_CASE("the ambassador panel counts dense attempts, draws sparse ones, and details the selected request") {
+TEST_CASE("the ambassador panel counts dense attempts, draws sparse ones, and marks the selected request") {
   PanelRun run("ambassador", "ambassador/slow-replica", {"--variant", "per-try", "--until", "12s"});
   CHECK_THAT(texts_of(run.lanes()), !Contains("attempt 1"));
   run.viewport.from = Instant::at(11_s);
@@ -188,7 +188,7 @@ TEST_CASE("the ambassador panel counts dense attempts, draws sparse ones, and de
   REQUIRE(timed_out.has_value());
   run.source->select(timed_out, {});
   const PanelMoment moment = run.at(1_s);
-  CHECK_THAT(texts_of(moment.details), Contains("timed out after 100 ms") && Contains("attempt 2 at backend-"));
+  CHECK_THAT(run.summary(1_s), Contains("timed out after 100 ms") && Contains("attempt 2 at backend-"));
   CHECK(std::ranges::count(moment.marked, timed_out) == 1);
 }
 

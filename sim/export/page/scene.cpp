@@ -9,6 +9,7 @@
 
 #include "lesson/highlight.h"
 #include "presentation/followed.h"
+#include "presentation/requests/history_chart.h"
 #include "run/tone_text.h"
 #include "run_file/cut_copy.h"
 
@@ -79,7 +80,7 @@ SceneWriter::SceneWriter(const run_file::RunFile& file, ShapeTable& shapes)
       shapes_(shapes),
       frames_(file),
       stop_(frames_.after(RecordId{})),
-      diagrams_(picture::diagrams_of(file)) {}
+      diagrams_(requests::lesson_diagrams_of(file)) {}
 
 const run_file::Frame& SceneWriter::frame_at(const lesson::Scene& scene, Instant time) {
   if (time < stop_of(scene) && file_.last_until(time) <= RecordId{scene.event}) return frames_.at(time);

@@ -6,6 +6,7 @@
 
 #include "findings/text.h"
 #include "presentation/finding_list.h"
+#include "presentation/requests/request_viewer.h"
 #include "run/fault_names.h"
 #include "run/programs.h"
 #include "run/state_text.h"
@@ -67,6 +68,7 @@ Json listed_findings_json(const Source& source, const FaultNames& faults) {
                    {"text", text},
                    {"suspicion", suspicion},
                    {"begin", begin ? Json(begin->nanoseconds()) : Json()},
+                   {"hasRequests", requests::has_requests(source.file, finding)},
                    {"isNotable", is_notable(finding)}});
   return all;
 }

@@ -1,4 +1,4 @@
-// A lane for each endpoint with the attempts that went there, and the waterfall of one request.
+// A lane for each endpoint with the attempts that went there. Those of one request are outlined.
 #include <algorithm>
 #include <map>
 
@@ -39,7 +39,7 @@ class AmbassadorPanel final : public PanelSource {
 
   std::vector<Lane> lanes(const Viewport& viewport) override {
     const Axis axis(viewport, file_);
-    const double room = (viewport.height - 92) / static_cast<double>(std::max<std::size_t>(1, hosts_.size()));
+    const double room = (viewport.height - 24) / static_cast<double>(std::max<std::size_t>(1, hosts_.size()));
     const double height = std::clamp(room, 19.0, 44.0);
     std::vector<Lane> all;
     all.reserve(hosts_.size());
@@ -65,7 +65,7 @@ class AmbassadorPanel final : public PanelSource {
     PanelMoment moment{.details = {key(viewport.pixels)}};
     const gui::ProxyRequest* request = chosen(frame);
     if (request == nullptr) return moment;
-    add_waterfall(moment.details, *request, viewport.pixels);
+    moment.headlines = {{describe(*request)}};
     for (const gui::ProxyAttempt& attempt : request->attempts) moment.marked.push_back(attempt.event);
     return moment;
   }
@@ -244,31 +244,6 @@ class AmbassadorPanel final : public PanelSource {
         add_attempt(lane, attempt, cell_between(axis.x(attempt.from), axis.x(end_time(attempt.outcome)), band, {}),
                     fmt::format("{}\n{}", describe(request), describe(attempt)));
       }
-  }
-
-  // A row for each attempt: its outcome, and its place on a track that stands for the whole request.
-  void add_waterfall(std::vector<Lane>& lanes, const gui::ProxyRequest& request, double pixels) const {
-    constexpr Band kTrack{6, 10};
-    const double length = std::max(1e-6, (end_time(request.outcome) - request.from).seconds());
-    const double left = std::min(280.0, pixels / 2), width = std::min(420.0, pixels - left - 8);
-    const auto x = [&](Instant time) { return left + width * std::min(1.0, (time - request.from).seconds() / length); };
-    lanes.push_back({.label = selected_ ? "Selected request" : "Latest request",
-                     .height = 25,
-                     .shapes = {label_at({4, 13}, describe(request))},
-                     .subject = {.node = request.proxy},
-                     .is_heading = true});
-    lanes.back().shapes[0].is_bold = true;
-    for (const gui::ProxyAttempt& attempt : request.attempts) {
-      const std::string outcome = fmt::format("{}: {} after {}", file_.node_name(attempt.host), attempt.outcome.text(),
-                                              to_text(end_time(attempt.outcome) - attempt.from));
-      Lane& lane = lanes.emplace_back(Lane{.height = 22,
-                                           .legend = {{name_of(attempt)}},
-                                           .shapes = {label_at({4, kTrack.middle()}, outcome),
-                                                      cell_between(left, left + width, kTrack, {Ink::hairline})},
-                                           .subject = {.node = attempt.host}});
-      add_attempt(lane, attempt, cell_between(x(attempt.from), x(end_time(attempt.outcome)), kTrack, {}),
-                  describe(attempt));
-    }
   }
 
   // The request of the selected event, or else the latest one.

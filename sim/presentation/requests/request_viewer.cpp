@@ -1,0 +1,152 @@
+#include "presentation/requests/request_viewer.h"
+
+#include <algorithm>
+
+#include "presentation/requests/history_chart.h"
+#include "presentation/requests/request_chart.h"
+#include "run_file/closing.h"
+
+namespace orrery::requests {
+namespace {
+
+// The request of a finding's first case. The causes of a violation lead to some request, which need not matter.
+std::optional<RecordId> first_case_of(const run_file::RunFile& file, const RunFinding& finding) {
+  const auto event = finding.record == RecordId{} ? std::nullopt : file.event(finding.record);
+  if (!event || gui::operationNamedBy(*event) == 0) return std::nullopt;
+  return gui::requestOf(file, finding.record);
+}
+
+Duration wait_of(const Access& request, Instant end) {
+  return std::min(request.ended.time, end) - request.invoked.time;
+}
+
+}  // namespace
+
+bool has_requests(const run_file::RunFile& file, const RunFinding& finding) {
+  return finding.counts_requests() || finding.kind == Harm::stale_reads || first_case_of(file, finding);
+}
+
+RequestViewer::RequestViewer(const run_file::RunFile& file)
+    : file_(file), scenario_(run_file::scenario_of(file)), requests_(file, scenario_) {
+  if (!scenario_) return;
+  for (const Group& group : scenario_->groups) {
+    if (group.values.declared().find("queue.discipline") == nullptr || group.values.word("queue.discipline") != "lifo")
+      continue;
+    for (std::uint32_t node = 0; node < file.info().nodes.size(); ++node)
+      if (file.info().nodes[node].group == group.name) lifo_.insert(NodeId{node});
+  }
+}
+
+void RequestViewer::list_all(const Access* shown) {
+  listed_.clear();
+  position_ = 0;
+  if (shown == nullptr) return;
+  listed_.reserve(requests_.all().size());
+  for (const Access& one : requests_.all()) listed_.push_back(&one);
+  position_ = static_cast<std::size_t>(shown - listed_.front());
+}
+
+void RequestViewer::open(std::optional<RecordId> event) {
+  list_all(event ? requests_.find(*event) : nullptr);
+  show(false);
+}
+
+void RequestViewer::open(const RequestName& name) {
+  const auto found = std::ranges::find_if(requests_.all(), [&](const Access& one) {
+    return name.matches(file_.node_name(one.invoked.node), one.invoked.b, one.invoked.time);
+  });
+  list_all(found == requests_.all().end() ? nullptr : &*found);
+  show(is_wrong());
+}
+
+void RequestViewer::open(const RunFinding& finding) {
+  std::set<RecordId> cases;
+  if (!finding.counts_requests()) cases.insert(first_case_of(file_, finding).value_or(RecordId{}));
+  for (const run_file::StoredViolation& violation : file_.violations())
+    if (violation.invariant == finding.evidence) cases.insert(violation.event);
+  list_all(nullptr);
+  for (const Access& one : requests_.all())
+    if (cases.contains(one.invoked.id) || cases.contains(one.ended.id) || belongs_to(finding, one))
+      listed_.push_back(&one);
+  // The first failures of an incident are not typical of it, and a finding about waits quotes the longest.
+  if (finding.counts_requests() && !listed_.empty()) {
+    const auto slowest =
+        std::ranges::max_element(listed_, {}, [&](const Access* one) { return wait_of(*one, file_.reached()); });
+    position_ = finding.kind == Harm::failed_requests ? listed_.size() / 2
+                                                      : static_cast<std::size_t>(slowest - listed_.begin());
+  }
+  show(!finding.counts_requests() && is_wrong());
+}
+
+bool RequestViewer::belongs_to(const RunFinding& finding, const Access& request) const {
+  if (file_.info().nodes[index(request.invoked.node)].group != finding.subject) return false;
+  if (finding.kind == Harm::stale_reads) {
+    const ReadAge* age = requests_.staleness_of(request);
+    return age != nullptr && (age->misses_own || finding.evidence != "own_writes_missed");
+  }
+  const auto overlaps = [&](const Episode& one) {
+    return request.invoked.time <= one.last && one.begin <= request.ended.time;
+  };
+  if (!finding.counts_requests() || std::ranges::none_of(finding.episodes, overlaps)) return false;
+  if (finding.kind == Harm::failed_requests) return !request.is_ok() && request.ended.id != kNever;
+  const auto limit = finding.overdue_after.find(std::string(file_.name(request.invoked.name)));
+  const bool has_limit = finding.kind == Harm::overdue_requests && limit != finding.overdue_after.end();
+  const Duration wait = wait_of(request, file_.reached());
+  return wait <= finding.longest &&
+         wait >= (has_limit ? std::min(limit->second, finding.longest) : finding.longest / 2);
+}
+
+bool RequestViewer::is_wrong() const {
+  return request() != nullptr && (requests_.is_impossible(*request()) || requests_.staleness_of(*request()) != nullptr);
+}
+
+bool RequestViewer::can_step(int direction) const {
+  return direction < 0 ? position_ > 0 : position_ + 1 < listed_.size();
+}
+
+void RequestViewer::step(int direction) {
+  if (!can_step(direction)) return;
+  position_ = direction < 0 ? position_ - 1 : position_ + 1;
+  show(shows_history_);
+}
+
+void RequestViewer::toggle_history() { show(!shows_history_); }
+
+RecordId RequestViewer::moment() const {
+  if (request() == nullptr) return {};
+  return request()->ended.id == kNever ? request()->invoked.id : request()->ended.id;
+}
+
+// Servers can work on a request long after its client has given up. The margin lets its neighbours share the excerpt.
+const Excerpt& RequestViewer::excerpt_for(const Access& request) {
+  constexpr std::uint64_t kAfterEnd = 100'000, kLengthMax = 500'000, kMargin = 20'000;  // events
+  const std::uint64_t first = std::max<std::uint64_t>(1, number(request.invoked.cause)), end = number(file_.last());
+  const std::uint64_t last = std::min(end, std::min(number(request.ended.id), first + kLengthMax) + kAfterEnd);
+  if (excerpt_ == nullptr || excerpt_->find(RecordId{first}) == nullptr || excerpt_->find(RecordId{last}) == nullptr) {
+    excerpt_.reset();
+    excerpt_ = std::make_unique<Excerpt>(file_, RecordId{first > kMargin ? first - kMargin : 1},
+                                         RecordId{std::min(end, last + kMargin)});
+  }
+  return *excerpt_;
+}
+
+void RequestViewer::show(bool wants_history) {
+  chart_ = {"There is no client request to show"};
+  trace_ = {};
+  has_history_ = shows_history_ = false;
+  if (request() == nullptr) return;
+  const Record& invoked = request()->invoked;
+  const std::vector<Access> history = requests_.history_of(*request());
+  has_history_ = is_wrong() || (history.size() > 1 && std::ranges::any_of(history, &Access::is_read));
+  shows_history_ = wants_history && has_history_;
+  const Excerpt& excerpt = excerpt_for(*request());
+  const std::vector<Attempt> attempts = attempts_of(excerpt, invoked, lifo_);
+  trace_ = gui::traceRequest(file_, invoked.id, excerpt.end());
+  chart_ = shows_history_ ? history_chart(file_, requests_, *request())
+                          : request_chart(file_, excerpt, *request(), attempts, trace_.hops);
+  for (gui::Hop& hop : trace_.hops)
+    for (const Attempt& attempt : attempts)
+      if (attempt.has_failed() && attempt.call != nullptr && attempt.call->record.id == hop.ends) hop.hasFailed = true;
+}
+
+}  // namespace orrery::requests
