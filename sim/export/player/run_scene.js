@@ -79,7 +79,7 @@ export function drawScene() {
   if (!frame) return;
   const margin = diagram ? DIAGRAM_MARGIN : 0, size = { width: frame.width + 2 * margin, height: frame.height + 2 * margin };
   // The live scene keeps its arrangement beside a drawer, and may have to be reduced.
-  const least = !isFlowing() && (scene || isNarrow()) ? 0.7 : 1;
+  const least = isFlowing() ? 1 : isNarrow() ? 0.6 : scene ? 0.7 : 1;
   const lags = scene && !view.isPlaying && seconds(scene.sampled) !== seconds(view.now), overflows = least * size.width > box.clientWidth;
   setText(element("sampled"), lags ? `Cards as of ${seconds(scene.sampled)}` : "");
   element("fit").hidden = !overflows;
