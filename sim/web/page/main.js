@@ -17,6 +17,7 @@ import { showFirstHarm } from "./first_harm.js";
 import { isAtHomework, leaveHomework, openHomework } from "./homework.js";
 import { limitLoad, showKnobs } from "./knobs.js";
 import { fragmentOf, isCutAddress, linkOf } from "./link.js";
+import "./phone.js";
 import { showProgram } from "./program_tab.js";
 import { closeDocument, currentOrder, isCurrent, openDocument, openNew, rerun, session, stopRun } from "./session.js";
 import { showStartScreen } from "./start_screen.js";

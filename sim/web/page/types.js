@@ -50,6 +50,7 @@
  * @property {SceneFrames & {subjects: (Subject & {shape: number})[], areas: Record<string, number[]>}} scene an area is a centre and a size, in shares
  * @property {object} [layout]
  * @property {SceneFrames} [compared]
+ * @property {{width: number, height: number, summary: string, shapes: number[]}} [chart] of the followed request
  * @property {Run["timeline"]} timeline
  * @property {Run["diagrams"][0]["frames"]} [diagram]
  * @property {Partial<Run["panels"][0]>} [panel]
@@ -88,6 +89,7 @@
  * @property {{}} bind
  * @property {Grade} grade
  * @property {{reason: string, at: ?number, warnings: string, prints: {time: number, node: string, text: string}[]}} program
+ * @property {{title: string, event: number, hasPrevious: boolean, hasNext: boolean, hasHistory: boolean, showsHistory: boolean}} follow `event` is 0 without a request
  * @property {Offers} offers
  * @property {{text: string, label: string, at: number}} act
  */
