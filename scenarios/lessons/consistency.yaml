@@ -1,7 +1,7 @@
 lesson: 1
 title: Consistency
 order: 3
-minutes: 18
+minutes: 19
 summary: When data has several copies or several clients, a consistency model says which values a read may return.
 goals:
   - Predict when a read from a replica is stale.
@@ -152,12 +152,12 @@ steps:
 
   - title: Linearizability
     run: overlap
-    view: stage
+    view: history
     from: { at: write-1, minus: 500ms }
     stop: { response: get }
     say: >-
       A store is linearizable if each operation appears to take effect at one instant between its request and its
-      response. It behaves like this single copy, so a read sees every write that ended before the read began.
+      response. It behaves like a single copy, so a read sees every write that ended before the read began.
     notes: The definition uses only what the clients see. The list of their requests and responses is called a history.
 
   - title: A read during a write
@@ -184,7 +184,7 @@ steps:
       explanation: >-
         The operations overlap, so the write's instant may lie before or after the read's. In this run Bob gets
         v{bob-reads.version}.
-    notes: Draw both operations as bars on a time line, and put a dot in each.
+    notes: Ask where in Alice's bar her dot can lie, before and after Bob's result is known.
 
   - title: A second reader
     say: >-
@@ -209,7 +209,7 @@ steps:
 
   - title: A write that times out
     run: late
-    view: stage
+    view: history
     from: { at: put, minus: 300ms }
     stop: bob-reads
     say: >-
@@ -231,6 +231,17 @@ steps:
         v{carol-reads.version}. So report a timeout as "unknown", not as "failed".
     check: "{write-2.outcome} == unknown"
     notes: This is the double charge of the ambassador lesson, seen from the data's side.
+
+  - title: A history that is not linearizable
+    run: lag
+    view: history
+    from: write-2
+    stop: stale
+    say: >-
+      Back to the slow replica. Alice's write of v{write-2.version} ended before Bob's read began, so its dot must come
+      first. Bob still got v{stale.version}: these three operations prove that the store is not linearizable.
+    check: "{stale.version} < {write-2.version}"
+    notes: When an exercise fails on linearizability, Watch shows such a history.
 
   - title: The price of fresh reads
     compare: [cut-copies, cut-primary]

@@ -52,7 +52,7 @@ class Exercises(ExerciseTest):
         printed = self.orrery(*grade, codes=(1,)).stdout
         self.assertIn("3 of 10 points", printed)
         self.write("mine/back.py", files["back.py"])
-        self.orrery("run", *shlex.split(re.search("orrery gui (.*)", printed)[1]))
+        self.orrery("run", *shlex.split(re.search("(?m)orrery gui (.*?)( --request .*)?$", printed)[1]))
         self.orrery(*grade)
 
     @suite.long
@@ -80,7 +80,7 @@ class Grades(ExerciseTest):
         self.assertEqual([(test["score"], test["max_score"]) for test in self.results("half")["tests"]],
                          [(3, 3), (0, 7)])
 
-        watch = shlex.split(re.search(r"orrery gui (.*half\.py.*)", self.printed)[1])
+        watch = shlex.split(re.search(r"orrery gui (.*half\.py.*) --request '?[\w-]+:\d+@", self.printed)[1])
         self.orrery("run", *watch, codes=(1,))
         self.orrery("run", *watch[:-1], "proxy=class/good.py")
         shrunk = (self.folder / watch[0]).read_text().partition("\n")[2]

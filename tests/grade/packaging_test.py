@@ -116,7 +116,8 @@ class Packaging(ExerciseTest):
         self.assertEqual({row["student_id"]: (row["student"], row["points"]) for row in rows},
                          {"11": ("Zoë Li", "10"), "12": ("Zoë Li", "3"), "13": ("'=Bo", "10"), "14": ("Cy", "")})
         self.assertRegex(self.printed, "not graded.*notes.py")
-        self.orrery("run", *shlex.split(re.search("orrery gui (.*)", self.printed)[1]), codes=(1,))
+        watch = re.search("(?m)orrery gui (.*?)( --request .*)?$", self.printed)[1]
+        self.orrery("run", *shlex.split(watch), codes=(1,))
 
     @suite.long
     def test_a_canvas_download_packed_or_not(self):

@@ -45,6 +45,7 @@ test("check a program, watch it fail, correct it, and hand it in", async t => {
   await user.press("Watch forward");
   await user.sees("#prints", /proxy.* <b>attempt<\/b> 1/);
   await user.sees("#here", /0\.[5-9]/);
+  await user.sees("#request", /of key \d+ at 0\.\d+ s/);
   await user.press('File "solution.py", line 5');
   await user.sees("#code .cm-lintRange", /return/);
 

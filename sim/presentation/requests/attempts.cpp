@@ -115,15 +115,17 @@ class AttemptReader {
   }
 
  private:
+  // Nodes that call on their own, for example to copy data, use numbers that a client's operation can have too.
   void collect(const Record& invoked) {
     constexpr std::size_t kAttemptsMax = 1000;  // a loop of events can make calls for ever
     for (const Event* event : excerpt_.about(invoked.a)) {
       const Record& record = event->record;
       if (all_.size() == kAttemptsMax) break;
-      if (sets_timeout(event) || shares_timeout(event))
+      if (record.cause < invoked.cause) continue;
+      const bool is_for_client = record.node == invoked.node || record.c == index(invoked.node);
+      if ((sets_timeout(event) || shares_timeout(event)) && is_for_client)
         all_.push_back({record.node, record.peer, record.cause, record.time, record.b, event});
-      else if (record.kind != RecordKind::event && record.cause >= invoked.cause)
-        add_call(*event);
+      if (record.kind != RecordKind::event) add_call(*event, invoked);
     }
     // Some clients announce only their retries, and a partition can hold back the first call for good.
     const auto first = std::ranges::find(all_, invoked.node, &Attempt::from);
@@ -133,8 +135,14 @@ class AttemptReader {
     std::ranges::stable_sort(all_, {}, &Attempt::handler);
   }
 
+  bool is_unannounced_call(const Event& call, const Record& invoked) const {
+    if (std::ranges::any_of(excerpt_.recorded_by(call.record.cause), sets_timeout) && call.record.peer != invoked.node)
+      return false;
+    return std::ranges::count(all_, call.record.peer, &Attempt::to) > 0 || number_in(call, "key") == invoked.b;
+  }
+
   // A call leaves later than its announcement if it first needs a connection.
-  void add_call(const Event& call) {
+  void add_call(const Event& call, const Record& invoked) {
     const Record& record = call.record;
     const std::int64_t number = number_in(call, "attempt");
     Attempt* found = nullptr;
@@ -142,6 +150,7 @@ class AttemptReader {
       if (one.call == nullptr && one.from == record.peer && one.to == record.node && one.number == number &&
           one.handler <= record.cause && (found == nullptr || found->handler < one.handler))
         found = &one;
+    if (found == nullptr && !is_unannounced_call(call, invoked)) return;
     if (found == nullptr)
       found = &all_.emplace_back(Attempt{record.peer, record.node, record.cause, start_of(call), number});
     found->call = &call;

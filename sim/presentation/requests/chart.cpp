@@ -116,15 +116,18 @@ class ChartPainter {
     return placed;
   }
 
-  // Bars that overlap get separate lines.
+  // Bars that overlap get separate lines. A bar stays on the line of the one that it continues.
   std::vector<BarLine> lines_of(const Row& row, const ChartAxis& scale) const {
     std::vector<BarLine> lines;
     for (const Bar& bar : row.bars) {
       const PlacedBar placed = place(bar, scale);
-      const auto free = std::ranges::find_if(lines, [&](const BarLine& line) {
+      const auto is_free = [&](const BarLine& line) {
         return line.back().bar->to <= bar.from &&
                line.back().reserved_right <= placed.reserved_left + kBarWidthMin + 0.01;
-      });
+      };
+      auto free = std::ranges::find_if(
+          lines, [&](const BarLine& line) { return is_free(line) && line.back().bar->to == bar.from; });
+      if (free == lines.end()) free = std::ranges::find_if(lines, is_free);
       (free == lines.end() ? lines.emplace_back() : *free).push_back(placed);
     }
     return lines;

@@ -88,6 +88,10 @@ class AnomalySearch {
       if (i != culprit && one.is_ok() && ++counts[{one.is_read(), one.precedes(history[culprit])}] <= kOfEachKind)
         candidates_.push_back(i);
     }
+    // Of equally small parts, the clearest has a write, above all the client's own. Another read may be stale itself.
+    std::ranges::stable_sort(candidates_, {}, [&](std::size_t i) {
+      return std::pair(history[i].is_read(), history[i].invoked.node != history[culprit].invoked.node);
+    });
   }
 
   Part find() {

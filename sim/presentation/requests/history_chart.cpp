@@ -89,6 +89,10 @@ class HistoryCharter {
       if (one.has_failed() && part.size() == 2) return "although the write of that value failed";
       if (one.precedes(own()) && (last == nullptr || last->ended.id < one.ended.id)) last = &one;
     }
+    const auto adds = [](const Access& one) { return one.invoked.name == client_history::kAdd.id(); };
+    if (last != nullptr && is_register_ && std::ranges::any_of(history_, adds) &&
+        (adds(own()) || last->value() < own().value()))
+      return fmt::format("but the writes in between do not lead there from {}", value_text(*last));
     if (last != nullptr && own().is_read() && value_text(*last) != value_text(own()))
       return fmt::format("although {} had {} {} before this read began", client_of(*last),
                          last->is_read() ? "read" : "written", value_text(*last));

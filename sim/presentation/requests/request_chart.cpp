@@ -7,7 +7,7 @@
 #include "kit/store_operations.h"
 #include "patterns/registry.h"
 #include "presentation/cards/phrases.h"
-#include "run_file/event_text.h"
+#include "presentation/event_prose.h"
 #include "run_file/json_text.h"
 #include "services/clients/client_events.h"
 #include "services/protocol/service_call.h"
@@ -86,7 +86,7 @@ class RequestCharter {
     for (const Attempt& attempt : attempts_) add_attempt(attempt);
     for (const gui::Hop& hop : hops) add_hop(hop);
     for (const Event* event : excerpt_.about(request_.invoked.a))
-      if (event->record.kind == RecordKind::event && event->record.id > request_.invoked.id) add_event(*event, false);
+      if (event->record.kind == RecordKind::event && is_own(event->record)) add_event(*event, false);
     Chart chart{.title = fmt::format("{}: {} of key {} at {} {}", name_of(request_.invoked.node),
                                      file_.name(request_.invoked.name), request_.invoked.b,
                                      to_text(request_.invoked.time), whole.text),
@@ -118,7 +118,12 @@ class RequestCharter {
   Instant time_of(const Event* end) const { return end != nullptr ? end->record.time : excerpt_.end(); }
   Instant end_of(const Attempt& attempt) const {
     if (attempt.outcome != Attempt::Outcome::unknown) return time_of(attempt.end);
-    return attempt.call != nullptr ? attempt.call->record.time : attempt.began;
+    if (attempt.from != request_.invoked.node)
+      return attempt.call != nullptr ? attempt.call->record.time : attempt.began;
+    // A publisher's attempt lasts until its next one.
+    for (const Attempt& later : attempts_)
+      if (later.from == attempt.from && later.handler > attempt.handler) return later.began;
+    return std::max(end_, attempt.began);
   }
   double share_of(const Bar& bar) const {
     return std::min(1.0, (bar.to - bar.from).seconds() / std::max(1e-9, (end_ - request_.invoked.time).seconds()));
@@ -172,9 +177,9 @@ class RequestCharter {
     for (const Event* message : {attempt.call, attempt.answer})
       if (message != nullptr && message->record.kind == RecordKind::dropped)
         return fmt::format(" ({} lost: {})", message == attempt.call ? "call" : "answer",
-                           phrase::spaced(file_.name(static_cast<NameId>(message->record.c))));
+                           gui::spacedName(file_.name(static_cast<NameId>(message->record.c))));
     const bool is_on_its_way = attempt.call == nullptr || attempt.call > attempt.end;
-    return attempt.outcome == Attempt::Outcome::timed_out && is_on_its_way ? " (the call had not arrived)" : "";
+    return attempt.outcome == Attempt::Outcome::timed_out && is_on_its_way ? " (call not received in time)" : "";
   }
 
   void add_attempt(const Attempt& attempt) {
@@ -220,12 +225,15 @@ class RequestCharter {
       if (phase.end == nullptr) bar.text += " so far";
       add_own(bar);
       if (end.kind == RecordKind::crashed)
-        add(row, {reached, reached, "crashes", Ink::refusing, end.id, {}, true}, kMajor);
+        return add(row, {reached, reached, "crashes", Ink::refusing, end.id, {}, true}, kMajor);
     }
     for (const Bar& wait : waits_for_calls(attempt)) {
       add(row, wait, 0);
       reached = std::max(reached, wait.to);
     }
+    if (attempt.answer == nullptr && attempt.outcome == Attempt::Outcome::timed_out)
+      add_own({reached, end_of(attempt), "has received the call, but no answer arrives", Ink::down,
+               attempt.call->record.id});
     if (attempt.answer == nullptr) return;
     const RecordId handler = attempt.answer->record.cause;
     add_own(timed_bar(reached, start_of(*attempt.answer), awaited_text(handler), Ink::serving, handler));
@@ -265,11 +273,23 @@ class RequestCharter {
     const bool is_response = hop.kind == gui::Hop::Kind::response;
     const std::string label =
         fmt::format("{} → {}", name_of(is_response ? hop.to : hop.from), name_of(is_response ? hop.from : hop.to));
-    add(row_for(kTop, label),
-        {hop.sent, hop.arrives, phrase::spaced(file_.name(name)), hop.hasFailed ? Ink::refusing : Ink::serving,
-         hop.ends, hop.text},
-        kMinor / 10);
+    // Which batch or poll has carried an event is only a guess, but its result is certain.
+    if (hop.kind != gui::Hop::Kind::event)
+      add(row_for(kTop, label),
+          {hop.sent, hop.arrives, phrase::spaced(file_.name(name)), hop.hasFailed ? Ink::refusing : Ink::serving,
+           hop.ends, hop.text},
+          kMinor / 10);
     if (const Event* result = excerpt_.find(hop.result); result != nullptr && !is_response) add_event(*result, true);
+  }
+
+  // The number of an operation is unique only together with its client.
+  bool is_own(const Record& event) const {
+    const NodeId client = request_.invoked.node;
+    if (event.id < request_.invoked.id) return false;
+    if (event.node == client || event.peer == client || event.c == index(client)) return true;
+    return std::ranges::any_of(attempts_, [&](const Attempt& one) {
+      return one.to == event.node && one.began <= event.time && event.time <= end_of(one);
+    });
   }
 
   void add_event(const Event& event, bool is_result) {
@@ -278,8 +298,10 @@ class RequestCharter {
     const DomainEvent* declared = find_event(record.name);
     if (declared == nullptr || shown_.size() == kEventsMax) return;
     const auto* label = std::ranges::find(kEventLabels, record.name, [](const auto& one) { return one.first.id(); });
-    const bool is_commit = record.name == store::kStored.id(), is_plain = declared->tone == Tone::plain;
+    const bool is_commit = record.name == store::kCommitted.id(), is_plain = declared->tone == Tone::plain;
     if (label != std::end(kEventLabels) ? label->second.empty() : is_plain && !is_commit && !is_result) return;
+    const auto passes_on = [&](const Attempt& one) { return one.has_failed() && one.end->record.id == record.cause; };
+    if (label == std::end(kEventLabels) && std::ranges::any_of(attempts_, passes_on)) return;
     if (!shown_.insert(record.id).second) return;
     const Ink ink = is_plain ? Ink::quiet : declared->tone == Tone::failing ? Ink::refusing : Ink::undecided;
     Bar bar{record.time, record.time, teller_.tell(event).text, ink, record.id, {}, true};

@@ -38,7 +38,8 @@ async function build() {
     if (answer.error) throw new Error(answer.error);
     return answer;
   };
-  const { data, style } = ask({ do: "gallery", style: read(player, "shared.css") + read(player, "player.css") + read(here, "live.css") + read(here, "homework.css") });
+  const { data, style } = ask({ do: "gallery", style: read(player, "shared.css") + read(player, "player.css") + read(here, "live.css") + read(here, "homework.css")
+    + read(here, "request.css") });
   const script = bundle("main.js"), licences = read(licenceFile) + npmLicences() + writePyodide(npm, out), markup = read(player, "player.html");
   // The page decompresses the module itself, so the server needs no configuration.
   const engine = gzipSync(readFileSync(join(moduleFolder, "orrery.wasm")), { level: 9 });

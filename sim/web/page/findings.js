@@ -5,6 +5,7 @@ import { view } from "../../export/player/view.js";
 import { compareWithRerun } from "./comparison.js";
 import { button, messageOf, showTab } from "./controls.js";
 import { withEngine } from "./engine.js";
+import { followRequest } from "./request.js";
 import { session } from "./session.js";
 
 /** @typedef {import("./types.js").Explained} Explained */
@@ -19,11 +20,12 @@ const linesOf = lines => make("dl", "", ...lines.flatMap(({ label, text, overrid
 
 /** @param {Explained[]} explained @param {string} status */
 export function showFindings(explained = [], status = "") {
-  element("findings").replaceChildren(...view.run.findings.map(({ kind, subject, evidence, part, text, suspicion, begin, isNotable }) => {
+  element("findings").replaceChildren(...view.run.findings.map(({ kind, subject, evidence, part, text, suspicion, begin, isNotable, hasRequests }) => {
     const tested = explained.find(one => one.kind === kind && one.subject === subject && one.evidence === evidence && one.part === part);
     const title = make(isNotable ? "b" : "span", "", tested?.text ?? text);
     return make("li", "", begin === null ? title : Object.assign(make("button", "plain", title), { onclick: () => seek(begin) }),
-      tested ? linesOf(tested.lines) : make("p", "quiet", suspicion));
+      tested ? linesOf(tested.lines) : make("p", "quiet", suspicion),
+      hasRequests ? button("Show a request ›", () => followRequest({ finding: { kind, subject, evidence, part } }), "plain") : "");
   }));
   setText(element("explain-status"), status || (view.run.findings.length ? "" : "None"));
 }

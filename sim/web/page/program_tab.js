@@ -5,6 +5,7 @@ import { runSource, show, view } from "../../export/player/view.js";
 import { showTab } from "./controls.js";
 import { preparePython } from "./engine.js";
 import { checkedReason, leaveHomework, reasonNode } from "./homework.js";
+import { followRequest } from "./request.js";
 import { session } from "./session.js";
 import { exerciseOf } from "./work.js";
 
@@ -44,6 +45,7 @@ export async function showProgram() {
     reasonNode(name, `${reason}\n${warnings}`.trim()));
   setText(element("prints-title"), prints.length ? `Your prints (${prints.length})` : "Your program printed nothing. Lines from print() appear here.");
   if (!previous) showTab("program-tab");
+  if (!previous && reason && link.at === undefined) await followRequest({ reason });
   if (!previous && at !== null && link.at === undefined) pauseAt(at);
   drawPrints();
   preparePython();

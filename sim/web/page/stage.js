@@ -6,8 +6,10 @@ import { frameAt } from "../../export/player/frames.js";
 import { currentPanel } from "../../export/player/main.js";
 import { shownPanel } from "../../export/player/panel.js";
 import { pause, playbackRate } from "../../export/player/playback.js";
-import { currentDiagram } from "../../export/player/run_scene.js";
+import { makeShapesClickable } from "../../export/player/pointing.js";
+import { currentDiagram, sceneRoom } from "../../export/player/run_scene.js";
 import { canvasOf, clamp, element, isNarrow, setText } from "../../export/player/support.js";
+import { timelineRoom } from "../../export/player/timeline.js";
 import { runSource, showRun, view } from "../../export/player/view.js";
 
 // Each new size needs new shapes, so sizes are rounded down to this.
@@ -36,26 +38,34 @@ export const stage = {
 /** @param {number} pixels */
 const rounded = pixels => Math.max(256, Math.floor(pixels / SIZE_STEP) * SIZE_STEP);
 
+/** The room for the chart of a request. Without a height, it has all its rows. */
+function chartRoom() {
+  const pane = element("request"), { clientWidth: width, clientHeight: height } = element("request-box");
+  return pane.hidden ? undefined : { width, height: pane.classList.contains("expanded") ? undefined : height };
+}
+
 /** @param {number} time */
 function frameRequest(time) {
-  const box = element("scene-box"), isSlow = view.isPlaying && playbackRate() <= SLOW_MOTION;
-  const scene = { width: rounded(box.offsetWidth), height: isNarrow() ? 0 : rounded(box.offsetHeight), groups: stage.groups,
-    isSlow, namesMessages: isSlow || !view.isPlaying };
+  const room = sceneRoom(), isSlow = view.isPlaying && playbackRate() <= SLOW_MOTION;
+  const scene = { width: rounded(room.width), height: room.height && rounded(room.height), groups: stage.groups,
+    isSlow, namesMessages: isSlow || !view.isPlaying, follows: !element("request").hidden };
   const panel = view.run && view.hasDetails ? currentPanel() : undefined;
-  return { at: Math.floor(time), scene, isCovered: view.isCovered, timeline: Math.max(1, element("timeline").clientWidth),
-    diagram: view.run && currentDiagram()?.id,
+  return { at: Math.floor(time), scene, isCovered: view.isCovered, timeline: timelineRoom(),
+    diagram: view.run && currentDiagram()?.id, chart: chartRoom(),
     panel: panel && { id: panel.id, width: rounded(element("axis").clientWidth), zoom: shownPanel.zoom },
     compared: stage.isComparing ? { ...scene, width: rounded(element("other").offsetWidth), height: 0 } : undefined };
 }
 
 /** @param {import("./types.js").Run} run @param {ReturnType<typeof frameRequest>} request @param {import("./types.js").Frame} frame */
-function adopt(run, request, { isFirst, tables, scene, timeline, diagram, panel, compared, layout = stage.layout }) {
+function adopt(run, request, { isFirst, tables, scene, timeline, diagram, panel, chart, compared, layout = stage.layout }) {
   Object.assign(stage, { layout, areas: scene.areas });
   extendTables(JSON.parse(tables), isFirst);
   Object.assign(run, { scene, timeline });
   for (const subject of scene.subjects) shapesOf([subject.shape])[0].subject = subject;
   for (const one of run.diagrams) Object.assign(one, { frames: one.id === request.diagram ? diagram : undefined });
   for (const one of run.panels) Object.assign(one, one.id === request.panel?.id ? panel : { moments: undefined });
+  const canvas = canvasOf("request-chart");
+  if (chart) makeShapesClickable(canvas, paintDiagram(canvas, { ...chart, time: request.at, shapes: shapesOf(chart.shapes) }, 1));
   if (!compared) return;
   setText(element("other-headline"), page.strings[compared.headlines.values[0]]);
   paintDiagram(canvasOf("other-scene"), { ...frameAt(compared, request.at, Infinity), summary: page.strings[compared.summaries.values[0]] }, 1);
@@ -115,6 +125,7 @@ export function refreshStage() {
 export async function openStage(engine, trace, { variants, variant }, time) {
   /** @type {Events} */
   const events = Object.setPrototypeOf(await engine.ask("open", { trace, layout: stage.layout }), Events.prototype), { run } = events;
+  element("request").hidden = true;
   const request = frameRequest(clamp(time ?? view.now, 0, run.end));
   adopt(run, request, await engine.ask("frame", request));
   Object.assign(stage, { engine, asked: "", isWaiting: false });
@@ -128,5 +139,5 @@ export function closeStage() {
   pause();
   Object.assign(stage, { engine: undefined, groups: {}, layout: undefined });
   Object.assign(view, { run: undefined, events: undefined, now: 0, diagram: "", panel: "", hasDetails: false, isCovered: true });
-  element("drawer").hidden = element("variants").hidden = true;
+  element("request").hidden = element("drawer").hidden = element("variants").hidden = true;
 }

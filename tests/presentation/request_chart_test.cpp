@@ -1,0 +1,220 @@
+#include <algorithm>
+#include <deque>
+#include <random>
+
+#include <fmt/format.h>
+#include <catch2/catch.hpp>
+
+#include "core/value_text.h"
+#include "presentation/requests/attempts.h"
+#include "presentation/requests/history_chart.h"
+#include "presentation/requests/request_viewer.h"
+#include "presentation/text_metrics.h"
+#include "support/traced_run.h"
+
+namespace orrery::requests {
+namespace {
+
+using Catch::Contains;
+using namespace literals;
+
+struct ChartedRun {
+  explicit ChartedRun(const Scenario& scenario) : result(test::run_traced(scenario, 1, folder.file("run.orrery"))) {}
+
+  std::string text() const { return chart_text(viewer.chart()); }
+  const RunFinding& open_finding(Harm kind) {
+    const auto found = std::ranges::find(result.findings, kind, &RunFinding::kind);
+    REQUIRE(found != result.findings.end());
+    CHECK(has_requests(file, *found));
+    viewer.open(*found);
+    REQUIRE(viewer.request() != nullptr);
+    return *found;
+  }
+
+  test::TemporaryFolder folder;
+  RunResult result;
+  run_file::RunFile file = test::open_run(folder.file("run.orrery"));
+  RequestViewer viewer{file};
+};
+
+Scenario charted_system(const std::string& system) {
+  auto scenario =
+      load_scenario_text(scenario_text_as("orrery: 1\ntitle: Test\nrun_for: 2s\nsystem:" + system, "test.yaml"));
+  if (!scenario) FAIL(scenario.error().str());
+  return *std::move(scenario);
+}
+
+void check_chart_layout(const Chart& chart, const ChartRoom& room) {
+  const picture::Diagram drawn = draw_chart(chart, room);
+  std::map<std::pair<double, double>, double> texts;  // the right end, by line and left end
+  for (const picture::Shape& shape : drawn.shapes)
+    if (const picture::Point at = shape.points[0]; !shape.text.empty())
+      texts[{at.y, at.x}] = at.x + picture::text_width(shape.text, {shape.text_size});
+  std::pair<double, double> previous;
+  for (const auto& [start, right] : texts) {
+    CHECK(std::exchange(previous, {start.first, right}) <= start);
+    CHECK(right <= room.width + 0.01);
+  }
+}
+
+// The second method: a queue in front of workers with a constant service time. Gives the start of each arrival's work.
+std::map<RecordId, Instant> simulated_starts(const std::vector<Record>& arrivals, std::size_t workers, Duration work,
+                                             bool is_lifo) {
+  std::map<RecordId, Instant> starts;
+  std::vector<Instant> free(workers);
+  std::deque<Record> queue;
+  Instant now;
+  for (auto next = arrivals.begin(); starts.size() < arrivals.size();) {
+    Instant& worker = *std::ranges::min_element(free);
+    if (queue.empty()) queue.push_back(*next++);
+    now = std::max({now, worker, queue.front().time});
+    while (next != arrivals.end() && next->time < now) queue.push_back(*next++);
+    starts[(is_lifo ? queue.back() : queue.front()).id] = now;
+    is_lifo ? queue.pop_back() : queue.pop_front();
+    worker = now + work;
+  }
+  return starts;
+}
+
+TEST_CASE("the waits and outcomes of attempts agree with a separate simulation of the queue") {
+  std::mt19937 draw(1);
+  std::map<Attempt::Outcome, int> outcomes;
+  for (int round = 0; round < 8; ++round) {
+    const std::size_t workers = 1 + draw() % 3;
+    const Duration work = Duration::microseconds(static_cast<std::int64_t>((8'000 + draw() % 9'000) * workers));
+    const Duration timeout = work * 3 / 2 + 7_us;
+    const bool is_lifo = round % 2 == 1;
+    const ChartedRun run(
+        charted_system(fmt::format(R"(
+  web: {{ kind: client, arrivals: poisson rate=50/s, calls: {{ api: {{ timeout: 150ms, retry: {{ max_attempts: 2 }} }} }} }}
+  api:
+    kind: service
+    workers: 6
+    service_time: exponential mean=4ms
+    calling: fan-out
+    calls: {{ log: {{ timeout: 1s }}, db: {{ timeout: {}, retry: {{ max_attempts: 2 }} }} }}
+  log: {{ kind: service, service_time: exponential mean=1ms }}
+  db: {{ kind: service, workers: {}, service_time: {}, queue: {{ discipline: {} }} }})",
+                                   duration_text(timeout), workers, duration_text(work), is_lifo ? "lifo" : "fifo")));
+    const NodeId db = run.file.find_node("db-1").value_or(kNoNode);
+    std::vector<Record> arrivals, invocations;
+    for (const Event& event : run.file.events(RecordId{1}, number(run.file.last()))) {
+      if (event.record.kind == RecordKind::delivered && event.record.node == db) arrivals.push_back(event.record);
+      if (event.record.kind == RecordKind::invoked) invocations.push_back(event.record);
+    }
+    const auto starts = simulated_starts(arrivals, workers, work, is_lifo);
+    const Excerpt excerpt(run.file, RecordId{1}, run.file.last());
+    std::size_t found = 0;
+    for (const Record& invoked : invocations) {
+      const auto attempts = attempts_of(excerpt, invoked, is_lifo ? std::set{db} : std::set<NodeId>());
+      for (const Attempt& one : attempts) {
+        if (one.to != db || !one.has_arrived()) continue;
+        ++found;
+        ++outcomes[one.outcome];
+        const Attempt& parent = attempts.at(static_cast<std::size_t>(one.parent));
+        if (one.number == 1) CHECK(parent.phases.back().end->record.time == one.began);
+        const Instant start = starts.at(one.call->record.id);
+        if (start + work + 1_ms > excerpt.end()) continue;
+        REQUIRE(one.phases.size() == (start > one.call->record.time ? 2U : 1U));
+        CHECK(one.phases.back().from == start);
+        REQUIRE(one.answer != nullptr);
+        CHECK(start_of(*one.answer) == start + work);
+        CHECK(one.end->record.time == std::min(one.answer->record.time, one.began + timeout));
+        CHECK(one.has_succeeded() == (one.answer->record.time < one.began + timeout));
+      }
+    }
+    CHECK(found == arrivals.size());
+  }
+  CHECK(outcomes[Attempt::Outcome::answered] > 100);
+  CHECK(outcomes[Attempt::Outcome::timed_out] > 100);
+}
+
+TEST_CASE("a finding opens at a request that waits and times out, and steps through exactly its failures") {
+  ChartedRun run(charted_system(R"(
+  web: { kind: client, arrivals: poisson rate=30/s, calls: { api: { timeout: 150ms } } }
+  api: { kind: service, workers: 4, calls: { maps: { timeout: 1s } } }
+  maps: { kind: service, workers: 50, service_time: 200ms })"));
+  const RunFinding& finding = run.open_finding(Harm::failed_requests);
+  CHECK_THAT(run.text(), Contains("timed out after 150 ms") && Contains("api: waits for a worker") &&
+                             Contains("waits for maps") && Contains("maps: works, 200 ms"));
+  CHECK(run.viewer.trace().hops.at(0).hasFailed);
+  const picture::Diagram low = draw_chart(run.viewer.chart(), {.height = 100});
+  CHECK(low.height <= 100);
+  CHECK(std::ranges::count(low.shapes, "1 hidden row", &picture::Shape::text) == 1);
+  while (run.viewer.can_step(-1)) run.viewer.step(-1);
+  double count = 1;
+  for (; run.viewer.can_step(1); ++count) {
+    run.viewer.step(1);
+    for (const double width : {340, 1300}) check_chart_layout(run.viewer.chart(), {.width = width});
+  }
+  CHECK(count == finding.amount);
+}
+
+TEST_CASE("the chart of a request shows what its policies and faults did") {
+  const auto first_request = [](std::string_view policies, std::string_view faults = "") {
+    ChartedRun run(charted_system(fmt::format(R"(
+  web: {{ kind: client, arrivals: closed think=1s, calls: {{ api: {{ {} }} }} }}
+  api: {{ kind: service, count: 2, service_time: 100ms, effects: true }}
+faults: [{}])",
+                                              policies, faults)));
+    run.viewer.open(gui::requestNear(run.file, RecordId{1}, std::nullopt));
+    return run.text();
+  };
+  CHECK_THAT(first_request("timeout: 40ms, retry: { max_attempts: 2 }"),
+             Contains("backoff") && Contains("attempt 2, 40 ms") && Contains("api-1: works, 100 ms; takes effect") &&
+                 Contains("api-2: works, 100 ms; takes effect"));
+  CHECK_THAT(first_request("timeout: 1s, hedge: { delay: 30ms }"), Contains("abandoned") && Contains("hedge, 70 ms"));
+  CHECK_THAT(first_request("timeout: 200ms", "{ at: 1050ms, crash: api }"), Contains("works, 50 ms; crashes"));
+  CHECK_THAT(first_request("timeout: 200ms", "{ at: 500ms, isolate: web }"), Contains("call not received in time"));
+}
+
+TEST_CASE("the calls that copy data do not count for a client's request with the same number") {
+  const ChartedRun run(charted_system(R"(
+  web: { kind: client, mix: { get: 100% }, arrivals: poisson rate=50/s, calls: { front: { timeout: 1s } } }
+  front: { kind: facade, captures: capture, calls: { old: { timeout: 1s }, new: { timeout: 1s } } }
+  capture: { kind: change-capture, calls: { old: { timeout: 1s }, new: { timeout: 1s } } }
+  move: { kind: migration, facades: front, plan: '50%, primary', guards: { requests: 1 } }
+  old: { kind: service, data: key-value }
+  new: { kind: service, data: key-value })"));
+  const Excerpt excerpt(run.file, RecordId{1}, run.file.last());
+  const NodeId capture = run.file.find_node("capture-1").value_or(kNoNode);
+  std::ptrdiff_t collisions = 0;
+  run.file.for_each_of(RecordKind::invoked, [&](const Event& invoked) {
+    collisions +=
+        std::ranges::count(excerpt.about(invoked.record.a), capture, [](const Event* one) { return one->record.node; });
+    CHECK(std::ranges::count(attempts_of(excerpt, invoked.record, {}), capture, &Attempt::from) == 0);
+  });
+  CHECK(collisions > 0);
+}
+
+TEST_CASE("a stale read opens as the smallest history, and a lesson sees no later response") {
+  ChartedRun run(test::scenario_of("lessons/systems/replicas", {{"system.replica.projection.time", "1s"}}));
+  run.open_finding(Harm::stale_reads);
+  while (run.viewer.can_step(1)) run.viewer.step(1);
+  CHECK_THAT(run.text(), Contains("not linearizable") && Catch::EndsWith("\nalice: put v1; put v2.\nbob: get v1."));
+  run_file::FrameReader frames(run.file);
+  const auto diagrams = lesson_diagrams_of(run.file);
+  CHECK_THAT(diagrams.back().source->at(frames.after(run.viewer.request()->invoked.id)).summary,
+             Contains("get, waiting") && !Contains("linearizable"));
+  CHECK(diagrams.back().source->at(frames.after(run.viewer.moment())).summary == run.text());
+
+  const Record invoked = run.viewer.request()->invoked;
+  const RequestName name =
+      request_named_in(fmt::format("1 (at most 0).\nFor example, bob-1's get of key {} (invoked at {}) took 2 s)",
+                                   invoked.b, to_text(invoked.time)))
+          .value_or(RequestName());
+  run.viewer.open(read_request_name(name.argument()).value_or(RequestName()));
+  REQUIRE(run.viewer.shows_history());
+  CHECK(run.viewer.request()->invoked.id == invoked.id);
+  run.viewer.toggle_history();
+  CHECK_THAT(run.text(), Contains("router → replica: get key") && Contains("(v1)"));
+  run.viewer.open(RequestName{"bob-1", 99, invoked.time});
+  CHECK(run.viewer.request() == nullptr);
+  for (const char* wrong : {"", "a", "a:1", "a@1s", ":1@1s", "a:x@1s", "a:1@1", " (invoked at 1 s)"}) {
+    CHECK_FALSE(read_request_name(wrong));
+    CHECK_FALSE(request_named_in(wrong));
+  }
+}
+
+}  // namespace
+}  // namespace orrery::requests
