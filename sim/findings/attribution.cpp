@@ -105,10 +105,10 @@ const Strike* Attribution::suspect(const Onset& onset) const {
 }
 
 std::vector<const Strike*> Attribution::suspects(const GroupSpec* place) const {
-  std::vector<const Strike*> found;
+  std::map<Nearness, std::vector<const Strike*>> found;
   for (const Strike& strike : faults_.strikes())
-    if (nearness(strike, {place}) == Nearness::on_path) found.push_back(&strike);
-  return found;
+    if (!stops_only_clients(strike)) found[nearness(strike, {place})].push_back(&strike);
+  return found[found.contains(Nearness::on_path) ? Nearness::on_path : Nearness::unlikely];
 }
 
 Onset Attribution::onset_of(const Evidence& evidence) const {

@@ -39,7 +39,7 @@ class Attribution {
   std::vector<Blame> blame(std::span<const Case> cases, std::span<const std::span<const Case>> bursts, Harm harm) const;
   // The fault that is nearest to the onset, first in the system and then in time; nullptr if none can be its cause.
   const Strike* suspect(const Onset& onset) const;
-  // For a harm without a date: all those on its path.
+  // For a harm without a date: the most likely ones on its path.
   std::vector<const Strike*> suspects(const GroupSpec* place) const;
 
  private:

@@ -295,10 +295,10 @@ faults: [{ during: 3s..5s, delay: db <-> db, by: 3s }]
         self.assertGreater(account["unconfirmed"], 15)
         self.assertEqual(account["unconfirmed"] + account["unacknowledged"], failed)
 
-    def test_a_period_includes_its_last_failure(self):
+    def test_a_period_ends_at_its_last_failure(self):
         found = self.findings(CRASH)[0]
         end = float(re.search(r"from \S+ s to (\S+) s", found["text"])[1])
-        self.assertTrue(0 <= end - found["episodes"][0]["last_ns"] / 1e9 < 0.1, found)
+        self.assertAlmostEqual(end, found["episodes"][0]["last_ns"] / 1e9, delta=0.05)
 
     def test_a_queue_grows_at_the_rate_of_the_end(self):
         # The server manages 100 requests a second. A surge that ends at 28 s is no part of the last rate.
