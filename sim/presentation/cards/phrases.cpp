@@ -32,6 +32,11 @@ std::string duration(Duration length) {
          (is_long ? " s" : " ms");
 }
 
+std::string instant(Instant time) {
+  const std::int64_t milliseconds = time.nanoseconds() / 1'000'000, step = milliseconds < 1000 ? 1 : 10;
+  return fmt::format("{} s", static_cast<double>(milliseconds - milliseconds % step) / 1000);
+}
+
 std::string count(std::int64_t number, std::string_view noun) {
   return fmt::format("{} {}{}", number, noun, number == 1 ? "" : "s");
 }

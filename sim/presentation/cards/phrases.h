@@ -15,6 +15,8 @@ std::string percent(double share);
 std::string amount(double share);                               // "some", "many", "most", "all"
 std::string duration(Duration length);                          // "40 ms", "1.2 s"
 std::string count(std::int64_t number, std::string_view noun);  // "1 request", "2 requests"
+// "0.548 s", "2.95 s", "3 s". It is rounded down, so that a past event is never dated after the clock beside it.
+std::string instant(Instant time);
 // "shop" for the only node of its group, else "shop-2".
 const std::string& node(const run_file::RunFile& file, NodeId id);
 // "shop-1 and shop-2", "all 3 shop nodes", "4 of 9 shop nodes". The nodes are distinct.

@@ -42,10 +42,13 @@ struct RouteView {
   Stage stage() const { return piece.step.stage; }
   Text state() const { return piece.isRollback ? Text{"rolled back", Ink::refusing} : stage_text(piece.step); }
   Item row() const { return {.text = "/" + lane.name, .subject = {"route", lane.name, lane.service}}; }
-  // A percentage of very few requests would mislead.
+  // A percentage of very few requests would mislead, so the configured share is shown then.
   bool has_few_calls() const { return stage() == Stage::canary && recent.requests() < kFewCalls; }
-  std::string share_text(std::uint32_t part) const {
-    return has_few_calls() ? phrase::count(part, "call") : percent_of(part, recent.requests());
+  double new_share() const {
+    return has_few_calls() ? static_cast<double>(piece.step.share) / strangler::kAll : recent.newShare();
+  }
+  std::string share_text(double share) const {
+    return has_few_calls() ? fmt::format("{:g}% of users", 100 * share) : phrase::percent(share);
   }
   bool is_troubled() const { return piece.isRollback || in_stage.differed + in_stage.wrong + in_stage.failed > 0; }
   bool is_backfilling() const { return data.copied > 0 && data.copied < 1; }
@@ -164,11 +167,11 @@ class FacadeCards {
     for (const RouteView& route : routes) {
       Item& row = rows.items.emplace_back(route.row());
       const bool has_left = route.stage() >= Stage::primary && route.recent.toOld == 0;
-      row.colour = {route.recent.toOld == 0 ? Ink::quiet : Ink::in_charge};
+      const bool is_idle = route.recent.requests() == 0 && !route.has_few_calls();
+      row.share = is_idle ? 0 : 1 - route.new_share();
+      row.colour = {row.share == 0 ? Ink::quiet : Ink::in_charge};
       row.style = has_left ? Item::Style::pending : Item::Style::solid;
-      row.share = route.recent.toOld == 0 ? 0 : 1 - route.recent.newShare();
-      row.note = route.recent.requests() == 0 ? "idle" : route.share_text(route.recent.toOld);
-      if (route.has_few_calls()) row.note = "other users";
+      row.note = is_idle ? "idle" : route.share_text(row.share);
       if (has_left) row.note = route.stage() == Stage::retired ? "retired" : "standby";
     }
     for_each_card(legacy_, frame, content, [&](Card& card, auto) {
@@ -242,10 +245,10 @@ class FacadeCards {
     for (const auto& [event, check] : checks) {
       const auto& [verdict, ink] = kVerdicts[std::clamp<std::int64_t>(check.a, 0, 2)];
       const Duration age = frame.time - check.time;
-      part.label.text = age > kCheckIsCurrent
-                            ? fmt::format("/{} checked {} ago: {}", route.lane.name, phrase::duration(age), verdict)
-                            : fmt::format("check of /{} at {}: {}", route.lane.name,
-                                          phrase::duration(check.time.since_start()), verdict);
+      part.label.text =
+          age > kCheckIsCurrent
+              ? fmt::format("/{} checked {} ago: {}", route.lane.name, phrase::duration(age), verdict)
+              : fmt::format("check of /{} at {}: {}", route.lane.name, phrase::instant(check.time), verdict);
       part.items.push_back({.text = check.a == 0   ? "?"
                                     : check.a == 1 ? "✓"
                                                    : "✗",
@@ -268,21 +271,21 @@ class FacadeCards {
     const bool is_only = history_.lanes().size() == 1;
     const auto note = [&](const GroupSpec& target, std::string text, Ink ink) {
       const LinkActivity link = activity.between(facade_.nodes, target.nodes);
-      if (link.calls() == 0) return;
+      if (link.calls() == 0 && !route.has_few_calls()) return;
       const double failing = link.endings.failing();
       if (failing > 0.02)
         text += failing == 1 ? ", all fail" : fmt::format(", of which {} fail", phrase::percent(failing));
       content.links.push_back({facade_.name, target.name, {std::move(text), failing > 0.02 ? Ink::refusing : ink}});
     };
     if (route.recent.requests() == 0) return;
-    const double share = route.recent.newShare();
+    const double share = route.new_share();
     if (route.stage() == Stage::shadow) note(route.service, "copies", Ink::undecided);
     // The configured share is one of users.
     const bool is_sampled = route.stage() == Stage::canary && !route.has_few_calls();
-    std::string whole = !is_only ? " of /" + route.lane.name : is_sampled ? " of calls" : "";
+    std::string whole = !is_only && !route.has_few_calls() ? " of /" + route.lane.name : is_sampled ? " of calls" : "";
     if (is_sampled && route.has_longer_window) whole += fmt::format(" (last {})", route.recent.requests());
-    if (share > 0) note(route.service, route.share_text(route.recent.toNew) + whole, Ink::good);
-    if (share < 1 && is_only) note(legacy_, route.share_text(route.recent.toOld), Ink::in_charge);
+    if (share > 0) note(route.service, route.share_text(share) + whole, Ink::good);
+    if (share < 1 && is_only) note(legacy_, route.share_text(1 - share), Ink::in_charge);
     if (share == 0 && route.stage() == Stage::legacy)
       std::erase_if(content.traffic, [&](const Traffic& one) {
         return std::ranges::binary_search(facade_.nodes, one.from) &&
