@@ -64,6 +64,23 @@ bool shows_text(const picture::Diagram& diagram, const std::string& text) {
   return std::ranges::count(diagram.shapes, text, &picture::Shape::text) > 0;
 }
 
+TEST_CASE("two compared runs of the same groups have each group in the same place") {
+  std::mt19937 random(11);
+  const View view{590, 400};
+  for (int round = 0; round < 12; ++round) {
+    INFO("round " << round);
+    const Survey left = random_survey(random);
+    Survey right = left;
+    for (SceneGroup& group : right.groups) group.interest = static_cast<int>(random() % 4);
+    for (Card& card : right.samples.front().nodes) card.parts.resize(random() % 4, {Part::Type::gauge, {"2 waiting"}});
+    if (!right.links.empty()) right.links.pop_back();
+    const auto layouts = paired_layouts(left, right, {view.width, view.height});
+    const Layout of_left = adapted(layouts[0], left), of_right = adapted(layouts[1], right);
+    CHECK(std::ranges::equal(plan_of(left, view, &of_left).blocks, plan_of(right, view, &of_right).blocks, {},
+                             &Block::area, &Block::area));
+  }
+}
+
 TEST_CASE("every node of a random system has a place of its own inside the scene") {
   std::mt19937 random(7);
   for (int round = 0; round < 60; ++round) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "presentation/scene/layout.h"
 #include "presenters/lesson_export.h"
 #include "presenters/lesson_script.h"
 #include "views/lesson/fitted_box.h"
@@ -61,6 +62,7 @@ void SceneDeck::showScenes() {
   for (std::size_t side = 0; side < scenes.size(); ++side) shown_.push_back(&viewOf(scenes, side));
   // The title describes the run before any control was changed.
   if (script_.step().type == lesson::StepType::attempt) shown_.front()->hideTitle();
+  chooseLayouts();
   choosePaces();
   arrange();
   elapsed_ = {};
@@ -71,6 +73,21 @@ void SceneDeck::showScenes() {
   }
   clock_.start();
   if (script_.isPlaying()) frames_.start(kSceneFrameMs);
+}
+
+// Compared stages share an arrangement. A single stage gets the one that suits its size.
+void SceneDeck::chooseLayouts() {
+  std::vector<scene::Scene*> stages;
+  for (SceneView* view : shown_)
+    if (view->scene().diagram.empty()) stages.push_back(&view->run().stage());
+  if (stages.size() == 1 && stages[0]->kept() != nullptr) stages[0]->keep(nullptr);
+  if (stages.size() != 2) return;
+  constexpr Vec2 kHalfSlide{590, 400}, kAbovePanel{590, 220};
+  const auto layouts =
+      scene::paired_layouts(scene::survey_of(stages[0]->reader()), scene::survey_of(stages[1]->reader()),
+                            shown_[0]->scene().panel.empty() ? kHalfSlide : kAbovePanel);
+  for (std::size_t side = 0; side < stages.size(); ++side)
+    stages[side]->keep(std::make_shared<scene::Layout>(layouts[side]));
 }
 
 void SceneDeck::choosePaces() {

@@ -47,6 +47,7 @@ class SceneDeck final : public QWidget {
   void guarded(Body body);
   SceneView& viewOf(std::span<const lesson::Scene> scenes, std::size_t side);
   void showScenes();
+  void chooseLayouts();
   void choosePaces();
   void stop();
   void openNextNeighbour();

@@ -24,6 +24,7 @@ class SceneView final : public QWidget {
   ~SceneView() override;
 
   const lesson::Scene& scene() const { return scene_; }
+  LessonRun& run() { return *run_; }
   const ScenePace& pace() const { return pace_; }
   const RunSession& session() const { return run_->session(); }
   // Of a copy of the run that ends at the stop. Null without a panel.

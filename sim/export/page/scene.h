@@ -14,13 +14,14 @@
 namespace orrery::page {
 
 // Also for tablets and for paper.
-inline constexpr double kHalfSlideWidth = 590;
+inline constexpr double kHalfSlideWidth = 590, kHalfSlideHeight = 360;
 
 struct SceneOrder {
   lesson::Scene scene;
   bool is_question = false;        // shown before an answer, which the narration could give away
   double width = kHalfSlideWidth;  // of its picture on a laptop
   std::size_t bytes = 0;           // roughly what it may add to the page; the picture at the stop is stored in any case
+  std::shared_ptr<orrery::scene::Layout> layout = {};  // of a stage that is compared with another
 };
 
 // Writes the scenes of one run. The arguments must outlive it.

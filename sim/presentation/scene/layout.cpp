@@ -44,6 +44,28 @@ std::string structure_text(const Survey& survey) {
   return fmt::format("{} {}", text, links);
 }
 
+bool have_same_groups(const Survey& left, const Survey& right) {
+  return std::ranges::equal(left.groups, right.groups, [](const SceneGroup& a, const SceneGroup& b) {
+    return a.name == b.name && a.home == b.home && a.is_hidden == b.is_hidden && a.set_size == b.set_size;
+  });
+}
+
+// Adds what another run of the same groups needs: its links, its open groups and room for its cards.
+Survey merged_survey(Survey survey, const Survey& other) {
+  for (std::size_t i = 0; i < survey.groups.size(); ++i) {
+    SceneGroup& group = survey.groups[i];
+    group.interest = std::max(group.interest, other.groups[i].interest);
+    group.moves_data |= other.groups[i].moves_data;
+  }
+  const auto ends = [](const GroupLink& link) { return std::minmax({link.from, link.to}); };
+  for (const GroupLink& link : other.links)
+    if (std::ranges::count(survey.links, ends(link), ends) == 0) survey.links.push_back(link);
+  // A sample has its cards by node, so it fits only the same nodes.
+  if (std::ranges::equal(survey.groups, other.groups, {}, &SceneGroup::nodes, &SceneGroup::nodes))
+    survey.samples.insert(survey.samples.end(), other.samples.begin(), other.samples.end());
+  return survey;
+}
+
 class Planner {
  public:
   Planner(const Survey& survey, const View& view, const std::string& focus)
@@ -163,6 +185,17 @@ Layout layout_of(const Survey& survey, const View& view, const std::string& focu
   layout.structure = structure_text(survey);
   layout.focus = survey.focus;
   return layout;
+}
+
+std::array<Layout, 2> paired_layouts(const Survey& left, const Survey& right, Vec2 size) {
+  const View view{size.x, size.y};
+  if (left.groups.empty() || !have_same_groups(left, right)) return {layout_of(left, view), layout_of(right, view)};
+  const bool is_right_larger = right.groups.back().nodes.back() > left.groups.back().nodes.back();
+  const Layout common = layout_of(is_right_larger ? merged_survey(right, left) : merged_survey(left, right), view);
+  std::array layouts{common, common};
+  layouts[0].structure = structure_text(left);
+  layouts[1].structure = structure_text(right);
+  return layouts;
 }
 
 void reform(Layout& layout, const Survey& survey, std::size_t group, Unfolding unfolding) {

@@ -2,6 +2,7 @@
 // are when a fault or a setting changes.
 #pragma once
 
+#include <array>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,8 @@ struct Layout {
 Layout layout_of(const Survey& survey, const View& view, const std::string& focus = {});
 // The same arrangement for another run, or a new one if the structure differs.
 Layout adapted(Layout layout, const Survey& survey);
+// For two runs side by side, each in a view of this size. If they have the same groups, these get the same places.
+std::array<Layout, 2> paired_layouts(const Survey& left, const Survey& right, Vec2 size);
 // Gives a group a new form in its old place.
 void reform(Layout& layout, const Survey& survey, std::size_t group, Unfolding unfolding);
 // Nothing if the user has neither folded nor unfolded the group.
