@@ -7,7 +7,7 @@ story: >
   view and a checkpoint, its position in the log. Clients (till) record sales in a database (sales). A read model
   (page) runs the projection. It crashes every second and resumes from its checkpoint. If it saves the checkpoint
   first, a crash between the two writes loses sales. If it saves the view first, a crash makes it count sales twice.
-  The totals stay correct only if it saves both in one transaction. Watch the view-is-fold invariant, which compares
+  The totals stay correct only if it saves both in one transaction. Watch the invariant that compares
   the view with its source.
 result: >
   The read model applied {position-first: changes_shown of page} changes when it saved the checkpoint first, and

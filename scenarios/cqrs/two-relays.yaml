@@ -8,7 +8,7 @@ story: >
   a read model (page), a copy of the data that serves queries. Without coordination both relays publish every message.
   If each relay locks the rows it takes, as with PostgreSQL's SKIP LOCKED, there are no duplicates. But one relay can
   overtake the other, so two changes to the same key can arrive out of order. Assigning each key to one relay prevents
-  both problems. Watch the entity-order invariant, which checks the order of each key's changes.
+  both problems. Watch the invariant that checks the order of each key's changes.
 result: >
   The relays published {everything: changes_relayed of messenger} messages without coordination and
   {lines: changes_relayed of messenger} with row locks, some of them out of order. Partitioning by key preserved the

@@ -8,6 +8,7 @@
 #include "core/value_text.h"
 #include "faults/fault.h"
 #include "patterns/registry.h"
+#include "presentation/cards/phrases.h"
 #include "run/state_text.h"
 #include "run_file/closing.h"
 #include "run_file/looks.h"
@@ -204,7 +205,7 @@ void Marks::readMilestones(RecordId first) {
 void Marks::readViolations() {
   for (const run_file::StoredViolation& one : file_.violations())
     all_.push_back({one.event, one.time, MarkKind::violation, file_.find_node(one.node).value_or(kNoNode),
-                    Tone::failing, one.invariant + " is violated: " + one.text});
+                    Tone::failing, scene::phrase::invariant(one.invariant) + " is violated: " + one.text});
 }
 
 const Mark* Marks::after(RecordId event) const {

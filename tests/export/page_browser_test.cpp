@@ -9,6 +9,7 @@
 #include "export/run_html.h"
 #include "findings/text.h"
 #include "presentation/claim/framing.h"
+#include "presentation/event_prose.h"
 #include "presentation/scene/scene.h"
 #include "presentation/text_metrics.h"
 #include "presentation/theme.h"
@@ -72,7 +73,8 @@ void check_notes_and_nodes(const nlohmann::json& page, const run_file::RunFile& 
   run_file::FrameReader frames(file);
   nlohmann::json sentences = nlohmann::json::array();
   for (const run_file::Event& event : file.events(RecordId{1}, static_cast<std::size_t>(file.last())))
-    sentences.push_back(teller.tell(event).text);
+    sentences.push_back(
+        (event.record.kind == RecordKind::timer_fired ? gui::proseOf(file, teller, event) : teller.tell(event)).text);
   CHECK(page.at("sentences") == sentences);
   REQUIRE(page.at("notes").size() == static_cast<std::size_t>(file.note_count()));
   for (const nlohmann::json& note : page.at("notes")) {

@@ -285,7 +285,7 @@ TEST_CASE("the page plays in a browser: it goes to the event that its address na
   const std::string page = test::rendered_page(run.directory.file("run.html"), "1366,768", "#" + std::to_string(id));
   CHECK(page.find("<title>Failover: the leader crashes and the followers elect another</title>") != std::string::npos);
   CHECK(page.find("Causal chain, earliest cause first") != std::string::npos);
-  CHECK(page.find("timer election-timeout fires") != std::string::npos);
+  CHECK(page.find(" ms for the election timeout") != std::string::npos);
   const std::size_t inspector = page.find("id=\"inspector\"");
   const std::string cards = page.substr(inspector, page.find("</section>", inspector) - inspector);
   CHECK(cards.find("server-4: leader") != std::string::npos);

@@ -58,6 +58,16 @@ Part chart_of(const Card& card) {
   return *found;
 }
 
+TEST_CASE("a card never dates an event later than it happened") {
+  CHECK(phrase::instant(Instant::at(Duration::milliseconds(2958))) == "2.95 s");
+  CHECK(phrase::instant(Instant::at(Duration::milliseconds(3000))) == "3 s");
+  for (Instant time = Instant::start(); time.seconds() < 30; time = time + Duration::microseconds(99'991)) {
+    const double shown = std::stod(phrase::instant(time));
+    REQUIRE(shown <= time.seconds());
+    REQUIRE(shown > time.seconds() - 0.01);
+  }
+}
+
 TEST_CASE("explanations: cards end with the compared setting and the knobs, as the run has them") {
   std::minstd_rand random(3);
   for (int n = 0; n < 3; ++n) {

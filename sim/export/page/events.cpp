@@ -6,6 +6,8 @@
 #include <tuple>
 
 #include "export/page/event_choice.h"
+#include "presentation/cards/phrases.h"
+#include "presentation/event_prose.h"
 #include "run/state_text.h"
 #include "run_file/event_text.h"
 #include "run_file/looks.h"
@@ -121,6 +123,7 @@ class EventWriter {
     if (is_new) {
       const std::string name(record.name == kNoName ? "" : file_.name(record.name));
       Json kind{{"what", record_kind_text(record.kind)}, {"name", name}, {"takesTime", is_traffic(record.kind)}};
+      if (record.kind == RecordKind::timer_fired) kind["awaited"] = scene::phrase::timer(name);
       const bool is_lost = record.kind == RecordKind::dropped;
       if (is_message)
         kind["message"] = {{"hidden", gui::hides(source_.hidden, file_, record.name, look)},
@@ -138,7 +141,7 @@ class EventWriter {
     if (record.kind == RecordKind::state)
       text = state_text(file_.info(), record.a, ValueType{record.c});
     else if (!source_.is_long() || told_.contains(record.id))
-      text = teller_.tell(event).text;
+      text = (record.kind == RecordKind::timer_fired ? gui::proseOf(file_, teller_, event) : teller_.tell(event)).text;
     else
       return 0;
     const auto [known, is_new] = known_texts_.try_emplace(std::move(text), texts_.size() + 1);

@@ -91,13 +91,13 @@ export class Events {
    * @param {number} i
    */
   sentence(i) {
-    const { what, name, message } = this.kind(i), stored = this.run.texts[this.text[i] - 1];
+    const { what, name, message, awaited } = this.kind(i), stored = this.run.texts[this.text[i] - 1];
     const took = durationText(this.time[i] - this.from[i]), peer = this.run.nodes[this.peer[i]]?.name;
     if (what === "state") return `${name} = ${stored}`;
     if (what === "omitted") return OMITTED;
     if (stored) return stored;
     if (message) return message.lost ? `x- ${peer ?? "-"}  ${name}  lost: ${message.lost}` : `<- ${peer ?? "-"}  ${name}  (${took})`;
-    if (what === "timer_fired") return `timer ${name} fires after ${took}`;
+    if (awaited) return `has waited ${took} for the ${awaited}`;
     return [what === "event" ? "" : what, name.replace(/_/g, " "), peer].filter(Boolean).join(" ");
   }
 

@@ -70,7 +70,7 @@ class AmbassadorCards final : public Contributor {
         content.conditions.push_back(
             {Condition::Rank::fault,
              fmt::format("The certificate of {} expired at {}: open connections work on, but new handshakes fail", name,
-                         phrase::duration(span.from.since_start())),
+                         phrase::instant(span.from)),
              group.name, true});
     }
   }

@@ -181,9 +181,9 @@ class PolicyCards final : public Contributor {
       if (name_id(fault.id) == update->id && fault.set.size() == 1)
         change = fmt::format("{} set to {}", fault.set[0].path.substr(fault.set[0].path.find('.') + 1),
                              phrase::setting(fault.set[0].text));
-    now.show(
-        now.group, (is_refused ? "update rejected" : change) + " at " + phrase::duration(update->from.since_start()),
-        is_refused ? Ink::refusing : Ink::text, [&](auto nodes) { return std::ranges::all_of(nodes, is_hit) ? 1 : 0; });
+    now.show(now.group, (is_refused ? "update rejected" : change) + " at " + phrase::instant(update->from),
+             is_refused ? Ink::refusing : Ink::text,
+             [&](auto nodes) { return std::ranges::all_of(nodes, is_hit) ? 1 : 0; });
     now.say((update->hit.size() < now.group.nodes.size() ? phrase::node(input_.file, update->hit[0]) : now.group.name) +
             (is_refused ? " has rejected new call policies" : " runs with new call policies, without a restart"));
   }
@@ -312,7 +312,7 @@ class PolicyCards final : public Contributor {
     now.say(done < writers ? fmt::format("Writers contend for one row: {} of {} have written, after {} retries", done,
                                          writers, retries)
                            : fmt::format("{} writes to one row took {} attempts and {}", writers, writers + retries,
-                                         phrase::duration(last.since_start())));
+                                         phrase::instant(last)));
   }
 
   void show_cache(const Moment& now) const {

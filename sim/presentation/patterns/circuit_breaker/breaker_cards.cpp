@@ -280,7 +280,7 @@ class BreakerCards final : public Contributor {
     if (is_past) {
       const BreakerView then = view_of(link, worst.caller, endpoint, worst.opened);
       what = fmt::format("{} at {}, because {}. It is closed now", then.phase.countsProbes ? "reopened" : "opened",
-                         phrase::duration(then.phase.change.time.since_start()), then.evidence());
+                         phrase::instant(then.phase.change.time), then.evidence());
       brief = what.substr(0, what.find(',')) + ", and is closed now";
     }
     if (what.empty() && is_ignoring_slowness(worst, link.settings))

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "presentation/cards/phrases.h"
 #include "presentation/text_metrics.h"
 
 namespace orrery::picture::diagrams {
@@ -21,11 +22,7 @@ std::string counted(std::int64_t count, std::string_view noun) {
   return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
-std::string time_text(Instant time) {
-  const std::int64_t milliseconds = time.nanoseconds() / 1'000'000, step = milliseconds < 1000 ? 1 : 100;
-  const std::int64_t rounded = milliseconds + step / 2 - (milliseconds + step / 2) % step;
-  return fmt::format("{} s", static_cast<double>(rounded) / 1000);  // as findings round
-}
+std::string time_text(Instant time) { return scene::phrase::instant(time); }
 
 Shape& Canvas::cell(const Box& box, Colour fill, Colour stroke, std::string text) {
   const double side = std::min(box.width, box.height);

@@ -35,7 +35,7 @@ constexpr Colour tint(Ink ink, std::int64_t index = 0) { return {ink, index, 0.2
 
 // "1 chunk", "12 chunks"
 std::string counted(std::int64_t count, std::string_view noun);
-// To a tenth of a second, or more exactly below one second: "3 s", "4.9 s"
+// As phrase::instant: "3 s", "4.95 s"
 std::string time_text(Instant time);
 
 struct Caption {
