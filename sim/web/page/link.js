@@ -5,14 +5,16 @@ import { courseItems, presentName } from "./course.js";
 import { fromBase64, gunzipped } from "./streams.js";
 
 const LONGEST_LINK = 32000, LONGEST_NAME = 255;
-const KEYS = ["with", "scenario", "variant", "seed", "at", "run", "text"];
+const KEYS = ["with", "scenario", "variant", "seed", "at", "run", "diagram", "panel", "narration", "text"];
 // A link announces its text first and has it last, and gzip ends with a checksum. So a cut at any place is noticed.
 const WITH_TEXT = "#with=text&";
 const CUT_SHORT = "it was cut short. Ask for the whole link";
 
 /**
- * `at` is the time in nanoseconds, and `run` the start of the fingerprint that the sender saw.
- * @typedef {import("./types.js").Order & {at?: number, run?: string, warning?: string}} Link
+ * `at` is the time in nanoseconds, and `run` the start of the fingerprint that the sender saw. `view` has the
+ * pictures that the run opens with.
+ * @typedef {import("./types.js").Order & {at?: number, run?: string, warning?: string, view?: LinkedView}} Link
+ * @typedef {{diagram: string, panel: string, hasDetails: boolean, isNarrated: boolean}} LinkedView
  */
 
 /**
@@ -47,6 +49,12 @@ export const isCutAddress = fragment =>
   [...courseItems.map(item => item.href), ...gallery.scenarios.map(({ name }) => "#scenario=" + name)]
     .some(address => address !== fragment && address.startsWith(fragment));
 
+/** @param {Record<string, string>} options @returns {LinkedView | undefined} */
+function viewOf({ diagram = "", panel = "", narration }) {
+  if (narration && narration !== "on" && narration !== "off") throw refusal("'narration' can only be 'on' or 'off'");
+  return diagram || panel || narration ? { diagram, panel, hasDetails: panel !== "", isNarrated: narration !== "off" } : undefined;
+}
+
 /** @param {string} fragment with its "#" @returns {Promise<Link>} */
 export async function linkOf(fragment) {
   if (fragment.length > LONGEST_LINK) throw refusal(`it is longer than ${LONGEST_LINK} characters`);
@@ -58,7 +66,7 @@ export async function linkOf(fragment) {
   if (unknown) throw refusal(`'${unknown.slice(0, 40)}' is none of ${KEYS.join(", ")}`);
   if (!scenario || scenario.length > LONGEST_NAME) throw refusal("it names no scenario");
   if (at && !/^\d+$/.test(at)) throw refusal("'at' is not a whole number of nanoseconds");
-  const link = { scenario: presentName(scenario), variant, seed, run, at: at ? +at : undefined };
+  const link = { scenario: presentName(scenario), variant, seed, run, at: at ? +at : undefined, view: viewOf(options) };
   if (text !== undefined) return { ...link, text: await unpacked(text) };
   // Version 0.4.0 copied these keys in this order before an unannounced text. A person can also have written them.
   if (!/&seed=\d+&at\b|&(\w+=?)?$/.test(fragment)) return link;

@@ -21,8 +21,11 @@ async function liveAddress({ scene, now }) {
   const run = lesson.site?.runs[scene.run], gzip = new (Reflect.get(window, "CompressionStream"))("gzip");
   const bytes = new Uint8Array(await new Response(new Response(run?.text).body?.pipeThrough(gzip)).arrayBuffer());
   const text = btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(""));
+  // A scenario's title and headline can tell what is going to happen.
+  const narration = isUnanswered(progress.step) ? "off" : "on";
+  const options = new URLSearchParams({ ...run, ...scene.view, narration, text, at: String(Math.floor(now)) });
   // From a disk, only the single file can load the simulator.
-  return `../${location.protocol === "file:" ? "orrery" : "index"}.html#${new URLSearchParams({ ...run, text, at: String(Math.floor(now)) })}`;
+  return `../${location.protocol === "file:" ? "orrery" : "index"}.html#${options}`;
 }
 
 /** @param {Moment} moment */

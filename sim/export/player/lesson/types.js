@@ -11,6 +11,7 @@
  * It has either `diagram` or `stage`.
  * @typedef {object} Scene
  * @property {number} run its index
+ * @property {{diagram: string, panel: string}} view the ids of its pictures
  * @property {string} title of its run
  * @property {number} from
  * @property {number} to the stop
