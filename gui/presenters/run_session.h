@@ -84,6 +84,7 @@ class RunSession final : public QObject {
   void selectionChanged();  // node or event
   void chainChanged();
   void coverChanged();
+  void requestsWanted(const orrery::RunFinding& finding);  // the stage shows those that the finding is about
   void failed(const QString& why);  // the file cannot be read any more: it is damaged
 
  private:

@@ -96,6 +96,14 @@ std::optional<Cost> deciding_cost(const RunOutcome& one, const RunOutcome& other
   return std::nullopt;
 }
 
+std::optional<Cost> visibly_changed_cost(const RunOutcome& one, const RunOutcome& other) {
+  for (const Cost cost : kCosts)
+    if (cost_figure(cost, one[cost]) != cost_figure(cost, other[cost]) &&
+        (one[cost] <=> other[cost]) == (one.level(cost) <=> other.level(cost)))
+      return cost;
+  return std::nullopt;
+}
+
 std::weak_ordering compare_outcomes(const RunOutcome& one, const RunOutcome& other) {
   const std::optional<Cost> cost = deciding_cost(one, other);
   if (!cost) return std::weak_ordering::equivalent;

@@ -39,6 +39,9 @@ RunOutcome run_outcome(const Scenario& scenario, const RunResult& result);
 
 // The first cost in which they differ.
 std::optional<Cost> deciding_cost(const RunOutcome& one, const RunOutcome& other);
+// The first that a reader would see differ. A count and its share must have moved in the same direction, so that
+// lengthening a run is no improvement.
+std::optional<Cost> visibly_changed_cost(const RunOutcome& one, const RunOutcome& other);
 // The lesser is the better one.
 std::weak_ordering compare_outcomes(const RunOutcome& one, const RunOutcome& other);
 

@@ -10,6 +10,7 @@
 
 #include "findings/text.h"
 #include "models/qt_text.h"
+#include "presentation/requests/request_viewer.h"
 #include "presenters/explainer.h"
 #include "presenters/run_session.h"
 #include "run_file/closing.h"
@@ -111,7 +112,7 @@ QString expectationsHtml(const ExpectationList& list, std::initializer_list<std:
 }
 
 QString explanationHtml(const QJsonArray& explained, qsizetype position) {
-  QString rows;
+  QString rows, mechanism;  // the latter comes last, so that the remedies are in view
   const QJsonArray lines = explained[position][u"lines"].toArray();
   for (qsizetype i = 0; i < lines.size(); ++i) {
     QString text = lines[i][u"text"].toString();
@@ -124,18 +125,27 @@ QString explanationHtml(const QJsonArray& explained, qsizetype position) {
     for (const auto& harm : lines[i][u"adds"].toArray())
       text += remarkHtml(QObject::tr("but %1").arg(harm.toString().replace(u'_', u' ')),
                          Look::instance().of(Tone::failing));
+    QString& part = lines[i][u"label"] == QLatin1String("how") ? mechanism : rows;
     if (const QString label = lines[i][u"label"].toString(); i == 0 || lines[i - 1][u"label"] != label)
-      rows += QStringLiteral("<p style='color:%1; font-size:%2px'>%3</p>")
+      part += QStringLiteral("<p style='color:%1; font-size:%2px'>%3</p>")
                   .arg(Look::instance().quietInk().name(), QString::number(scaledPixels(11)), htmlOf(label.toUpper()));
-    rows += QStringLiteral("<div style='margin-top:3px'>%1</div>").arg(text);
+    part += QStringLiteral("<div style='margin-top:3px'>%1</div>").arg(text);
   }
-  return rows;
+  return rows + mechanism;
 }
 
-QString findingsHtml(const std::vector<ListedFinding>& findings, const Explainer::State& state) {
+QString requestLinkHtml(const run_file::RunFile& file, const RunFinding& finding, int position) try {
+  if (!requests::has_requests(file, finding)) return {};
+  return QObject::tr("<div><a href='request:%1'><b>Show a request&nbsp;›</b></a></div>").arg(position);
+} catch (const SqliteError&) {
+  return {};  // the room reports a damaged file
+}
+
+QString findingsHtml(const run_file::RunFile& file, const std::vector<ListedFinding>& findings, const Explainer::State& state) {
   const QJsonArray explained = state.report[u"findings"].toArray();
   QString all = remarkHtml(state.error, Look::instance().of(Tone::failing));
-  for (const auto& [finding, text, suspicion, begin] : findings) {
+  for (int position = 0; const auto& [finding, text, suspicion, begin] : findings) {
+    const QString request = requestLinkHtml(file, finding, position++);
     QString title = htmlOf(qt(text)), details = remarkHtml(qt(suspicion)), explanation;
     for (qsizetype i = 0; i < explained.size(); ++i) {
       const QJsonValue one = explained[i];
@@ -156,13 +166,13 @@ QString findingsHtml(const std::vector<ListedFinding>& findings, const Explainer
     if (!explanation.isEmpty()) title = "<b>" + title + "</b>";
     if (begin) title = linkHtml(QStringLiteral("seek:%1").arg(begin->nanoseconds()), title, QObject::tr("Show"));
     all +=
-        itemHtml("●", is_notable(finding) ? picture::Ink::refusing : picture::Ink::down, title + details + explanation);
+        itemHtml("●", is_notable(finding) ? picture::Ink::refusing : picture::Ink::down, title + details + request + explanation);
   }
   if (state.report[u"cut_short"].toBool() || explained.isEmpty())
     all.prepend(remarkHtml(state.report[u"summary"].toString()));
   else
     all.prepend(remarkHtml(QObject::tr("Explained by comparing %1 runs.").arg(state.report[u"runs"].toInt())));
-  return all.isEmpty() ? all : QObject::tr("<h4>Findings</h4>%1").arg(all);
+  return all.isEmpty() ? all : QObject::tr("<h4><a name='findings'>Findings</a></h4>%1").arg(all);
 }
 
 QWidget* makeExplainBar(Explainer& explainer, QWidget* parent) {
@@ -227,20 +237,27 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
   column->addWidget(text);
   connect(text, &QTextBrowser::anchorClicked, this, [&session, explainer](const QUrl& link) {
     if (link.scheme() == u"seek") return session.seek(Instant::nanoseconds(link.path().toLongLong()));
+    if (link.scheme() == u"request") {
+      const ExpectationList list = expectationsOf(session, run_file::scenario_of(session.file()));
+      return emit session.requestsWanted(list.findings.at(link.path().toUInt()).finding);
+    }
     explainer->compare(link.path().toInt(), link.fragment().toInt());
   });
   const auto refresh = [text, explainer, &session, scenario = run_file::scenario_of(session.file())] {
     const ExpectationList list = expectationsOf(session, scenario);
     const bool isExplained = explainer != nullptr && !session.isCovered();
     text->setHtml(overallHtml(list) + expectationsHtml(list, {Verdict::failed, Verdict::undecided}) +
-                  findingsHtml(list.findings, isExplained ? explainer->state() : Explainer::State()) +
+                  findingsHtml(session.file(), list.findings, isExplained ? explainer->state() : Explainer::State()) +
                   expectationsHtml(list, {Verdict::held, std::nullopt}) +
                   (list.whole ? tr("<h4>This run</h4>") + remarkHtml(qt(list.whole->figure)) : QString()));
   };
   followVerdict(session, *this, refresh);
   if (explainer == nullptr) return;
   column->addWidget(makeExplainBar(*explainer, this));
-  connect(explainer, &Explainer::ended, this, refresh);
+  connect(explainer, &Explainer::ended, this, [text, refresh] {
+    refresh();
+    text->scrollToAnchor(QStringLiteral("findings"));
+  });
 }
 
 }  // namespace orrery::gui

@@ -27,6 +27,7 @@
 #include "views/stage/stage.h"
 #include "views/editor/editor_desk.h"
 #include "views/window/failure_finder.h"
+#include "views/window/first_harm.h"
 #include "views/window/main_window.h"
 #include "views/window/run_room.h"
 
@@ -104,10 +105,15 @@ void MainWindow::enter(Branches& branches, int branch) {
   fillRoomMenus();
   room_->setPresenting(isPresenting_);
   if (sight) room_->restore(*sight);
-  if (isFirst && !seekTo_ && &branches != batchTree_ && room_->child() != nullptr) room_->introduce();
+  // The user's own file and the run of a batch are opened for their result. A demo begins with its story.
+  const bool showsResult =
+      (isFromBatch && branches.isOfBatch(branch)) ||
+      (isFirst && !isPresenting_ && room_->child() != nullptr && isOwnFile(room_->order().scenario));
+  if (showsResult && !seekTo_) goToFirstHarm(*room_);
+  if (isFirst && !showsResult && !seekTo_ && &branches != batchTree_ && room_->child() != nullptr) room_->introduce();
   room_->readClaims(runsVariants_ ? program_ : QString());
   // What was recorded before lies open. A branch inherits the cover.
-  if ((isFirst || !seekTo_ || wasCovered) && &branches != batchTree_ && room_->child() != nullptr)
+  if ((isFirst || !seekTo_ || wasCovered) && !showsResult && &branches != batchTree_ && room_->child() != nullptr)
     room_->session().setCovered(true);
   tellRoom();
   seekWhenThere();

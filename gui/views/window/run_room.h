@@ -212,7 +212,7 @@ class RunRoom final : public QWidget {
   Transport* transport_ = nullptr;
   QWidget* blank_ = nullptr;
 
-  QAction* explain_ = nullptr;
+  QAction *explain_ = nullptr, *batch_ = nullptr;
   std::optional<int> rerun_;  // the branch that is compared once it has ended
   std::optional<RunOrder> nextOrder_;
   Drawer drawer_ = Drawer::none;

@@ -123,6 +123,7 @@
  * @property {string} what
  * @property {string} name
  * @property {boolean} takesTime
+ * @property {string} [awaited] what a timer waits for, in plain words
  * @property {{hidden: boolean, faint: boolean, bad: boolean, lost: string}} [message]
  */
 
@@ -135,6 +136,7 @@
  * @property {string} title
  * @property {string} story
  * @property {string} result
+ * @property {string} [consequence] on the live page: the closing headline after a change
  * @property {string} scenario
  * @property {string} variant
  * @property {string} seed
@@ -147,7 +149,7 @@
  * @property {{name: string, kind: string, hidden: boolean}[]} nodes
  * @property {NodeState[]} state before the first exported event
  * @property {Note[]} notes
- * @property {{kind: string, subject: string, evidence: string, part: number, text: string, suspicion: string, begin: number | null, isNotable: boolean}[]} findings
+ * @property {{kind: string, subject: string, evidence: string, part: number, text: string, suspicion: string, begin: number | null, isNotable: boolean, hasRequests: boolean}[]} findings
  * @property {{claim: string, figure: string, verdict: string}[]} expectations
  * @property {EventKind[]} kinds
  * @property {string[]} texts
@@ -155,6 +157,7 @@
  * @property {SceneFrames} scene
  * @property {Timeline} timeline
  * @property {Pace} pace
+ * @property {number} [opening] on the live page: the time of the first harm
  * @property {Diagram[]} diagrams
  * @property {Panel[]} panels
  */

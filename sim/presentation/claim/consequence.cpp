@@ -54,14 +54,9 @@ class Consequence {
                            fmt::format("After your change, {}.", clause));
   }
 
-  // The first cost that a reader would see differ. A longer run has more of a harm that never ends, so its count and
-  // its share must have moved in the same direction.
   std::optional<Cost> changed_cost() const {
-    for (const Cost cost : kCosts)
-      if (cost != Cost::capacity && cost_figure(cost, earlier_[cost]) != cost_figure(cost, later_[cost]) &&
-          (later_[cost] < earlier_[cost]) == (later_.level(cost) < earlier_.level(cost)))
-        return cost;
-    return std::nullopt;
+    const std::optional<Cost> cost = visibly_changed_cost(earlier_, later_);
+    return cost == Cost::capacity ? std::nullopt : cost;
   }
 
   // The findings that name the added faults. An action that helped is not told by what it left.

@@ -48,7 +48,7 @@ class NarrationContributor final : public Contributor {
         continue;
       content.conditions.push_back(
           {Condition::Rank::steady,
-           fmt::format("At {}, {}", when_text(mark->time), mark->text.substr(0, mark->text.find_first_of(":;"))),
+           fmt::format("At {}, {}", phrase::instant(mark->time), mark->text.substr(0, mark->text.find_first_of(":;"))),
            std::string(kNarratedGroup), true});
       break;
     }

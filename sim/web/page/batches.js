@@ -4,6 +4,7 @@ import { element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
 import { button, dialogOf, gallery, markOf, messageOf, table } from "./controls.js";
 import { deskEngine, inPool, MOST_EVENTS, withEngine } from "./engine.js";
+import { showFirstHarm } from "./first_harm.js";
 import { currentOrder, editText, openNew, session } from "./session.js";
 
 const SEEDS = 100, MOST_NOTES = 5;
@@ -47,7 +48,7 @@ export const runSeeds = () => runBatch(`${SEEDS} seeds`, async signal => {
   await deskEngine().ask("summarise", { ...order, results });
   const cells = Array.from({ length: SEEDS }, (_, i) => button(String(i + 1), () => {
     dialog.close();
-    return editText({ seed: String(i + 1) });
+    return editText({ seed: String(i + 1) }).then(showFirstHarm);
   }));
   body.append(make("div", "seeds", ...cells), make("p", "quiet", "Choose a seed to watch its run." + (order.variant ? " Expectations that compare variants are checked only there." : "")));
   let done = 0, held = 0;
