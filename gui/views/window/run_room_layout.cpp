@@ -212,7 +212,7 @@ QWidget* RunRoom::makeStageBox() {
   viewMenu_ << makeDiagramActions(*this, *stage_);
   breaks->operate()->setIconText(tr("Admin"));
   breaks->cut()->setIconText(tr("Partition"));
-  for (QAction* tool : {breaks->operate(), breaks->cut(), following.first(), explain_}) addTool(tool);
+  for (QAction* tool : {breaks->operate(), breaks->cut(), following.first(), explain_, batch_}) addTool(tool);
   return box;
 }
 
