@@ -21,6 +21,8 @@ QString applyStageOptions(Stage& stage, RunSession& session, const WindowCommand
   if (command.isDiagramOnly && command.diagram.isEmpty() && !stage.diagrams().isShown())
     stage.showDiagram(stage.diagrams().next());
   if (command.isDiagramOnly && !stage.diagrams().isShown()) return QObject::tr("--diagram-only: no diagram is shown");
+  if (command.request && !stage.followRequest(*command.request))
+    return QObject::tr("--request: this run has no request %1").arg(qt(command.request->argument()));
   if (command.follow.isEmpty()) return {};
   const auto node = session.file().find_node(command.follow.toStdString());
   if (!node) return QObject::tr("--follow: this run has no node '%1'").arg(command.follow);
@@ -45,7 +47,7 @@ void applyStageOptionsLater(MainWindow& window, const WindowCommand& command) {
     if (command.isNarrationHidden) room.setNarrationHidden(true);
     const auto isDone = std::make_shared<bool>(false);
     const auto apply = [&window, &room, command, isDone] {
-      const bool mustWait = !command.follow.isEmpty() && room.session().isRecording();
+      const bool mustWait = (!command.follow.isEmpty() || command.request) && room.session().isRecording();
       if (mustWait || std::exchange(*isDone, true)) return;
       if (const QString error = applyStageOptions(window, command); !error.isEmpty()) room.showFailure(error);
     };

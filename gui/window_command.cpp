@@ -91,6 +91,7 @@ std::string readView(const std::string& name, WindowCommand& command) {
 
 struct Texts {
   std::string subject, compare, seed = "1", variant, seek, until, view, screenshot, gif, size, diagram, follow, step;
+  std::string request;
   std::vector<std::string> set, nodes;
 };
 
@@ -124,6 +125,8 @@ void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
       ->type_name("NAME");
   app.add_flag("--diagram-only", command.isDiagramOnly, "Give the diagram the whole stage");
   app.add_option("--follow", texts.follow, "Follow this node's latest request at --seek")->type_name("NODE");
+  app.add_option("--request", texts.request, "Open at this request, as `orrery grade` names it")
+      ->type_name("CLIENT:KEY@TIME");
   app.add_flag("--no-narration", command.isNarrationHidden, "Hide the narration, the story and the side panels");
   app.add_option("--step", texts.step, "Open a lesson at this step; `all` with --screenshot writes FILE-01.png and so on")
       ->type_name("N");
@@ -192,7 +195,7 @@ std::string readLessonOptions(const CLI::App& app, const Texts& texts, WindowCom
   if (!command.isLesson) return {};
   if (!isOneLesson && app.count("--seed") > 0) return "--seed requires one lesson";
   for (const char* option : {"--variant", "--set", "--compare", "--seek", "--view", "--gif", "--until", "--diagram",
-                             "--diagram-only", "--follow", "--no-narration"})
+                             "--diagram-only", "--follow", "--request", "--no-narration"})
     if (app.count(option) > 0)
       return fmt::format("{} applies to one run, but {} is a lesson", option, in_quotes(texts.subject));
   if (texts.screenshot.ends_with(".svg")) return "--screenshot of a lesson needs a file that ends with .png";
@@ -243,13 +246,20 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
   for (const char* option : {"--seed", "--variant", "--set", "--compare", "--seek", "--view", "--gif", "--until"})
     if (command.isBatch && app.count(option) > 0)
       return refusal(fmt::format("{} applies to one run, but {} is a batch", option, in_quotes(texts.subject)));
-  for (const char* option : {"--diagram", "--diagram-only", "--follow", "--no-narration"})
+  for (const char* option : {"--diagram", "--diagram-only", "--follow", "--request", "--no-narration"})
     if (app.count(option) > 0 && (command.isBatch || texts.subject.empty()))
       return refusal(fmt::format("{} requires a scenario or a run file", option));
   if (command.isDiagramOnly && !texts.follow.empty()) return refusal("--diagram-only and --follow cannot be combined");
   if (command.isNarrationHidden && !texts.compare.empty())
     return refusal("--no-narration and --compare cannot be combined");
   command.diagram = qt(diagram_id(texts.diagram));
+  command.request = read_request_name(texts.request);
+  if (app.count("--request") > 0 && !command.request)
+    return refusal(fmt::format("--request needs CLIENT:KEY@TIME, such as client-1:3@1.2s, found {}",
+                               in_quotes(texts.request)));
+  for (const char* option : {"--follow", "--seek", "--diagram", "--diagram-only"})
+    if (command.request && app.count(option) > 0)
+      return refusal(fmt::format("--request and {} cannot be combined", option));
   command.follow = QString::fromStdString(texts.follow);
   command.compare = QString::fromStdString(texts.compare);
   command.variant = QString::fromStdString(texts.variant);

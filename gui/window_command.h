@@ -14,6 +14,7 @@
 
 #include "core/time.h"
 #include "frontend/exit_code.h"
+#include "run/request_name.h"
 
 namespace orrery::gui {
 
@@ -40,6 +41,7 @@ struct WindowCommand {
   bool present = false;
   QString diagram;  // its id; empty: the scenario's choice
   QString follow;   // the node whose request is followed
+  std::optional<RequestName> request;
   bool isDiagramOnly = false, isNarrationHidden = false;
 
   // It writes a file and leaves, without a display.

@@ -346,6 +346,22 @@ TEST_CASE("a diagram replaces the scene on request, is told in words, and is ope
   CHECK_FALSE(pane.isShown());
 }
 
+TEST_CASE("a finding opens its requests on the stage, which seeks to each") {
+  OnStage on("cqrs/first-stale-read", 1_s);
+  const std::vector<RunFinding> findings = on.session->file().result().value_or(RunResult()).findings;
+  const auto stale = std::ranges::find(findings, Harm::stale_reads, &RunFinding::kind);
+  REQUIRE(stale != findings.end());
+  emit on.session->requestsWanted(*stale);
+  CHECK(on.stage.textEquivalent().contains("reader: get v0"));
+  const RecordId first = on.session->event();
+  CHECK(first == on.stage.followed()->viewer().moment());
+  on.stage.followNeighbour(1);
+  CHECK(on.session->event() > first);
+  on.stage.toggleRequestHistory();
+  CHECK(on.stage.textEquivalent().contains("reader → read-model"));
+  CHECK_FALSE(on.stage.followRequest({"nobody", 1, Instant()}));
+}
+
 TEST_CASE("a followed request is stepped through, and its later hops are not drawn (long)") {
   OnStage on("composed/shop", 2500_ms, {"--variant", "quiet-day", "--until", "3s"});
   on.stage.toggleFollowing();
@@ -354,7 +370,7 @@ TEST_CASE("a followed request is stepped through, and its later hops are not dra
   on.session->seekEvent(trace.invoked);
   CHECK_FALSE(on.draws(trace.hops.back().ends));
   for (std::size_t i = 0; i < trace.hops.size(); ++i) on.stage.stepRequest(1);
-  CHECK(on.stage.followed()->currentStep().contains("page-1 applies version 1"));
+  CHECK(on.stage.textEquivalent().contains("applies version 1"));
   CHECK(on.draws(trace.hops.back().ends));
   on.stage.stepRequest(-1);
   CHECK(on.stage.followed()->begun() == trace.hops.size() - 1);

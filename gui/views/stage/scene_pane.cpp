@@ -95,6 +95,8 @@ double ScenePane::scale() {
   return zoom_ * std::clamp(fitting, 0.7, 1.0) * Look::instance().scale();
 }
 
+bool ScenePane::fitsHeight() { return extent().height() / zoom_ <= size_.height() + 1; }
+
 QSizeF ScenePane::extent() { return QSizeF(diagram().width, diagram().height) * scale(); }
 
 QPointF ScenePane::corner() {

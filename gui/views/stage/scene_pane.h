@@ -46,6 +46,8 @@ class ScenePane {
   void reveal(NodeId node);
   void resetZoom();
 
+  // Without zoom, no card is cut off at the top or the bottom.
+  bool fitsHeight();
   ShapeMapping mapping();
   // In pixels; nothing if the node is hidden.
   std::optional<QRectF> placeOf(NodeId node);

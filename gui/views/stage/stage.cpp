@@ -55,9 +55,11 @@ Stage::Stage(RunSession& session, const Marks& marks, Playback& playback, const 
     pane_.invalidate();
     diagrams_.invalidate();
     if (session_.isRecording()) return update();
-    if (followed_ != nullptr)
-      guarded([&] { setFollowed(std::make_unique<FollowedRequest>(session_, followed_->trace().invoked)); });
+    if (const auto old = std::move(followed_)) follow([&](auto& viewer) { viewer.open(old->trace().invoked); });
     arrange();
+  });
+  connect(&session_, &RunSession::requestsWanted, this, [this](const RunFinding& finding) {
+    if (follow([&](auto& viewer) { viewer.open(finding); })) seekFollowed();
   });
 }
 
@@ -114,7 +116,7 @@ QString Stage::textEquivalent() const {
   auto& self = const_cast<Stage&>(*this);
   self.guarded([&] { parts << qt(self.diagrams_.diagram().summary) << qt(self.pane_.diagram().summary); });
   for (const FaultSpan* fault : marks_.inForce(session_.event())) parts << tr("Active fault: %1.").arg(qt(fault->text));
-  if (followed_ != nullptr) parts << followed_->heading() << followed_->currentStep();
+  if (followed_ != nullptr) parts << qt(requests::chart_text(followed_->viewer().chart()));
   parts.removeAll(QString());
   return parts.join(u'\n');
 }
@@ -176,7 +178,7 @@ void Stage::paintAll(QPainter& painter) {
       painter.restore();
     });
   if (line_) paintCut(painter, *line_);
-  if (followed_ != nullptr) followed_->paintCaption(painter, caption_, width() - buttons_.front().area.left());
+  if (followed_ != nullptr) followed_->paint(painter, buttons_.front().area.left());
   paintButtons(painter, buttons_);
 }
 
@@ -237,6 +239,7 @@ void Stage::setCutting(bool on) {
   isCutting_ = on;
   draggedBy_ = {};
   if (on) showDiagram(DiagramPane::kNone);
+  if (on && followed_ != nullptr) toggleFollowing();
   if (std::exchange(grabbed_, std::nullopt)) forgetLine();
   setCursor(on ? Qt::CrossCursor : Qt::ArrowCursor);
 }
@@ -247,23 +250,19 @@ void Stage::forgetLine() {
 }
 
 void Stage::arrange() {
-  const int caption = followed_ == nullptr ? 0 : qRound(FollowedRequest::captionHeight());
-  caption_ = QRectF(0, height() - caption, width(), caption);
-  pane_.setSize(QSizeF(width(), caption_.top()));
-  diagrams_.setSize(QSizeF(width(), caption_.top()));
+  QSizeF above = size();
+  if (followed_ != nullptr) followed_->place(size(), isChartExpanded_);
+  if (followed_ != nullptr && !isChartExpanded_) above.setHeight(followed_->area().top());
+  pane_.setSize(above);
+  diagrams_.setSize(above);
   makeButtons();
   update();
 }
 
-// Those of the caption come first.
+// Those of the followed request come first.
 void Stage::makeButtons() {
   buttons_.clear();
-  if (followed_ != nullptr) {
-    buttons_ = {{tr("Previous"), tr("Previous step (Alt+Left)"), [this] { stepRequest(-1); }},
-                {tr("Next"), tr("Next step (Alt+Right)"), [this] { stepRequest(1); }},
-                {tr("Stop"), tr("Stop following (Y)"), [this] { toggleFollowing(); }}};
-    placeButtons(buttons_, QRectF(0, caption_.center().y() - stageButtonHeight() / 2, width() - 34, stageButtonHeight()));
-  }
+  if (followed_ != nullptr) makeRequestButtons();
   if (!diagrams_.isShown()) return;
   std::vector<StageButton> tabs{
       {tr("‹ Back to the scene"), tr("Show the whole system (Shift+I)"), [this] { showDiagram(DiagramPane::kNone); }}};
@@ -280,6 +279,7 @@ void Stage::makeButtons() {
 bool Stage::showDiagram(const std::string& id) {
   if (id == diagrams_.chosen()) return true;
   if (!diagrams_.choose(id)) return false;
+  if (diagrams_.isShown()) isChartExpanded_ = false;
   arrange();
   emit diagramChanged();
   return true;
@@ -296,30 +296,73 @@ void Stage::compareWith(Stage& other) {
     });
 }
 
-void Stage::setFollowed(std::unique_ptr<FollowedRequest> request) {
-  followed_ = std::move(request);
-  if (followed_ != nullptr) showDiagram(DiagramPane::kNone);
+void Stage::makeRequestButtons() {
+  const requests::RequestViewer& viewer = followed_->viewer();
+  if (viewer.has_history())
+    buttons_.push_back({tr("History"), tr("Show what all clients did with this key (Shift+Y)"),
+                        [this] { toggleRequestHistory(); }, viewer.shows_history()});
+  buttons_.insert(buttons_.end(),
+                  {{isChartExpanded_ ? tr("Collapse") : tr("Expand"), tr("Show all rows, or the scene too (Alt+Y)"), [this] { toggleRequestExpanded(); }},
+                   {tr("‹ Previous"), tr("Previous request (Alt+Up)"), [this] { followNeighbour(-1); }},
+                   {tr("Next ›"), tr("Next request (Alt+Down)"), [this] { followNeighbour(1); }},
+                   {tr("Close"), tr("Stop following (Y)"), [this] { toggleFollowing(); }}});
+  placeButtons(buttons_, followed_->titleRow());
+}
+
+bool Stage::follow(const std::function<void(requests::RequestViewer&)>& choose) {
+  guarded([&] {
+    if (followed_ == nullptr) {
+      followed_ = std::make_unique<FollowedRequest>(session_);
+      isChartExpanded_ = false;
+      arrange();
+      isChartExpanded_ = !pane_.fitsHeight();
+    }
+    choose(followed_->viewer());
+  });
+  showDiagram(DiagramPane::kNone);
   arrange();
+  return followed_ != nullptr && followed_->viewer().request() != nullptr;
+}
+
+void Stage::seekFollowed() {
+  playback_.pause();
+  session_.seekEvent(followed_->viewer().moment());
 }
 
 void Stage::toggleFollowing() {
-  if (followed_ != nullptr) return setFollowed(nullptr);
-  guarded([&] {
+  if (std::exchange(followed_, nullptr) != nullptr) return arrange();
+  follow([&](auto& viewer) {
     const auto selected = session_.selectedEvent();
-    auto invoked = selected ? requestOf(session_.file(), *selected) : std::nullopt;
-    if (!invoked) invoked = requestNear(session_.file(), session_.event(), session_.selectedNode());
-    if (!invoked) invoked = requestNear(session_.file(), session_.event(), std::nullopt);
-    setFollowed(std::make_unique<FollowedRequest>(session_, invoked));
+    const auto invoked = selected ? requestOf(session_.file(), *selected) : std::nullopt;
+    viewer.open(invoked ? invoked : requestNear(session_.file(), session_.event(), session_.selectedNode()));
   });
 }
 
 bool Stage::followRequestAt(NodeId node, Instant time) {
-  std::optional<RecordId> invoked;
-  guarded([&] {
-    invoked = requestNear(session_.file(), session_.file().last_until(time), node);
-    if (invoked) setFollowed(std::make_unique<FollowedRequest>(session_, invoked));
-  });
-  return invoked.has_value();
+  return follow([&](auto& viewer) { viewer.open(requestNear(session_.file(), session_.file().last_until(time), node)); });
+}
+
+bool Stage::followRequest(const RequestName& name) {
+  const bool isFound = follow([&](auto& viewer) { viewer.open(name); });
+  if (isFound) seekFollowed();
+  return isFound;
+}
+
+void Stage::followNeighbour(int direction) {
+  if (followed_ == nullptr) return toggleFollowing();
+  if (follow([&](auto& viewer) { viewer.step(direction); })) seekFollowed();
+}
+
+void Stage::toggleRequestHistory() {
+  if (followed_ == nullptr) toggleFollowing();
+  follow([](auto& viewer) { viewer.toggle_history(); });
+}
+
+void Stage::toggleRequestExpanded() {
+  if (followed_ == nullptr) toggleFollowing();
+  isChartExpanded_ = !isChartExpanded_;
+  showDiagram(DiagramPane::kNone);
+  arrange();
 }
 
 void Stage::stepRequest(int direction) {

@@ -26,8 +26,8 @@ class Stage final : public QWidget, public TextEquivalent {
   // What is painted: the scene, or the diagram that replaces it.
   std::span<const picture::Shape> shapes();
   ShapeMapping mapping();
-  // The mouse acts on the scene: no diagram replaces it, and no partition is being drawn.
-  bool showsScene() const { return !diagrams_.isShown() && !isCutting_; }
+  // The mouse acts on the scene: no diagram or chart replaces it, and no partition is being drawn.
+  bool showsScene() const { return !diagrams_.isShown() && !isCutting_ && !(followed_ && isChartExpanded_); }
   // Of the node's card or dot in the scene, in pixels. Nothing if it is hidden.
   std::optional<QRectF> placeOf(NodeId node);
   const Marks& marks() const { return marks_; }
@@ -56,7 +56,13 @@ class Stage final : public QWidget, public TextEquivalent {
   void toggleFollowing();
   // False if no request passes the node near that time.
   bool followRequestAt(NodeId node, Instant time);
+  // Also seeks to its end. False if the run has no such request.
+  bool followRequest(const RequestName& name);
+  // To the next or previous message of the followed request.
   void stepRequest(int direction);
+  void followNeighbour(int direction);
+  void toggleRequestHistory();
+  void toggleRequestExpanded();
 
   double zoom() const { return pane_.zoom(); }
   void fit();
@@ -99,12 +105,16 @@ class Stage final : public QWidget, public TextEquivalent {
  private:
   void guarded(const std::function<void()>& body);
   scene::Overlay overlay() const;
-  // Shares the widget between the picture and the caption of a followed request.
+  // Shares the widget between the picture and the chart of a followed request.
   void arrange();
   void makeButtons();
   void paintAll(QPainter& painter);
   void paintCut(QPainter& painter, const Divider& line);
-  void setFollowed(std::unique_ptr<FollowedRequest> request);
+  void makeRequestButtons();
+  // Starts to follow if necessary. False if `choose` leaves no request.
+  bool follow(const std::function<void(requests::RequestViewer&)>& choose);
+  void seekFollowed();
+  bool isOnChart(QPointF position) const { return followed_ != nullptr && followed_->area().contains(position); }
   const StageButton* buttonAt(QPointF position) const;
   // With `mustAct`, it looks beneath shapes that have only a tooltip.
   std::optional<picture::Shape> shapeUnder(QPointF position, bool mustAct);
@@ -123,7 +133,7 @@ class Stage final : public QWidget, public TextEquivalent {
   ScenePane pane_;
   DiagramPane diagrams_;
   std::unique_ptr<FollowedRequest> followed_;
-  QRectF caption_;  // of followed_
+  bool isChartExpanded_ = false;
   std::vector<StageButton> buttons_;
   std::optional<QPointF> grabbed_;
   std::string dragged_;  // the group under the pressed mouse

@@ -25,7 +25,19 @@ QList<QAction*> makeRequestActions(QWidget& room, Stage& stage) {
                  {QKeySequence(Qt::ALT | Qt::Key_Right)}, [&stage] { stage.stepRequest(1); }),
       makeAction(room, Stage::tr("Previous step of the request"),
                  Stage::tr("Go to the followed request's previous message"), {QKeySequence(Qt::ALT | Qt::Key_Left)},
-                 [&stage] { stage.stepRequest(-1); })};
+                 [&stage] { stage.stepRequest(-1); }),
+      makeAction(room, Stage::tr("Follow the next request"),
+                 Stage::tr("Follow the next request of the run or of the finding"),
+                 {QKeySequence(Qt::ALT | Qt::Key_Down)}, [&stage] { stage.followNeighbour(1); }),
+      makeAction(room, Stage::tr("Follow the previous request"),
+                 Stage::tr("Follow the previous request of the run or of the finding"),
+                 {QKeySequence(Qt::ALT | Qt::Key_Up)}, [&stage] { stage.followNeighbour(-1); }),
+      makeAction(room, Stage::tr("History of the request's key"),
+                 Stage::tr("Switch between the request's calls and the history of its key"),
+                 {QKeySequence(Qt::SHIFT | Qt::Key_Y)}, [&stage] { stage.toggleRequestHistory(); }),
+      makeAction(room, Stage::tr("Expand the request"),
+                 Stage::tr("Give the request's chart the whole stage, or half of it"),
+                 {QKeySequence(Qt::ALT | Qt::Key_Y)}, [&stage] { stage.toggleRequestExpanded(); })};
 }
 
 }  // namespace orrery::gui

@@ -27,7 +27,7 @@ const StageButton* Stage::buttonAt(QPointF position) const {
 }
 
 std::optional<picture::Shape> Stage::shapeUnder(QPointF position, bool mustAct) {
-  if (caption_.contains(position)) return std::nullopt;
+  if (isOnChart(position)) return followed_->shapeUnder(position);
   const picture::Shape* shape = nullptr;
   guarded([&] {
     const std::span<const picture::Shape> all = shapes();
@@ -117,6 +117,7 @@ void Stage::click(QPointF position) {
   const picture::Subject& subject = shape->subject;
   if (isGroupHandle(subject) && setGroupOpen(subject.name, subject.type == "folded-group")) return;
   select(*shape);
+  if (shape->event && isOnChart(position)) session_.seekEvent(*shape->event);
   if (!shape->event) actOn(subject, position, false);
 }
 
@@ -141,7 +142,7 @@ void Stage::mousePressEvent(QMouseEvent* event) {
   grabbed_ = at;
   dragged_.clear();
   // In a magnified scene, cards may leave no background to pan by.
-  if (showsScene() && zoom() < 1.01)
+  if (showsScene() && !isOnChart(at) && zoom() < 1.01)
     guarded([&] {
       for (const auto& [group, area] : pane_.groupAreas())
         if (area.contains(at)) dragged_ = group;
@@ -184,6 +185,10 @@ void Stage::mouseDoubleClickEvent(QMouseEvent* event) {
 
 void Stage::wheelEvent(QWheelEvent* event) {
   constexpr double kNotch = 120, kZoomPerNotch = 1.2;
+  if (isOnChart(event->position())) {
+    followed_->scrollBy(-event->angleDelta().y() / 2.0);
+    return update();
+  }
   zoomAt(std::pow(kZoomPerNotch, event->angleDelta().y() / kNotch), event->position());
 }
 
@@ -207,7 +212,6 @@ void Stage::contextMenuEvent(QContextMenuEvent* event) {
 
 QString Stage::tipAt(QPointF position) {
   if (const StageButton* button = buttonAt(position)) return button->tip;
-  if (caption_.contains(position) && followed_ != nullptr) return followed_->currentStep();
   const auto shape = shapeUnder(position, false);
   if (!shape) return {};
   QStringList lines = qt(shape->tip).split(QLatin1String("; "), Qt::SkipEmptyParts);
