@@ -12,6 +12,7 @@
 #include "presentation/claim/framing.h"
 #include "presentation/claim/sampler.h"
 #include "presentation/opening_time.h"
+#include "presentation/requests/history_chart.h"
 #include "presentation/scene/layout.h"
 #include "web/comparison.h"
 #include "web/open_run.h"
@@ -148,6 +149,8 @@ Json on_open(const Json& request) {
   open_stage = std::make_unique<Stage>(request.at("trace"));
   shown_run().scene.keep(std::make_shared<scene::Layout>(
       request.contains("layout") ? nlohmann::json(request["layout"]).get<scene::Layout>() : scene::Layout()));
+  if (request.value("diagram", "") == requests::kHistoryDiagram)
+    stage().diagrams = requests::lesson_diagrams_of(shown_run().file);
   add_claim(stage().claims, shown_run().file, request);
   const page::Source& source = shown_run().source;
   page::Json run = page::story_json(source, {&source, 1});

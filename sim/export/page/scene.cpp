@@ -119,10 +119,11 @@ void SceneWriter::add_stop(const lesson::Scene& scene, const std::vector<scene::
 }
 
 Json SceneWriter::stage(const SceneOrder& order, const std::vector<run_file::Note>& notes, std::size_t bytes) {
-  constexpr double kHalfHeight = 360, kHeight = 410, kHeightAbovePanel = 280, kPlaybackMs = 4'000;
+  constexpr double kHeight = 410, kHeightAbovePanel = 280, kPlaybackMs = 4'000;
   const lesson::Scene& scene = order.scene;
   if (!cards_) cards_ = std::make_unique<scene::Scene>(file_);
-  SceneSampling sampling{start_of(scene), stop_of(scene), {kPhoneView, {kHalfSlideWidth, kHalfHeight}}};
+  if (cards_->kept() != order.layout) cards_->keep(order.layout);
+  SceneSampling sampling{start_of(scene), stop_of(scene), {kPhoneView, {kHalfSlideWidth, kHalfSlideHeight}}};
   if (order.width > kHalfSlideWidth)
     sampling.views.push_back({order.width, scene.panel.empty() ? kHeight : kHeightAbovePanel});
   sampling.bytes = bytes;

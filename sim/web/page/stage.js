@@ -124,7 +124,7 @@ export function refreshStage() {
  */
 export async function openStage(engine, trace, { variants, variant }, time) {
   /** @type {Events} */
-  const events = Object.setPrototypeOf(await engine.ask("open", { trace, layout: stage.layout }), Events.prototype), { run } = events;
+  const events = Object.setPrototypeOf(await engine.ask("open", { trace, layout: stage.layout, diagram: view.diagram }), Events.prototype), { run } = events;
   element("request").hidden = true;
   const request = frameRequest(clamp(time ?? view.now, 0, run.end));
   adopt(run, request, await engine.ask("frame", request));
