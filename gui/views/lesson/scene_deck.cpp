@@ -75,19 +75,26 @@ void SceneDeck::showScenes() {
   if (script_.isPlaying()) frames_.start(kSceneFrameMs);
 }
 
-// Compared stages share an arrangement. A single stage gets the one that suits its size.
+// Compared stages share an arrangement. So do a question and its answer, whose figures change the size of the stage.
 void SceneDeck::chooseLayouts() {
+  constexpr double kWidth = 1180, kWidthBesideForm = 850, kHeight = 400, kHeightAbovePanel = 220;
   std::vector<scene::Scene*> stages;
   for (SceneView* view : shown_)
     if (view->scene().diagram.empty()) stages.push_back(&view->run().stage());
-  if (stages.size() == 1 && stages[0]->kept() != nullptr) stages[0]->keep(nullptr);
-  if (stages.size() != 2) return;
-  constexpr Vec2 kHalfSlide{590, 400}, kAbovePanel{590, 220};
-  const auto layouts =
-      scene::paired_layouts(scene::survey_of(stages[0]->reader()), scene::survey_of(stages[1]->reader()),
-                            shown_[0]->scene().panel.empty() ? kHalfSlide : kAbovePanel);
-  for (std::size_t side = 0; side < stages.size(); ++side)
-    stages[side]->keep(std::make_shared<scene::Layout>(layouts[side]));
+  if (stages.empty()) return;
+  const double high = shown_[0]->scene().panel.empty() ? kHeight : kHeightAbovePanel;
+  const bool isQuestion = script_.step().type == lesson::StepType::ask;
+  const Vec2 room{(isQuestion ? kWidthBesideForm : kWidth) / static_cast<double>(shown_.size()), high};
+  if (stages.size() == 2) {
+    const auto layouts =
+        scene::paired_layouts(scene::survey_of(stages[0]->reader()), scene::survey_of(stages[1]->reader()), room);
+    for (std::size_t side = 0; side < stages.size(); ++side)
+      stages[side]->keep(std::make_shared<scene::Layout>(layouts[side]));
+  } else if (isQuestion) {
+    stages[0]->keep(std::make_shared<scene::Layout>(scene::Layout{.size = room}));
+  } else if (stages[0]->kept() != nullptr) {
+    stages[0]->keep(nullptr);
+  }
 }
 
 void SceneDeck::choosePaces() {

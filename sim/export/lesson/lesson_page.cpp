@@ -11,12 +11,18 @@
 #include "export/page/scene.h"
 #include "export/player_page.h"
 #include "presentation/patterns/emblems.h"
+#include "presentation/scene/layout.h"
 
 namespace orrery {
 
 namespace {
 
 using page::Json;
+
+tl::expected<run_file::RunFile, std::string> open_lesson_run(const lesson::Lesson& lesson, const std::string& folder,
+                                                             std::size_t run) {
+  return run_file::RunFile::open((std::filesystem::path(folder) / lesson.runs.at(run).file).string());
+}
 
 // The steps, which refer to their scenes by index.
 class StepWriter {
@@ -40,6 +46,25 @@ class StepWriter {
     return json;
   }
 
+  // Gives the stages of each comparison one arrangement.
+  tl::expected<void, std::string> pair_layouts(const lesson::Lesson& lesson, const std::string& folder) {
+    for (const std::size_t left : compared_) {
+      std::array<scene::Survey, 2> surveys;
+      for (std::size_t side = 0; side < surveys.size(); ++side) {
+        const auto file = open_lesson_run(lesson, folder, scenes_[left + side].order.scene.run);
+        if (!file) return tl::unexpected(file.error());
+        scene::ContentReader reader(*file);
+        reader.refresh();
+        surveys[side] = scene::survey_of(reader);
+      }
+      const auto layouts =
+          scene::paired_layouts(surveys[0], surveys[1], {page::kHalfSlideWidth, page::kHalfSlideHeight});
+      for (std::size_t side = 0; side < layouts.size(); ++side)
+        scenes_[left + side].order.layout = std::make_shared<scene::Layout>(layouts[side]);
+    }
+    return {};
+  }
+
   const std::vector<PlannedScene>& scenes() const { return scenes_; }
 
  private:
@@ -50,6 +75,7 @@ class StepWriter {
   }
 
   Json add(const std::vector<lesson::Scene>& scenes, bool is_question) {
+    if (std::ranges::count(scenes, std::string(), &lesson::Scene::diagram) == 2) compared_.push_back(scenes_.size());
     Json indices = Json::array();
     for (const lesson::Scene& scene : scenes) {
       indices.push_back(scenes_.size());
@@ -81,7 +107,8 @@ class StepWriter {
   }
 
   std::vector<PlannedScene> scenes_;
-  bool has_form_ = false;  // the current step has a question or task beside its picture
+  std::vector<std::size_t> compared_;  // the first scene of each pair of stages
+  bool has_form_ = false;              // the current step has a question or task beside its picture
 };
 
 Json terms_json(const lesson::Lesson& lesson, const lesson::Entry& entry) {
@@ -113,7 +140,7 @@ tl::expected<std::string, std::string> scenes_text(const lesson::Lesson& lesson,
   page::ShapeTable shapes;
   std::vector<Json> scenes(planned.size());
   for (const auto& [run, indices] : by_run) {
-    const auto file = run_file::RunFile::open((std::filesystem::path(folder) / lesson.runs.at(run).file).string());
+    const auto file = open_lesson_run(lesson, folder, run);
     if (!file) return tl::unexpected(file.error());
     page::SceneWriter writer(*file, shapes);
     for (const std::size_t i : indices) {
@@ -124,6 +151,8 @@ tl::expected<std::string, std::string> scenes_text(const lesson::Lesson& lesson,
       if (!scene) return tl::unexpected(scene.error());
       scenes[i] = *std::move(scene);
       scenes[i]["run"] = run;
+      scenes[i]["view"] = {{"diagram", order.scene.diagram.empty() ? "stage" : order.scene.diagram},
+                           {"panel", order.scene.panel}};
       // The knobs may have changed what the title says.
       scenes[i]["title"] = planned[i].is_attempt ? "" : lesson.runs[run].title;
     }
@@ -147,6 +176,7 @@ tl::expected<std::string, std::string> lesson_page(const lesson::Lesson& lesson,
             {"terms", terms_json(lesson, place.entry)},
             {"steps", Json::array()}};
   for (const lesson::Step& step : lesson.steps) json["steps"].push_back(writer.write(step));
+  if (const auto paired = writer.pair_layouts(lesson, folder); !paired) return tl::unexpected(paired.error());
   if (!place.file.empty()) json["course"] = {{"index", kCourseIndex}, {"glossary", kCourseGlossary}};
   if (site != nullptr) json["site"] = *site;
   if (next != nullptr) json["next"] = {{"title", next->entry.title}, {"file", next->file}};
