@@ -234,7 +234,9 @@ Shape& draw_item(Sheet& sheet, const Item& item, const Rect& area) {
                        std::min(colour.opacity, colour.ink == Ink::owner || colour.ink == Ink::refusing ? 1 : 0.55)})
           : sheet.box(area, 4, is_lost ? tinted(Ink::refusing) : Colour{}, colour);
   cell.is_dashed = item.style == ItemStyle::pending;
-  if (area.height >= 16 && text_width(item.text, kStrong) + 7 <= area.width) cell.text = item.text;
+  // Otherwise the narrow 1 could be the only number in a row of cells.
+  const double width = std::max(text_width(item.text, kStrong), text_width("0", kStrong));
+  if (area.height >= 16 && width + 7 <= area.width) cell.text = item.text;
   if (!is_solid) cell.text_colour = {colour.ink, colour.index};
   cell.is_bold = true;
   cell.tip = item.tip;

@@ -108,6 +108,9 @@ void TopicDiagram::draw(Canvas& canvas, RecordId now) const {
     if (colour != Colour{}) canvas.cell({std::exchange(x, x + 11), kBottom - 13, 10, 10}, colour);
     canvas.text({std::exchange(x, x + width), kBottom - 16, width, 16}, std::string(text), Ink::quiet);
   }
+  if (!has_offsets_) return;
+  canvas.line({{x + 4, kBottom - 15}, {x + 4, kBottom - 1}}, {Ink::text}, 2.5);
+  canvas.text({x + 7, kBottom - 16, 90, 16}, "committed", Ink::quiet);
 }
 
 void TopicDiagram::draw_partitions(Canvas& canvas, const Box& area, RecordId now) const {
@@ -186,6 +189,8 @@ void TopicDiagram::draw_strip(Canvas& canvas, const Box& strip, std::size_t read
   marker.tip = fmt::format("{} is at offset {} of partition {}", one.name, position.next, partition);
   if (position.committed >= 0) marker.tip += fmt::format(" and has committed {}", position.committed);
   canvas.say(marker.tip);
+  if (const double bar = x_of(position.committed) - 1; has_offsets_ && position.committed >= first)
+    canvas.line({{bar, y - size - 1}, {bar, y + size + 1}}, {Ink::text}, 2.5);
   if (position.next < first && strip.height >= 15)
     canvas.text({x + 16, strip.y, 200, strip.height}, fmt::format("far behind, at {}", position.next), Ink::refusing);
 }
