@@ -102,11 +102,16 @@ Json on_verdict(const Json& request) {
   const std::vector<RunResult> results = results_of(request);
   const std::string consequence = consequence_of(request, {scenario, results.at(0)});
   const bool is_after_change = is_changed(scenario) || !consequence.empty();
-  const gui::Badge badge = gui::badge_of(scenario, results[0], is_after_change);
+
   const std::vector own{
       outline.faults.reworded(is_after_change ? without_demonstrations(scenario, results[0]) : results[0])};
   const auto comparisons =
       is_after_change ? std::vector<ExpectationFinding>() : find_comparisons({&scenario, 1}, results);
+  RunResult checked = results[0];
+  // A comparison is undecided until the other variant has run.
+  std::ranges::copy_if(comparisons, std::back_inserter(checked.expectations),
+                       [](const ExpectationFinding& one) { return one.finding.verdict == Verdict::failed; });
+  const gui::Badge badge = gui::badge_of(scenario, checked, is_after_change);
   // The prose of a `result` is about the scenario as it was written, so a changed one gets only the figures.
   const bool has_prose =
       !is_after_change && all_held(find_comparisons(required(cli::load_each(text_of(request), {}, {})), results));
