@@ -49,6 +49,7 @@ async function openAddress() {
   if (fragment !== location.hash) return;
   notify(link.warning ?? "", true);
   openDocument({ ...link, ...seeded });
+  Object.assign(view, link.view);
 }
 
 function followAddress() {
