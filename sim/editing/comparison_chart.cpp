@@ -10,6 +10,7 @@
 #include "presentation/claim/framing.h"
 #include "presentation/claim/sampler.h"
 #include "presentation/text_metrics.h"
+#include "run_file/closing.h"
 #include "run_file/replay.h"
 
 namespace orrery::gui {
@@ -23,6 +24,7 @@ std::optional<double> plottedValue(const scene::Claim& line, std::size_t positio
 
 // The lowest and highest value of the axis; nothing if neither line has a value.
 std::optional<std::pair<double, double>> chartRange(const ComparisonChart& chart) {
+  if (chart.before.metric != chart.after.metric) return std::nullopt;
   std::vector<double> values;
   for (const scene::Claim* line : {&chart.before, &chart.after})
     for (std::size_t i = 0; i < line->values.size(); ++i)
@@ -40,12 +42,12 @@ picture::Shape chartLabel(const std::string& text, picture::Point at, picture::A
   return {.form = picture::Form::label, .points = {at}, .text = text, .text_colour = {ink}, .align = align};
 }
 
-picture::Shape chartStroke(std::vector<picture::Point> points, bool isAfter) {
+picture::Shape chartStroke(std::vector<picture::Point> points, bool isSolid) {
   return {.form = picture::Form::series,
           .points = std::move(points),
-          .stroke = {isAfter ? picture::Ink::serving : picture::Ink::quiet},
-          .stroke_width = isAfter ? 2.5 : 1.5,
-          .is_dashed = !isAfter};
+          .stroke = {isSolid ? picture::Ink::serving : picture::Ink::quiet},
+          .stroke_width = isSolid ? 2.5 : 1.5,
+          .is_dashed = !isSolid};
 }
 
 // A line is interrupted where nothing was measured.
@@ -66,15 +68,19 @@ std::vector<std::vector<picture::Point>> linePieces(const scene::Claim& line, co
 
 }  // namespace
 
-scene::Claim measureLine(const run_file::RunFile& file, const Scenario& scenario, const Expectation& figure,
+scene::Claim measureLine(const run_file::RunFile& file, const std::optional<Expectation>& wanted,
                          const scene::Claim* like, const std::function<bool()>& goesOn) {
+  if (!wanted) return scene::measure_claim(file, like, goesOn).value_or(scene::Claim());
+  const std::optional<Scenario> scenario = run_file::scenario_of(file);
+  if (!scenario) return {};
+  const Expectation& figure = *wanted;
   scene::Claim line{.end = file.reached(), .figure = figure, .metric = find_metric(figure.subject)};
   if (figure.of) line.scope = figure.of->text();
-  const MetricQuery query = queryOf(scenario, figure);
+  const MetricQuery query = queryOf(*scenario, figure);
   if (query.nodes.empty()) return line;
   if (const auto result = file.result()) line.findings = result->findings;
   if (like != nullptr && like->values.empty()) like = nullptr;
-  const std::unique_ptr<Sink> sampler = scene::make_sampler(line, query, scenario.placements.size(), like, goesOn);
+  const std::unique_ptr<Sink> sampler = scene::make_sampler(line, query, scenario->placements.size(), like, goesOn);
   const std::vector<Sink*> sinks{sampler.get()};
   run_file::replay(file, sinks, [&](RecordId) { return goesOn(); });
   return line;
@@ -106,11 +112,12 @@ picture::Diagram drawComparisonChart(const ComparisonChart& chart, double width,
     drawn.shapes.push_back(chartLabel(short_figure(metric.unit, value), {left - 6, y}, Align::right));
   }
   // The dashed line is on top, so that both are visible where they coincide.
-  for (const bool isAfter : {true, false}) {
+  for (const bool isSolid : {true, false}) {
+    const bool isAfter = isSolid == chart.isAfterSolid;
     for (auto& piece : linePieces(isAfter ? chart.after : chart.before, axis, left, scale))
-      drawn.shapes.push_back(chartStroke(std::move(piece), isAfter));
+      drawn.shapes.push_back(chartStroke(std::move(piece), isSolid));
     const double key = (left + right) / 2 + (isAfter ? 4 : -72);
-    drawn.shapes.push_back(chartStroke({{key, foot}, {key + 18, foot}}, isAfter));
+    drawn.shapes.push_back(chartStroke({{key, foot}, {key + 18, foot}}, isSolid));
     drawn.shapes.push_back(chartLabel(isAfter ? "After" : "Before", {key + 23, foot}, Align::left));
   }
   return drawn;

@@ -10,7 +10,6 @@
 #include "core/check.h"
 #include "kit/captions.h"
 #include "patterns/registry.h"
-#include "presentation/claim/claim.h"
 #include "presentation/event_prose.h"
 #include "run/expectation_text.h"
 #include "run/fault_names.h"
@@ -34,18 +33,22 @@ double relativeChange(double before, double after) {
   return (after - before) / std::max(std::abs(before), std::abs(after));
 }
 
-// "failed requests fell from 716 to 0"
-std::string changeClause(const FigureChange& figure, bool hasRisen) {
-  std::string subject = figure.label;
-  subject[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(subject[0])));
-  return fmt::format("{} {} from {} to {}", subject, hasRisen ? "rose" : "fell", figure.before, figure.after);
+// "Failed requests fell from 716 to 0."
+std::string changeSentence(const FigureChange& figure, bool hasRisen) {
+  const bool wouldRepeat = figure.label.find(" fell ") != std::string::npos;
+  return fmt::format("{} {} from {} to {}.", figure.label,
+                     wouldRepeat ? "went"
+                     : hasRisen  ? "rose"
+                                 : "fell",
+                     figure.before, figure.after);
 }
 
 FigureChange costChange(Cost cost, const RunOutcome& before, const RunOutcome& after) {
   RunOutcome one{.requests = before.requests}, other{.requests = after.requests};
   one[cost] = before[cost];
   other[cost] = after[cost];
-  const std::weak_ordering order = compare_outcomes(other, one);
+  const bool isJudged = cost != Cost::capacity && visibly_changed_cost(one, other).has_value();
+  const Trend trend = std::is_lt(compare_outcomes(other, one)) ? Trend::better : Trend::worse;
   // Counts of requests mislead if the runs differ in load or length.
   const bool isShare = before.level(cost) != before[cost] || after.level(cost) != after[cost];
   const bool countsAgree = (after[cost] - before[cost]) * (after.level(cost) - before.level(cost)) > 0 &&
@@ -56,13 +59,7 @@ FigureChange costChange(Cost cost, const RunOutcome& before, const RunOutcome& a
     const std::string count = cost_figure(cost, outcome[cost]);
     return showsShare ? fmt::format("{} ({})", short_figure(MetricUnit::percent, outcome.level(cost)), count) : count;
   };
-  return {{},
-          std::string(cost_label(cost)),
-          text(before),
-          text(after),
-          std::is_eq(order) || cost == Cost::capacity ? Trend::neutral
-          : std::is_lt(order)                         ? Trend::better
-                                                      : Trend::worse};
+  return {{}, std::string(cost_label(cost)), text(before), text(after), isJudged ? trend : Trend::neutral};
 }
 
 // Why a metric matters, from the least important reason to the most.
@@ -89,15 +86,25 @@ double shareLeftOut(const RunResult& result, const run_file::MetricDifference& v
   return 0;
 }
 
+// A total grows with the length of the run, and the share of one incident shrinks with it. Lengths are in seconds.
+bool followsLength(const Metric& metric, const RankedMetric& ranked, double lengthBefore, double lengthAfter) {
+  if (lengthBefore == lengthAfter) return false;
+  const Caption caption = caption_of(metric);
+  const double before = ranked.values.a.value_or(0), after = ranked.values.b.value_or(0);
+  double adjusted = ranked.change;
+  if (metric.unit == MetricUnit::percent) {
+    const double best = caption.better == Better::higher ? 1 : 0;
+    adjusted = relativeChange((before - best) * lengthBefore, (after - best) * lengthAfter);
+  } else if (caption.aggregation == Aggregation::total) {
+    adjusted = relativeChange(before * lengthAfter, after * lengthBefore);
+  }
+  return adjusted * ranked.change <= 0 || std::abs(adjusted) < kSlightChange;
+}
+
 Trend metricTrend(const Metric& metric, const RankedMetric& ranked, const RunResult& before, const RunResult& after) {
   const Caption caption = caption_of(metric);
   if (caption.better == Better::neither || std::abs(ranked.change) < kSlightChange) return Trend::neutral;
-  // A total grows with the length of the run.
-  if (caption.aggregation == Aggregation::total && before.end != after.end) {
-    const double perSecond = relativeChange(ranked.values.a.value_or(0) * after.end.seconds(),
-                                            ranked.values.b.value_or(0) * before.end.seconds());
-    if (perSecond * ranked.change <= 0 || std::abs(perSecond) < kSlightChange) return Trend::neutral;
-  }
+  if (followsLength(metric, ranked, before.end.seconds(), after.end.seconds())) return Trend::neutral;
   const bool isBetter = (ranked.change > 0) == (caption.better == Better::higher);
   // A latency looks good if the slow requests have failed.
   const double moreLeftOut = shareLeftOut(after, ranked.values) - shareLeftOut(before, ranked.values);
@@ -109,7 +116,7 @@ Relevance relevanceIn(const FinishedRun& run, const Metric& metric, const Ranked
   const run_file::MetricDifference& values = ranked.values;
   const auto isTold = [&](const Expectation& figure) {
     return figure.subject == values.name && figure.statistic == values.statistic &&
-           (!figure.of || figure.of->group == values.of);
+           (!figure.of || figure.of->text() == values.of);
   };
   const auto showsHarm = [&](const RunFinding& finding) {
     return !finding.is_minor && finding.series == values.name && finding.subject == values.of;
@@ -122,7 +129,7 @@ Relevance relevanceIn(const FinishedRun& run, const Metric& metric, const Ranked
   if (const auto& claim = run.scenario.show.claim;
       (claim && isTold(*claim)) || std::ranges::any_of(run.scenario.result.figures, isTold))
     return Relevance::told;
-  if (!isJudged) return Relevance::changed;
+  if (!isJudged || values.of.empty()) return Relevance::changed;
   return metric.harm != Harm::none || values.name == "latency" || values.name == "success_rate" ? Relevance::felt
                                                                                                 : Relevance::judged;
 }
@@ -131,6 +138,11 @@ FigureChange metricFigure(const Metric& metric, const run_file::MetricDifference
   const std::string statistic = values.statistic.empty() ? "" : values.statistic + " ";
   const std::string of = values.of.empty() ? "" : " of " + values.of;
   std::string label = (values.statistic == "p50" ? "median " : statistic) + spacedName(values.name) + of;
+  // The names of many counts are no nouns, such as `handled`.
+  constexpr std::size_t kLabelMax = 46;
+  if (std::string caption = caption_text(metric, values.statistic, values.of, false);
+      metric.unit == MetricUnit::count && caption.size() <= kLabelMax)
+    label = std::move(caption);
   if (!label.starts_with("p9")) label[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(label[0])));
   const auto text = [&](std::optional<double> value) {
     const bool isShortened = value && std::isfinite(*value) && metric.unit != MetricUnit::percent;
@@ -139,10 +151,28 @@ FigureChange metricFigure(const Metric& metric, const run_file::MetricDifference
   return {statistic + values.name + of, label, text(values.a), text(values.b)};
 }
 
+// The summary may lack the figures of the scenario's `result`. Those of the whole run are added to it.
+RunResult withToldMetrics(const FinishedRun& run) {
+  RunResult result = run.result;
+  for (const MetricFinding& told : run.result.told) {
+    const auto isSame = [&](const MetricFinding& one) {
+      return one.name == told.name && one.statistic == told.statistic && (told.of.empty() || one.of == told.of);
+    };
+    const auto isOfPeriod = [&](const Expectation& one) {
+      return one.subject == told.name && (one.during || one.after);
+    };
+    if (told.figure && std::ranges::none_of(result.metrics, isSame) &&
+        std::ranges::none_of(run.scenario.result.figures, isOfPeriod))
+      result.metrics.push_back(told);
+  }
+  return result;
+}
+
 // The most relevant first.
 std::vector<RankedMetric> rankedMetrics(const FinishedRun& before, const FinishedRun& after) {
   std::vector<RankedMetric> all;
-  for (const run_file::MetricDifference& values : run_file::differences(before.result, after.result)) {
+  for (const run_file::MetricDifference& values :
+       run_file::differences(withToldMetrics(before), withToldMetrics(after))) {
     const Metric* metric = find_metric(values.name);
     if (metric == nullptr) continue;
     RankedMetric ranked{values, metricFigure(*metric, values)};
@@ -234,9 +264,13 @@ std::vector<FigureChange> leadingFigures(const RunOutcome& before, const RunOutc
   return leading;
 }
 
-Expectation chartedFigure(const std::vector<RankedMetric>& metrics, const Scenario& scenario) {
+// A chart that contradicts the verdict would confuse.
+std::optional<Expectation> chartedFigure(const std::vector<RankedMetric>& metrics, Trend verdict,
+                                         const Scenario& scenario) {
   for (const RankedMetric& metric : metrics) {
     if (metric.relevance < Relevance::felt || !has_time_series(*find_metric(metric.values.name))) continue;
+    if (verdict != Trend::neutral && metric.figure.trend != verdict) continue;
+    if (!metric.values.of.empty() && std::ranges::count(scenario.groups, metric.values.of, &Group::name) == 0) continue;
     Expectation figure;
     figure.kind = ExpectationKind::metric;
     figure.subject = metric.values.name;
@@ -244,29 +278,26 @@ Expectation chartedFigure(const std::vector<RankedMetric>& metrics, const Scenar
     if (!metric.values.of.empty()) figure.of.emplace().group = metric.values.of;
     return figure;
   }
-  return scene::claimed_figure(scenario);
+  return std::nullopt;
 }
 
-// Capacity is a price, and is reported without a judgement.
+// Only harm makes a run better or worse. Other changes, and the price in workers, are stated without a judgement.
 void setVerdict(FiguresCompared& found, const RunOutcome& before, const RunOutcome& after,
                 const std::vector<RankedMetric>& metrics) {
-  const std::optional<Cost> cost = deciding_cost(before, after);
+  const std::optional<Cost> cost = visibly_changed_cost(before, after);
   if (cost && *cost != Cost::capacity) {
-    const FigureChange figure = costChange(*cost, before, after);
+    FigureChange figure = costChange(*cost, before, after);
+    figure.label[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(figure.label[0])));
     found.trend = figure.trend;
     const bool isWorse = figure.trend == Trend::worse;
-    const bool isSlight = std::abs(relativeChange(before.level(*cost), after.level(*cost))) < kSlightChange;
-    found.verdict = fmt::format(
-        "{}: {}.", isSlight ? (isWorse ? "Slightly worse" : "Slightly better") : (isWorse ? "Worse" : "Better"),
-        changeClause(figure, isWorse));
+    found.verdict = fmt::format("{}: {}", isWorse ? "Worse" : "Better", changeSentence(figure, isWorse));
   } else if (!metrics.empty() && metrics.front().relevance >= Relevance::felt) {
-    found.verdict =
-        fmt::format("Same outcome, but {}.", changeClause(metrics.front().figure, metrics.front().change > 0));
-  } else if (cost) {
-    found.verdict = fmt::format("Same outcome, but {}.",
-                                changeClause(costChange(*cost, before, after), after[*cost] > before[*cost]));
+    found.verdict = changeSentence(metrics.front().figure, metrics.front().change > 0);
+  } else if (before[Cost::capacity] != after[Cost::capacity]) {
+    found.verdict = fmt::format("The outcome is the same with {} workers.",
+                                after[Cost::capacity] > before[Cost::capacity] ? "more" : "fewer");
   } else {
-    found.verdict = "The outcome is the same.";
+    found.verdict = deciding_cost(before, after) ? "The outcome is about the same." : "The outcome is the same.";
   }
 }
 
@@ -285,7 +316,7 @@ FiguresCompared compareFigures(const FinishedRun& before, const FinishedRun& aft
   found.all = failedChecks(before, after);
   found.leading = leadingFigures(earlier, later, found.all, metrics);
   for (const RankedMetric& metric : metrics) found.all.push_back(metric.figure);
-  found.charted = chartedFigure(metrics, before.scenario);
+  found.charted = chartedFigure(metrics, found.trend, before.scenario);
   return found;
 }
 

@@ -55,8 +55,12 @@ void addResults(RunsCompared& found, const RunFile& before, const RunFile& after
     return;
   }
   found.figures = compareFigures({*earlier, *first}, {*later, *second});
-  found.chart.before = measureLine(before, *earlier, found.figures.charted, nullptr, goesOn);
-  found.chart.after = measureLine(after, *later, found.figures.charted, &found.chart.before, goesOn);
+  // The worse run is measured first, because it has the harm that its claim would show.
+  const bool isAfterFirst = found.figures.trend == Trend::worse;
+  scene::Claim one = measureLine(isAfterFirst ? after : before, found.figures.charted, nullptr, goesOn);
+  scene::Claim other = measureLine(isAfterFirst ? before : after, found.figures.charted, &one, goesOn);
+  if (isAfterFirst) std::swap(one, other);
+  found.chart = {std::move(one), std::move(other)};
   if (std::string result = jointResult(before, *earlier, after); !result.empty())
     found.notes.push_back(std::move(result));
 }

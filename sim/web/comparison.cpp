@@ -31,10 +31,11 @@ Json comparison_chart_json(const gui::ComparisonChart& chart) {
 Json comparison_json(const Json& request, const std::string& shown_path) {
   std::string before = request.at("trace"), after = shown_path;
   if (request.value("isAfter", false)) std::swap(before, after);
-  const auto found = required(gui::compareRuns(before, after, [] {
+  auto found = required(gui::compareRuns(before, after, [] {
     report_progress(1);
     return true;
   }));
+  found.chart.isAfterSolid = after == shown_path;
   return {{"verdict", found.figures.verdict},
           {"trend", gui::trendWord(found.figures.trend)},
           {"mainChanges", found.mainChanges()},

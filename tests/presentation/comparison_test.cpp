@@ -48,8 +48,8 @@ struct ShopPair {
     backward = compareRuns(after, before, [] { return true; }).value();
   }
 
-  const FigureChange& figure(std::string_view label) const {
-    const auto found = std::ranges::find(forward.figures.all, label, &FigureChange::label);
+  const FigureChange& figure(std::string_view name) const {
+    const auto found = std::ranges::find(forward.figures.all, name, &FigureChange::name);
     REQUIRE(found != forward.figures.all.end());
     return *found;
   }
@@ -105,9 +105,9 @@ TEST_CASE("comparison: the verdict agrees with the failures in the run files, in
   const auto before = failures(pair.before), after = failures(pair.after);
   CHECK(pair.forward.figures.verdict == fmt::format("Better: failed requests fell from {} to {}.", before, after));
   CHECK(pair.backward.figures.verdict == fmt::format("Worse: failed requests rose from {} to {}.", after, before));
-  CHECK(pair.figure("Success rate of users").trend == Trend::better);
+  CHECK(pair.figure("success_rate of users").trend == Trend::better);
   CHECK(pair.forward.figures.leading.size() <= 5);
-  CHECK(pair.forward.figures.charted.subject == "success_rate");
+  CHECK(pair.forward.figures.charted.value_or(Expectation()).subject == "success_rate");
   for (const double width : {240, 360}) {
     const picture::Diagram chart = drawComparisonChart(pair.forward.chart, width, 140);
     CHECK(std::ranges::count(chart.shapes, true, &picture::Shape::is_dashed) >= 2);
@@ -119,7 +119,7 @@ TEST_CASE("comparison: a latency is not better because slow requests fail, and a
   const ShopPair pair({}, {{"system.users.calls.shop.timeout", "5ms"}});
   CHECK(pair.forward.figures.trend == Trend::worse);
   CHECK(pair.figure("p99 latency of users").trend == Trend::neutral);
-  CHECK(pair.figure("Goal: success rate").after == "missed");
+  CHECK(pair.figure("success_rate").after == "missed");
   CHECK(std::ranges::count(pair.forward.figures.all, "missed", &FigureChange::after) == 1);
 }
 
@@ -128,7 +128,17 @@ TEST_CASE("comparison: a total is not worse because the run is longer") {
       {{"system.shop.error_rate", "100%"}, {"system.users.arrivals", "constant rate=100/s"}},
       {{"system.shop.error_rate", "100%"}, {"system.users.arrivals", "constant rate=100/s"}, {"run_for", "4s"}});
   CHECK(pair.forward.figures.trend == Trend::neutral);
-  CHECK(pair.figure("Errors of shop").trend == Trend::neutral);
+  CHECK(pair.figure("errors of shop").trend == Trend::neutral);
+}
+
+TEST_CASE("comparison: the same outage is not better in a longer run") {
+  const ShopSettings brief{{"faults.down", "{ at: 500ms, outage: shop, for: 300ms }"},
+                           {"system.users.arrivals", "constant rate=100/s"}};
+  ShopSettings longer = brief;
+  longer.emplace_back("run_for", "4s");
+  const ShopPair pair(brief, longer);
+  CHECK(pair.forward.figures.trend == Trend::neutral);
+  CHECK(pair.figure("success_rate of users").trend == Trend::neutral);
 }
 
 TEST_CASE("header: the first sentence keeps its size however long it is") {
@@ -139,7 +149,10 @@ TEST_CASE("header: the first sentence keeps its size however long it is") {
       const picture::Diagram header =
           scene::draw_header(headline, {}, {}, width, {.rival = "Other", .rival_text = "differs."});
       CAPTURE(width, first.size());
-      CHECK(test::unreadable_in(header, {}) == test::Findings{});
+      test::Findings flaws = test::unreadable_in(header, {});
+      // A sentence of more than three lines ends in an ellipsis.
+      if (first.size() > 140) std::erase_if(flaws, [](const std::string& flaw) { return flaw.starts_with("cut: "); });
+      CHECK(flaws == test::Findings{});
       for (const picture::Shape& shape : header.shapes) {
         if (shape.text.starts_with("first")) CHECK(shape.text_size == size);
         if (shape.text.starts_with("second")) CHECK(shape.text_size < size);

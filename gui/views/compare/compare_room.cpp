@@ -189,7 +189,9 @@ void CompareRoom::showFound() {
   };
   if (!claims_.hasStarted()) claims_.read({sourceOf(leading_), sourceOf(1 - leading_)});
   fillMetrics(*found);
-  summary_->showComparison(*found);
+  RunsCompared shown = *found;
+  shown.chart.isAfterSolid = leading_ == 1;
+  summary_->showComparison(shown);
   QStringList notes;
   for (const auto* lines : {&found->changes, &found->notes})
     for (const std::string& line : *lines) notes << qt(line);
