@@ -207,6 +207,16 @@ TEST_CASE("paths: a heading is drawn only together with its content") {
   CHECK(seen == decltype(seen){{0, 0}, {1, 1}});
 }
 
+TEST_CASE("paths: a withdrawn label leaves the labels of other lines") {
+  Sheet sheet({0, 0, 400, 200});
+  sheet.label({{200, 50}, {400, 50}}, {"heartbeats"});
+  sheet.label({{0, 150}, {400, 150}}, {"entries"});
+  sheet.drop_labels({{0, 50}, {400, 50}});
+  const std::vector<Shape> shapes = sheet.finish(1).shapes;
+  CHECK(std::ranges::count(shapes, "heartbeats", &Shape::text) == 0);
+  CHECK(std::ranges::count(shapes, "entries", &Shape::text) == 1);
+}
+
 TEST_CASE("paths: the shop's numbered request does not pass the monolith after the cutover (long)") {
   ShownRun run(test::scenario_of("composed/shop"));
   for (std::int64_t ms = 12'100; ms < 15'000; ms += 200)

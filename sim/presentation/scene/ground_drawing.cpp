@@ -30,6 +30,15 @@ void draw_ground(const Drawing& drawing, const Rect& area, const SceneGroup& gro
   sheet.take(line);
 }
 
+// As far to the right as a wall and its labels allow.
+std::optional<Rect> room_in_heading(const Sheet& sheet, const Rect& ground, double width) {
+  for (Rect line{ground.right() - 12 - width, ground.y + 5, width, kLineHeight}; line.x >= ground.x + 12; line.x -= 8)
+    if (const Rect padded{line.x - 12, line.y + 2, width + 18, kLineHeight - 4};
+        sheet.is_free(padded) && sheet.is_clear(padded))
+      return line;
+  return std::nullopt;
+}
+
 void draw_group_settings(Sheet& sheet, const Block& block, std::span<const Text> settings) {
   const Rect inner = block.area.grown(-12);
   if (block.footer_height > 0) {
@@ -41,12 +50,10 @@ void draw_group_settings(Sheet& sheet, const Block& block, std::span<const Text>
   for (; block.has_heading && !settings.empty(); settings = settings.first(settings.size() - 1)) {
     std::string text;
     for (const Text& setting : settings) text.append(text.empty() ? "" : " · ").append(setting.text);
-    const Rect line{inner.right() - text_width(text, kBody), block.area.y + 5, text_width(text, kBody), kLineHeight};
-    if (line.x < inner.x || !sheet.is_free({line.x - 12, line.y, line.width + 12, line.height}) ||
-        !sheet.is_clear(line.grown(-2)))
-      continue;
-    sheet.text({line.right(), line.centre().y}, {text, Ink::text}, kBody, picture::Align::right);
-    return sheet.take(line);
+    const std::optional<Rect> line = room_in_heading(sheet, block.area, text_width(text, kBody));
+    if (!line) continue;
+    sheet.text({line->right(), line->centre().y}, {text, Ink::text}, kBody, picture::Align::right);
+    return sheet.take(*line);
   }
 }
 

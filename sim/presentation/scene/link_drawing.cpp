@@ -64,7 +64,7 @@ Text rate_label(const Line& line, const std::string& scope = {}) {
   if (line.rate <= 0 || line.is_minor) return {};
   const double share = line.failing_share();
   const std::string amount = phrase::amount(share);
-  const std::string trouble = amount + (line.failed > 0 ? " fail" : " blocked");
+  const std::string trouble = amount + (line.failed > 0 ? " attempts fail" : " blocked");
   // A window holds too few of such rare requests to give a rate.
   if (line.is_sparse) return {line.is_failing() ? trouble : "", Ink::refusing};
   const std::string rate = phrase::rate(line.rate) + (line.receiver.empty() ? scope : " to " + line.receiver);
@@ -123,9 +123,6 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
       for (Line& line : lines) line.from.area.height -= 24;
     }
   }
-  // The eye follows single requests, and idle lines beside theirs would only distract.
-  if (drawing.content.is_sparse && notes.empty() && drawing.content.walls.empty())
-    std::erase_if(lines, [](const Line& line) { return line.rate <= 0; });
   if (lines.empty() || (whole.rate == 0 && notes.empty() && drawing.content.walls.empty())) lines = {whole};
   // Where all of many lines fail, one label is enough.
   const bool do_all_fail = lines.size() > 2 && std::ranges::all_of(lines, &Line::is_failing);

@@ -151,6 +151,10 @@ void draw_messages(const Drawing& drawing) {
       if (is_stopped || is_vote || std::ranges::none_of(drawing.content.traffic, fails))
         drawing.sheet.line(way, tinted(ink, 0.5), 1.2).has_arrow = !is_stopped;
       if (is_stopped) drawing.sheet.cross(way.back());
+      // Within a group, the line's own label names the same messages.
+      if (drawing.plan.seats[index(flight.from)].block == drawing.plan.seats[index(flight.to)].block &&
+          !on_way.contains({to, from}) && drawing.content.transfers.empty())
+        drawing.sheet.drop_labels(way);
       // Messages between two groups share one line.
       if (labelled.emplace(way.front().x, way.front().y, way.back().x, way.back().y, flight.name.text).second)
         drawing.sheet.label(way, {flight.name.text, ink}, 12);

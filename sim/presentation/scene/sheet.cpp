@@ -161,6 +161,10 @@ void Sheet::place_label(const Request& request) {
     if (try_places(rest, 0, std::min(reach, 3 * kStep), false) || try_places(rest, 0, reach, true)) return;
 }
 
+void Sheet::drop_labels(const Polyline& way) {
+  std::erase_if(requests_, [&](const Request& request) { return runs_along(request.way, way); });
+}
+
 void Sheet::badge(const Polyline& way, const std::string& text) {
   constexpr double kRadius = 10;
   for (const double offset : {0.0, 18.0, -18.0, 24.0, -24.0, 32.0, -32.0})

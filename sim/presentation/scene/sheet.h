@@ -44,6 +44,8 @@ class Sheet {
   // Puts a pill on the way, or at most `reach` beside it, on top of everything else. It is wrapped or loses clauses if
   // necessary, and is omitted if there is still no room. Labels are placed in this order by finish().
   void label(const Polyline& way, const Text& text, double reach = 0) { requests_.push_back({way, text, reach}); }
+  // Withdraws the labels that were requested so far for the way or a part of it.
+  void drop_labels(const Polyline& way);
 
   // A short text in a dark disc, where the way has room.
   void badge(const Polyline& way, const std::string& text);

@@ -93,8 +93,8 @@ std::optional<Fence::Label> place_side_label(const Drawing& drawing, const Wall&
 // In a ring the wall stands in the lane between the rows, so that messages visibly travel to it.
 Rect with_part_of_lane(const Rect& card, const Block& ring) {
   const Rect &upper = ring.places.front().area, &lower = ring.places.back().area;
-  const double depth = std::floor((lower.y - upper.bottom()) / 4);
-  return {card.x - 3, card.y == upper.y ? card.y : card.y - depth, card.width + 6, card.height + depth};
+  const double depth = std::min(std::floor((lower.y - upper.bottom()) / 4), kLineHeight + 2);
+  return {card.x, card.y == upper.y ? card.y : card.y - depth, card.width, card.height + depth};
 }
 
 Enclosure enclosure_of(const Drawing& drawing, const std::vector<NodeId>& side) {

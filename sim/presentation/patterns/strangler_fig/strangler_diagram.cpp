@@ -166,7 +166,7 @@ void StranglerDiagram::draw_bands(Canvas& canvas, const gui::RouteLane& route, c
 void StranglerDiagram::draw_service(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) const {
   const gui::RoutePiece& change = route.piecesUntil(now).back();
   const Stage stage = change.step.stage;
-  constexpr std::string_view kStages[] = {"no traffic yet", "shadow: responses unused", "canary: some users",
+  constexpr std::string_view kStages[] = {"no traffic yet", "shadow: responses unused", "canary: {} of users",
                                           "primary: all users", "migrated: all users"};
   Card card{.title = route.name,
             .condition = condition_of(system().find(route.name)->nodes, now),
@@ -176,7 +176,8 @@ void StranglerDiagram::draw_service(Canvas& canvas, const gui::RouteLane& route,
   if (change.isRollback)
     card.lines.push_back({fmt::format("rolled back at {}", time_text(change.from)), Ink::refusing});
   else
-    card.lines.push_back({std::string(kStages[static_cast<std::size_t>(stage)])});
+    card.lines.push_back(
+        {fmt::format(fmt::runtime(kStages[static_cast<std::size_t>(stage)]), strangler::to_text(change.step))});
   const gui::RouteCounts total = route.totals.at(now).counts;
   const std::int64_t served = total.toNew, failed = total.failed, wrong = total.wrong;
   if (served > 0)
