@@ -149,12 +149,8 @@ TEST_CASE("calls: a sidecar shows its attempts, and a timeout fails only its own
 TEST_CASE("calls: a migration shows measured shares, and none while its facade is down") {
   CalledRun run(
       test::scenario_of("strangler-fig/first-migration", {{"faults.dies", "{ at: 18s, crash: facade, for: 1s }"}}));
-  // The canary begins at 5 s, and the route has two requests a second.
-  const auto served = std::ranges::count_if(run.file.events(RecordId{1}, 10'000), [&](const run_file::Event& one) {
-    return one.record.kind == RecordKind::delivered && one.record.node == run.node("catalog-1") &&
-           one.record.time.seconds() > 5 && one.record.time.seconds() < 7.9;
-  });
-  CHECK_THAT(run.text(7900), Contains(fmt::format("to catalog: {} calls", served)));
+  // The canary begins at 5 s. Its two requests a second are too few to measure a share.
+  CHECK_THAT(run.text(7900), Contains("to catalog: 50% of users") && Contains("legacy; /catalog 50% of users"));
   CHECK_THAT(run.text(17'500), Contains("/catalog retired; /checkout 100%") && Contains("/checkout rolled back"));
   CHECK_THAT(run.text(18'500), Contains("/checkout idle") && !Contains("to catalog"));
 

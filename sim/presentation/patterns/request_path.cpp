@@ -88,7 +88,13 @@ class RequestPath final : public Contributor {
       trace_ = invoked ? gui::traceRequest(input_.file, *invoked, until) : gui::RequestTrace();
       traced_ = until;
     }
-    return trace_.began >= rerouted;
+    return trace_.began >= rerouted && !is_superseded(frame);
+  }
+
+  // Where requests come one at a time, the numbers would be taken for those of the newer one.
+  bool is_superseded(const run_file::Frame& frame) const {
+    const auto later = input_.file.events_of(RecordKind::invoked, kNoName, next(trace_.invoked), 2);
+    return std::ranges::count_if(later, [&](const run_file::Event& one) { return one.record.id <= frame.event; }) == 1;
   }
 
   // When a facade last sent all users of a route to one side. A canary leaves both paths in use.
