@@ -75,14 +75,17 @@ steps:
     from: start
     stop: third
     say: >-
-      The application calls three backends in turn, and each responds in {first.latency}. It cannot tell a slow server
-      from a dead one, so it gives up on a call after {setting system.app.calls.backend.timeout}: its timeout.
+      The application calls three backends in turn, and each responds in {setting system.backend.service_time}. It
+      cannot tell a slow server from a dead one, so it gives up on a call after
+      {setting system.app.calls.backend.timeout}: its timeout.
     notes: Without a timeout, a caller could wait for ever.
 
   - title: One backend becomes slow
     stop: slow
     highlight: { nodes: "{slow.node}" }
-    say: "{slow.node} now needs {setting system.backend.service_time * 50} for a request. The other two are healthy."
+    say: >-
+      {slow.node} now needs {setting system.backend.service_time * 50} for a request. The application still calls all
+      three in turn, with its timeout of {setting system.app.calls.backend.timeout}.
     ask:
       question: How many of the next {count later-request} requests fail?
       context: >-
@@ -200,16 +203,18 @@ steps:
     figures: { Succeeded: "{success_rate of app}", Normal latency: "{first.latency}" }
     say: >-
       With one slow backend, the sidecar raises the success rate from {direct: success_rate of app} to
-      {sidecar: success_rate of app}. The extra hop adds {sidecar: first.latency - direct: first.latency} to every call.
-    check: "{sidecar: success_rate of app} > {direct: success_rate of app}"
+      {sidecar: success_rate of app}. The extra hop adds less than a millisecond to every call.
+    check:
+      - "{sidecar: success_rate of app} > {direct: success_rate of app}"
+      - "{sidecar: first.latency - direct: first.latency} < 1ms"
     notes: Compare the failures on the two applications' cards.
 
   - title: Configure the sidecar
     run: sidecar
     view: ambassador-diagram
     say: >-
-      A healthy backend needs {first.latency}, and the application waits {setting system.app.calls.sidecar.timeout}.
-      Make every request succeed while one backend is slow.
+      A healthy backend needs {setting system.backend.service_time}, and the application waits
+      {setting system.app.calls.sidecar.timeout}. Make every request succeed while one backend is slow.
     figures: { Succeeded: "{success_rate of app}", Attempts: "{upstream_requests of sidecar}" }
     try:
       goal: "{success_rate of app} == 100%"
@@ -243,14 +248,14 @@ steps:
       reveal: last-charge
       figures: { Charges: "{count charge}", Charged by: "{all charge.node}" }
       explanation: >-
-        A timeout ends the waiting, not the work. {last-charge.node} finishes {time from retried to last-charge} later
+        A timeout ends the waiting, not the work. {last-charge.node} finishes the abandoned attempt
         and charges the card again.
     notes: Let the class vote first. Most people expect one charge.
 
   - title: Retry only what is safe to repeat
     say: >-
-      A call is idempotent if making it twice has the same effect as making it once. After a timeout its outcome is
-      unknown, so never report it as failed.
+      A call is idempotent if making it twice has the same effect as making it once. A timeout counts as a failure, but
+      the work may still be done, so tell the caller that the outcome is unknown.
     table:
       - [Call, "Safe to retry?"]
       - [Read the balance, "Yes"]
@@ -284,8 +289,8 @@ steps:
           feedback: The retry goes to a backend that is just as slow.
       reveal: end
       explanation: >-
-        The per-try timeout is too short, so all {count later-request} requests fail; with direct calls,
-        {all-slow-direct: count later-success} succeed. The retry cannot help, and doubles the backends' work.
+        The per-try timeout is too short, so all {count later-request} requests time out; direct calls would all
+        succeed. The retry cannot help, and doubles the backends' work.
     check: "{all-slow-direct: count failure} == 0"
     notes: >-
       If the backends are slow from overload, the retries make it worse. That is a retry storm. A retry budget limits
@@ -314,6 +319,7 @@ steps:
       answer: >-
         {count crash-success}
       reveal: end
+      figures: { Failed: "{count failure}", Succeeded after the restart: "{count crash-success}" }
       explanation: >-
         Every call goes through the sidecar, so the {count outage-request} requests during its crash fail. Other
         applications have their own sidecars and carry on.

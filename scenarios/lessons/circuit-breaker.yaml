@@ -92,8 +92,8 @@ steps:
     stop: hang
     highlight: { nodes: reviews }
     say: >-
-      Each call now lasts until its timeout of {setting system.shop.calls.reviews.timeout}. A visitor arrives every
-      {time from first-request to second-request}.
+      Each call now holds one of the shop's {setting system.shop.workers} workers until its timeout of
+      {setting system.shop.calls.reviews.timeout}. A visitor arrives every {time from first-request to second-request}.
     ask:
       question: How many visitors still get a page?
       context: >-
@@ -110,7 +110,7 @@ steps:
           when: "{success_rate of visitor during hang} < 5%"
           feedback: After each timeout, a worker does serve its page and becomes free.
       reveal: { at: end, minus: 100ms }
-      figures: { Pages served: "{success_rate of visitor during hang}" }
+      figures: { Pages served since the hang: "{success_rate of visitor during hang}" }
       explanation: >-
         Each of the {setting system.shop.workers} workers finishes one page per timeout, so only
         {success_rate of visitor during hang} of the visitors get one. The failure has spread to the caller: a cascading
@@ -184,8 +184,9 @@ steps:
     stop: probing
     highlight: { labels: half-open }
     say: >-
-      An open breaker gets no news, so it must try. After {setting system.shop.calls.reviews.breaker.wait_open} it
-      becomes half-open, and lets {setting system.shop.calls.reviews.breaker.half_open_calls} probe calls through.
+      An open breaker gets no news, so it must try. The first call after a wait of
+      {setting system.shop.calls.reviews.breaker.wait_open} makes it half-open, and it lets
+      {setting system.shop.calls.reviews.breaker.half_open_calls} probe calls through.
     notes: Ask why it does not simply close. The full load could knock over a service that has barely recovered.
 
   - title: The verdict of the probes
@@ -224,7 +225,7 @@ steps:
     from: hang
     stop: { at: end, minus: 100ms }
     figures:
-      Pages served: "{success_rate of visitor during hang}"
+      Pages served in all: "{success_rate of visitor during hang}"
       Median wait: "{p50 latency of visitor during hang}"
     say: >-
       While the reviews service hangs, the breaker raises the pages served from
@@ -251,9 +252,10 @@ steps:
         - { text: About nine, when: ["{count needless} >= 8", "{count needless} <= 10"] }
         - { text: About twenty, when: "{count needless} > 15", feedback: Divide the remaining wait by the time between calls. }
       reveal: probing
+      figures: { Rejected after the outage: "{count needless}" }
       explanation: >-
-        The breaker rejects {count needless} calls that would have succeeded. A shorter wait loses fewer, but probes a
-        failing service more often.
+        The breaker rejects {count needless} more calls, which would have succeeded. A shorter wait loses fewer, but
+        probes a failing service more often.
     notes: This is the first price of a breaker. It makes every outage a little longer.
 
   - title: A false alarm
@@ -261,15 +263,15 @@ steps:
     from: start
     stop: opened
     say: >-
-      This service has no outage, but fails {setting system.reviews.error_rate} of its calls at random. In a window of
-      only {opened.a} calls, bad luck reaches the threshold: a false trip.
+      This service has no outage, but each call has a {setting system.reviews.error_rate} chance of failing. In a window
+      of only {opened.a} calls, bad luck reaches the threshold: a false trip.
     notes: Two failures in four calls say very little about the true failure rate.
 
   - title: A breaker can do harm
     view: [stage, breaker]
     stop: end
     figures:
-      With this breaker: "{success_rate of shop}"
+      Succeeded with this breaker: "{success_rate of shop}"
       Without a breaker: "{flaky-unprotected: success_rate of shop}"
     say: >-
       Only {success_rate of shop} of the calls succeed. Without a breaker, {flaky-unprotected: success_rate of shop}

@@ -67,7 +67,7 @@ steps:
     run: shared
     view: stage
     from: start
-    stop: { request: get, nth: 4 }
+    stop: query-2
     highlight: { nodes: database }
     say: >-
       One database serves a seller's few price changes and a visitor's query every {time from query-1 to query-2}. It
@@ -107,9 +107,9 @@ steps:
     view: cqrs-diagram
     highlight: { nodes: write-model }
     say: >-
-      The write model stores the new price as version {write-1.version}, shown as v{write-1.version}, and confirms it.
-      It does not wait for the read model.
-    notes: Key 1 is our product. The dashed box is a version that the read model does not have yet.
+      The price has the key {write-1.key}. The write model stores it as version {write-1.version}, shown as
+      v{write-1.version}, and confirms it. It does not wait for the read model.
+    notes: The dashed box is a version that the read model does not have yet.
 
   - title: A stale read
     stop: stale
@@ -123,7 +123,7 @@ steps:
     stop: applied-1
     highlight: { labels: projection }
     say: >-
-      A background process, the projection, applies each change to the read model. Here that takes
+      A background process, the projection, applies each change to the read model. Here that takes about
       {setting system.read-model.projection.time}: the projection lag.
     notes: A healthy lag is usually milliseconds. Under load or after a failure it can be minutes.
 
@@ -155,7 +155,7 @@ steps:
       explanation: >-
         The read model gets v{write-2.version} after {setting system.read-model.projection.time}, and the query arrives after
         {time from write-2 to asked}. So it returns v{answered.version}.
-    notes: Draw a time line with the write, the projection and the query. Another seed moves the query.
+    notes: Compare the times of the command and the query. Another seed moves the query.
 
   - title: Eventual consistency
     stop: applied-3
@@ -183,6 +183,7 @@ steps:
           feedback: "Two serve only {two: success_rate of visitor}. Divide the service time by the time between queries."
         - { text: 3, when: ["{two: success_rate of visitor} < 100%", "{three: success_rate of visitor} == 100%"] }
         - { text: 4, feedback: "That works, but fewer are enough." }
+      figures: { Served by two read models: "{two: success_rate of visitor}", By three: "{three: success_rate of visitor}" }
       explanation: >-
         Between two and three queries arrive while one is served. Two read models serve {two: success_rate of visitor}
         of them, and three serve {three: success_rate of visitor}.
@@ -265,13 +266,15 @@ steps:
         system.seller.arrivals: closed think=600ms
         system.seller.session: true
         system.seller.calls.router.timeout: 8s
+        system.router.calls.read-model.timeout: 7s
         run_for: 20s
+    stop: own-read
     say: >-
       The seller's session token tells the router when the read model is too old. Let the seller see every change of its
       own, without sending any query to the write model.
-    figures: { Own writes missed: "{own_writes_missed of seller}", Queries at the write model: "{count diverted - count command}" }
+    figures: { Own writes missed in all: "{own_writes_missed of seller}", Queries at the write model: "{count diverted - count command}" }
     try:
-      goal: ["{own_writes_missed of seller} == 0", "{count diverted} == {count command}"]
+      goal: ["{own_writes_missed of seller} == 0", "{success_rate of seller} == 100%", "{count diverted} == {count command}"]
       knobs:
         - { path: system.router.on_stale, label: If the read model is too old, values: [any, wait, primary] }
         - { path: system.router.max_wait, label: Longest wait, values: [100ms, 6s] }

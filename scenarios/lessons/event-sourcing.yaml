@@ -65,7 +65,7 @@ steps:
     view: stage
     from: start
     stop: read
-    figures: { "The customer reads": "{read.value}" }
+    figures: { The teller writes: "{put-1.value}", The job writes: "{put-2.value}", The customer reads: "{read.value}" }
     say: >-
       The teller sets a balance to {put-1.value}, and a nightly job overwrites it with {put-2.value}. The customer asks
       where the money went, and the database knows only "{read.value}".
@@ -117,18 +117,16 @@ steps:
     stop: { response: deposit, nth: 3 }
     highlight: { labels: "→ balance {balance-2.value}" }
     say: >-
-      Stop the replay early, and you get the past: at {balance-2.time} the balance was {balance-2.value}. The events
-      also show why, so the stream is an audit log.
+      Stop the replay early, and you get the past: after the second event, the balance was {balance-2.value}. The
+      events also show why, so the stream is an audit log.
     notes: You can answer questions that nobody had thought of when the events were stored.
 
   - title: The handler crashes
     run: crash
-    view: stage
     from: { at: crash, minus: 500ms }
     stop: { at: late-deposit, minus: 1ms }
-    highlight: { nodes: store }
     say: >-
-      The handler, bank-1, has crashed, lost its memory and restarted. The store holds {count old-deposit} × "deposited
+      The handler lost its memory in a crash, and is running again. The store holds {count old-deposit} × "deposited
       {deposit.c}" and {count old-withdrawal} × "withdrawn {withdrawal.c}".
     ask:
       question: The next command deposits {late-deposit.value}. What balance does the handler report?
@@ -150,6 +148,7 @@ steps:
 
   - title: Two withdrawals at once
     run: blind
+    view: stage
     from: balance-1
     stop: loaded
     say: >-
@@ -166,6 +165,7 @@ steps:
         - "{deposit.c - withdrawal.c - withdrawal.c}"
       answer: "{0 - count withdrawal * withdrawal.c + deposit.c}"
       reveal: end
+      figures: { Balance: "{0 - count withdrawal * withdrawal.c + deposit.c}" }
       explanation: >-
         Both handlers checked the same old balance, so both appended. Each was right on its own, and together they broke
         the rule.
@@ -183,7 +183,6 @@ steps:
     notes: This is optimistic concurrency. Nobody takes a lock, and the store checks and appends in one step.
 
   - title: The same race again
-    view: event-sourcing
     say: >-
       Both handlers expect version {append-1.expected}. The append of bank-1 will arrive in
       {time from loaded to append-1}, and that of bank-2 in {time from loaded to append-2}.
@@ -198,7 +197,9 @@ steps:
         - { text: That of bank-2, when: "{all withdrawal.peer} == bank-2", feedback: The order of arrival decides. }
         - { text: Both, when: "{count withdrawal} == 2", feedback: The first append changes the version. }
         - { text: Neither, when: "{count withdrawal} == 0", feedback: The first to arrive finds the version that it expects. }
-      reveal: conflict
+      reveal: { at: refused, plus: 1ms }
+      figures: { Stored: "{withdrawal.peer}", Rejected: "{conflict.peer}" }
+      highlight: { nodes: "{withdrawal.peer}" }
       explanation: >-
         {withdrawal.peer} arrives first and takes the stream to version {withdrawal.b}. The store rejects the append of
         {conflict.peer}: a version conflict.
@@ -206,11 +207,12 @@ steps:
 
   - title: After the conflict
     compare: [blind, checked]
+    view: event-sourcing
     from: loaded
     stop: end
     figures: { Withdrawals stored: "{count withdrawal}" }
     say: >-
-      With the check, {checked: conflict.peer} replays the stream again, finds only {checked: deposit.c - withdrawal.c}
+      With the check, the rejected handler replays the stream again, finds only {checked: deposit.c - withdrawal.c}
       and refuses its command. The account is never overdrawn.
     check: ["{checked: count refused} == 1", "{blind: count withdrawal} == 2"]
     notes: The loser must decide again. Sending the same event with a newer version would bring the bug back.
@@ -221,8 +223,8 @@ steps:
     stop: last-balance
     figures: { First command: "{balance-1.latency}", Latest command: "{last-balance.latency}" }
     say: >-
-      Each command replays the whole stream, so each is slower than the one before. After {last-balance.version} events,
-      a deposit takes {last-balance.latency} instead of {balance-1.latency}.
+      Each command replays the whole stream, so each is slower than the one before. After {last-balance.version - 1}
+      events, a deposit takes {last-balance.latency} instead of {balance-1.latency}.
     check: "{last-balance.latency} > {balance-1.latency * 5}"
     notes: Reading is slow here on purpose. A real account reaches the same point after some years.
 

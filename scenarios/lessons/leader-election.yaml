@@ -43,6 +43,7 @@ runs:
     faults: [{ id: cut, at: 3400ms, partition: leader of server <-> others of server, for: 3s }]
 
 moments:
+  waiting: { at: start, plus: 250ms }
   timeout-1: { timer: election-timeout, of: server-1 }
   timeout-2: { timer: election-timeout, of: server-2 }
   timeout-3: { timer: election-timeout, of: server-3 }
@@ -95,8 +96,8 @@ steps:
     stop: { at: usurper, plus: 300ms }
     highlight: { nodes: ["{old-leader.node}", "{usurper.node}"] }
     say: >-
-      Here a server takes over whenever the leader falls silent. But a network partition had only cut {old-leader.node} off,
-      so now two leaders can accept different writes: split brain.
+      When the leader falls silent, the server with the next highest number (its id) takes over. But a network partition
+      had only cut {old-leader.node} off, so now two leaders can accept different writes: split brain.
     check: ["{count resignation} == 0", "{usurper.node} != {old-leader.node}"]
     notes: Ask how the followers could have told a partition from a crash. They cannot.
 
@@ -104,7 +105,7 @@ steps:
     run: three
     view: stage
     from: start
-    stop: { at: start, plus: 250ms }
+    stop: waiting
     say: >-
       In the Raft algorithm, every server starts as a follower and waits for a random time, its election timeout. If it
       hears from no leader by then, it asks the others for their votes.
@@ -117,20 +118,20 @@ steps:
     ask:
       question: Which server becomes the leader?
       context: >-
-        Three Raft servers start together with empty logs. The election timeouts of server-1, server-2 and server-3 are
-        {silent: timeout-1.time}, {silent: timeout-2.time} and {silent: timeout-3.time}. Messages take under a
-        millisecond.
+        Three Raft servers have empty logs and no leader. The election timeouts of server-1, server-2 and server-3
+        expire in {silent: time from waiting to timeout-1}, {silent: time from waiting to timeout-2} and
+        {silent: time from waiting to timeout-3}. Messages take under a millisecond.
       choices:
-        - { text: server-1, feedback: "Its timeout is {silent: timeout-1.time}. A server's number plays no part." }
-        - { text: server-2, feedback: "Its timeout is {silent: timeout-2.time}. A server's number plays no part." }
-        - { text: server-3, feedback: "Its timeout is {silent: timeout-3.time}. A server's number plays no part." }
+        - { text: server-1, feedback: "It had {silent: time from waiting to timeout-1} left. A server's number plays no part." }
+        - { text: server-2, feedback: "It had {silent: time from waiting to timeout-2} left. A server's number plays no part." }
+        - { text: server-3, feedback: "It had {silent: time from waiting to timeout-3} left. A server's number plays no part." }
         - { text: "Nobody: each votes for itself", feedback: A server votes for itself only when its own timeout expires. }
       answer: "{winner.node}"
       reveal: { at: winner, plus: 5ms }
       highlight: { nodes: "{winner.node}" }
       explanation: >-
-        {winner.node} has the shortest timeout, {campaign.time}. It asks first, while the others still have their votes
-        to give.
+        {winner.node} had the least time left, {time from waiting to campaign}, so it asked first. The others voted for
+        it and restarted their timeouts.
     check: ["{winner.node} == {campaign.node}", "{silent: campaign.time} == {campaign.time}"]
     notes: Another seed draws other timeouts.
 
@@ -146,8 +147,8 @@ steps:
   - title: A majority decides
     stop: { at: winner, minus: 20us }
     say: >-
-      The votes come back, and {winner.b} of the 3 are a majority. A server votes once in a term and stores its vote on
-      disk, so no two candidates can both have a majority.
+      The votes are on their way back, and {winner.b} of the 3 are a majority. A server votes once in a term and stores
+      its vote on disk, so no two candidates can both have a majority.
     notes: Any two majorities share a server. Without the disk, a restart could make it vote twice.
 
   - title: Heartbeats
@@ -163,16 +164,17 @@ steps:
     ask:
       question: Which server leads next?
       context: >-
-        {crash.node}, the leader of three Raft servers, crashes. At its last heartbeat, {beat-a.node} drew an election
-        timeout of {silent-later: time from beat-a to timeout-a}, and {beat-b.node} one of
-        {silent-later: time from beat-b to timeout-b}. Their logs are equal.
+        {crash.node}, the leader of three Raft servers, crashes. The election timeout of {beat-a.node} expires in
+        {silent-later: time from crash to timeout-a}, and that of {beat-b.node} in
+        {silent-later: time from crash to timeout-b}. Their logs are equal.
       choices:
-        - { text: "{beat-a.node}", feedback: "Its timeout is {silent-later: time from beat-a to timeout-a}." }
-        - { text: "{beat-b.node}", feedback: "Its timeout is {silent-later: time from beat-b to timeout-b}." }
+        - { text: "{beat-a.node}", feedback: "At the crash, it had {silent-later: time from crash to timeout-a} left." }
+        - { text: "{beat-b.node}", feedback: "At the crash, it had {silent-later: time from crash to timeout-b} left." }
         - text: Nobody, until {crash.node} is back
           feedback: A candidate needs a majority, not every vote. Two of three are enough.
       answer: "{successor.node}"
       reveal: { at: successor, plus: 5ms }
+      figures: { Without a leader: "{time from crash to successor}" }
       highlight: { nodes: "{successor.node}" }
       explanation: >-
         {successor.node} times out first and wins term {successor.a} with the other survivor's vote. The cluster had no
@@ -217,8 +219,8 @@ steps:
     from: winner
     stop: { at: cut, minus: 1ms }
     say: >-
-      The leader appends each write to its log, a numbered list, and copies it to the followers. Once a majority has
-      stored an entry of the leader's own term, it is committed and the client gets its response.
+      The leader appends each write to its log and copies it to the followers. Each cell shows an entry's term. Once a
+      majority has stored an entry of the leader's own term, it is committed and the client gets its response.
     notes: The next lesson, on the Raft log, explains why the term matters.
 
   - title: The leader is cut off

@@ -96,10 +96,10 @@ steps:
     run: topic
     view: stage
     from: start
-    stop: order
+    stop: { message: Produce, minus: 20us }
     say: >-
-      Now the shop publishes one message for each order. It is finished as soon as the broker has stored it, after
-      {order.latency}.
+      Now the shop publishes (produces) one message for each order. It waits only until the broker has stored the
+      message, and calls no other service.
     notes: The shop does not know who will read the message.
 
   - title: Two subscribers
@@ -129,7 +129,7 @@ steps:
     say: >-
       The broker numbers the messages from 0, and this number is the offset. Billing and shipping each keep their own
       position: the triangle marks the next message to read.
-    notes: So far each group has one member. Ignore the word partition for now.
+    notes: So far each group has one member. Ignore the partition and the committed offset for now.
 
   - title: Shipping crashes again
     stop: { at: crash.end, minus: 1ms }
@@ -142,8 +142,8 @@ steps:
 
   - title: Where to resume?
     say: >-
-      After each message, shipping saved its position at the broker, which is called committing the offset. It has
-      finished offsets 0 to {count shipped - 1}, and now restarts with an empty memory.
+      Shipping commits its offset: it saves its position at the broker. It has finished and committed offsets 0 to
+      {count shipped - 1}, and now restarts with an empty memory.
     ask:
       question: At which offset does it resume?
       context: >-
@@ -166,7 +166,7 @@ steps:
     compare: [direct, topic]
     view: stage
     from: crash
-    stop: end
+    stop: { at: crash.end, minus: 1ms }
     figures: { Orders failed: "{count failed-order}", Wait for a confirmation: "{order.latency}" }
     say: >-
       The same crash fails {direct: count failed-order} orders with direct calls, and none with a topic. But a
@@ -212,11 +212,12 @@ steps:
 
   - title: Partitions share the work
     run: partitions
+    view: stage
     from: start
     stop: earlier-done
     say: >-
-      A topic can be split into partitions, each with its own offsets. Shipping now has two consumers, and each
-      partition is read by exactly one of them.
+      A topic can be split into partitions, here P0 and P1, each with its own offsets. Shipping now has two consumers,
+      and each partition is read by exactly one of them.
     notes: Between groups, messages are copied. Within a group, they are divided.
 
   - title: Keys keep the order
@@ -249,6 +250,7 @@ steps:
         system.shop.keys: increasing
         system.shipping.service_time: 900ms
         run_for: 11900ms
+    view: stage
     say: Orders now arrive almost twice as fast as one consumer ships them. Leave at most five unshipped at the end, with no idle consumer.
     figures: { Published: "{count stored}", Shipped: "{handled of shipping}" }
     try:

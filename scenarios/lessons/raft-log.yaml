@@ -95,7 +95,7 @@ steps:
 
   - title: Waiting for the followers
     say: >-
-      A follower flushes the entry to disk (fsync) and then acknowledges it. That takes
+      A follower flushes the entry to disk (fsync) and then acknowledges it. With the round trip, that takes
       {time from appended to near-ack} for server-2, and {time from appended to far-ack} for server-3.
     ask:
       question: How early may the leader respond to the client?
@@ -107,7 +107,6 @@ steps:
         - { text: After server-2 acknowledges, when: ["{response.time} > {near-ack.time}", "{response.time} < {far-ack.time}"] }
         - { text: After server-3 acknowledges, when: "{response.time} > {far-ack.time}", feedback: The leader's own copy counts too. }
       reveal: response
-      figures: { The client waited: "{response.latency}" }
       explanation: >-
         The leader and server-2 are a majority, so this entry of the leader's term is committed. The leader applies it
         and responds, without waiting for the slowest server.
@@ -144,14 +143,14 @@ steps:
         A server refuses its vote to a candidate whose log is less up to date than its own: the election restriction.
         Every majority includes a server with each committed entry, so every leader has them all.
     check: ["{campaign.node} == server-3", "{end-3.a} < {end-2.a}"]
-    notes: The logs survived the crashes because they were on disk.
+    notes: The logs survived on disk. The cells are dashed because a restarted server has lost its commit index.
 
   - title: The consistency check
     stop: { at: refusal, minus: 20us }
     highlight: { nodes: server-3 }
     say: >-
       With new entries, a leader sends the index and term of the entry just before them. A follower refuses unless it
-      has that entry, as server-3 does here for entry {refusal.index}.
+      has that entry, as server-3 does here for entry {refusal.index}. The red dot is its refusal.
     notes: By induction, two logs that share an index and term are equal up to there.
 
   - title: Catching up
@@ -182,6 +181,7 @@ steps:
       highlight: { nodes: "{successor.node}" }
       explanation: >-
         The log whose last entry has the higher term is more up to date. The length decides only between equal terms.
+        The winner has just appended an entry of its own.
     check: ["{old-end.a} > {new-end.a}", "{old-end.b} < {new-end.b}"]
     notes: Comparing lengths alone is a common mistake in the homework.
 

@@ -85,7 +85,7 @@ steps:
   - title: One server is not enough
     run: one
     view: stage
-    stop: { request: get, nth: 3 }
+    stop: second-request
     from: start
     highlight: { nodes: server }
     say: >-
@@ -118,7 +118,7 @@ steps:
     stop: first-write
     say: >-
       A hash function turns each key into one of {plan.b} chunk numbers, always the same one. Key {first-write.a} is in
-      chunk {first-write.b}. Many keys spread evenly over the chunks; the table shows one key of each.
+      chunk {first-write.b}. Many keys spread evenly over the chunks; the table shows a few.
     notes: The dashed boxes are spare servers without data.
 
   - title: From a chunk to a shard
@@ -170,7 +170,7 @@ steps:
     stop: second-write
     say: >-
       Consistent hashing puts the chunks on a ring, and gives each shard a point on it (a diamond). A chunk belongs to
-      the next point clockwise.
+      the next point clockwise from its middle.
     notes: >-
       A shard's point is the hash of its name. Trace the arrow: key {second-write.a} is in chunk {second-write.b}, and
       the next diamond clockwise is that of {second-write.node}. The rule never mentions the number of shards.
@@ -222,10 +222,11 @@ steps:
         - { text: "{copying.node} stores it and passes it on", when: "{write-in-copy.node} == {copying.node}" }
         - { text: "{copying.peer} stores it, and that is enough", feedback: Reads still go to the owner and would miss it. }
       reveal: write-in-copy
+      figures: { The new write: "key {write-in-copy.a} → chunk {write-in-copy.b} → {write-in-copy.node}" }
       highlight: { nodes: "{write-in-copy.node}" }
       explanation: >-
-        {handed-over.node} serves the chunk and passes on new writes, so requests pause only for the handover, here
-        {time from range_paused to handed-over}. Other designs move key by key, and let that key's requests wait.
+        {handed-over.node} serves the chunk and passes on new writes, so requests pause only for the brief handover.
+        Other designs move key by key, and let that key's requests wait.
     check: "{write-in-copy.time} < {handed-over.time}"
     notes: Ask what would go wrong if both shards accepted writes for a moment.
 
@@ -297,7 +298,7 @@ steps:
     run: hot
     view: stage
     from: start
-    stop: { request: get, nth: 5 }
+    stop: second-request
     say: >-
       Now {setting system.shard.count} shards share the same load: a request every
       {time from first-request to second-request}, which takes {setting system.shard.service_time}. But four in five are
@@ -317,7 +318,7 @@ steps:
           when: ["{success_rate of client} < 97%", "{hotter: success_rate of client} >= 97%"]
           feedback: A key is in one chunk, and a chunk is on one shard, however many there are.
       reveal: end
-      figures: { Succeeded: "{success_rate of client}" }
+      figures: { Succeeded in the whole run: "{success_rate of client}", With twice the shards: "{hotter: success_rate of client}" }
       highlight: { nodes: "{queue_full.node}" }
       explanation: >-
         {queue_full.node} owns the hot key and is overloaded while the others idle. {success_rate of client} of the

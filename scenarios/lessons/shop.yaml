@@ -93,11 +93,9 @@ steps:
     stop: { at: order, minus: 1ms }
     highlight: { nodes: [browser, page] }
     say: >-
-      An order travels from the browser to the shards, and from there to the page that lists it. We follow order
-      {order.key}.
-    notes: >-
-      Do not explain every node yet. A small number beside a shard is its term, and beside the router and the directory
-      the version of the shard map.
+      An order travels from the browser to the shards, and from there to the page that lists it. The numbers trace an
+      earlier order. We follow the next one, order {order.key}.
+    notes: Do not explain every node yet. The grey tags name the patterns.
 
   - title: "Ambassador: the way in"
     view: ambassador-diagram
@@ -144,7 +142,7 @@ steps:
   - title: "Event sourcing: the record"
     view: event-sourcing
     stop: stored
-    say: The shard appends an event to the order's stream. Paying and shipping would be further events.
+    say: The shard appends an event to the order's stream, with the amount in cents (ct). Paying and shipping would be further events.
     notes: The replicated log and the event log are the same log here.
 
   - title: What does "confirmed" mean?
@@ -165,6 +163,7 @@ steps:
           when: "{shown.time} < {confirmed.time}"
           feedback: The page is a read model, and follows later.
       reveal: confirmed
+      figures: { The customer waited: "{confirmed.latency}" }
       explanation: >-
         The customer waits {confirmed.latency}, only until the order is safe. The relay, the topic and the page
         follow afterwards.
@@ -182,8 +181,8 @@ steps:
     view: cqrs-diagram
     stop: shown
     say: >-
-      The page is a read model that subscribes to the topic. For {time from confirmed to shown} after the confirmation,
-      a customer who reloaded would not have found the order.
+      The page is a read model that subscribes to the topic. It shows the order {time from stored to shown} after it was
+      stored. Until then, a customer who reloaded would not have found it.
     notes: That completes the way. Now we break it in three places.
 
   - title: The fraud check hangs
@@ -232,6 +231,7 @@ steps:
       choices: { nodes: shard }
       answer: "{all voter.node}"
       reveal: { at: successor, plus: 5ms }
+      figures: { Voters: "{all voter.node}", Without a leader: "{time from crash to successor}" }
       highlight: { nodes: "{successor.node}" }
       explanation: >-
         Only {all voter.node}, the survivors of that set. Its orders wait {time from crash to successor} for the new
@@ -271,7 +271,7 @@ steps:
 
   - title: The relay crashes
     run: relay
-    view: cqrs-diagram
+    view: stage
     from: { at: crash, minus: 500ms }
     stop: { at: crash.end, minus: 1ms }
     say: >-
@@ -289,9 +289,10 @@ steps:
         - { text: "{count waiting * 2}", feedback: "The relay had published none of them, so none is repeated." }
       answer: "{count recovered}"
       reveal: all-shown
+      figures: { Delayed orders on the page: "{count recovered} of {count waiting}" }
       explanation: >-
-        The events wait in the log, and the relay resumes from its position. A failure after the confirmation makes the
-        page stale, but loses no order.
+        The events wait in the log, and the relay resumes from its saved position. The page ignores any older event that
+        is published again. It was stale, but loses no order.
     notes: No request failed, so an alert on errors would have stayed silent. Monitor the lag.
 
   - title: The cost, and when not to build this

@@ -82,7 +82,7 @@ steps:
     run: big-bang
     from: start
     stop: end
-    figures: { Requests failed: "{count failure} of {operations of client}" }
+    figures: { Requests failed: "{count failure}" }
     say: >-
       A team rewrites the whole shop, switches over in one night and removes the old code. The new catalog has a bug,
       and there is no way back.
@@ -166,8 +166,8 @@ steps:
       reveal: return
       highlight: { nodes: "{return.node}" }
       explanation: >-
-        The user's number is fixed, so at {split.a}% {return.node} serves every request. A rising percentage moves some
-        users to the new service, and none back.
+        The user's number is fixed, so for now {return.node} serves all their requests. A rising percentage moves
+        some users to the new service, and none back.
     check: "{return.node} == {visit.node}"
     notes: Ask what a shopper would see if every click went to a random side.
 
@@ -183,8 +183,8 @@ steps:
   - title: Retire, and repeat
     stop: { event: route_shadowed, nth: 2, plus: 500ms }
     say: >-
-      The old /catalog code is removed, the one step that cannot be undone, and the next route begins. No request has
-      failed.
+      The old /catalog code is retired, the one step that cannot be undone. That route is now migrated, and the next
+      begins. No request has failed.
     check: "{count failure} == 0"
     notes: Start with a route that is easy to separate.
 
@@ -206,6 +206,7 @@ steps:
         - { text: It rolls the route back, when: "{check.a} == 2", feedback: The share of failures decides. }
         - { text: It rolls all three routes back, feedback: Each route is judged and moved on its own. }
       reveal: { at: check, plus: 10ms }
+      figures: { Failed in the checked period: "{count counted-error} of {check.c} ({100% * count counted-error / check.c})" }
       explanation: >-
         A share of {count counted-error} in {check.c} is {100% * count counted-error / check.c}, against a limit of
         {setting system.migration.guards.errors}. With so few responses the verdict is largely luck, so a real canary
@@ -232,7 +233,7 @@ steps:
           when: "{count failure} > {count to-new}"
           feedback: The other users of the route never left the monolith.
       reveal: { at: rollback, plus: 500ms }
-      figures: { Requests failed: "{count failure}" }
+      figures: { Requests failed: "{count failure}", Rolled back after: "{time from split to rollback}" }
       explanation: >-
         Only the canary's users are affected, and only for the {time from split to rollback} until the rollback. A
         canary limits both who is hurt and for how long.
@@ -242,7 +243,7 @@ steps:
     compare: [big-bang, canary-bug]
     from: start
     stop: end
-    figures: { Requests failed: "{count failure} of {operations of client}" }
+    figures: { Requests failed: "{count failure}" }
     say: >-
       The bug fails {big-bang: count failure} requests after the big bang, and more every second. With a canary and a
       way back, it fails {canary-bug: count failure}.
@@ -285,7 +286,7 @@ steps:
           when: ["{count late-success} > 0", "{count late-success} <= {count late-canary-user}"]
         - { text: None, when: "{count late-success} == 0", feedback: The canary's requests never touch the monolith. }
       reveal: end
-      figures: { Succeeded: "{count late-success} of {count late-request}" }
+      figures: { Succeeded since the crash: "{count late-success} of {count late-request}" }
       explanation: >-
         Only the canary's users have left the monolith. Until the last route has moved, the shop depends on the old
         system, the new one and the facade.

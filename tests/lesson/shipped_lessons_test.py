@@ -1,9 +1,10 @@
-"""Each shipped lesson has the parts of a class, holds at another seed, and cannot be passed by guessing."""
+"""Each shipped lesson has the parts of a class, holds at another seed, agrees with its pictures and resists guessing."""
 import json
 import re
 
 import suite
 from harness import ProgramTest
+from screen_checks import future_dates, unseen_figures
 
 SEEDS = (1, 2)
 EXERCISES = {"consistency": None, "leader-election": None, "raft-log": "leader-election", "shop": None}
@@ -38,6 +39,14 @@ class ShippedLessons(ProgramTest):
         if exercise := EXERCISES.get(name, name):
             self.assertIn(f"orrery exercise {exercise}", lesson["steps"][-1]["points"][0])
 
+    def test_the_checks_of_the_screen_find_planted_mistakes(self):
+        scene = {"summary": "timeout in 573 ms; elected at 3 s", "time_ns": 2_958_000_000, "figures": [{"value": "2 s"}]}
+        choices = [{"text": "server-1", "feedback": "It had 823 ms left, not 573 ms."}]
+        step = {"say": "", "scenes": [scene], "question": {"text": "", "choices": choices, "reveal": []},
+                "task": {"attempts": [], "hint": ""}, "explanation": "After 2.00 s, 2% fail within 73 ms."}
+        self.assertEqual(unseen_figures(step), ["2%", "73 ms", "823 ms"])
+        self.assertEqual(future_dates(step), ["at 3 s"])
+
     @suite.sampled
     def test_each_lesson(self):
         names = re.findall(r"lessons/([\w-]+)", self.orrery("list", "lessons").stdout)
@@ -48,6 +57,7 @@ class ShippedLessons(ProgramTest):
                 self.check_parts(name, lessons[0])
                 for steps in zip(*(lesson["steps"] for lesson in lessons)):
                     for step in steps:
+                        self.assertEqual(unseen_figures(step) + future_dates(step), [], step["title"])
                         if step["type"] == "try":
                             last_values = max(step["task"]["attempts"], key=lambda one: one["options"])
                             self.assertFalse(last_values["meets_goal"], step["title"])

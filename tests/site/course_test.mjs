@@ -35,6 +35,24 @@ test("the text of a lesson's live run gives the run that the lesson shows", () =
   }
 });
 
+test("the live run of a step has the step's picture, and no headline until its question is answered", async t => {
+  const browser = await launch();
+  t.after(() => browser.close());
+  const { address } = await serve(ORRERY_SITE), user = await Visitor.open(browser, address);
+  await user.page.goto(address.replace("index.html", "course/ambassador.html#7"));
+  for (const isAnswered of [false, true]) {
+    if (isAnswered) await user.press("Show answer");
+    await user.press("Try it yourself");
+    const live = await inLivePage(user);
+    await live.ran();
+    assert.equal(await live.page.$eval("#picture", choice => choice.value), "ambassador");
+    assert.equal(await live.page.$eval("#headline", line => line.offsetParent !== null), isAnswered);
+    await user.press("‹ Back to step 7");
+    await user.page.waitForFunction(() => !history.state.isLive && !document.querySelector("iframe"));
+  }
+  assert.deepEqual(user.errors, []);
+});
+
 test("a student tries a fault and a value in a lecturer's lesson, returns to it, and reaches its exercise", async t => {
   orrery("export", `${COURSE}/course.yaml`, "--to", "site", "-o", join(scratch, "site"));
   const browser = await launch();

@@ -65,4 +65,20 @@ system:
 expect:
   - { invariants: all }
 
-show: { picture: nodes }
+# The places are fixed, so that the map is the same in every step of the lesson.
+show:
+  picture: nodes
+  places:
+    browser: 9% 10%
+    proxy: 9% 45%
+    migration: 29% 10%
+    facade: 29% 45%
+    orders: 50% 10%
+    monolith: 50% 45%
+    fraud: 90% 8%
+    router: 70% 30%
+    directory: 70% 60%
+    shard: 90% 58%
+    relay: 70% 90%
+    broker: 40% 90%
+    page: 9% 90%
