@@ -14,18 +14,31 @@ namespace {
 // A first reaction can fail, as an election does after a split vote.
 constexpr std::int64_t kReactions = 2;
 
-// A time to live bears on stalls too, but it decides how stale data is, and not when a failure is noticed.
-bool isWait(const Parameter& setting) {
-  return (setting.effects.bears_on & harms::kStalls) != 0 &&
-         (setting.effects.bears_on & harms::of(Harm::stale_reads)) == 0;
-}
-
-// Zero unless the setting is a wait, and its section is present.
-Duration waitOf(const ParameterValues& values, const Parameter& setting) {
+// Zero unless the setting is a duration that bears on stalls and on none of `excluded`, and its section is present.
+Duration waitOf(const ParameterValues& values, const Parameter& setting, unsigned excluded) {
+  if ((setting.effects.bears_on & harms::kStalls) == 0 || (setting.effects.bears_on & excluded) != 0) return {};
   const Parameter* outer = values.declared().find(setting.path.substr(0, setting.path.find('.')));
-  if (!isWait(setting) || !values.has(setting.path) || (outer != nullptr && !values.has(outer->path))) return {};
+  if (!values.has(setting.path) || (outer != nullptr && !values.has(outer->path))) return {};
   if (setting.type == ParameterType::duration_range) return values.duration_range(setting.path).high;
   return setting.type == ParameterType::duration ? values.duration(setting.path) : Duration();
+}
+
+// The wait before a peer takes over. Deadlines of work and lifetimes of data bear on stalls too, but detect no failure.
+Duration takeoverTime(const GroupSpec& group) {
+  Duration longest;
+  for (const Parameter& setting : group.values.declared())
+    if (group.nodes.size() > 1 && setting_has_effect(group, setting.path))
+      longest = std::max(longest, waitOf(group.values, setting, harms::kRepeats | harms::kStale));
+  return longest;
+}
+
+// A caller that would wait for longer than the run simply hangs, and that shows at once.
+Duration patienceOf(const Call& call, Duration run) {
+  Duration longest;
+  for (const Parameter& setting : call.policies.declared())
+    if (const Duration wait = waitOf(call.policies, setting, harms::of(Harm::stale_reads)); wait < run)
+      longest = std::max(longest, wait);
+  return longest;
 }
 
 // Rounds up to two digits.
@@ -50,7 +63,7 @@ std::vector<std::string> targetsOf(const Fault& fault) {
 // A fault is followed by its recovery. Nothing says how long a command's work takes, so it gets half of a run.
 Duration timeNeeded(const Scenario& scenario, const Fault& fault) {
   const Duration usual = usualDurationIn(scenario, targetsOf(fault));
-  if (fault.schedule.lasts) return *fault.schedule.lasts + usual;
+  if (fault.schedule.lasts) return *fault.schedule.lasts + std::max(usual, scenario.run_for * 3 / 10);
   if (fault.verb->takes == nullptr) return std::max(usual, scenario.run_for / 2);
   const auto nodes = std::ranges::count(scenario.placements, targetsOf(fault).front(), &Scenario::Placement::group);
   return fault.verb->takes(std::max<std::size_t>(1, static_cast<std::size_t>(nodes)), fault.options) + usual;
@@ -65,15 +78,10 @@ Duration reactionTime(const Scenario& scenario, const std::vector<std::string>& 
     });
   };
   Duration longest;
-  for (const Group& group : scenario.groups) {
-    if (isTarget(group.name))
-      for (const Parameter& setting : group.values.declared())
-        if (isWait(setting) && setting_has_effect(*system_of(group.values).find(group.name), setting.path))
-          longest = std::max(longest, waitOf(group.values, setting));
-    for (const auto& call : group.values.calls())
-      if (isTarget(call.target))
-        for (const Parameter& setting : call.policies.declared())
-          longest = std::max(longest, waitOf(call.policies, setting));
+  for (const GroupSpec& group : system_of(scenario.groups.front().values).groups()) {
+    if (isTarget(group.name)) longest = std::max(longest, takeoverTime(group));
+    for (const Call& call : group.values.calls())
+      if (isTarget(call.target)) longest = std::max(longest, patienceOf(call, scenario.run_for));
   }
   return longest;
 }
@@ -86,10 +94,11 @@ Duration usualDuration(const run_file::RunFile& file, const std::vector<std::str
 std::vector<std::string> overridesOfAction(const run_file::RunFile& file, std::vector<std::string> settings,
                                            const std::vector<std::string>& faults, Instant at) {
   if (const auto scenario = scenarioWith(file, overridesWith(file, settings, faults, at))) {
+    const Duration shown = at.since_start() - Duration::nanoseconds(1);  // see breakTime()
     Duration end;
     for (const Fault& fault : scenario->faults)
       if (fault.is_enabled && std::ranges::count(file.info().faults, fault.id, &RunInfo::FaultInfo::id) == 0)
-        end = std::max(end, at.since_start() + timeNeeded(*scenario, fault));
+        end = std::max(end, shown + timeNeeded(*scenario, fault));
     if (end > scenario->run_for) settings.push_back("run_for=" + duration_text(roundedUp(end)));
   }
   return overridesWith(file, settings, faults, at);

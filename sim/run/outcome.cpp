@@ -22,20 +22,21 @@ constexpr std::array<CostWords, kCosts.size()> kCostWords{{
     {"Late requests", "no request was late", "request was late", "requests were late"},
     {"Groups that fell behind", "no group fell behind", "group fell behind", "groups fell behind"},
     {"Degraded answers", "no answer was degraded", "of answers were degraded", "of answers were degraded"},
+    {"Declined requests", "no request was declined", "request was declined", "requests were declined"},
     {"Workers", "no worker ran", "worker ran", "workers ran"},
 }};
 
 // The findings of one client overlap: a slow request can also be overdue, and an overdue one can be unanswered.
 struct ClientTally {
-  double sent = 0, ended = 0, failed = 0, overdue = 0, slow = 0;
+  double sent = 0, ended = 0, failed = 0, declined = 0, overdue = 0, slow = 0;
   double hanging = 0;  // the overdue requests of incidents that never ended
 
   void add(const RunFinding& finding) {
     double& total = finding.kind == Harm::failed_requests ? ended : sent;
     total = std::max(total, static_cast<double>(finding.total));
-    // A declined request got the right answer, and no system serves before it has started.
-    if (finding.is_declined || (finding.is_minor && finding.basis == RunFinding::Basis::start_up)) return;
-    if (finding.kind == Harm::failed_requests) failed += finding.amount;
+    // No system serves before it has started.
+    if (finding.is_minor && finding.basis == RunFinding::Basis::start_up) return;
+    if (finding.kind == Harm::failed_requests) (finding.is_declined ? declined : failed) += finding.amount;
     if (finding.kind == Harm::overdue_requests && finding.is_ongoing) hanging += finding.amount;
     if (finding.is_minor) return;
     if (finding.kind == Harm::overdue_requests) overdue += finding.amount;
@@ -54,6 +55,7 @@ void add_requests(RunOutcome& outcome, const RunResult& result) {
   for (const auto& [name, client] : clients) {
     outcome.requests += client.ended + client.unanswered();
     outcome[Cost::failed] += client.failed + client.unanswered();
+    outcome[Cost::declined] += client.declined;
     outcome[Cost::late] += std::max(client.overdue - client.unanswered(), client.slow);
   }
 }
@@ -74,7 +76,7 @@ void add_other_harms(RunOutcome& outcome, const RunResult& result) {
 }  // namespace
 
 double RunOutcome::level(Cost cost) const {
-  const bool counts_requests = cost == Cost::failed || cost == Cost::late;
+  const bool counts_requests = cost == Cost::failed || cost == Cost::late || cost == Cost::declined;
   return (*this)[cost] / (counts_requests ? std::max(1.0, requests) : 1);
 }
 

@@ -19,10 +19,11 @@ enum class Cost : std::uint8_t {
   late,      // requests that were answered far later than usual
   behind,    // groups that fell behind with their work
   degraded,  // the highest share of fallbacks or stale reads that a client got
+  declined,  // requests that the application refused
   capacity,  // the workers of all instances; an instance without a pool counts as one
 };
-inline constexpr std::array kCosts{Cost::damaged, Cost::failed,   Cost::late,
-                                   Cost::behind,  Cost::degraded, Cost::capacity};
+inline constexpr std::array kCosts{Cost::damaged,  Cost::failed,   Cost::late,    Cost::behind,
+                                   Cost::degraded, Cost::declined, Cost::capacity};
 
 struct RunOutcome {
   std::array<double, kCosts.size()> amounts = {};

@@ -7,7 +7,7 @@ const browser = launch(), server = serve();
 after(async () => (await browser).close());
 
 async function visit(t, scenario, seconds) {
-  const user = await Visitor.open(await browser, `${await server}#scenario=${scenario}&at=${seconds * 1e9}`);
+  const user = await Visitor.open(await browser, `${(await server).address}#scenario=${scenario}&at=${seconds * 1e9}`);
   t.after(() => user.context.close());
   return [user, await user.ran()];
 }

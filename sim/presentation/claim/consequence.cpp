@@ -28,7 +28,10 @@ class Consequence {
     for (const FaultBar& bar : fault_bars(file, marks, Instant::max())) {
       const auto span = std::ranges::find(marks.faults(), bar.event, &gui::FaultSpan::began);
       if (span == marks.faults().end() || std::ranges::count(added_, file.name(span->id)) == 0) continue;
-      action_ = "the " + bar.label;
+      // A command without words of its own has the label "verb: node".
+      action_ = bar.label.find(':') == std::string::npos ? "the " + bar.label : fmt::format("“{}”", bar.noun);
+      if (!bar.is_command)
+        for (const NodeId node : span->hit) victims_.emplace(file.node_name(node));
       acted_ = bar.from;
     }
   }
@@ -59,12 +62,16 @@ class Consequence {
     return cost == Cost::capacity ? std::nullopt : cost;
   }
 
-  // The findings that name the added faults. An action that helped is not told by what it left.
+  // The findings that name the added faults, as far as the earlier run confirms that. An action that helped is not told
+  // by what it left.
   std::vector<RunFinding> caused_harms() const {
     std::vector<RunFinding> caused;
     if (const auto cost = changed_cost(); cost && later_[*cost] < earlier_[*cost]) return caused;
     std::ranges::copy_if(after_.result.findings, std::back_inserter(caused), [&](const RunFinding& one) {
-      return is_notable(one) && std::ranges::find_first_of(one.faults, added_) != one.faults.end();
+      const RunFinding earlier = whole_harm(one, before_.result.findings),
+                       later = whole_harm(one, after_.result.findings);
+      const bool has_grown = later.amount > earlier.amount && amount_text(later) != amount_text(earlier);
+      return has_grown && is_notable(one) && std::ranges::find_first_of(one.faults, added_) != one.faults.end();
     });
     return caused;
   }
@@ -72,8 +79,7 @@ class Consequence {
   std::string changed_harm() const {
     const std::optional<Cost> cost = changed_cost();
     if (!cost) return {};
-    const bool is_longer =
-        after_.result.end > before_.result.end && earlier_[*cost] > 0 && later_[*cost] > earlier_[*cost];
+    const bool is_longer = after_.result.end > before_.result.end && earlier_[*cost] > 0;
     return fmt::format("{}{}, instead of {}", cost_text(*cost, later_[*cost]), is_longer ? " in a longer run" : "",
                        earlier_[*cost] == 0 ? "none" : cost_figure(*cost, earlier_[*cost]));
   }
@@ -101,28 +107,31 @@ class Consequence {
     return worst == after_.result.findings.end() ? "" : headline_text(*worst);
   }
 
-  // A line of the narration that follows the action, and that the earlier run lacks.
+  // The last of the most important lines of the narration that follow the action, and that the earlier run lacks.
   std::string reaction_sentence() const {
     std::set<std::pair<std::string, std::string>> known;
     for (const StoryLine& line : before_.result.story)
       if (line.time >= acted_) known.emplace(line.who, line.text);
     const StoryLine* best = nullptr;
     for (const StoryLine& line : after_.result.story) {
-      if (line.time < acted_ || line.who == "fault" || line.tone == Tone::down || line.tone == Tone::paused ||
-          known.contains({line.who, line.text}))
-        continue;
-      if (best == nullptr || news_value(line) > news_value(*best)) best = &line;
+      const bool is_reaction =
+          line.time >= acted_ && line.time < after_.result.end && line.who != "fault" && !victims_.contains(line.who);
+      if (!is_reaction || known.contains({line.who, line.text})) continue;
+      if (best == nullptr || news_value(line) >= news_value(*best)) best = &line;
     }
     if (best == nullptr) return {};
     return fmt::format("At {}, {} {}.", when_text(best->time), best->who, best->text);
   }
 
   // A command that took no effect comes first. Then comes the end of a reaction, such as a new leader.
-  static int news_value(const StoryLine& line) { return line.is_warning ? 2 : line.tone == Tone::serving ? 1 : 0; }
+  static std::tuple<bool, bool, bool> news_value(const StoryLine& line) {
+    return {line.is_warning, line.tone == Tone::in_charge, line.tone == Tone::serving};
+  }
 
   const FinishedRun &before_, &after_;
   const RunOutcome earlier_, later_;
   std::vector<std::string> added_;  // the ids of the new faults and commands
+  std::set<std::string> victims_;
   std::string action_ = "your change";
   Instant acted_ = Instant::max();
 };
