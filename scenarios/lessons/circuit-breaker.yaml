@@ -225,7 +225,7 @@ steps:
     from: hang
     stop: { at: end, minus: 100ms }
     figures:
-      Pages served in all: "{success_rate of visitor during hang}"
+      Served since the hang: "{success_rate of visitor during hang}"
       Median wait: "{p50 latency of visitor during hang}"
     say: >-
       While the reviews service hangs, the breaker raises the pages served from

@@ -1,4 +1,4 @@
-"""Each shipped lesson has the parts of a class, holds at another seed, agrees with its pictures and resists guessing."""
+"""Each shipped lesson has the parts of a class, holds at another seed, matches its pictures and resists guessing."""
 import json
 import re
 
@@ -40,7 +40,7 @@ class ShippedLessons(ProgramTest):
             self.assertIn(f"orrery exercise {exercise}", lesson["steps"][-1]["points"][0])
 
     def test_the_checks_of_the_screen_find_planted_mistakes(self):
-        scene = {"summary": "timeout in 573 ms; elected at 3 s", "time_ns": 2_958_000_000, "figures": [{"value": "2 s"}]}
+        scene = {"summary": "573 ms left; elected at 3 s", "time_ns": 2_958_000_000, "figures": [{"value": "2 s"}]}
         choices = [{"text": "server-1", "feedback": "It had 823 ms left, not 573 ms."}]
         step = {"say": "", "scenes": [scene], "question": {"text": "", "choices": choices, "reveal": []},
                 "task": {"attempts": [], "hint": ""}, "explanation": "After 2.00 s, 2% fail within 73 ms."}

@@ -77,7 +77,7 @@ void SceneDeck::showScenes() {
 
 // Compared stages share an arrangement. So do a question and its answer, whose figures change the size of the stage.
 void SceneDeck::chooseLayouts() {
-  constexpr double kWidth = 1180, kWidthBesideForm = 850, kHeight = 400, kHeightAbovePanel = 220;
+  constexpr double kWidth = 1180, kWidthBesideForm = 850, kHeight = 440, kHeightAbovePanel = 220;
   std::vector<scene::Scene*> stages;
   for (SceneView* view : shown_)
     if (view->scene().diagram.empty()) stages.push_back(&view->run().stage());
