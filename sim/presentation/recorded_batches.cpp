@@ -31,12 +31,15 @@ std::vector<RecordedBatch::Level> batch_rows(const RecordedBatch& batch) {
 
 void draw_published_mark(Sheet& sheet, Vec2 at) { sheet.dot(at, 4.5, {Ink::text}).symbol = picture::Symbol::diamond; }
 
-void draw_batch_key(Sheet& sheet) {
+void draw_batch_key(Sheet& sheet, const RecordedBatch& batch) {
+  const bool has_bounds = std::ranges::any_of(batch.levels, [](const RecordedBatch::Level& level) {
+    return level.published && level.published->text.starts_with("at ");  // "at most", "at least"
+  });
   const double y = kBatchPicture.bottom() - 9;
   sheet.box({52, y - 4, 14, 8}, 2, tinted(Ink::serving, 0.7));
   sheet.text({71, y}, {"simulated", Ink::quiet});
   draw_published_mark(sheet, {152, y});
-  sheet.text({162, y}, {"published", Ink::quiet});
+  sheet.text({162, y}, {has_bounds ? "published bound" : "published", Ink::quiet});
 }
 
 }  // namespace
@@ -71,7 +74,9 @@ picture::Diagram batch_picture(const RecordedBatch& batch) {
   const double count = std::max(1.0, static_cast<double>(rows.size())),
                pitch = std::min(32.0, kBatchRows.height / count);
   Sheet sheet(kBatchPicture);
-  sheet.text({kBatchRows.x, 10}, {picture::elided(batch.measure, kBatchRows.width), Ink::quiet});
+  constexpr std::string_view kNeedless = "number of ";
+  const std::string caption = batch.measure.substr(batch.measure.starts_with(kNeedless) ? kNeedless.size() : 0);
+  sheet.text({kBatchRows.x, 10}, {picture::elided(caption, kBatchRows.width), Ink::quiet});
   double y = kBatchRows.centre().y - pitch * (count - 1) / 2;
   for (const auto& [name, simulated, published] : rows) {
     sheet.text({left - 8, y}, {picture::elided(name, names), Ink::text}, kBody, picture::Align::right);
@@ -82,7 +87,7 @@ picture::Diagram batch_picture(const RecordedBatch& batch) {
     sheet.text({kBatchRows.right(), y}, {simulated.text, Ink::text}, kStrong, picture::Align::right);
     y += pitch;
   }
-  if (batch.levels.size() > 1) draw_batch_key(sheet);
+  if (batch.levels.size() > 1) draw_batch_key(sheet, batch);
   return sheet.finish(1);
 }
 

@@ -74,16 +74,19 @@ CardPlaces LinkLayer::placesWith(const std::string& group, QPointF centre) const
   return places;
 }
 
-CardPlaces LinkLayer::placesWithNew(const std::string& group, QPointF wish, bool hasSeveralNodes) const {
+CardPlaces LinkLayer::placesWithNew(const std::string& group, std::optional<QPointF> wish, bool hasSeveralNodes) const {
   std::vector<scene::Rect> cards;
   for (const auto& [other, area] : areas()) {
     const auto [left, top] = scene_.placeAt(area.topLeft());
     const auto [right, bottom] = scene_.placeAt(area.bottomRight());
     cards.push_back({left, top, right - left, bottom - top});
   }
-  CardPlaces places = placesWith(group, wish);
-  // The card's size is known only after the run. These are usual sizes, with room for a line.
-  const Vec2 place = freePlace({places[group].first, places[group].second}, {0.27, hasSeveralNodes ? 0.7 : 0.3}, cards);
+  const auto [x, y] = wish ? scene_.placeAt(*wish) : std::pair(0.0, 0.5);
+  // The size is known only after the run. These are usual ones, with room for a line. Replicas stand in a wide ring
+  // while the stage has few cards.
+  const Vec2 size = hasSeveralNodes ? Vec2{cards.size() <= 2 ? 0.5 : 0.27, 0.7} : Vec2{0.27, 0.3};
+  const Vec2 place = freePlace({x, y}, size, cards);
+  CardPlaces places = placesWith(group, {});
   places[group] = {place.x, place.y};
   return places;
 }

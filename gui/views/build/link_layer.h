@@ -43,8 +43,8 @@ class LinkLayer final : public QWidget {
   std::map<std::string, QRectF> areas() const;
   // The places of all groups, if this one had its centre there.
   CardPlaces placesWith(const std::string& group, QPointF centre) const;
-  // The same with a new group, at the free place that is nearest to the wish.
-  CardPlaces placesWithNew(const std::string& group, QPointF wish, bool hasSeveralNodes) const;
+  // The same with a new group, at the free place that is nearest to the wish, or else to the left edge.
+  CardPlaces placesWithNew(const std::string& group, std::optional<QPointF> wish, bool hasSeveralNodes) const;
   // Outlines what is there, as the pointer does.
   void pointAt(QPointF position);
 

@@ -218,9 +218,9 @@ void StageBuilder::drop(const Block& block, std::optional<QPoint> onScreen) {
     const SystemBuilder& system = desk_.system();
     const ScenarioPart under = partOf(hit.group, hit.other);
     const std::string last = system.groups().empty() ? "" : system.groups().back();
-    const QPointF wish = under.type == PartType::group ? placeAfter(under.name)
-                         : onScreen                    ? QPointF(layer()->mapFromGlobal(*onScreen))
-                                                       : placeAfter(last);
+    const std::optional<QPointF> wish = under.type == PartType::group ? placeAfter(under.name)
+                                        : onScreen                    ? QPointF(layer()->mapFromGlobal(*onScreen))
+                                                                      : placeAfter(last);
     const EditedText edited = withCardsKept(withBlock(system, block, under), wish);
     return take(edited, tr("add %1").arg(qt(block.label).toLower()));
   }
@@ -237,7 +237,7 @@ void StageBuilder::drop(const Block& block, std::optional<QPoint> onScreen) {
 }
 
 // The automatic layout depends on all groups and links, so any change of those would rearrange it.
-EditedText StageBuilder::withCardsKept(const EditedText& edited, QPointF wish) {
+EditedText StageBuilder::withCardsKept(const EditedText& edited, std::optional<QPointF> wish) {
   if (!edited || layer() == nullptr) return edited;
   const SystemBuilder after = desk_.system().with(*edited);
   const std::vector<std::string> groups = after.groups();
@@ -250,9 +250,9 @@ EditedText StageBuilder::withCardsKept(const EditedText& edited, QPointF wish) {
   return withKnownPlaces(after, room(), added, layer()->placesWithNew(added, wish, hasSeveralNodes));
 }
 
-QPointF StageBuilder::placeAfter(const std::string& group) const {
+std::optional<QPointF> StageBuilder::placeAfter(const std::string& group) const {
   const std::map<std::string, QRectF> areas = layer()->areas();
-  if (!areas.contains(group)) return {0, layer()->height() / 2.0};
+  if (!areas.contains(group)) return std::nullopt;
   return areas.at(group).center() + QPointF(layer()->width() / 4.0, 0);
 }
 
@@ -272,7 +272,7 @@ void StageBuilder::duplicate(const ScenarioPart& part) {
   if (card_ != nullptr) card_->close();
   const QRectF original = layer()->areas()[part.name];
   const std::string copy = desk_.system().freeName(part.name);
-  take(withCardsKept(withDuplicate(desk_.system(), part.name), {original.center().x(), original.bottom()}),
+  take(withCardsKept(withDuplicate(desk_.system(), part.name), QPointF(original.center().x(), original.bottom())),
        tr("duplicate %1").arg(qt(part.name)));
   if (desk_.isActive() && desk_.system().kindOf(copy) != nullptr) select({PartType::group, copy});
 }

@@ -50,9 +50,9 @@ class StageBuilder final : public QObject {
 
   void drop(const Block& block, std::optional<QPoint> onScreen);
   // The edit with the present places of all cards. The first new group gets the free place nearest to `wish`.
-  EditedText withCardsKept(const EditedText& edited, QPointF wish = {});
-  // The place to the right of the group, or the left edge of the stage if it has no card.
-  QPointF placeAfter(const std::string& group) const;
+  EditedText withCardsKept(const EditedText& edited, std::optional<QPointF> wish = {});
+  // The place to the right of the group; nothing if it has no card.
+  std::optional<QPointF> placeAfter(const std::string& group) const;
   void moveCard(const std::string& group, CardPlaces places);
   void addFault(const Block& block, NodeId node);
   void addExpectation();

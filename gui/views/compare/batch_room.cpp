@@ -58,6 +58,13 @@ QString outcomesText(const experiment::Experiment& experiment, const experiment:
     add(QObject::tr("%1 of %2 published values are met."),
         static_cast<std::size_t>(std::ranges::count_if(published, [](const auto& one) { return one.holds(); })),
         published.size(), published.size());
+  // The chart shows one measure at a time.
+  QStringList missed;
+  for (const experiment::Compared& one : experiment::compare(experiment, summary))
+    if (!one.holds()) missed << qt(experiment.measures[one.published->measure].name).toHtmlEscaped();
+  missed.removeDuplicates();
+  if (!missed.isEmpty() && experiment.scalar_measures() > 1)
+    html += QObject::tr(" Missed in: %1.").arg(missed.join(QStringLiteral(", ")));
   return html;
 }
 

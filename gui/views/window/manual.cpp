@@ -2,6 +2,7 @@
 
 #include <QBoxLayout>
 #include <QDesktopServices>
+#include <QDialogButtonBox>
 #include <QDir>
 #include <QListWidget>
 #include <QMessageBox>
@@ -33,14 +34,15 @@ class ManualBrowser final : public QTextBrowser {
   }
 };
 
-// Qt sets Markdown without space around headings and cells.
+// Qt sets Markdown without space around paragraphs and cells.
 void spaceOutManual(QTextDocument& page) {
   QTextCursor edit(&page);
   edit.beginEditBlock();
   for (QTextBlock block = page.begin().next(); block.isValid(); block = block.next()) {
     QTextBlockFormat format = block.blockFormat();
-    if (format.headingLevel() == 0) continue;
-    format.setTopMargin(scaledPixels(22));
+    if (QTextCursor(block).currentTable() != nullptr || format.hasProperty(QTextFormat::BlockCodeLanguage)) continue;
+    format.setTopMargin(scaledPixels(format.headingLevel() > 0 ? 22 : 8));
+    format.setBottomMargin(scaledPixels(8));
     QTextCursor(block).setBlockFormat(format);
   }
   for (QTextFrame* frame : page.rootFrame()->childFrames()) {
@@ -77,9 +79,14 @@ Manual::Manual(QWidget* parent) : QDialog(parent), contents_(new QListWidget(thi
   text_->setAccessibleName(tr("Page of the manual"));
   text_->setOpenLinks(false);
   text_->document()->setDocumentMargin(scaledPixels(20));
-  auto* row = new QHBoxLayout(this);
+  auto* row = new QHBoxLayout;
   row->addWidget(contents_);
   row->addWidget(text_, 1);
+  auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+  connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+  auto* column = new QVBoxLayout(this);
+  column->addLayout(row);
+  column->addWidget(buttons);
   for (const char* folder : {"start", "guide", "patterns", "teaching", "reference", "project"})
     listPages(manualPath(qt(folder)), capitalised(qt(folder)));
   connect(text_, &QTextBrowser::anchorClicked, this, &Manual::follow);
