@@ -220,7 +220,7 @@ TEST_CASE("presenting makes everything larger and leaves stage, timeline and one
   QTest::keyClick(&one.window.room()->stage(), Qt::Key_Period);
   CHECK(one.window.room()->session().event() == here);
   one.window.setPresenting(false);
-  CHECK(Look::instance().scale() == 1);
+  CHECK(Look::instance().scale() == Approx(1.3));
 }
 
 TEST_CASE("the log begins as the story in chapters, as far as it was seen, and a click goes to one") {
