@@ -84,7 +84,8 @@ RunResult without_demonstrations(const Scenario& scenario, RunResult result) {
   if (!result.programs.empty()) return result;
   std::erase_if(result.expectations, [&](const ExpectationFinding& found) {
     return std::ranges::none_of(scenario.expectations, [&](const Expectation& one) {
-      return one.line == found.line && claim_text(one) == found.claim && is_goal(one);
+      return one.line == found.line && claim_text(one) == found.claim && is_goal(one) &&
+             (one.variant.empty() || one.goal);
     });
   });
   std::erase_if(result.findings, [&](const RunFinding& finding) {

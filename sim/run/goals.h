@@ -19,7 +19,8 @@ double accepted_failures(const Scenario& scenario);
 // Whether it has overrides, or is an edited copy of a scenario of the library.
 bool is_changed(const Scenario& scenario);
 
-// The result without the demonstrations and their findings. A program must meet all expectations, so its run keeps
+// The result without the demonstrations and their findings. An inferred goal of one variant goes too: it would make
+// that variant look worse than one that does worse and lacks it. A program must meet all expectations, so its run keeps
 // them.
 RunResult without_demonstrations(const Scenario& scenario, RunResult result);
 // The same if the scenario is changed, and otherwise the whole result.

@@ -1,6 +1,7 @@
 orrery_tests(outcome SOURCES actions_test.cpp goals_test.cpp lights_test.cpp LINKS orrery_editing)
 foreach(folder ${scenario_folders})
-  orrery_test_part("outcome: the lights of ${folder} follow the outcome" outcome_tests lights ${folder})
+  orrery_test_part("outcome: the lights of ${folder} follow the outcome" outcome_tests lights ${folder}/)
   orrery_long_test("outcome: the lights of ${folder} follow the outcome" sweep)
 endforeach()
+orrery_test_part("outcome: the lights of the starters follow the outcome" outcome_tests lights /first-)
 orrery_sampled_part("outcome: every action on a starter shows its consequence" outcome_tests actions /first- sweep)

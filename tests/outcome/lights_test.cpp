@@ -1,6 +1,7 @@
 // The badges of shipped scenarios, for every variant and knob value.
 #include <fmt/format.h>
 
+#include "findings/thresholds.h"
 #include "outcome/finished.h"
 #include "presentation/badge.h"
 #include "run/goals.h"
@@ -14,16 +15,33 @@ struct Lit {
   RunOutcome outcome;
   gui::Light light;
   std::string text;
+  std::set<int> missed;  // the lines of goals
 };
+
+// The metrics count failures without the findings, from which the outcome is made.
+double failed_share(const RunResult& result) {
+  std::map<std::string, double> operations;
+  double all = 0, failed = 0;
+  for (const MetricFinding& one : result.metrics) {
+    if (one.name == "operations") all += operations[one.of] = one.figure.value_or(0);
+    if (one.name == "success_rate") failed += operations[one.of] * (1 - one.figure.value_or(1));
+  }
+  return failed / std::max(1.0, all);
+}
 
 Lit lit(const Scenario& scenario) {
   const RunResult result = test::finished(scenario).result;
   const gui::Badge badge = gui::badge_of(scenario, result, is_changed(scenario));
   std::string text = scenario.variant;
   for (const auto& [path, value] : scenario.overrides) text += fmt::format(" {}={}", path, value);
+  text += ": " + badge.text;
+  INFO(text);
+  if (badge.light == gui::Light::green)
+    CHECK(failed_share(result) <= accepted_failures(scenario) + findings::kStartUpShare);
+  std::set<int> missed;
   for (const ExpectationFinding& one : without_demonstrations(scenario, result).expectations)
-    if (one.finding.verdict != Verdict::held) text += fmt::format(" (line {})", one.line);
-  return {run_outcome(scenario, result), badge.light, text + ": " + badge.text};
+    if (one.finding.verdict != Verdict::held) missed.insert(one.line);
+  return {run_outcome(scenario, result), badge.light, text, missed};
 }
 
 std::vector<Lit> all_lights(const std::string& name) {
@@ -44,7 +62,9 @@ void check_lights(const std::string& name) {
   const std::vector<Lit> all = all_lights(name);
   for (const Lit& one : all) {
     const auto worse = std::ranges::find_if(all, [&](const Lit& other) {
-      return compare_outcomes(one.outcome, other.outcome) < 0 && one.light > other.light;
+      // A run that misses a goal which the other meets is not the better one.
+      return std::ranges::includes(other.missed, one.missed) && compare_outcomes(one.outcome, other.outcome) < 0 &&
+             one.light > other.light;
     });
     INFO(one.text);
     CHECK((worse == all.end() ? "" : worse->text) == std::string());
@@ -53,7 +73,7 @@ void check_lights(const std::string& name) {
 
 TEST_CASE("a better outcome never gets a worse light", "[.lights]") {
   for (const LibraryEntry& entry : library_entries())
-    if (entry.name.starts_with(test::test_part())) check_lights(entry.name);
+    if (entry.name.find(test::test_part()) != std::string::npos) check_lights(entry.name);
 }
 
 TEST_CASE("the retry storm is red, and both of its cures are green (long)") {

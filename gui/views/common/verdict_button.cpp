@@ -73,7 +73,7 @@ QString itemHtml(const QString& sign, picture::Ink ink, const QString& html) {
 
 // The whole text is the link, but only the action looks like one.
 QString linkHtml(const QString& target, const QString& html, const QString& action) {
-  return QStringLiteral("<a href='%1'><span style='color:%2'>%3.</span> <b>%4&nbsp;›</b></a>")
+  return QStringLiteral("<a href='%1'><span style='color:%2'>%3</span> <b>%4&nbsp;›</b></a>")
       .arg(target, Look::instance().ink().name(), html, action);
 }
 
@@ -121,7 +121,7 @@ QString explanationHtml(const QJsonArray& explained, qsizetype position) {
                ? "<ul><li>" + htmlOf(text.replace("; ", "\n")).replace("\n", "<li>") + "</ul>"
                : htmlOf(capitalised(text));
     if (!lines[i][u"overrides"].toArray().isEmpty())
-      text = linkHtml(QStringLiteral("compare:%1#%2").arg(position).arg(i), text, QObject::tr("Compare"));
+      text = linkHtml(QStringLiteral("compare:%1#%2").arg(position).arg(i), text + u'.', QObject::tr("Compare"));
     for (const auto& harm : lines[i][u"adds"].toArray())
       text += remarkHtml(QObject::tr("but %1").arg(harm.toString().replace(u'_', u' ')),
                          Look::instance().of(Tone::failing));
