@@ -90,8 +90,8 @@ steps:
   - title: One replica falls behind
     stop: fresh
     say: >-
-      Alice wrote v{write-2.version} at {write-2.time}, and Bob has just read it from {fresh-call.node}. The lag of
-      {slow.node} has grown to {time from write-2 to slow-applied}.
+      Alice wrote v{write-2.version} at {write-2.time}, and Bob has just read it from {fresh-call.node}. But
+      {slow.node} has become slow, and will apply it only at {slow-applied.time}.
     ask:
       question: At {stale-call.time}, Bob's next read reaches {slow.node}. What does it return?
       context: >-
@@ -161,7 +161,7 @@ steps:
     notes: The definition uses only what the clients see. The list of their requests and responses is called a history.
 
   - title: A read during a write
-    stop: put
+    stop: bob-asks
     say: >-
       The value is at v{write-1.version}. Alice's write of v{write-2.version} lasts from {put.time} to {write-2.time},
       and Bob reads at {bob-asks.time}.
@@ -187,6 +187,7 @@ steps:
     notes: Ask where in Alice's bar her dot can lie, before and after Bob's result is known.
 
   - title: A second reader
+    stop: carol-asks
     say: >-
       Bob got v{bob-reads.version} at {bob-reads.time}. Carol reads at {carol-asks.time}, while
       Alice waits until {write-2.time}.
@@ -211,7 +212,7 @@ steps:
     run: late
     view: history
     from: { at: put, minus: 300ms }
-    stop: bob-reads
+    stop: carol-asks
     say: >-
       Alice's write of the next version timed out at {write-2.time}, and she does not retry. At {bob-reads.time}, Bob
       still read v{bob-reads.version}.
@@ -238,7 +239,7 @@ steps:
     from: write-2
     stop: stale
     say: >-
-      Back to the slow replica. Alice's write of v{write-2.version} ended before Bob's read began, so its dot must come
+      Back to the slow replica. Alice's write of v{write-2.version} ended before Bob's read began, so it took effect
       first. Bob still got v{stale.version}: these three operations prove that the store is not linearizable.
     check: "{stale.version} < {write-2.version}"
     notes: When an exercise fails on linearizability, Watch shows such a history.
@@ -248,7 +249,7 @@ steps:
     view: stage
     from: cut
     stop: end
-    figures: { Reads answered: "{count cut-read}", Reads failed: "{count cut-failure}" }
+    figures: { Reads answered since the cut: "{count cut-read}", Reads failed: "{count cut-failure}" }
     say: >-
       The primary is cut off. The replicas keep answering, but cannot know whether they are stale. Linearizable reads
       need the primary, so they fail.

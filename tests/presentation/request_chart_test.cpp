@@ -161,8 +161,8 @@ faults: [{}])",
     return run.text();
   };
   CHECK_THAT(first_request("timeout: 40ms, retry: { max_attempts: 2 }"),
-             Contains("backoff") && Contains("attempt 2, 40 ms") && Contains("api-1: works, 100 ms; takes effect") &&
-                 Contains("api-2: works, 100 ms; takes effect"));
+             Contains("effect again") && Contains("backoff") && Contains("attempt 2, 40 ms") &&
+                 Contains("api-1: works, 100 ms; takes effect") && Contains("api-2: works, 100 ms; takes effect"));
   CHECK_THAT(first_request("timeout: 1s, hedge: { delay: 30ms }"), Contains("abandoned") && Contains("hedge, 70 ms"));
   CHECK_THAT(first_request("timeout: 200ms", "{ at: 1050ms, crash: api }"), Contains("works, 50 ms; crashes"));
   CHECK_THAT(first_request("timeout: 200ms", "{ at: 500ms, isolate: web }"), Contains("call not received in time"));
@@ -195,7 +195,7 @@ TEST_CASE("a stale read opens as the smallest history, and a lesson sees no late
   run_file::FrameReader frames(run.file);
   const auto diagrams = lesson_diagrams_of(run.file);
   CHECK_THAT(diagrams.back().source->at(frames.after(run.viewer.request()->invoked.id)).summary,
-             Contains("get, waiting") && !Contains("linearizable"));
+             Contains("get ?") && !Contains("linearizable"));
   CHECK(diagrams.back().source->at(frames.after(run.viewer.moment())).summary == run.text());
 
   const Record invoked = run.viewer.request()->invoked;

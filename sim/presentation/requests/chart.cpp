@@ -24,6 +24,10 @@ using Rows = std::vector<const Row*>;
 
 double padded_width(std::string_view text) { return picture::text_width(text, kChartFont) + 2 * kTextGap; }
 
+std::string fitting_text(const Bar& bar, double width) {
+  return picture::clauses_within(bar.text, width - kTextGap - 1, kChartFont);
+}
+
 class ChartAxis {
  public:
   ChartAxis(const Chart& chart, const Rows& rows, double left, double right)
@@ -102,13 +106,24 @@ class ChartPainter {
 
  private:
   double indent_of(const Row& row) const { return std::min(row.depth, 6) * (room_.width < 500 ? 2.0 : 8.0); }
-  ChartAxis axis() const { return {chart_, rows_, left_, room_.width - (chart_.is_ordinal ? 32 : 8)}; }
+
+  // It leaves room on the right for the text of an event.
+  ChartAxis axis() const {
+    const ChartAxis full(chart_, rows_, left_, room_.width);
+    double margin = chart_.is_ordinal ? 32 : 8;
+    for (const Row* row : rows_)
+      for (const Bar& bar : row->bars)
+        if (const double width = padded_width(bar.text) + kBarWidthMin + 1;
+            bar.from == bar.to && width < room_.width / 5 && full.x(bar.to) + width > room_.width)
+          margin = std::max(margin, width);
+    return {chart_, rows_, left_, room_.width - margin};
+  }
 
   PlacedBar place(const Bar& bar, const ChartAxis& scale) const {
     ORRERY_CHECK(bar.from <= bar.to, "a bar that ends after it begins");
     const double left = scale.x(bar.from), text = padded_width(bar.text);
     PlacedBar placed{&bar, left, std::max(scale.x(bar.to), left + kBarWidthMin)};
-    if (!bar.needs_text || text <= placed.right - left) return placed;
+    if (!bar.needs_text || !fitting_text(bar, placed.right - left).empty()) return placed;
     if (placed.right + text <= room_.width)
       placed.reserved_right += text;
     else
@@ -188,7 +203,8 @@ class ChartPainter {
       add_caption(x, text, Ink::quiet);
     }
     if (chart_.mark) add_rule(scale.x(*chart_.mark), {Ink::text}, true);
-    if (room_.now && scale.covers(*room_.now)) add_rule(scale.x(*room_.now), {Ink::serving}, false);
+    if (room_.now && room_.now != chart_.mark && scale.covers(*room_.now))
+      add_rule(scale.x(*room_.now), {Ink::serving}, false);
   }
 
   void paint_bar(const PlacedBar& placed, const ChartAxis& scale) {
@@ -217,9 +233,7 @@ class ChartPainter {
     double used = left_;
     for (std::size_t i = 0; i < line.size(); ++i) {
       const PlacedBar& one = line[i];
-      const auto within = [&](double width) {
-        return picture::clauses_within(one.bar->text, width - kTextGap - 1, kChartFont);
-      };
+      const auto within = [&](double width) { return fitting_text(*one.bar, width); };
       const double limit = i + 1 < line.size() ? line[i + 1].reserved_left : room_.width;
       const std::string inside = within(one.right - one.left), after = within(limit - one.right),
                         before = within(one.left - used);

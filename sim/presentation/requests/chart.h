@@ -41,7 +41,8 @@ struct Chart {
   Instant origin = {};               // a linear axis counts from it
   std::optional<Instant> mark = {};  // a dashed line
   std::string mark_text = {};
-  bool is_ordinal = false;  // the bars' ends are evenly spaced, so that their order is always visible
+  std::optional<RecordId> harm = {};  // an event that matters more than the response
+  bool is_ordinal = false;            // the bars' ends are evenly spaced, so that their order is always visible
 };
 
 // In pixels.

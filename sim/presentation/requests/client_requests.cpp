@@ -9,8 +9,12 @@
 
 namespace orrery::requests {
 
-ClientRequests::ClientRequests(const run_file::RunFile& file, const std::optional<Scenario>& scenario) {
-  if (scenario && !scenario->groups.empty()) stores_ = histories_of_nodes(system_of(scenario->groups.front().values));
+const SystemGraph* system_in(const std::optional<Scenario>& scenario) {
+  return scenario && !scenario->groups.empty() ? &system_of(scenario->groups.front().values) : nullptr;
+}
+
+ClientRequests::ClientRequests(const run_file::RunFile& file, const SystemGraph* system) {
+  if (system != nullptr) stores_ = histories_of_nodes(*system);
   std::map<std::uint32_t, ReadAges> ages;
   std::map<std::uint64_t, std::size_t> open;
   picture::RecordFeed feed(file, {}, {RecordKind::invoked, RecordKind::ok, RecordKind::failed, RecordKind::info});

@@ -12,10 +12,13 @@
 
 namespace orrery::requests {
 
+// The scenario owns it. nullptr without one.
+const SystemGraph* system_in(const std::optional<Scenario>& scenario);
+
 class ClientRequests {
  public:
-  // Without the scenario, all clients count as users of one store. May throw SqliteError.
-  ClientRequests(const run_file::RunFile& file, const std::optional<Scenario>& scenario);
+  // Without the system, all clients count as users of one store. May throw SqliteError.
+  ClientRequests(const run_file::RunFile& file, const SystemGraph* system);
 
   // In the order of invocation.
   const std::vector<Access>& all() const { return all_; }

@@ -157,7 +157,7 @@ class HistoryCharter {
     bar.needs_text = true;
     if (adds) bar.text += fmt::format(" {}", one.invoked.c);
     if (const std::string value = value_text(one); !value.empty()) bar.text += (adds ? " = " : " ") + value;
-    if (is_open) bar.text += ", waiting";
+    if (is_open) bar.text += one.is_read() ? " ?" : ", waiting";
     if (!is_open && !one.is_ok()) bar.ink = Ink::down;
     if (position == own_ && is_wrong()) bar.ink = Ink::refusing;
     if (dots_.contains(position)) bar.dot = dots_.at(position);
@@ -183,7 +183,7 @@ class HistoryDiagram final : public picture::DiagramSource {
 
   void refresh() override {
     if (requests_ != nullptr && read_ == file_.last()) return;
-    requests_ = std::make_unique<ClientRequests>(file_, run_file::scenario_of(file_));
+    requests_ = std::make_unique<ClientRequests>(file_, system_in(run_file::scenario_of(file_)));
     read_ = file_.last();
     steps_.clear();
     for (const Access& one : requests_->all()) steps_.insert({{one.invoked.id, &one}, {one.ended.id, &one}});

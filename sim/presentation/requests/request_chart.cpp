@@ -10,6 +10,7 @@
 #include "presentation/event_prose.h"
 #include "run_file/json_text.h"
 #include "services/clients/client_events.h"
+#include "services/metrics/duplicate_effects.h"
 #include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/store_events.h"
@@ -79,7 +80,8 @@ class RequestCharter {
         teller_(file),
         end_(std::min(request.ended.time, file.reached())) {}
 
-  Chart make(std::span<const gui::Hop> hops) {
+  Chart make(std::span<const gui::Hop> hops, const SystemGraph* system) {
+    find_repeated_effects(system);
     const Bar whole = outcome_bar();
     if (std::ranges::count(attempts_, request_.invoked.node, &Attempt::from) != 1)
       add(row_for(kTop, name_of(request_.invoked.node)), whole, kAlways);
@@ -94,6 +96,8 @@ class RequestCharter {
     if (!is_open()) chart.mark = end_;
     chart.mark_text = request_.is_ok() ? "the client has its answer" : "the client gives up";
     if (excerpt_.end() < end_) chart.note = fmt::format("Events after {} are not shown.", to_text(excerpt_.end()));
+    if (!repeated_.empty()) chart.harm = *repeated_.begin();
+    if (chart.harm) chart.title += ", with a repeated effect";
     append_rows(kTop, 0, chart.rows);
     return chart;
   }
@@ -198,6 +202,8 @@ class RequestCharter {
                                                 : Ink::undecided,
                         attempt.end != nullptr ? attempt.end->record.id : attempt.handler);
     bar.text += loss_text(attempt);
+    const bool is_first = tree_[row].row.bars.empty();
+    bar.needs_text = is_first ? attempt.has_failed() : attempt.number > 1 && attempt.has_succeeded();
     // The call at which a failure arises matters more than those that pass it on.
     const bool is_origin = attempt.has_failed() && std::ranges::none_of(attempts_, [&](const Attempt& one) {
                              return one.parent == &attempt - attempts_.data() && one.has_failed();
@@ -217,6 +223,8 @@ class RequestCharter {
       if (bar.from < bar.to) add(row, bar, share_of(bar));
     };
     Instant reached = attempt.call->record.time;
+    const Bar way = timed_bar(attempt.began, reached, "not yet received", Ink::slow, attempt.call->record.id);
+    if (share_of(way) > kMinor && reached - attempt.began > Duration::milliseconds(1)) add_own(way);
     for (const Phase& phase : attempt.phases) {
       reached = time_of(phase.end);
       const Record& end = (phase.end != nullptr ? phase.end : attempt.call)->record;
@@ -292,6 +300,17 @@ class RequestCharter {
     });
   }
 
+  void find_repeated_effects(const SystemGraph* system) {
+    std::map<std::string, DuplicateEffects> by_group;
+    for (const Event* event : excerpt_.about(request_.invoked.a)) {
+      const Record& effect = event->record;
+      if (effect.name != service::kEffectApplied.id() || effect.c != index(request_.invoked.node)) continue;
+      DuplicateEffects& seen = by_group[group_of(effect.node)];
+      if (system != nullptr && system->group_of(effect.node) != nullptr) seen.set_system(*system);
+      if (seen.is_duplicate(effect.node, {request_.invoked.node, effect.a}, effect.b)) repeated_.insert(effect.id);
+    }
+  }
+
   void add_event(const Event& event, bool is_result) {
     constexpr std::size_t kEventsMax = 200;
     const Record& record = event.record;
@@ -309,6 +328,10 @@ class RequestCharter {
     if (is_commit) bar.details = std::exchange(bar.text, fmt::format("commits v{}", record.c));
     const std::ptrdiff_t served = served_attempt(excerpt_, attempts_, record.node, record.cause);
     const bool is_major = !is_plain || record.name == service::kEffectApplied.id();
+    if (repeated_.contains(record.id)) {
+      bar.text += " again";
+      bar.ink = Ink::refusing;
+    }
     add(served == kNoParent ? row_for(kTop, name_of(record.node)) : server_row(served), std::move(bar),
         is_major ? kMajor : kMinor);
   }
@@ -321,14 +344,14 @@ class RequestCharter {
   const Instant end_;  // for the client
   std::vector<Branch> tree_;
   std::vector<std::size_t> server_rows_;  // by attempt
-  std::set<RecordId> shown_;
+  std::set<RecordId> shown_, repeated_;
 };
 
 }  // namespace
 
 Chart request_chart(const run_file::RunFile& file, const Excerpt& excerpt, const Access& request,
-                    std::span<const Attempt> attempts, std::span<const gui::Hop> hops) {
-  return RequestCharter(file, excerpt, request, attempts).make(hops);
+                    std::span<const Attempt> attempts, std::span<const gui::Hop> hops, const SystemGraph* system) {
+  return RequestCharter(file, excerpt, request, attempts).make(hops, system);
 }
 
 }  // namespace orrery::requests

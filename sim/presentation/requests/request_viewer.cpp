@@ -9,11 +9,14 @@
 namespace orrery::requests {
 namespace {
 
-// The request of a finding's first case. The causes of a violation lead to some request, which need not matter.
-std::optional<RecordId> first_case_of(const run_file::RunFile& file, const RunFinding& finding) {
+// The number of the operation of a finding's first case; 0 if it names none.
+std::int64_t first_case_of(const run_file::RunFile& file, const RunFinding& finding) {
+  if (const auto result = finding.kind == Harm::lost_data ? file.result() : std::nullopt)
+    for (const DataAccount& account : result->data.accounts)
+      for (const DataIncident& loss : account.losses)
+        if (loss.record == finding.record && account.loser(loss) == finding.subject) return loss.operation;
   const auto event = finding.record == RecordId{} ? std::nullopt : file.event(finding.record);
-  if (!event || gui::operationNamedBy(*event) == 0) return std::nullopt;
-  return gui::requestOf(file, finding.record);
+  return event ? gui::operationNamedBy(*event) : 0;
 }
 
 Duration wait_of(const Access& request, Instant end) {
@@ -23,11 +26,11 @@ Duration wait_of(const Access& request, Instant end) {
 }  // namespace
 
 bool has_requests(const run_file::RunFile& file, const RunFinding& finding) {
-  return finding.counts_requests() || finding.kind == Harm::stale_reads || first_case_of(file, finding);
+  return finding.counts_requests() || finding.kind == Harm::stale_reads || first_case_of(file, finding) > 0;
 }
 
 RequestViewer::RequestViewer(const run_file::RunFile& file)
-    : file_(file), scenario_(run_file::scenario_of(file)), requests_(file, scenario_) {
+    : file_(file), scenario_(run_file::scenario_of(file)), requests_(file, system_in(scenario_)) {
   if (!scenario_) return;
   for (const Group& group : scenario_->groups) {
     if (group.values.declared().find("queue.discipline") == nullptr || group.values.word("queue.discipline") != "lifo")
@@ -60,14 +63,15 @@ void RequestViewer::open(const RequestName& name) {
 }
 
 void RequestViewer::open(const RunFinding& finding) {
+  const std::int64_t first = finding.counts_requests() ? 0 : first_case_of(file_, finding);
   std::set<RecordId> cases;
-  if (!finding.counts_requests()) cases.insert(first_case_of(file_, finding).value_or(RecordId{}));
   for (const run_file::StoredViolation& violation : file_.violations())
     if (violation.invariant == finding.evidence) cases.insert(violation.event);
   list_all(nullptr);
-  for (const Access& one : requests_.all())
-    if (cases.contains(one.invoked.id) || cases.contains(one.ended.id) || belongs_to(finding, one))
-      listed_.push_back(&one);
+  for (const Access& one : requests_.all()) {
+    if (one.invoked.a == first) position_ = listed_.size();
+    if (one.invoked.a == first || cases.contains(one.ended.id) || belongs_to(finding, one)) listed_.push_back(&one);
+  }
   // The first failures of an incident are not typical of it, and a finding about waits quotes the longest.
   if (finding.counts_requests() && !listed_.empty()) {
     const auto slowest =
@@ -114,7 +118,7 @@ void RequestViewer::toggle_history() { show(!shows_history_); }
 
 RecordId RequestViewer::moment() const {
   if (request() == nullptr) return {};
-  return request()->ended.id == kNever ? request()->invoked.id : request()->ended.id;
+  return chart_.harm.value_or(request()->ended.id == kNever ? request()->invoked.id : request()->ended.id);
 }
 
 // Servers can work on a request long after its client has given up. The margin lets its neighbours share the excerpt.
@@ -143,7 +147,7 @@ void RequestViewer::show(bool wants_history) {
   const std::vector<Attempt> attempts = attempts_of(excerpt, invoked, lifo_);
   trace_ = gui::traceRequest(file_, invoked.id, excerpt.end());
   chart_ = shows_history_ ? history_chart(file_, requests_, *request())
-                          : request_chart(file_, excerpt, *request(), attempts, trace_.hops);
+                          : request_chart(file_, excerpt, *request(), attempts, trace_.hops, system_in(scenario_));
   for (gui::Hop& hop : trace_.hops)
     for (const Attempt& attempt : attempts)
       if (attempt.has_failed() && attempt.call != nullptr && attempt.call->record.id == hop.ends) hop.hasFailed = true;

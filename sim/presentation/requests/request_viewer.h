@@ -38,7 +38,7 @@ class RequestViewer {
 
   // nullptr if there is none.
   const Access* request() const { return listed_.empty() ? nullptr : listed_[position_]; }
-  // The event to seek to: the request's end, or its start if it has none.
+  // The event to seek to: a repeated effect, or else the request's end, or else its start.
   RecordId moment() const;
   const Chart& chart() const { return chart_; }
   // For the scene. A call whose attempt fails is marked as failed.
