@@ -163,6 +163,20 @@ TEST_CASE("paths: any partition is one wall that crosses no card, with each labe
   check_random_partitions(pipeline, {1366, 480}, "");
 }
 
+TEST_CASE("paths: the wall does not separate a client from the only group that it calls") {
+  ShownRun run(R"(run_for: 1s
+system:
+  user: { kind: client, calls: { api: { timeout: 1s } } }
+  other: { kind: client, calls: { store: { timeout: 1s } } }
+  api: { kind: service, calls: { store: { timeout: 1s } } }
+  store: { kind: service, count: 4 }
+faults: [{ at: 500ms, partition: api and store-1 <-> store-2 and store-3 and store-4 }]
+)");
+  const Polyline wall = only_wall_in(run.scene.draw(run.at(900), {}, {}));
+  check_side(wall, run.scene.areas({}).at("user"), true);
+  check_side(wall, run.scene.areas({}).at("other"), false);
+}
+
 TEST_CASE("paths: a partition is told in plain words") {
   const auto said = [](const std::string& sides, const std::string& other_fault = {}) {
     return ShownRun(cluster(5, fmt::format("faults: [{{ at: 500ms, partition: {} }}, {}]", sides, other_fault)))

@@ -116,9 +116,25 @@ Enclosure enclosure_of(const Drawing& drawing, const std::vector<NodeId>& side) 
   return enclosure;
 }
 
+// The smaller side, and each group of neither side that talks only to it. Outside the wall, it would seem cut off.
+std::vector<NodeId> enclosed_nodes(const Survey& survey, const Wall& wall) {
+  std::vector<NodeId> nodes = smaller_side(wall);
+  for (std::size_t i = 0; i < survey.groups.size(); ++i) {
+    const SceneGroup& group = survey.groups[i];
+    if (members_on(wall.from, group) + members_on(wall.to, group) > 0) continue;
+    int inside = 0, outside = 0;
+    for (const GroupLink& link : survey.links)
+      if (link.from == i || link.to == i)
+        ++(includes_all(smaller_side(wall), survey.groups[link.from == i ? link.to : link.from].nodes) ? inside
+                                                                                                       : outside);
+    if (inside > 0 && outside == 0) nodes.insert(nodes.end(), group.nodes.begin(), group.nodes.end());
+  }
+  return nodes;
+}
+
 Fence fence_around(const Drawing& drawing, const Wall& wall) {
   Fence fence{&wall};
-  Enclosure enclosure = enclosure_of(drawing, smaller_side(wall));
+  Enclosure enclosure = enclosure_of(drawing, enclosed_nodes(drawing.survey, wall));
   if (enclosure.inside.empty()) return fence;
   for (std::size_t i = 0; i < drawing.survey.groups.size(); ++i) {
     const SceneGroup& group = drawing.survey.groups[i];
