@@ -98,7 +98,7 @@ TEST_CASE("a button leads to a batch, where Enter only chooses the setting") {
   auto& setting = *form.findChild<QComboBox*>();
   setting.setFocus();
   setting.lineEdit()->selectAll();
-  QTest::keyClicks(&setting, "service time");
+  QTest::keyClicks(&setting, "service_time");
   QWidget* list = setting.completer()->popup();
   if (GENERATE(false, true)) QTest::keyClick(list, Qt::Key_Down);
   QTest::keyClick(list, Qt::Key_Return);

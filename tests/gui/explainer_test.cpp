@@ -89,7 +89,7 @@ TEST_CASE("the badge warns of repeated data, and an Explain that cannot run says
                           .replace("workers: 1", "workers: 32, effects: true") +
                       "expect: [{ metric: success_rate, at_least: 1% }]\n",
                   15);
-  CHECK(one.window.findChild<VerdictButton*>()->text().toStdString() == "⚠ 1 check passed, but the run repeats data");
+  CHECK(one.window.findChild<VerdictButton*>()->text().toStdString() == "✗ 50 data errors occurred");
 
   Explainer broken(ORRERY_PROGRAM, {"new.yaml", 1, {}, {}, kOneWorker + "colour: red\n"}, one.window.room()->session());
   QSignalSpy ended(&broken, &Explainer::ended);

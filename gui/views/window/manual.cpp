@@ -138,9 +138,9 @@ void showManual(QWidget& window) {
 
 void showAbout(QWidget& window) {
   auto* box = new QMessageBox(QMessageBox::NoIcon, Manual::tr("About Orrery"),
-                              Manual::tr("<h3>Orrery %1</h3><p>A deterministic simulator of distributed systems.</p>"
-                                         "<p>It uses SimGrid and Qt %2.</p>")
-                                  .arg(qt(program_version()).toHtmlEscaped(), qt(qVersion())),
+                              Manual::tr("Orrery %1\n\nA deterministic simulator of distributed systems. "
+                                         "It uses SimGrid and Qt %2.")
+                                  .arg(qt(program_version()), qt(qVersion())),
                               QMessageBox::Close, &window);
   box->setTextInteractionFlags(Qt::TextSelectableByMouse);
   box->setAttribute(Qt::WA_DeleteOnClose);
