@@ -1,6 +1,7 @@
 #include "presentation/badge.h"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 
 #include <fmt/format.h>
@@ -25,8 +26,15 @@ RunOutcome limit_of_failures(double share) {
 
 // The most severe harm; empty if there is none.
 std::string worst_harm_text(const RunOutcome& outcome) {
-  for (const Cost cost : kCosts)
-    if (cost != Cost::capacity && outcome[cost] > 0) return cost_text(cost, outcome[cost]);
+  for (const Cost cost : kCosts) {
+    if (cost == Cost::capacity || outcome[cost] == 0) continue;
+    if (cost != Cost::failed || outcome.unanswered == 0) return cost_text(cost, outcome[cost]);
+    // A headline counts the two apart.
+    if (outcome[cost] == outcome.unanswered)
+      return scene::phrase::count(std::llround(outcome.unanswered), "request") + " hung";
+    return fmt::format("{} and {} hung", cost_text(cost, outcome[cost] - outcome.unanswered),
+                       cost_figure(cost, outcome.unanswered));
+  }
   return {};
 }
 

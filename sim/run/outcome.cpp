@@ -55,6 +55,7 @@ void add_requests(RunOutcome& outcome, const RunResult& result) {
   for (const auto& [name, client] : clients) {
     outcome.requests += client.ended + client.unanswered();
     outcome[Cost::failed] += client.failed + client.unanswered();
+    outcome.unanswered += client.unanswered();
     outcome[Cost::declined] += client.declined;
     outcome[Cost::late] += std::max(client.overdue - client.unanswered(), client.slow);
   }

@@ -27,7 +27,8 @@ inline constexpr std::array kCosts{Cost::damaged,  Cost::failed,   Cost::late,  
 
 struct RunOutcome {
   std::array<double, kCosts.size()> amounts = {};
-  double requests = 0;  // of all clients
+  double requests = 0;    // of all clients
+  double unanswered = 0;  // the part of the failed ones that still hang at the end
 
   double& operator[](Cost cost) { return amounts.at(static_cast<std::size_t>(cost)); }
   double operator[](Cost cost) const { return amounts.at(static_cast<std::size_t>(cost)); }

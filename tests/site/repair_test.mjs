@@ -39,10 +39,10 @@ test("adding the spare shard moves chunks, and misses no check", async t => {
 
 test("the retry storm is red, and its knob turns it green", async t => {
   const [user, first] = await visit(t, "ambassador/retry-storm", 0);
-  await user.sees("#verdict.failed", /requests failed, as this example shows/);
+  await user.sees("#verdict.failed", /requests failed and \d+ hung, as this example shows/);
   await user.press("Knobs");
   await user.page.click("#knobs button");
   await user.ran(first);
   await user.sees("#verdict.held", /Goals met/);
-  await seesAtEnd(user, /After your change, [\d,]+ requests failed, instead of 7,/);
+  await seesAtEnd(user, /After your change, [\d,]+ requests failed or hung, instead of 7,/);
 });

@@ -80,7 +80,9 @@ class Consequence {
     const std::optional<Cost> cost = changed_cost();
     if (!cost) return {};
     const bool is_longer = after_.result.end > before_.result.end && earlier_[*cost] > 0;
-    return fmt::format("{}{}, instead of {}", cost_text(*cost, later_[*cost]), is_longer ? " in a longer run" : "",
+    const bool has_hung = cost == Cost::failed && earlier_.unanswered + later_.unanswered > 0;
+    return fmt::format("{}{}{}, instead of {}", cost_text(*cost, later_[*cost]), has_hung ? " or hung" : "",
+                       is_longer ? " in a longer run" : "",
                        earlier_[*cost] == 0 ? "none" : cost_figure(*cost, earlier_[*cost]));
   }
 
