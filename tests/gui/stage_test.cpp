@@ -358,7 +358,7 @@ TEST_CASE("a finding opens its requests on the stage, which seeks to each") {
   on.stage.followNeighbour(1);
   CHECK(on.session->event() > first);
   on.stage.toggleRequestHistory();
-  CHECK(on.stage.textEquivalent().contains("reader → read-model"));
+  CHECK(on.stage.textEquivalent().contains("reader → router"));
   CHECK_FALSE(on.stage.followRequest({"nobody", 1, Instant()}));
 }
 

@@ -17,7 +17,7 @@ test("a finding opens its requests, and so does Follow a request", async t => {
   await user.press("Next ›");
   await draws("put v2");
   await user.press("Calls");
-  await draws("reader → read-model");
+  await draws("reader → router");
   assert.deepEqual(await user.seriousFindings(), []);
   await user.press("Close");
   assert.equal(await user.text("#request"), "");

@@ -122,8 +122,7 @@ class AttemptReader {
       const Record& record = event->record;
       if (all_.size() == kAttemptsMax) break;
       if (record.cause < invoked.cause) continue;
-      const bool is_for_client = record.node == invoked.node || record.c == index(invoked.node);
-      if ((sets_timeout(event) || shares_timeout(event)) && is_for_client)
+      if (announces_attempt(event, invoked))
         all_.push_back({record.node, record.peer, record.cause, record.time, record.b, event});
       if (record.kind != RecordKind::event) add_call(*event, invoked);
     }
@@ -133,6 +132,15 @@ class AttemptReader {
         std::ranges::count(all_, invoked.cause, &Attempt::handler) == 0)
       all_.push_back({invoked.node, kNoNode, invoked.cause, invoked.time});
     std::ranges::stable_sort(all_, {}, &Attempt::handler);
+  }
+
+  // Only `attempted` always names the client. In the other events, 0 need not mean the first node.
+  bool announces_attempt(const Event* event, const Record& invoked) const {
+    const Record& record = event->record;
+    if (!sets_timeout(event) && !shares_timeout(event)) return false;
+    if (record.node == invoked.node) return true;
+    return record.c == index(invoked.node) &&
+           (record.name == calls::kAttempted.id() || std::ranges::count(all_, record.node, &Attempt::from) > 0);
   }
 
   bool is_unannounced_call(const Event& call, const Record& invoked) const {

@@ -98,6 +98,11 @@ class RequestCharter {
     if (excerpt_.end() < end_) chart.note = fmt::format("Events after {} are not shown.", to_text(excerpt_.end()));
     if (!repeated_.empty()) chart.harm = *repeated_.begin();
     if (chart.harm) chart.title += ", with a repeated effect";
+    // Without its link, a server would seem to belong to the link above.
+    for (const std::size_t server : server_rows_) {
+      double& weight = tree_[tree_[server].parent].row.weight;
+      weight = std::max(weight, tree_[server].row.weight);
+    }
     append_rows(kTop, 0, chart.rows);
     return chart;
   }
