@@ -1,15 +1,19 @@
 // What users expect of a desktop program: its menus, the Delete key, and files that change elsewhere.
 #include <QComboBox>
 #include <QCompleter>
+#include <QLineEdit>
 #include <QMenuBar>
+#include <QScrollArea>
 #include <QScrollBar>
 #include <QTextBlock>
+#include <QTextBrowser>
 
 #include "editing/card_places.h"
 #include "gui/gallery_window.h"
 #include "gui/run_files.h"
 #include "gui/texts.h"
 #include "input/installation.h"
+#include "models/qt_text.h"
 #include "models/save_file.h"
 #include "presenters/explainer.h"
 #include "views/build/block_palette.h"
@@ -20,6 +24,7 @@
 #include "views/compare/variation_form.h"
 #include "views/editor/editor_desk.h"
 #include "views/editor/scenario_editor.h"
+#include "views/stage/stage.h"
 #include "views/window/gallery.h"
 #include "views/window/gallery_card.h"
 #include "views/window/manual.h"

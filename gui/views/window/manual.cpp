@@ -15,6 +15,7 @@
 #include "models/qt_text.h"
 #include "scenario/document/text_file.h"
 #include "views/common/look.h"
+#include "views/common/pill.h"
 
 namespace orrery::gui {
 

@@ -150,7 +150,7 @@ TEST_CASE("a leader crash is opened, played, asked why, broken again by hand and
   CompareRoom& compared = *desk.window.compareRoom();
   REQUIRE(waitUntil([&] { return compared.comparison().found().has_value(); }));
   CHECK(compared.comparison().found()->partsAt == before + 1_ns);
-  CHECK(compared.summary().contains("crash of server-"));
+  CHECK(compared.summary().contains("Added: crash of "));
   pressKey("g");
   CHECK(compared.comparison().sides()[0].session->time() == before + 1_ns);
   CHECK(compared.comparison().sides()[1].session->time() == before + 1_ns);
