@@ -4,6 +4,7 @@ import { gallery, inputOf, tile } from "./controls.js";
 import { course, courseItems, courseSections, store } from "./course.js";
 import { editedText, storedDrafts } from "./drafts.js";
 import { deskEngine } from "./engine.js";
+import { batchReport, batchTiles, findBatch } from "./recorded_batches.js";
 import { canvasOf, paintPictures, thumbnailOf } from "./thumbnails.js";
 import { drawWork } from "./work_shelf.js";
 
@@ -52,15 +53,19 @@ function fill(title, about, items) {
 
 async function drawStartScreen() {
   const query = inputOf("search").value.trim(), drafts = storedDrafts();
-  const shelf = gallery.shelves.find(({ name }) => name === shownShelf);
+  const shelf = gallery.shelves.find(({ name }) => name === shownShelf), batch = findBatch(shownShelf);
   element("your-work").hidden = Boolean(query) || shownShelf !== WORK;
   if (query) {
     const { heading, definitions, names, terms } = await deskEngine().ask("search", { query });
     if (query !== inputOf("search").value.trim()) return;
     fill(heading, definitions, [...names.flatMap(foundTiles), ...terms.length ? [make("h2", "", "Nearest terms")] : [], ...terms.map(termTile)]);
+  } else if (batch) {
+    fill(batch.title, batch.story, [batchReport(batch), make("h2", "", "Watch a single run"), ...foundTiles(batch.scenario)]);
   } else if (shelf) {
+    const results = batchTiles(shelf.name);
     const exercises = courseItems.filter(({ type, pattern }) => type === "exercise" && pattern === shelf.name);
-    fill(shelf.title, shelf.about, [...scenariosOf(shelf.name).map(scenarioTile), ...exercises.length ? [make("h2", "", "Exercises")] : [],
+    fill(shelf.title, shelf.about, [...results, ...results.length ? [make("h2", "", "Single runs")] : [],
+      ...scenariosOf(shelf.name).map(scenarioTile), ...exercises.length ? [make("h2", "", "Exercises")] : [],
       ...exercises.map(({ href, title, summary }) => tile(href, title, summary))]);
   } else if (shownShelf === COURSE && courseItems.length) {
     document.title = course.title;
@@ -80,7 +85,7 @@ async function drawStartScreen() {
   }
 }
 
-/** @param {string} shelf a folder of the library, "patterns", "course" or "work"; empty for the site's first page */
+/** @param {string} shelf a folder of the library, an experiment, "patterns", "course" or "work"; empty for the site's first page */
 export function showStartScreen(shelf) {
   // Version 0.4.0 called it "drafts".
   shownShelf = shelf === "drafts" ? WORK : shelf || (course.isFirst ? COURSE : PATTERNS);
