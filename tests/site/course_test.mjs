@@ -44,7 +44,7 @@ test("the live run of a step has the step's picture, and no headline until its q
     if (isAnswered) await user.press("Show answer");
     await user.press("Try it yourself");
     const live = await inLivePage(user);
-    await live.ran();
+    await live.page.waitForSelector("body[data-state=ready]");
     assert.equal(await live.page.$eval("#picture", choice => choice.value), "ambassador");
     assert.equal(await live.page.$eval("#headline", line => line.offsetParent !== null), isAnswered);
     await user.press("‹ Back to step 7");
