@@ -183,7 +183,7 @@ TEST_CASE("a fault moves no card, and a cut is drawn on its link") {
     };
     CHECK(std::ranges::any_of(diagram.shapes, is_cut) == fault.starts_with("partition"));
     const auto is_wall = [](const picture::Shape& one) {
-      return one.form == picture::Form::cell && one.is_dashed && one.stroke_width >= 3;
+      return one.is_dashed && one.stroke_width >= 3 && one.points.front() == one.points.back();
     };
     CHECK(std::ranges::any_of(diagram.shapes, is_wall) == fault.starts_with("isolate"));
   }

@@ -46,7 +46,7 @@ test("from a disk: play the election, crash the leader, change a timeout, and sh
   await user.seek(0.6);
   await user.sees("#headline", /is down|crash/);
   const link = await user.copyLink(), text = await user.download("first-failover.yaml");
-  assert.match(text, new RegExp(`crash: ${native("run", ELECTION).match(/, at (server-\d)/)[1]}`));
+  assert.match(text, /crash: leader of server/);
   assert.match(text, /election_timeout: 100ms\.\.200ms/);
   assert.equal(changed, fingerprintOf(text));
 
@@ -117,7 +117,7 @@ variants:
   await user.press("One worker");
   const second = await user.ran(first);
   assert.equal(second, fingerprintOf(text, "--variant", "two"));
-  await user.sees("#verdict", /Failed: 1 of 2/);
+  await user.sees("#verdict", /1 expectation missed/);
   await user.enter("#seed", seed);
   const third = await user.ran(second);
   assert.equal(third, fingerprintOf(text, "--variant", "two", "--seed", seed));
@@ -152,7 +152,7 @@ variants: [{ id: one }, { id: two, set: { system.web.workers: 1 } }]\n`;
 
 test("the load slider reruns until something breaks, one Undo reverts it, and Compare says what changed", async t => {
   const user = await visit(t, linkTo(SERVICE)), usual = await user.ran();
-  await user.sees("#verdict", /All checks passed/);
+  await user.sees("#verdict.held", /✓/);
   const box = await (await user.page.$("#load")).boundingBox();
   await user.page.mouse.move(box.x + box.width * 0.2, box.y + 12);
   await user.page.mouse.down();
@@ -164,7 +164,7 @@ test("the load slider reruns until something breaks, one Undo reverts it, and Co
   await user.sees("#load-text", rate);
   const heavy = await user.ran();
   assert.equal(heavy, fingerprintOf(SERVICE.replace("50/s", rate)));
-  await user.sees("#verdict", /Failed/);
+  await user.sees("#verdict.failed", /1 goal missed/);
   await user.press("Compare");
   await user.sees("#differences", /Success rate of users\s+100.00%\s+\d+.\d+%\s+worse/);
   await user.sees("#differences", /^Worse: failed requests rose from 0 .*\s+users: arrivals .*50\/s → /);
@@ -235,7 +235,7 @@ test("Find a failure gives the example that orrery fuzz gives", async t => {
   await user.press("Watch the failure");
   const [{ example }] = JSON.parse(native("fuzz", text, "--first", "--json", "--variant", variant)).findings;
   assert.equal(await user.ran(before), fingerprintOf(example.scenario_text, "--seed", String(example.seed)));
-  await user.sees("#verdict", /Failed/);
+  await user.sees("#verdict.failed", /✗/);
 });
 
 test("Explain agrees with orrery explain, can be cancelled, and compares a remedy", async t => {
@@ -261,12 +261,12 @@ test("Explain agrees with orrery explain, can be cancelled, and compares a remed
 
 test("neither the verdict nor Find a failure reassures without a check", async t => {
   const user = await visit(t, linkTo(SERVICE.split("expect:")[0].replace("50/s", "5/s")));
-  await user.sees("#verdict.quiet", /^○ No expectations set/);
+  await user.sees("#verdict", /^✓ No request failed$/);
   await user.press("Find a failure");
   await user.sees("#batch", /No invariant was checked[^]*has no invariants/);
   await user.press("Close");
   await user.openFile("twice.yaml", SERVICE.replace("100ms", "20ms, retry: { max_attempts: 3 }").replace("workers: 2", "workers: 9, effects: true"));
-  await user.sees("#verdict", /⚠ All checks passed, but the run repeats data/);
+  await user.sees("#verdict.failed", /data errors occurred/);
 });
 
 test("a link's text stays text, runs no program, and has limits", async t => {

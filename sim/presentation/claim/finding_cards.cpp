@@ -108,7 +108,7 @@ class FindingCards final : public Contributor {
   // A name of one word is the standard term, and says more than the example.
   static std::string violation_text(const RunFinding& finding) {
     constexpr double kWidthMax = 720;
-    const std::string time = when_text(finding.episodes.front().begin);
+    const std::string time = phrase::instant(finding.episodes.front().begin);
     std::string example = picture::clauses_within(finding.example.substr(0, finding.example.find('\n')), kWidthMax);
     std::erase(example, '`');
     std::string brief = fmt::format("{} was violated at {}", phrase::invariant(finding.evidence), time);
