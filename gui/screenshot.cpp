@@ -180,7 +180,10 @@ void takeScreenshot(MainWindow& window, const WindowCommand& command, std::funct
       *isFirst = false;
       if (!session.failure().isEmpty()) return refuse(session.failure());
       if (const QString missing = findMissing(*window.room(), command); !missing.isEmpty()) return refuse(missing);
-      if (command.seek) session.seek(*command.seek);
+      // The window opens some runs at their first harm, but a picture is of the start by default.
+      const bool isPicture = !command.screenshot.isEmpty() || !command.gif.isEmpty();
+      if (command.seek || (isPicture && session.time() > Instant::start()))
+        session.seek(command.seek.value_or(Instant::start()));
       if (!session.failure().isEmpty()) return refuse(session.failure());
       finish();
     };

@@ -233,17 +233,6 @@ steps:
     check: "{write-2.outcome} == unknown"
     notes: This is the double charge of the ambassador lesson, seen from the data's side.
 
-  - title: A history that is not linearizable
-    run: lag
-    view: history
-    from: write-2
-    stop: stale
-    say: >-
-      Back to the slow replica. Alice's write of v{write-2.version} ended before Bob's read began, so it took effect
-      first. Bob still got v{stale.version}: these three operations prove that the store is not linearizable.
-    check: "{stale.version} < {write-2.version}"
-    notes: When an exercise fails on linearizability, Watch shows such a history.
-
   - title: The price of fresh reads
     compare: [cut-copies, cut-primary]
     view: stage
@@ -279,3 +268,14 @@ steps:
       - Eventual consistency allows stale reads, and even reads that go back in time.
       - A session gives one client read-your-writes and monotonic reads.
       - With linearizability, each operation takes effect at one instant between its request and its response.
+
+  - title: "Before the exercises: a history that is not linearizable"
+    run: lag
+    view: history
+    from: write-2
+    stop: stale
+    say: >-
+      Back to the slow replica. Alice's write of v{write-2.version} ended before Bob's read began, so it took effect
+      first. Bob still got v{stale.version}: these three operations prove that the store is not linearizable.
+    check: "{stale.version} < {write-2.version}"
+    notes: When an exercise fails on linearizability, Watch shows such a history.

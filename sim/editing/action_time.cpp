@@ -60,13 +60,12 @@ std::vector<std::string> targetsOf(const Fault& fault) {
   return targets;
 }
 
-// A fault is followed by its recovery. Nothing says how long a command's work takes, so it gets half of a run.
+// Nothing says how long a recovery or a command's work takes, so it gets half of a run.
 Duration timeNeeded(const Scenario& scenario, const Fault& fault) {
-  const Duration usual = usualDurationIn(scenario, targetsOf(fault));
-  if (fault.schedule.lasts) return *fault.schedule.lasts + std::max(usual, scenario.run_for * 3 / 10);
-  if (fault.verb->takes == nullptr) return std::max(usual, scenario.run_for / 2);
+  const Duration aftermath = std::max(usualDurationIn(scenario, targetsOf(fault)), scenario.run_for / 2);
+  if (fault.verb->takes == nullptr) return fault.schedule.lasts.value_or(Duration()) + aftermath;
   const auto nodes = std::ranges::count(scenario.placements, targetsOf(fault).front(), &Scenario::Placement::group);
-  return fault.verb->takes(std::max<std::size_t>(1, static_cast<std::size_t>(nodes)), fault.options) + usual;
+  return fault.verb->takes(std::max<std::size_t>(1, static_cast<std::size_t>(nodes)), fault.options) + aftermath;
 }
 
 }  // namespace

@@ -44,7 +44,10 @@ struct WatchedRun {
       addFaults(breaksOf(file, frame, NodeId{i}), {file.info().nodes[i].name});
       add(commandsFor(moment, {.node = NodeId{i}}));
     }
-    for (const run_file::Link& link : file.links()) addFaults(breaksOfLink(link.from, link.to), {link.from, link.to});
+    for (const run_file::Link& link : file.links()) {
+      const bool isInner = link.from == link.to;
+      addFaults(breaksOfLink(link.from + (isInner ? "-1" : ""), link.to + (isInner ? "-2" : "")), {link.from, link.to});
+    }
     for (const Group& group : run.scenario.groups) add(commandsFor(moment, {.name = group.name}));
     add(commandsToEndFaults(moment, {}));
     return all;

@@ -28,8 +28,9 @@ class Consequence {
     for (const FaultBar& bar : fault_bars(file, marks, Instant::max())) {
       const auto span = std::ranges::find(marks.faults(), bar.event, &gui::FaultSpan::began);
       if (span == marks.faults().end() || std::ranges::count(added_, file.name(span->id)) == 0) continue;
-      // A command without words of its own has the label "verb: node".
-      action_ = bar.label.find(':') == std::string::npos ? "the " + bar.label : fmt::format("“{}”", bar.noun);
+      // A command without words of its own has the label "verb" or "verb: node".
+      const bool is_bare = bar.label.find(':') != std::string::npos || (bar.is_command && bar.label == bar.noun);
+      action_ = is_bare ? fmt::format("“{}”", bar.noun) : "the " + bar.label;
       if (!bar.is_command)
         for (const NodeId node : span->hit) victims_.emplace(file.node_name(node));
       acted_ = bar.from;
