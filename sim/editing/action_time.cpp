@@ -5,6 +5,7 @@
 #include "core/value_text.h"
 #include "editing/admin_commands.h"
 #include "editing/breaks.h"
+#include "faults/heal.h"
 #include "run_file/closing.h"
 
 namespace orrery::gui {
@@ -52,9 +53,31 @@ Duration usualDurationIn(const Scenario& scenario, const std::vector<std::string
   return std::max(whileOf(scenario.run_for), roundedUp(reactionTime(scenario, targets) * kReactions));
 }
 
-std::vector<std::string> targetsOf(const Fault& fault) {
+Selector selectorOf(const Fault& fault) {
   const auto* link = std::get_if<LinkSelector>(&fault.target);
-  const Selector nodes = link != nullptr ? join_selectors({link->from, link->to}) : std::get<Selector>(fault.target);
+  return link != nullptr ? join_selectors({link->from, link->to}) : std::get<Selector>(fault.target);
+}
+
+bool dependsOnState(const Fault& fault) {
+  const Selector nodes = selectorOf(fault);
+  const auto isChosen = [](const Selector* term) { return !term->role.empty() || term->pick != Selector::Pick::all; };
+  return fault.verb->objection != nullptr || fault.verb->name == kHealVerb ||
+         std::ranges::any_of(nodes.terms(), isChosen);
+}
+
+// An action can take away the target of a later fault, such as the leader. That must not end the run with an error.
+void excuseLaterFaults(const run_file::RunFile& file, const Scenario& scenario, Instant at,
+                       std::vector<std::string>& settings) {
+  const Marks marks(file);
+  for (const Fault& fault : scenario.faults) {
+    const auto isLater = [&](const FaultSpan& span) { return span.id == name_id(fault.id) && span.from >= at; };
+    if (!fault.optional && dependsOnState(fault) && std::ranges::any_of(marks.faults(), isLater))
+      settings.push_back("faults." + fault.id + ".optional=true");
+  }
+}
+
+std::vector<std::string> targetsOf(const Fault& fault) {
+  const Selector nodes = selectorOf(fault);
   std::vector<std::string> targets;
   for (const Selector* term : nodes.terms()) targets.push_back(term->instance.empty() ? term->group : term->instance);
   return targets;
@@ -98,6 +121,7 @@ std::vector<std::string> overridesOfAction(const run_file::RunFile& file, std::v
     for (const Fault& fault : scenario->faults)
       if (fault.is_enabled && std::ranges::count(file.info().faults, fault.id, &RunInfo::FaultInfo::id) == 0)
         end = std::max(end, shown + timeNeeded(*scenario, fault));
+    excuseLaterFaults(file, *scenario, at, settings);
     if (end > scenario->run_for) settings.push_back("run_for=" + duration_text(roundedUp(end)));
   }
   return overridesWith(file, settings, faults, at);

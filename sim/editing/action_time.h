@@ -16,7 +16,8 @@ Duration reactionTime(const Scenario& scenario, const std::vector<std::string>& 
 // The default duration of a fault on them: a fifth of the run, but at least twice the reaction time.
 Duration usualDuration(const run_file::RunFile& file, const std::vector<std::string>& targets);
 
-// As overridesWith(), and with a longer `run_for` if the run would end before the action's consequence.
+// As overridesWith(), and with a longer `run_for` if the run would end before the action's consequence. Later
+// faults that may find no target become optional.
 std::vector<std::string> overridesOfAction(const run_file::RunFile& file, std::vector<std::string> settings,
                                            const std::vector<std::string>& faults, Instant at);
 

@@ -3,6 +3,7 @@
 
 #include "editing/action_time.h"
 #include "editing/admin_commands.h"
+#include "editing/branch_scenario.h"
 #include "editing/breaks.h"
 #include "findings/thresholds.h"
 #include "outcome/finished.h"
@@ -106,7 +107,11 @@ void checkAction(const WatchedRun& before, const Action& action) {
   const RunResult whole = test::finished(longer).result;
   if (endsInOutage(whole)) return;
   CHECK_FALSE(endsInOutage(after.run.result));
-  CHECK(reactionsOf(after.run.result) == reactionsOf(whole));
+  if (reactionsOf(after.run.result) == reactionsOf(whole)) return;
+  // Some reactions never end, such as the elections that a removed server causes. These must have begun.
+  longer.run_for = longer.run_for * 2;
+  CHECK(reactionsOf(test::finished(longer).result) != reactionsOf(whole));
+  CHECK(reactionsOf(after.run.result) != reactionsOf(before.run.result));
 }
 
 TEST_CASE("every action on a starter has its consequence inside the run", "[.actions]") {
@@ -131,10 +136,22 @@ TEST_CASE("a crash of the leader is followed by an election, at any moment and a
     }));
 }
 
+TEST_CASE("an action that takes away the target of a later fault gives a text that runs") {
+  for (const char* id : {"", "id: later, "}) {
+    const std::string source = test::loaded("leader-election/first-election").source + "faults:\n  - { " + id +
+                               "at: 510ms, crash: leader of server }\n";
+    const WatchedRun before(load_scenario_text(scenario_text_as(source, "own.yaml"), {}).value());
+    const WatchedRun after(before.with(before.actionAt(0.5, "crash: leader of server")));
+    const Scenario saved =
+        load_scenario_text(scenario_text_as(scenarioOfBranch(after.file.head()).value(), "own.yaml"), {}).value();
+    CHECK(test::finished(saved).result.fingerprint == after.run.result.fingerprint);
+  }
+}
+
 TEST_CASE("the headline says what an invited command did") {
   const WatchedRun shards(test::loaded("sharding/first-rebalance"));
   CHECK_THAT(shards.headlineAfter(shards.actionAt(1, "add-shard: shard-4")),
-             Catch::Contains("8 chunk moves, instead of 4"));
+             Catch::Contains("8 chunk moves in all, instead of 4"));
   const WatchedRun migration(test::loaded("strangler-fig/first-migration"));
   CHECK_THAT(migration.headlineAfter(migration.actionAt(0.5, "state: legacy")), Catch::Contains("After the rollback"));
 }
