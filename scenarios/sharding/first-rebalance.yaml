@@ -7,8 +7,8 @@ story: >
   hashed to points on a ring, and a key belongs to the next shard clockwise. Here the ring is cut into twelve chunks.
   A client sends each request to a router, which forwards it to the key's shard; a directory records who owns each
   chunk. At 3 s shard-3 is added, and only the chunks before its point move. With modulo hashing, a chunk's number
-  modulo the number of shards selects its owner, so most chunks move. Add the spare shard-4 to see that one point per
-  shard can divide a ring very unevenly.
+  modulo the number of shards selects its owner, so most chunks move. Add the spare shard-4: its one point falls just
+  before shard-3's, so it takes all of that shard's chunks.
 result: >
   Adding a shard moved {ring: ranges_moved of directory} of the twelve chunks with consistent hashing, and
   {modulo: ranges_moved of directory} with modulo hashing.

@@ -39,7 +39,7 @@ TEST_CASE("a time is rounded to the nearest, and is kept apart from a duration")
   RunFinding finding = outage_finding();
   finding.kind = Harm::overdue_requests;
   finding.longest = Duration::milliseconds(522);
-  CHECK_THAT(headline_text(finding), Catch::EndsWith("waited up to 522 ms; this ended at 4 s."));
+  CHECK_THAT(headline_text(finding), Catch::Matchers::EndsWith("waited up to 522 ms; this ended at 4 s."));
 }
 
 TEST_CASE("every harm after every fault has a headline of at most twenty words, without an id") {

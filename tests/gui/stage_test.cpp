@@ -184,11 +184,11 @@ TEST_CASE("a click opens a node's card beside it, which injects a fault for the 
     CHECK_FALSE(on.card()->geometry().intersects(on.area(name).toRect()));
   }
   on.choose("Pause");
-  CHECK(on.injected == "pause: server-3, for: 200ms");
+  CHECK(on.injected == "pause: server-3, for: 600ms");
   CHECK(on.card() == nullptr);
 
   on.click(on.title("server-1"));
-  for (const char* words : {"for 200 ms", "until the run ends", "More faults", "Kill"}) on.choose(words);
+  for (const char* words : {"for 600 ms", "until the run ends", "More faults", "Kill"}) on.choose(words);
   CHECK(on.injected == "kill: server-1");
 
   on.click(on.title("server-1"));
@@ -205,9 +205,9 @@ TEST_CASE("nodes are selected and broken by keyboard") {
   on.menus.breakNode()->trigger();
   on.choose("server-3");
   on.press(Qt::Key_I);
-  CHECK(on.injected == "isolate: server-3, for: 200ms");
+  CHECK(on.injected == "isolate: server-3, for: 600ms");
   for (const Qt::Key key : {Qt::Key_Right, Qt::Key_Return, Qt::Key_Tab, Qt::Key_Return}) on.press(key);
-  CHECK(on.injected == "pause: server-1, for: 200ms");
+  CHECK(on.injected == "pause: server-1, for: 600ms");
   for (const Qt::Key key : {Qt::Key_Left, Qt::Key_Left, Qt::Key_Return}) on.press(key);
   REQUIRE(on.card() != nullptr);
   CHECK(on.card()->accessibleName() == "server-2");

@@ -191,7 +191,8 @@ TEST_CASE("a stale read opens as the smallest history, and a lesson sees no late
   ChartedRun run(test::scenario_of("lessons/systems/replicas", {{"system.replica.projection.time", "1s"}}));
   run.open_finding(Harm::stale_reads);
   while (run.viewer.can_step(1)) run.viewer.step(1);
-  CHECK_THAT(run.text(), Contains("not linearizable") && Catch::EndsWith("\nalice: put v1; put v2.\nbob: get v1."));
+  CHECK_THAT(run.text(),
+             Contains("not linearizable") && Catch::Matchers::EndsWith("\nalice: put v1; put v2.\nbob: get v1."));
   run_file::FrameReader frames(run.file);
   const auto diagrams = lesson_diagrams_of(run.file);
   CHECK_THAT(diagrams.back().source->at(frames.after(run.viewer.request()->invoked.id)).summary,

@@ -75,7 +75,7 @@ TEST_CASE("a question in everyday words finds the scenario about its subject") {
   for (const char* question :
        {"what happens when the leader dies", "What happens if my leader goes down?", "leader dies"})
     CHECK_THAT(search_library(question).hits.at(0)->name,
-               Catch::Matches("leader-election/(first-failover|leader-crash)"));
+               Catch::Matchers::Matches("leader-election/(first-failover|leader-crash)"));
   for (const auto& [question, pattern] : {std::pair("what if a message is delivered twice", "publish-subscribe"),
                                           {"what happens when a consumer is too slow", "publish-subscribe"},
                                           {"how do I add a shard", "sharding"},

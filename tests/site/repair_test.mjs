@@ -33,8 +33,16 @@ test("adding the spare shard moves chunks, and misses no check", async t => {
   await user.pressInScene(/^shard-4/);
   await user.press("Add");
   await user.ran(first);
-  await seesAtEnd(user, /8 chunk moves, instead of 4/);
+  await seesAtEnd(user, /8 chunk moves in all, instead of 4/);
   await user.sees("#verdict.held", /No request failed/);
+});
+
+test("a migration can be rolled back", async t => {
+  const [user, first] = await visit(t, "strangler-fig/first-migration", 7);
+  await user.pressInScene(/^catalog$/);
+  await user.press("Roll back");
+  await user.ran(first);
+  await seesAtEnd(user, /After the rollback of catalog/);
 });
 
 test("the retry storm is red, and its knob turns it green", async t => {

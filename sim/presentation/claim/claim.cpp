@@ -270,9 +270,11 @@ std::optional<Reading> told_reading(const Claim& claim, const run_file::RunFile&
         : claim.figure.warm_up > Duration() ? "(after the warm-up)"
                                             : "(whole run)";
     const MetricUnit unit = claim.metric->unit;
+    const bool is_accepted = figure.subject == "success_rate" && *value > 1 - accepted_failures(scenario);
     return Reading{unit == MetricUnit::percent ? spoken_figure(unit, *value) : short_figure(unit, *value),
                    caption_text(*claim.metric, figure.statistic, claim.scope, value == 1.0) + " " + period,
-                   ink_of_value(claim, *value, claim.end), claim.metric->help, period};
+                   is_accepted ? picture::Ink::good : ink_of_value(claim, *value, claim.end), claim.metric->help,
+                   period};
   }
   return std::nullopt;
 }

@@ -93,7 +93,7 @@ class Consequence {
       if (one.source != RunFinding::Source::metric || one.kind != Harm::mechanism) continue;
       const RunFinding earlier = whole_harm(one, before_.result.findings);
       if (amount_text(earlier) == amount_text(one)) continue;
-      return harm_text(one) + (earlier.amount == 0 ? "" : ", instead of " + amount_text(earlier));
+      return harm_text(one) + " in all" + (earlier.amount == 0 ? "" : ", instead of " + amount_text(earlier));
     }
     return {};
   }
