@@ -25,7 +25,7 @@ system:
 
 faults:
   - { id: outage, at: 5s, kill: etcd, for: 4s }
-  - { id: crash, at: 16s, crash: leader of worker }
+  - { id: crash, at: 16s, crash: leader of worker, optional: true }
 
 variants:
   - id: short-lease

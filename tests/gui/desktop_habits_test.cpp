@@ -1,4 +1,5 @@
 // What users expect of a desktop program: its menus, the Delete key, and files that change elsewhere.
+#include <QAbstractItemView>
 #include <QComboBox>
 #include <QCompleter>
 #include <QLineEdit>

@@ -152,6 +152,8 @@ TEST_CASE("the headline says what an invited command did") {
   const WatchedRun shards(test::loaded("sharding/first-rebalance"));
   CHECK_THAT(shards.headlineAfter(shards.actionAt(1, "add-shard: shard-4")),
              Catch::Contains("8 chunk moves in all, instead of 4"));
+  const WatchedRun topic(test::loaded("publish-subscribe/first-fan-out"));
+  CHECK_THAT(topic.headlineAfter(topic.actionAt(1, "start: billing-2")), Catch::Contains("about the same"));
   const WatchedRun migration(test::loaded("strangler-fig/first-migration"));
   CHECK_THAT(migration.headlineAfter(migration.actionAt(0.5, "state: legacy")), Catch::Contains("After the rollback"));
 }

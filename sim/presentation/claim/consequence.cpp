@@ -24,6 +24,9 @@ class Consequence {
         later_(run_outcome(after.scenario, after.result)) {
     for (const Fault& fault : after.scenario.faults)
       if (std::ranges::count(before.scenario.faults, fault.id, &Fault::id) == 0) added_.push_back(fault.id);
+    // A longer run polls lags less often and can miss a short one, so it proves no cure.
+    if (after.result.end > before.result.end)
+      later_[Cost::behind] = std::max(later_[Cost::behind], earlier_[Cost::behind]);
     const gui::Marks marks(file);
     for (const FaultBar& bar : fault_bars(file, marks, Instant::max())) {
       const auto span = std::ranges::find(marks.faults(), bar.event, &gui::FaultSpan::began);
@@ -132,7 +135,7 @@ class Consequence {
   }
 
   const FinishedRun &before_, &after_;
-  const RunOutcome earlier_, later_;
+  RunOutcome earlier_, later_;
   std::vector<std::string> added_;  // the ids of the new faults and commands
   std::set<std::string> victims_;
   std::string action_ = "your change";
