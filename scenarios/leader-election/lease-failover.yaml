@@ -32,7 +32,7 @@ system:
 
 faults:
   - { id: crash, at: 5s, crash: leader of worker, for: 7s }
-  - { id: deploy, at: 14s, stop: leader of worker }
+  - { id: deploy, at: 14s, stop: leader of worker, optional: true }
 
 variants:
   - { id: etcd, title: etcd election, set: { system.worker.election.recipe: etcd } }

@@ -69,7 +69,9 @@ Badge badge_of(const Scenario& scenario, const RunResult& result, bool is_after_
   const RunOutcome outcome = run_outcome(scenario, result);
   const std::string harm = worst_harm_text(outcome);
   const std::string checks = open_checks_text(judged, is_after_change ? "goal" : "expectation");
-  Badge badge{light_of(outcome, accepted_failures(scenario)), harm,
+  // Declined requests lower the success rate too, so they use up what its goal allows.
+  const double accepted = std::max(0.0, accepted_failures(scenario) - outcome.level(Cost::declined));
+  Badge badge{light_of(outcome, accepted), harm,
               set_aside_note(std::ssize(result.expectations) - std::ssize(judged.expectations))};
   if (!checks.empty()) {
     badge.light = std::max(badge.light, verdict_of(judged) == Verdict::failed ? Light::red : Light::amber);
