@@ -43,7 +43,7 @@ test("from a disk: play the election, crash the leader, change a timeout, and sh
   await user.press("Knobs");
   await user.enter("#knobs input", "100ms..200ms");
   const changed = await user.ran(crashed);
-  await user.seek(0.6);
+  await user.seek(0.5);
   await user.sees("#headline", /is down|crash/);
   const link = await user.copyLink(), text = await user.download("first-failover.yaml");
   assert.match(text, /crash: leader of server/);
