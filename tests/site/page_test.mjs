@@ -179,7 +179,7 @@ test("Why shows the causes of a node's state, and a panel follows the run", asyn
   await user.pressInScene(/^leader/);
   await user.sees("#card", /Why/);
   await user.press("Why?");
-  await user.sees("#why", /timer[^]*Vote[^]*leader/);
+  await user.sees("#why", /election timeout[^]*Vote[^]*leader/);
   await user.page.click("#panel-tabs button:nth-child(2)");
   await user.sees("#lanes", /server-3/);
 });
