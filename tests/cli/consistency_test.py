@@ -57,7 +57,7 @@ class Consistency(ProgramTest):
             lines = self.orrery(command).stdout.splitlines()
             self.assertLessEqual(len(lines), 42, command)
             self.assertGreater(len(self.orrery(command, "--all").stdout.splitlines()), 2 * len(lines))
-        self.assertIn(SCENARIO, self.orrery("list").stdout)
+        self.assertIn("leader-election/first-failover", self.orrery("list").stdout)
         self.assertEqual(len(self.json("list", "exercises")["entries"]), 9)
         for kind in ("lesson", "exercise", "course"):
             for key in json.loads(self.orrery("schema", kind).stdout).get("properties", {"title": 0}):
