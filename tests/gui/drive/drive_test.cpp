@@ -118,8 +118,10 @@ TEST_CASE("a leader crash is opened, played, asked why, broken again by hand and
   picture(desk.window, "card");
   pressKey("c");
   REQUIRE(waitUntil([&] { return opened.count() > 0 && !desk.session().isRecording(); }));
-  REQUIRE(waitUntil([&] { return desk.session().time() > before; }));
-  CHECK(desk.session().time() == before + 1_ns);
+  // It plays on by itself.
+  REQUIRE(waitUntil([&] { return desk.session().time() > before + 1_ns; }));
+  desk.room().playback().pause();
+  desk.session().seek(before + 1_ns);
   CHECK(desk.room().branches().count() == 2);
   picture(desk.window, "broken");
 
@@ -173,8 +175,9 @@ TEST_CASE("a line drawn over the stage partitions the nodes by side") {
   desk.choose("c");
   REQUIRE(waitUntil([&] { return opened.count() > 0 && !desk.session().isRecording(); }));
   const auto& overrides = desk.session().file().head().overrides;
-  REQUIRE(overrides.size() == 1);
-  CHECK_THAT(overrides[0].second, Catch::Contains("partition: "));
+  REQUIRE(overrides.size() == 2);
+  CHECK(overrides[0].first == "faults.leader-dies.optional");
+  CHECK_THAT(overrides[1].second, Catch::Contains("partition: "));
   picture(desk.window, "cut");
 }
 

@@ -10,7 +10,7 @@ namespace {
 
 using namespace literals;
 
-TEST_CASE("a shard is added from a shard's card, and the branch is not dropped without a question") {
+TEST_CASE("a shard is added from a shard's card, and the demo closes without a question") {
   Laptop laptop;
   laptop.window.desk().guard();
   laptop.open("sharding/first-rebalance", 1_s);
@@ -34,9 +34,8 @@ TEST_CASE("a shard is added from a shard's card, and the branch is not dropped w
     }
   });
   answering.start(20);
-  CHECK_FALSE(laptop.window.close());
-  CHECK_THAT(question.toStdString(), Catch::Contains("will be lost"));
-  CHECK(laptop.window.room() != nullptr);
+  CHECK(laptop.window.close());
+  CHECK(question.isEmpty());
 }
 
 TEST_CASE("a route is rolled back from its service's card, and a fault is ended from the keyboard") {
@@ -47,6 +46,7 @@ TEST_CASE("a route is rolled back from its service's card, and a fault is ended 
   laptop.awaitRun([&] { laptop.chooseOnCard("Roll back catalog"); });
   CHECK(laptop.tells("back to the legacy system: admin command"));
 
+  laptop.window.room()->playback().pause();
   laptop.session().seek(Instant::at(15_s));
   REQUIRE(Marks(laptop.session().file()).inForce(laptop.session().event()).size() == 1);
   test::pressKey("a");
