@@ -137,6 +137,7 @@ TEST_CASE("a moment of a branch is added to a new lesson, and a lesson with erro
   };
   REQUIRE(QTest::qWaitFor(isBranchComplete, test::kPatienceMs));
   RunSession& session = one.window.room()->session();
+  one.window.room()->playback().pause();
   session.seek(Instant::at(Duration::milliseconds(450)));
   session.selectNode(session.file().find_node("server-3"));
   session.selectEvent(session.file().events_of(RecordKind::event, kNoName, RecordId{1}, 1).at(0).record.id);
