@@ -58,8 +58,10 @@ for (const scenario of library.filter((name, i) => ORRERY_ALL || name.includes("
     const { result } = ask("run", { text }), expected = nativeRun(text, ...variant ? ["--variant", variant] : []);
     assert.notEqual(result.fingerprint, run.fingerprint);
     assert.equal(result.fingerprint, expected.fingerprint);
-    const [whole, ...checks] = ask("verdict", { text, results: [result] }).checks;
-    if (!checks.some(check => /needs both variants/.test(check.text))) assert.equal(whole.verdict, expected.verdict);
+    assert.equal(result.verdict, expected.verdict);
+    // The change sets the demonstrations aside, so only a missed goal must show in both.
+    const { badge, checks } = ask("verdict", { text, results: [result] });
+    if (checks.some(check => check.verdict === "failed")) assert.deepEqual([badge.text[0], expected.verdict], ["✗", "failed"]);
   });
 }
 
