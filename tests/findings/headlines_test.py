@@ -238,6 +238,8 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
             known = " ".join(self.headers(time, trace="until.orrery")[0]["conditions"] +
                              [one["text"] for one in until["findings"]] +
                              [f"{(when + 50 * MS) // (100 * MS) / 10:g} {(when + 5 * MS) // (10 * MS) / 100:g} {text}"
+                              # A live headline rounds down, so that it never names a time ahead of the clock.
+                              + "".join(f" {when // (step * MS) * step / 1000:g}" for step in (1, 10, 100))
                               for when, text in self.sql("until.orrery", "SELECT time, text FROM notes")[-20:]])
             # Lost messages are counted at intervals, and the headline then states a lower bound.
             for group, bound in re.findall(r"(\S+) has lost at least ([\d,]+)", header["headline"]):
