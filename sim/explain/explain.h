@@ -13,6 +13,7 @@
 
 #include "findings/finding.h"
 #include "run/launch.h"
+#include "run/outcome.h"
 #include "scenario/loader.h"
 
 namespace orrery::explain {
@@ -40,10 +41,27 @@ struct Explained {
   std::optional<std::size_t> follows = {};  // the position of a more severe finding with the same cause
 };
 
+// Up to three moves that improve the outcome of the whole system. Reruns at other seeds have confirmed it.
+struct Remedy {
+  std::string name;                     // "Circuit breaker and fallback"
+  std::string detail;                   // "A timeout of 150 ms on eta → maps"
+  std::string figures = {};             // "716 → 0 failed"
+  double left = 0;                      // the share of that harm which remains, from 0 to 1
+  std::string price = {};               // "9% of answers were degraded"; never empty
+  std::string lesson = {};              // as in moves::Move; may be empty
+  int seeds_helped = 0, seeds = 0;      // of the seeds that did not choose it
+  std::vector<std::string> moves = {};  // their ids; "setting" for a single setting
+  Overrides overrides = {};             // as in Line
+  std::string option = {};
+  RunOutcome before = {}, after = {};  // at the report's seed
+};
+
 struct Report {
   std::string scenario, variant;
   std::uint64_t seed = 1;
-  std::vector<Explained> findings = {};  // the most severe first; empty if nothing went wrong
+  std::vector<Explained> findings = {};    // the most severe first; empty if nothing went wrong
+  std::vector<Remedy> remedies = {};       // at most three, the best first
+  std::vector<std::string> rejected = {};  // the changes that were tried and did not help
   std::size_t runs = 0;
   bool is_cut_short = false;  // by the limit on runs, or by cancellation
   std::string summary = {};   // closing sentences, never empty: the number of runs, or that nothing went wrong
@@ -57,6 +75,8 @@ struct Request {
   bool seeks_remedies = true;
   // Called after each run. `planned` grows as the search goes on. Returning false cancels it.
   std::function<bool(std::size_t done, std::size_t planned)> on_progress = {};
+  // Called when the causes are known, and after each confirmed remedy. Later remedies can displace earlier ones.
+  std::function<void(const Report& so_far)> on_result = {};
   bool (*is_cancelled)() = nullptr;  // as for launch_all
 };
 
@@ -65,7 +85,8 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
 
 // {scenario, variant, seed, runs, cut_short, summary, findings: [{kind, subject, evidence, part, amount, text, lines:
 // [{type, label, text, overrides: [{path, value}], option, amount (or null), faults, adds}]}]}. `type` is the
-// enumerator's name.
+// enumerator's name. It also has rejected: [text], and remedies: [{name, detail, figures, left, price, lesson,
+// seeds_helped, seeds, moves, overrides, option, before, after}].
 std::string report_json(const Report& report);
 
 }  // namespace orrery::explain

@@ -1,0 +1,18 @@
+// A change to a scenario has one form, which serves both `--set` and the user's text.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "scenario/document/yaml_edit.h"
+#include "scenario/loader.h"
+
+namespace orrery::moves {
+
+using Overrides = std::vector<std::pair<std::string, std::string>>;  // path and value, as in LoadOptions
+
+// The text that runs as `source` does with the options' variant and overrides. It keeps the comments and the layout.
+EditedText with_overrides(const ScenarioText& source, const LoadOptions& options);
+
+}  // namespace orrery::moves
