@@ -1,1 +1,1 @@
-orrery_library(explain cold LINKS orrery_run)
+orrery_library(explain cold LINKS orrery_run orrery_moves)

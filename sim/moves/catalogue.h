@@ -10,6 +10,9 @@ namespace orrery::moves {
 std::span<const Move> catalogue();
 const Move* find_move(std::string_view id);  // nullptr if there is none
 
+// The tree for Site::root.
+YamlNode tree_of(const Scenario& scenario);
+
 struct Offer : Change {
   const Move* move = nullptr;
   std::string group = {};

@@ -1,4 +1,5 @@
-orrery_library(services hot
+file(GLOB moves RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */*moves.cpp)  # sim/moves compiles them
+orrery_library(services hot EXCEPT ${moves}
   LINKS orrery_kit
   PRIVATE_LINKS PkgConfig::sleef PkgConfig::xxhash)
 orrery_unit(orrery_services components .)

@@ -8,10 +8,12 @@ ROOT = Path(__file__).resolve().parents[2]
 # A layer may include itself and the layers before it.
 LAYERS = """text core input faults kit services/protocol services/data services/calls services/clients services/server
     services/events services/coordination services/election services/database services/metrics program patterns
-    scenario engine ledger findings run reference run_file frontend cli output presentation editing lesson experiment
-    fuzz explain exercise export web site tools""".split()
+    scenario engine ledger findings run reference run_file frontend cli output presentation editing moves lesson
+    experiment fuzz explain exercise export web site tools""".split()
 # The program `orrery` links these files of higher folders, so they belong to the layer frontend.
 CATALOGS = re.compile(r"(lesson|experiment|fuzz|exercise|export)/catalog\.|experiment/seeds\.")
+# A move is declared beside its pattern and may know its kinds and settings, but it belongs to the layer moves.
+MOVES = re.compile(r"(sim/)?(patterns|services)/\w+/(\w+_)?moves\.cpp")
 # What generic code may include of the patterns.
 PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h", "patterns/risks.h", "patterns/presets.h",
                      "patterns/size_limits.h"}
@@ -32,6 +34,8 @@ def read_sources():
 def layer_of(path):
     if CATALOGS.match(path):
         return LAYERS.index("frontend")
+    if MOVES.match(path):
+        return LAYERS.index("moves")
     return next((i for i, layer in enumerate(LAYERS) if path.startswith(layer + "/")), len(LAYERS))
 
 
@@ -45,7 +49,7 @@ def wrong_includes(sources):
                     or path.startswith("sim/engine/") and not header.startswith(("text/", "core/", "input/", "engine/"))
                     or path.startswith("gui/") and header.startswith(("cli/", "tools/"))
                     or path.startswith(("gui/models/", "gui/presenters/")) and header.startswith("views/")
-                    or re.match(r"sim/patterns/\w+/", path) and header in PATTERN_INTERFACE):
+                    or re.match(r"sim/patterns/\w+/", path) and header in PATTERN_INTERFACE and not MOVES.match(path)):
                 yield f"{path} includes {header}, of a higher layer"
             elif header.startswith("patterns/") and header not in PATTERN_INTERFACE:
                 if not path.startswith(MAY_KNOW_PATTERNS):
@@ -60,7 +64,7 @@ def kind_names_in_generic_code(sources):
     kinds = {name: Path(path).parent for path, text in sources.items()
              for name in re.findall(r'\.name = "([\w-]+)",\s+\.pattern =', text)}
     for path, text in sources.items():
-        if not path.startswith(MAY_KNOW_PATTERNS):
+        if not path.startswith(MAY_KNOW_PATTERNS) and not MOVES.match(path):
             for name in re.findall(r'(?:(?<!layout_\.)kind(?:->name|\.name)? [!=]= |find_node_kind\()"([\w-]+)"', text):
                 if name in kinds and kinds[name] != Path(path).parent:
                     yield f"{path} names the kind {name}: ask for its roles"
@@ -83,7 +87,7 @@ def kinds_known_by_settings(sources):
                and not re.search("fields|policies|options|arguments|product", owner)
                and not (owner in ("values", "values_") and Path(path).parent in homes[name])]
         for name in declares + has:
-            if name not in SHARED_SETTINGS:
+            if name not in SHARED_SETTINGS and not MOVES.match(path):
                 yield f"{path} recognises a kind by its setting {name}: ask for its roles or links"
 
 
@@ -121,6 +125,8 @@ class Layers(unittest.TestCase):
             ("sim/patterns/cqrs/x.cpp", '#include "patterns/registry.h"'),
             ("sim/services/data/x.cpp", '#include "services/calls/caller.h"'),
             ("sim/services/x.cpp", ""),
+            ("sim/services/calls/x.cpp", '#include "moves/move.h"'),
+            ("sim/services/calls/moves.cpp", '#include "explain/explain.h"'),
             ("sim/run/x.cpp", '#include "patterns/cqrs/relay.h"'),
             ("gui/models/x.cpp", '#include "patterns/key_space.h"'),
             ("sim/run/x.cpp", "#include <simgrid/s4u.hpp>"),
