@@ -3,7 +3,7 @@ find_package(GIF 5 REQUIRED)
 set(window_headers <QApplication> <QBoxLayout> <QFileDialog> <QKeyEvent> <QLabel> <QLineEdit> <QMenu> <QPainter>
   <QPainterPath> <QProcess> <QPushButton> <QScrollArea> <QSettings> <QTimer> <QToolButton> <QTreeView>
   <QComboBox> <QMessageBox> <QRegularExpression> <QTextBrowser>
-  models/qt_text.h models/system_builder.h presenters/branches.h views/common/look.h views/stage/stage.h)
+  models/qt_text.h builder/system_builder.h presenters/branches.h views/common/look.h views/stage/stage.h)
 set(window_headers ${window_headers} PARENT_SCOPE)
 orrery_profile(window OPTIMISE ${cold_level} HEADERS ${common_headers} ${window_headers} LINKS Qt6::Widgets)
 target_include_directories(orrery_window_flags INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
@@ -24,7 +24,7 @@ orrery_unit(orrery_gui models .)
 orrery_unit(orrery_gui views "^(views|patterns)/")
 orrery_unit(orrery_gui editors "^views/(build|compare|editor|lesson)/")
 target_include_directories(orrery_gui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(orrery_gui PUBLIC orrery_editing orrery_lesson orrery_presentation orrery_reference Qt6::Widgets Qt6::Svg orrery_experiment PRIVATE orrery_frontend CLI11::CLI11 GIF::GIF)
+target_link_libraries(orrery_gui PUBLIC orrery_builder orrery_editing orrery_lesson orrery_presentation orrery_reference Qt6::Widgets Qt6::Svg orrery_experiment PRIVATE orrery_frontend CLI11::CLI11 GIF::GIF)
 
 # Linked as an object: nothing refers to a resource's initializer, so an archive would drop it.
 add_library(orrery_style OBJECT style/style.qrc)

@@ -5,11 +5,11 @@
 #include <fmt/format.h>
 #include <QRegularExpression>
 
+#include "builder/part_form.h"
+#include "builder/references.h"
 #include "editing/branch_scenario.h"
 #include "editing/knob_values.h"
-#include "models/part_form.h"
 #include "models/qt_text.h"
-#include "models/references.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/settings.h"

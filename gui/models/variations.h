@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "models/part_form.h"
+#include "builder/part_form.h"
 #include "scenario/scenario.h"
 
 namespace orrery::gui {

@@ -8,13 +8,13 @@
 
 #include <catch2/catch.hpp>
 
+#include "builder/blocks.h"
+#include "builder/references.h"
 #include "editing/branch_scenario.h"
 #include "editing/card_places.h"
 #include "experiment/planning/plan.h"
 #include "gui/run_files.h"
-#include "models/blocks.h"
 #include "models/qt_text.h"
-#include "models/references.h"
 #include "models/save_file.h"
 #include "models/templates.h"
 #include "models/timeline_edits.h"

@@ -3,8 +3,8 @@
 #include <QMenu>
 #include <catch2/catch.hpp>
 
+#include "builder/system_sketch.h"
 #include "gui/gallery_window.h"
-#include "models/system_sketch.h"
 #include "presentation/text_metrics.h"
 #include "views/common/pill.h"
 #include "views/common/settings_dialog.h"

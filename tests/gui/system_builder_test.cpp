@@ -1,10 +1,10 @@
-#include "models/system_builder.h"
+#include "builder/system_builder.h"
 
 #include <algorithm>
 
 #include <catch2/catch.hpp>
 
-#include "models/system_sketch.h"
+#include "builder/system_sketch.h"
 #include "models/templates.h"
 #include "models/variant_edit.h"
 #include "patterns/registry.h"

@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-#include "models/blocks.h"
+#include "builder/blocks.h"
 
 class QGridLayout;
 class QLabel;

@@ -6,7 +6,7 @@
 
 #include <QWidget>
 
-#include "models/part_form.h"
+#include "builder/part_form.h"
 
 class QLabel;
 class QLineEdit;

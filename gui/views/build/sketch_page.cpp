@@ -1,7 +1,7 @@
 #include "views/build/sketch_page.h"
 
+#include "builder/system_sketch.h"
 #include "models/qt_text.h"
-#include "models/system_sketch.h"
 #include "presentation/claim/framing.h"
 #include "presentation/patterns/emblems.h"
 #include "scenario/document/yaml_nodes.h"

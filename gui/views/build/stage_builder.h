@@ -4,7 +4,7 @@
 
 #include <QPointer>
 
-#include "models/blocks.h"
+#include "builder/blocks.h"
 #include "views/build/link_layer.h"
 #include "views/build/load_slider.h"
 

@@ -9,7 +9,7 @@
 
 #include <QMessageBox>
 
-#include "models/system_builder.h"
+#include "builder/system_builder.h"
 #include "models/watched_file.h"
 #include "presenters/child_run.h"
 #include "presenters/draft_backup.h"

@@ -1,14 +1,14 @@
-#include "models/system_sketch.h"
+#include "builder/system_sketch.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
 #include "editing/knob_values.h"
-#include "models/qt_text.h"
 #include "presentation/run_scenario.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/read_choices.h"
+#include "text/ascii.h"
 
 namespace orrery::gui {
 
@@ -82,8 +82,9 @@ std::string adviceFor(const SystemBuilder& system) {
   const Diagnostic& error = system.diagnostics().front();
   if (error.text.size() > kLongestQuoted)
     return fmt::format("The system cannot run yet. Press F8 to see the error in line {} of its text.", error.line);
-  const QString reason = capitalised(qt(error.text));
-  return "The system cannot run yet. " + reason.toStdString() + (reason.endsWith(u'?') ? "" : ".");
+  std::string reason = error.text;
+  if (ascii::is_lower(reason[0])) reason[0] = static_cast<char>(reason[0] - 'a' + 'A');
+  return "The system cannot run yet. " + reason + (reason.ends_with('?') ? "" : ".");
 }
 
 }  // namespace orrery::gui

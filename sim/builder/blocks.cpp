@@ -1,13 +1,12 @@
-#include "models/blocks.h"
+#include "builder/blocks.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <QRegularExpression>
 
+#include "builder/references.h"
+#include "builder/replace.h"
 #include "editing/knob_values.h"
-#include "models/qt_text.h"
-#include "models/references.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
@@ -69,13 +68,14 @@ TARGET: { kind: shard, count: 3, directory: <directory> })"},
 <new-TARGET>: COPY)"}};
 
 EditedText withRecipe(const SystemBuilder& system, const Recipe& recipe, const GroupLink& call) {
-  static const QRegularExpression kNewName(QStringLiteral("<(.*?)>"));
-  QString yaml = qt(recipe.groups).replace(qt("TARGET"), qt(call.to));
-  for (QRegularExpressionMatch name; (name = kNewName.match(yaml)).hasMatch();)
-    yaml.replace(name.captured(), qt(system.freeName(name.captured(1).toStdString())));
-  yaml.replace(qt("CALL"), qt(system.startingPolicies({}, call.to)));
-  yaml.replace(qt("COPY"), qt(flow_yaml(*yaml_at(system.root(), {"system", call.to}))));
-  const std::vector<YamlEntry> entries = parse_map(yaml.toStdString()).value_or(empty_map()).entries;
+  std::string yaml = replacedAll(recipe.groups, "TARGET", call.to);
+  for (std::size_t at = yaml.find('<'); at != std::string::npos; at = yaml.find('<')) {
+    const std::size_t length = yaml.find('>', at) - at;
+    yaml.replace(at, length + 1, system.freeName(yaml.substr(at + 1, length - 1)));
+  }
+  yaml = replacedAll(yaml, "CALL", system.startingPolicies({}, call.to));
+  yaml = replacedAll(yaml, "COPY", flow_yaml(*yaml_at(system.root(), {"system", call.to})));
+  const std::vector<YamlEntry> entries = parse_map(yaml).value_or(empty_map()).entries;
   if (entries.empty()) return tl::unexpected(std::string("fix the errors in the text first"));
   EditedText text = system.text();
   for (const YamlEntry& entry : entries)
@@ -136,7 +136,7 @@ EditedText withPattern(const SystemBuilder& system, const Block& block, const Sc
 
 }  // namespace
 
-std::string Block::groupName() const { return qt(label).toLower().toStdString(); }
+std::string Block::groupName() const { return ascii::lower(label); }
 
 Block blockOf(const NodeKind& kind) {
   return {Block::Type::group, std::string(kind.name), std::string(kind.name), std::string(kind.help)};

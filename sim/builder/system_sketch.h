@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "models/system_builder.h"
+#include "builder/system_builder.h"
 #include "presentation/scene/scene.h"
 
 namespace orrery::gui {

@@ -1,12 +1,12 @@
-#include "models/part_form.h"
+#include "builder/part_form.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
+#include "builder/replace.h"
 #include "core/value_text.h"
 #include "editing/knob_values.h"
-#include "models/qt_text.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/faults/read_faults.h"
@@ -120,7 +120,7 @@ PartForm expectationForm(const YamlNode& root, const std::string& position) {
     if (const YamlNode* value = child(*expectation, key.name())) field.value = flow_text(*value);
     field.isMain = !field.value.empty() || (key.name() == "during" && child(*expectation, "metric") != nullptr);
     if (field.value.empty() || key.name() == "hint") continue;
-    const std::string value = valueInWords(field.value).toStdString();
+    const std::string value = replacedAll(in_prose(field.value), "..", " to ");
     if (key.name() == "stat")
       form.title.insert(0, value + " ");
     else if (form.title.empty())

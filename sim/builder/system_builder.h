@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "builder/part_form.h"
 #include "kit/node_kind.h"
-#include "models/part_form.h"
 #include "scenario/loader.h"
 
 namespace orrery::gui {

@@ -1,17 +1,17 @@
-#include "models/references.h"
+#include "builder/references.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <QRegularExpression>
 
+#include "builder/replace.h"
 #include "editing/knob_values.h"
-#include "models/qt_text.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/faults/read_faults.h"
+#include "text/words.h"
 
 namespace orrery::gui {
 
@@ -27,40 +27,58 @@ bool isOneOf(std::string_view word, std::initializer_list<std::string_view> word
   return std::ranges::count(words, word) > 0;
 }
 
+bool endsWithWord(std::string_view text, std::initializer_list<std::string_view> words) {
+  return std::ranges::any_of(words, [&](std::string_view word) {
+    return text.ends_with(word) && canStartName(text.substr(0, text.size() - word.size()));
+  });
+}
+
+// Whether a name can stand at the start of `rest`.
+using NameContext = bool (*)(std::string_view before, std::string_view rest);
+
+bool anywhere(std::string_view before, std::string_view /*rest*/) { return canStartName(before); }
+bool inFigure(std::string_view before, std::string_view /*rest*/) {
+  return endsWithWord(before, {"of ", "and ", "any ", "each "});
+}
+bool inGroupPath(std::string_view before, std::string_view /*rest*/) {
+  return before == "system." || endsWithWord(before, {"calls."});
+}
+bool inFaultPath(std::string_view before, std::string_view /*rest*/) { return before == "faults."; }
+bool inWindow(std::string_view before, std::string_view /*rest*/) {
+  return before.ends_with("..") || endsWithWord(before, {"during "});
+}
+
+// Neither word of `zone east` is a group, nor is the last of `server in east`.
+bool inSelector(std::string_view before, std::string_view rest) {
+  const std::vector<std::string_view> next = words(rest);
+  const bool startsPlace = next.size() > 1 && isOneOf(next[0], {"zone", "region", "outside"}) &&
+                           ascii::is_lower(next[1][0]) && !isOneOf(next[1], {"and", "in"});
+  return canStartName(before) && !startsPlace && !endsWithWord(before, {"zone ", "region ", "outside ", "in "});
+}
+
 // Finds the mentions of a name, each key after everything below it.
 class MentionFinder {
  public:
   enum class Of : std::uint8_t { group, fault, anyWord };
 
   MentionFinder(const YamlNode& root, Of of, const std::string& name, const std::string& newName = {})
-      : root_(root), of_(of), name_(qt(name)), newName_(qt(newName)) {
+      : root_(root), of_(of), name_(name), newName_(newName) {
     visit(root);
   }
   const std::vector<Mention>& found() const { return found_; }
 
  private:
-  // What may stand before the name, as regular expressions.
-  static constexpr const char *kAnywhere = R"((?<![\w-]))", *kInFigure = R"(\b(?:of|and|any|each) )",
-                              *kInGroupPath = R"((?:^system|\bcalls)\.)", *kInFaultPath = R"(^faults\.)",
-                              *kInWindow = R"((?:\bduring |\.\.))";
-  // Neither word of `zone east` is a group, nor is the last of `server in east`.
-  static constexpr const char* kInSelector =
-      R"((?<![\w-]|\bzone |\bregion |\boutside |\bin )(?!(?:zone|region|outside) (?!and |in )[a-z]))";
-
   void visit(const YamlNode& node) {
     if (node.is_text())
-      match(node.text, of_ == Of::anyWord ? kAnywhere : of_ == Of::group ? groupContext() : faultContext(), false);
+      match(node.text, of_ == Of::anyWord ? anywhere : of_ == Of::group ? groupContext() : faultContext(), false);
     const YamlPath own = path_;
     for (std::size_t i = 0; i < node.items.size() + node.entries.size(); ++i) {
       const std::string key = node.is_list() ? std::to_string(i) : node.entries[i].key;
       place_.push_back(key);
       path_.push_back(key);
-      const char* ofKey = node.is_list() || of_ == Of::anyWord ? nullptr : keyContext();
+      const NameContext ofKey = node.is_list() || of_ == Of::anyWord ? nullptr : keyContext();
       // What a variant sets is read as if it stood at its path.
-      if (place_.size() == 4 && place_[0] == "variants") {
-        path_.clear();
-        for (const QString& part : qt(key).split(u'.')) path_.push_back(part.toStdString());
-      }
+      if (place_.size() == 4 && place_[0] == "variants") path_ = keysOfPath(key);
       visit(node.is_list() ? node.items[i] : node.entries[i].value);
       match(key, ofKey, true);
       place_.pop_back();
@@ -68,34 +86,34 @@ class MentionFinder {
     }
   }
 
-  const char* pathContext() const { return of_ == Of::group ? kInGroupPath : kInFaultPath; }
+  NameContext pathContext() const { return of_ == Of::group ? inGroupPath : inFaultPath; }
 
   // These are null where the name cannot stand.
-  const char* keyContext() const {
+  NameContext keyContext() const {
     const bool isCall = path_.size() == 4 && path_[2] == "calls";
-    if (path_[0] == "system") return of_ == Of::group && (path_.size() == 2 || isCall) ? kAnywhere : nullptr;
-    if (path_[0] == "show") return of_ == Of::group && path_.size() == 3 && path_[1] == "places" ? kAnywhere : nullptr;
+    if (path_[0] == "system") return of_ == Of::group && (path_.size() == 2 || isCall) ? anywhere : nullptr;
+    if (path_[0] == "show") return of_ == Of::group && path_.size() == 3 && path_[1] == "places" ? anywhere : nullptr;
     return path_.size() == 4 && path_[2] == "set" ? pathContext() : nullptr;
   }
 
-  const char* faultContext() const {
-    if (path_[0] == "result") return kInWindow;
+  NameContext faultContext() const {
+    if (path_[0] == "result") return inWindow;
     if (path_[0] == "knobs" && path_.back() == "path") return pathContext();
     const bool isTime = isOneOf(path_.back(), {"at", "during", "after", "fault"});
-    return isTime && isOneOf(path_[0], {"faults", "expect", "nemesis"}) ? kAnywhere : nullptr;
+    return isTime && isOneOf(path_[0], {"faults", "expect", "nemesis"}) ? anywhere : nullptr;
   }
 
-  const char* groupContext() const {
+  NameContext groupContext() const {
     const std::string &top = path_[0], key = path_.size() > 2 ? path_[2] : path_.back();
-    if (top == "result" || (top == "show" && key == "claim")) return kInFigure;
+    if (top == "result" || (top == "show" && key == "claim")) return inFigure;
     if (top == "knobs") return key == "path" ? pathContext() : nullptr;
-    if (top == "system") return path_.size() > 2 && namesGroupInSystem() ? kAnywhere : nullptr;
+    if (top == "system") return path_.size() > 2 && namesGroupInSystem() ? anywhere : nullptr;
     const bool isTarget =
         top == "faults" && (find_fault_verb(key) != nullptr || isOneOf(key, {"to", "endpoint", "call"}));
     const bool isSelector =
         isTarget || (top == "expect" && key == "of") || (top == "network" && path_.back() == "link") ||
         (path_.size() > 1 && isOneOf(top, {"nemesis", "show"}) && isOneOf(path_[1], {"of", "hide"}));
-    return isSelector && !isOneOf(path_.back(), {"role", "zone", "region", "pick"}) ? kInSelector : nullptr;
+    return isSelector && !isOneOf(path_.back(), {"role", "zone", "region", "pick"}) ? inSelector : nullptr;
   }
 
   bool namesGroupInSystem() const {
@@ -107,19 +125,24 @@ class MentionFinder {
     return path_[2] == "beside" || (setting != nullptr && setting->type == ParameterType::group_name);
   }
 
-  void match(const std::string& text, const char* context, bool isKey) {
+  void match(const std::string& text, NameContext context, bool isKey) {
     if (context == nullptr) return;
-    // An instance of a group is GROUP-NUMBER.
-    const QRegularExpression name(
-        QStringLiteral(R"((%1)%2(?=%3(?![\w-])))")
-            .arg(qt(context), QRegularExpression::escape(name_), qt(of_ != Of::fault ? R"((?:-\d+)?)" : "")));
-    if (QString changed = qt(text); changed.contains(name))
-      found_.push_back({place_, isKey, changed.replace(name, QStringLiteral("\\1") + newName_).toStdString()});
+    bool isFound = false;
+    std::string renamed = replacedIf(text, name_, newName_, [&](std::string_view before, std::string_view after) {
+      // An instance of a group is GROUP-NUMBER.
+      const std::size_t digits =
+          of_ != Of::fault && after.starts_with('-') ? ascii::leading_digits(after.substr(1)) : 0;
+      const bool fits = canEndName(after.substr(digits > 0 ? digits + 1 : 0)) &&
+                        context(before, std::string_view(text).substr(before.size()));
+      isFound = isFound || fits;
+      return fits;
+    });
+    if (isFound) found_.push_back({place_, isKey, std::move(renamed)});
   }
 
   const YamlNode& root_;
   Of of_;
-  QString name_, newName_;
+  std::string name_, newName_;
   YamlPath place_, path_;  // in the text, and as a setting
   std::vector<Mention> found_;
 };

@@ -1,16 +1,15 @@
-#include "models/system_builder.h"
+#include "builder/system_builder.h"
 
 #include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
-#include <QRegularExpression>
 
+#include "builder/references.h"
+#include "builder/replace.h"
 #include "core/value_text.h"
 #include "editing/knob_values.h"
 #include "input/data_files.h"
-#include "models/qt_text.h"
-#include "models/references.h"
 #include "patterns/registry.h"
 #include "scenario/checks/check_links.h"
 #include "scenario/document/yaml_nodes.h"
@@ -246,8 +245,8 @@ EditedText SystemBuilder::withCallRedirected(const GroupLink& call, const std::s
     edited = gui::withSetting(*edited, variant_, balance, hasLeader(root_, group) ? "leader" : "");
   if (edited && group != call.to) edited = with_yaml_key(*edited, keysOfPath(call.path()), group);
   if (!edited) return edited;
-  const QRegularExpression path(QRegularExpression::escape(qt(call.path())) + QStringLiteral(R"((?![\w-]))"));
-  return completed(qt(*edited).replace(path, qt(GroupLink{call.from, {}, group}.path())).toStdString());
+  return completed(replacedIf(*edited, call.path(), GroupLink{call.from, {}, group}.path(),
+                              [](std::string_view, std::string_view after) { return canEndName(after); }));
 }
 
 // Gives equal shares of the first two choices wherever the loader misses a setting of shares.

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "models/system_builder.h"
+#include "builder/system_builder.h"
 
 namespace orrery::gui {
 

@@ -1,0 +1,1 @@
+orrery_library(builder cold LINKS orrery_moves)
