@@ -67,7 +67,7 @@ std::optional<YamlNode> treeOf(const std::string& text, const std::string& varia
   std::optional<YamlNode> root = parse_map(text);
   if (!root) return root;
   for (const YamlEntry& change : settingsOfVariant(*root, variant).second)
-    if (const auto setting = find_setting(*root, change.key)) apply_setting(*root, *setting, change.value);
+    if (const auto setting = find_setting(*root, change.key, &change.value)) apply_setting(*root, *setting, change.value);
   return root;
 }
 
@@ -87,8 +87,10 @@ std::optional<std::vector<KnobValue>> knobValues(const std::string& text, const 
                                                  const std::string& variant, const Overrides& overrides) {
   std::optional<YamlNode> root = treeOf(text, variant);
   if (!root) return std::nullopt;
-  for (const auto& [path, value] : overrides)
-    if (const auto setting = find_setting(*root, path)) apply_setting(*root, *setting, text_node(value));
+  for (const auto& [path, value] : overrides) {
+    const YamlNode node = value_node(value);
+    if (const auto setting = find_setting(*root, path, &node)) apply_setting(*root, *setting, node);
+  }
   std::vector<KnobValue> out;
   for (const Knob& knob : knobs) {
     KnobValue one{knob, nullptr, {}, false, {}};

@@ -184,8 +184,9 @@ class Loader {
     }
   }
 
-  Scenario validate_one(YamlNode root, const std::vector<ReadVariant>& variants, const ReadVariant* variant,
+  Scenario validate_one(const YamlNode& file, const std::vector<ReadVariant>& variants, const ReadVariant* variant,
                         Reporter& found) {
+    YamlNode root = file;
     LoadContext load{found, text_.directory, !overrides_.empty(), variant != nullptr ? &variants : nullptr};
     // A change that switches a call's policy off must also hold against a default that a later change adds.
     const auto is_default = [](const auto& change) { return change.path.starts_with(kCallDefaults); };
@@ -195,6 +196,7 @@ class Loader {
       put(root, kCallDefaults, empty_map());
     if (variant != nullptr) apply_variant(root, *variant, found);
     for (const Override& one : overrides_) change_setting(root, one, found);
+    if (variant != nullptr || !overrides_.empty()) drop_lost_knobs(root, file);
     resolve_aliases(load, root);
     apply_call_defaults(load, root);
     std::vector<Caveat> caveats = apply_presets(load, root);

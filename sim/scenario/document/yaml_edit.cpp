@@ -15,6 +15,7 @@ namespace orrery {
 namespace {
 
 constexpr std::size_t kNoOffset = std::string::npos;
+constexpr std::size_t kEditedWidth = 118;
 
 template <class Node>
 Node* yaml_child(Node& node, const std::string& key) {
@@ -41,6 +42,16 @@ std::string nested_entry(const YamlPath& path, std::size_t from, const std::stri
   for (std::size_t i = path.size() - 1; i > from; --i)
     entry = fmt::format("{}: {{ {} }}", scalar_yaml(path[i - 1]), entry);
   return entry;
+}
+
+std::string block_entry(const YamlEntry& entry, std::string_view line_break) {
+  YamlNode alone = empty_map();
+  alone.entries.push_back(entry);
+  const std::string text = document_yaml(alone);
+  std::string block;
+  for (std::size_t at = text.find_first_not_of('\n'); at + 1 < text.size(); ++at)
+    text[at] == '\n' ? void(block += line_break) : block.push_back(text[at]);
+  return block;
 }
 
 class YamlEditor {
@@ -92,6 +103,22 @@ class YamlEditor {
       set(fmt::format("[{}]", flow));
   }
 
+  void insert(std::size_t position, const YamlEntry& entry) {
+    const Slot& parent = slots_.back();
+    const YamlNode& node = *parent.node;
+    const std::string value = flow_yaml(entry.value),
+                      flow = node.is_map() ? nested_entry({entry.key}, 0, value) : value;
+    const std::size_t next = position < node.entries.size() ? offset_of(node.entries[position].key_place)
+                             : position < node.items.size() ? offset_of(node.items[position].place)
+                                                            : kNoOffset;
+    if (is_bracketed(parent))
+      return next == kNoOffset ? add_in_brackets(parent, flow, kEditedWidth) : void(text_.insert(next, flow + ", "));
+    const std::string indentation(column_of(parent.value.begin), ' ');
+    const std::string block = node.is_map() ? block_entry(entry, newline_ + indentation) : "- " + flow;
+    if (next == kNoOffset) return add_in_block(parent, block);
+    text_.insert(above_comments(next), indentation + block + newline_);
+  }
+
  private:
   // A node of the path, and its place in the text.
   struct Slot {
@@ -111,6 +138,14 @@ class YamlEditor {
   std::size_t column_of(std::size_t offset) const { return offset - line_begin(text_, offset); }
   bool is_bracketed(const Slot& slot) const {
     return !slot.value.is_empty() && (text_[slot.value.begin] == '{' || text_[slot.value.begin] == '[');
+  }
+
+  // The start of the line, or of the comment lines directly above it.
+  std::size_t above_comments(std::size_t offset) const {
+    std::size_t line = line_begin(text_, offset);
+    while (line > 0 && text_[text_.find_first_not_of(' ', line_begin(text_, line - 1))] == '#')
+      line = line_begin(text_, line - 1);
+    return line;
   }
 
   Slot slot_of_item(const YamlNode& node, bool is_in_brackets) const {
@@ -192,7 +227,8 @@ class YamlEditor {
     }
   }
 
-  void add_in_brackets(const Slot& map, const std::string& entry) {
+  // An entry that would end beyond `width` starts a new line.
+  void add_in_brackets(const Slot& map, const std::string& entry, std::size_t width = kNoOffset) {
     const std::size_t inside = map.value.begin + 1;
     std::size_t last = inside;
     for (std::size_t at = inside; at < map.value.end;) {
@@ -200,7 +236,9 @@ class YamlEditor {
       if (!one.is_empty()) last = one.end;
       at = one.stop + 1;
     }
-    const std::string_view before = last != inside ? ", " : text_[last] == ']' ? "" : " ";
+    std::string before = last != inside ? ", " : text_[last] == ']' ? "" : " ";
+    if (last != inside && column_of(last) + entry.size() > width)
+      before = fmt::format(",{}{:{}}", newline_, "", column_of(text_.find_first_not_of(" \r\n", inside)));
     text_.insert(last, fmt::format("{}{}{}", before, entry, last == inside && text_[last] == '}' ? " " : ""));
   }
 
@@ -317,6 +355,21 @@ EditedText with_yaml_item(const std::string& text, const std::string& key, const
     for (const YamlEntry& entry : item.entries) lines.push_back(nested_entry({entry.key}, 0, flow_yaml(entry.value)));
   if (lines.empty()) lines = {flow};
   return checked_edit(text, {key}, *intended, [&](YamlEditor& editor) { editor.append(lines, flow); });
+}
+
+EditedText with_yaml_entry(const std::string& text, const YamlPath& path, std::size_t position,
+                           const YamlEntry& entry) {
+  std::optional<YamlNode> intended = parse_map(text);
+  if (!intended) return tl::unexpected(std::string(kNotYaml));
+  YamlNode* parent = &*intended;
+  for (std::size_t i = 0; i < path.size() && parent != nullptr; ++i) parent = yaml_child(*parent, path[i]);
+  if (parent == nullptr || position > parent->items.size() + parent->entries.size())
+    return tl::unexpected(fmt::format("{} has no position {}", fmt::join(path, "."), position));
+  if (parent->is_list())
+    parent->items.insert(parent->items.begin() + static_cast<std::ptrdiff_t>(position), entry.value);
+  else
+    parent->entries.push_back(entry);
+  return checked_edit(text, path, *intended, [&](YamlEditor& editor) { editor.insert(position, entry); });
 }
 
 const YamlNode* yaml_at(const YamlNode& root, const YamlPath& path) {

@@ -29,6 +29,10 @@ enum class ItemStyle : std::uint8_t { one_line, line_per_key };
 // Appends a map to the list at a top-level key, which is added if it is missing. Inside brackets it takes one line.
 EditedText with_yaml_item(const std::string& text, const std::string& key, const YamlNode& item, ItemStyle style);
 
+// Inserts an entry into the map at `path`, or an item into the list, which ignores the key. It gets this position,
+// from 0 to their number. A long value takes several lines.
+EditedText with_yaml_entry(const std::string& text, const YamlPath& path, std::size_t position, const YamlEntry& entry);
+
 // Null if there is none.
 const YamlNode* yaml_at(const YamlNode& root, const YamlPath& path);
 

@@ -127,10 +127,17 @@ class PathWalk {
     }
   }
 
-  // keys_[at] is one of the names that the file has in this map.
+  // The value must show that the name is meant to be new, so that a mistyped name remains an error.
+  bool adds_entry(const language::Key& key, std::size_t at) const {
+    if (!is_last(at) || value_ == nullptr || !value_->is_map()) return false;
+    if (key.section == &language::group) return value_->find("kind") != nullptr || value_->find("preset") != nullptr;
+    return key.section == &language::call && below(below(&root_, "system"), keys_[at]) != nullptr;
+  }
+
+  // keys_[at] is one of the names that the file has in this map, or a new group or call.
   Result in_map(const language::Key& key, const YamlNode* map, std::size_t at) {
     const YamlNode* node = below(map, keys_[at]);
-    if (node == nullptr) {
+    if (node == nullptr && !adds_entry(key, at)) {
       std::vector<std::string_view> known;
       if (map != nullptr)
         for (const YamlEntry& entry : map->entries) known.push_back(entry.key);
@@ -389,6 +396,16 @@ void apply_setting(YamlNode& root, const Setting& setting, YamlNode value) {
   }
   const Place place = value.place;
   *step(*node, last, place) = std::move(value);
+}
+
+void drop_lost_knobs(YamlNode& root, const YamlNode& before) {
+  YamlEntry* knobs = root.find("knobs");
+  if (knobs == nullptr) return;
+  const auto is_lost = [&](const YamlNode& knob) {
+    const std::string path = text_at(knob, "path");
+    return !find_setting(root, path) && find_setting(before, path);
+  };
+  if (std::erase_if(knobs->value.items, is_lost) > 0 && knobs->value.items.empty()) erase(root, "knobs");
 }
 
 }  // namespace orrery

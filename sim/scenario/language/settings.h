@@ -39,13 +39,16 @@ struct SettingError {
 };
 
 // What the path names in the scenario with this root, whether or not the file gives it a value. `value` is what is to be
-// put there: a map adds the fault that `faults.ID` names where there is none of this name.
+// put there: a map can add a fault, a call to an existing group or, if it has a kind or a preset, a group.
 tl::expected<Setting, SettingError> find_setting(const YamlNode& root, std::string_view path,
                                                  const YamlNode* value = nullptr);
 
 // Puts the value there, or takes away what is optional when the value is `none`. The keys on the way that the file does
 // not have are made, with the value's place.
 void apply_setting(YamlNode& root, const Setting& setting, YamlNode value);
+
+// Removes the knobs of the groups, calls and faults that `before` has, but that settings have since taken away.
+void drop_lost_knobs(YamlNode& root, const YamlNode& before);
 
 // The node at a setting's keys, where a fault's key is its id. Null if the file does not have these keys.
 const YamlNode* node_at_keys(const YamlNode& root, const std::vector<std::string>& keys);
