@@ -42,7 +42,10 @@ ExitCode run(const RunOptions& options);
 struct ExplainOptions {
   std::string runs_text;
   std::optional<std::uint64_t> runs;  // the limit
-  bool causes_only = false, progress = false;
+  bool causes_only = false, progress = false, all = false;
+  std::string apply_text;
+  std::optional<std::uint64_t> apply;  // the number of a remedy, from 1
+  std::string output;
 };
 
 struct RerunOptions {

@@ -160,6 +160,8 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   }
   if (before == "--invariant") return of_scenario(words, invariants_of);
   if (before == "--runs" || before == "--for" || before == "--shrink-runs" || before == "--junit") return {};
+  if (before == "--apply") return {"1", "2", "3"};
+  if (command == "explain" && (before == "-o" || before == "--out" || before == "--output")) return {};
   if (before == "--color") return {"auto", "always", "never"};
   if (before == "--launcher") return {"slurm"};
   if (before == "--seed" || before == "--seeds" || before == "--jobs" || before == "--until" || before == "--measure" ||

@@ -201,6 +201,11 @@ void CommandGrammar::add_explain() {
   command.add_option("--jobs", asked_.jobs_text, "Number of parallel runs (default: one per processor)")
       ->type_name("N");
   command.add_flag("--causes-only", asked_.explain.causes_only, "Find only the causes, which takes far fewer runs");
+  command.add_flag("--all", asked_.explain.all, "Print every finding, the lessons and the changes that did not help");
+  command.add_option("--apply", asked_.explain.apply_text, "Write the scenario with remedy N, and print the difference")
+      ->type_name("N");
+  command.add_option("-o,--output,--out", asked_.explain.output, "File for the scenario that --apply writes")
+      ->type_name("FILE");
   command.add_flag("--json", asked_.run.json, "Print the explanation as JSON");
   command.add_flag("--progress", asked_.explain.progress,
                    "Write progress to standard error as JSON Lines, several times a second");

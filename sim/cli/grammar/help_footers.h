@@ -31,7 +31,7 @@ To change settings and inject faults
   orrery describe nemesis                           the settings of random fault injection
 
 To run many times
-  orrery explain ambassador/slow-replica            which fault did the harm, and which settings help
+  orrery explain ambassador/slow-replica            which fault did the harm, and which patterns help
   orrery run leader-election/hostile --seeds 1..99  which seeds fail, and how to reproduce them
   orrery fuzz cqrs/write-and-publish --drop-faults  find what breaks a design, as a small scenario
   orrery batch leader-election/leader-crash --vary system.server.count=3,5,7
@@ -86,7 +86,8 @@ inline constexpr const char* kRunExamples =
 
 inline constexpr const char* kExplainExamples = R"(Examples:
   orrery explain ambassador/slow-replica
-  orrery explain my-design.yaml --seed 17 --runs 500)";
+  orrery explain my-design.yaml --seed 17 --runs 500 --all
+  orrery explain my-design.yaml --apply 1 -o repaired.yaml)";
 
 inline constexpr const char* kBatchExamples =
     "Examples:\n"

@@ -97,6 +97,17 @@ std::string read_count(std::string_view option, const std::string& text, std::ui
   return fmt::format("{} needs a whole number from {} to {}, found {}", option, least, kMost, in_quotes(text));
 }
 
+std::string check_apply(const CLI::App& command, ExplainOptions& options) {
+  if (command.count("--apply") == 0)
+    return command.count("--output") == 0 ? "" : "-o needs --apply N, the number of the remedy to write";
+  constexpr std::uint64_t kRemediesMax = 3;
+  if (!read_count("--apply", options.apply_text, 1, options.apply).empty() || !options.apply || options.apply > kRemediesMax)
+    return fmt::format("--apply takes the number of a remedy, from 1 to {}, found {}", kRemediesMax, in_quotes(options.apply_text));
+  if (options.causes_only) return "--apply contradicts --causes-only, which seeks no remedies";
+  if (options.output.empty() || options.output == "-") return "--apply needs -o FILE, the file for the repaired scenario";
+  return "";
+}
+
 std::string check_fuzz_parts(const FuzzOptions& fuzz) {
   if (!fuzz.part.empty() && !experiment::read_part(fuzz.part))
     return fmt::format("--part needs K/N, such as 2/8, found {}", in_quotes(fuzz.part));
@@ -176,7 +187,7 @@ std::string check_values(CommandGrammar& grammar) {
   if (asked.run.json && asked.run.verbose)
     return "--json and --verbose contradict each other: the JSON result has no event log";
   for (const std::string& wrong : {explains ? read_jobs(asked.jobs_text, asked.run.jobs) : check_seeds(*command, asked),
-                                   read_count("--runs", asked.explain.runs_text, 1, asked.explain.runs)})
+                                   read_count("--runs", asked.explain.runs_text, 1, asked.explain.runs), explains ? check_apply(*command, asked.explain) : ""})
     if (!wrong.empty()) return wrong;
   asked.run.uses_scenario_seed = command->count("--seed") == 0;
   return read_seed(asked.seed_text, asked.run.seed);
