@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "moves/spelling.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/read_choices.h"
 
@@ -26,11 +27,18 @@ YamlNode tree_of(const Scenario& scenario) {
   return root;
 }
 
+std::vector<Change> changes_at(const Move& move, const Site& site) {
+  std::vector<Change> changes;
+  for (Change& change : move.changes(site))
+    if (respell(site.root, change.overrides)) changes.push_back(std::move(change));
+  return changes;
+}
+
 std::vector<Offer> offers_for(const Scenario& scenario, const Figures& figures) {
   const YamlNode root = tree_of(scenario);
   std::vector<Offer> offers;
   const auto offer = [&](const Move& move, const GroupSpec& group, const Link* call) {
-    for (Change& change : move.changes({root, group, call, figures}))
+    for (Change& change : changes_at(move, {root, group, call, figures}))
       offers.push_back({std::move(change), &move, group.name, call != nullptr ? call->to->name : ""});
   };
   for (const Move& move : catalogue())

@@ -13,6 +13,9 @@ const Move* find_move(std::string_view id);  // nullptr if there is none
 // The tree for Site::root.
 YamlNode tree_of(const Scenario& scenario);
 
+// The changes of the move, spelt as the scenario needs them (spelling.h).
+std::vector<Change> changes_at(const Move& move, const Site& site);
+
 struct Offer : Change {
   const Move* move = nullptr;
   std::string group = {};

@@ -11,9 +11,10 @@
 namespace orrery::moves {
 
 struct GroupFigures {
-  double rate = 0;               // requests per second, at all instances together
-  Duration mean = {}, p99 = {};  // of the time that its callers wait for it
-  double utilisation = 0;        // of its workers, from 0 to 1
+  double rate = 0;                  // requests per second, at all instances together
+  Duration mean = {}, p99 = {};     // of the time that its callers wait for it
+  double utilisation = 0;           // of its workers, from 0 to 1
+  Duration p90 = {}, longest = {};  // of the same time as `p99`
 };
 
 // By group. A move estimates the figures of a missing group from the settings, so the builder needs no run.

@@ -3,9 +3,22 @@
 
 namespace orrery::moves {
 
+std::vector<Move> circuit_breaker_moves();
+std::vector<Move> endpoint_moves();
+std::vector<Move> call_moves();
+std::vector<Move> server_moves();
+std::vector<Move> database_moves();
+std::vector<Move> replica_moves();
+std::vector<Move> data_moves();
+std::vector<Move> shard_copy_moves();
+std::vector<Move> backfill_moves();
+std::vector<Move> capacity_moves();
+
 std::span<const Move> catalogue() {
   static const std::vector<Move> all = [] {
-    const std::vector<std::vector<Move>> files = {};
+    const std::vector<std::vector<Move>> files = {
+        circuit_breaker_moves(), endpoint_moves(), call_moves(),       server_moves(),   database_moves(),
+        replica_moves(),         data_moves(),     shard_copy_moves(), backfill_moves(), capacity_moves()};
     std::vector<Move> joined;
     for (const std::vector<Move>& file : files) joined.insert(joined.end(), file.begin(), file.end());
     return joined;

@@ -1,0 +1,13 @@
+// When a group can have more instances, and what must grow with it.
+#pragma once
+
+#include "moves/draft.h"
+
+namespace orrery::moves {
+
+// The group is an unreplicated table, so each instance is a separate store.
+bool has_separate_stores(const GroupSpec& group);
+// Sets the count of the group, and of the groups that are paired with it, such as sidecars. False if one cannot grow.
+[[nodiscard]] bool set_count(Draft& draft, const Site& site, const GroupSpec& group, std::int64_t count);
+
+}  // namespace orrery::moves

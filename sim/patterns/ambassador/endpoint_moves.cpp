@@ -1,0 +1,111 @@
+// The moves that route a call around one slow or failed instance.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "moves/instances.h"
+
+namespace orrery::moves {
+
+namespace {
+
+// Another instance of the target, if there were one, could serve the same request.
+bool may_go_elsewhere(const Link& call) {
+  return takes_policies(call) && call.call->policies.form("balance").name != "own" && !has_separate_stores(*call.to) &&
+         (replication_of(*call.to->kind) != StoreRole::Replication::sets ||
+          replica_set_size(*call.to->kind, call.to->values) > 1);
+}
+
+bool has_equal_endpoints(const Link& call) {
+  return may_go_elsewhere(call) && call.to->nodes.size() > 1 && call.call->policies.form("balance").name != "leader" &&
+         replication_of(*call.to->kind) != StoreRole::Replication::sets;
+}
+
+void add_retries(Draft& draft, const Site& site) {
+  const Link& call = *site.call;
+  const Duration base = rounded_up(shortened_timeout(site, call) / 10);
+  // A call that is unsafe to repeat is retried only if the target never began it.
+  draft.set(
+      call, "retry",
+      fmt::format("{{ max_attempts: 3, backoff: {}..{}{} }}", duration_text(base), duration_text(rounded_up(10 * base)),
+                  call.call->policies.boolean("idempotent") ? "" : ", non_idempotent: unstarted"));
+  // A proxy's preset may return to the same host, and a proxy allows few retries at once.
+  const ParameterValues& values = site.group.values;
+  if (!values.has("limits.retries")) return;
+  if (values.text("like") != "none") draft.set(call, "retry.previous_hosts", "exclude");
+  const std::int64_t at_once = rounded_up(rate_on(site, call) * shortened_timeout(site, call).seconds() + 10);
+  if (values.integer("limits.retries") < at_once) draft.set(site.group, "limits.retries", std::to_string(at_once));
+}
+
+std::vector<Change> retry_elsewhere_changes(const Site& site) {
+  const Link& call = *site.call;
+  const ParameterValues& policies = call.call->policies;
+  if (!may_go_elsewhere(call)) return {};
+  Draft draft(site);
+  if (!policies.has("retry")) {
+    add_retries(draft, site);
+  } else {
+    if (policies.integer("retry.max_attempts") == 1) draft.set(call, "retry.max_attempts", "3");
+    const std::string& hosts = policies.word("retry.previous_hosts");
+    if (hosts == "allow" || hosts == "same")
+      draft.set(call, "retry.previous_hosts", hosts == "same" ? "avoid-last" : "avoid");
+  }
+  if (call.to->nodes.size() == 1) {
+    if (executes_operations(*call.to) || call.to->kind->count.safer.empty() || !set_count(draft, site, *call.to, 2))
+      return {};
+    draft.mention("a second instance of " + call.to->name);
+  }
+  if (draft.is_empty()) return {};
+  draft.shorten_timeout(call);
+  return draft.offer("retries at another instance");
+}
+
+std::vector<Change> outlier_changes(const Site& site) {
+  const Link& call = *site.call;
+  const ParameterValues& policies = call.call->policies;
+  if (!has_equal_endpoints(call) || policies.has("outlier_detection") || policies.integer("max_fails") > 0) return {};
+  Draft draft(site);
+  draft.set(call, "outlier_detection", "{ consecutive: 3, interval: 1s, ejection: 5s..30s, max_ejected: 50% }");
+  draft.shorten_timeout(call);
+  return draft.offer("outlier detection");
+}
+
+std::vector<Change> hedging_changes(const Site& site) {
+  const Link& call = *site.call;
+  const ParameterValues& policies = call.call->policies;
+  if (!has_equal_endpoints(call) || policies.has("hedge") || !policies.boolean("idempotent") || may_write(call))
+    return {};
+  // The p99 may be the very tail that hedging is to cut.
+  const Duration delay = rounded_up(2 * figures_at(site, *call.to).p90);
+  if (2 * delay > policies.duration("timeout")) return {};
+  Draft draft(site);
+  draft.set(call, "hedge", fmt::format("{{ delay: {} }}", duration_text(delay)));
+  return draft.offer("a second request after " + time_text(delay));
+}
+
+}  // namespace
+
+std::vector<Move> endpoint_moves() {
+  using enum Sign;
+  return {{.id = "retry-elsewhere",
+           .name = "Retry elsewhere",
+           .signs = {instance_lost, failing},
+           .drawback = "retries add load, and can repeat side effects",
+           .lesson = "ambassador/slow-replica",
+           .changes = retry_elsewhere_changes},
+          {.id = "outlier-detection",
+           .name = "Outlier detection",
+           .signs = {instance_lost},
+           .drawback = "the other instances take the load of an ejected one",
+           .lesson = "ambassador/outlier-detection",
+           .changes = outlier_changes},
+          {.id = "hedging",
+           .name = "Hedging",
+           .signs = {instance_lost, failing},
+           .drawback = "the load can double when every instance is slow",
+           .lesson = "ambassador/hedging-helps",
+           .changes = hedging_changes}};
+}
+
+}  // namespace orrery::moves

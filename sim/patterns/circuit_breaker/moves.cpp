@@ -1,0 +1,114 @@
+// The moves that protect a caller from a slow or failing dependency.
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "moves/draft.h"
+
+namespace orrery::moves {
+
+namespace {
+
+std::vector<Change> timeout_changes(const Site& site) {
+  // A client that gives up sooner, and does not try again, only fails sooner.
+  if (site.group.kind->has_operations && !site.call->call->policies.has("retry")) return {};
+  Draft draft(site);
+  draft.shorten_timeout(*site.call);
+  return draft.offer("a timeout of " + time_text(shortened_timeout(site, *site.call)));
+}
+
+std::vector<Change> breaker_changes(const Site& site) {
+  const Link& call = *site.call;
+  if (!takes_policies(call) || call.call->policies.has("breaker")) return {};
+  // The window should fill within a few seconds, and the probes should occupy the caller for little of the time.
+  const int window = rate_on(site, call) >= 10 ? 20 : 10;
+  const Duration wait = rounded_up(std::max(Duration::seconds(1), 3 * shortened_timeout(site, call)));
+  Draft draft(site);
+  draft.set(
+      call, "breaker",
+      fmt::format("{{ window: {{ calls: {} }}, wait_open: {}, half_open_calls: 3 }}", window, duration_text(wait)));
+  draft.shorten_timeout(call);
+  return draft.offer("a circuit breaker");
+}
+
+// A proxy that only clients call gives its substitute straight to them.
+bool is_at_client(const GroupSpec& group) {
+  if (!group.kind->server) return true;
+  return is_proxy(*group.kind) &&
+         std::ranges::any_of(calls_to(group), [](const Link* call) { return is_at_client(*call->from); });
+}
+
+bool ignores_failures(const Link& call) {
+  bool ignores = !call.from->handlers.empty();
+  for (const steps::Handler& handler : call.from->handlers)
+    steps::for_each_call(handler, [&](const steps::Step& step, std::int64_t, bool) {
+      if (&call.from->links[step.call] == &call && !step.on_failure.ignores) ignores = false;
+    });
+  return ignores;
+}
+
+std::vector<Change> fallback_changes(const Site& site) {
+  const Link& call = *site.call;
+  const ParameterValues& policies = call.call->policies;
+  if (!takes_policies(call) || policies.has("fallback") || is_at_client(site.group) || ignores_failures(call) ||
+      may_write(call))
+    return {};
+  Draft draft(site);
+  draft.set(call, "fallback", "{ answer: static }");
+  draft.shorten_timeout(call);
+  // The fallback comes after the last attempt, when the caller's own caller may have given up.
+  const Duration deadline = rounded_up(2 * shortened_timeout(site, call));
+  if (policies.has("retry") && policies.integer("retry.max_attempts") > 2 &&
+      (!policies.has("deadline") || policies.duration("deadline") > deadline)) {
+    draft.set(call, "deadline", duration_text(deadline));
+    draft.mention("a deadline of " + time_text(deadline));
+  }
+  return draft.offer("a fallback");
+}
+
+std::vector<Change> bulkhead_changes(const Site& site) {
+  const Link& call = *site.call;
+  if (!is_on(site.group.values, "hold_worker") || call.call->policies.has("bulkhead")) return {};
+  // Little's law, with four standard deviations of a Poisson count. The p99 allows for the target's queue.
+  const double busy = rate_on(site, call) * figures_at(site, *call.to).p99.seconds();
+  const auto workers = static_cast<double>(site.group.values.integer("workers"));
+  const std::int64_t limit = rounded_up(std::max(busy + 4 * std::sqrt(busy) + 2, workers / 4));
+  if (static_cast<double>(limit) > 0.8 * workers) return {};
+  Draft draft(site);
+  draft.set(call, "bulkhead", fmt::format("{{ max_concurrent: {}, max_pending: 0 }}", limit));
+  return draft.offer(fmt::format("a bulkhead of {} calls", limit));
+}
+
+}  // namespace
+
+std::vector<Move> circuit_breaker_moves() {
+  using enum Sign;
+  return {{.id = "timeout",
+           .name = "Timeout",
+           .signs = {failing, instance_lost},
+           .drawback = "slow calls fail even if they would have succeeded",
+           .lesson = "lessons/circuit-breaker",
+           .changes = timeout_changes},
+          {.id = "circuit-breaker",
+           .name = "Circuit breaker",
+           .signs = {failing, overloaded},
+           .drawback = "calls are rejected while it is open",
+           .lesson = "lessons/circuit-breaker",
+           .changes = breaker_changes},
+          {.id = "fallback",
+           .name = "Fallback",
+           .signs = {failing, instance_lost},
+           .drawback = "users get a substitute instead of the real answer",
+           .lesson = "circuit-breaker/hystrix",
+           .changes = fallback_changes},
+          {.id = "bulkhead",
+           .name = "Bulkhead",
+           .signs = {failing},
+           .drawback = "calls above the limit are rejected",
+           .lesson = "composed/online-boutique",
+           .changes = bulkhead_changes}};
+}
+
+}  // namespace orrery::moves

@@ -1,0 +1,84 @@
+// The moves by which callers stop feeding an overload.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "moves/draft.h"
+
+namespace orrery::moves {
+
+namespace {
+
+std::vector<Change> retry_budget_changes(const Site& site) {
+  const Link& call = *site.call;
+  const ParameterValues& policies = call.call->policies;
+  if (!policies.has("retry") || policies.integer("retry.max_attempts") == 1) return {};
+  Draft draft(site);
+  if (policies.duration_range("retry.backoff").low == Duration()) {
+    const Duration base = rounded_up(figures_at(site, *call.to).mean);
+    draft.set(call, "retry.backoff", fmt::format("{}..{}", duration_text(base), duration_text(rounded_up(50 * base))));
+  }
+  if (policies.word("retry.jitter") == "none") draft.set(call, "retry.jitter", "full");
+  if (!takes_policies(call) || policies.has("retry_budget")) return draft.offer("a randomised backoff");
+  if (!draft.is_empty()) draft.mention("a randomised backoff");
+  draft.set(call, "retry_budget", "tokens");
+  return draft.offer("a retry budget");
+}
+
+// It keeps one caller from crowding out the others.
+std::vector<Change> rate_limit_changes(const Site& site) {
+  const Link& call = *site.call;
+  if (!takes_policies(call) || call.call->policies.has("rate_limit") || calls_to(*call.to).size() < 2) return {};
+  const double rate = rate_on(site, call);
+  const std::int64_t limit = rounded_up(2 * rate),
+                     burst = rounded_up(
+                         std::max(rate / 4, 15.0 * static_cast<double>(reach_over(call, *call.to).requests_max)));
+  Draft draft(site);
+  draft.set(call, "rate_limit", fmt::format("token-bucket rate={}/s burst={}", limit, burst));
+  return draft.offer(fmt::format("a rate limit of {}/s", limit));
+}
+
+std::vector<Change> deadline_changes(const Site& site) {
+  if (!site.group.kind->server) return {};
+  Draft draft(site);
+  const bool can_drop = site.group.values.has("queue.drop_expired");
+  for (const Link* call : calls_towards(site.group)) {
+    const ParameterValues& policies = call->call->policies;
+    // By default a timeout reaches the target, but not the target's own calls.
+    const bool ends_here = call->to == &site.group && site.group.values.calls().empty();
+    if (takes_policies(*call) && (!ends_here || (can_drop && is_off(policies, "propagate_deadline"))))
+      draft.set(*call, "propagate_deadline", "true");
+  }
+  if (!can_drop || calls_to(site.group).empty()) return draft.offer("the callers' deadlines");
+  if (!draft.is_empty()) draft.mention("deadlines that travel with each request");
+  draft.set(site.group, "queue.drop_expired", "true");
+  return draft.offer("dropping expired requests");
+}
+
+}  // namespace
+
+std::vector<Move> call_moves() {
+  using enum Sign;
+  return {{.id = "retry-budget",
+           .name = "Retry budget and backoff",
+           .signs = {overloaded, failing},
+           .drawback = "some calls fail that a retry would have saved",
+           .lesson = "ambassador/retry-storm",
+           .changes = retry_budget_changes},
+          {.id = "rate-limit",
+           .name = "Rate limit",
+           .signs = {overloaded},
+           .drawback = "this caller's bursts are rejected even with spare capacity",
+           .lesson = "circuit-breaker/rate-limit",
+           .changes = rate_limit_changes},
+          {.id = "deadline-propagation",
+           .name = "Deadline propagation",
+           .place = Move::Place::group,
+           .signs = {overloaded},
+           .drawback = "a request can be abandoned halfway",
+           .lesson = "composed/metastable-failure",
+           .changes = deadline_changes}};
+}
+
+}  // namespace orrery::moves

@@ -1,0 +1,117 @@
+// The moves by which a server survives more load than it can serve.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "moves/instances.h"
+
+namespace orrery::moves {
+
+namespace {
+
+std::vector<Change> queue_limit_changes(const Site& site) {
+  const ParameterValues& values = site.group.values;
+  if (values.declared().find("queue.limit") == nullptr || calls_to(site.group).empty()) return {};
+  Duration patience = Duration::max();
+  for (const Link* call : calls_towards(site.group))
+    patience = std::min(patience, call->call->policies.duration("timeout"));
+  // A full queue drains in half of the time that the least patient caller can spare.
+  const Duration work = worker_time(site, site.group);
+  const std::int64_t limit =
+      rounded_down(static_cast<double>(values.integer("workers")) * (patience - work).seconds() / 2 / work.seconds());
+  if (patience <= work || (values.has("queue.limit") && values.integer("queue.limit") < 2 * limit)) return {};
+  Draft draft(site);
+  draft.set(site.group, "queue.limit", std::to_string(limit));
+  return draft.offer(fmt::format("a queue limit of {}", limit));
+}
+
+// Unlike a queue limit, this also works when a fault has changed the service time.
+std::vector<Change> load_shedding_changes(const Site& site) {
+  const ParameterValues& values = site.group.values;
+  if (!values.has("queue.discipline") || values.word("queue.discipline") != "fifo") return {};
+  const auto tells_timeout = [](const Link* call) { return !is_off(call->call->policies, "propagate_deadline"); };
+  if (std::ranges::none_of(calls_to(site.group), tells_timeout)) return {};
+  Draft draft(site);
+  draft.set(site.group, "queue.discipline", "lifo");
+  draft.set(site.group, "queue.drop_expired", "true");
+  return draft.offer("serving the newest requests and dropping expired ones");
+}
+
+std::vector<Change> coalescing_changes(const Site& site) {
+  Draft draft(site);
+  if (is_off(site.group.values, "coalesce")) draft.set(site.group, "coalesce", "true");
+  return draft.offer("one call for concurrent misses of a key");
+}
+
+std::vector<Change> more_workers_changes(const Site& site) {
+  const GroupSpec& group = site.group;
+  if (!group.values.has("workers") || !setting_has_effect(group, "workers")) return {};
+  const std::int64_t now = group.values.integer("workers");
+  const double busy =
+      figures_at(site, group).rate * worker_time(site, group).seconds() / static_cast<double>(group.nodes.size());
+  const std::int64_t workers = std::max(4 * now, rounded_up(1.5 * busy));
+  Draft draft(site);
+  draft.set(group, "workers", std::to_string(workers));
+  return draft.offer(fmt::format("{} workers instead of {}", workers, now));
+}
+
+std::vector<Change> more_instances_changes(const Site& site) {
+  const GroupSpec& group = site.group;
+  const std::string_view rule = group.kind->count.safer;
+  if (rule.empty() || has_separate_stores(group)) return {};
+  ORRERY_CHECK(rule == "<count*2>" || rule == "<count+2>", "a kind to double its instances, or to keep a majority");
+  const std::int64_t now = std::ssize(group.nodes), count = rule == "<count*2>" ? now * 2 : now + 2;
+  Draft draft(site);
+  if (!set_count(draft, site, group, count)) return {};
+  return draft.offer(fmt::format("{} instances instead of {}", count, now));
+}
+
+}  // namespace
+
+std::vector<Move> server_moves() {
+  using enum Sign;
+  return {{.id = "queue-limit",
+           .name = "Queue limit",
+           .place = Move::Place::group,
+           .signs = {overloaded},
+           .drawback = "requests are rejected while the queue is full",
+           .lesson = "composed/metastable-failure",
+           .changes = queue_limit_changes},
+          {.id = "load-shedding",
+           .name = "Load shedding",
+           .place = Move::Place::group,
+           .signs = {overloaded},
+           .drawback = "the oldest requests starve during an overload",
+           .lesson = "composed/metastable-failure",
+           .changes = load_shedding_changes},
+          {.id = "coalescing",
+           .name = "Request coalescing",
+           .place = Move::Place::group,
+           .signs = {overloaded, failing, instance_lost},
+           .drawback = "one failed call fails all requests that share it",
+           .lesson = "composed/social-network",
+           .changes = coalescing_changes}};
+}
+
+std::vector<Move> capacity_moves() {
+  using enum Sign;
+  return {{.id = "more-workers",
+           .name = "More workers",
+           .type = Move::Type::capacity,
+           .place = Move::Place::group,
+           .signs = {overloaded, behind},
+           .drawback = "it needs larger machines, and passes more load on",
+           .lesson = "experiments/m-m-c",
+           .changes = more_workers_changes},
+          {.id = "more-instances",
+           .name = "More instances",
+           .type = Move::Type::capacity,
+           .place = Move::Place::group,
+           .signs = {overloaded, behind, instance_lost},
+           .drawback = "it needs more machines",
+           .lesson = "sharding/scale-out",
+           .changes = more_instances_changes}};
+}
+
+}  // namespace orrery::moves
