@@ -39,7 +39,8 @@ constexpr Parameter kRows[] = {
      against(harms::kFailures, "<limits.retries*30>")},
     {"on_client_timeout", ParameterType::choice, "fail", "fail|cancel|continue",
      "What the proxy does when its client stops waiting. `fail` ends the attempt as a timeout of the backend. `cancel` "
-     "ends it without counting a failure, as nginx does. `continue` goes on waiting and retrying, as HAProxy does"},
+     "ends it without counting a failure, as nginx does. `continue` goes on waiting and retrying, as HAProxy does",
+     against(harms::kRequests, "cancel")},
     {"status.unreachable", ParameterType::integer, "503", "502..504",
      "HTTP status of the response if a connection is refused, or no backend is available"},
     {"status.broken_connection", ParameterType::integer, "503", "502..504", "HTTP status after a broken connection"},

@@ -23,12 +23,12 @@ const Parameters QueryRouter::parameters{
                                   "models"}),
     {"reads", ParameterType::choice, "copies", "copies|primary",
      "Where queries are sent. copies: to the read models; primary: to the write model",
-     against(harms::kStale, "primary")},
+     against(harms::kStale | harms::kRequests, "primary|copies")},
     {"on_stale", ParameterType::choice, "another", "any|wait|another|primary",
      "What the router does when a read model's data is older than what the client has already written or read. any: "
      "return the stale value; wait: wait up to max_wait, then query the write model; another: try the other read "
      "models, then the write model; primary: query the write model immediately",
-     against(harms::kStale | harms::kFailures, "primary",
+     against(harms::kStale | harms::kFailures, "primary|another|wait",
              "any: accepts stale answers|wait: waits for the client's version[, if a read carries one]|"
              "another: retries stale reads on another view|primary: sends stale reads to the primary")},
     {"max_wait", ParameterType::duration, "50ms", "1us..1h",

@@ -46,7 +46,8 @@ const Parameters CommandHandler::parameters{
              "handled: waits for all event handlers|stored: answers once the event is stored")},
     {"conflicts", ParameterType::integer, "10", "0..1000000",
      "Maximum times the handler retries a command after a version conflict (another command changed the same event "
-     "stream first). With 0, the first conflict is returned to the client"},
+     "stream first). With 0, the first conflict is returned to the client",
+     against(harms::kFailures, "10")},
     {"event_ids", ParameterType::choice, "command", "command|fresh",
      "How event ids are generated. command: a retried command reuses the same ids, so duplicates are detected; fresh: "
      "each attempt gets new ids, so a retried command can be stored twice",
@@ -60,7 +61,8 @@ const Parameters CommandHandler::parameters{
     {"cached_aggregates", ParameterType::integer, "0", "0..1000000",
      "Number of recently used aggregates that each handler keeps in memory, so that a command need not load its "
      "events. "
-     "If another handler has written meanwhile, the append conflicts. Reads and rejected commands always load"},
+     "If another handler has written meanwhile, the append conflicts. Reads and rejected commands always load",
+     against(harms::kRequests, "1000")},
     kLockParameter,
     kLockPerParameter,
     kLockHoldersParameter,

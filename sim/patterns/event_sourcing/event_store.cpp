@@ -45,7 +45,8 @@ const Parameters EventStore::parameters = with_subscriptions({
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min", "Duration of one disk sync (fsync)"},
     {"history", ParameterType::choice, "kept", "kept|since-snapshot",
      "Which events the store keeps. kept: every event; since-snapshot: only the events after each entity's latest "
-     "snapshot (saved state)"},
+     "snapshot (saved state)",
+     against(harms::kLoss, "kept")},
     {"number_step", ParameterType::integer, "1", "1..1000",
      "Increment between the global sequence numbers of events; values above 1 leave permanent gaps (MySQL: "
      "auto_increment_increment)"},

@@ -32,7 +32,8 @@ std::vector<Parameter> subscription_parameters() {
       {"delivery.late_answers", ParameterType::choice, "ignored", "ignored|obeyed",
        "What the store does when an event handler responds after delivery.deadline. ignored: discard the response; "
        "obeyed: act on it, which can put the same event in the dead-letter list twice",
-       described_as("obeyed: accepts late responses|ignores late responses")},
+       against(harms::kRepeats | harms::kBacklog, "ignored|obeyed",
+               "obeyed: accepts late responses|ignores late responses")},
       {"delivery.checkpoint_events", ParameterType::integer, "1000", "1..1000000",
        "Number of events that a handler group processes before the store saves the group's position in the log (a "
        "checkpoint), regardless of time. A restart of the store redelivers the events after the checkpoint (KurrentDB: "

@@ -9,7 +9,7 @@ const Parameters Raft::parameters{
     {"election_timeout", ParameterType::duration_range, "150ms..300ms", "1ms..1h",
      "Time a server waits without a message from a leader before starting an election. Each wait is chosen at random "
      "from this range (etcd: --election-timeout)",
-     against(harms::kRequests, "<heartbeat*3>..<heartbeat*6>")},
+     against(harms::kRequests, "<heartbeat*3>..<heartbeat*6>|<heartbeat*20>..<heartbeat*40>")},
     {"heartbeat", ParameterType::duration, "50ms", "100us..1h",
      "Interval between the leader's heartbeats to its followers (etcd: --heartbeat-interval)"},
     {"ticks", ParameterType::boolean, "false", "",
@@ -29,7 +29,8 @@ const Parameters Raft::parameters{
      "Time to flush the write-ahead log to disk (fsync)"},
     {"blocking_sync", ParameterType::boolean, "false", "",
      "If true, a leader sends no heartbeats or entries once a disk flush has taken longer than one heartbeat interval, "
-     "so a slow disk can cause an election, as in etcd. If false, heartbeats never wait for the disk"},
+     "so a slow disk can cause an election, as in etcd. If false, heartbeats never wait for the disk",
+     against(harms::kRequests, "false")},
     {"pre_vote", ParameterType::boolean, "false", "",
      "Enable PreVote: a server starts an election only after a majority has indicated that it would vote for that "
      "server. This stops a disconnected server from disrupting the cluster when it returns (Raft dissertation 9.6; "
@@ -58,7 +59,8 @@ const Parameters Raft::parameters{
      "Number of log entries that a server keeps behind its latest snapshot. A follower that falls further behind while "
      "it loads a snapshot needs another one (Consul: raft_trailing_logs; etcd keeps 5000)"},
     {"snapshot_holds_log", ParameterType::boolean, "false", "",
-     "If true, a leader deletes no log entries while it is sending a snapshot to a follower, as in etcd"},
+     "If true, a leader deletes no log entries while it is sending a snapshot to a follower, as in etcd",
+     against(harms::kStalls, "true")},
     {"snapshot_retry", ParameterType::duration, "10s", "1ms..1h",
      "Time the leader waits for a follower to acknowledge a snapshot before resending it"},
     {"bytes_per_key", ParameterType::size, "128B", "1B..1GiB", "Size of one key and its value in a snapshot"},

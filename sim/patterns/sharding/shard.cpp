@@ -42,7 +42,8 @@ const Parameters Shard::parameters{
     {"node_timeout", ParameterType::duration, "15s", "10ms..1h",
      "Time without a response after which a Redis node suspects that another has failed (Redis's cluster-node-timeout: "
      "15s)",
-     against(harms::kRequests, "<node_timeout/3>", "waits {0} for a silent master[ before a failover]")},
+     against(harms::kRequests, "<node_timeout/3>|<node_timeout*10>",
+             "waits {0} for a silent master[ before a failover]")},
     {"cron", ParameterType::duration, "none", "1ms..1min",
      "Period of the timer with which a Redis node pings others, suspects them and starts a failover (100ms in Redis). "
      "Each node then has its own phase and Redis's rules for whom to ping. If unset, all nodes act together ten times "

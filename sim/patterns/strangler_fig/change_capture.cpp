@@ -69,7 +69,8 @@ const Parameters ChangeCapture::parameters{
     {"on_lost_position", ParameterType::choice, "snapshot", "fail|slot|snapshot",
      "What the capture does if a database has lost its replication slot, for example in a failover. fail: it copies "
      "nothing more from there; slot: it continues at a new slot, which can lose changes; snapshot: it reads the "
-     "missing changes from the tables"},
+     "missing changes from the tables",
+     against(harms::kLoss | harms::kBacklog, "snapshot")},
     kCheckpointOnStop,
 };
 const std::vector<Field> ChangeCapture::fields{kChangesOpen, calls::kBreaker, calls::kProbesPermitted,

@@ -66,7 +66,8 @@ const Parameters Facade::parameters{
              "in-line: holds each response until the copy is answered")},
     {"shadow.sample", ParameterType::percent, "100%", "",
      "Percentage of reads that the facade copies to a new service during the shadow stage. In this stage, users still "
-     "get the legacy system's responses"},
+     "get the legacy system's responses",
+     against(harms::kStalls, "10%")},
     {"shadow.control", ParameterType::percent, "100%", "",
      "Of the reads copied to a new service for comparison, the percentage that the facade also sends to the legacy "
      "system twice. This measures how often two legacy responses differ"},

@@ -18,7 +18,7 @@ constexpr Parameter kElectionRows[] = {
     {"election.lease_duration", ParameterType::duration, "15s", "10ms..24h",
      "Time after the last renewal at which another candidate may take over (etcd: lease TTL; ZooKeeper: session "
      "timeout; Kubernetes: --leader-elect-lease-duration)",
-     against(harms::kStalls, "<election.lease_duration/3>")},
+     against(harms::kStalls, "<election.lease_duration/3>|<election.lease_duration*5>")},
     {"election.renew_deadline", ParameterType::duration, "none", "1ms..24h",
      "Time after its last successful renewal at which a leader steps down. If unset, the lease duration with the etcd "
      "recipe, otherwise two thirds of it (Kubernetes: --leader-elect-renew-deadline)"},
@@ -31,11 +31,13 @@ constexpr Parameter kElectionRows[] = {
      described_as("all: watches the whole queue")},
     {"election.release_on_stop", ParameterType::boolean, "true", "",
      "Whether a leader that is stopped releases its lease. If false, the successor waits for the lease to expire "
-     "(client-go: ReleaseOnCancel, which is off by default)"},
+     "(client-go: ReleaseOnCancel, which is off by default)",
+     against(harms::kStalls, "true")},
     {"election.clock", ParameterType::choice, "elapsed", "elapsed|wall",
      "How a candidate decides that the lease has expired; only for the kubernetes recipe. elapsed: it has seen no "
      "renewal for the lease duration, as in client-go; wall: the holder's timestamp is that old by the candidate's "
-     "wall clock, so clock skew can produce two leaders (Axon: claimTimeout)"},
+     "wall clock, so clock skew can produce two leaders (Axon: claimTimeout)",
+     against(harms::kWrong | harms::kStalls, "elapsed")},
 };
 
 bool is_zookeeper(const GroupSpec* coordinator) {

@@ -87,7 +87,8 @@ const Parameters Service::parameters{
     {"feed.numbers", ParameterType::choice, "at-commit", "at-commit|at-begin",
      "When a write gets its sequence number in the change feed (the stream of writes that the service publishes). With "
      "at-commit, numbers follow commit order. With at-begin, a write is numbered as it starts, so readers can see gaps "
-     "in the numbers"},
+     "in the numbers",
+     against(harms::kLoss, "at-commit")},
     {"feed.delay", ParameterType::duration, "0ms", "0ns..1h",
      "Delay from when a write is safely on disk until it appears in the change feed (the stream of writes that the "
      "service publishes)"},

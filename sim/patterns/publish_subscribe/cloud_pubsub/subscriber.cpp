@@ -77,9 +77,9 @@ const Parameters Subscriber::parameters{
      "How a subscriber extends the acknowledgement deadline of a message. deadline: by `ack_deadline`, at every half "
      "of it; learned: as the Cloud Pub/Sub client libraries do, by the 99th percentile of the times taken to "
      "acknowledge earlier messages, on receipt and then at random before 90% of the extension has passed",
-     described_as(
-         "deadline: extends leases in short fixed steps[, and a crashed node holds its messages for one step]|"
-         "learned: extends leases by its p99 work time[, and a crashed node holds its messages for that long]")},
+     against(harms::kBacklog | harms::kRepeats, "learned",
+             "deadline: extends leases in short fixed steps[, and a crashed node holds its messages for one step]|"
+             "learned: extends leases by its p99 work time[, and a crashed node holds its messages for that long]")},
     {"extension_min", ParameterType::duration, "none", "1ms..1h",
      "Minimum time by which a subscriber extends a deadline in one step, regardless of `ack_deadline`; requires "
      "`extension: learned`. If unset, 10s, or 60s with `exactly_once`, but at most `extension_max` (Cloud Pub/Sub: "

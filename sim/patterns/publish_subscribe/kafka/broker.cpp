@@ -76,7 +76,8 @@ const Parameters Broker::parameters{
      "attempts (Kafka's leader.imbalance.check.interval.seconds: 300s)"},
     {"controlled_shutdown", ParameterType::boolean, "true", "",
      "Whether a broker that is stopped first has the controller move its partitions to in-sync replicas. With false, "
-     "they have no leader until `session` ends (Kafka's controlled.shutdown.enable: true)"},
+     "they have no leader until `session` ends (Kafka's controlled.shutdown.enable: true)",
+     against(harms::kStalls, "true")},
     {"lag_max", ParameterType::duration, "30s", "1ms..1h",
      "Time for which a replica may lag behind its partition leader before it no longer counts as in sync (up to date) "
      "(Kafka's replica.lag.time.max.ms: 30s)"},

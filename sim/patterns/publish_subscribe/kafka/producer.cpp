@@ -41,10 +41,11 @@ const std::vector<Parameter>& Producer::parameters() {
       {"in_flight", ParameterType::integer, "5", "1..1000",
        "Maximum number of message batches that the producer sends to a partition without waiting for an "
        "acknowledgement. For an idempotent producer, the limit is at most 5 (Kafka's "
-       "max.in.flight.requests.per.connection: 5)"},
+       "max.in.flight.requests.per.connection: 5)",
+       against(harms::kWrong, "1")},
       {"request_timeout", ParameterType::duration, "30s", "1ms..1h",
        "Time to wait for a broker's response before retrying (Kafka's request.timeout.ms: 30s)",
-       against(harms::kStalls, "<request_timeout/10>")},
+       against(harms::kStalls, "<request_timeout/30>")},
       {"delivery_timeout", ParameterType::duration, "120s", "1ms..24h",
        "Total time allowed to publish a message, including retries (Kafka's delivery.timeout.ms: 120s)"},
       {"retry_backoff", ParameterType::duration_range, "100ms..1s", "0ms..1h",

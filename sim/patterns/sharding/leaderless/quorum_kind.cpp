@@ -59,7 +59,8 @@ const Parameters QuorumStore::parameters{
      "(NetworkTopologyStrategy). Requires `like: cassandra`"},
     {"read_repair", ParameterType::choice, "blocking", "blocking|none",
      "blocking: a read that finds stale replicas updates them before it responds, so quorum reads never go back in "
-     "time. Requires `like: cassandra`"},
+     "time. Requires `like: cassandra`",
+     against(harms::kStale, "blocking")},
     {"read_timeout", ParameterType::duration, "none", "1us..1h",
      "Replaces `timeout` for reads. Requires `like: cassandra`"},
     {"speculative_retry", ParameterType::text, "all", "",
@@ -68,7 +69,8 @@ const Parameters QuorumStore::parameters{
      "MIN(99p,50ms) and MAX(99p,50ms) combine the two. Requires `like: cassandra`"},
     {"hinted_handoff_enabled", ParameterType::boolean, "true", "",
      "Whether a coordinator stores the writes that a replica misses (hints), and tries to deliver them every 10s. "
-     "Requires `like: cassandra`"},
+     "Requires `like: cassandra`",
+     against(harms::kStale | harms::kLoss, "true")},
     {"max_hint_window", ParameterType::duration, "3h", "0ms..8760h",
      "Time for which hints are stored for a replica after it is marked down. Requires `like: cassandra`"},
     {"commitlog_sync", ParameterType::choice, "periodic", "periodic|batch",
@@ -86,7 +88,8 @@ const Parameters QuorumStore::parameters{
     {"consistent_range_movement", ParameterType::boolean, "true", "",
      "Whether a joining node streams each range from the replica that gives it up, and fails if that replica is down "
      "or another node is joining or leaving. If false, any live replica is used, which may be stale. Requires "
-     "`like: cassandra`"},
+     "`like: cassandra`",
+     against(harms::kStale | harms::kLoss, "true")},
     {"streaming_keep_alive_period", ParameterType::duration, "300s", "500ms..24h",
      "A join or leave times out when one of its streams is silent for two such periods. Requires `like: cassandra`"},
 };

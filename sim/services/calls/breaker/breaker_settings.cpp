@@ -34,14 +34,15 @@ constexpr Parameter kBreakerRows[] = {
     {"breaker.window.calls", ParameterType::integer, "none", "1..1000000",
      "Number of recent calls over which the breaker computes its failure rate (a count-based sliding window). If "
      "unset, the number is 100 (resilience4j: slidingWindowSize)",
-     described_as("judges by its last {0} calls")},
+     against(harms::kFailures, "100|10", "judges by its last {0} calls")},
     {"breaker.window.time", ParameterType::duration, "none", "1s..1h",
      "Period over which the breaker computes its failure rate (a time-based sliding window), in whole seconds. If "
      "unset, a resilience4j breaker uses a fixed number of recent calls, and a Hystrix breaker uses 10s"},
     {"breaker.min_calls", ParameterType::integer, "none", "1..1000000",
      "Minimum number of calls in the breaker's sliding window of recent calls before the breaker can open. If unset, "
      "it is 20 for hystrix and 100 for resilience4j. A count-based window caps it at the window's size (resilience4j: "
-     "minimumNumberOfCalls)"},
+     "minimumNumberOfCalls)",
+     against(harms::kFailures, "100|5")},
     {"breaker.failure_rate", ParameterType::percent, "50%", "0.1%..100%",
      "The breaker opens (starts rejecting calls) when at least this percentage of recent calls failed (resilience4j: "
      "failureRateThreshold)"},
@@ -67,10 +68,11 @@ constexpr Parameter kBreakerRows[] = {
     {"breaker.half_open_wait", ParameterType::duration, "none", "1ms..24h",
      "Maximum time that the breaker stays half-open (testing the target with a few calls) before it opens again. If "
      "unset, there is no limit (resilience4j: maxWaitDurationInHalfOpenState)",
-     described_as("none: waits for its probes without a timeout")},
+     against(harms::kFailures, "1s", "none: waits for its probes without a timeout")},
     {"breaker.half_open_timeout", ParameterType::duration, "none", "1us..24h",
      "Timeout of a probe call, which a half-open breaker sends to test the target. If unset, the call's timeout "
-     "applies (Semian: half_open_resource_timeout)"},
+     "applies (Semian: half_open_resource_timeout)",
+     against(harms::kRequests, "<timeout/10>")},
     {"breaker.automatic", ParameterType::boolean, "false", "",
      "If true, an open breaker becomes half-open (ready to test the target) as soon as wait_open has elapsed. If "
      "false, the change waits for the next call (resilience4j: automaticTransitionFromOpenToHalfOpenEnabled)"},

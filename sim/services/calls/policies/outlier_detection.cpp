@@ -28,7 +28,8 @@ constexpr Parameter kOutlierRows[] = {
      "second in a row twice as long, the third three times, up to max (Envoy: base_ejection_time, max_ejection_time)"},
     {"outlier_detection.max_ejected", ParameterType::percent, "10%", "",
      "Maximum percentage of hosts that can be ejected from load balancing at the same time (Envoy: "
-     "max_ejection_percent)"},
+     "max_ejection_percent)",
+     against(harms::kRequests, "50%")},
     {"outlier_detection.always_one", ParameterType::boolean, "false", "",
      "Allow one failing host to be ejected from load balancing even if that exceeds the max_ejected percentage (Envoy: "
      "always_eject_one_host)"},
