@@ -2,7 +2,9 @@
 #include "moves/overrides.h"
 
 #include <algorithm>
-#include <optional>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "editing/yaml_patch.h"
 #include "scenario/document/yaml_nodes.h"
@@ -44,16 +46,26 @@ struct LayeredTree {
   }
 };
 
-// Always exact, but it repeats whole sections in the variant.
-VariantSet differing_sections(const YamlNode& base, const YamlNode& wanted) {
-  VariantSet set;
-  for (const YamlEntry& section : wanted.entries)
-    if (const YamlNode* old = child(base, section.key);
-        old == nullptr || !is_same_tree(*old, section.value, {section.key}))
-      set.push_back(section);
-  for (const YamlEntry& section : base.entries)
-    if (wanted.find(section.key) == nullptr) set.push_back({section.key, {}, text_node("none")});
-  return set;
+// The settings that turn the map at `path` into the wanted one. Each replaces the smallest part that gives exactly
+// that.
+VariantSet settings_between(const YamlNode& base, const YamlNode& wanted, const YamlPath& path = {}) {
+  const YamlNode *old = yaml_at(base, path), *now = yaml_at(wanted, path);
+  if (old != nullptr && now != nullptr && is_same_tree(*old, *now, path)) return {};
+  if (old != nullptr && now != nullptr && old->is_map()) {
+    LayeredTree parts{base, {}};
+    YamlNode both = *old;
+    for (const YamlEntry& entry : now->entries) put(both, entry.key, {});
+    for (const YamlEntry& entry : both.entries) {
+      YamlPath inner = path;
+      inner.push_back(entry.key);
+      std::ranges::copy(settings_between(base, wanted, inner), std::back_inserter(parts.set));
+    }
+    const YamlNode merged = parts.merged();
+    if (const YamlNode* made = yaml_at(merged, path);
+        path.empty() || (made != nullptr && is_same_tree(*made, *now, path)))
+      return parts.set;
+  }
+  return {{fmt::format("{}", fmt::join(path, ".")), {}, now != nullptr ? *now : text_node("none")}};
 }
 
 // Tries the places for a change, the most natural first, until one gives the same tree as the override does.
@@ -84,7 +96,7 @@ LayeredTree with_change_placed(LayeredTree tree, const YamlEntry& change, bool m
   }
   std::erase_if(tree.set, is_inside);
   tree.set.push_back(change);
-  if (!fits(tree)) tree.set = differing_sections(tree.base, wanted);
+  if (!fits(tree)) tree.set = settings_between(tree.base, wanted);
   return tree;
 }
 
@@ -95,14 +107,38 @@ YamlNode* variant_node(YamlNode& root, const std::string& id) {
   return nullptr;
 }
 
+// A path into a call that got another target, such as a new cache, follows the call at the same position.
+void follow_redirected_call(std::string& path, const YamlNode& before, const YamlNode& after) {
+  YamlPath keys = spell_path(empty_map(), path).file_keys;
+  if (keys.size() < 4 || keys[2] != "calls") return;
+  const YamlPath calls(keys.begin(), keys.begin() + 3);
+  const YamlNode *old = yaml_at(before, calls), *now = yaml_at(after, calls);
+  if (old == nullptr || now == nullptr || now->find(keys[3]) != nullptr) return;
+  for (std::size_t i = 0; i < std::min(old->entries.size(), now->entries.size()); ++i)
+    if (old->entries[i].key == keys[3] && old->find(now->entries[i].key) == nullptr) keys[3] = now->entries[i].key;
+  path = fmt::format("{}", fmt::join(keys, "."));
+}
+
+void update_knobs(YamlNode& root, const YamlNode& file) {
+  if (YamlEntry* knobs = root.find("knobs"))
+    for (YamlNode& knob : knobs->value.items)
+      if (YamlEntry* path = knob.find("path")) follow_redirected_call(path->value.text, file, root);
+  drop_lost_knobs(root, file);
+}
+
 // Without a chosen variant the overrides follow each variant, so what it sets in a removed part has no effect.
-void drop_lost_settings(YamlNode& root) {
+void update_variants(YamlNode& root, const YamlNode& file) {
   YamlEntry* variants = root.find("variants");
   if (variants == nullptr) return;
   for (YamlNode& variant : variants->value.items)
     if (YamlEntry* set = variant.find("set")) {
+      VariantSet kept;
       YamlNode merged = root;
-      std::erase_if(set->value.entries, [&](const YamlEntry& change) { return !apply_entry(merged, change); });
+      for (YamlEntry change : set->value.entries) {
+        follow_redirected_call(change.key, file, root);
+        if (apply_entry(merged, change)) kept.push_back(std::move(change));
+      }
+      set->value.entries = std::move(kept);
     }
 }
 
@@ -116,25 +152,54 @@ void drop_removed_faults(YamlNode& root) {
   items.erase(std::remove_if(first, items.end(), [](const YamlNode& fault) { return fault.is_none(); }), items.end());
 }
 
-YamlNode overridden_tree(const YamlNode& file, const LoadOptions& options, bool may_change_base) {
+VariantSet set_of(const YamlNode* variant) {
+  const YamlNode* set = variant != nullptr ? child(*variant, "set") : nullptr;
+  return set != nullptr ? set->entries : VariantSet();
+}
+
+void put_set(YamlNode& variant, VariantSet entries) {
+  if (entries.empty() && variant.find("set") == nullptr) return;
+  YamlNode set = empty_map();
+  set.entries = std::move(entries);
+  put(variant, "set", std::move(set));
+}
+
+// Makes each variant run exactly as it does when the overrides follow it.
+void override_variants(YamlNode& root, const YamlNode& file, const VariantSet& changes) {
+  YamlEntry* variants = root.find("variants");
+  if (variants == nullptr) return;
+  for (YamlNode& variant : variants->value.items) {
+    LayeredTree old{file, set_of(&variant)};
+    old.set.insert(old.set.end(), changes.begin(), changes.end());
+    put(old.base, "variants", variants->value);
+    const YamlNode wanted = old.merged();
+    if (!is_same_tree(LayeredTree{root, set_of(&variant)}.merged(), wanted))
+      put_set(variant, settings_between(root, wanted));
+  }
+}
+
+// The natural way edits what all variants share. If that breaks a variant, the strict way leaves each variant exactly
+// as the options make it.
+enum class Way : std::uint8_t { natural, strict };
+
+YamlNode overridden_tree(const YamlNode& file, const LoadOptions& options, Way way) {
   VariantSet changes;
   changes.reserve(options.overrides.size());
   for (const auto& [path, value] : options.overrides) changes.push_back({path, {}, value_node(value)});
   LayeredTree tree{file, {}};
-  if (const YamlNode* variant = variant_node(tree.base, options.variant))
-    if (const YamlNode* set = child(*variant, "set")) tree.set = set->entries;
+  tree.set = set_of(variant_node(tree.base, options.variant));
   prepare_call_defaults(tree.base, changes);
-  for (const YamlEntry& change : changes) tree = with_change_placed(std::move(tree), change, may_change_base);
+  for (const YamlEntry& change : changes)
+    tree = with_change_placed(std::move(tree), change, way == Way::natural || options.variant.empty());
 
-  if (YamlNode* variant = variant_node(tree.base, options.variant); variant == nullptr) {
-    drop_lost_settings(tree.base);
-  } else if (!tree.set.empty() || variant->find("set") != nullptr) {
-    YamlNode set = empty_map();
-    set.entries = std::move(tree.set);
-    put(*variant, "set", std::move(set));
-  }
-  drop_lost_knobs(tree.base, file);
-  drop_removed_faults(tree.base);
+  if (YamlNode* variant = variant_node(tree.base, options.variant))
+    put_set(*variant, std::move(tree.set));
+  else if (way == Way::natural)
+    update_variants(tree.base, file);
+  else
+    override_variants(tree.base, file, changes);
+  update_knobs(tree.base, file);
+  if (way == Way::natural) drop_removed_faults(tree.base);
   return std::move(tree.base);
 }
 
@@ -151,15 +216,15 @@ EditedText with_overrides(const ScenarioText& source, const LoadOptions& options
       !valid || options.overrides.empty())
     return valid;
   const YamlNode file = parse_map(source.text).value_or(empty_map());
-  const auto write = [&](bool may_change_base) {
-    return with_tree(source.text, overridden_tree(file, options, may_change_base)).and_then([&](std::string text) {
+  const auto write = [&](Way way) {
+    return with_tree(source.text, overridden_tree(file, options, way)).and_then([&](std::string text) {
       ScenarioText edited = source;
       edited.text = std::move(text);
       return text_if_valid(edited, {options.variant, {}});
     });
   };
-  const EditedText edited = write(true);
-  return edited || options.variant.empty() ? edited : write(false);
+  const EditedText edited = write(Way::natural);
+  return edited ? edited : write(Way::strict);
 }
 
 }  // namespace orrery::moves

@@ -1,0 +1,173 @@
+#include "moves/overrides.h"
+
+#include <random>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <catch2/catch.hpp>
+
+#include "editing/yaml_patch.h"
+#include "moves/catalogue.h"
+#include "run/launch.h"
+#include "run/run.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
+#include "scenario/library.h"
+#include "support/suite.h"
+
+namespace orrery::moves {
+
+namespace {
+
+const std::string kCommented = R"(orrery: 1
+title: Shop
+run_for: 1s
+system:
+  user: { kind: client, calls: { api: { timeout: 1s } } }  # people
+  api:
+    kind: service  # ours
+    calls:
+      # the store
+      db:
+        timeout: 200ms  # measured
+  db: { kind: service }
+)";
+const Overrides kThroughProxy{{"system.proxy", "{kind: ambassador, calls: {db: {timeout: 50ms}}}"},
+                              {"system.api.calls", "{proxy: {timeout: 200ms}}"}};
+
+std::string overridden(const std::string& text, const Overrides& overrides, const std::string& variant = {}) {
+  const EditedText edited = with_overrides({text, "shop.yaml", "shop", {}}, {variant, overrides});
+  return edited ? *edited : edited.error();
+}
+
+std::string with_each(std::string text, const std::string& old, const std::string& now) {
+  REQUIRE(text.find(old) != std::string::npos);
+  for (std::size_t at = text.find(old); at != std::string::npos; at = text.find(old, at + now.size()))
+    text.replace(at, old.size(), now);
+  return text;
+}
+
+// The moves, the settings of all variants and knobs, and maps that are replaced, reordered or removed.
+std::vector<Overrides> possible_overrides(const Scenario& scenario) {
+  std::vector<Overrides> all{{{"call_defaults.retry.max_attempts", "2"}}, {{"system.added", "{kind: service}"}}};
+  for (const Offer& offer : offers_for(scenario, {})) all.push_back(offer.overrides);
+  for (const auto& variant : scenario.variants) all.push_back(variant.set);
+  for (const Knob& knob : scenario.knobs) all.push_back({{knob.path, knob.values.empty() ? knob.low : knob.values[0]}});
+  for (const Fault& fault : scenario.faults)
+    all.insert(all.end(), {Overrides{{"faults." + fault.id, "none"}},
+                           Overrides{{fmt::format("faults.{}.enabled", fault.id), "false"}}});
+  const YamlNode tree = tree_of(scenario);
+  for (YamlEntry group : child(tree, "system")->entries) {
+    const auto add = [&](std::string_view path, const std::string& value) {
+      all.push_back({{fmt::format("system.{}{}", group.key, path), value}});
+    };
+    all.push_back({{"faults.added", fmt::format("{{at: 50ms, pause: {}, for: 20ms}}", group.key)}});
+    add(".arrivals.rate", "17/s");
+    for (YamlEntry& entry : group.value.entries) {
+      std::ranges::reverse(entry.value.entries);
+      add("." + entry.key, entry.value.is_map() ? flow_yaml(entry.value) : "none");
+    }
+    std::ranges::reverse(group.value.entries);
+    add("", flow_yaml(group.value));
+  }
+  return all;
+}
+
+std::string early_fingerprint(const Scenario& scenario) {
+  const auto result = launch([&] {
+    return run_scenario(scenario,
+                        {.seed = 1, .until = Instant() + Duration::milliseconds(200), .sinks = {}, .measures = false});
+  });
+  return result ? result->fingerprint : "no run";
+}
+
+void check_random_overrides(const ScenarioText& source, std::mt19937& random) {
+  const auto variants = load_scenario_text(source).value().variants;
+  const std::size_t chosen = random() % (variants.size() + 1);
+  LoadOptions options{chosen < variants.size() ? variants[chosen].id : "", {}};
+  Scenario wanted = load_scenario_text(source, options).value();
+  for (int step = 0; step < 4; ++step) {
+    const std::vector<Overrides> all = possible_overrides(wanted);
+    LoadOptions more = options;
+    std::ranges::copy(all[random() % all.size()], std::back_inserter(more.overrides));
+    if (const auto valid = load_scenario_text(source, more)) std::tie(options, wanted) = std::pair(more, *valid);
+  }
+  INFO(fmt::format("{} {} {}", source.name, options.variant, options.overrides));
+  const EditedText text = with_overrides(source, options);
+  CHECK((text ? "" : text.error()) == "");
+  if (!text) return;
+  ScenarioText edited = source;
+  edited.text = *text;
+  const Scenario written = load_scenario_text(edited, {options.variant, {}}).value();
+  CHECK(std::ranges::count(*text, '#') == std::ranges::count(source.text, '#'));
+  CHECK(is_same_tree(*child(tree_of(written), "system"), *child(tree_of(wanted), "system"), {"system"}));
+  CHECK(std::ranges::equal(written.faults, wanted.faults, {}, &Fault::id, &Fault::id));
+  CHECK(early_fingerprint(written) == early_fingerprint(wanted));
+}
+
+}  // namespace
+
+TEST_CASE("a mistyped name adds no group and no call") {
+  CHECK(overridden(kCommented, {{"system.apy", "{workers: 3}"}}).starts_with("this scenario has no group 'apy'"));
+  CHECK(overridden(kCommented, {{"system.apy.kind", "service"}}).starts_with("this scenario has no group 'apy'"));
+  CHECK(
+      overridden(kCommented, {{"system.api.calls.bd", "{timeout: 1s}"}}).starts_with("this scenario has no call 'bd'"));
+  CHECK(overridden(kCommented, {{"system.user.calls.db.timeout", "1s"}}).starts_with("this scenario has no call 'db'"));
+}
+
+TEST_CASE("a redirected call keeps its comments, its knob, its variants and its line endings") {
+  const std::string before = kCommented +
+                             "knobs: [{ path: system.api.calls.db.timeout, range: 1s..2s }]\n"
+                             "variants: [{ id: a, set: { system.api.calls.db.timeout: 1s } }]\n";
+  std::string after = with_each(with_each(before, "      db:", "      proxy:"), ".db.", ".proxy.");
+  after = with_each(after, "knobs:", "  proxy: { kind: ambassador, calls: { db: { timeout: 50ms } } }\nknobs:");
+  CHECK(overridden(before, kThroughProxy) == after);
+  CHECK(overridden(with_each(before, "\n", "\r\n"), kThroughProxy) == with_each(after, "\n", "\r\n"));
+}
+
+TEST_CASE("a replaced map is edited only where it differs") {
+  CHECK(overridden(kCommented, {{"system.api", "{calls: {db: {timeout: 9ms}}, kind: service}"}}) ==
+        with_each(kCommented, "200ms", "9ms"));
+  CHECK(overridden(kCommented, {{"system.log", "{kind: service}"},
+                                {"system.api.calls", "{log: {timeout: 1s}, db: {timeout: 200ms}}"}}) ==
+        with_each(kCommented, "# the store", "log: { timeout: 1s }\n      # the store") + "  log: { kind: service }\n");
+}
+
+TEST_CASE("a change goes into the variant that decides it") {
+  const std::string text = kCommented +
+                           "variants: [{ id: a, set: { system.log: { kind: service }, "
+                           "system.db.calls.log: { timeout: 7s }, system.db.workers: 77 } }]\n";
+  CHECK(overridden(text, {{"system.db.workers", "5"}}, "a") == with_each(text, "77", "5"));
+  CHECK(overridden(text, {{"system.db.calls.log.timeout", "5s"}}, "a") == with_each(text, "7s", "5s"));
+  CHECK(overridden(text, {{"system.api.calls.db.timeout", "5s"}}, "a") == with_each(text, "200ms", "5s"));
+}
+
+TEST_CASE("a change that would break another variant stays in the chosen one") {
+  const std::string text =
+      kCommented + "variants:\n  - { id: a, set: { system.api.calls.db.timeout: 1s } }\n  - id: b\n";
+  CHECK(overridden(text, {{"system.api.calls.db", "none"}}, "b") == text + "    set: { system.api.calls.db: none }\n");
+}
+
+TEST_CASE("a change of an anchor or a merged key reaches no other group") {
+  const std::string text = kCommented + "  a: &x { kind: service, workers: 2 }\n  b: *x\n  c: { <<: *x }\n";
+  for (const std::string changed : {"a", "b", "c"}) {
+    const YamlNode root = parse_map(overridden(text, {{"system." + changed, "{kind: service}"}})).value_or(empty_map());
+    for (const std::string group : {"a", "b", "c"})
+      CHECK((yaml_at(root, {"system", group, "workers"}) == nullptr) == (group == changed));
+  }
+}
+
+TEST_CASE("the other faults keep their names when one is removed") {
+  const std::string first = "  - { at: 1ms, pause: db }\n", second = "  - { at: 2ms, pause: api }\n";
+  const std::string text = kCommented + "faults:\n" + first + second;
+  CHECK(overridden(text, {{"faults.fault-1", "none"}}) == with_each(text, first, "  - none\n"));
+  CHECK(overridden(text, {{"faults.fault-2", "none"}}) == with_each(text, second, ""));
+}
+
+TEST_CASE("the edited text of a shipped scenario runs as its random overrides do (sampled)") {
+  std::mt19937 random(1);
+  for (const LibraryEntry& entry : test::sample(library_entries(), 12))
+    check_random_overrides(read_scenario_text(entry.name).value(), random);
+}
+
+}  // namespace orrery::moves
