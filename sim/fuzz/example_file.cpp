@@ -2,16 +2,15 @@
 
 #include <algorithm>
 #include <cctype>
-#include <map>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "experiment/report/report.h"
-#include "input/input_files.h"
 #include "output/digest.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/input_names.h"
 #include "text/words.h"
 
 namespace orrery::fuzz {
@@ -34,24 +33,6 @@ std::string file_word(std::string_view text) {
   return word;
 }
 
-// A file is named by a whole value, or by an argument such as `file=x.csv`.
-void rename_inputs(YamlNode& node, const std::map<std::string, std::string, std::less<>>& names) {
-  for (YamlNode& item : node.items) rename_inputs(item, names);
-  for (YamlEntry& entry : node.entries) rename_inputs(entry.value, names);
-  if (const auto whole = names.find(node.text); whole != names.end()) {
-    node.text = whole->second;
-    return;
-  }
-  for (const auto& [name, renamed] : names)
-    for (const std::string_view quote : {"", "\"", "'"}) {
-      const std::string old_text = fmt::format("={1}{0}{1} ", name, quote);
-      node.text += ' ';
-      if (const std::size_t at = node.text.find(old_text); at != std::string::npos)
-        node.text.replace(at, old_text.size(), fmt::format("={} ", renamed));
-      node.text.pop_back();
-    }
-}
-
 }  // namespace
 
 std::string example_name(const ScenarioText& original, std::string_view variant, const Failure& failure) {
@@ -64,14 +45,9 @@ std::string example_name(const ScenarioText& original, std::string_view variant,
 tl::expected<fs::path, std::string> add_example(output::OutputFolder& out, const std::string& name,
                                                 const Shrunk& example, std::string_view options) {
   const fs::path file = out.free_name(name);
-  std::map<std::string, NamedInput> inputs;
-  {
-    const InputHook hook([&](NamedInput& input) { inputs.emplace(input.name, input); });
-    load_scenario_text(example.scenario);
-  }
   const fs::path folder = out.path() / file.parent_path();
-  std::map<std::string, std::string, std::less<>> names;
-  for (const auto& [named, input] : inputs) {
+  InputRenames names;
+  for (const auto& [named, input] : named_inputs(example.scenario)) {
     if (input.kind == InputKind::platform) {
       std::error_code error;
       names[named] = fs::relative(fs::absolute(input.path), fs::absolute(folder), error).string();
@@ -87,10 +63,9 @@ tl::expected<fs::path, std::string> add_example(output::OutputFolder& out, const
   std::string text = example.scenario.text;
   if (!names.empty()) {
     YamlNode root = parse_map(text).value_or(empty_map());
-    for (YamlEntry& entry : root.entries) {
-      if (entry.key != "story") rename_inputs(entry.value, names);
+    rename_inputs(root, names);
+    for (YamlEntry& entry : root.entries)
       if (entry.value.text.ends_with('\n')) entry.value.text.pop_back();
-    }
     text = document_yaml(root);
   }
   out.add(file, fmt::format("# orrery run {}{} --seed {}\n{}", experiment::shell_word(file.filename().string()),

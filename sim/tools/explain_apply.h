@@ -1,0 +1,23 @@
+// `explain --apply`: writes the repaired scenario. Errors are one line.
+#pragma once
+
+#include <string>
+
+#include <tl/expected.hpp>
+
+#include "moves/overrides.h"
+
+namespace orrery::cli {
+
+// Whether `path` can be written without replacing anything. It leaves nothing behind.
+tl::expected<void, std::string> check_repaired_path(const std::string& path, const ScenarioText& source);
+
+// Writes the text with the options' overrides. Its relative input files are named from the new folder. Returns the
+// text.
+EditedText write_repaired(const std::string& path, const ScenarioText& source, const LoadOptions& options);
+
+// By diff(1), which every POSIX system has.
+tl::expected<std::string, std::string> unified_diff(const ScenarioText& before, const std::string& after,
+                                                    const std::string& after_name);
+
+}  // namespace orrery::cli

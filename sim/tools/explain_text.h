@@ -1,0 +1,24 @@
+// The report of `explain` as text. Options and commands are never broken across lines, so that they can be copied.
+#pragma once
+
+#include <string>
+
+#include "explain/explain.h"
+#include "run/terminal.h"
+
+namespace orrery::cli {
+
+struct ExplainLayout {
+  std::size_t width = 80;
+  std::size_t rows_max = 30;  // a line that the terminal wraps counts as several
+  bool shows_all = false;     // everything, in any number of rows
+  Paint paint = Paint();
+};
+
+// `command` repeats the explained run. Without it the report is provisional, and has no closing lines.
+std::string explanation_text(const explain::Report& report, const std::string& command, const ExplainLayout& layout);
+
+// Without its options.
+std::string remedy_text(const explain::Remedy& remedy, std::size_t number, const ExplainLayout& layout);
+
+}  // namespace orrery::cli
