@@ -5,6 +5,7 @@
 #include <QApplication>
 #include <QIcon>
 #include <QLoggingCategory>
+#include <QProcess>
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTimer>
@@ -19,6 +20,8 @@
 #include "views/editor/editor_desk.h"
 #include "views/window/main_window.h"
 #include "views/window/program_bar.h"
+#include "views/window/remedy_desk.h"
+#include "views/window/run_room.h"
 #include "window_command.h"
 
 namespace {
@@ -33,6 +36,20 @@ void exitWithoutDisplay(QtMsgType type, const QMessageLogContext&, const QString
       "Without a display, add --screenshot FILE.png, or play a run in a browser: `orrery export RUN --to html`.\n" +
       warnings);
   std::_Exit(orrery::gui::kBadInput);
+}
+
+// A remedy's lesson opens in a process of its own, so the user's document and runs stay as they are.
+void openLessonsInNewWindows(orrery::gui::MainWindow& window, const QProcessEnvironment& environment) {
+  using orrery::gui::RemedyDesk;
+  const auto open = [&window, environment](const QString& name) {
+    QProcess process;
+    process.setProgram(QApplication::applicationFilePath());
+    process.setArguments({name});
+    process.setProcessEnvironment(environment);
+    if (process.startDetached()) return window.room()->showDone(QObject::tr("Opening %1 in a new window").arg(name));
+    window.room()->showFailure(QObject::tr("Cannot open a new window: %1").arg(process.errorString()));
+  };
+  QObject::connect(&window.remedies(), &RemedyDesk::lessonWanted, &window, open);
 }
 
 }  // namespace
@@ -51,6 +68,8 @@ int main(int argc, char** argv) {
   if (isPicture) qputenv("QT_QPA_PLATFORM", "offscreen");
   // That platform warns of each thing that it cannot do with a window.
   if (isPicture) QLoggingCategory::setFilterRules(QStringLiteral("default.warning=false"));
+  // Another window can outlive this one, so it must not inherit the folder below.
+  const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
   // The temporary files of the window and of the commands that it starts are all in one folder, which Ctrl-C removes.
   output::ScratchFolder scratch;
   if (const auto inside = scratch.file("file")) qputenv("TMPDIR", inside->parent_path().c_str());
@@ -71,6 +90,7 @@ int main(int argc, char** argv) {
   MainWindow window(ChildRun::programBesideThis());
   if (!isPicture) window.desk().guard();
   if (!isPicture) ProgramBar::askWithDialogues(window);
+  openLessonsInNewWindows(window, environment);
   // Only the whole window has a timeline.
   if (!command->screenshot.endsWith(QLatin1String(".svg")) && (command->gif.isEmpty() || command->view.isEmpty()))
     window.runVariants();

@@ -18,6 +18,7 @@
 #include "views/panels/charts.h"
 #include "views/panels/panel.h"
 #include "views/panels/panel_view.h"
+#include "views/panels/remedy_panel.h"
 #include "views/stage/stage.h"
 #include "views/window/main_window.h"
 #include "views/window/run_room.h"
@@ -42,7 +43,8 @@ void whenCharted(MainWindow& window, std::function<void()> act) {
   const bool areRead = std::ranges::all_of(panels, [](const PanelView* one) { return one->isReady(); });
   const bool isMeasuring = (window.room() != nullptr && window.room()->claims().isBusy()) ||
                            (window.compareRoom() != nullptr && window.compareRoom()->claims().isBusy());
-  if (areRead && !isMeasuring && !isAnyComputing(window.findChildren<ChartsView*>())) return act();
+  const bool isSearching = std::ranges::any_of(window.findChildren<RemedyPanel*>(), &RemedyPanel::isBusy);
+  if (areRead && !isSearching && !isMeasuring && !isAnyComputing(window.findChildren<ChartsView*>())) return act();
   QTimer::singleShot(kLookEveryMs, &window, [&window, act] { whenCharted(window, act); });
 }
 

@@ -1,53 +1,51 @@
 #include "presenters/explainer.h"
 
-#include <QJsonArray>
 #include <QJsonDocument>
 
-#include "presenters/branches.h"
 #include "presenters/program_choices.h"
 
 namespace orrery::gui {
 
-Explainer::Explainer(const QString& program, RunOrder order, RunSession& session)
-    : QObject(&session), session_(session), order_(std::move(order)), process_(program, QProcess::StandardError) {
+Explainer::Explainer(const QString& program) : process_(program, QProcess::StandardError) {
   process_.useProcessGroup();
-  // Progress comes as JSON Lines; any other line is an error message.
-  connect(&process_, &ChildCommand::line, this, [this](const QByteArray& line) {
-    const QJsonObject progress = QJsonDocument::fromJson(line).object();
-    if (progress.isEmpty()) state_.error += QString::fromUtf8(line);
-    state_.runsDone = progress[u"runs"].toInt();
-    state_.runsPlanned = progress[u"planned"].toInt();
-    emit progressed();
-  });
-  connect(&process_, &ChildCommand::finished, this, [this](ChildCommand::Result result) {
-    result.errors = (state_.error + result.errors).trimmed();
-    state_ = {.report = QJsonDocument::fromJson(result.output).object()};
-    if (state_.report.isEmpty()) state_.error = result.why(tr("Explain"));
-    emit ended();
-  });
+  connect(&process_, &ChildCommand::line, this, &Explainer::readProgress);
+  connect(&process_, &ChildCommand::finished, this, &Explainer::finish);
 }
 
-void Explainer::start() {
-  session_.setCovered(false);
-  if (isRunning() || !state_.report.isEmpty()) return;
+void Explainer::start(const RunOrder& order) {
+  process_.cancel();
   state_ = {};
-  const QStringList command = QStringLiteral("explain - --json --progress --seed %1").arg(order_.seed).split(u' ');
-  process_.start(command + scenarioOptions(order_) + ProgramChoices::instance().argumentsFor(order_),
-                 order_.draft.toUtf8());
-  emit progressed();
+  messages_.clear();
+  const QStringList command = QStringLiteral("explain - --json --progress --seed %1").arg(order.seed).split(u' ');
+  process_.start(command + scenarioOptions(order) + ProgramChoices::instance().argumentsFor(order),
+                 order.draft.toUtf8());
+  emit changed();
 }
 
 void Explainer::cancel() {
+  if (!isRunning()) return;
   process_.cancel();
-  state_ = {};
-  emit ended();
+  emit changed();
 }
 
-void Explainer::compare(int finding, int line) {
-  RunOrder changed = order_;
-  for (const auto& one : state().report[u"findings"][finding][u"lines"][line][u"overrides"].toArray())
-    changed.set << one[u"path"].toString() + u'=' + one[u"value"].toString();
-  emit comparisonWanted(changed, Branches::changeText(order_, changed, order_.draft));
+void Explainer::readProgress(const QByteArray& line) {
+  const QJsonObject progress = QJsonDocument::fromJson(line).object();
+  if (progress.isEmpty()) messages_ += QString::fromUtf8(line);
+  state_.runsDone = progress[u"runs"].toInt(state_.runsDone);
+  state_.runsPlanned = progress[u"planned"].toInt(state_.runsPlanned);
+  if (progress.contains(u"report")) state_.report = remedyReportOf(progress[u"report"].toObject());
+  emit changed();
+}
+
+void Explainer::finish(ChildCommand::Result result) {
+  const QJsonObject report = QJsonDocument::fromJson(result.output).object();
+  result.errors = (messages_ + result.errors).trimmed();
+  state_.isComplete = !report.isEmpty();
+  if (state_.isComplete)
+    state_.report = remedyReportOf(report);
+  else
+    state_.error = result.why(tr("The search"));
+  emit changed();
 }
 
 }  // namespace orrery::gui

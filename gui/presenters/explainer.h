@@ -1,43 +1,40 @@
-// `orrery explain` of one run, in a child process.
+// `orrery explain` of one run at a time, in a child process.
 #pragma once
 
-#include <QJsonObject>
-
+#include "models/remedy_report.h"
 #include "presenters/child_run.h"
-#include "presenters/run_session.h"
 
 namespace orrery::gui {
 
-// A child of the run's session, where panels find it. It goes on while they are closed.
 class Explainer final : public QObject {
   Q_OBJECT
  public:
   struct State {
     int runsDone = 0, runsPlanned = 0;
-    QJsonObject report = {};  // see explain::report_json()
+    RemedyReport report = {};  // so far
+    bool isComplete = false;
     QString error = {};
   };
 
-  // `program` is the command orrery. The order's draft is the text of the run.
-  Explainer(const QString& program, RunOrder order, RunSession& session);
+  // `program` is the command orrery.
+  explicit Explainer(const QString& program);
 
-  // Uncovers the run, and starts the command unless it is running or has given its report.
-  void start();
+  // Replaces the previous search and its report. The order's draft is the text of the run.
+  void start(const RunOrder& order);
+  // Keeps what has been found.
   void cancel();
   bool isRunning() const { return process_.isRunning(); }
   const State& state() const { return state_; }
-  // Asks for the rerun behind a line of the report.
-  void compare(int finding, int line);
 
  signals:
-  void progressed();
-  void ended();
-  void comparisonWanted(const orrery::gui::RunOrder& order, const QString& name);
+  void changed();
 
  private:
-  RunSession& session_;
-  RunOrder order_;
+  void readProgress(const QByteArray& line);
+  void finish(ChildCommand::Result result);
+
   State state_;
+  QString messages_;  // the lines of standard error that are not progress
   ChildCommand process_;
 };
 

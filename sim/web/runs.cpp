@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "explain/explain.h"
 #include "frontend/loading.h"
 #include "kit/program_binding.h"
 #include "patterns/registry.h"
@@ -20,7 +19,6 @@
 #include "run/report_end.h"
 #include "run/run.h"
 #include "run_file/writer.h"
-#include "text/json.h"
 #include "web/handlers.h"
 #include "web/open_run.h"
 
@@ -159,17 +157,6 @@ Json on_summarise(const Json& request) {
     if (has_idle_nemesis(result)) notes.push_back(fmt::format("Seed {}: {}", result.seed, kIdleNemesis));
   if (const std::string text = unmodelled_text(results, {}); !text.empty()) notes.push_back(text);
   return {{"figures", std::move(figures)}, {"notes", std::move(notes)}};
-}
-
-Json on_explain(const Json& request) {
-  explain::Request wanted{.load = {scenario_of(request).variant, {}}};
-  wanted.on_progress = [](std::size_t done, std::size_t planned) {
-    report_progress(static_cast<double>(done) / static_cast<double>(planned));
-    return true;
-  };
-  const auto report = explain::explain_scenario(text_of(request), wanted);
-  if (!report) throw std::runtime_error(report.error().text);
-  return parse_json(explain::report_json(*report));
 }
 
 }  // namespace orrery::web

@@ -16,7 +16,6 @@
 #include "input/installation.h"
 #include "models/qt_text.h"
 #include "models/save_file.h"
-#include "presenters/explainer.h"
 #include "views/build/block_palette.h"
 #include "views/build/stage_builder.h"
 #include "views/common/verdict_button.h"
@@ -230,20 +229,6 @@ TEST_CASE("a new consumer skips no messages") {
   REQUIRE(run.waitForFinished(test::kPatienceMs));
   CHECK_THAT(run.readAll().simplified().toStdString(),
              Catch::Contains("processed by consumer") && !Catch::Contains("set aside"));
-}
-
-TEST_CASE("Explain's first remedy is in view, even after many missed expectations") {
-  QString text = kOwnSystem + "expect:\n";
-  for (int bound = 92; bound < 100; ++bound)
-    text += QStringLiteral("  - { metric: success_rate, at_least: %1% }\n").arg(bound);
-  OwnFile one(text);
-  QSignalSpy ended(one.window.room()->session().findChild<Explainer*>(), &Explainer::ended);
-  one.click("Explain");
-  REQUIRE(test::comes(ended));
-  const auto& list = *one.window.findChild<VerdictView*>()->findChild<QTextBrowser*>();
-  const QTextCursor remedy = list.document()->find("HELPS");
-  REQUIRE_FALSE(remedy.isNull());
-  CHECK(list.viewport()->rect().adjusted(0, 0, 0, -80).contains(list.cursorRect(remedy)));
 }
 
 TEST_CASE("the menus offer recent files, the manual and the version") {

@@ -1,4 +1,4 @@
-// Findings and Explain in the Verdict panel, with real reruns.
+// The findings and the panel "What would help", with real reruns.
 #include "presenters/explainer.h"
 
 #include <QTextBrowser>
@@ -9,6 +9,11 @@
 #include "presenters/draft_backup.h"
 #include "views/common/verdict_button.h"
 #include "views/compare/compare_room.h"
+#include "views/editor/editor_desk.h"
+#include "views/editor/scenario_editor.h"
+#include "views/panels/remedy_card.h"
+#include "views/panels/remedy_panel.h"
+#include "views/window/remedy_desk.h"
 
 namespace orrery::gui {
 namespace {
@@ -20,6 +25,14 @@ system:
   users: { kind: client, arrivals: constant rate=50/s, calls: { web: { timeout: 100ms } } }
   web: { kind: service, workers: 1, service_time: 10ms }
 )");
+
+Pill& remedyButton(const QWidget& parent, const QString& label) {
+  const QList<Pill*> all = parent.findChildren<Pill*>();
+  const auto found = std::ranges::find(all, label, &Pill::text);
+  INFO(label.toStdString());
+  REQUIRE(found != all.end());
+  return **found;
+}
 
 // Shows a text that no file has, with a fault that was injected afterwards.
 struct SlowedDraft : GalleryWindow {
@@ -35,7 +48,27 @@ struct SlowedDraft : GalleryWindow {
     window.room()->bringToFront("verdict");
   }
   QTextBrowser& list() const { return *window.findChild<VerdictView*>()->findChild<QTextBrowser*>(); }
-  Explainer& explainer() { return *window.room()->session().findChild<Explainer*>(); }
+  RemedyPanel& panel() const { return *window.findChild<RemedyPanel*>(); }
+  QList<RemedyCard*> cards() const { return panel().findChildren<RemedyCard*>(); }
+  std::string text() { return window.desk().editor()->draft().text().toStdString(); }
+  std::string fingerprint() { return window.room()->session().file().fingerprint(); }
+  void waitForPanel() const {
+    REQUIRE(QTest::qWaitFor([this] { return !panel().isBusy(); }, test::kPatienceMs));
+  }
+  void search() {
+    press(Qt::Key_E, Qt::ShiftModifier);
+    waitForPanel();
+  }
+  void reruns(const std::function<void()>& act) {
+    opened.clear();
+    act();
+    REQUIRE(test::comes(opened));
+    REQUIRE(settles());
+  }
+  void click(const QString& label) const {
+    waitForPanel();
+    remedyButton(panel(), label).click();
+  }
   // `skipped` characters after the end of the words.
   void clickAfter(const QString& words, int skipped) const {
     QTextCursor cursor = list().document()->find(words);
@@ -49,31 +82,26 @@ struct SlowedDraft : GalleryWindow {
   QTemporaryDir folder;
 };
 
-TEST_CASE("a finding leads to its beginning, and a remedy to the comparison with it") {
+TEST_CASE("a finding leads to its beginning, and a remedy or cause to the comparison with it") {
   SlowedDraft one;
   RunRoom& room = *one.window.room();
   const RunResult result = room.session().file().result().value_or(RunResult());
   one.clickAfter("from users failed", -3);
   CHECK(room.session().time() == result.findings.at(0).episodes.at(0).begin);
 
-  QSignalSpy ended(&one.explainer(), &Explainer::ended);
+  one.window.resize(1366, 768);
   one.press(Qt::Key_E, Qt::ShiftModifier);
-  REQUIRE(one.explainer().isRunning());
-  one.window.findChild<VerdictView*>()->findChild<Pill*>()->click();
-  CHECK_FALSE(one.explainer().isRunning());
-  ended.clear();
-  one.press(Qt::Key_E, Qt::ShiftModifier);
-  room.bringToFront("stage");
-  REQUIRE(test::comes(ended));
-  room.bringToFront("verdict");
-  CHECK_THAT(one.list().toPlainText().toStdString(), Catch::Contains("CAUSE\nThe slowdown of web"));
-  CHECK_FALSE(one.list().toPlainText().contains("In the rerun"));
-  CHECK(one.list().toPlainText().section("CAUSE", 1, 1).count("HELPS") == 1);
+  REQUIRE(one.window.remedies().isSearching());
+  remedyButton(one.panel(), "Cancel").click();
+  CHECK_FALSE(one.window.remedies().isSearching());
+  one.search();
+  REQUIRE_FALSE(one.cards().isEmpty());
+  for (const RemedyCard* card : one.cards()) CHECK(card->visibleRegion().boundingRect() == card->rect());
 
   QSignalSpy compared(&one.window, &MainWindow::compareOpened);
-  for (const char* label : {"helps", "cause", "helps"}) {
+  for (const char* label : {"Compare", "Compare with that run ›", "Compare"}) {
     compared.clear();
-    one.clickAfter(label, 3);
+    one.click(label);
     REQUIRE(test::comes(compared));
     const auto rerun = one.window.compareRoom()->comparison().sides()[1].session->file().result().value_or(result);
     CHECK(std::ranges::count(rerun.findings, Harm::failed_requests, &RunFinding::kind) == 0);
@@ -81,6 +109,42 @@ TEST_CASE("a finding leads to its beginning, and a remedy to the comparison with
     REQUIRE(one.window.room() == &room);
   }
   CHECK(room.branches().count() == 4);
+}
+
+TEST_CASE("a remedy is one step of the history, and is applied only to the text that was tested (long)") {
+  SlowedDraft one(kOneWorker + "# mine\nvariants:\n  - { id: a, set: { system.web.workers: 1 } }\n  - { id: b }\n");
+  const std::string before = one.text(), harmed = one.fingerprint();
+  one.search();
+  one.reruns([&] { one.click("Apply"); });
+  CHECK_THAT(one.text(), Catch::Contains("# mine") && Catch::Contains("slow: web"));
+  CHECK_THAT(one.headline(), Catch::Contains("no request failed, instead of"));
+  one.reruns([&] { one.window.desk().tools().undo->trigger(); });
+  CHECK(one.text() == before);
+  one.reruns([&] { one.window.desk().tools().redo->trigger(); });
+  one.reruns([&] { one.click("Undo"); });
+  CHECK(one.text() == before);
+  CHECK(one.fingerprint() == harmed);
+
+  const ListedRemedy remedy = one.cards().at(0)->remedy();
+  const std::string edited = before + "seed: 2\n";
+  one.reruns([&] {
+    one.window.desk().edit(edited);
+    one.window.remedies().apply(remedy);
+  });
+  one.window.remedies().apply(remedy);
+  CHECK(one.text() == edited);
+  CHECK(one.cards().isEmpty());
+}
+
+TEST_CASE("a remedy's card ignores a click that comes as it appears") {
+  RemedyCard card({"Bulkhead", "At most 6 calls", "7 → 0 failed", "rejections", {}}, RemedyCard::Role::best, false,
+                  nullptr);
+  const QSignalSpy applied(&card, &RemedyCard::applyWanted);
+  remedyButton(card, "Apply").click();
+  CHECK(applied.isEmpty());
+  REQUIRE(QTest::qWaitFor([&] { return card.isSettled(); }, test::kPatienceMs));
+  QTest::keyClick(&remedyButton(card, "Apply"), Qt::Key_Return);
+  CHECK(applied.size() == 1);
 }
 
 TEST_CASE("the badge warns of repeated data, and an Explain that cannot run says why") {
@@ -91,10 +155,9 @@ TEST_CASE("the badge warns of repeated data, and an Explain that cannot run says
                   15);
   CHECK(one.window.findChild<VerdictButton*>()->text().toStdString() == "✗ 50 data errors occurred");
 
-  Explainer broken(ORRERY_PROGRAM, {"new.yaml", 1, {}, {}, kOneWorker + "colour: red\n"}, one.window.room()->session());
-  QSignalSpy ended(&broken, &Explainer::ended);
-  broken.start();
-  REQUIRE(test::comes(ended));
+  Explainer broken(ORRERY_PROGRAM);
+  broken.start({"new.yaml", 1, {}, {}, kOneWorker + "colour: red\n"});
+  REQUIRE(QTest::qWaitFor([&] { return !broken.isRunning(); }, test::kPatienceMs));
   CHECK_THAT(broken.state().error.toStdString(), Catch::Contains("unknown key 'colour'"));
 }
 

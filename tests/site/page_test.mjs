@@ -238,25 +238,12 @@ test("Find a failure gives the example that orrery fuzz gives", async t => {
   await user.sees("#verdict.failed", /✗/);
 });
 
-test("Explain agrees with orrery explain, can be cancelled, and compares a remedy", async t => {
-  const text = SERVICE.replace("exponential mean=", "") + "faults:\n  - { at: 1s, slow: web, factor: 6, for: 1s }\n";
-  const user = await visit(t, linkTo(text)), first = await user.ran();
-  const { findings: [finding], summary } = JSON.parse(native("explain", text, "--json"));
-  await user.press("Explain");
-  await user.sees("#findings", /helps/);
-  assert.equal(await user.text("#explain-status"), summary);
-  for (const line of finding.lines) assert.ok((await user.text("#findings")).includes(line.text), line.text);
-  assert.deepEqual(await user.seriousFindings(), []);
-  await user.press(finding.text);
+test("a finding leads to its beginning", async t => {
+  const user = await visit(t, linkTo(SERVICE.replace("exponential mean=", "") + "faults:\n  - { at: 1s, slow: web, factor: 6, for: 1s }\n"));
+  await user.ran();
+  await user.press("Story");
+  await user.press((await user.sees("#findings b", /.*failed.*/))[0]);
   await user.sees("#here", /^1\./);
-  await user.press(finding.lines.find(({ type }) => type === "helps").text);
-  await user.sees("#differences", /^Better: [^]*Success rate of users.*better/);
-
-  await user.enter("#seed", "2");
-  await user.ran(first);
-  await user.page.evaluate(() => ["explain", "explain-cancel"].forEach(id => document.getElementById(id).click()));
-  await user.sees("#explain-status", /Cancelled/);
-  assert.equal(await user.text("#findings dl"), "");
 });
 
 test("neither the verdict nor Find a failure reassures without a check", async t => {

@@ -1,5 +1,9 @@
 #include "views/common/pill.h"
 
+#include <utility>
+
+#include <QKeyEvent>
+
 #include "models/qt_text.h"
 #include "views/common/look.h"
 #include "views/common/shape_painter.h"
@@ -39,6 +43,10 @@ void Pill::setInk(picture::Ink ink) {
   update();
 }
 
+void Pill::setPrimary(bool isPrimary) {
+  if (std::exchange(isPrimary_, isPrimary) != isPrimary) update();
+}
+
 QFont Pill::labelFont() const {
   QFont type = shapeFont(scaledPixels(style_ == Style::small ? 12 : style_ == Style::flat ? 14 : 13), false);
   type.setWeight(style_ == Style::outlined ? QFont::Medium : QFont::Normal);
@@ -53,9 +61,14 @@ QSize Pill::sizeHint() const {
   return {content + 2 * padding(), scaledPixels(style_ == Style::small ? 22 : 28)};
 }
 
+void Pill::keyPressEvent(QKeyEvent* event) {
+  const bool isReturn = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+  isReturn && !event->isAutoRepeat() ? click() : QToolButton::keyPressEvent(event);
+}
+
 void Pill::paintEvent(QPaintEvent*) {
   const Look& look = Look::instance();
-  const bool isOutlined = style_ == Style::outlined, isFilled = isOutlined && isChecked();
+  const bool isOutlined = style_ == Style::outlined, isFilled = isOutlined && (isChecked() || isPrimary_);
   QPainter painter(this);
   painter.setRenderHints(QPainter::Antialiasing | QPainter::SmoothPixmapTransform);
   painter.setOpacity(isEnabled() ? 1 : 0.5);
@@ -64,7 +77,7 @@ void Pill::paintEvent(QPaintEvent*) {
   if (isOutlined) painter.setBrush(look.panel());
   // Qt sends no leave event while the button's menu is open.
   const bool isHovered = underMouse() && rect().contains(mapFromGlobal(QCursor::pos()));
-  if (isChecked() || isDown() || isHovered) painter.setBrush(isFilled ? look.ink() : look.hairline());
+  if (isFilled || isChecked() || isDown() || isHovered) painter.setBrush(isFilled ? look.ink() : look.hairline());
   const double inset = hasFocus() ? 1 : 0.5;
   painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), scaledPixels(7), scaledPixels(7));
   const QRect inside = rect().adjusted(padding(), 0, -padding(), 0);

@@ -28,10 +28,14 @@ class Pill : public QToolButton {
   Pill(QAction* action, Style form, QWidget* parent);
 
   void setInk(picture::Ink ink);
+  // Fills an outlined button, to mark the next thing to do.
+  void setPrimary(bool isPrimary);
   QSize sizeHint() const override;
   QSize minimumSizeHint() const override { return sizeHint().boundedTo({scaledPixels(56), QWIDGETSIZE_MAX}); }
 
  protected:
+  // Return clicks it, because Space starts playback.
+  void keyPressEvent(QKeyEvent* event) override;
   void paintEvent(QPaintEvent*) override;
 
  private:
@@ -39,6 +43,7 @@ class Pill : public QToolButton {
   int padding() const;
 
   Style style_;
+  bool isPrimary_ = false;
   picture::Ink ink_ = picture::Ink::text;
 };
 

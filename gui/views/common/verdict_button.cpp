@@ -2,16 +2,14 @@
 
 #include <QAbstractTextDocumentLayout>
 #include <QBoxLayout>
-#include <QJsonArray>
-#include <QProgressBar>
 #include <QScrollBar>
 #include <QTextBrowser>
 #include <QTextFrame>
 
 #include "findings/text.h"
 #include "models/qt_text.h"
+#include "presentation/claim/consequence.h"
 #include "presentation/requests/request_viewer.h"
-#include "presenters/explainer.h"
 #include "presenters/run_session.h"
 #include "run_file/closing.h"
 #include "views/common/elided_lines.h"
@@ -79,7 +77,8 @@ QString linkHtml(const QString& target, const QString& html, const QString& acti
 
 QString htmlOf(const QString& text) { return typeset(text).toHtmlEscaped(); }
 
-QString remarkHtml(const QString& text, const QColor& ink = Look::instance().quietInk()) {
+QString remarkHtml(const QString& text) {
+  const QColor ink = Look::instance().quietInk();
   return text.isEmpty() ? text : QStringLiteral("<div style='color:%1'>%2</div>").arg(ink.name(), htmlOf(text));
 }
 
@@ -111,29 +110,6 @@ QString expectationsHtml(const ExpectationList& list, std::initializer_list<std:
   return all;
 }
 
-QString explanationHtml(const QJsonArray& explained, qsizetype position) {
-  QString rows, mechanism;  // the latter comes last, so that the remedies are in view
-  const QJsonArray lines = explained[position][u"lines"].toArray();
-  for (qsizetype i = 0; i < lines.size(); ++i) {
-    QString text = lines[i][u"text"].toString();
-    // The steps of a mechanism begin with the names of nodes, which keep their case.
-    text = lines[i][u"label"] == QLatin1String("how")
-               ? "<ul><li>" + htmlOf(text.replace("; ", "\n")).replace("\n", "<li>") + "</ul>"
-               : htmlOf(capitalised(text));
-    if (!lines[i][u"overrides"].toArray().isEmpty())
-      text = linkHtml(QStringLiteral("compare:%1#%2").arg(position).arg(i), text + u'.', QObject::tr("Compare"));
-    for (const auto& harm : lines[i][u"adds"].toArray())
-      text += remarkHtml(QObject::tr("but %1").arg(harm.toString().replace(u'_', u' ')),
-                         Look::instance().of(Tone::failing));
-    QString& part = lines[i][u"label"] == QLatin1String("how") ? mechanism : rows;
-    if (const QString label = lines[i][u"label"].toString(); i == 0 || lines[i - 1][u"label"] != label)
-      part += QStringLiteral("<p style='color:%1; font-size:%2px'>%3</p>")
-                  .arg(Look::instance().quietInk().name(), QString::number(scaledPixels(11)), htmlOf(label.toUpper()));
-    part += QStringLiteral("<div style='margin-top:3px'>%1</div>").arg(text);
-  }
-  return rows + mechanism;
-}
-
 QString requestLinkHtml(const run_file::RunFile& file, const RunFinding& finding, int position) try {
   if (!requests::has_requests(file, finding)) return {};
   return QObject::tr("<div><a href='request:%1'><b>Show a request&nbsp;›</b></a></div>").arg(position);
@@ -141,59 +117,29 @@ QString requestLinkHtml(const run_file::RunFile& file, const RunFinding& finding
   return {};  // the room reports a damaged file
 }
 
-QString findingsHtml(const run_file::RunFile& file, const std::vector<ListedFinding>& findings, const Explainer::State& state) {
-  const QJsonArray explained = state.report[u"findings"].toArray();
-  QString all = remarkHtml(state.error, Look::instance().of(Tone::failing));
+QString findingsHtml(const run_file::RunFile& file, const std::vector<ListedFinding>& findings) {
+  QString all;
   for (int position = 0; const auto& [finding, text, suspicion, begin] : findings) {
     const QString request = requestLinkHtml(file, finding, position++);
-    QString title = htmlOf(qt(text)), details = remarkHtml(qt(suspicion)), explanation;
-    for (qsizetype i = 0; i < explained.size(); ++i) {
-      const QJsonValue one = explained[i];
-      if (one[u"kind"] != qt(kHarmNames[static_cast<int>(finding.kind)]) || one[u"subject"] != qt(finding.subject) ||
-          one[u"evidence"] != qt(finding.evidence) || one[u"part"].toInt() != finding.part)
-        continue;
-      // A stored run may have been cut short, or made by another version.
-      const bool isSame = one[u"amount"].toDouble() == finding.amount;
-      if (isSame) title = htmlOf(one[u"text"].toString());
-      details = isSame ? QString() : remarkHtml(QObject::tr("In the rerun, %1").arg(one[u"text"].toString()));
-      explanation = explanationHtml(explained, i);
-    }
-    if (finding.kind == Harm::missed_expectation) {
-      if (explanation.isEmpty()) continue;  // it is listed above
-      title = QObject::tr("Missed expectation: “%1”").arg(htmlOf(qt(finding.evidence)));
-    }
-    title.replace(u'_', u' ');
-    if (!explanation.isEmpty()) title = "<b>" + title + "</b>";
+    if (finding.kind == Harm::missed_expectation) continue;  // it is listed above
+    QString title = htmlOf(qt(text)).replace(u'_', u' ');
     if (begin) title = linkHtml(QStringLiteral("seek:%1").arg(begin->nanoseconds()), title, QObject::tr("Show"));
-    all +=
-        itemHtml("●", is_notable(finding) ? picture::Ink::refusing : picture::Ink::down, title + details + request + explanation);
+    all += itemHtml("●", is_notable(finding) ? picture::Ink::refusing : picture::Ink::down,
+                    title + remarkHtml(qt(suspicion)) + request);
   }
-  if (state.report[u"cut_short"].toBool() || explained.isEmpty())
-    all.prepend(remarkHtml(state.report[u"summary"].toString()));
-  else
-    all.prepend(remarkHtml(QObject::tr("Explained by comparing %1 runs.").arg(state.report[u"runs"].toInt())));
-  return all.isEmpty() ? all : QObject::tr("<h4><a name='findings'>Findings</a></h4>%1").arg(all);
+  return all.isEmpty() ? all : QObject::tr("<h4>Findings</h4>%1").arg(all);
 }
 
-QWidget* makeExplainBar(Explainer& explainer, QWidget* parent) {
-  auto* bar = new QWidget(parent);
-  auto* row = new QHBoxLayout(bar);
-  auto* progress = new QProgressBar(bar);
-  progress->setAccessibleName(QObject::tr("Progress of Explain"));
-  progress->setFormat(QObject::tr("%v of %m runs"));
-  auto* button = new Pill(QObject::tr("Cancel"), Pill::Style::outlined, bar);
-  row->addWidget(button, 0, Qt::AlignLeft);
-  row->addWidget(progress, 1);
-  const auto refresh = [&explainer, bar, progress] {
-    bar->setVisible(explainer.isRunning());
-    progress->setMaximum(explainer.state().runsPlanned);
-    progress->setValue(explainer.state().runsDone);
-  };
-  for (const auto changed : {&Explainer::progressed, &Explainer::ended})
-    QObject::connect(&explainer, changed, bar, refresh);
-  QObject::connect(button, &Pill::clicked, &explainer, &Explainer::cancel);
-  refresh();
-  return bar;
+// Nothing if the badge is green, or the run has no result.
+std::optional<Instant> beginOfHarm(const RunSession& session) try {
+  const auto run = session.isRecording() ? std::nullopt : scene::finished_run(session.file());
+  if (!run || badge_of(run->scenario, run->result, true).light == Light::green) return std::nullopt;
+  Instant begin = session.reached();
+  for (const RunFinding& finding : run->result.findings)
+    if (is_notable(finding) && !finding.episodes.empty()) begin = std::min(begin, finding.episodes.front().begin);
+  return begin;
+} catch (const SqliteError&) {
+  return std::nullopt;  // the room reports a damaged file
 }
 
 void followVerdict(RunSession& session, QWidget& view, const std::function<void()>& refresh) {
@@ -215,19 +161,29 @@ VerdictButton::VerdictButton(RunSession& session, const std::optional<Scenario>&
   });
 }
 
+RemedyButton::RemedyButton(QAction* action, RunSession& session, QWidget* parent)
+    : Pill(action, Style::outlined, parent) {
+  const auto refresh = [this, &session] { setPrimary(harmBegins_ && *harmBegins_ <= session.seenUntil()); };
+  const auto read = [this, &session, refresh] {
+    harmBegins_ = beginOfHarm(session);
+    refresh();
+  };
+  connect(&session, &RunSession::grew, this, read);
+  for (const auto changed : {&RunSession::moved, &RunSession::coverChanged}) connect(&session, changed, this, refresh);
+  read();
+}
+
 VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent) {
   setAccessibleName(tr("Verdict"));
-  auto* explainer = session.findChild<Explainer*>();  // a lesson has none
   auto* text = new CardBrowser(this);
   text->setAccessibleName(tr("Findings and expectations"));
   text->setFrameShape(QFrame::NoFrame);
-  text->document()->setIndentWidth(14);
   text->setOpenLinks(false);
   text->document()->setDocumentMargin(12);
   text->document()->setDefaultStyleSheet(
       QStringLiteral(
-          "p { margin: 12px 0 0 0 } h4 { margin: 16px 0 2px 0; font-size: large } h4, p, b { font-weight: 600 }"
-          " td { padding: %1px %2px } ul { margin: 0 } li { margin-top: 3px } a { text-decoration: none }")
+          "h4 { margin: 16px 0 2px 0; font-size: large } h4, b { font-weight: 600 }"
+          " td { padding: %1px %2px } a { text-decoration: none }")
           .arg(CardBrowser::kPadding.y())
           .arg(CardBrowser::kPadding.x()));
   setFocusProxy(text);
@@ -235,29 +191,19 @@ VerdictView::VerdictView(RunSession& session, QWidget* parent) : QWidget(parent)
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(0);
   column->addWidget(text);
-  connect(text, &QTextBrowser::anchorClicked, this, [&session, explainer](const QUrl& link) {
+  connect(text, &QTextBrowser::anchorClicked, this, [&session](const QUrl& link) {
     if (link.scheme() == u"seek") return session.seek(Instant::nanoseconds(link.path().toLongLong()));
-    if (link.scheme() == u"request") {
-      const ExpectationList list = expectationsOf(session, run_file::scenario_of(session.file()));
-      return emit session.requestsWanted(list.findings.at(link.path().toUInt()).finding);
-    }
-    explainer->compare(link.path().toInt(), link.fragment().toInt());
+    const ExpectationList list = expectationsOf(session, run_file::scenario_of(session.file()));
+    emit session.requestsWanted(list.findings.at(link.path().toUInt()).finding);
   });
-  const auto refresh = [text, explainer, &session, scenario = run_file::scenario_of(session.file())] {
+  const auto refresh = [text, &session, scenario = run_file::scenario_of(session.file())] {
     const ExpectationList list = expectationsOf(session, scenario);
-    const bool isExplained = explainer != nullptr && !session.isCovered();
     text->setHtml(overallHtml(list) + expectationsHtml(list, {Verdict::failed, Verdict::undecided}) +
-                  findingsHtml(session.file(), list.findings, isExplained ? explainer->state() : Explainer::State()) +
+                  findingsHtml(session.file(), list.findings) +
                   expectationsHtml(list, {Verdict::held, std::nullopt}) +
                   (list.whole ? tr("<h4>This run</h4>") + remarkHtml(qt(list.whole->figure)) : QString()));
   };
   followVerdict(session, *this, refresh);
-  if (explainer == nullptr) return;
-  column->addWidget(makeExplainBar(*explainer, this));
-  connect(explainer, &Explainer::ended, this, [text, refresh] {
-    refresh();
-    text->scrollToAnchor(QStringLiteral("findings"));
-  });
 }
 
 }  // namespace orrery::gui

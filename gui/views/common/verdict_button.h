@@ -16,6 +16,16 @@ class VerdictButton final : public Pill {
   VerdictButton(RunSession& session, const std::optional<Scenario>& scenario, QWidget* parent);
 };
 
+// It stands out once the user has seen the run come to harm.
+class RemedyButton final : public Pill {
+  Q_OBJECT
+ public:
+  RemedyButton(QAction* action, RunSession& session, QWidget* parent);
+
+ private:
+  std::optional<Instant> harmBegins_;
+};
+
 class VerdictView final : public QWidget {
   Q_OBJECT
  public:

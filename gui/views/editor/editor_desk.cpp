@@ -370,6 +370,21 @@ std::optional<RunOrder> EditorDesk::order() {
   return RunOrder{draft.subject(), scenario->seed, variant, current().beside, draft.text()};
 }
 
+RunOrder EditorDesk::shownOrder() const {
+  const Document& document = documents_.at(current_);
+  RunOrder shown = room_->order();
+  shown.set = document.beside;
+  // The editor replaces some characters, such as a no-break space.
+  shown.draft = QTextDocument(document.shown).toPlainText();
+  return shown;
+}
+
+bool EditorDesk::isAheadOfRun() const {
+  if (current_ == 0 || room_ == nullptr) return false;
+  ScenarioEditor* own = documents_.at(current_).editor;
+  return own != nullptr && own->draft().text() != shownOrder().draft;
+}
+
 void EditorDesk::run(const QString& name, std::optional<Instant> at) {
   const std::optional<RunOrder> wanted = order();
   editor()->setRun();

@@ -65,6 +65,10 @@ class EditorDesk final : public QObject {
   std::string baseline();
   // Nothing while the text has errors.
   std::optional<RunOrder> order();
+  // The room's run, with its seed and overrides written into the draft as they are in the document.
+  RunOrder shownOrder() const;
+  // Whether the text has been edited since that run.
+  bool isAheadOfRun() const;
 
   // One step of Undo, followed by a run. `variant` is then shown, if given.
   void edit(const std::string& text, const QString& name = {}, const std::optional<QString>& variant = {});

@@ -27,6 +27,7 @@ class FailureNote;
 class Gallery;
 class LessonExport;
 class LessonRoom;
+class RemedyDesk;
 class RunRoom;
 class SketchPage;
 class TopBar;
@@ -71,6 +72,7 @@ class MainWindow final : public QMainWindow {
   LessonRoom* lesson() { return lesson_; }
   bool showsLesson() const;
   EditorDesk& desk() { return *desk_; }
+  RemedyDesk& remedies() { return *remedies_; }
   StageBuilder& builder() { return *builder_; }
   // The page of a system that cannot run yet; nullptr unless it is in front.
   SketchPage* sketch();
@@ -174,6 +176,7 @@ class MainWindow final : public QMainWindow {
   QList<QAction*> scales_;  // of texts
   QAction* cancel_ = nullptr;
   EditorDesk* desk_ = nullptr;
+  RemedyDesk* remedies_ = nullptr;
   StageBuilder* builder_ = nullptr;
   CompareRoom* compareRoom_ = nullptr;
   bool isPairOfBatch_ = false;  // of compareRoom_

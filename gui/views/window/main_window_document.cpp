@@ -18,6 +18,7 @@
 #include "views/panels/story_panel.h"
 #include "views/window/gallery.h"
 #include "views/window/main_window.h"
+#include "views/window/remedy_desk.h"
 #include "views/window/run_room.h"
 
 namespace orrery::gui {
@@ -25,6 +26,7 @@ namespace orrery::gui {
 void MainWindow::makeDesk(QWidget& centre) {
   desk_ = new EditorDesk(*this, program_);
   builder_ = new StageBuilder(*this, centre, *desk_);
+  remedies_ = new RemedyDesk(*this, program_);
   auto* columns = new QSplitter(&centre);
   columns->setChildrenCollapsible(false);
   columns->setHandleWidth(1);

@@ -8,7 +8,6 @@
 #include "models/qt_text.h"
 #include "presentation/run_scenario.h"
 #include "presenters/branches.h"
-#include "presenters/explainer.h"
 #include "presenters/shared_axis.h"
 #include "run_file/sqlite.h"
 #include "views/common/actions.h"
@@ -114,16 +113,9 @@ void RunRoom::makeActions() {
                  {Qt::Key_K}, [this] { branchPanel_->compare(); });
   add(whatIfMenu_, tr("Save the branch…"), tr("Save the selected branch as a scenario file"),
       {QKeySequence(Qt::CTRL | Qt::Key_B)}, [this] { branchPanel_->save(); });
-  RunOrder asRun = order();
-  asRun.draft = scenarioText();
-  auto* explainer = new Explainer(branches_.program(), asRun, *session_);
-  connect(explainer, &Explainer::comparisonWanted, this, &RunRoom::compareWithRerun);
   connect(&branches_, &Branches::dataChanged, this, &RunRoom::followRerun);
-  explain_ = add(whatIfMenu_, tr("Explain"), tr("Test the causes of what went wrong, and remedies, by rerunning"),
-                 {QKeySequence(Qt::SHIFT | Qt::Key_E)}, [this, explainer] {
-                   bringToFront(QStringLiteral("verdict"));
-                   explainer->start();
-                 });
+  explain_ = add(whatIfMenu_, tr("What would help?"), tr("Explain what went wrong, and test remedies by rerunning"),
+                 {QKeySequence(Qt::SHIFT | Qt::Key_E)}, [this] { showRemedies(); });
 
   QAction* cover = add(viewMenu_, tr("Hide future events"), tr("Hide or reveal events that have not been played yet"),
                        {Qt::Key_U}, [this] { session_->setCovered(!session_->isCovered()); });
@@ -176,23 +168,27 @@ void RunRoom::chooseVariant(const QString& variant) {
   emit runWanted(wanted);
 }
 
-void RunRoom::compareWithRerun(const RunOrder& order, const QString& name) {
+void RunRoom::compareWithRerun(int before, const RunOrder& order, const QString& name) {
   rerun_.reset();
   for (int other = 0; other < branches_.count(); ++other)
-    if (branches_.order(other) == order && branches_.progress(other) != Branches::Progress::failed) rerun_ = other;
-  if (!rerun_) rerun_ = branches_.branchOff(branch_, order, withLabels(name), std::nullopt);
-  branches_.setAside(*rerun_);
+    if (branches_.order(other) == order && branches_.progress(other) != Branches::Progress::failed)
+      rerun_ = {before, other};
+  if (!rerun_) {
+    const int added = branches_.branchOff(before, order, withLabels(name), std::nullopt);
+    branches_.setAside(added);
+    rerun_ = {before, added};
+  }
   status_->setText(tr("Running the comparison…"));
   followRerun();
 }
 
 void RunRoom::followRerun() {
-  if (!rerun_ || branches_.progress(*rerun_) != Branches::Progress::ended) return;
-  const int other = *rerun_;
+  if (!rerun_ || branches_.progress(rerun_->second) != Branches::Progress::ended) return;
+  const std::pair<int, int> pair = *rerun_;
   rerun_.reset();
   showStatus();
-  afterGestures(*this, [this, other] {
-    if (isVisible()) emit comparisonWanted(branch_, other);
+  afterGestures(*this, [this, pair] {
+    if (isVisible()) emit comparisonWanted(pair.first, pair.second);
   });
 }
 

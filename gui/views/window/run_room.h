@@ -83,7 +83,7 @@ class RunRoom final : public QWidget {
   // The top bar offers this action. Null: the scenario has no unsaved changes.
   void setUnsaved(QAction* save);
 
-  // What can be brought to the front: "stage", and the ids of the panels that this run has.
+  // What can be brought to the front: "stage", "remedies", and the ids of the panels that this run has.
   QStringList views() const;
   // What one looks at under the stage: a next run begins with it.
   struct Sight {
@@ -97,6 +97,7 @@ class RunRoom final : public QWidget {
     Drawer drawer = Drawer::none;
     bool isIntroducing = false;
     std::shared_ptr<scene::Layout> layout = {};
+    bool showsRemedies = false;
   };
   Sight sight() const;
   void restore(const Sight& sight);
@@ -105,6 +106,13 @@ class RunRoom final : public QWidget {
   // One line that names the view that is missing and those that are there.
   QString missingViewText(const QString& view) const;
   void showDrawer(Drawer drawer);
+  // Opens "What would help", and searches this run unless it has remedies already.
+  void showRemedies();
+  void setRemediesOpen(bool open);
+  // The room takes ownership.
+  void setRemedyPanel(QWidget* panel);
+  // Runs the order as a branch of `before`, unless there is one, and then asks for the comparison of the two.
+  void compareWithRerun(int before, const RunOrder& order, const QString& name);
   // Shows the story until playback starts or the playhead moves.
   void introduce();
   // A button in the row under the stage.
@@ -133,6 +141,7 @@ class RunRoom final : public QWidget {
   void breakWanted(const orrery::gui::RunOrder& order, const QString& name, orrery::Instant at);
   void settingsWanted(const orrery::picture::Subject& subject);
   void editorWanted();
+  void remediesWanted(bool wasOpen);
   void branchChosen(int branch);
   void comparisonWanted(int a, int b);
   void saveWanted(int branch);
@@ -168,8 +177,6 @@ class RunRoom final : public QWidget {
   void chooseVariant(const QString& variant);
   void offerNext();
   void goOn();
-  // Runs the order as a branch, unless there is one, and then asks for its comparison with this run.
-  void compareWithRerun(const RunOrder& order, const QString& name);
   void followRerun();
   void toggleBlank();
   void readOn();
@@ -202,6 +209,7 @@ class RunRoom final : public QWidget {
   KnobPanel* knobs_ = nullptr;
   BranchPanel* branchPanel_ = nullptr;
   PanelTabs *below_ = nullptr, *beside_ = nullptr;
+  QWidget* remedies_ = nullptr;  // beside the rows and the timeline, so that three cards fit
   SceneHeader* header_ = nullptr;
   Stage* stage_ = nullptr;
   FailureNote* failure_ = nullptr;
@@ -213,7 +221,7 @@ class RunRoom final : public QWidget {
   QWidget* blank_ = nullptr;
 
   QAction *explain_ = nullptr, *batch_ = nullptr;
-  std::optional<int> rerun_;  // the branch that is compared once it has ended
+  std::optional<std::pair<int, int>> rerun_;  // the branches that are compared once the second has ended
   std::optional<RunOrder> nextOrder_;
   Drawer drawer_ = Drawer::none;
   bool isIntroducing_ = false, isEditing_ = false;

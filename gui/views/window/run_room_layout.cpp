@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include <QAbstractScrollArea>
+#include <QGridLayout>
 #include <QMenu>
 #include <QScrollBar>
 #include <QSettings>
@@ -44,6 +45,16 @@ QSplitter* makeSplitter(Qt::Orientation orientation, QWidget* parent) {
   splitter->setChildrenCollapsible(false);
   splitter->setHandleWidth(1);
   return splitter;
+}
+
+// It is hidden at first, and has a hairline on its left.
+QWidget* makeSideColumn(QWidget* parent) {
+  auto* column = new QWidget(parent);
+  column->setBackgroundRole(QPalette::Mid);
+  column->setAutoFillBackground(true);
+  (new QVBoxLayout(column))->setContentsMargins(1, 0, 0, 0);
+  column->hide();
+  return column;
 }
 
 bool isNarrow(const QWidget& room) { return room.window()->width() < scaledPixels(1600); }
@@ -109,18 +120,22 @@ void RunRoom::makeFrame() {
   timeline_ = new Timeline(*session_, *marks_, claims_);
   connect(timeline_, &Timeline::scrubbed, playback_, &Playback::pause);
   transport_ = new Transport(*session_, *playback_, playActions_.transport, timeline_, this);
+  remedies_ = makeSideColumn(this);
   makeDrawers();
   columns_->addWidget(makeStageBox());
   makeDetails();
   makeTopBar();
   rows_->setStretchFactor(0, 1);
   columns_->setStretchFactor(1, 1);
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
-  column->addWidget(bar_);
-  column->addWidget(rows_, 1);
-  column->addWidget(transport_);
+  auto* grid = new QGridLayout(this);
+  grid->setContentsMargins(0, 0, 0, 0);
+  grid->setSpacing(0);
+  grid->addWidget(bar_, 0, 0, 1, 2);
+  grid->addWidget(rows_, 1, 0);
+  grid->addWidget(transport_, 2, 0);
+  grid->addWidget(remedies_, 1, 1, 2, 1);
+  grid->setRowStretch(1, 1);
+  grid->setColumnStretch(0, 1);
 
   blank_ = new QWidget(this);
   blank_->setPalette(QPalette(Qt::black, Qt::black));
@@ -212,7 +227,8 @@ QWidget* RunRoom::makeStageBox() {
   viewMenu_ << makeDiagramActions(*this, *stage_);
   breaks->operate()->setIconText(tr("Admin"));
   breaks->cut()->setIconText(tr("Partition"));
-  for (QAction* tool : {breaks->operate(), breaks->cut(), following.first(), explain_, batch_}) addTool(tool);
+  addTool(new RemedyButton(explain_, *session_, this));
+  for (QAction* tool : {breaks->operate(), breaks->cut(), following.first(), batch_}) addTool(tool);
   return box;
 }
 
@@ -268,6 +284,7 @@ void RunRoom::makeDetails() {
   for (const PanelTabs* tabs : {below_, beside_})
     connect(tabs, &PanelTabs::toggled, this, [this, tabs] {
       details_->setChecked(!below_->isHidden() || !beside_->isHidden());
+      if (!beside_->isHidden()) remedies_->hide();
       if (tabs->isHidden()) stage_->setFocus();
       followPassage(false);
       arrange();
@@ -314,8 +331,29 @@ void RunRoom::showDrawer(Drawer drawer) {
   if (drawers_->isAncestorOf(focusWidget())) stage_->setFocus();
   if (drawer != Drawer::none) drawers_->setCurrentIndex(static_cast<int>(drawer));
   drawers_->setVisible(drawer != Drawer::none);
+  if (drawer != Drawer::none && isNarrow(*this)) remedies_->hide();
   if (isCrowded()) setDetailsOpen(!below_->isHidden(), false);
   arrange();
+}
+
+void RunRoom::setRemedyPanel(QWidget* panel) {
+  remedies_->layout()->addWidget(panel);
+  remedies_->setFocusProxy(panel);
+}
+
+void RunRoom::setRemediesOpen(bool open) {
+  if (open) beside_->setOpen(false);
+  if (open && (isIntroducing_ || isNarrow(*this))) showDrawer(Drawer::none);
+  if (!open && remedies_->isAncestorOf(focusWidget())) stage_->setFocus();
+  remedies_->setVisible(open);
+  arrange();
+}
+
+void RunRoom::showRemedies() {
+  const bool wasOpen = !remedies_->isHidden();
+  setRemediesOpen(true);
+  remedies_->setFocus();
+  emit remediesWanted(wasOpen);
 }
 
 void RunRoom::introduce() {
@@ -336,6 +374,7 @@ void RunRoom::setNarrationHidden(bool hidden) {
   if (!hidden) return;
   showDrawer(Drawer::none);
   beside_->setOpen(false);
+  setRemediesOpen(false);
 }
 
 void RunRoom::setPresenting(bool presenting) {
@@ -379,11 +418,15 @@ void RunRoom::arrange() {
     return std::clamp(width() * percent / 100, scaledPixels(340), scaledPixels(520));
   };
   QList<int> widths{sizeOf(drawers_, kDrawerWidth, share(30)), sizeOf(beside_, kBesideWidth, share(25))};
-  widths.insert(1, std::max(1, width() - widths[0] - widths[1]));
+  remedies_->setFixedWidth(std::min(share(28), width() / 2));
+  const int available = width() - (remedies_->isHidden() ? 0 : remedies_->width());
+  widths.insert(1, std::max(1, available - widths[0] - widths[1]));
   columns_->setSizes(widths);
 }
 
-QStringList RunRoom::views() const { return QStringList{QStringLiteral("stage")} + beside_->ids() + below_->ids(); }
+QStringList RunRoom::views() const {
+  return QStringList{QStringLiteral("stage")} + beside_->ids() + below_->ids() << QStringLiteral("remedies");
+}
 
 RunRoom::Sight RunRoom::sight() const {
   Sight sight;
@@ -400,6 +443,7 @@ RunRoom::Sight RunRoom::sight() const {
   sight.isNarrationHidden = hideNarration_->isChecked();
   sight.openGroups = stage_->openGroups();
   sight.layout = stage_->cardLayout();
+  sight.showsRemedies = !remedies_->isHidden();
   return sight;
 }
 
@@ -411,6 +455,7 @@ void RunRoom::restore(const Sight& sight) {
   // A causal chain belongs to the previous run.
   beside_->setOpen(beside_->choose(sight.sidePanel == QLatin1String("why") ? QStringLiteral("log") : sight.sidePanel));
   showDrawer(sight.drawer);
+  setRemediesOpen(sight.showsRemedies);
   isIntroducing_ = sight.isIntroducing;
   stage_->showDiagram(sight.diagram);
   stage_->setOpenGroups(sight.openGroups);
@@ -431,6 +476,8 @@ QString RunRoom::missingViewText(const QString& view) const {
 bool RunRoom::bringToFront(const QString& view) {
   if (!views().contains(view)) return false;
   if (isIntroducing_) showDrawer(Drawer::none);
+  if (view == QLatin1String("remedies")) showRemedies();
+  if (view == QLatin1String("stage")) setRemediesOpen(false);
   for (PanelTabs* tabs : {below_, beside_}) {
     if (view == QLatin1String("stage")) tabs->setOpen(false);
     if (tabs->choose(view)) tabs->setOpen(true);

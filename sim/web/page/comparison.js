@@ -28,7 +28,7 @@ let work = new AbortController(), chosenName = "";
  */
 function candidates({ order, outline, rerun }) {
   const { link, previous } = session, all = new Map(), seed = String(BigInt.asUintN(64, BigInt(outline.seed) + BigInt(1)));
-  if (rerun) all.set("The tested change", { order: { ...order, overrides: rerun }, isAfter: true });
+  if (rerun) all.set(rerun.name, rerun);
   if (link.text !== order.text) all.set("Before your changes", { order: { ...order, text: link.text } });
   if (previous) all.set("The previous run", { order: previous });
   for (const { id, title } of outline.variants) if (id !== order.variant) all.set(title, { order: { ...order, variant: id } });
@@ -71,11 +71,12 @@ function partsOf({ verdict, trend, mainChanges, changes, leading, all, chart, no
     make("details", "", make("summary", "", "All differences"), listOf(folded), figureTable(all, isAfter))];
 }
 
-/** @param {import("./types.js").Override[]} overrides */
-export function compareWithRerun(overrides) {
-  if (session.shown) session.shown.rerun = overrides;
+/** @param {string} name @param {import("./types.js").Order} order @param {boolean} isAfter as in candidates() */
+export function compareWithRerun(name, order, isAfter) {
+  if (session.shown) session.shown.rerun = { name, order, isAfter };
   chosenName = "";
   showTab("compare-tab");
+  element("compare-with").querySelector("select")?.focus();
 }
 
 /** Compares only while its tab is open. */

@@ -12,13 +12,13 @@ import { presentName, store } from "./course.js";
 import { storedDraft } from "./drafts.js";
 import { currentText, redoEdit, revealCursor, undoEdit } from "./editor.js";
 import { deskEngine } from "./engine.js";
-import { explainRun } from "./findings.js";
 import { showFirstHarm } from "./first_harm.js";
 import { isAtHomework, leaveHomework, openHomework } from "./homework.js";
 import { limitLoad, showKnobs } from "./knobs.js";
 import { fragmentOf, isCutAddress, linkOf } from "./link.js";
 import "./phone.js";
 import { showProgram } from "./program_tab.js";
+import { showRemedies } from "./remedies.js";
 import { closeDocument, currentOrder, isCurrent, openDocument, openNew, rerun, session, stopRun } from "./session.js";
 import { showStartScreen } from "./start_screen.js";
 import { paintPictures } from "./thumbnails.js";
@@ -94,7 +94,7 @@ const ACTIONS = {
   "show-work": () => location.hash = "shelf=work",
   "download": () => download(session.link.scenario.replace(/^.*\/|\.ya?ml$/g, "") + ".yaml", currentText()),
   "copy-link": copyLink,
-  "explain": explainRun,
+  "explain": showRemedies,
   "seeds": runSeeds,
   "find": () => findFailure(false),
   "inject": openCardAtSelection,

@@ -24,7 +24,7 @@ const TRACE = "/tmp/shown.orrery";
  * @property {object} result
  * @property {string} fingerprint
  * @property {import("./types.js").Order & {result: object}} [before] the latest earlier run that differs from it
- * @property {import("./types.js").Override[]} [rerun] the change from Explain that was last compared
+ * @property {{name: string, order: import("./types.js").Order, isAfter: boolean}} [rerun] the remedy or cause that was last compared
  * @property {AbortController} life ends its engine and all work for it
  */
 

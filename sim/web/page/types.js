@@ -11,8 +11,14 @@
  */
 
 /**
- * @typedef {{kind: string, subject: string, evidence: string, part: number, text: string,
- *   lines: {label: string, text: string, overrides: Override[], adds: string[]}[]}} Explained
+ * @typedef {{text: string, lines: {type: string, label: string, text: string, overrides: Override[]}[]}} Explained
+ */
+
+/**
+ * As in explain/explain.h. It has either the repaired `text`, or the `error` that prevents it.
+ * @typedef {{name: string, detail: string, figures: string, left: number, price: string, lesson: string,
+ *   seeds_helped: number, seeds: number, overrides: Override[], text?: string, error?: string,
+ *   exports: {label: string, file: string, text: string}[]}} Remedy
  */
 
 /**
@@ -75,7 +81,7 @@
  * @property {{text: string}} edit
  * @property {{result: object, verdict: string, file?: Uint8Array}} run
  * @property {{sentence: string, consequence: string, data: string, badge: {light: number, text: string, note: string}, checks: {verdict: string, text: string}[]}} verdict the first check is the whole
- * @property {{findings: Explained[], summary: string}} explain
+ * @property {{findings: Explained[], remedies: Remedy[], rejected: string[], summary: string}} explain
  * @property {{figures: string[][], notes: string[]}} summarise
  * @property {{report: object, hasFailed: boolean}} fuzz
  * @property {{headline: string, notes: string[], text?: string, at?: number}} shrink

@@ -1,0 +1,43 @@
+// The search for causes and remedies. Each remedy comes with its repaired text and its exported policies.
+#include "explain/explain.h"
+#include "export/policy_names.h"
+#include "moves/overrides.h"
+#include "text/json.h"
+#include "web/handlers.h"
+
+namespace orrery::web {
+namespace {
+
+Json applicable_report_json(const explain::Report& report, const ScenarioText& source, const LoadOptions& options) {
+  Json json = parse_json(explain::report_json(report));
+  for (std::size_t i = 0; i < report.remedies.size(); ++i) {
+    const moves::Overrides& overrides = report.remedies[i].overrides;
+    Json& remedy = json.at("remedies").at(i);
+    const EditedText text = moves::with_overrides(source, {options.variant, overrides});
+    remedy[text ? "text" : "error"] = text ? *text : text.error();
+    remedy["exports"] = Json::array();
+    for (const PolicyExport& one : changed_policy_exports(source, options, overrides))
+      remedy["exports"].push_back(
+          {{"label", policy_export_label(one)}, {"file", policy_file_name(one)}, {"text", one.text}});
+  }
+  return json;
+}
+
+}  // namespace
+
+Json on_explain(const Json& request) {
+  const ScenarioText source = text_of(request);
+  explain::Request wanted{.load = {scenario_of(request).variant, {}}};
+  wanted.on_progress = [](std::size_t done, std::size_t planned) {
+    report_progress({{"runs", done}, {"planned", planned}});
+    return true;
+  };
+  wanted.on_result = [&](const explain::Report& so_far) {
+    report_progress({{"report", applicable_report_json(so_far, source, wanted.load)}});
+  };
+  const auto report = explain::explain_scenario(source, wanted);
+  if (!report) throw std::runtime_error(report.error().text);
+  return applicable_report_json(*report, source, wanted.load);
+}
+
+}  // namespace orrery::web
