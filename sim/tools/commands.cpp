@@ -27,7 +27,8 @@ const Tools* all_tools() {
                                 .lesson_format = lesson::file_format,
                                 .exercise_format = exercise::file_format,
                                 .validate_course = validate_course,
-                                .course_format = course_format};
+                                .course_format = course_format,
+                                .weak_points = weak_points_command};
   return &kTools;
 }
 

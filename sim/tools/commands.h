@@ -18,8 +18,9 @@ ExitCode describe_experiment(const std::string& name, const std::string& file);
 // Checks that every level is a scenario that could run.
 Validation validate_experiment(const std::string& name, const std::string& file);
 
-// Exits with 0 whatever it finds.
+// Both exit with 0 whatever they find.
 ExitCode explain_command(const RunOptions& run, const ExplainOptions& options);
+ExitCode weak_points_command(const RunOptions& run, bool shows_all, bool reports_progress);
 
 ExitCode fuzz_scenario(const FuzzOptions& options);
 ExitCode shrink_run(const FuzzOptions& options);

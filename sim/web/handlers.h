@@ -58,6 +58,10 @@ Json on_grade(const Json& request);
 Json on_bind(const Json& request);
 Json on_program(const Json& request);
 
+// weak_points.cpp
+Json on_weak_points(const Json& request);
+Json on_probe(const Json& request);
+
 // follow.cpp
 Json on_follow(const Json& request);
 

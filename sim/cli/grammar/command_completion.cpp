@@ -183,7 +183,8 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   }
   if (command == "schema") return {"scenario", "experiment", "lesson", "exercise", "course"};
   if ((command == "exercise" || command == "grade") && words.size() == 2) return exercise::shipped_exercises();
-  if (command == "explain" || command == "fuzz" || command == "shrink") return scenario_names();
+  if (command == "explain" || command == "weak-points" || command == "fuzz" || command == "shrink")
+    return scenario_names();
   if (command == "list") return list_topics();
   if (command == "completion") return {"bash", "zsh", "fish"};
   if (command == "help") return command_names();

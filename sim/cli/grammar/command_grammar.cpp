@@ -100,6 +100,7 @@ CommandGrammar::CommandGrammar() : app_(kAbout, "orrery") {
   app_.allow_extras();
   add_run();
   add_explain();
+  add_weak_points();
   add_batch();
   add_fuzz(kRunning);
   add_list();
@@ -211,6 +212,23 @@ void CommandGrammar::add_explain() {
                    "Write progress to standard error as JSON Lines, several times a second");
   command.add_option("--color", asked_.color_text, "Colour: auto (on a terminal), always or never")->type_name("WHEN");
   command.footer(kExplainExamples);
+}
+
+void CommandGrammar::add_weak_points() {
+  CLI::App& command = add(kRunning, "weak-points", "Try crashes, hangs and overload on every group", [this] {
+    asked_.run.color = color();
+    return tools().weak_points(asked_.run, asked_.all, asked_.progress);
+  });
+  add_scenario_options(command);
+  command.add_option("--variant", asked_.run.variant, "Variant to examine (default: the first)")->type_name("ID");
+  command.add_option("--jobs", asked_.jobs_text, "Number of parallel runs (default: one per processor)")
+      ->type_name("N");
+  command.add_flag("--all", asked_.all, "Print the whole matrix, and each fault's operations, recovery and command");
+  command.add_flag("--json", asked_.run.json, "Print the whole report as JSON");
+  command.add_flag("--progress", asked_.progress,
+                   "Write the report so far to standard error as JSON Lines, several times a second");
+  command.add_option("--color", asked_.color_text, "Colour: auto (on a terminal), always or never")->type_name("WHEN");
+  command.footer(kWeakPointsExamples);
 }
 
 void CommandGrammar::add_batch() {
@@ -485,7 +503,7 @@ void CommandGrammar::add_script_commands() {
 
 // For every command that runs a scenario.
 void CommandGrammar::add_node_options() {
-  constexpr std::string_view kCommands[] = {"run", "explain", "batch", "rerun", "fuzz", "shrink", "export"};
+  constexpr std::string_view kCommands[] = {"run", "explain", "weak-points", "batch", "rerun", "fuzz", "shrink", "export"};
   for (CLI::App* command : app_.get_subcommands({}))
     if (std::ranges::count(kCommands, command->get_name()) > 0)
       command

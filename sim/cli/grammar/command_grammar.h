@@ -44,6 +44,7 @@ struct Asked {
   std::string color_text = "auto";
   std::string word;
   bool all = false, json = false;  // of help, list and validate
+  bool progress = false;           // of weak-points, which also uses `all`
   std::string drawn_seed_text;  // of describe
   std::string limit_text;       // of log
   std::optional<std::uint64_t> drawn_seed;
@@ -73,6 +74,7 @@ class CommandGrammar {
   void add_run();
   void add_scenario_options(CLI::App& command);
   void add_explain();
+  void add_weak_points();
   void add_batch();
   void add_fuzz(const char* group);
   void add_exercises();

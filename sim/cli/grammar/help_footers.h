@@ -32,6 +32,7 @@ To change settings and inject faults
 
 To run many times
   orrery explain ambassador/slow-replica            which fault did the harm, and which patterns help
+  orrery weak-points composed/online-boutique       which failures spread further than they should
   orrery run leader-election/hostile --seeds 1..99  which seeds fail, and how to reproduce them
   orrery fuzz cqrs/write-and-publish --drop-faults  find what breaks a design, as a small scenario
   orrery batch leader-election/leader-crash --vary system.server.count=3,5,7
@@ -88,6 +89,12 @@ inline constexpr const char* kExplainExamples = R"(Examples:
   orrery explain ambassador/slow-replica
   orrery explain my-design.yaml --seed 17 --runs 500 --all
   orrery explain my-design.yaml --apply 1 -o repaired.yaml)";
+
+inline constexpr const char* kWeakPointsExamples = R"(Examples:
+  orrery weak-points composed/online-boutique
+  orrery weak-points my-design.yaml --all
+
+The scenario needs no faults or expectations. Ctrl-C prints what was found.)";
 
 inline constexpr const char* kBatchExamples =
     "Examples:\n"

@@ -178,7 +178,8 @@ std::string check_values(CommandGrammar& grammar) {
   if (command->get_name() == "fuzz" || command->get_name() == "shrink") return check_fuzz(*command, asked);
   if (command->get_name() == "rerun") return read_seed(asked.seed_text, asked.rerun.run.seed);
   const bool explains = command->get_name() == "explain";
-  if (command->get_name() != "run" && !explains) return {};
+  const bool searches = explains || command->get_name() == "weak-points";
+  if (command->get_name() != "run" && !searches) return {};
   if (asked.run.narration && (asked.run.quiet || asked.run.json || !asked.run.seeds.empty()))
     return "--narration contradicts --quiet, --json and --seeds, which print no narration";
   if (asked.run.quiet && asked.run.verbose) return "--quiet and --verbose contradict each other";
@@ -186,7 +187,7 @@ std::string check_values(CommandGrammar& grammar) {
     return fmt::format("--as requires - (standard input) as the scenario, found {}", in_quotes(asked.run.scenario));
   if (asked.run.json && asked.run.verbose)
     return "--json and --verbose contradict each other: the JSON result has no event log";
-  for (const std::string& wrong : {explains ? read_jobs(asked.jobs_text, asked.run.jobs) : check_seeds(*command, asked),
+  for (const std::string& wrong : {searches ? read_jobs(asked.jobs_text, asked.run.jobs) : check_seeds(*command, asked),
                                    read_count("--runs", asked.explain.runs_text, 1, asked.explain.runs), explains ? check_apply(*command, asked.explain) : ""})
     if (!wrong.empty()) return wrong;
   asked.run.uses_scenario_seed = command->count("--seed") == 0;

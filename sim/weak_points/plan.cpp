@@ -1,0 +1,158 @@
+#include "weak_points/plan.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "editing/action_time.h"
+
+namespace orrery::weak_points {
+
+namespace {
+
+// A run has five steps: one before the fault, two with it and two after it. A mild overload fills a queue slowly, so a
+// surge lasts longer.
+constexpr std::int64_t kRunSteps = 5, kFaultSteps = 2, kSurgeSteps = 10;
+// A step is a fifth of the scenario's run, unless a shorter one has all of these.
+constexpr double kStepRequests = 100, kStepRecords = 20'000, kStepSeconds = 1;
+// The spare time is the larger of these.
+constexpr double kSpareRecords = 4e6, kSpareSteps = 200;
+// The system gets at most so many steps to start.
+constexpr std::int64_t kStartSteps = 10;
+
+Duration from_seconds(double seconds) { return Duration::nanoseconds(std::max(1LL, std::llround(seconds * 1e9))); }
+
+Duration with_one_digit(Duration time) {
+  Duration unit = Duration::nanoseconds(1);
+  while (time / unit >= 10) unit = unit * 10;
+  return unit * ((time + unit / 2) / unit);
+}
+
+Duration whole_steps(Duration time, Duration step) { return step * ((time + step - Duration::nanoseconds(1)) / step); }
+
+// The crash of a leader or a primary matters most.
+std::vector<std::string> crashes_of(const GroupSpec& group) {
+  std::vector<std::string> faults;
+  for (const Field& field : group.kind->fields)
+    for (const Word& role : field.words)
+      if (field.id() == kRoleField.id() && role.standing == Standing::in_charge && group.nodes.size() > 1)
+        faults.push_back(fmt::format("crash: any {} of {}", role.text(), group.name));
+  faults.push_back(fmt::format("crash: {}-1", group.name));
+  return faults;
+}
+
+std::vector<std::string> faults_of(const GroupSpec& group, Stress stress) {
+  if (stress == Stress::crashed) return crashes_of(group);
+  if (stress == Stress::down) return {"kill: " + group.name};
+  if (stress == Stress::hung) return {"pause: " + group.name};
+  const std::string slow = fmt::format("slow: {}, factor: {}", group.name, kSlowdown);
+  return {slow, slow + ", what: disk", slow + ", what: network"};
+}
+
+// The clients of a lost zone stay up: they stand for users, who still want an answer.
+void add_zones(const Scenario& scenario, const SystemGraph& system, std::vector<Probe>& probes) {
+  std::map<std::string, std::string> zone_of_host;
+  for (const HostSpec& host : scenario.platform.hosts) zone_of_host.emplace(host.name, host.zone);
+  std::map<std::string, std::map<const GroupSpec*, std::size_t>> zones;
+  for (const Scenario::Placement& placement : scenario.placements)
+    ++zones[zone_of_host[placement.host]][system.find(placement.group)];
+  if (zones.size() < 2) return;
+  for (auto& [zone, hit] : zones) {
+    const bool has_clients = std::erase_if(hit, [](const auto& one) { return one.first->kind->has_operations; }) > 0;
+    if (hit.empty()) continue;
+    std::vector<std::string> terms;
+    terms.reserve(hit.size());
+    for (const auto& [group, count] : hit) terms.push_back(fmt::format("{} in {}", group->name, zone));
+    if (!has_clients) terms = {"zone " + zone};
+    probes.push_back({{zone, Stress::zone_lost}, {fmt::format("crash: {}", fmt::join(terms, " and "))}, hit});
+  }
+}
+
+// Its peers may take over its data, its role or its events, but only after a timeout.
+bool can_be_replaced(const GroupSpec& group) {
+  return group.nodes.size() > 1 && (!group.kind->server || executes_operations(group) || group.kind->consumer ||
+                                    is_broker(*group.kind) || can_lead(*group.kind));
+}
+
+}  // namespace
+
+std::vector<Probe> probes_of(const Scenario& scenario) {
+  const SystemGraph& system = system_of(scenario.groups.front().values);
+  std::vector<Probe> probes;
+  std::vector<std::string> clients;
+  for (const GroupSpec& group : system.groups()) {
+    if (group.kind->has_operations) {
+      clients.push_back(group.name);
+      continue;
+    }
+    const std::size_t count = group.nodes.size();
+    for (const Stress stress : kGroupStresses)
+      probes.push_back(
+          {{group.name, stress, count}, faults_of(group, stress), {{&group, stress == Stress::crashed ? 1 : count}}});
+  }
+  add_zones(scenario, system, probes);
+  if (!clients.empty())
+    probes.push_back(
+        {{"", Stress::surge}, {fmt::format("overload: {}, factor: {}", fmt::join(clients, " and "), kSurge)}});
+  return probes;
+}
+
+Scale scale_of(const Scenario& scenario, const Observation& pilot) {
+  double requests = 0;
+  std::map<std::string, double> first_successes;
+  for (const auto& [key, tally] : pilot.tallies) {
+    requests += static_cast<double>(tally.total);
+    if (tally.first_success_seconds == 0) continue;
+    double& first = first_successes.try_emplace(key.first, tally.first_success_seconds).first->second;
+    first = std::min(first, tally.first_success_seconds);
+  }
+  const double length = pilot.length.seconds();
+  const double per_record = length / std::max(1.0, static_cast<double>(pilot.records));
+  const double enough =
+      std::max({kStepSeconds, kStepRecords * per_record, kStepRequests * length / std::max(1.0, requests)});
+  const Duration step = with_one_digit(from_seconds(std::min(enough, scenario.run_for.seconds() / kRunSteps)));
+
+  Duration start = step;
+  for (const auto& [client, first] : first_successes) start = std::max(start, from_seconds(first) + step / 2);
+  // No request shows when consumers have formed their group.
+  if (std::ranges::any_of(scenario.groups, [](const Group& group) { return group.kind->consumer.has_value(); }))
+    start = std::max(start, scenario.run_for / kRunSteps);
+  const double spare = std::max(kSpareRecords * per_record, kSpareSteps * step.seconds());
+  return {step, whole_steps(std::max(std::min(start, step * kStartSteps), scenario.warm_up), step),
+          from_seconds(std::min(spare, Duration::max().seconds() / 2))};
+}
+
+Timing timing_of(const Scenario& scenario, const Probe& probe, const Scale& scale) {
+  const Stress stress = probe.cell.stress;
+  const Duration usual = scale.step * kFaultSteps;
+  if (stress == Stress::surge) return {scale.calm, scale.step * kSurgeSteps, usual};
+  std::vector<std::string> replaced;
+  for (const auto& [group, count] : probe.hit)
+    if (count < group->nodes.size() && can_be_replaced(*group)) replaced.push_back(group->name);
+  const Duration takeover = whole_steps(gui::reactionTime(scenario, replaced) * 2, scale.step);
+  return {scale.calm, std::max(usual, takeover), usual};
+}
+
+moves::Overrides calm_overrides(const Scenario& scenario, Duration length) {
+  moves::Overrides overrides;
+  for (const Fault& fault : scenario.faults)
+    if (fault.is_enabled) overrides.emplace_back(fmt::format("faults.{}.enabled", fault.id), "false");
+  if (scenario.nemesis && scenario.nemesis->values.boolean("enabled"))
+    overrides.emplace_back("nemesis.enabled", "false");
+  if (length != scenario.run_for) overrides.emplace_back("run_for", duration_text(length));
+  return overrides;
+}
+
+moves::Overrides fault_overrides(const Scenario& scenario, const Probe& probe, const Timing& timing) {
+  std::string id = "probe";
+  for (int number = 2; std::ranges::count(scenario.faults, id, &Fault::id) > 0; ++number)
+    id = fmt::format("probe-{}", number);
+  moves::Overrides overrides = calm_overrides(scenario, timing.length());
+  overrides.emplace_back("faults." + id, fmt::format("{{ at: {}, {}, for: {} }}", duration_text(timing.calm),
+                                                     probe.faults.front(), duration_text(timing.fault)));
+  return overrides;
+}
+
+}  // namespace orrery::weak_points

@@ -1,0 +1,266 @@
+// The search goes in rounds. The first runs every cell. Later ones repeat a cell with a longer fault, with more time to
+// recover, or at another seed. Results are taken in order, so the number of jobs changes nothing.
+#include "weak_points/search.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "findings/text.h"
+#include "scenario/faults/fault_reach.h"
+#include "weak_points/judgement.h"
+#include "weak_points/wording.h"
+
+namespace orrery::weak_points {
+
+namespace {
+
+constexpr std::int64_t kProlongation = 4;
+constexpr int kLongerAftermathsMax = 2;
+
+struct Setup {
+  Timing timing;
+  std::uint64_t seed = 1;
+  auto operator<=>(const Setup&) const = default;
+};
+
+// The work on one cell.
+struct Inquiry {
+  Probe probe;
+  Setup next = {};
+  bool has_longer_fault = false;
+  int longer_aftermaths = 0;
+  std::optional<Observation> unconfirmed = {};  // while the cell runs at another seed
+};
+
+struct Trial {
+  Setup setup;
+  std::optional<std::size_t> cell;  // nothing for a run without a fault
+};
+
+// Empty if the scenario's last fault can affect one of its targets.
+std::string why_pointless(const Scenario& scenario) {
+  const Fault& fault = scenario.faults.back();
+  std::string why;
+  for (const Selector* term : std::get<Selector>(fault.target).terms()) {
+    const auto group = std::ranges::find(scenario.groups, term->group, &Group::name);
+    if (group == scenario.groups.end() || why_unaffected(fault, *group).empty()) return {};
+    why = fmt::format("{} {}", group->name, why_unaffected(fault, *group));
+  }
+  return why;
+}
+
+class Search {
+ public:
+  Search(const ParsedScenario& parsed, const Scenario& scenario, const Request& request)
+      : parsed_(parsed),
+        scenario_(scenario),
+        request_(request),
+        report_{scenario.name, scenario.variant, request.seed.value_or(scenario.seed)} {
+    for (Probe& probe : probes_of(scenario)) {
+      report_.cells.push_back(probe.cell);
+      inquiries_.push_back({std::move(probe)});
+    }
+    if (!calm_overrides(scenario, scenario.run_for).empty())
+      report_.notes.emplace_back("The scenario's own faults and commands are switched off.");
+  }
+
+  tl::expected<Report, RunError> run() {
+    report_.planned = inquiries_.size() + 1;
+    tell_progress();
+    run_pilot();
+    while (!error_ && !is_cancelled() && std::ranges::any_of(report_.cells, is_open)) run_round();
+    if (error_ && !is_cancelled()) return tl::unexpected(*error_);
+    report_.is_cut_short = std::ranges::any_of(report_.cells, is_open);
+    return report_;
+  }
+
+ private:
+  using Result = tl::expected<RunResult, RunError>;
+
+  static bool is_open(const Cell& cell) { return cell.state < Cell::State::done; }
+  bool is_cancelled() const { return request_.is_cancelled != nullptr && request_.is_cancelled(); }
+  void tell_progress() const {
+    if (request_.on_progress) request_.on_progress(report_);
+  }
+
+  tl::expected<Scenario, Diagnostics> load(const moves::Overrides& overrides) const {
+    LoadOptions options = request_.load;
+    options.overrides.insert(options.overrides.end(), overrides.begin(), overrides.end());
+    return parsed_.load(options);
+  }
+
+  // The child loads the scenario, so the parent holds only one.
+  RunBody body_of(const Trial& trial, bool is_pilot = false) const {
+    return [this, trial, is_pilot]() -> tl::expected<RunResult, std::string> {
+      const Timing& timing = trial.setup.timing;
+      const auto changed = load(trial.cell ? fault_overrides(scenario_, inquiries_[*trial.cell].probe, timing)
+                                           : calm_overrides(scenario_, timing.length()));
+      if (!changed) return tl::unexpected(changed.error().str());
+      if (std::string why = trial.cell ? why_pointless(*changed) : ""; !why.empty())
+        return tl::unexpected(std::move(why));
+      return observed_run(*changed, trial.setup.seed, timing, is_pilot);
+    };
+  }
+
+  void run_pilot() {
+    const Trial pilot{{{{}, scenario_.run_for, {}}, report_.seed}, {}};
+    const auto take_pilot = [&](std::size_t, Result result) {
+      ++report_.runs;
+      if (result)
+        plan(scale_of(scenario_, observation_of(scenario_, *std::move(result))));
+      else
+        error_ = result.error();
+      return true;
+    };
+    launch_all(
+        1, 1, [&](std::size_t) { return body_of(pilot, true); }, take_pilot, Telling::in_order, request_.is_cancelled);
+  }
+
+  void plan(const Scale& scale) {
+    spare_ = scale.spare;
+    // The times in a scenario can rule out a shorter run.
+    const bool can_shorten = load(calm_overrides(scenario_, scale.calm + scale.step)).has_value();
+    for (Inquiry& inquiry : inquiries_) {
+      Timing timing = timing_of(scenario_, inquiry.probe, scale);
+      const Duration rest = scenario_.run_for - timing.length();
+      if (rest > Duration() && (!can_shorten || rest <= scale.step)) timing.aftermath = timing.aftermath + rest;
+      inquiry.next = {timing, report_.seed};
+    }
+  }
+
+  void run_round() {
+    std::vector<Trial> trials;
+    std::set<Setup> planned;
+    for (std::size_t i = 0; i < inquiries_.size(); ++i) {
+      if (!is_open(report_.cells[i])) continue;
+      const Setup& setup = inquiries_[i].next;
+      if (!baselines_.contains(setup) && planned.insert(setup).second) trials.push_back({setup, {}});
+      trials.push_back({setup, i});
+    }
+    report_.planned = report_.runs + trials.size();
+    const auto take_next = [&](std::size_t number, Result result) {
+      take(trials[number], std::move(result));
+      ++report_.runs;
+      tell_progress();
+      return !error_;
+    };
+    launch_all(
+        trials.size(), request_.jobs, [&](std::size_t number) { return body_of(trials[number]); }, take_next,
+        Telling::in_order, request_.is_cancelled);
+  }
+
+  void take(const Trial& trial, Result result) {
+    if (!result && (result.error().kind != RunError::Kind::input || baselines_.empty())) {
+      error_ = result.error();
+      if (trial.cell) error_->text += fmt::format(" ({})", title_of(report_.cells[*trial.cell]));
+    } else if (!trial.cell) {
+      if (result) take_baseline(trial.setup, observation_of(scenario_, *std::move(result)));
+    } else if (!result || !baselines_.contains(trial.setup)) {
+      take_refusal(*trial.cell, result ? "the run without the fault gave no result" : result.error().text);
+    } else if (trial.setup.seed == report_.seed) {
+      take_run(*trial.cell, observation_of(scenario_, *std::move(result)));
+    } else {
+      take_confirmation(*trial.cell, observation_of(scenario_, *std::move(result)));
+    }
+  }
+
+  void take_baseline(const Setup& setup, Observation baseline) {
+    if (baselines_.empty()) {
+      const std::string trouble = trouble_note(baseline);
+      report_.is_healthy = trouble.empty();
+      for (const std::string& note : {trouble, coverage_note(baseline)})
+        if (!note.empty()) report_.notes.push_back(note);
+    }
+    baselines_.emplace(setup, std::move(baseline));
+  }
+
+  void take_refusal(std::size_t position, const std::string& why) {
+    Cell& cell = report_.cells[position];
+    std::vector<std::string>& faults = inquiries_[position].probe.faults;
+    if (cell.has_result()) {
+      cell.state = Cell::State::done;
+    } else if (faults.size() > 1) {
+      faults.erase(faults.begin());
+    } else {
+      cell.state = Cell::State::skipped;
+      cell.why_skipped = why.substr(0, why.find('\n'));
+    }
+  }
+
+  void judge(std::size_t position, const Observation& run, const std::vector<Cost>& dismissed = {}) {
+    Cell& cell = report_.cells[position];
+    cell.effect = effect_between(baselines_.at({cell.timing, report_.seed}), run, cell.timing, dismissed);
+    add_needs(cell.effect, inquiries_[position].probe, system_of(scenario_.groups.front().values));
+    cell.surprise = surprise_of(cell, inquiries_[position].longer_aftermaths > 0);
+  }
+
+  void take_run(std::size_t position, Observation run) {
+    Cell& cell = report_.cells[position];
+    Inquiry& inquiry = inquiries_[position];
+    cell.timing = inquiry.next.timing;
+    cell.overrides = fault_overrides(scenario_, inquiry.probe, cell.timing);
+    cell.fingerprint = run.fingerprint;
+    cell.state = Cell::State::provisional;
+    judge(position, run);
+    const auto [calm, fault, aftermath] = cell.timing;
+    if (!inquiry.has_longer_fault && is_building_up(cell, run) &&
+        prolong(inquiry, {calm, fault * kProlongation, aftermath * 2})) {
+      inquiry.has_longer_fault = true;
+    } else if (!cell.effect.recovery && inquiry.longer_aftermaths < kLongerAftermathsMax &&
+               prolong(inquiry, {calm, fault, std::max(aftermath * kProlongation, fault * 2)})) {
+      ++inquiry.longer_aftermaths;
+    } else if (may_be_chance(cell.effect)) {
+      inquiry.unconfirmed = std::move(run);
+      ++inquiry.next.seed;
+    } else {
+      cell.state = Cell::State::done;
+    }
+  }
+
+  // There is only one surge, and it comes last, so it does not depend on the time that the others have left.
+  bool prolong(Inquiry& inquiry, const Timing& timing) {
+    if (inquiry.probe.cell.stress != Stress::surge) {
+      if (timing.length() > spare_) return false;
+      spare_ = spare_ - timing.length();
+    }
+    inquiry.next.timing = timing;
+    return true;
+  }
+
+  // A doubtful cost stands if the other seed has the same one or a worse one.
+  void take_confirmation(std::size_t position, const Observation& other) {
+    Cell& cell = report_.cells[position];
+    Inquiry& inquiry = inquiries_[position];
+    const std::optional<Observation> run = std::exchange(inquiry.unconfirmed, std::nullopt);
+    const Cost confirmed =
+        effect_between(baselines_.at(inquiry.next), other, cell.timing).cost.value_or(Cost::capacity);
+    std::vector<Cost> dismissed;
+    while (run && cell.effect.cost && *cell.effect.cost < confirmed && may_be_chance(cell.effect)) {
+      dismissed.push_back(*cell.effect.cost);
+      judge(position, *run, dismissed);
+    }
+    cell.state = Cell::State::done;
+  }
+
+  const ParsedScenario& parsed_;
+  const Scenario& scenario_;
+  const Request& request_;
+  Report report_;
+  std::vector<Inquiry> inquiries_;  // one for each cell
+  std::map<Setup, Observation> baselines_;
+  Duration spare_;
+  std::optional<RunError> error_;
+};
+
+}  // namespace
+
+tl::expected<Report, RunError> find_weak_points(const ScenarioText& text, const Request& request) {
+  const ParsedScenario parsed(text);
+  const auto scenario = parsed.load(request.load);
+  if (!scenario) return tl::unexpected(RunError{RunError::Kind::input, scenario.error().str()});
+  return Search(parsed, *scenario, request).run();
+}
+
+}  // namespace orrery::weak_points

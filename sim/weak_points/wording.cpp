@@ -1,0 +1,239 @@
+#include "weak_points/wording.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "findings/text.h"
+#include "input/input_report.h"
+#include "kit/captions.h"
+#include "weak_points/judgement.h"
+
+namespace orrery::weak_points {
+
+namespace {
+
+constexpr std::size_t kOperationsNamed = 2;
+constexpr std::int64_t kFewRequests = 3;
+
+std::string span_text(Duration time) {
+  return short_figure(MetricUnit::duration, static_cast<double>(time.nanoseconds()));
+}
+
+std::string share_text(double share) {
+  return share < 0.01 ? "<1%" : fmt::format("{:.0f}%", share < 1 ? std::min(99.0, 100 * share) : 100);
+}
+
+std::string brief_list(std::vector<std::string> names, std::string_view others) {
+  if (names.size() <= kOperationsNamed) return fmt::format("{}", fmt::join(names, " and "));
+  return fmt::format("{} and {} other {}", names.front(), names.size() - 1, others);
+}
+
+// "order requests from buyer"
+std::string requests_text(const std::vector<HarmedOperation>& operations) {
+  std::vector<std::string> names, clients;
+  for (const HarmedOperation& one : operations) {
+    if (std::ranges::count(names, one.name) == 0) names.push_back(one.name);
+    if (std::ranges::count(clients, one.client) == 0) clients.push_back(one.client);
+  }
+  const std::string from = brief_list(clients, "clients");
+  if (names.size() == 1 && names.front() == "request") return "requests from " + from;
+  return fmt::format("{} requests from {}", brief_list(names, "kinds of"), from);
+}
+
+Duration longest_wait(const std::vector<HarmedOperation>& operations) {
+  Duration longest;
+  for (const HarmedOperation& one : operations) longest = std::max(longest, one.longest);
+  return longest;
+}
+
+bool has_failures(const std::vector<HarmedOperation>& operations) {
+  return std::ranges::any_of(operations, &HarmedOperation::fails);
+}
+
+std::string fate_text(std::vector<HarmedOperation> operations) {
+  if (!has_failures(operations))
+    return fmt::format("{} waited up to {}", requests_text(operations), span_text(longest_wait(operations)));
+  std::erase_if(operations, [](const HarmedOperation& one) { return !one.fails; });
+  double sent = 0, failed = 0;
+  for (const HarmedOperation& one : operations) {
+    sent += static_cast<double>(one.sent);
+    failed += static_cast<double>(one.failed);
+  }
+  if (failed == 0) return requests_text(operations) + " failed afterwards";
+  return fmt::format("{} {} failed", failed == sent ? "all" : share_text(failed / sent) + " of",
+                     requests_text(operations));
+}
+
+std::string event_text(const Cell& cell) {
+  static_assert(kSurge == 2);
+  switch (cell.stress) {
+    case Stress::crashed:
+      return cell.instances == 1 ? cell.target + " crashed"
+                                 : fmt::format("one of the {} instances of {} crashed", cell.instances, cell.target);
+    case Stress::down: return cell.target + " was down";
+    case Stress::slow: return fmt::format("{} was {} times slower", cell.target, kSlowdown);
+    case Stress::hung: return cell.target + " hung";
+    case Stress::zone_lost: return fmt::format("zone {} was lost", cell.target);
+    case Stress::surge: return "the load doubled";
+  }
+  return {};
+}
+
+std::string contrast_text(const Cell& cell) {
+  const std::string target = cell.stress == Stress::zone_lost ? "that zone" : cell.target;
+  switch (cell.surprise) {
+    case Surprise::unrelated_fails:
+    case Surprise::unrelated_waits: return ", although they never call " + target;
+    case Surprise::optional_fails: return fmt::format(", although {} is optional for them", target);
+    case Surprise::redundancy_fails:
+      return cell.stress == Stress::zone_lost ? ", although every group that they need also runs elsewhere" : "";
+    default: return {};
+  }
+}
+
+std::string effect_label(const Effect& effect, Cost cost) {
+  switch (cost) {
+    case Cost::damaged: return "data damaged";
+    case Cost::failed:
+      return has_failures(effect.operations) && effect.failed_share > 0
+                 ? share_text(effect.failed_share) + " fail"
+                 : cost_figure(cost, effect.outcome[cost]) + " fail";
+    case Cost::late: return "waits " + span_text(longest_wait(effect.operations));
+    case Cost::behind: return "backlog";
+    case Cost::degraded: return "degraded";
+    default: return "declined";
+  }
+}
+
+// The crash of a single instance acts like a hang, which is the plainer way to tell it.
+auto rank_of(const Cell& cell) {
+  return std::tuple(cell.surprise, cell.stress == Stress::crashed && cell.instances == 1,
+                    cell.surprise == Surprise::damage && cell.stress != Stress::crashed);
+}
+
+bool survives_outage(const Report& report, const Cell& cell) {
+  return cell.stress < Stress::zone_lost && std::ranges::any_of(
+                                                report.cells,
+                                                [&](const Cell& other) {
+                                                  return other.target == cell.target && other.stress == Stress::down &&
+                                                         other.has_result() && other.effect.cost != Cost::damaged &&
+                                                         other.effect.outcome[Cost::failed] == 0;
+                                                });
+}
+
+}  // namespace
+
+std::string column_title(Stress stress) {
+  if (stress == Stress::slow) return fmt::format("{}× slower", kSlowdown);
+  return stress == Stress::crashed ? "One crashed" : stress == Stress::down ? "All down" : "Hung";
+}
+
+std::string row_title(const Cell& cell) {
+  if (cell.stress == Stress::surge) return "load doubled";
+  return cell.stress == Stress::zone_lost ? fmt::format("zone {} lost", cell.target) : cell.target;
+}
+
+std::string title_of(const Cell& cell) {
+  constexpr std::array kStates{"crashed", "down", "slow", "hung"};
+  if (cell.stress >= Stress::zone_lost) return row_title(cell);
+  return fmt::format("{}{} {}", cell.stress == Stress::crashed && cell.instances > 1 ? "one " : "", cell.target,
+                     kStates.at(static_cast<std::size_t>(cell.stress)));
+}
+
+std::string label_of(const Cell& cell, bool is_healthy) {
+  if (!cell.has_result()) return cell.state == Cell::State::waiting ? "…" : "not tried";
+  std::string label = is_healthy ? "ok" : "no worse";
+  if (cell.effect.cost) label = effect_label(cell.effect, *cell.effect.cost);
+  if (cell.surprise == Surprise::no_recovery) label = "no recovery";
+  return fmt::format("{}{}{}", cell.surprise == Surprise::none ? "" : "! ", label,
+                     cell.state == Cell::State::provisional ? "?" : "");
+}
+
+std::string sentence_of(const Cell& cell) {
+  if (cell.state == Cell::State::waiting) return "This fault has not been tried yet.";
+  if (cell.state == Cell::State::skipped) return fmt::format("This fault could not be tried: {}.", cell.why_skipped);
+  const Effect& effect = cell.effect;
+  const std::string when = "When " + event_text(cell);
+  if (!effect.cost) return when + ", nothing got clearly worse.";
+  if (cell.surprise == Surprise::no_recovery)
+    return fmt::format("{}, the system had not recovered {} after that ended: {}.", when,
+                       span_text(cell.timing.aftermath), effect.lasting_harm);
+  const auto told = cell.surprise == Surprise::none ? effect.operations : operations_behind(cell, cell.surprise);
+  const bool is_other_harm =
+      told.empty() || (cell.surprise == Surprise::none && effect.cost == Cost::failed && !has_failures(told));
+  return fmt::format("{}, {}{}.", when, is_other_harm ? effect.harm : fate_text(told), contrast_text(cell));
+}
+
+std::vector<std::string> details_of(const Cell& cell) {
+  if (!cell.has_result()) return {};
+  const Effect& effect = cell.effect;
+  std::vector<std::string> details;
+  if (!effect.why.empty()) details.push_back(effect.why);
+  for (const HarmedOperation& one : effect.operations)
+    details.push_back(one.fails && one.failed > 0
+                          ? fmt::format("{} of {} {} failed.", one.failed, one.sent, requests_text({one}))
+                          : fmt::format("Some {}.", fate_text({one})));
+  const std::string recovery =
+      !effect.cost       ? ""
+      : !effect.recovery ? fmt::format(", and the harm still went on {} later", span_text(cell.timing.aftermath))
+      : *effect.recovery == Duration() ? ", and service was normal afterwards"
+                                       : fmt::format(", and service was normal {} later", span_text(*effect.recovery));
+  details.push_back(fmt::format("The fault lasted {}{}.{}", span_text(cell.timing.fault), recovery,
+                                effect.outcome[Cost::damaged] == 0 ? " No data was damaged." : ""));
+  return details;
+}
+
+std::vector<Headline> headlines_of(const Report& report) {
+  std::vector<const Cell*> cells;
+  for (const Cell& cell : report.cells)
+    if (cell.surprise != Surprise::none) cells.push_back(&cell);
+  std::ranges::stable_sort(cells, [](const Cell* one, const Cell* other) {
+    return rank_of(*one) != rank_of(*other) ? rank_of(*one) < rank_of(*other)
+                                            : compare_outcomes(one->effect.outcome, other->effect.outcome) > 0;
+  });
+  std::set<std::pair<std::string, Surprise>> told;
+  std::set<Surprise> kinds;
+  std::vector<Headline> first, others;
+  for (const Cell* cell : cells) {
+    if (!told.emplace(row_title(*cell), cell->surprise).second) continue;
+    Headline headline{static_cast<std::size_t>(cell - report.cells.data()), sentence_of(*cell)};
+    if (cell->effect.cost == Cost::failed && survives_outage(report, *cell))
+      headline.text += fmt::format(" With {} down, nothing failed.", cell->target);
+    (kinds.insert(cell->surprise).second ? first : others).push_back(std::move(headline));
+  }
+  first.insert(first.end(), others.begin(), others.end());
+  return first;
+}
+
+std::string summary_of(const Report& report) {
+  std::size_t surprising = 0, implied = 0, harmless = 0;
+  for (const Cell& cell : report.cells)
+    if (cell.has_result()) ++(cell.surprise != Surprise::none ? surprising : cell.effect.cost ? implied : harmless);
+  const std::size_t tried = surprising + implied + harmless;
+  return fmt::format("{} {}{}: {} did unexpected harm, {} did what the call graph implies, {} did no harm.",
+                     report.is_cut_short ? "Stopped after" : "Tried",
+                     tried < report.cells.size() ? fmt::format("{} of ", tried) : "",
+                     counted_noun(report.cells.size(), "fault"), surprising, implied, harmless);
+}
+
+std::string trouble_note(const Observation& baseline) {
+  for (const Cost cost : {Cost::damaged, Cost::failed, Cost::late, Cost::behind})
+    if (const RunFinding* finding = finding_about(cost, baseline))
+      return fmt::format("Even without a fault, {}. A fault counts only if it makes things worse.",
+                         harm_text(*finding));
+  return {};
+}
+
+std::string coverage_note(const Observation& baseline) {
+  if (baseline.tallies.empty())
+    return "No client sends requests, so only data, invariants, jobs and backlogs are judged.";
+  std::vector<HarmedOperation> rare;
+  for (const auto& [key, tally] : baseline.tallies)
+    if (tally.sent < kFewRequests) rare.push_back({key.first, key.second});
+  return rare.empty() ? "" : fmt::format("There are too few {} to judge them.", requests_text(rare));
+}
+
+}  // namespace orrery::weak_points

@@ -1,0 +1,1 @@
+orrery_python_test("weak points: command" command_test.py)
