@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include "explain/candidates.h"
+#include "explain/inquiry.h"
 #include "findings/text.h"
 #include "run/fault_names.h"
 #include "scenario/faults/fault_plan.h"
@@ -38,15 +39,21 @@ Overrides disabling(const Faults& faults) {
   return overrides;
 }
 
+Faults enabled_among(const std::vector<Fault>& named, const Scenario& scenario) {
+  Faults enabled;
+  for (const Fault& fault : named)
+    if (fault.verb != nullptr ? fault.is_enabled : scenario.nemesis && scenario.nemesis->values.boolean("enabled"))
+      enabled.push_back(&fault);
+  return enabled;
+}
+
 class CauseSearch {
  public:
   CauseSearch(Inquiry& inquiry, Reruns& reruns)
-      : inquiry_(inquiry), reruns_(reruns), named_(named_faults(reruns.scenario().faults, reruns.scenario().nemesis)) {
-    const std::optional<Nemesis>& nemesis = reruns.scenario().nemesis;
-    for (const Fault& fault : named_)
-      if (fault.verb != nullptr ? fault.is_enabled : nemesis && nemesis->values.boolean("enabled"))
-        all_.push_back(&fault);
-  }
+      : inquiry_(inquiry),
+        reruns_(reruns),
+        named_(named_faults(reruns.scenario().faults, reruns.scenario().nemesis)),
+        all_(enabled_among(named_, reruns.scenario())) {}
 
   void run() {
     if (reruns_.result({without(all_)}) == nullptr)
@@ -165,12 +172,6 @@ class CauseSearch {
     return fails_instead ? inquiry_.amount : amount_in(inquiry_, result);
   }
 
-  void focus_on(const Selector& target) {
-    for (const Selector* term : target.terms())
-      inquiry_.focus.insert(
-          reruns_.system().find(term->instance.empty() ? term->group : group_of_instance(term->instance)));
-  }
-
   void blame(const Faults& faults, std::string_view remark = {}) {
     // A fault that changes nothing in this run does its own harm only once the others are gone.
     const auto is_masked = [&](const Fault* fault) { return amount_without({fault}) == inquiry_.amount; };
@@ -183,13 +184,6 @@ class CauseSearch {
         removed = fmt::format("it and {}", fault_label(*fault));
       else if (labels.size() < kFaultsNamed)
         labels.push_back(fault_label(*fault));
-      if (const auto* link = std::get_if<LinkSelector>(&fault->target)) {
-        focus_on(link->from);
-        focus_on(link->to);
-      } else {
-        const std::optional<Nemesis>& nemesis = reruns_.scenario().nemesis;
-        focus_on(fault->verb == nullptr && nemesis ? nemesis->of : std::get<Selector>(fault->target));
-      }
     }
     if (faults.size() > kFaultsNamed) labels.push_back(fmt::format("{} more", faults.size() - kFaultsNamed));
     const double share = (amount_without(faults) - normal_) / (inquiry_.amount - normal_);
@@ -203,13 +197,14 @@ class CauseSearch {
 
   // A share of failures that the scenario configures, such as poison messages, acts like a fault.
   bool blame_defect() {
-    for (const Candidate& one : candidates_for(inquiry_, reruns_)) {
-      if (!one.is_defect) continue;
+    const Evidence evidence(inquiry_.finding, reruns_.scenario(), *reruns_.result());
+    for (const Candidate& one : setting_candidates(reruns_.scenario())) {
+      if (!one.is_defect || (one.bears_on & evidence.sought()) == 0) continue;
       reruns_.run({Trial{one.overrides}});
       const double left = amount_in(inquiry_, reruns_.result({one.overrides}));
       if (left > kNearlyGone * inquiry_.amount) continue;
       inquiry_.lines.push_back(
-          rerun_line(Line::Type::cause, one.text + ". Without it", inquiry_, one.overrides, reruns_));
+          rerun_line(Line::Type::cause, one.detail + ". Without it", inquiry_, one.overrides, reruns_));
       return true;
     }
     return false;
@@ -253,6 +248,10 @@ class CauseSearch {
 };
 
 }  // namespace
+
+Overrides without_faults(const Scenario& scenario) {
+  return disabling(enabled_among(named_faults(scenario.faults, scenario.nemesis), scenario));
+}
 
 void find_causes(Inquiry& inquiry, Reruns& reruns) { CauseSearch(inquiry, reruns).run(); }
 

@@ -4,49 +4,26 @@
 #include <ranges>
 
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
+#include "explain/evidence.h"
 #include "explain/inquiry.h"
 #include "findings/paths.h"
 #include "findings/text.h"
 #include "patterns/registry.h"
-#include "run/expectation_text.h"
 #include "run/fault_names.h"
-#include "text/json.h"
+#include "run/goals.h"
 
 namespace orrery::explain {
 
 namespace {
 
-// nullptr unless the finding is a missed expectation.
-const Expectation* expectation_of(const RunFinding& finding, const Scenario& scenario) {
-  for (const Expectation& one : scenario.expectations)
-    if (finding.kind == Harm::missed_expectation && claim_text(one) == finding.evidence) return &one;
-  return nullptr;
-}
-
 Inquiry inquiry_into(const RunFinding& finding, const Reruns& reruns) {
-  const SystemGraph& system = reruns.system();
   RunFinding worded = finding;
-  unsigned sought = harms::of(finding.kind);
-  if (const Expectation* missed = expectation_of(finding, reruns.scenario())) {
+  if (expectation_of(finding, reruns.scenario()) != nullptr)
     worded.evidence = FaultNames({&reruns.scenario(), 1}).claim(finding.evidence);
-    const Metric* metric = find_metric(missed->subject);
-    sought = metric != nullptr && metric->harm < Harm::mechanism ? harms::of(metric->harm) : ~0U;
-  }
-  // Stale reads and backlogs often follow from another harm, whose remedies are run anyway.
-  if (!finding.counts_requests() && !is_of_data(finding.kind))
-    for (const RunFinding& other : reruns.result()->findings)
-      if (is_notable(other)) sought |= harms::of(other.kind);
-  Inquiry inquiry{{finding, dated_text(worded)}, sought};
+  Inquiry inquiry{{finding, dated_text(worded)}};
   for (const RunFinding& other : reruns.result()->findings)
     if (other.is_same_harm(finding)) inquiry.parts.push_back(other);
-  const GroupSpec* subject = system.find(finding.subject);
-  inquiry.focus = {system.find(finding.blamed), system.find(finding.saturated),
-                   finding.counts_requests() ? nullptr : subject};
-  // Data also depends on those who write it, through any number of stores and brokers.
-  for (const GroupSpec& group : system.groups())
-    if (subject == nullptr || !finding.counts_requests() || depends_on(*subject, &group)) inquiry.path.insert(&group);
   return inquiry;
 }
 
@@ -54,6 +31,8 @@ std::vector<Inquiry> inquiries_of(const Reruns& reruns) {
   std::vector<Inquiry> inquiries;
   for (const RunFinding& finding : reruns.result()->findings) {
     const Expectation* missed = expectation_of(finding, reruns.scenario());
+    // A repaired example no longer shows its failure, and that needs no remedy.
+    if (missed != nullptr && demonstrates_harm(*missed) && is_changed(reruns.scenario())) continue;
     const bool is_secondary = missed != nullptr && !inquiries.empty();
     // A violated invariant is a finding of its own.
     const bool is_told = is_secondary && missed->kind == ExpectationKind::invariants && missed->is != kViolated;
@@ -116,12 +95,13 @@ void add_absorbed(Report& report, Reruns& reruns) {
 }
 
 // A failure does not tell a client that nothing was written.
-void note_applied_writes(std::vector<Inquiry>& inquiries, const RunResult& result) {
+void note_applied_writes(std::vector<Inquiry>& inquiries, const Reruns& reruns) {
   constexpr std::int64_t kInFlight = 5;  // so many may just await their answer when the run ends
-  for (const DataAccount& account : result.data.accounts) {
+  for (const DataAccount& account : reruns.result()->data.accounts) {
     const auto failures = std::ranges::find_if(inquiries, [&](const Inquiry& one) {
       return one.finding.kind == Harm::failed_requests && one.finding.counts_requests() && !one.finding.is_declined &&
-             std::ranges::count(one.path, account.group, &GroupSpec::name) > 0;
+             findings::dependencies_of(*reruns.system().find(one.finding.subject))
+                 .contains(reruns.system().find(account.group));
     });
     if (failures == inquiries.end()) continue;
     if (account.sagas_undone > 0)
@@ -156,8 +136,6 @@ std::string suspect_text(const RunFinding& finding) {
   return fmt::format("{} {} ({})", finding.blamed, finding.risk, finding.setting);
 }
 
-bool depends_on(const GroupSpec& from, const GroupSpec* to) { return findings::dependencies_of(from).contains(to); }
-
 tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const Request& request) {
   const ParsedScenario parsed(text);
   const auto variants = parsed.load_each(request.load);
@@ -186,9 +164,12 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
         inquiry.lines.push_back({Line::Type::how, suspect_text(finding)});
       if (!finding.example.empty()) inquiry.lines.push_back({Line::Type::how, "the first case: " + finding.example});
     }
-    if (request.seeks_remedies && result != nullptr) note_applied_writes(inquiries, *result);
-    if (request.seeks_remedies) find_remedies(inquiries, reruns);
     report.findings.assign(inquiries.begin(), inquiries.end());
+    if (!inquiries.empty()) report.variant = scenario.variant;
+    if (request.seeks_remedies && !inquiries.empty()) {
+      note_applied_writes(inquiries, reruns);
+      find_remedies(inquiries, reruns, request, report);
+    }
     if (result != nullptr && (!inquiries.empty() || variants->size() == 1)) {
       add_absorbed(report, reruns);
       for (const RunFinding& one : result->findings)
@@ -198,49 +179,11 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
     }
     if (const auto& error = reruns.error()) return tl::unexpected(*error);
     is_undecided = is_undecided || result == nullptr || verdict_of(*result) == Verdict::undecided;
-    if (!inquiries.empty()) report.variant = scenario.variant;
     if (!inquiries.empty() || report.is_cut_short) break;
   }
   report.summary = closing_text(report, request, is_undecided, !minor.empty());
   if (!minor.empty()) report.summary += fmt::format(" {}", fmt::join(minor, " "));
   return report;
-}
-
-std::string report_json(const Report& report) {
-  using Json = nlohmann::ordered_json;
-  constexpr std::string_view kTypes[] = {"cause", "how", "helps", "no_help", "note"};
-  Json findings = Json::array();
-  for (const auto& [finding, text, lines, follows] : report.findings) {
-    Json rows = Json::array();
-    for (const Line& line : lines) {
-      Json overrides = Json::array();
-      for (const auto& [path, value] : line.overrides) overrides.push_back({{"path", path}, {"value", value}});
-      const auto type = static_cast<std::size_t>(line.type);
-      rows.push_back({{"type", kTypes[type]},
-                      {"label", kLineLabels[type]},
-                      {"text", line.text},
-                      {"overrides", overrides},
-                      {"option", line.option},
-                      {"amount", line.amount ? Json(line.amount.value_or(0)) : Json()},
-                      {"faults", line.faults},
-                      {"adds", line.adds}});
-    }
-    findings.push_back({{"kind", kHarmNames[static_cast<std::size_t>(finding.kind)]},
-                        {"subject", finding.subject},
-                        {"evidence", finding.evidence},
-                        {"part", finding.part},
-                        {"amount", finding.amount},
-                        {"text", text},
-                        {"lines", rows}});
-  }
-  return dump_json({{"scenario", report.scenario},
-                    {"variant", report.variant},
-                    {"seed", report.seed},
-                    {"runs", report.runs},
-                    {"cut_short", report.is_cut_short},
-                    {"summary", report.summary},
-                    {"findings", findings}},
-                   2);
 }
 
 }  // namespace orrery::explain

@@ -12,13 +12,14 @@
 #include <tl/expected.hpp>
 
 #include "findings/finding.h"
+#include "moves/overrides.h"
 #include "run/launch.h"
 #include "run/outcome.h"
 #include "scenario/loader.h"
 
 namespace orrery::explain {
 
-using Overrides = std::vector<std::pair<std::string, std::string>>;  // path and value, as in LoadOptions
+using moves::Overrides;
 
 struct Line {
   enum class Type : std::uint8_t { cause, how, helps, no_help, note };

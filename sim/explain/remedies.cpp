@@ -1,252 +1,305 @@
-// Tries the candidates at the report's seed, then pairs of the best, and repeats those that help at further seeds.
+// The search for remedies. It tries single changes, then combinations, and confirms the best.
 #include <algorithm>
-#include <cmath>
 
 #include <fmt/format.h>
 
-#include "explain/candidates.h"
-#include "findings/text.h"
-#include "kit/captions.h"
-#include "patterns/registry.h"
+#include "explain/plans.h"
 
 namespace orrery::explain {
 
 namespace {
 
-constexpr std::size_t kRemediesShown = 3, kPairsMax = 5;
-constexpr std::uint64_t kSeeds = 3;
-constexpr double kWorse = 1.1;  // a harm that grows by less counts as unchanged
+// The search decides after each wave of runs what to try next. The size is fixed, so the jobs do not affect the result.
+constexpr std::size_t kWave = 4;
+// A finding gets so many single changes if one of them nearly removes it, if one reduces it, and otherwise.
+constexpr std::size_t kTriesIfCured = 12, kTriesIfReduced = 24, kTriesOtherwise = 48;
+// So many further changes are tried on top of a plan.
+constexpr std::size_t kAdditions = 8;
+// A harm that depends on a race vanishes with almost any change, and each of those would have to be refuted.
+constexpr std::size_t kConfirmationsMax = 12;
 
-// The harms that a change adds or worsens.
-struct Price {
-  std::vector<std::string> texts;
-  Harm worst = Harm::none;
+// They set the same thing to different values.
+bool is_in_conflict(const Overrides& some, const Overrides& others) {
+  for (const auto& [path, value] : some)
+    for (const auto& [other_path, other_value] : others)
+      if (path == other_path ? value != other_value : is_within(path, other_path) || is_within(other_path, path))
+        return true;
+  return false;
+}
 
-  void add(Harm harm, const std::string& text, const std::string& before = {}) {
-    texts.push_back(before.empty() ? text : fmt::format("{}; before: {}", text, before));
-    worst = std::min(worst, harm);
-  }
-};
-
-Price price_of(const RunResult& changed, const Reruns& reruns) {
-  const RunResult& original = *reruns.result();
-  constexpr double kSlower = 1.5;
-  Price price;
-  for (const RunFinding& part : changed.findings) {
-    if (part.part > 1) continue;
-    const RunFinding found = whole_harm(part, changed.findings), known = whole_harm(part, original.findings);
-    if (!is_notable(found) && found.kind != Harm::missed_expectation && found.evidence != "fallback_rate") continue;
-    // A peak has no date, and can be that of the start-up, which a run that loses events does not report.
-    if (known.amount == 0 && found.evidence == "max_queue_length") continue;
-    // Requests that used to fail after a wait may now only wait.
-    if (known.amount == 0 || (found.kind == Harm::overdue_requests && known.is_minor))
-      price.add(found.kind, (found.amount <= known.amount ? "still " : "") + harm_text(found),
-                known.amount > 0 ? amount_text(known) : "");
-    else if (found.amount > (found.kind < Harm::failed_requests ? 1 : kWorse) * known.amount)
-      price.add(found.kind, harm_text(found), amount_text(known));
-  }
-  // A client that is slow throughout has no overdue requests.
-  for (std::size_t i = reruns.gauge_count(); i < changed.told.size(); ++i) {
-    const MetricFinding& told = changed.told[i];
-    const Metric& metric = *find_metric(told.name);
-    const double now = told.figure.value_or(0), before = original.told[i].figure.value_or(0);
-    const bool is_latency = metric.unit == MetricUnit::duration;
-    if (before > 0 && (is_latency ? now > kSlower * before : now * kWorse < before))
-      price.add(is_latency ? Harm::high_latency : Harm::failed_requests,
-                fmt::format("the {} of {} is {}", is_latency ? "p99 latency of the successful requests" : "throughput",
-                            told.of, short_figure(metric.unit, now)),
-                short_figure(metric.unit, before));
-  }
-  for (const std::string& caveat : changed.unmodelled)
-    if (std::ranges::count(original.unmodelled, caveat) == 0) price.add(Harm::mechanism, caveat);
-  if (verdict_of(changed) == Verdict::undecided && verdict_of(original) != Verdict::undecided)
-    price.add(Harm::missed_expectation, "the run's verdict is undecided");
-  return price;
+Changes with(Changes changes, const Candidate& one) {
+  changes.push_back(one);
+  return changes;
 }
 
 class RemedySearch {
  public:
-  RemedySearch(Inquiry& inquiry, const Reruns& reruns)
-      : inquiry_(inquiry), reruns_(reruns), candidates_(candidates_for(inquiry, reruns)) {
-    std::erase_if(candidates_, [](const Candidate& one) { return one.is_defect; });
+  RemedySearch(std::vector<Inquiry>& inquiries, Reruns& reruns, const Request& request, Report& report)
+      : inquiries_(inquiries), reruns_(reruns), request_(request), report_(report), plans_(inquiries, reruns) {
+    if (const RunResult* healthy = reruns.result({without_faults(reruns.scenario())}))
+      figures_ = moves::figures_of(reruns.scenario(), *healthy);
+    for (const Inquiry& inquiry : inquiries)
+      leads_.push_back({candidates_for(with_tested_causes(inquiry), reruns.scenario(), *reruns.result(), figures_)});
   }
 
-  // These four give the trials of one round each.
-  std::vector<Trial> near_focus() { return up_to(Candidate::Promise::before_focus); }
-  std::vector<Trial> elsewhere() {
-    const bool is_solved = !best(1).empty() && (inquiry_.gauge || share_with(best(1)[0]) <= kNearlyGone);
-    return inquiry_.is_secondary || is_solved ? std::vector<Trial>() : up_to(Candidate::Promise::elsewhere);
-  }
-
-  std::vector<Trial> pairs() {
-    std::vector<Candidate> helpful = best(kPairsMax + 1);
-    // A guarantee about data often takes two settings, of which neither helps alone.
-    for (const Candidate& one : candidates_)
-      if (is_of_data(inquiry_.finding.kind) && helpful.size() <= kPairsMax &&
-          one.promise <= Candidate::Promise::at_focus && reruns_.result({one.overrides}) != nullptr &&
-          std::ranges::count(helpful, one.text, &Candidate::text) == 0)
-        helpful.push_back(one);
-    std::vector<Trial> trials;
-    for (std::size_t i = 1; i < helpful.size() && share_with(helpful[0]) > kNearlyGone; ++i) {
-      const auto &first = helpful[0].overrides[0], &second = helpful[i].overrides[0];
-      if (first.first.starts_with(second.first) || second.first.starts_with(first.first)) continue;
-      Overrides both = helpful[0].overrides;
-      both.insert(both.end(), helpful[i].overrides.begin(), helpful[i].overrides.end());
-      candidates_.push_back({helpful[i].promise, both, helpful[0].text + ", and " + helpful[i].text});
-      candidates_.back().bar = share_with(helpful[0]);
-      trials.push_back({both});
-    }
-    return trials;
-  }
-
-  std::vector<Trial> other_seeds() {
-    std::vector<Trial> trials;
-    for (const Candidate& candidate : best(kRemediesShown))
-      for (std::uint64_t offset = 1; offset < kSeeds; ++offset)
-        trials.insert(trials.end(), {Trial{{}, offset}, Trial{candidate.overrides, offset}});
-    return trials;
-  }
-
-  void conclude() {
-    std::vector<Line>& lines = inquiry_.lines;
-    for (const Candidate& candidate : best(kRemediesShown))
-      if (Line line = remedy_line(candidate); line.type == Line::Type::helps) {
-        // After a complete remedy without a price, one with a price is of no interest.
-        const auto is_free = [](const Line& one) {
-          return one.type == Line::Type::helps && one.amount == 0 && one.adds.empty();
-        };
-        for (const std::string& caveat : reruns_.result({candidate.overrides})->unmodelled)
-          if (std::ranges::any_of(lines, [&](const Line& one) { return std::ranges::count(one.adds, caveat) > 0; }))
-            std::ranges::replace(line.adds, caveat, "the same caveat of the model as above");
-        if (line.adds.empty() || std::ranges::none_of(lines, is_free)) lines.push_back(std::move(line));
-        if (inquiry_.is_secondary) break;
-      }
-    std::size_t tried = 0;
-    for (const Candidate& candidate : candidates_) {
-      const RunResult* result = reruns_.result({candidate.overrides});
-      tried += result != nullptr ? 1 : 0;
-      // Only the failure of the setting that the run suspects is news.
-      if (result != nullptr && candidate.promise == Candidate::Promise::blamed &&
-          amount_in(inquiry_, result) >= inquiry_.amount)
-        lines.push_back(rerun_line(Line::Type::no_help, candidate.text, inquiry_, candidate.overrides, reruns_));
-    }
-    // A suspect that every rerun has cleared is no part of the explanation.
-    const auto is_guilty = [&](const Candidate& one) {
-      return one.promise == Candidate::Promise::blamed && share_with(one) < 1;
-    };
-    if (std::ranges::count(lines, Line::Type::no_help, &Line::type) > 0 && std::ranges::none_of(candidates_, is_guilty))
-      std::erase_if(lines, [&](const Line& one) { return one.text == suspect_text(inquiry_.finding); });
-    if (std::ranges::count(lines, Line::Type::helps, &Line::type) > 0) return;
-    for (Candidate& unreliable : best(1)) {
-      unreliable.text.insert(0, "unreliable: ");
-      lines.emplace_back(remedy_line(unreliable)).type = Line::Type::note;
-    }
-    note_untested();
-    lines.push_back({Line::Type::note,
-                     tried == 0 ? "no remedy found; no setting was tried"
-                                : fmt::format("no remedy found that reliably removes a fifth of it, in {} change{}",
-                                              tried, tried == 1 ? "" : "s")});
+  void run() {
+    publish();
+    for (auto wave = next_singles(); !wave.empty(); wave = next_singles()) try_wave(wave);
+    for (std::size_t i = 0; i < leads_.size(); ++i)
+      if (!inquiries_[i].is_secondary && least_left(i) > kNearlyGone) try_together(i);
+    if (const Plan* harmful = best_with_side_effect()) extend(*harmful);
+    // A plan that is refuted gives way to one that has not been extended yet.
+    while (extend_best(false) || extend_best(true) || confirm_next()) continue;
+    note_what_is_left();
+    report_plans(plans_, inquiries_, reruns_, report_);
   }
 
  private:
-  // The first promising change that conflicts with another setting.
-  void note_untested() {
-    for (const Candidate& one : candidates_) {
-      if (!one.is_adjustment || one.promise > Candidate::Promise::at_focus) continue;
-      if (const std::string objection = reruns_.objection({one.overrides}); !objection.empty())
-        return inquiry_.lines.push_back(
-            {Line::Type::note, fmt::format("untested: {} needs a further change ({})", one.text, objection)});
+  struct Lead {
+    std::vector<Candidate> candidates;
+    std::size_t next = 0, tried = 0;
+  };
+
+  static RunFinding with_tested_causes(const Inquiry& inquiry) {
+    RunFinding finding = inquiry.finding;
+    for (const Line& line : inquiry.lines)
+      finding.faults.insert(finding.faults.end(), line.faults.begin(), line.faults.end());
+    return finding;
+  }
+
+  void publish() {
+    report_plans(plans_, inquiries_, reruns_, report_);
+    if (request_.on_result) request_.on_result(report_);
+  }
+
+  // Capacity does not end the search for a pattern.
+  double least_left(std::size_t finding) const {
+    double least = 1;
+    for (const Plan& plan : plans_.all())
+      if (plans_.helps(plan) && !plan.has_capacity()) least = std::min(least, plans_.share_left(plan, finding));
+    return least;
+  }
+
+  std::size_t tries_for(std::size_t finding) const {
+    const double left = least_left(finding);
+    // A secondary finding usually goes with the one that it follows.
+    if (inquiries_[finding].is_secondary)
+      return left > kReduced && least_left(inquiries_[finding].follows.value_or(0)) <= kNearlyGone ? kWave : 0;
+    return left <= kNearlyGone ? kTriesIfCured : left <= kReduced ? kTriesIfReduced : kTriesOtherwise;
+  }
+
+  // Whether the scenario loads with the change. An adjusted timer may take the others of its section with it.
+  bool make_valid(Candidate& one, const Changes& earlier, const Scenario& scenario) {
+    const auto is_valid = [&] { return reruns_.objection({overrides_of(with(earlier, one))}).empty(); };
+    if (one.is_adjustment && !is_valid()) one = with_section_scaled(one, scenario);
+    return is_valid();
+  }
+
+  // The findings take turns, so that a limit leaves none without its most promising changes.
+  std::vector<Changes> next_singles() {
+    std::vector<Changes> wave;
+    while (wave.size() < kWave) {
+      Lead* due = nullptr;
+      for (std::size_t i = 0; i < leads_.size(); ++i)
+        if (Lead& lead = leads_[i]; lead.next < lead.candidates.size() && lead.tried < tries_for(i) &&
+                                    (due == nullptr || lead.tried < due->tried))
+          due = &lead;
+      if (due == nullptr || report_.is_cut_short) break;
+      Candidate& one = due->candidates[due->next++];
+      if (!make_valid(one, {}, reruns_.scenario())) continue;
+      ++due->tried;
+      if (plans_.find({one}) == nullptr) wave.push_back({one});
+    }
+    return wave;
+  }
+
+  // The first plan that helps is confirmed at once, so that the user need not wait for the best.
+  void try_wave(const std::vector<Changes>& wave) {
+    plans_.run(wave);
+    if (report_.remedies.empty()) confirm_next();
+  }
+
+  bool confirm_next() {
+    const std::vector<const Plan*> chosen = plans_.chosen(false);
+    const auto next = std::ranges::find_if(chosen, [](const Plan* plan) { return !plan->confirmation; });
+    if (next == chosen.end() || confirmations_++ >= kConfirmationsMax) return false;
+    plans_.confirm(**next);
+    if (!(*next)->is_refuted()) publish();
+    return true;
+  }
+
+  // Some changes help only together. One run with all harmless ones shows whether there are such changes, and halving
+  // finds them.
+  void try_together(std::size_t finding) {
+    std::vector<const Plan*> harmless;
+    for (const Candidate& one : leads_[finding].candidates)
+      if (const Plan* plan = plans_.find({one});
+          plan != nullptr && !one.is_capacity() && !plan->is_refuted() && !does_harm_up_to(*plan, finding))
+        harmless.push_back(plan);
+    std::ranges::stable_sort(harmless, {},
+                             [&](const Plan* plan) { return std::min(kReduced, plans_.share_left(*plan, finding)); });
+    Changes all;
+    for (const Plan* plan : harmless)
+      if (const Candidate& one = plan->changes.front(); !is_in_conflict(overrides_of(all), one.overrides) &&
+                                                        reruns_.objection({overrides_of(with(all, one))}).empty())
+        all.push_back(one);
+    const auto left_by = [&](const Changes& changes) {
+      if (!changes.empty()) plans_.run({changes});
+      const Plan* plan = plans_.find(changes);
+      return plan != nullptr && plans_.helps(*plan) ? plans_.share_left(*plan, finding) : 1;
+    };
+    const double bar = kReduced * least_left(finding), enough = std::min(bar, left_by(all) + kNearlyGone / 2);
+    if (left_by(all) > bar) return;
+    for (Changes needed; needed.size() < kChangesMax && !all.empty() && left_by(needed) > enough;) {
+      // The last change of the shortest prefix that is enough is needed.
+      const auto last = std::ranges::partition_point(all.begin(), all.end() - 1, [&](const Candidate& one) {
+        Changes prefix(std::as_const(all).data(), &one + 1);
+        prefix.insert(prefix.end(), needed.begin(), needed.end());
+        return left_by(prefix) > enough;
+      });
+      needed.insert(needed.begin(), *last);
+      all.erase(last, all.end());
+      try_wave({needed});
     }
   }
 
-  std::vector<Trial> up_to(Candidate::Promise promise) const {
-    std::vector<Trial> trials;
-    for (const Candidate& candidate : candidates_)
-      if (candidate.promise <= promise) trials.push_back({candidate.overrides});
-    return trials;
+  bool does_harm_up_to(const Plan& plan, std::size_t finding) const {
+    return plan.difference.is == Difference::Is::worse && plan.difference.cost <= cost_of(inquiries_[finding].finding);
   }
 
-  // How much of the harm remains. A slow request that fails instead is no better off.
-  double share_with(const Candidate& candidate) const {
-    const RunFinding& finding = inquiry_.finding;
-    const RunResult* result = reruns_.result({candidate.overrides});
-    if (result == nullptr) return 1;
-    const RunFinding failures{.kind = Harm::failed_requests,
-                              .subject = finding.subject,
-                              .evidence = "success_rate",
-                              .from = finding.from,
-                              .until = finding.until};
-    const double added =
-        requests_in_period(failures, result->findings) - requests_in_period(failures, reruns_.result()->findings);
-    const bool can_fail = finding.counts_requests() && (finding.kind != Harm::failed_requests || finding.is_declined);
-    return amount_in(inquiry_, result) / inquiry_.amount + (can_fail ? std::max(0.0, added) / finding.amount : 0);
+  // A change can remove a harm and bring a worse one, which a second change removes. Retries need idempotency keys.
+  const Plan* best_with_side_effect() const {
+    const Plan* best = nullptr;
+    double least = std::max(kNearlyGone, kReduced * least_left(0));
+    for (const Plan& plan : plans_.all())
+      if (plan.changes.size() == 1 && does_harm_up_to(plan, 0) && plans_.share_left(plan, 0) < least) {
+        least = plans_.share_left(plan, 0);
+        best = &plan;
+      }
+    return best;
   }
 
-  // Those that help. A change that adds a harm at least as severe comes last; a pair must beat its first half.
-  std::vector<Candidate> best(std::size_t count) const {
-    std::vector<Candidate> helpful;
-    for (const Candidate& one : candidates_) {
-      if (share_with(one) <= kReduced * one.bar) helpful.push_back(one);
-    }
-    std::ranges::stable_sort(helpful, {}, [&](const Candidate& one) {
-      const Price price = price_of(*reruns_.result({one.overrides}), reruns_);
-      return std::tuple(price.worst <= inquiry_.finding.kind, std::ceil(share_with(one) / kNearlyGone),
-                        one.promise != Candidate::Promise::blamed, price.texts.size());
+  bool extend_best(bool with_capacity) {
+    const std::vector<const Plan*> ranked = plans_.ranked();
+    const auto best = std::ranges::find(ranked, with_capacity, &Plan::has_capacity);
+    // Capacity is worth more runs only where it beats every pattern.
+    if (best == ranked.end() || (with_capacity && best != ranked.begin()) || !extended_.insert(*best).second)
+      return false;
+    extend(**best);
+    return true;
+  }
+
+  // The findings of a plan's run that still matter beside the original harm.
+  std::vector<RunFinding> harms_left_by(const Plan& plan) const {
+    const RunOutcome coarse = coarse_outcome(plans_.original(), plan.effect);
+    std::vector<RunFinding> left = reruns_.result({overrides_of(plan.changes)})->findings;
+    std::erase_if(left, [&](const RunFinding& one) {
+      for (std::size_t i = 0; i < inquiries_.size(); ++i)
+        if (one.is_same_harm(inquiries_[i].finding) && plans_.share_left(plan, i) > kNearlyGone) return false;
+      return !is_notable(one) || cost_of(one) > Cost::behind || coarse[cost_of(one)] == 0;
     });
-    helpful.resize(std::min(helpful.size(), count));
-    return helpful;
+    return left;
   }
 
-  Line remedy_line(const Candidate& candidate) const {
-    int harmed = 0, helped = 0, worsened = 0;
-    for (std::uint64_t offset = 0; offset < kSeeds; ++offset) {
-      const RunResult *before = reruns_.result({{}, offset}), *after = reruns_.result({candidate.overrides, offset});
-      if (before == nullptr || after == nullptr || amount_in(inquiry_, before) == 0) continue;
-      ++harmed;
-      worsened += kReduced * amount_in(inquiry_, after) > amount_in(inquiry_, before) ? 1 : 0;
-      helped += amount_in(inquiry_, after) <= kReduced * amount_in(inquiry_, before) ? 1 : 0;
+  // What has helped alone comes first, but only one of each sort. Then the remaining findings take turns.
+  std::vector<Candidate> additions_to(const Plan& plan, const Scenario& changed) const {
+    const RunResult& result = *reruns_.result({overrides_of(plan.changes)});
+    std::multimap<std::size_t, Candidate> turns;
+    for (const RunFinding& finding : harms_left_by(plan))
+      for (std::size_t turn = 0; Candidate & one : candidates_for(finding, changed, result, figures_))
+        turns.emplace(turn++, std::move(one));
+    std::vector<Candidate> additions;
+    for (const Plan* known : plans_.ranked())
+      for (const Candidate& proven : known->changes) {
+        const auto again = std::ranges::find_if(turns, [&](const auto& turn) {
+          return std::tie(turn.second.name, turn.second.group, turn.second.target) ==
+                 std::tie(proven.name, proven.group, proven.target);
+        });
+        if (again != turns.end() && additions.size() < kWave && (plan.has_capacity() || !proven.is_capacity()) &&
+            !is_in_conflict(overrides_of(plan.changes), again->second.overrides) &&
+            std::ranges::count(additions, proven.name, &Candidate::name) == 0)
+          additions.push_back(turns.extract(again).mapped());
+      }
+    for (auto& [turn, one] : turns) additions.push_back(std::move(one));
+    return additions;
+  }
+
+  void extend(const Plan& plan) {
+    const Overrides made = overrides_of(plan.changes);
+    const auto changed = reruns_.load({made});
+    if (plan.changes.size() >= kChangesMax || !changed || report_.is_cut_short) return;
+    std::set<Overrides> tried;
+    std::vector<Changes> wave;
+    for (Candidate& one : additions_to(plan, *changed)) {
+      // A second value for the same setting would make the first change's words untrue.
+      const auto is_replaced = [&](const auto& earlier) {
+        return std::ranges::any_of(one.overrides, [&](const auto& later) {
+          return later != earlier && (later.first == earlier.first || is_within(earlier.first, later.first));
+        });
+      };
+      if ((one.is_capacity() && !plan.has_capacity()) || std::ranges::any_of(made, is_replaced)) continue;
+      if (!make_valid(one, plan.changes, *changed) || !tried.insert(one.overrides).second) continue;
+      wave.push_back(with(plan.changes, one));
+      if (wave.size() < kWave) continue;
+      try_wave(wave);
+      const bool has_gained = std::ranges::any_of(std::exchange(wave, {}), [&](const Changes& changes) {
+        return std::ranges::count(plans_.ranked(), plans_.find(changes)) > 0;
+      });
+      if (has_gained || tried.size() >= kAdditions) break;
     }
-    Line line = rerun_line(2 * helped > harmed && worsened == 0 ? Line::Type::helps : Line::Type::no_help,
-                           candidate.text, inquiry_, candidate.overrides, reruns_);
-    line.text +=
-        harmed == 1 ? " (not confirmed at another seed)" : fmt::format(" (better at {} of {} seeds)", helped, harmed);
-    const RunResult& changed = *reruns_.result({candidate.overrides});
-    line.adds = price_of(changed, reruns_).texts;
-    // "None failed" is about one client.
-    for (const RunFinding& other : changed.findings)
-      if (const RunFinding rest = whole_harm(other, changed.findings);
-          line.amount == 0 && other.kind == inquiry_.finding.kind && other.subject != inquiry_.finding.subject &&
-          other.counts_requests() && other.part <= 1 && is_notable(other) &&
-          rest.amount <= kWorse * whole_harm(other, reruns_.result()->findings).amount)
-        line.adds.push_back("still " + harm_text(rest));
-    return line;
+    try_wave(wave);
   }
 
-  Inquiry& inquiry_;
-  const Reruns& reruns_;
-  std::vector<Candidate> candidates_;
+  void note_what_is_left() {
+    const std::vector<const Plan*> chosen = plans_.chosen(true);
+    for (std::size_t i = 0; i < inquiries_.size(); ++i) {
+      clear_suspect(i);
+      if (std::ranges::any_of(chosen, [&](const Plan* plan) { return plans_.share_left(*plan, i) <= kReduced; }))
+        continue;
+      std::vector<Line>& lines = inquiries_[i].lines;
+      for (const Candidate& one : std::span(leads_[i].candidates).first(leads_[i].next))
+        if (const std::string why = one.is_adjustment ? reruns_.objection({one.overrides}) : ""; !why.empty()) {
+          lines.push_back({Line::Type::note, fmt::format("untested: {} needs a further change ({})", one.detail, why)});
+          break;
+        }
+      lines.push_back({Line::Type::note, chosen.empty() ? "no remedy found that reliably removes a fifth of it"
+                                                        : "none of the remedies removes a fifth of it"});
+    }
+  }
+
+  // The setting that the run suspects is no part of the explanation if changing it does nothing.
+  void clear_suspect(std::size_t finding) {
+    Inquiry& inquiry = inquiries_[finding];
+    const auto is_blamed = [&](const Candidate& one) { return one.is_blamed_by(inquiry.finding); };
+    std::vector<Line> useless;
+    for (const Plan& plan : plans_.all()) {
+      if (plan.changes.size() > kChangesMax || std::ranges::none_of(plan.changes, is_blamed)) continue;
+      if (plan.effect.findings[finding].amount < inquiry.amount) return;
+      if (plan.changes.size() == 1)
+        useless.push_back(
+            rerun_line(Line::Type::no_help, detail_of(plan.changes), inquiry, overrides_of(plan.changes), reruns_));
+    }
+    if (useless.empty()) return;
+    std::erase_if(inquiry.lines, [&](const Line& one) { return one.text == suspect_text(inquiry.finding); });
+    inquiry.lines.insert(inquiry.lines.end(), useless.begin(), useless.end());
+  }
+
+  std::vector<Inquiry>& inquiries_;
+  Reruns& reruns_;
+  const Request& request_;
+  Report& report_;
+  Plans plans_;
+  moves::Figures figures_;
+  std::vector<Lead> leads_;  // one for each inquiry
+  std::set<const Plan*> extended_;
+  std::size_t confirmations_ = 0;
 };
 
 }  // namespace
 
-void find_remedies(std::vector<Inquiry>& inquiries, Reruns& reruns) {
-  std::vector<RemedySearch> searches;
-  searches.reserve(inquiries.size());
-  for (Inquiry& inquiry : inquiries) searches.emplace_back(inquiry, reruns);
-  const std::size_t for_seeds =
-      std::min<std::size_t>(reruns.runs_left() / 3, (kSeeds - 1) * (kRemediesShown * searches.size() + 1));
-  for (const auto round :
-       {&RemedySearch::near_focus, &RemedySearch::elsewhere, &RemedySearch::pairs, &RemedySearch::other_seeds}) {
-    // The findings take turns, so that the limit leaves none without its most promising trials.
-    std::multimap<std::size_t, Trial> turns;
-    for (RemedySearch& search : searches)
-      for (std::size_t turn = 0; Trial & trial : (search.*round)()) turns.emplace(turn++, std::move(trial));
-    std::vector<Trial> trials;
-    trials.reserve(turns.size());
-    for (auto& [turn, trial] : turns) trials.push_back(std::move(trial));
-    reruns.run(trials, round == &RemedySearch::other_seeds ? 0 : for_seeds);
-  }
-  for (RemedySearch& search : searches) search.conclude();
+void find_remedies(std::vector<Inquiry>& inquiries, Reruns& reruns, const Request& request, Report& report) {
+  ORRERY_CHECK(!inquiries.empty() && reruns.result() != nullptr, "a run with a harm");
+  RemedySearch(inquiries, reruns, request, report).run();
 }
 
 }  // namespace orrery::explain

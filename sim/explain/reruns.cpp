@@ -5,7 +5,9 @@
 #include <fmt/format.h>
 
 #include "explain/inquiry.h"
+#include "findings/text.h"
 #include "kit/captions.h"
+#include "moves/figures.h"
 #include "patterns/presets.h"
 #include "patterns/registry.h"
 #include "run/run.h"
@@ -14,13 +16,6 @@
 namespace orrery::explain {
 
 namespace {
-
-std::string option_of(const Overrides& overrides) {
-  std::string text;
-  for (const auto& [path, value] : overrides)
-    text += fmt::format("{}--set {}", text.empty() ? "" : " ", shell_word(fmt::format("{}={}", path, value)));
-  return text;
-}
 
 std::string key_of(const Trial& trial) { return fmt::format("{} {}", trial.seed_offset, option_of(trial.overrides)); }
 
@@ -32,6 +27,11 @@ Finding check_in(const RunFinding& missed, const RunResult& result) {
   return worst;
 }
 
+MetricUnit unit_of(const RunFinding& finding) {
+  const bool is_count = finding.kind == Harm::violation || !finding.profile.empty();
+  return is_count ? MetricUnit::count : find_metric(finding.evidence)->unit;
+}
+
 std::string outcome_text(const Inquiry& inquiry, const RunResult& result) {
   const RunFinding& finding = inquiry.finding;
   if (finding.kind == Harm::missed_expectation) {
@@ -40,8 +40,7 @@ std::string outcome_text(const Inquiry& inquiry, const RunResult& result) {
   }
   const double amount = amount_in(inquiry, &result);
   if (!is_measured(inquiry, result)) return "not measured";
-  const bool is_count = finding.kind == Harm::violation || !finding.profile.empty();
-  const MetricUnit unit = is_count ? MetricUnit::count : find_metric(finding.evidence)->unit;
+  const MetricUnit unit = unit_of(finding);
   const std::string now = short_figure(unit, amount), before = short_figure(unit, inquiry.amount);
   const std::string fate = finding.kind == Harm::lost_data                                      ? " lost"
                            : finding.kind == Harm::repeated_data                                ? " repeated"
@@ -58,6 +57,23 @@ std::string outcome_text(const Inquiry& inquiry, const RunResult& result) {
 
 }  // namespace
 
+std::string option_of(const Overrides& overrides) {
+  std::string text;
+  for (const auto& [path, value] : overrides)
+    text += fmt::format("{}--set {}", text.empty() ? "" : " ", shell_word(fmt::format("{}={}", path, value)));
+  return text;
+}
+
+Overrides followed_by(Overrides first, const Overrides& second) {
+  for (const auto& one : second)
+    if (std::ranges::count(first, one) == 0) first.push_back(one);
+  return first;
+}
+
+bool is_within(std::string_view path, std::string_view section) {
+  return path.starts_with(section) && path.substr(section.size()).starts_with('.');
+}
+
 Expectation probe_of(std::string_view metric, std::string_view statistic, const GroupSpec& group) {
   Expectation probe;
   probe.kind = ExpectationKind::metric;
@@ -67,8 +83,9 @@ Expectation probe_of(std::string_view metric, std::string_view statistic, const 
   return probe;
 }
 
-RunBody Reruns::body_of(const Trial& trial, const Scenario& changed) const {
-  return [this, &trial, &changed] {
+RunBody Reruns::body_of(const Trial& trial) const {
+  return [this, &trial] {
+    const Scenario changed = load(trial).value();
     Outline outline;
     outline.sentence.figures = gauges_;
     // Findings cover the warm-up too.
@@ -78,11 +95,15 @@ RunBody Reruns::body_of(const Trial& trial, const Scenario& changed) const {
       if (group.kind->has_operations)
         for (const auto& [metric, statistic] : {std::pair("throughput", ""), std::pair("latency", "p99")})
           outline.sentence.figures.push_back(probe_of(metric, statistic, group));
+    if (request_.seeks_remedies && trial.seed_offset == 0 && trial.overrides == without_faults(scenario_))
+      std::ranges::copy(moves::figure_probes(changed), std::back_inserter(outline.sentence.figures));
     RunRequest request;
     request.seed = report_.seed + trial.seed_offset;
     request.outline = &outline;
     if (changed.run_for <= kWriteHistoryMax) request.detail = RunDetail::findings;
-    return run_scenario(changed, request);
+    auto result = run_scenario(changed, request);
+    if (result) result->story.clear();
+    return result;
   };
 }
 
@@ -99,27 +120,38 @@ tl::expected<Scenario, Diagnostics> Reruns::load(const Trial& trial) const {
   return changed;
 }
 
-std::string Reruns::objection(const Trial& trial) const {
-  const auto changed = load(trial);
-  return changed ? "" : std::ranges::min(changed.error(), {}, &Diagnostic::severity).text;
+const Reruns::Loaded& Reruns::loaded(const Trial& trial) const {
+  const auto [known, is_new] = loaded_.try_emplace(trial.overrides);
+  if (!is_new) return known->second;
+  if (const auto changed = load(trial))
+    known->second.capacity = run_outcome(*changed, {})[Cost::capacity];
+  else
+    known->second.objection = std::ranges::min(changed.error(), {}, &Diagnostic::severity).text;
+  return known->second;
+}
+
+RunOutcome Reruns::outcome(const Trial& trial) const {
+  ORRERY_CHECK(result(trial) != nullptr, "a trial that has run");
+  RunOutcome found = run_outcome(scenario_, *result(trial));
+  found[Cost::capacity] = loaded(trial).capacity;
+  return found;
 }
 
 void Reruns::run(const std::vector<Trial>& trials, std::size_t reserve) {
-  std::vector<std::pair<const Trial*, Scenario>> fresh;
+  std::vector<const Trial*> fresh;
   for (const Trial& trial : trials) {
-    if (results_.contains(key_of(trial))) continue;
-    auto changed = load(trial);
-    if (changed && fresh.size() + reserve >= runs_left()) {
+    if (results_.contains(key_of(trial)) || !objection(trial).empty()) continue;
+    if (fresh.size() + reserve >= runs_left()) {
       report_.is_cut_short = true;
       break;
     }
     results_.emplace(key_of(trial), std::nullopt);
-    if (changed) fresh.emplace_back(&trial, *std::move(changed));
+    fresh.push_back(&trial);
   }
   if (fresh.empty()) return;
   const std::size_t planned = report_.runs + fresh.size();
   const auto keep = [&](std::size_t number, tl::expected<RunResult, RunError> outcome) {
-    const Trial& trial = *fresh[number].first;
+    const Trial& trial = *fresh[number];
     if (outcome) {
       results_[key_of(trial)] = *std::move(outcome);
     } else if (result() == nullptr) {
@@ -133,8 +165,7 @@ void Reruns::run(const std::vector<Trial>& trials, std::size_t reserve) {
     return !is_cancelled_;
   };
   launch_all(
-      fresh.size(), request_.jobs,
-      [&](std::size_t number) { return body_of(*fresh[number].first, fresh[number].second); }, keep, Telling::in_order,
+      fresh.size(), request_.jobs, [&](std::size_t number) { return body_of(*fresh[number]); }, keep, Telling::in_order,
       request_.is_cancelled);
   if (report_.runs < planned) is_cancelled_ = report_.is_cut_short = true;
 }
@@ -174,6 +205,14 @@ double amount_in(const Inquiry& inquiry, const RunResult* result) {
 bool is_measured(const Inquiry& inquiry, const RunResult& result) {
   if (inquiry.gauge) return result.told[*inquiry.gauge].figure.has_value();
   return amount_in(inquiry, &result) == 0 || whole_harm(inquiry.finding, result.findings).amount > 0;
+}
+
+std::string change_text(const Inquiry& inquiry, double amount) {
+  const RunFinding& finding = inquiry.finding;
+  if (finding.kind == Harm::missed_expectation) return "the missed expectation now holds";
+  return fmt::format("{} → {} {}", short_figure(unit_of(finding), inquiry.amount),
+                     short_figure(unit_of(finding), amount),
+                     finding.kind == Harm::high_latency ? "p90 latency of " + finding.subject : label_text(finding));
 }
 
 Line rerun_line(Line::Type type, const std::string& text, const Inquiry& inquiry, const Overrides& overrides,

@@ -3,6 +3,7 @@
 
 #include <map>
 
+#include "explain/effect.h"
 #include "explain/explain.h"
 
 namespace orrery::explain {
@@ -11,6 +12,13 @@ struct Trial {
   Overrides overrides = {};
   std::uint64_t seed_offset = 0;
 };
+
+// "--set system.api.workers=96"
+std::string option_of(const Overrides& overrides);
+// Both lists, without repeating an override.
+Overrides followed_by(Overrides first, const Overrides& second);
+// Whether the path names a part of the section.
+bool is_within(std::string_view path, std::string_view section);
 
 Expectation probe_of(std::string_view metric, std::string_view statistic, const GroupSpec& group);
 
@@ -27,8 +35,11 @@ class Reruns {
   std::size_t gauge_count() const { return gauges_.size(); }
   // nullptr if the trial has not run, or ended with an error.
   const RunResult* result(const Trial& trial = {}) const;
+  // The trial must have a result.
+  RunOutcome outcome(const Trial& trial) const;
+  tl::expected<Scenario, Diagnostics> load(const Trial& trial) const;
   // Why the scenario does not load with the trial's changes; empty if it does.
-  std::string objection(const Trial& trial) const;
+  std::string objection(const Trial& trial) const { return loaded(trial).objection; }
 
   const Scenario& scenario() const { return scenario_; }
   const SystemGraph& system() const { return system_of(scenario_.groups.front().values); }
@@ -37,20 +48,23 @@ class Reruns {
   const std::optional<RunError>& error() const { return error_; }
 
  private:
-  tl::expected<Scenario, Diagnostics> load(const Trial& trial) const;
-  RunBody body_of(const Trial& trial, const Scenario& changed) const;
+  // A scenario is large, so only the process that runs a trial keeps it.
+  struct Loaded {
+    std::string objection = {};
+    double capacity = 0;
+  };
+  const Loaded& loaded(const Trial& trial) const;
+  RunBody body_of(const Trial& trial) const;
 
   const ParsedScenario& parsed_;
   const Scenario& scenario_;
   const Request& request_;
   Report& report_;
   std::map<std::string, std::optional<RunResult>> results_;
+  mutable std::map<Overrides, Loaded> loaded_;
   std::vector<Expectation> gauges_;
   std::optional<RunError> error_;
   bool is_cancelled_ = false;
 };
-
-// Shares of a harm that remain: up to the first it is nearly gone, and up to the second it is reduced.
-inline constexpr double kNearlyGone = 0.1, kReduced = 0.8;
 
 }  // namespace orrery::explain

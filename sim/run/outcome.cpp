@@ -5,6 +5,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "kit/captions.h"
 #include "kit/node_kind.h"
@@ -111,6 +112,14 @@ std::weak_ordering compare_outcomes(const RunOutcome& one, const RunOutcome& oth
   const std::optional<Cost> cost = deciding_cost(one, other);
   if (!cost) return std::weak_ordering::equivalent;
   return one.level(*cost) < other.level(*cost) ? std::weak_ordering::less : std::weak_ordering::greater;
+}
+
+nlohmann::ordered_json to_json(const RunOutcome& outcome) {
+  constexpr std::array<const char*, kCosts.size()> kKeys{"damaged",  "failed",   "late",    "behind",
+                                                         "degraded", "declined", "capacity"};
+  nlohmann::ordered_json json{{"requests", outcome.requests}};
+  for (const Cost cost : kCosts) json[kKeys.at(static_cast<std::size_t>(cost))] = outcome[cost];
+  return json;
 }
 
 std::string_view cost_label(Cost cost) { return kCostWords.at(static_cast<std::size_t>(cost)).label; }

@@ -47,6 +47,9 @@ std::optional<Cost> visibly_changed_cost(const RunOutcome& one, const RunOutcome
 // The lesser is the better one.
 std::weak_ordering compare_outcomes(const RunOutcome& one, const RunOutcome& other);
 
+// The number of `requests`, and each cost under the name of its enumerator.
+nlohmann::ordered_json to_json(const RunOutcome& outcome);
+
 std::string_view cost_label(Cost cost);             // "Failed requests"
 std::string cost_figure(Cost cost, double amount);  // "716", "9%"
 std::string cost_text(Cost cost, double amount);    // "716 requests failed", "no request failed"

@@ -58,8 +58,7 @@ const Parameters Shard::parameters{
      described_as("waits up to {0} for its replicas[ before it exits]")},
     {"workers", ParameterType::integer, "1", "1..1000000",
      "Number of worker threads per shard. Each handles one request, or one batch of data moving between shards, at a "
-     "time",
-     against(harms::kStalls, "<workers*4>")},
+     "time"},
     {"service_time", ParameterType::distribution, "100us", "0ns..24h", "Time for a worker to process one request"},
     {"queue.limit", ParameterType::integer, "none", "0..1000000",
      "Maximum requests waiting for a worker. Further requests are rejected. If unset, the queue is unbounded"},

@@ -93,7 +93,7 @@ constexpr Parameter kTimeoutRows[] = {
     {"timeout", ParameterType::duration, "", "1us..24h",
      "Time to wait for the response to one attempt before treating the attempt as failed. The target goes on working "
      "(Envoy: per_try_timeout)",
-     against(harms::kStalls | harms::kRepeats, "<timeout/3>|<timeout*4>", "waits up to {0} for each attempt")},
+     against(harms::kStalls | harms::kRepeats, "<timeout*4>", "waits up to {0} for each attempt")},
     {"connect_timeout", ParameterType::duration, "none", "1us..24h",
      "Time to wait for a machine to accept the connection; `timeout` begins after that. A crashed or unreachable "
      "machine is silent, but that of a paused process accepts. If unset, `timeout` covers both",

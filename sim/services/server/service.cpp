@@ -25,20 +25,18 @@ using namespace service;
 
 const Parameters Service::parameters{
     {"workers", ParameterType::integer, "1", "1..1000000",
-     "Number of requests that each instance processes concurrently (thread pool size)",
-     against(harms::kStalls, "<workers*4>")},
+     "Number of requests that each instance processes concurrently (thread pool size)"},
     {"service_time", ParameterType::distribution, "5ms", "0ns..24h",
      "Time a worker spends processing one request, excluding queueing and downstream calls"},
     {"queue.limit", ParameterType::integer, "none", "0..1000000",
      "Maximum number of requests waiting for a worker. Further requests are rejected. If unset, the queue is "
      "unbounded",
-     against(harms::kRequests, "<workers*2>|<queue.limit*4>")},
+     against(harms::kRequests, "<queue.limit*4>")},
     {"queue.discipline", ParameterType::choice, "fifo", "fifo|lifo|codel",
      "Order in which queued requests are served: fifo is oldest first; lifo is newest first; codel (Controlled Delay, "
      "RFC 8289) is oldest first, but drops requests while queueing delay stays high"},
     {"queue.drop_expired", ParameterType::boolean, "false", "",
-     "Drop a queued request instead of processing it if the caller's timeout or deadline has passed",
-     against(harms::kRequests, "true")},
+     "Drop a queued request instead of processing it if the caller's timeout or deadline has passed"},
     {"queue.target", ParameterType::duration, "5ms", "1us..24h",
      "Acceptable queueing delay: the service drops requests if the delay stays above this value. Applies only if "
      "queue.discipline is codel (Controlled Delay)"},

@@ -73,12 +73,10 @@ NodeKind SharedCache::kind() {
        against(harms::kStale, "invalidate")},
       {"coalesce", ParameterType::boolean, "false", "",
        "Whether concurrent misses of one key share one call to the store, which prevents a cache stampede",
-       against(harms::kRequests, "true",
-               "false: sends every miss to {1}[, even for a key that it is already fetching]|"
-               "true: joins concurrent misses[ of a key into one fetch]")},
+       described_as("false: sends every miss to {1}[, even for a key that it is already fetching]|"
+                    "true: joins concurrent misses[ of a key into one fetch]")},
       {"workers", ParameterType::integer, "1", "1..1000000",
-       "Number of requests that each instance looks up concurrently. A worker is free while the store is called",
-       against(harms::kStalls, "<workers*4>")},
+       "Number of requests that each instance looks up concurrently. A worker is free while the store is called"},
       {"service_time", ParameterType::distribution, "50us", "0ns..24h", "Time that a worker spends on one request"},
   };
   return {.name = "shared-cache",

@@ -54,7 +54,7 @@ const Parameters Subscriber::parameters{
     {"service_time", ParameterType::distribution, "1ms", "0ms..24h",
      "Time to process one message, excluding calls to other services"},
     {"workers", ParameterType::integer, "1", "1..100000",
-     "Number of messages that each instance processes concurrently", against(harms::kBacklog, "<workers*4>")},
+     "Number of messages that each instance processes concurrently"},
     {"max_outstanding", ParameterType::integer, "1000", "1..1000000000",
      "Maximum number of unacknowledged messages that each subscriber instance holds (flow control); used only with "
      "`delivery: pull` (Cloud Pub/Sub client libraries: 1000; RabbitMQ: prefetch count)",

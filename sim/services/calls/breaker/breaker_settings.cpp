@@ -13,8 +13,7 @@ constexpr Parameter kBreakerRows[] = {
     {"breaker", ParameterType::section, "none", "",
      "Circuit breaker: rejects calls to a failing or slow target, then sends probe calls after a wait to test for "
      "recovery",
-     against(harms::kRequests | harms::of(Harm::wrong_data),
-             "{ window: { calls: 20 }, min_calls: 10, wait_open: 2s }|none",
+     against(harms::kRequests | harms::of(Harm::wrong_data), "none",
              "none: has no circuit breaker[, so it keeps calling {1}]")},
     {"breaker.like", ParameterType::choice, "resilience4j", "resilience4j|hystrix",
      "Library whose circuit breaker rules and defaults apply: resilience4j, or hystrix (version 1.5.12)"},

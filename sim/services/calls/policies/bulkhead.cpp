@@ -12,9 +12,8 @@ namespace {
 
 constexpr Parameter kBulkheadRows[] = {
     {"bulkhead", ParameterType::section, "none", "", "Bulkhead: limits the number of concurrent calls to this target",
-     against(harms::kRequests, "{ max_concurrent: <workers/2>, max_pending: 0 }",
-             "none: has no bulkhead[, so calls to {1} can take every worker]|"
-             "limits its calls to {1} with a bulkhead[, which caps the workers that they hold]")},
+     described_as("none: has no bulkhead[, so calls to {1} can take every worker]|"
+                  "limits its calls to {1} with a bulkhead[, which caps the workers that they hold]")},
     {"bulkhead.max_concurrent", ParameterType::integer, "1024", "1..1000000",
      "Maximum number of calls to the target that can be in progress at the same time (resilience4j: "
      "maxConcurrentCalls)",

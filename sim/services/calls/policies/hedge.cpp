@@ -11,7 +11,7 @@ namespace {
 constexpr Parameter kHedgeRows[] = {
     {"hedge", ParameterType::section, "none", "",
      "Hedged requests: sends a duplicate of a slow request and uses the first successful response",
-     against(harms::kDelays, "{ delay: <timeout/10> }", "none: does not hedge[, so it waits for each slow call]")},
+     against(harms::kRequests, "none", "none: does not hedge[, so it waits for each slow call]")},
     {"hedge.delay", ParameterType::duration, "none", "1us..24h",
      "Time to wait for a response before sending a duplicate (hedged) request; required unless on_timeout is true "
      "(gRPC: hedgingDelay)"},

@@ -14,9 +14,8 @@ namespace {
 constexpr Parameter kOutlierRows[] = {
     {"outlier_detection", ParameterType::section, "none", "",
      "Outlier detection (passive health checking): temporarily ejects failing hosts from load balancing",
-     against(harms::kStalls, "{ consecutive: 3, max_ejected: 50% }",
-             "none: has no outlier detection[ to eject a failing {1} node]|"
-             "has outlier detection[, which ejects a failing {1} node for a while]")},
+     described_as("none: has no outlier detection[ to eject a failing {1} node]|"
+                  "has outlier detection[, which ejects a failing {1} node for a while]")},
     {"outlier_detection.consecutive", ParameterType::integer, "5", "0..1000000",
      "Number of consecutive failed requests after which a host is ejected from load balancing; 0 disables this rule "
      "(Envoy: consecutive_5xx)"},

@@ -1,0 +1,95 @@
+#include "explain/effect.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "findings/thresholds.h"
+#include "kit/captions.h"
+
+namespace orrery::explain {
+
+namespace {
+
+// The findings do not tell the late requests of an incident in which most fail. So a failure counts as late too.
+double burden(Cost cost, const RunOutcome& outcome) {
+  return outcome[cost] + (cost == Cost::late ? outcome[Cost::failed] : 0);
+}
+
+// The least difference from this outcome that matters.
+double step_of(Cost cost, const RunOutcome& outcome) {
+  double least = 0.5;
+  if (cost == Cost::failed) least = std::max(least, kNearlyGone * kNearlyGone * outcome[Cost::late]);
+  if (cost == Cost::late || cost == Cost::declined) least = findings::kFewCases;
+  if (cost == Cost::degraded) least = kNoticeableShare;
+  return std::max(least, kNearlyGone * burden(cost, outcome));
+}
+
+}  // namespace
+
+Cost cost_of(const RunFinding& finding) {
+  if (finding.kind < Harm::failed_requests) return Cost::damaged;
+  switch (finding.kind) {
+    case Harm::failed_requests: return finding.is_declined ? Cost::declined : Cost::failed;
+    case Harm::overdue_requests:
+    case Harm::high_latency: return Cost::late;
+    case Harm::backlog: return Cost::behind;
+    default: return Cost::degraded;
+  }
+}
+
+RunOutcome credited(const Effect& before, const Effect& after) {
+  RunOutcome outcome = after.outcome;
+  // A client that waits for each answer sends more requests to a faster system.
+  if (outcome.requests > 0 && before.outcome.requests > 0)
+    for (const Cost cost : {Cost::failed, Cost::late, Cost::declined})
+      outcome[cost] = std::round(outcome[cost] * before.outcome.requests / outcome.requests);
+  outcome.requests = before.outcome.requests;
+  if (after.stuck == 0) return outcome;
+  const auto served = [](const Effect& one) { return one.outcome.requests - one.outcome[Cost::failed]; };
+  const double earlier = before.outcome[Cost::failed];
+  const double postponed = served(after) <= served(before) ? earlier
+                           : after.has_growing_queue       ? std::min(earlier, after.stuck)
+                                                           : 0;
+  outcome[Cost::failed] = std::max(outcome[Cost::failed], postponed);
+  return outcome;
+}
+
+double share_left(const Effect& before, const Effect& after, std::size_t finding) {
+  const Effect::Part &was = before.findings.at(finding), &now = after.findings.at(finding);
+  if (was.amount == 0) return 1;
+  double removed = was.amount - now.amount;
+  if (was.counts_requests)
+    removed = std::min(removed, burden(was.cost, before.outcome) - burden(was.cost, credited(before, after)));
+  return 1 - removed / was.amount;
+}
+
+bool is_clearly_higher(Cost cost, const RunOutcome& before, const RunOutcome& after) {
+  return after[cost] > before[cost] + step_of(cost, before);
+}
+
+Difference difference(const Effect& before, const Effect& after) {
+  ORRERY_CHECK(before.findings.size() == after.findings.size(), "effects on the same findings");
+  const RunOutcome now = credited(before, after);
+  for (const Cost cost : kCosts) {
+    if (cost == Cost::capacity) break;
+    if (is_clearly_higher(cost, before.outcome, now)) return {Difference::Is::worse, cost};
+    bool is_better =
+        burden(cost, now) <= kReduced * burden(cost, before.outcome) && is_clearly_higher(cost, now, before.outcome);
+    for (std::size_t i = 0; i < before.findings.size(); ++i)
+      is_better |= before.findings[i].cost == cost && share_left(before, after, i) <= kReduced;
+    if (is_better) return {Difference::Is::better, cost};
+  }
+  return {};
+}
+
+RunOutcome coarse_outcome(const Effect& original, const Effect& changed) {
+  RunOutcome outcome = credited(original, changed);
+  const bool is_damaged = outcome[Cost::damaged] > 0;
+  for (const Cost cost : kCosts) outcome[cost] = std::round(outcome[cost] / step_of(cost, original.outcome));
+  // A little damage is not the same as none.
+  outcome[Cost::damaged] += is_damaged ? 1 : 0;
+  outcome[Cost::capacity] = 0;
+  return outcome;
+}
+
+}  // namespace orrery::explain

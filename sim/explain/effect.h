@@ -1,0 +1,46 @@
+// Judges a change by the outcome of the whole system. Any change shifts the timing of a run, so small differences
+// count for nothing.
+#pragma once
+
+#include <vector>
+
+#include "run/outcome.h"
+
+namespace orrery::explain {
+
+// Shares of a harm that remain: up to the first it is nearly gone, and up to the second it is reduced.
+inline constexpr double kNearlyGone = 0.1, kReduced = 0.8;
+
+struct Effect {
+  // A finding tells more than the outcome does, such as the length of a lag.
+  struct Part {
+    Cost cost;
+    double amount;
+    bool counts_requests = false;
+  };
+
+  RunOutcome outcome = {};
+  std::vector<Part> findings = {};  // those that are explained, in their order
+  double stuck = 0;                 // the overdue requests of incidents that never ended
+  bool has_growing_queue = false;   // then such requests will fail later
+};
+
+Cost cost_of(const RunFinding& finding);
+
+// The outcome of `after` at the load of `before`. Failures that are only postponed still count.
+RunOutcome credited(const Effect& before, const Effect& after);
+// The share of a finding that remains. Harm that has only moved to another client remains.
+double share_left(const Effect& before, const Effect& after, std::size_t finding);
+
+struct Difference {
+  enum class Is : std::uint8_t { better, same, worse };
+  Is is = Is::same;
+  Cost cost = Cost::capacity;  // the one that decides
+};
+Difference difference(const Effect& before, const Effect& after);
+bool is_clearly_higher(Cost cost, const RunOutcome& before, const RunOutcome& after);
+
+// The credited outcome in steps of a tenth of the original harm, and without capacity. Remedies are ranked by it.
+RunOutcome coarse_outcome(const Effect& original, const Effect& changed);
+
+}  // namespace orrery::explain

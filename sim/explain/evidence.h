@@ -1,0 +1,37 @@
+// What a finding says about each group. It decides which changes are tried, and in which order.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "findings/paths.h"
+#include "moves/move.h"
+#include "run/result.h"
+
+namespace orrery::explain {
+
+class Evidence {
+ public:
+  // How close a place is to the harm. A suspect was hit by the cause, or is named by the mechanism.
+  enum class Nearness : std::uint8_t { origin, suspect, on_the_way, elsewhere };
+
+  Evidence(const RunFinding& finding, const Scenario& scenario, const RunResult& result);
+
+  // The harms whose settings are worth trying.
+  unsigned sought() const { return sought_; }
+  bool concerns(const GroupSpec& group) const { return path_.contains(&group); }
+  bool shows(moves::Sign sign, const GroupSpec& group) const;
+  // Of a group, or of its call to `target`.
+  Nearness nearness(const GroupSpec& group, const GroupSpec* target) const;
+
+ private:
+  bool leads_to_origin(const GroupSpec& group) const;
+
+  unsigned sought_;
+  findings::GroupSet path_, hit_, origins_, suspects_, overloaded_;
+};
+
+// nullptr unless the finding is a missed expectation.
+const Expectation* expectation_of(const RunFinding& finding, const Scenario& scenario);
+
+}  // namespace orrery::explain

@@ -1,0 +1,197 @@
+#include "explain/plans.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/ranges.h>
+
+namespace orrery::explain {
+
+namespace {
+
+// A plan must help at this many further seeds. A rare harm is sought at more of them.
+constexpr int kSeedsNeeded = 2;
+constexpr std::uint64_t kSeedsMax = 8;
+
+// All capacity is one sort of change.
+bool is_same_sort(const Candidate& one, const Candidate& other) {
+  return one.name == other.name || (one.is_capacity() && other.is_capacity());
+}
+
+std::size_t sorts_shared(const Plan& one, const Plan& other) {
+  return static_cast<std::size_t>(std::ranges::count_if(one.changes, [&](const Candidate& change) {
+    return std::ranges::any_of(other.changes, [&](const Candidate& known) { return is_same_sort(change, known); });
+  }));
+}
+
+}  // namespace
+
+Overrides overrides_of(const Changes& changes) {
+  Overrides all;
+  for (const Candidate& change : changes) all = followed_by(all, change.overrides);
+  return all;
+}
+
+std::string detail_of(const Changes& changes) {
+  std::vector<std::string> details;
+  details.reserve(changes.size());
+  for (const Candidate& change : changes) details.push_back(change.detail);
+  return fmt::to_string(fmt::join(details, "; "));
+}
+
+bool Plan::has_capacity() const { return std::ranges::any_of(changes, &Candidate::is_capacity); }
+
+Plans::Plans(const std::vector<Inquiry>& inquiries, Reruns& reruns)
+    : inquiries_(inquiries),
+      reruns_(reruns),
+      reserve_(std::min(reruns.runs_left() / 2, (kRemediesShown + 1) * (kSeedsNeeded + 1))),
+      original_(effect_of({}).value_or(Effect())) {}
+
+std::optional<Effect> Plans::effect_of(const Trial& trial) const {
+  const RunResult* result = reruns_.result(trial);
+  if (result == nullptr) return std::nullopt;
+  Effect effect{reruns_.outcome(trial)};
+  for (const Inquiry& inquiry : inquiries_)
+    effect.findings.push_back(
+        {cost_of(inquiry.finding), amount_in(inquiry, result), inquiry.finding.counts_requests() && !inquiry.gauge});
+  for (const RunFinding& finding : result->findings)
+    if (finding.kind == Harm::overdue_requests && finding.is_ongoing) effect.stuck += finding.amount;
+  effect.has_growing_queue = !result->load.growing.empty();
+  return effect;
+}
+
+void Plans::run(const std::vector<Changes>& wave) {
+  std::vector<Trial> trials;
+  trials.reserve(wave.size());
+  for (const Changes& changes : wave) trials.push_back({overrides_of(changes)});
+  reruns_.run(trials, reserve_);
+  for (const Changes& changes : wave)
+    if (const auto effect = effect_of({overrides_of(changes)}); effect && find(changes) == nullptr)
+      all_.push_back({changes, *effect, difference(original_, *effect)});
+}
+
+const Plan* Plans::find(const Changes& changes) const {
+  const auto found = std::ranges::find_if(all_, [&](const Plan& one) {
+    return std::ranges::is_permutation(one.changes, changes, {}, &Candidate::overrides, &Candidate::overrides);
+  });
+  return found != all_.end() ? &*found : nullptr;
+}
+
+double Plans::share_left(const Plan& plan, std::size_t finding) const {
+  return explain::share_left(original_, plan.effect, finding);
+}
+
+bool Plans::helps(const Plan& plan) const {
+  if (plan.difference.is != Difference::Is::better || plan.is_refuted()) return false;
+  for (std::size_t i = 0; i < inquiries_.size(); ++i) {
+    const Inquiry& leader = inquiries_[inquiries_[i].follows.value_or(i)];
+    if (share_left(plan, i) <= kReduced && cost_of(leader.finding) == cost_of(inquiries_[i].finding)) return true;
+  }
+  return false;
+}
+
+std::weak_ordering Plans::compare_effects(const Plan& one, const Plan& other) const {
+  const auto order = compare_outcomes(coarse_outcome(original_, one.effect), coarse_outcome(original_, other.effect));
+  // The outcome has counted the requests, but it does not measure the other findings.
+  const auto steps_left = [&](const Plan& plan) {
+    std::map<Cost, long> steps;
+    for (std::size_t i = 0; i < inquiries_.size(); ++i)
+      if (const Effect::Part& part = original_.findings[i]; !part.counts_requests)
+        steps[part.cost] += std::lround(share_left(plan, i) / kNearlyGone);
+    return steps;
+  };
+  return std::is_neq(order) ? order : steps_left(one) <=> steps_left(other);
+}
+
+bool Plans::has_needless_change(const Plan& plan) const {
+  return std::ranges::any_of(all_, [&](const Plan& part) {
+    const auto is_in_plan = [&](const Candidate& change) {
+      return std::ranges::count(plan.changes, change.overrides, &Candidate::overrides) > 0;
+    };
+    return part.changes.size() < plan.changes.size() && std::ranges::all_of(part.changes, is_in_plan) && helps(part) &&
+           (difference(part.effect, plan.effect).is != Difference::Is::better ||
+            std::is_lteq(compare_effects(part, plan)));
+  });
+}
+
+std::vector<const Plan*> Plans::ranked() const {
+  std::vector<const Plan*> helpful;
+  for (const Plan& plan : all_)
+    if (helps(plan) && plan.changes.size() <= kChangesMax && !has_needless_change(plan)) helpful.push_back(&plan);
+  const auto effort = [](const Plan* plan) {
+    return std::tuple(plan->has_capacity(), plan->changes.size(), plan->effect.outcome[Cost::capacity]);
+  };
+  std::ranges::stable_sort(helpful, [&](const Plan* one, const Plan* other) {
+    if (const auto order = compare_effects(*one, *other); std::is_neq(order)) return std::is_lt(order);
+    if (effort(one) != effort(other)) return effort(one) < effort(other);
+    return std::is_lt(compare_outcomes(credited(original_, one->effect), credited(original_, other->effect)));
+  });
+  return helpful;
+}
+
+std::vector<const Plan*> Plans::chosen(bool only_confirmed) const {
+  std::vector<const Plan*> best = ranked();
+  std::erase_if(best, [&](const Plan* plan) { return only_confirmed && !plan->confirmation; });
+  std::set<const Plan*> taken;
+  // Takes each plan that has something over all those that are taken.
+  const auto take = [&](const auto& has_something_over) {
+    for (const Plan* plan : best)
+      if (taken.size() < kRemediesShown &&
+          std::ranges::all_of(taken, [&](const Plan* other) { return has_something_over(*plan, *other); }))
+        taken.insert(plan);
+  };
+  for (std::size_t i = 0; i < inquiries_.size(); ++i)
+    take([&](const Plan& plan, const Plan& other) {
+      return !inquiries_[i].is_secondary && share_left(plan, i) <= std::min(1.0, share_left(other, i)) - (1 - kReduced);
+    });
+  take([](const Plan& plan, const Plan& other) { return sorts_shared(plan, other) == 0; });
+  take([](const Plan& plan, const Plan& other) { return sorts_shared(plan, other) < other.changes.size(); });
+  std::erase_if(best, [&](const Plan* plan) { return !taken.contains(plan); });
+  return best;
+}
+
+// Stale answers are a price and no objection, because a cache or a read model cannot work without them.
+std::string Plans::harm_without_faults(const Overrides& overrides) {
+  const Trial healthy{without_faults(reruns_.scenario())}, changed{followed_by(overrides, healthy.overrides)};
+  reruns_.run({healthy, changed});
+  const auto before = effect_of(healthy), after = effect_of(changed);
+  if (!before || !after) return "no run without faults was completed";
+  const Difference found = difference(*before, *after);
+  if (found.is != Difference::Is::worse || found.cost == Cost::degraded) return {};
+  return "without any fault, " + cost_text(found.cost, after->outcome[found.cost]);
+}
+
+Confirmation Plans::at_further_seeds(const Plan& plan) {
+  Confirmation found;
+  for (std::uint64_t offset = 1; offset <= kSeedsMax && found.helped < kSeedsNeeded; ++offset) {
+    const Trial unchanged{{}, offset}, changed{overrides_of(plan.changes), offset};
+    // At the first seeds, the plan must do no harm even where there is none to remove.
+    reruns_.run(offset <= kSeedsNeeded ? std::vector{unchanged, changed} : std::vector{unchanged});
+    const auto before = effect_of(unchanged);
+    bool has_harm = false;
+    for (std::size_t i = 0; before && i < inquiries_.size(); ++i)
+      has_harm |= share_left(plan, i) <= kReduced && before->findings[i].amount > 0;
+    if (has_harm) reruns_.run({changed});
+    const auto after = effect_of(changed);
+    if (!after && reruns_.runs_left() == 0) return {.objection = "the search ended before it was confirmed"};
+    found.seeds += has_harm ? 1 : 0;
+    if (!before || !after) continue;
+    const Difference there = difference(*before, *after);
+    if (there.is == Difference::Is::worse && there.cost <= plan.difference.cost)
+      return {.objection = "at another seed, " + cost_text(there.cost, after->outcome[there.cost])};
+    found.helped += has_harm && there.is == Difference::Is::better ? 1 : 0;
+    if (found.seeds - found.helped == kSeedsNeeded) break;
+  }
+  if (found.seeds > 0 && 2 * found.helped <= found.seeds)
+    found.objection = fmt::format("it helped at {} of {} other seeds", found.helped, found.seeds);
+  return found;
+}
+
+void Plans::confirm(const Plan& plan) {
+  ORRERY_CHECK(!plan.confirmation, "a plan is confirmed once");
+  Confirmation found = at_further_seeds(plan);
+  if (found.objection.empty()) found.objection = harm_without_faults(overrides_of(plan.changes));
+  std::ranges::find(all_, &plan, [](const Plan& one) { return &one; })->confirmation = std::move(found);
+}
+
+}  // namespace orrery::explain

@@ -1,0 +1,147 @@
+// Puts plans into words: a remedy's name, its figures and its price.
+#include <algorithm>
+
+#include <fmt/ranges.h>
+
+#include "explain/plans.h"
+#include "findings/text.h"
+#include "kit/captions.h"
+#include "patterns/registry.h"
+#include "run/goals.h"
+
+namespace orrery::explain {
+
+namespace {
+
+constexpr std::size_t kFiguresTold = 2;
+constexpr double kSlower = 1.5;  // a p99 latency that grows by less can be chance
+constexpr std::array<std::string_view, kCosts.size()> kCostNouns{"data errors", "failed",   "late",   "groups behind",
+                                                                 "degraded",    "declined", "workers"};
+
+std::string name_of(const Changes& changes) {
+  std::vector<std::string> names;
+  for (const Candidate& change : changes)
+    if (std::ranges::count(names, change.name) == 0) names.push_back(change.name);
+  return fmt::to_string(fmt::join(names, " + "));
+}
+
+// The requests and the data of the whole system come first. Other harms are told as their findings measure them.
+void add_figures(Remedy& remedy, const Plan& plan, const Plans& plans, const std::vector<Inquiry>& inquiries) {
+  std::vector<std::string> figures;
+  const auto add = [&](double left, std::string text) {
+    if (figures.empty()) remedy.left = std::clamp(left, 0.0, 1.0);
+    if (figures.size() < kFiguresTold) figures.push_back(std::move(text));
+  };
+  std::set<Cost> told;
+  for (std::size_t i = 0; i < inquiries.size(); ++i) {
+    const Inquiry& inquiry = inquiries[i];
+    const Cost cost = cost_of(inquiry.finding);
+    if (plans.share_left(plan, i) > kReduced || (inquiry.is_secondary && !figures.empty()) || !told.insert(cost).second)
+      continue;
+    const double before = remedy.before[cost], after = remedy.after[cost];
+    if (after < before && cost != Cost::behind && cost != Cost::degraded)
+      add(after / before, fmt::format("{} → {} {}", cost_figure(cost, before), cost_figure(cost, after),
+                                      kCostNouns.at(static_cast<std::size_t>(cost))));
+    else
+      add(plans.share_left(plan, i), change_text(inquiry, plan.effect.findings[i].amount));
+  }
+  remedy.figures = fmt::to_string(fmt::join(figures, ", "));
+}
+
+// What the change makes worse in one pair of runs. A client that is slow throughout has no late requests.
+std::vector<std::string> slower_clients(const RunResult& original, const RunResult& changed, const Reruns& reruns) {
+  std::vector<std::string> texts;
+  for (std::size_t i = reruns.gauge_count(); i < std::min(changed.told.size(), original.told.size()); ++i) {
+    const MetricFinding& told = changed.told[i];
+    const MetricUnit unit = find_metric(told.name)->unit;
+    const double now = told.figure.value_or(0), before = original.told[i].figure.value_or(0);
+    const bool is_latency = unit == MetricUnit::duration;
+    if (before > 0 && (is_latency ? now > kSlower * before : now < (1 - kNearlyGone) * before))
+      texts.push_back(fmt::format("the {} of {} is {} instead of {}", is_latency ? "p99 latency" : "throughput",
+                                  told.of, short_figure(unit, now), short_figure(unit, before)));
+  }
+  return texts;
+}
+
+// Everything that the plan's run has measured to be worse, the most severe first.
+std::vector<std::string> measured_price(const Plan& plan, const Plans& plans, const Reruns& reruns) {
+  const RunResult &original = *reruns.result(), &changed = *reruns.result({overrides_of(plan.changes)});
+  const RunOutcome &before = plans.original().outcome, &after = plan.effect.outcome;
+  std::vector<std::string> texts;
+  for (const Cost cost : kCosts) {
+    // Any damage, and any fallback, is worth telling.
+    const bool is_strict = cost == Cost::damaged || cost == Cost::capacity || before[cost] == 0;
+    if (!(is_strict ? after[cost] > before[cost] : is_clearly_higher(cost, before, after))) continue;
+    texts.push_back(cost == Cost::capacity ? fmt::format("{} workers in all", cost_figure(cost, after[cost]))
+                                           : cost_text(cost, after[cost]));
+    if (before[cost] > 0) texts.back() += fmt::format(" instead of {}", cost_figure(cost, before[cost]));
+  }
+  for (const RunFinding& found : changed.findings) {
+    const Expectation* missed = expectation_of(found, reruns.scenario());
+    const bool is_beyond_outcome =
+        missed != nullptr ? is_goal(*missed) && missed->variant.empty() : is_notable(found) && found.is_minor;
+    if (is_beyond_outcome && found.part <= 1 && whole_harm(found, original.findings).amount == 0)
+      texts.push_back(harm_text(whole_harm(found, changed.findings)));
+  }
+  if (after[Cost::late] <= before[Cost::late])
+    if (const auto slower = slower_clients(original, changed, reruns); !slower.empty()) texts.push_back(slower.front());
+  for (const std::string& caveat : changed.unmodelled)
+    if (std::ranges::count(original.unmodelled, caveat) == 0) texts.push_back(caveat);
+  if (verdict_of(changed) == Verdict::undecided && verdict_of(original) != Verdict::undecided)
+    texts.emplace_back("the run's verdict is undecided");
+  return texts;
+}
+
+Remedy remedy_of(const Plan& plan, const Plans& plans, const std::vector<Inquiry>& inquiries, const Reruns& reruns) {
+  // A setting's name keeps its case.
+  const std::string detail = detail_of(plan.changes);
+  Remedy remedy{name_of(plan.changes), plan.changes.front().move != nullptr ? capitalised(detail) : detail};
+  const Confirmation confirmation = plan.confirmation.value_or(Confirmation());
+  remedy.seeds_helped = confirmation.helped;
+  remedy.seeds = confirmation.seeds;
+  remedy.overrides = overrides_of(plan.changes);
+  remedy.option = option_of(remedy.overrides);
+  remedy.before = plans.original().outcome;
+  remedy.after = plan.effect.outcome;
+  add_figures(remedy, plan, plans, inquiries);
+  std::vector<std::string> price = measured_price(plan, plans, reruns);
+  for (const Candidate& change : plan.changes) {
+    remedy.moves.emplace_back(change.move != nullptr ? change.move->id : "setting");
+    if (change.move == nullptr) continue;
+    if (remedy.lesson.empty()) remedy.lesson = change.move->lesson;
+    if (price.size() < kFiguresTold && std::ranges::count(price, change.move->drawback) == 0)
+      price.emplace_back(change.move->drawback);
+  }
+  remedy.price = price.empty() ? "none showed in this run" : fmt::to_string(fmt::join(price, "; "));
+  return remedy;
+}
+
+std::string rejection_text(const Plan& plan) {
+  std::string why = "it changes little";
+  if (plan.difference.is == Difference::Is::worse)
+    why = cost_text(plan.difference.cost, plan.effect.outcome[plan.difference.cost]);
+  if (plan.confirmation) why = plan.confirmation->objection;
+  return fmt::format("{}: {}", detail_of(plan.changes), why);
+}
+
+}  // namespace
+
+void report_plans(const Plans& plans, const std::vector<Inquiry>& inquiries, const Reruns& reruns, Report& report) {
+  report.findings.assign(inquiries.begin(), inquiries.end());
+  report.remedies.clear();
+  for (const Plan* plan : plans.chosen(true)) {
+    const Remedy& remedy = report.remedies.emplace_back(remedy_of(*plan, plans, inquiries, reruns));
+    for (std::size_t i = 0; i < inquiries.size(); ++i) {
+      if (plans.share_left(*plan, i) > kReduced) continue;
+      Line line = rerun_line(Line::Type::helps, detail_of(plan->changes), inquiries[i], remedy.overrides, reruns);
+      line.adds = measured_price(*plan, plans, reruns);
+      report.findings[i].lines.push_back(std::move(line));
+    }
+  }
+  report.rejected.clear();
+  for (const Plan& plan : plans.all())
+    if (plan.is_refuted() || (plan.changes.size() == 1 && !plans.helps(plan)))
+      report.rejected.push_back(rejection_text(plan));
+}
+
+}  // namespace orrery::explain
