@@ -162,8 +162,9 @@ class ReportText {
 }  // namespace
 
 std::string remedy_text(const explain::Remedy& remedy, std::size_t number, const ExplainLayout& layout) {
-  const std::string seeds =
-      remedy.seeds == 0 ? "" : fmt::format(" (helps at {} of {} other seeds)", remedy.seeds_helped, remedy.seeds);
+  const std::string seeds = remedy.seeds == 0
+                                ? " (the harm was too rare to test at other seeds)"
+                                : fmt::format(" (helps at {} of {} other seeds)", remedy.seeds_helped, remedy.seeds);
   const std::string head =
       hanging(fmt::format("{}: {}{}", remedy.name, remedy.figures, seeds), 3, {layout.width, true});
   return fmt::format("{}\n{}{}", layout.paint.bold(fmt::format("{}. {}", number, head)),
