@@ -124,7 +124,9 @@ std::string closing_text(const Report& report, const Request& request, bool is_u
   if (report.findings.empty())
     text = fmt::format("Nothing {}went wrong at seed {}{}, in {}", has_minor ? "major " : "", report.seed,
                        is_undecided ? " as far as the checks could decide" : "", text);
-  if (report.is_cut_short)
+  if (request.is_cancelled != nullptr && request.is_cancelled())
+    text += " The search was interrupted, so it may have missed causes and remedies.";
+  else if (report.is_cut_short)
     text += fmt::format(" The search was cut short (the limit is {}), so it may have missed causes and remedies.",
                         request.runs_max);
   return text;

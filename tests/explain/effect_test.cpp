@@ -1,0 +1,67 @@
+#include "explain/effect.h"
+
+#include <catch2/catch.hpp>
+
+namespace orrery::explain {
+namespace {
+
+// 10,000 requests. The one finding counts the failures of one client.
+Effect failing(double failed, double of_client) {
+  Effect effect{.findings = {{Cost::failed, of_client, true}}};
+  effect.outcome.requests = 10'000;
+  effect.outcome[Cost::failed] = failed;
+  return effect;
+}
+
+Effect failing(double failed) { return failing(failed, failed); }
+
+Effect costing(Effect effect, Cost cost, double amount) {
+  effect.outcome[cost] = amount;
+  return effect;
+}
+
+TEST_CASE("a change must remove a fifth of a harm") {
+  CHECK(difference(failing(1000), failing(790)).is == Difference::Is::better);
+  CHECK(difference(failing(1000), failing(900)).is == Difference::Is::same);
+  CHECK(difference(failing(1000), failing(1050)).is == Difference::Is::same);
+  CHECK(difference(failing(1000), failing(1200)).is == Difference::Is::worse);
+}
+
+TEST_CASE("failures that move to another client are not removed") {
+  CHECK(share_left(failing(1000, 100), failing(1000, 0), 0) == 1);
+  CHECK(difference(failing(1000, 100), failing(1000, 0)).is == Difference::Is::same);
+  CHECK(difference(failing(1000, 100), failing(900, 0)).is == Difference::Is::better);
+}
+
+TEST_CASE("new damage outweighs any gain in requests") {
+  const Difference found = difference(failing(1000), costing(failing(0), Cost::damaged, 1));
+  CHECK(found.is == Difference::Is::worse);
+  CHECK(found.cost == Cost::damaged);
+}
+
+TEST_CASE("a postponed failure still counts") {
+  Effect waiting = costing(failing(100), Cost::late, 900);
+  CHECK(difference(failing(1000), waiting).is == Difference::Is::better);
+  waiting.stuck = 1000;
+  waiting.has_growing_queue = true;
+  CHECK(credited(failing(1000), waiting)[Cost::failed] == 1000);
+
+  // A client that waits longer for a dead server sends fewer requests, and gets no more answers.
+  Effect patient = failing(250);
+  patient.outcome.requests = 9250;
+  patient.stuck = 250;
+  CHECK(difference(failing(1000), patient).is == Difference::Is::same);
+}
+
+TEST_CASE("nearly equal outcomes rank alike, but a little damage is worse than none") {
+  const Effect original = costing(failing(1000), Cost::damaged, 500);
+  const auto order = [&](const Effect& one, const Effect& other) {
+    return compare_outcomes(coarse_outcome(original, one), coarse_outcome(original, other));
+  };
+  CHECK(std::is_eq(order(failing(20), costing(failing(0), Cost::capacity, 64))));
+  CHECK(std::is_lt(order(failing(20), failing(200))));
+  CHECK(std::is_lt(order(failing(1000), costing(failing(0), Cost::damaged, 1))));
+}
+
+}  // namespace
+}  // namespace orrery::explain
