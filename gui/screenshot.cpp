@@ -22,6 +22,7 @@
 #include "views/stage/stage.h"
 #include "views/window/main_window.h"
 #include "views/window/run_room.h"
+#include "views/window/weak_points_dialog.h"
 #include "window_command.h"
 
 namespace orrery::gui {
@@ -43,7 +44,8 @@ void whenCharted(MainWindow& window, std::function<void()> act) {
   const bool areRead = std::ranges::all_of(panels, [](const PanelView* one) { return one->isReady(); });
   const bool isMeasuring = (window.room() != nullptr && window.room()->claims().isBusy()) ||
                            (window.compareRoom() != nullptr && window.compareRoom()->claims().isBusy());
-  const bool isSearching = std::ranges::any_of(window.findChildren<RemedyPanel*>(), &RemedyPanel::isBusy);
+  const bool isSearching =
+      window.weakPoints().isBusy() || std::ranges::any_of(window.findChildren<RemedyPanel*>(), &RemedyPanel::isBusy);
   if (areRead && !isSearching && !isMeasuring && !isAnyComputing(window.findChildren<ChartsView*>())) return act();
   QTimer::singleShot(kLookEveryMs, &window, [&window, act] { whenCharted(window, act); });
 }
@@ -55,7 +57,7 @@ int write(MainWindow& window, const WindowCommand& command) {
                 ? QStringLiteral("an SVG screenshot shows the stage: specify a scenario or run file")
                 : window.room()->stage().exportPicture(command.screenshot);
   } else {
-    error = saveImage(command.screenshot, window.grab());
+    error = saveImage(command.screenshot, command.view == kWeakPointsView ? window.weakPoints().grab() : window.grab());
   }
   if (error.isEmpty()) return 0;
   cli::complain(error.toStdString(), "gui");
@@ -88,8 +90,8 @@ class FreeView {
 
 // Why there is nothing to take a picture of, in one line; empty where there is.
 QString findMissing(const RunRoom& room, const WindowCommand& command) {
-  const bool hasView =
-      command.view.isEmpty() || command.view == QLatin1String("editor") || room.views().contains(command.view);
+  const bool hasView = command.view.isEmpty() || command.view == QLatin1String("editor") ||
+                       command.view == kWeakPointsView || room.views().contains(command.view);
   if (!hasView) return room.missingViewText(command.view);
   for (const auto& [option, time] : {std::pair("--seek", command.seek), std::pair("--until", command.until)})
     if (const QString beyond = time ? room.session().findBeyond(*time) : QString(); !beyond.isEmpty())

@@ -69,7 +69,7 @@ QSize readSize(const std::string& text) {
 std::string readView(const std::string& name, WindowCommand& command) {
   std::vector<std::string> known{"stage", "gallery", "editor"};
   for (const Panel& panel : panels()) known.push_back(panel_name(panel.id.toStdString()));
-  known.emplace_back("remedies");
+  known.insert(known.end(), {"remedies", "weak-points"});
   if (std::ranges::count(known, panel_name(name)) > 0) {
     command.view = qt(panel_id(name));
     return {};

@@ -60,7 +60,7 @@ std::string HelpFormatter::make_help(const CLI::App* app, std::string name, CLI:
     for (const CLI::App* command :
          app->get_subcommands([&](const CLI::App* one) { return one->get_group() == group; })) {
       names.push_back(command->get_name());
-      rows.push_back({padded(command->get_name(), 8), command->get_description()});
+      rows.push_back({padded(command->get_name(), 11), command->get_description()});
     }
     text += group == kBuildGroup || group == kHelpGroup
                 ? wrapped(fmt::format("{}: {}", group, fmt::join(names, ", ")), page().width, "  ").substr(2)

@@ -45,6 +45,7 @@
 #include "views/window/manual.h"
 #include "views/window/program_bar.h"
 #include "views/window/run_room.h"
+#include "views/window/weak_points_dialog.h"
 
 namespace orrery::gui {
 
@@ -224,6 +225,11 @@ void MainWindow::makeMenus() {
   help.addAction(tr("About Orrery"), this, [this] { showAbout(*this); });
   resetRoomMenus();
   edit.addActions(desk_->actions() + QList{makeSeparator(*this)} + builder_->actions());
+  weakPoints_ = new WeakPointsDialog(*this, program_);
+  connect(weakPoints_, &WeakPointsDialog::runWanted, this,
+          [this](const RunOrder& order, const QString& name, Instant at, int document) {
+            runDocument(order, name, at, document);
+          });
   finder_ = new FailureFinder(*this, program_);
   edit.addAction(finder_->action());
   // A finding has lost the scenario's comments and variants, so it must not replace the document.
@@ -404,6 +410,8 @@ void MainWindow::carryOut(const WindowCommand& command) {
   if (command.isPicture()) connect(this, &MainWindow::roomOpened, this, [this] { room_->session().setCovered(false); });
   if (command.view == QLatin1String("editor"))
     desk_->setTextShown(true);
+  else if (command.view == kWeakPointsView)
+    connect(this, &MainWindow::roomOpened, weakPoints_->action(), &QAction::trigger, Qt::SingleShotConnection);
   else if (!command.view.isEmpty())
     connect(this, &MainWindow::roomOpened, this, [this, view = command.view] {
       if (!room_->bringToFront(view)) room_->showFailure(room_->missingViewText(view));

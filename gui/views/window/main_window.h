@@ -32,6 +32,7 @@ class RunRoom;
 class SketchPage;
 class TopBar;
 class StageBuilder;
+class WeakPointsDialog;
 struct KeptDraft;
 
 class MainWindow final : public QMainWindow {
@@ -74,6 +75,7 @@ class MainWindow final : public QMainWindow {
   EditorDesk& desk() { return *desk_; }
   RemedyDesk& remedies() { return *remedies_; }
   StageBuilder& builder() { return *builder_; }
+  WeakPointsDialog& weakPoints() { return *weakPoints_; }
   // The page of a system that cannot run yet; nullptr unless it is in front.
   SketchPage* sketch();
   // Opens a document that has no run yet.
@@ -195,6 +197,7 @@ class MainWindow final : public QMainWindow {
   bool runsVariants_ = false;
   int firstWanted_ = 0;  // earlier branches of branches_ were superseded before they opened
   FailureFinder* finder_ = nullptr;
+  WeakPointsDialog* weakPoints_ = nullptr;
 };
 
 }  // namespace orrery::gui

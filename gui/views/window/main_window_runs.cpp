@@ -30,6 +30,7 @@
 #include "views/window/first_harm.h"
 #include "views/window/main_window.h"
 #include "views/window/run_room.h"
+#include "views/window/weak_points_dialog.h"
 
 namespace orrery::gui {
 
@@ -136,7 +137,7 @@ void MainWindow::showBanner(const QString& why, const QString& heading) {
 
 void MainWindow::fillRoomMenus() {
   room_->fillMenus(*play_, *whatIf_, *view_);
-  whatIf_->addAction(finder_->action());
+  whatIf_->addActions({weakPoints_->action(), finder_->action()});
   for (const QMenu* menu : {play_, whatIf_}) menu->menuAction()->setEnabled(true);
 }
 
@@ -147,6 +148,7 @@ void MainWindow::offerNext() {
 
 void MainWindow::tellRoom() {
   room_->topBar().setMenus(menuBar()->actions());
+  room_->addTool(weakPoints_->action());
   room_->addTool(finder_->action());
   connectLater(&room_->topBar(), &TopBar::backWanted, [this] { showGallery(); });
   connect(room_, &RunRoom::editorWanted, this, [this] { desk_->isOpen() ? desk_->close() : desk_->open(); });

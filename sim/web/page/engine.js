@@ -9,7 +9,7 @@ import { exerciseOf, workOf } from "./work.js";
 // A Worker that is silent for this long is ended. Ticks are counted, so a computer's sleep is not taken for silence.
 const PATIENCE_SECONDS = 30;
 const MOST_WORKERS = 8;
-const REQUESTS_THAT_RUN = ["run", "explain", "fuzz", "shrink"];
+const REQUESTS_THAT_RUN = ["run", "explain", "fuzz", "shrink", "weakPoints"];
 /** Fewer on a device with little memory, if the browser reports its gigabytes. */
 export const MOST_EVENTS = Math.min(10e6, 1.25e6 * (Reflect.get(navigator, "deviceMemory") ?? 8));
 

@@ -23,6 +23,7 @@ import { closeDocument, currentOrder, isCurrent, openDocument, openNew, rerun, s
 import { showStartScreen } from "./start_screen.js";
 import { paintPictures } from "./thumbnails.js";
 import { showVerdict } from "./verdict.js";
+import { showWeakPoints } from "./weak_points.js";
 import { importWork } from "./work_editor.js";
 import { restoreWork } from "./work_shelf.js";
 
@@ -96,6 +97,7 @@ const ACTIONS = {
   "copy-link": copyLink,
   "explain": showRemedies,
   "seeds": runSeeds,
+  "weak-points": showWeakPoints,
   "find": () => findFailure(false),
   "inject": openCardAtSelection,
   "undo": undoEdit,

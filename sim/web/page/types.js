@@ -8,6 +8,10 @@
  * What a request says about the scenario. Without `text`, it is the library's; without `seed`, the text's applies.
  * @typedef {{scenario: string, variant: string, text?: string, seed?: string, overrides?: Override[]}} Order
  * @typedef {{path: string, value: string}} Override
+ * @typedef {{title: string, label: string, text: string, details: string[], effect?: string, surprise?: string | null,
+ *   from_ns?: number, overrides?: Override[]}} MatrixCell
+ * @typedef {{runs: number, planned: number, summary: string, legend: string, notes: string[], columns: string[],
+ *   weak_points: {cell: number, text: string}[], rows: {title: string, cells: number[]}[], cells: MatrixCell[]}} WeakPoints
  */
 
 /**
@@ -85,6 +89,8 @@
  * @property {{figures: string[][], notes: string[]}} summarise
  * @property {{report: object, hasFailed: boolean}} fuzz
  * @property {{headline: string, notes: string[], text?: string, at?: number}} shrink
+ * @property {WeakPoints} weakPoints
+ * @property {{text: string}} probe
  * @property {import("../../export/player/events.js").Events} open without its methods
  * @property {Frame} frame
  * @property {{}} rival
