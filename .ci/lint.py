@@ -85,13 +85,14 @@ def tidy_commands(files: list[Path], build: Path, scratch: Path) -> list[Command
         # X_web.cpp defines the same functions as X.cpp.
         is_alone = "int main(" in path.read_text() or path.name.endswith("_web.cpp")
         batches[path if is_alone else units.get(path.resolve().parent, path.parent)].append(path.resolve())
+    flags = compiler_flags(build) if batches else []
     commands = []
     for number, batch in enumerate(batches.values()):
         unit = scratch / f"{number}.cpp"
         unit.write_text("".join(f'#include "{path}"\n' for path in batch))
         commands.append([TIDY, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--warnings-as-errors=*",
                          "--header-filter=.*", "--line-filter=" + json.dumps([{"name": str(path)} for path in batch]),
-                         str(unit), "--", *compiler_flags(build)])
+                         str(unit), "--", *flags])
     return commands
 
 
