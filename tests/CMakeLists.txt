@@ -51,7 +51,8 @@ function(orrery_at_test_time name commands)
 endfunction()
 
 # orrery_tests(NAME SOURCES ... LINKS ... [PROFILE NAME] [BATCHES SPEC...]): the C++ tests of a folder, as one program.
-# ctest runs each case in a process of its own, and labels it `long` if its name ends in "(long)" or "(sampled)".
+# ctest runs each case in a process of its own, and labels it `long` if its name ends in "(long)", "(sampled)" or
+# "(swept)". The last also gets the label `swept`, which CI leaves to .ci/nightly.
 # Loading SimGrid takes longer than most cases, so the quick suite has one process for all, or one for each tag SPEC.
 function(orrery_tests name)
   cmake_parse_arguments(arg "" PROFILE "SOURCES;LINKS;BATCHES" ${ARGN})
@@ -81,9 +82,12 @@ function(orrery_tests name)
       endforeach()
     else()
       include([[${each_case}]])
-      list(FILTER ${target}_TESTS INCLUDE REGEX [[[(](long|sampled)[)]$]])
+      list(FILTER ${target}_TESTS INCLUDE REGEX [[[(](long|sampled|swept)[)]$]])
       foreach(test IN LISTS ${target}_TESTS)
         set_tests_properties(\"\${test}\" PROPERTIES LABELS long)
+        if(test MATCHES [[[(]swept[)]$]])
+          set_tests_properties(\"\${test}\" PROPERTIES LABELS [[long;swept]])
+        endif()
       endforeach()
     endif()")
 endfunction()

@@ -94,7 +94,7 @@ TEST_CASE("what a nemesis draws is described for a seed") {
   CHECK(has(orrery_command({"describe", "nemesis"}).out, "\nProfile hostile\n"));
 }
 
-TEST_CASE("everything that is listed can be described (sampled)") {
+TEST_CASE("everything that is listed can be described (swept)") {
   const Outcome all = orrery_command({"list", "--all"});
   CHECK(all.exit_code == 0);
   orrery::cli::set_up_tools(orrery::cli::all_tools());

@@ -22,7 +22,7 @@ system:
 
 
 class Savings(ProgramTest):
-    @suite.sampled
+    @suite.swept
     def test_runs_that_share_a_process_equal_runs_with_their_own(self):
         flows = ["leader-election/leader-crash", "--set=network.messages=flow"]
         for arguments in [flows, *([name] for name in SAMPLE)]:
@@ -35,7 +35,7 @@ class Savings(ProgramTest):
                     run["story"] = [line for line in run["story"] if line.get("warning")]
                 self.assertEqual(shared, alone)
 
-    @suite.sampled
+    @suite.swept
     def test_a_run_prints_the_same_as_one_that_measures_everything_for_its_run_file(self):
         for name in ["sharding/two-balancers", *SAMPLE]:
             for options in ([], ["--quiet"]):

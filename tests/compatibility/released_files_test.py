@@ -1,13 +1,16 @@
 """Runs the scenarios, lessons and exercises of every release. Usage: released_files_test.py FOLDER (of the library)
 
 A copy that equals the shipped file is left to the tests of that file, unless ORRERY_ALL_RELEASED is set.
+Of the other copies of a scenario, CI runs one and those in EXIT_CODES. scenarios_test.py validates them all.
 """
 import os
 import re
 import sys
 import unittest
+from collections import defaultdict
 from pathlib import Path
 
+import suite
 from harness import RELEASES, ProgramTest
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -42,12 +45,21 @@ class ReleasedFiles(ProgramTest):
         return bool(os.environ.get("ORRERY_ALL_RELEASED")) or any(
             not new.exists() or new.read_bytes() != old.read_bytes() for old, new in shipped.items())
 
-    def check_scenarios(self, release, folder):
-        for file in sorted(folder.glob("*.yaml")):
-            if not file.name.endswith(".experiment.yaml") and self.needs_run(release, with_inputs(file)):
-                with self.subTest(release=release, file=file.name):
-                    code = EXIT_CODES.get((release, f"{self.part}/{file.stem}"), 0)
-                    self.orrery("run", file, "--quiet", codes=(code,))
+    def changed_scenarios(self) -> dict[str, list[tuple[str, Path]]]:
+        """The releases and files of each scenario, oldest first."""
+        copies = defaultdict(list)
+        for release in RELEASES:
+            for file in sorted((self.unpack_scenarios(release) / self.part).glob("*.yaml")):
+                if not file.name.endswith(".experiment.yaml") and self.needs_run(release, with_inputs(file)):
+                    copies[f"{self.part}/{file.stem}"].append((release, file))
+        return copies
+
+    def check_scenarios(self) -> None:
+        for turn, (name, copies) in enumerate(self.changed_scenarios().items()):
+            for index, (release, file) in enumerate(copies):
+                if not suite.IS_CI_SAMPLE or index == turn % len(copies) or (release, name) in EXIT_CODES:
+                    with self.subTest(release=release, file=file.name):
+                        self.orrery("run", file, "--quiet", codes=(EXIT_CODES.get((release, name), 0),))
 
     def check_lessons(self, release, folder):
         for file in sorted(folder.glob("*.yaml")):
@@ -75,7 +87,10 @@ class ReleasedFiles(ProgramTest):
 
     def test_each_file_keeps_its_exit_code(self):
         """One lesson and one exercise always run, as copies outside the library."""
-        check = {"lessons": self.check_lessons, "exercises": self.check_exercises}.get(self.part, self.check_scenarios)
+        check = {"lessons": self.check_lessons, "exercises": self.check_exercises}.get(self.part)
+        if not check:
+            self.check_scenarios()
+            return
         for release in RELEASES:
             check(release, self.unpack_scenarios(release) / self.part)
 

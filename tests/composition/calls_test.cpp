@@ -35,7 +35,7 @@ TEST_CASE("every serving kind passes health checks, and fails them and its reque
   golden.check(golden_path("health_checks"));
 }
 
-TEST_CASE("every fault has an effect on every kind, or is reported (sampled)") {
+TEST_CASE("every fault has an effect on every kind, or is reported (swept)") {
   for (const NodeKind& kind : sample(node_kinds(), 10)) check_faults_on(kind);
 }
 

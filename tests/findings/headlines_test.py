@@ -261,7 +261,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
             with self.subTest(name):
                 self.check_system(HERE / "systems" / f"{name}.yaml", seed)
 
-    @suite.sampled
+    @suite.swept
     def test_random_systems(self):
         first, last = map(int, os.environ.get("ORRERY_SYSTEMS", "1..30").split(".."))
         runner = Runner(os.environ["ORRERY_SWEEP_RUNNER"])

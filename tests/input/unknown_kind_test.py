@@ -9,7 +9,7 @@ SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 
 
 class UnknownKind(ProgramTest):
-    @suite.sampled
+    @suite.swept
     def test_a_misspelt_kind_in_any_group_of_any_scenario_is_reported(self):
         files = []
         for path in sorted(SCENARIOS.glob("*/*.yaml")):

@@ -150,7 +150,7 @@ class DamageTest(ProgramTest):
             WHERE log.node = '{target}-1' AND log.name IN ('write_committed', 'event_stored', 'effect_applied')
             OR log.node = '{target}-reader-1' AND log.name = 'message_done'""")]
 
-    @suite.sampled
+    @suite.swept
     def test_half_done_operations_of_random_systems_agree_with_the_run_file(self):
         damaged = 0
         for seed in suite.sample(range(FIRST, LAST + 1), 5):
@@ -166,7 +166,7 @@ class DamageTest(ProgramTest):
                 self.assertLessEqual(self.total("half_done"), partial, json.dumps(scenario))
         self.assertGreater(damaged, 0)
 
-    @suite.sampled
+    @suite.swept
     def test_multiplied_effects_of_random_systems_agree_with_the_run_file(self):
         for seed in suite.sample(range(FIRST, LAST + 1), 10):
             draw = random.Random(seed)

@@ -89,17 +89,17 @@ class Queueing(ProgramTest):
             with self.subTest(case=file.stem):
                 self.check_holds(file)
 
-    @suite.sampled
+    @suite.swept
     def test_one_connection_or_single_segments_form_an_m_d_1_queue(self):
         for sizes, senders in (("small", 1), ("large", 1), ("segment", 50)):
             self.check_mean_time(sizes, senders, lambda load: 1 + load / (2 * (1 - load)))
 
-    @suite.sampled
+    @suite.swept
     def test_many_connections_form_a_processor_sharing_queue(self):
         for sizes in ("small", "large"):
             self.check_mean_time(sizes, 500, lambda load: 1 / (1 - load))
 
-    @suite.sampled
+    @suite.swept
     def test_each_message_takes_as_long_as_in_an_ideal_fair_queue(self):
         for sizes, form, senders in suite.sample(itertools.product(SIZES, NETWORKS, (1, 6)), 20, 11):
             draw = generator(f"{sizes} {form} {senders}")
@@ -115,7 +115,7 @@ class Queueing(ProgramTest):
                 for message, time, ideal in zip(messages, times, fair_queue(messages, bandwidth)):
                     self.assertAlmostEqual(time, ideal, delta=tolerance + drift * ideal, msg=message)
 
-    @suite.sampled
+    @suite.swept
     def test_a_burst_ends_after_its_bytes_divided_by_the_bandwidth(self):
         for (sizes, form), transport in suite.sample(zip(itertools.product(SIZES, NETWORKS),
                                                          itertools.cycle(("stream", *TRANSPORTS))), 12):
@@ -129,7 +129,7 @@ class Queueing(ProgramTest):
                 self.assertAlmostEqual(max(one.time + time for one, time in zip(messages, times)),
                                        1 + sum(one.size for one in messages) / bandwidth, delta=OMITTED_WAIT + turn)
 
-    @suite.sampled
+    @suite.swept
     def test_small_and_large_messages_slow_each_other(self):
         for form in suite.sample(NETWORKS, 5):
             draw = generator(f"both {form}")
@@ -148,7 +148,7 @@ class Queueing(ProgramTest):
         below, above = (fmean(self.times_on_link(small + backlog, "link", 10**6)[:len(small)]) for backlog in backlogs)
         self.assertAlmostEqual(below / above, 1, delta=0.2)
 
-    @suite.sampled
+    @suite.swept
     def test_an_overloaded_link_drops_the_datagrams_that_its_buffer_cannot_hold(self):
         for form, sizes in suite.sample([*zip(NETWORKS, ("segment", "small") * 3), ("link", "large")], 6):
             draw = generator(f"buffer {form} {sizes}")

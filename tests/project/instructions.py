@@ -1,7 +1,7 @@
 """Short runs, recordings, scenes and the start execute as many instructions as stored, within 10%.
 
 Unlike a time, that depends on no machine. The counts in instructions.json are for release builds by one compiler each.
-ORRERY_UPDATE_GOLDENS=1 stores new ones.
+ORRERY_UPDATE_GOLDENS=1 stores new ones. Valgrind takes ten seconds to start a run, so CI takes every second case.
 """
 import json
 import os
@@ -11,6 +11,7 @@ import sys
 import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 STORED = Path(__file__).with_suffix(".json")
@@ -42,11 +43,15 @@ system:
 """
 
 
+def ci_sample(cases: list, first: int = 0) -> list:
+    return cases[first::2] if suite.IS_CI_SAMPLE and "ORRERY_UPDATE_GOLDENS" not in os.environ else cases
+
+
 class Instructions(ProgramTest):
     def count(self, arguments, command="run"):
         """Of the process that runs the scenario; its count includes what its parent did before the fork."""
         done = self.orrery("--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=%p.out",
-                           "--trace-children=yes",
+                           "--trace-children=yes", "--demangle=no",
                            self.program, command, *arguments, program="valgrind", codes=[0, 1, 4])
         return max(int(count.replace(",", "")) for count in re.findall(r"I +refs: +([\d,]+)", done.stderr))
 
@@ -61,13 +66,13 @@ class Instructions(ProgramTest):
         self.check("--version", self.count([], "--version"))
 
     def test_scene(self):
-        for run in ("leader-election/leader-crash", "leader-election/leader-crash --packed"):
+        for run in ci_sample(["leader-election/leader-crash", "leader-election/leader-crash --packed"]):
             with self.subTest(run):
                 self.orrery("run", *run.split(), "--until=4s", "--trace=r.orrery", codes=[0, 1, 4])
                 self.check(f"scene of {run}", self.count(["r.orrery", "--to=svg"], "export"))
 
     def test_no_run_does_more_or_less_work_than_stored(self):
-        for run in RUNS:
+        for run in ci_sample(RUNS, first=1):
             with self.subTest(run):
                 # Loading the libraries and the scenario is left out.
                 arguments = run.split()
@@ -80,8 +85,8 @@ class Instructions(ProgramTest):
         self.assertLess((long - start) / (short - start), 5)
 
     def test_each_node_of_a_group_costs_the_same(self):
-        for scenario, variant, group in [("cqrs/primary-failover", "synchronous", "orders"),
-                                         ("cqrs/hole-in-the-numbers", "waits", "stock")]:
+        for scenario, variant, group in ci_sample([("cqrs/primary-failover", "synchronous", "orders"),
+                                                   ("cqrs/hole-in-the-numbers", "waits", "stock")]):
             with self.subTest(scenario):
                 few, more, many = (self.count([scenario, f"--variant={variant}", "--quiet", "--until=1s",
                                                f"--set=system.{group}.count={count}"]) for count in (100, 200, 600))

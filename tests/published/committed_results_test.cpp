@@ -105,7 +105,7 @@ std::string without_version(const std::string& text) {
 }  // namespace
 
 // This also pins the known misses of election-timeouts, which no tolerance guards.
-TEST_CASE("rerunning a committed result gives the same files (sampled)") {
+TEST_CASE("rerunning a committed result gives the same files (swept)") {
   const std::string name = GENERATE(from_range(test::sample(std::array{"breaker-trip", "election-timeouts"}, 2)));
   const test::TemporaryFolder folder;
   REQUIRE(test::run_command(ORRERY_PROGRAM, {"batch", "experiments/" + name, "--out", folder.path()}).exit_code == 0);

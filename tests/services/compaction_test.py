@@ -48,7 +48,7 @@ class Compaction(ProgramTest):
         command = [os.path.abspath(self.program), "run", self.scenario(system, seconds, 100), "--quiet"]
         return int(self.orrery("-c", PRINT_PEAK, *command, program=sys.executable).stdout)
 
-    @suite.sampled
+    @suite.swept
     def test_ten_times_the_duration_needs_little_more_memory(self):
         for store in suite.sample(STORES, len(STORES)):
             with self.subTest(store["kind"]):

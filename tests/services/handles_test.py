@@ -89,7 +89,7 @@ class HandlesTest(ProgramTest):
         self.accounts = {account["group"]: account for account in self.result["data"]["accounts"]}
         return [told["figure"] for told in self.result["told"]]
 
-    @suite.sampled
+    @suite.swept
     def test_random_handlers_make_the_calls_of_the_model(self):
         for seed in suite.sample(range(120), 12):
             steps = draw_steps(random.Random(seed), 2, True)

@@ -4,9 +4,12 @@ ctest runs a script that ends with `suite.main()` once for each, with ORRERY_SUI
 """
 import os
 import unittest
+from collections.abc import Callable
 
 SUITE = os.environ.get("ORRERY_SUITE")
 IS_QUICK = SUITE == "quick"
+# CI samples the most expensive work. The stage `full` of .ci/nightly does all of it.
+IS_CI_SAMPLE = bool(os.environ.get("ORRERY_CI")) and not os.environ.get("ORRERY_ALL")
 
 
 def long(test):
@@ -21,6 +24,11 @@ def sampled(test):
     return test
 
 
+def swept(test: Callable[..., None]) -> Callable[..., None]:
+    """Like `sampled`, but CI runs only the sample of the quick suite."""
+    return sampled(unittest.skipIf(IS_CI_SAMPLE and SUITE == "long", "left to .ci/nightly")(test))
+
+
 def sample(items, every, turn=0):
     """All items, or in the quick suite one in `every`. `turn` rotates the choice."""
     items = list(items)
@@ -30,7 +38,7 @@ def sample(items, every, turn=0):
 def sweep(items, every, turn=0):
     """Like `sample`, for longer work: the nightly checks take a third, which ORRERY_TURN rotates."""
     items = sample(items, every, turn)
-    if IS_QUICK or not os.environ.get("ORRERY_CI") or os.environ.get("ORRERY_ALL"):
+    if IS_QUICK or not IS_CI_SAMPLE:
         return items
     return items[(turn + int(os.environ.get("ORRERY_TURN", 0))) % min(3, len(items))::3]
 
@@ -43,4 +51,4 @@ class Loader(unittest.TestLoader):
 
 def main():
     result = unittest.main(testLoader=Loader(), exit=False).result
-    raise SystemExit(0 if result.wasSuccessful() and result.testsRun > 0 else 1)
+    raise SystemExit(0 if result.wasSuccessful() and (result.testsRun > 0 or result.skipped) else 1)

@@ -73,7 +73,7 @@ class RandomSystems(unittest.TestCase):
                 own = {**own, "others": [one for one in parts(finding, run) if one is not own]}
                 yield from ((seed, configuration.scenario, own, line) for line in finding["lines"])
 
-    @suite.sampled
+    @suite.swept
     def test_deleting_a_cause_from_the_file_removes_the_harm(self):
         checked = 0
         for seed, scenario, finding, line in self.lines(suite.sample(range(1, SYSTEMS + 1), 6), "--causes-only"):

@@ -82,7 +82,7 @@ TEST_CASE("changes of the map that reach a router or a shard after its restart d
   for (std::uint64_t seed = 1; seed <= 10; ++seed) CHECK(broken<Shard>("shard", text, false, seed).empty());
 }
 
-TEST_CASE("forty seeds of random faults while data moves lose nothing (sampled)") {
+TEST_CASE("forty seeds of random faults while data moves lose nothing (swept)") {
   const std::string text = under_load(kNemesis);
   for (std::uint64_t seed = 1; seed <= test::last_seed(40); ++seed) {
     INFO("seed " << seed);
@@ -142,7 +142,7 @@ TEST_CASE("checkers catch a shard that serves what it has handed over, never pau
   CHECK(catches(broken<ForgetsEffects>("shard", late_answers), "once-over-moves"));
 }
 
-TEST_CASE("replica sets move their data under load, whoever fails, and lose nothing (sampled)") {
+TEST_CASE("replica sets move their data under load, whoever fails, and lose nothing (swept)") {
   CHECK(broken<ReplicaShard>("shard", under_load({}, kReplicas, "shard-10"), true).empty());
   const std::string text = under_load(kNemesis, kReplicas, "shard-10");
   for (std::uint64_t seed = 1; seed <= test::last_seed(40); ++seed) {
@@ -157,7 +157,7 @@ TEST_CASE("the slots of a Redis Cluster move under load, and nobody gets a wrong
 }
 
 // A master that dies loses what was not on its disk, as Redis' does: here it does not.
-TEST_CASE("forty seeds of trouble with the network while slots of a Redis Cluster move lose nothing (sampled)") {
+TEST_CASE("forty seeds of trouble with the network while slots of a Redis Cluster move lose nothing (swept)") {
   const std::string text = under_load(
       "nemesis: { profile: hostile, kinds: [pause, slow, stall, isolate, partition, loss, delay, duplicate, reorder], "
       "during: 300ms..3500ms, of: shard and router and directory, rate: 300/min, lasts: 20ms..300ms }\n"

@@ -208,7 +208,7 @@ TEST_CASE("users who ask for the new system, and users who move together, lose n
   CHECK(broken<Facade>(text) == Names{});
 }
 
-TEST_CASE("forty seeds of random faults while users move lose nothing (sampled)") {
+TEST_CASE("forty seeds of random faults while users move lose nothing (swept)") {
   for (std::uint64_t seed = 1; seed <= test::last_seed(40); ++seed) {
     INFO("seed " << seed);
     CHECK(test::broken<Facade>("facade", kUnderFaults, false, seed) == Names{});
