@@ -5,11 +5,11 @@
 #include <fmt/format.h>
 
 #include "builder/references.h"
-#include "builder/replace.h"
 #include "editing/knob_values.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "text/replace.h"
 
 namespace orrery::gui {
 
@@ -68,13 +68,13 @@ TARGET: { kind: shard, count: 3, directory: <directory> })"},
 <new-TARGET>: COPY)"}};
 
 EditedText withRecipe(const SystemBuilder& system, const Recipe& recipe, const GroupLink& call) {
-  std::string yaml = replacedAll(recipe.groups, "TARGET", call.to);
+  std::string yaml = replaced_all(recipe.groups, "TARGET", call.to);
   for (std::size_t at = yaml.find('<'); at != std::string::npos; at = yaml.find('<')) {
     const std::size_t length = yaml.find('>', at) - at;
     yaml.replace(at, length + 1, system.freeName(yaml.substr(at + 1, length - 1)));
   }
-  yaml = replacedAll(yaml, "CALL", system.startingPolicies({}, call.to));
-  yaml = replacedAll(yaml, "COPY", flow_yaml(*yaml_at(system.root(), {"system", call.to})));
+  yaml = replaced_all(yaml, "CALL", system.startingPolicies({}, call.to));
+  yaml = replaced_all(yaml, "COPY", flow_yaml(*yaml_at(system.root(), {"system", call.to})));
   const std::vector<YamlEntry> entries = parse_map(yaml).value_or(empty_map()).entries;
   if (entries.empty()) return tl::unexpected(std::string("fix the errors in the text first"));
   EditedText text = system.text();

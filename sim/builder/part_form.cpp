@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "builder/replace.h"
 #include "core/value_text.h"
 #include "editing/knob_values.h"
 #include "patterns/registry.h"
@@ -14,6 +13,7 @@
 #include "scenario/language/language.h"
 #include "scenario/language/settings.h"
 #include "services/calls/policies.h"
+#include "text/replace.h"
 
 namespace orrery::gui {
 
@@ -120,7 +120,7 @@ PartForm expectationForm(const YamlNode& root, const std::string& position) {
     if (const YamlNode* value = child(*expectation, key.name())) field.value = flow_text(*value);
     field.isMain = !field.value.empty() || (key.name() == "during" && child(*expectation, "metric") != nullptr);
     if (field.value.empty() || key.name() == "hint") continue;
-    const std::string value = replacedAll(in_prose(field.value), "..", " to ");
+    const std::string value = replaced_all(in_prose(field.value), "..", " to ");
     if (key.name() == "stat")
       form.title.insert(0, value + " ");
     else if (form.title.empty())

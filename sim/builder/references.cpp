@@ -5,12 +5,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "builder/replace.h"
 #include "editing/knob_values.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/faults/read_faults.h"
+#include "text/replace.h"
 #include "text/words.h"
 
 namespace orrery::gui {
@@ -29,14 +29,14 @@ bool isOneOf(std::string_view word, std::initializer_list<std::string_view> word
 
 bool endsWithWord(std::string_view text, std::initializer_list<std::string_view> words) {
   return std::ranges::any_of(words, [&](std::string_view word) {
-    return text.ends_with(word) && canStartName(text.substr(0, text.size() - word.size()));
+    return text.ends_with(word) && can_start_name(text.substr(0, text.size() - word.size()));
   });
 }
 
 // Whether a name can stand at the start of `rest`.
 using NameContext = bool (*)(std::string_view before, std::string_view rest);
 
-bool anywhere(std::string_view before, std::string_view /*rest*/) { return canStartName(before); }
+bool anywhere(std::string_view before, std::string_view /*rest*/) { return can_start_name(before); }
 bool inFigure(std::string_view before, std::string_view /*rest*/) {
   return endsWithWord(before, {"of ", "and ", "any ", "each "});
 }
@@ -53,7 +53,7 @@ bool inSelector(std::string_view before, std::string_view rest) {
   const std::vector<std::string_view> next = words(rest);
   const bool startsPlace = next.size() > 1 && isOneOf(next[0], {"zone", "region", "outside"}) &&
                            ascii::is_lower(next[1][0]) && !isOneOf(next[1], {"and", "in"});
-  return canStartName(before) && !startsPlace && !endsWithWord(before, {"zone ", "region ", "outside ", "in "});
+  return can_start_name(before) && !startsPlace && !endsWithWord(before, {"zone ", "region ", "outside ", "in "});
 }
 
 // Finds the mentions of a name, each key after everything below it.
@@ -128,11 +128,11 @@ class MentionFinder {
   void match(const std::string& text, NameContext context, bool isKey) {
     if (context == nullptr) return;
     bool isFound = false;
-    std::string renamed = replacedIf(text, name_, newName_, [&](std::string_view before, std::string_view after) {
+    std::string renamed = replaced_if(text, name_, newName_, [&](std::string_view before, std::string_view after) {
       // An instance of a group is GROUP-NUMBER.
       const std::size_t digits =
           of_ != Of::fault && after.starts_with('-') ? ascii::leading_digits(after.substr(1)) : 0;
-      const bool fits = canEndName(after.substr(digits > 0 ? digits + 1 : 0)) &&
+      const bool fits = can_end_name(after.substr(digits > 0 ? digits + 1 : 0)) &&
                         context(before, std::string_view(text).substr(before.size()));
       isFound = isFound || fits;
       return fits;

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "builder/references.h"
-#include "builder/replace.h"
 #include "core/value_text.h"
 #include "editing/knob_values.h"
 #include "input/data_files.h"
@@ -15,6 +14,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/call_defaults.h"
+#include "text/replace.h"
 
 namespace orrery::gui {
 
@@ -245,8 +245,8 @@ EditedText SystemBuilder::withCallRedirected(const GroupLink& call, const std::s
     edited = gui::withSetting(*edited, variant_, balance, hasLeader(root_, group) ? "leader" : "");
   if (edited && group != call.to) edited = with_yaml_key(*edited, keysOfPath(call.path()), group);
   if (!edited) return edited;
-  return completed(replacedIf(*edited, call.path(), GroupLink{call.from, {}, group}.path(),
-                              [](std::string_view, std::string_view after) { return canEndName(after); }));
+  return completed(replaced_if(*edited, call.path(), GroupLink{call.from, {}, group}.path(),
+                               [](std::string_view, std::string_view after) { return can_end_name(after); }));
 }
 
 // Gives equal shares of the first two choices wherever the loader misses a setting of shares.
