@@ -49,6 +49,17 @@ bool has_separate_stores(const GroupSpec& group) {
          replication_of(*group.kind) == StoreRole::Replication::none;
 }
 
+bool may_go_elsewhere(const Link& call) {
+  return takes_policies(call) && call.call->policies.form("balance").name != "own" && !has_separate_stores(*call.to) &&
+         (replication_of(*call.to->kind) != StoreRole::Replication::sets ||
+          replica_set_size(*call.to->kind, call.to->values) > 1);
+}
+
+bool has_equal_endpoints(const Link& call) {
+  return may_go_elsewhere(call) && call.to->nodes.size() > 1 && call.call->policies.form("balance").name != "leader" &&
+         replication_of(*call.to->kind) != StoreRole::Replication::sets;
+}
+
 bool set_count(Draft& draft, const Site& site, const GroupSpec& group, std::int64_t count) {
   for (const GroupSpec* member : with_paired_groups(site.root, group)) {
     if (is_split_by_name(site.root, *member)) return false;

@@ -47,6 +47,7 @@ struct Move {
   Type type = Type::pattern;
   Place place = Place::call;
   std::vector<Sign> signs = {};    // any of them suggests it: at the group, or at the target of the call
+  std::string_view needs = {};     // completes "It does not fit here. It needs"
   std::string_view drawback = {};  // a clause of at most ten words: "calls are rejected while it is open"
   std::string_view lesson = {};    // in the library: a lesson, or else a scenario that teaches it
   // The likeliest change first, and none where the move does not fit or is already made. Each change is complete: it

@@ -10,18 +10,6 @@ namespace orrery::moves {
 
 namespace {
 
-// Another instance of the target, if there were one, could serve the same request.
-bool may_go_elsewhere(const Link& call) {
-  return takes_policies(call) && call.call->policies.form("balance").name != "own" && !has_separate_stores(*call.to) &&
-         (replication_of(*call.to->kind) != StoreRole::Replication::sets ||
-          replica_set_size(*call.to->kind, call.to->values) > 1);
-}
-
-bool has_equal_endpoints(const Link& call) {
-  return may_go_elsewhere(call) && call.to->nodes.size() > 1 && call.call->policies.form("balance").name != "leader" &&
-         replication_of(*call.to->kind) != StoreRole::Replication::sets;
-}
-
 void add_retries(Draft& draft, const Site& site) {
   const Link& call = *site.call;
   const Duration base = rounded_up(shortened_timeout(site, call) / 10);
@@ -91,18 +79,21 @@ std::vector<Move> endpoint_moves() {
   return {{.id = "retry-elsewhere",
            .name = "Retry elsewhere",
            .signs = {instance_lost, failing},
+           .needs = "a call without such retries, to a group whose instances can replace each other",
            .drawback = "retries add load, and can repeat side effects",
            .lesson = "ambassador/slow-replica",
            .changes = retry_elsewhere_changes},
           {.id = "outlier-detection",
            .name = "Outlier detection",
            .signs = {instance_lost},
+           .needs = "a call without it, to several equal instances",
            .drawback = "the other instances take the load of an ejected one",
            .lesson = "ambassador/outlier-detection",
            .changes = outlier_changes},
           {.id = "hedging",
            .name = "Hedging",
            .signs = {instance_lost, failing},
+           .needs = "a read without it, from several equal instances, with time for a second request",
            .drawback = "the load can double when every instance is slow",
            .lesson = "ambassador/hedging-helps",
            .changes = hedging_changes}};

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "moves/draft.h"
+#include "moves/instances.h"
 
 namespace orrery::moves {
 
@@ -19,18 +19,23 @@ std::vector<Change> timeout_changes(const Site& site) {
   return draft.offer("a timeout of " + time_text(shortened_timeout(site, *site.call)));
 }
 
-std::vector<Change> breaker_changes(const Site& site) {
+std::vector<Change> with_breaker(const Site& site, bool is_per_endpoint) {
   const Link& call = *site.call;
-  if (!takes_policies(call) || call.call->policies.has("breaker")) return {};
   // The window should fill within a few seconds, and the probes should occupy the caller for little of the time.
-  const int window = rate_on(site, call) >= 10 ? 20 : 10;
+  const int window = !is_per_endpoint && rate_on(site, call) >= 10 ? 20 : 10;
   const Duration wait = rounded_up(std::max(Duration::seconds(1), 3 * shortened_timeout(site, call)));
   Draft draft(site);
-  draft.set(
-      call, "breaker",
-      fmt::format("{{ window: {{ calls: {} }}, wait_open: {}, half_open_calls: 3 }}", window, duration_text(wait)));
+  draft.set(call, "breaker",
+            fmt::format("{{ {}window: {{ calls: {} }}, wait_open: {}, half_open_calls: 3 }}",
+                        is_per_endpoint ? "per: endpoint, " : "", window, duration_text(wait)));
   draft.shorten_timeout(call);
-  return draft.offer("a circuit breaker");
+  return draft.offer(is_per_endpoint ? "a circuit breaker for each instance" : "a circuit breaker");
+}
+
+std::vector<Change> breaker_changes(const Site& site) {
+  if (!takes_policies(*site.call) || site.call->call->policies.has("breaker")) return {};
+  if (!has_equal_endpoints(*site.call)) return with_breaker(site, false);
+  return either(with_breaker(site, false), with_breaker(site, true));
 }
 
 // A proxy that only clients call gives its substitute straight to them.
@@ -88,24 +93,28 @@ std::vector<Move> circuit_breaker_moves() {
   return {{.id = "timeout",
            .name = "Timeout",
            .signs = {failing, instance_lost},
+           .needs = "a call whose timeout is far above its usual latency, and retries if a client makes it",
            .drawback = "slow calls fail even if they would have succeeded",
            .lesson = "lessons/circuit-breaker",
            .changes = timeout_changes},
           {.id = "circuit-breaker",
            .name = "Circuit breaker",
            .signs = {failing, overloaded},
+           .needs = "a call that supports a breaker and has none",
            .drawback = "calls are rejected while it is open",
            .lesson = "lessons/circuit-breaker",
            .changes = breaker_changes},
           {.id = "fallback",
            .name = "Fallback",
            .signs = {failing, instance_lost},
+           .needs = "a call from a service that only reads, and whose failure is not handled yet",
            .drawback = "users get a substitute instead of the real answer",
            .lesson = "circuit-breaker/hystrix",
            .changes = fallback_changes},
           {.id = "bulkhead",
            .name = "Bulkhead",
            .signs = {failing},
+           .needs = "a call without one, from a service with many more workers than the call occupies",
            .drawback = "calls above the limit are rejected",
            .lesson = "composed/online-boutique",
            .changes = bulkhead_changes}};

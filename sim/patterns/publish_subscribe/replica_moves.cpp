@@ -27,6 +27,7 @@ std::vector<Move> replica_moves() {
            .name = "In-sync replicas",
            .place = Move::Place::group,
            .signs = {Sign::lost_writes},
+           .needs = "several brokers with a controller that can acknowledge a single copy",
            .drawback = "publishing is slower, and stops without two replicas",
            .lesson = "lessons/publish-subscribe",
            .changes = in_sync_changes}};

@@ -40,6 +40,7 @@ std::vector<Move> shard_copy_moves() {
            .name = "Throttled migration",
            .place = Move::Place::group,
            .signs = {Sign::moving},
+           .needs = "shards that copy in large batches or without pauses",
            .drawback = "the data takes longer to move",
            .lesson = "sharding/gently",
            .changes = copy_throttling_changes}};

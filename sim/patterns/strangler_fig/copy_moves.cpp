@@ -27,6 +27,7 @@ std::vector<Move> backfill_moves() {
            .name = "Throttled backfill",
            .place = Move::Place::group,
            .signs = {Sign::moving},
+           .needs = "a change capture that copies in large batches or without pauses",
            .drawback = "the cutover comes later",
            .lesson = "lessons/strangler-fig",
            .changes = backfill_throttling_changes}};

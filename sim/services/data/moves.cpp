@@ -129,6 +129,7 @@ std::vector<Move> data_moves() {
            .name = "Idempotency keys",
            .place = Move::Place::group,
            .signs = {repeated_work},
+           .needs = "a store, a side effect or a consumer that does not recognise repeats",
            .drawback = "the receiver must store the keys",
            .lesson = "event-sourcing/lost-answer",
            .changes = idempotency_changes},
@@ -136,6 +137,7 @@ std::vector<Move> data_moves() {
            .name = "Saga with undo",
            .place = Move::Place::group,
            .signs = {lost_writes},
+           .needs = "steps under `handles` that can fail after a write that nothing undoes",
            .drawback = "others can see a step before it is undone",
            .lesson = "composed/order-saga",
            .changes = undo_changes}};

@@ -99,6 +99,7 @@ std::vector<Move> database_moves() {
            .name = "Standby with failover",
            .place = Move::Place::group,
            .signs = {instance_lost},
+           .needs = "a single plain store, or a database whose failover is manual or slow",
            .drawback = "a short pause can cause a needless failover",
            .lesson = "cqrs/primary-failover",
            .changes = standby_changes},
@@ -106,6 +107,7 @@ std::vector<Move> database_moves() {
            .name = "Synchronous replication",
            .place = Move::Place::group,
            .signs = {lost_writes},
+           .needs = "a database with standbys that can commit without them",
            .drawback = "writes are slower, and stop when no standby is up",
            .lesson = "cqrs/primary-failover",
            .changes = synchronous_changes}};
