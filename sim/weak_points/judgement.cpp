@@ -65,9 +65,15 @@ double failed_share(const Observation& run) {
   return quotient(static_cast<double>(failed), sent);
 }
 
+bool is_clearly_late(const HarmedOperation& operation) {
+  return operation.slowdown >= kClearlyGrown && operation.sent >= findings::kFewCases;
+}
+
 bool is_worse(Cost cost, const Effect& effect) {
   const double amount = effect.outcome[cost], usual = effect.baseline[cost];
   const double growth = std::max(1.0, effect.outcome.requests / std::max(1.0, effect.baseline.requests));
+  // Findings know the usual latency only from the requests before the fault, which can be too few.
+  if (cost == Cost::late && std::ranges::any_of(effect.operations, is_clearly_late)) return true;
   if (effect.outcome.level(cost) <= effect.baseline.level(cost)) return false;
   switch (cost) {
     case Cost::damaged:
@@ -120,15 +126,15 @@ void add_recovery(Effect& effect, const Observation& baseline, const Observation
 bool adds_load(Stress stress) { return stress == Stress::slow || stress == Stress::surge; }
 
 bool shows(const HarmedOperation& operation, Stress stress, Surprise surprise) {
-  const bool is_clearly_late = operation.slowdown >= kClearlyGrown;
   switch (surprise) {
     case Surprise::unrelated_fails: return operation.fails && operation.need == Need::none;
     case Surprise::optional_fails: return operation.fails && operation.need == Need::optional;
-    case Surprise::overload: return operation.fails ? adds_load(stress) : stress == Stress::surge && is_clearly_late;
+    case Surprise::overload:
+      return operation.fails ? adds_load(stress) : stress == Stress::surge && is_clearly_late(operation);
     case Surprise::redundancy_fails:
       return operation.fails && operation.need == Need::redundant &&
              quotient(static_cast<double>(operation.failed), operation.sent) >= kOutageShare;
-    case Surprise::unrelated_waits: return operation.need == Need::none && is_clearly_late;
+    case Surprise::unrelated_waits: return operation.need == Need::none && is_clearly_late(operation);
     default: return false;
   }
 }
@@ -176,9 +182,7 @@ void add_needs(Effect& effect, const Probe& probe, const SystemGraph& system) {
 bool may_be_chance(const Effect& effect) {
   if (!effect.cost) return false;
   const Cost cost = *effect.cost;
-  if (cost == Cost::late)
-    return std::ranges::all_of(effect.operations,
-                               [](const HarmedOperation& one) { return one.slowdown < kClearlyGrown; });
+  if (cost == Cost::late) return std::ranges::none_of(effect.operations, is_clearly_late);
   return cost == Cost::behind || effect.outcome[cost] < kClearlyGrown * effect.baseline[cost];
 }
 

@@ -17,7 +17,7 @@ namespace {
 constexpr std::int64_t kRunSteps = 5, kFaultSteps = 2, kSurgeSteps = 10;
 // A step is a fifth of the scenario's run, unless a shorter one has all of these.
 constexpr double kStepRequests = 100, kStepRecords = 20'000, kStepSeconds = 1;
-// The spare time is the larger of these.
+// The spare Records are those of so many steps, but no fewer than this.
 constexpr double kSpareRecords = 4e6, kSpareSteps = 200;
 // The system gets at most so many steps to start.
 constexpr std::int64_t kStartSteps = 10;
@@ -119,9 +119,8 @@ Scale scale_of(const Scenario& scenario, const Observation& pilot) {
   // No request shows when consumers have formed their group.
   if (std::ranges::any_of(scenario.groups, [](const Group& group) { return group.kind->consumer.has_value(); }))
     start = std::max(start, scenario.run_for / kRunSteps);
-  const double spare = std::max(kSpareRecords * per_record, kSpareSteps * step.seconds());
-  return {step, whole_steps(std::max(std::min(start, step * kStartSteps), scenario.warm_up), step),
-          from_seconds(std::min(spare, Duration::max().seconds() / 2))};
+  const double spare = std::max(kSpareRecords, kSpareSteps * step.seconds() / per_record);
+  return {step, whole_steps(std::max(std::min(start, step * kStartSteps), scenario.warm_up), step), spare};
 }
 
 Timing timing_of(const Scenario& scenario, const Probe& probe, const Scale& scale) {

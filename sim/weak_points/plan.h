@@ -17,7 +17,7 @@ std::vector<Probe> probes_of(const Scenario& scenario);
 // The times of all runs are multiples of `step`, so that many cells share one run without a fault.
 struct Scale {
   Duration step, calm;
-  Duration spare;  // the simulated time that all prolonged runs may take together
+  double spare_records = 0;  // that all prolonged runs may make together
 };
 // `pilot` is a run without faults.
 Scale scale_of(const Scenario& scenario, const Observation& pilot);

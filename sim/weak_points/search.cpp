@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "findings/text.h"
 #include "scenario/faults/fault_reach.h"
 #include "weak_points/judgement.h"
 #include "weak_points/wording.h"
@@ -17,7 +16,10 @@ namespace orrery::weak_points {
 namespace {
 
 constexpr std::int64_t kProlongation = 4;
-constexpr int kLongerAftermathsMax = 2;
+// A run with fewer Records than this is cheap, and may get a longer aftermath twice.
+constexpr std::uint64_t kCheapRecords = 150'000;
+constexpr std::string_view kLimitNote =
+    "To save time, some faults were not tried for longer, or followed to their recovery.";
 
 struct Setup {
   Timing timing;
@@ -119,7 +121,7 @@ class Search {
   }
 
   void plan(const Scale& scale) {
-    spare_ = scale.spare;
+    spare_records_ = scale.spare_records;
     // The times in a scenario can rule out a shorter run.
     const bool can_shorten = load(calm_overrides(scenario_, scale.calm + scale.step)).has_value();
     for (Inquiry& inquiry : inquiries_) {
@@ -206,10 +208,10 @@ class Search {
     judge(position, run);
     const auto [calm, fault, aftermath] = cell.timing;
     if (!inquiry.has_longer_fault && is_building_up(cell, run) &&
-        prolong(inquiry, {calm, fault * kProlongation, aftermath * 2})) {
+        prolong(inquiry, run, {calm, fault * kProlongation, aftermath * 2})) {
       inquiry.has_longer_fault = true;
-    } else if (!cell.effect.recovery && inquiry.longer_aftermaths < kLongerAftermathsMax &&
-               prolong(inquiry, {calm, fault, std::max(aftermath * kProlongation, fault * 2)})) {
+    } else if (!cell.effect.recovery && inquiry.longer_aftermaths < (run.records < kCheapRecords ? 2 : 1) &&
+               prolong(inquiry, run, {calm, fault, std::max(aftermath * kProlongation, fault)})) {
       ++inquiry.longer_aftermaths;
     } else if (may_be_chance(cell.effect)) {
       inquiry.unconfirmed = std::move(run);
@@ -219,12 +221,15 @@ class Search {
     }
   }
 
-  // There is only one surge, and it comes last, so it does not depend on the time that the others have left.
-  bool prolong(Inquiry& inquiry, const Timing& timing) {
-    if (inquiry.probe.cell.stress != Stress::surge) {
-      if (timing.length() > spare_) return false;
-      spare_ = spare_ - timing.length();
+  // There is only one surge, and it comes last, so it does not depend on what the others have left.
+  bool prolong(Inquiry& inquiry, const Observation& run, const Timing& timing) {
+    const double records =
+        static_cast<double>(run.records) * timing.length().seconds() / inquiry.next.timing.length().seconds();
+    if (records > spare_records_ && inquiry.probe.cell.stress != Stress::surge) {
+      if (std::ranges::count(report_.notes, kLimitNote) == 0) report_.notes.emplace_back(kLimitNote);
+      return false;
     }
+    spare_records_ -= records;
     inquiry.next.timing = timing;
     return true;
   }
@@ -250,7 +255,7 @@ class Search {
   Report report_;
   std::vector<Inquiry> inquiries_;  // one for each cell
   std::map<Setup, Observation> baselines_;
-  Duration spare_;
+  double spare_records_ = 0;
   std::optional<RunError> error_;
 };
 

@@ -75,7 +75,8 @@ class WeakPoints(ProgramTest):
     def test_a_broker_loses_what_it_has_not_flushed(self) -> None:
         cells = self.cells("""
   shop: { kind: publisher, publishes_to: bus, arrivals: constant rate=30/s, request_timeout: 500ms }
-  bus: { kind: broker, flush: 1h, unclean_election: true }
+  bus: { kind: broker, flush: 1h, initial_delay: 3s }
+  sink: { kind: consumer, subscribes_to: bus, start_from: earliest, request_timeout: 500ms }
 """)
         self.assertEqual(cells["bus crashed"]["surprise"], "damage")
         self.assertNotEqual(cells["bus down"]["effect"], "damaged")

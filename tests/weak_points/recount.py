@@ -85,10 +85,10 @@ def failed_checks(system: dict, cell: dict, rows: list[tuple]) -> Iterator[str]:
 def disagreements(program: str, scenario: dict) -> Iterator[tuple[str, str]]:
     """Yields ("cell", title) for each cell, and then the name of each check that it fails."""
     def ask(command: str, *options: str) -> dict:
-        return json.loads(subprocess.run([program, command, "-", "--json", "--jobs=1", *options], text=True,
+        return json.loads(subprocess.run([program, command, "-", "--json", *options], text=True,
                                          input=json.dumps(scenario), capture_output=True, check=False).stdout)
 
-    for cell in ask("weak-points")["cells"]:
+    for cell in ask("weak-points", "--jobs=1")["cells"]:
         yield "cell", cell["title"]
         with tempfile.TemporaryDirectory() as folder:
             run = ask("run", *shlex.split(cell["option"]), "--trace", f"{folder}/run.orrery")["runs"][0]
