@@ -59,6 +59,7 @@ std::vector<Move> ambassador_moves() {
   return {{.id = "ambassador",
            .name = "Ambassador",
            .signs = {Sign::instance_lost},
+           .needs = "a direct call to a service or a store, which no fault names",
            .drawback = "each call takes another hop, and retries add load",
            .lesson = "lessons/ambassador",
            .changes = add_ambassador}};

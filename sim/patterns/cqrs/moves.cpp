@@ -70,6 +70,7 @@ std::vector<Move> read_model_moves() {
            .name = "Read model (CQRS)",
            .place = Move::Place::group,
            .signs = {Sign::overloaded},
+           .needs = "a store with a change feed, whose callers read (`get`) from it directly",
            .drawback = "reads can miss the latest writes",
            .lesson = "lessons/cqrs",
            .changes = add_read_model}};

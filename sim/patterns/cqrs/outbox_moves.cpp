@@ -131,6 +131,7 @@ std::vector<Move> outbox_moves() {
            .name = "Outbox",
            .place = Move::Place::group,
            .signs = {Sign::lost_writes},
+           .needs = "a service that publishes each write, and is the only writer of its store",
            .drawback = "messages arrive later, and can arrive twice",
            .lesson = "cqrs/write-and-publish",
            .changes = add_outbox}};

@@ -65,6 +65,7 @@ std::vector<Move> election_moves() {
            .name = "Leader election with fencing",
            .place = Move::Place::group,
            .signs = {Sign::repeated_work, Sign::instance_lost, Sign::lost_writes},
+           .needs = "a scheduled job, relay, event handler or balancer that lacks an election, a standby or fencing",
            .drawback = "work pauses until a lost leader's lease expires",
            .lesson = "leader-election/fencing-token",
            .changes = add_election}};

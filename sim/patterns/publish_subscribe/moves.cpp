@@ -65,7 +65,9 @@ bool needs_answer(const Link& link) {
           !is_committed && (executes_operations(*link.from) || std::any_of(call + 1, calls.end(), is_required_effect));
       const bool can_wait =
           call->is_optional ? follows_effect || leaves_trace(*call) : follows_effect && !guards_effect;
-      if (call->is_decisive || !can_wait) return true;
+      // A target that asks others and changes nothing exists for its answer.
+      const bool only_gathers = !leaves_trace(*call) && !link.to->links.empty();
+      if (call->is_decisive || only_gathers || !can_wait) return true;
     }
   return false;
 }
@@ -115,6 +117,8 @@ std::vector<Change> add_topic(const Site& site) {
   for (const std::string_view policy : {"times", "operation"})
     if (before.text(policy) != before.declared().find(policy)->default_text)
       put(publish, policy, text_node(std::string(before.text(policy))));
+  // A message would otherwise wait for all other calls, and be lost if one of them fails.
+  if (site.group.handlers.empty() && !is_after_commit(*call.call)) put(publish, "when", text_node("before-commit"));
   edit.replace(call, topic, value_node(edit.only(publish)));
   return {edit.change(fmt::format("a topic and a consumer {}", place_text(site)))};
 }
@@ -147,6 +151,7 @@ std::vector<Move> topic_moves() {
   return {{.id = "topic",
            .name = "Topic and consumer",
            .signs = {Sign::failing, Sign::overloaded},
+           .needs = "a service's call whose answer it does not use, such as a mail after a stored order",
            .drawback = "the work happens later, and the caller gets no result",
            .lesson = "lessons/publish-subscribe",
            .changes = add_topic},
@@ -154,6 +159,7 @@ std::vector<Move> topic_moves() {
            .name = "Dead letters",
            .place = Move::Place::group,
            .signs = {Sign::behind, Sign::lost_writes, Sign::repeated_work},
+           .needs = "a consumer that retries forever, or discards what fails",
            .drawback = "someone must handle the messages that are set aside",
            .lesson = "publish-subscribe/poison-message",
            .changes = add_dead_letters}};

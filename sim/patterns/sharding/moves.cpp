@@ -141,6 +141,7 @@ std::vector<Move> shard_moves() {
            .name = "Shards",
            .place = Move::Place::group,
            .signs = {Sign::overloaded},
+           .needs = "a store that is called directly and that nobody follows, or shards that are all in use",
            .drawback = "a hot key still loads a single shard",
            .lesson = "lessons/sharding",
            .changes = add_shards}};

@@ -60,6 +60,7 @@ std::vector<Move> canary_moves() {
            .name = "Canary with a guard",
            .place = Move::Place::group,
            .signs = {Sign::moving},
+           .needs = "a migration with a large first step or weak guards",
            .drawback = "the migration takes longer, and stops after a rollback",
            .lesson = "lessons/strangler-fig",
            .changes = add_canary}};

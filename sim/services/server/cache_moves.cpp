@@ -46,6 +46,7 @@ std::vector<Move> cache_moves() {
            .name = "Cache",
            .place = Move::Place::group,
            .signs = {Sign::overloaded},
+           .needs = "a store that gets reads (`get`), and has no cache or query router yet",
            .drawback = "reads can be stale, and the cache can fail",
            .lesson = "composed/social-network",
            .changes = add_shared_cache}};
