@@ -1,4 +1,4 @@
-// What the palette offers: single groups, whole patterns, and faults.
+// What the palette offers: single groups, patterns, and faults.
 #pragma once
 
 #include <cstdint>
@@ -10,10 +10,10 @@
 namespace orrery::gui {
 
 struct Block {
-  enum class Type : std::uint8_t { group, pattern, fault };
+  enum class Type : std::uint8_t { group, pattern, starter, fault };
   Type type = Type::group;
   std::string label;   // of a group, in lower case it is also the name
-  std::string source;  // a kind, a starter scenario or a fault's verb
+  std::string source;  // a kind, the id of a move or a redesign, a starter scenario, or a fault's verb
   std::string help = {};
 
   std::string groupName() const;
@@ -23,8 +23,8 @@ std::vector<Block> paletteBlocks();
 // A group of any kind.
 Block blockOf(const NodeKind& kind);
 
-// Adds a group or a pattern. A group that is dropped on a call goes between its ends, and one that is dropped on a
-// group is connected with it, if that is valid. A pattern is applied to the call, or to a call of the group.
+// Adds a group or a starter's system. A group that is dropped on a call goes between its ends, and one that is dropped
+// on a group is connected with it, if that is valid.
 EditedText withBlock(const SystemBuilder& system, const Block& block, const ScenarioPart& droppedOn = {});
 // Adds a group with the same settings and outgoing links, under a free name.
 EditedText withDuplicate(const SystemBuilder& system, const std::string& group);

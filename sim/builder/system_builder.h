@@ -18,6 +18,7 @@ class SystemBuilder {
   // The same for an edited text.
   SystemBuilder with(std::string text) const;
 
+  const ScenarioText& source() const { return source_; }
   const std::string& text() const { return source_.text; }
   const std::string& variant() const { return variant_; }
   const YamlNode& root() const { return root_; }  // with the variant's settings

@@ -8,7 +8,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "builder/blocks.h"
+#include "builder/pattern_blocks.h"
 #include "builder/references.h"
 #include "editing/branch_scenario.h"
 #include "editing/card_places.h"
@@ -20,6 +20,8 @@
 #include "models/timeline_edits.h"
 #include "models/variant_edit.h"
 #include "models/variations.h"
+#include "moves/catalogue.h"
+#include "patterns/registry.h"
 #include "presentation/marks.h"
 #include "reference/starters.h"
 #include "scenario/library.h"
@@ -116,8 +118,10 @@ TEST_CASE("removing every group of a starter leaves nothing that a new system wo
 
 TEST_CASE("each pattern is a block that works alone, and beside all the others (long)") {
   SystemBuilder all = emptySystem();
-  for (const Block& block : paletteBlocks()) {
-    if (block.type != Block::Type::pattern) continue;
+  for (const Block& pattern : mainPatternBlocks()) {
+    const std::optional<Block> starter = starterOf(pattern);
+    if (!starter) continue;
+    const Block& block = *starter;
     INFO(block.label);
     const SystemBuilder alone = after(emptySystem(), withBlock(emptySystem(), block));
     CHECK(verdict_of(runOfText(alone.text())->session()->file().result().value_or(RunResult())) != Verdict::failed);
@@ -173,26 +177,58 @@ SystemBuilder chainOf(const std::vector<std::string>& labels) {
   return system;
 }
 
-TEST_CASE("each pattern that is dropped on a call becomes part of a working system (long)") {
+std::map<std::string, Block> patternsById() {
+  std::map<std::string, Block> all;
+  for (const auto& [problem, blocks] : patternsByProblem())
+    for (const Block& block : blocks) all.emplace(block.source, block);
+  return all;
+}
+
+TEST_CASE("the palette has every move, and the starter of every pattern") {
+  const std::map<std::string, Block> all = patternsById();
+  for (const moves::Move& move : moves::catalogue()) {
+    CHECK(all.at(std::string(move.id)).label == move.name);
+    CHECK(!move.needs.empty());
+  }
+  std::set<std::string> starters;
+  for (const Block& block : mainPatternBlocks())
+    if (const std::optional<Block> starter = starterOf(block)) starters.insert(starter->source);
+  for (const Pattern* pattern : patterns())
+    CHECK((pattern->explanation.first.empty() || starters.contains(std::string(pattern->explanation.first))));
+}
+
+TEST_CASE("a pattern finds its place from a line or a card, or says what it needs") {
+  const SystemBuilder system = chainOf({"Client", "Service", "Database"});
+  const auto outcome = [](const SystemBuilder& of, const std::string& id, const ScenarioPart& place) {
+    const PatternChoices choices = choicesFor(of, patternsById().at(id), place);
+    return choices ? choices->front().text : choices.error();
+  };
+  const ScenarioPart service{ScenarioPart::Type::group, "service"};
+  CHECK_THAT(outcome(system, "circuit-breaker", service), Catch::Contains("service → database"));
+  CHECK_THAT(outcome(system, "shards", {ScenarioPart::Type::link, {}, {"service", {}, "database"}}),
+             Catch::Contains("2 shards of database"));
+  CHECK_THAT(outcome(system, "shards", service), Catch::StartsWith("“Shards” does not fit here. It needs a store"));
+  CHECK_THAT(outcome(system, "leader-election", service), Catch::Contains("Raft cluster"));
+  CHECK_THAT(outcome(chainOf({"Client"}), "timeout", {}), Catch::StartsWith("Complete the system"));
+}
+
+TEST_CASE("each pattern that fits becomes part of a working system (long)") {
   using Labels = std::vector<std::string>;
   const SystemBuilder system = chainOf(
       GENERATE(Labels{"Client", "Service"}, Labels{"Client", "Database"}, Labels{"Client", "Service", "Database"}));
-  for (const ScenarioPart& call : partsOf(system.root()))
-    for (const Block& block : paletteBlocks()) {
-      if (block.type != Block::Type::pattern || call.type != ScenarioPart::Type::link) continue;
-      INFO(block.label << " where " << call.link.text());
-      const EditedText edited = withBlock(system, block, call);
-      if (!edited && call.link.to != system.groups().back()) {
-        CHECK_THAT(edited.error(), Catch::Contains("the last call"));
-        continue;
-      }
-      const std::string text = after(system, edited).text();
-      INFO(text);
-      CHECK(text != system.text());
-      const auto run = runOfText(withOverride(text, {}, "run_for", "1s").value() +
-                                 "expect: [{ metric: success_rate, of: client, during: 500ms..1s, at_least: 95% }]\n");
-      CHECK(verdict_of(run->session()->file().result().value_or(RunResult())) == Verdict::held);
-    }
+  int applied = 0;
+  for (const auto& [id, block] : patternsById()) {
+    const PatternChoices choices = choicesFor(system, block, {ScenarioPart::Type::group, system.groups().back()});
+    if (!choices) continue;
+    const std::string text = after(system, choices->front().apply(system)).text();
+    INFO(id << " gives " << text);
+    CHECK(text != system.text());
+    const auto run = runOfText(withOverride(text, {}, "run_for", "1s").value() +
+                               "expect: [{ metric: success_rate, of: client, during: 500ms..1s, at_least: 95% }]\n");
+    CHECK(verdict_of(run->session()->file().result().value_or(RunResult())) == Verdict::held);
+    ++applied;
+  }
+  CHECK(applied >= 8);
 }
 
 TEST_CASE("a card's place is renamed and removed with its group") {

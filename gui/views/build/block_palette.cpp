@@ -91,8 +91,8 @@ void addActionTile(QAction* action, QGridLayout& grid) {
 
 }  // namespace
 
-BlockPalette::BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds, const QList<QAction*>& ofTests,
-                           QWidget& text, QWidget* parent)
+BlockPalette::BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds, QAction* morePatterns,
+                           const QList<QAction*>& ofTests, QWidget& text, QWidget* parent)
     : QWidget(parent),
       name_(new ElidedLabel(this)),
       note_(new QLabel(this)),
@@ -110,7 +110,7 @@ BlockPalette::BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds
   sections->setSpacing(4);
   for (const auto& [type, title, ink] :
        {std::tuple(Block::Type::group, tr("Parts: drag onto the stage"), Ink::serving),
-        std::tuple(Block::Type::pattern, tr("Patterns: drag onto a line or the stage"), Ink::good),
+        std::tuple(Block::Type::pattern, tr("Patterns: drag onto a line or a card"), Ink::good),
         std::tuple(Block::Type::fault, tr("Faults: drag onto a node"), Ink::refusing)}) {
     QGridLayout& grid = addSection(*sections, title);
     for (const Block& block : paletteBlocks()) {
@@ -122,6 +122,7 @@ BlockPalette::BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds
       };
     }
     if (type == Block::Type::group) addActionTile(moreKinds, grid);
+    if (type == Block::Type::pattern) addActionTile(morePatterns, grid);
   }
   QGridLayout& tests = addSection(*sections, tr("Test and compare"));
   for (QAction* action : ofTests) addActionTile(action, tests);

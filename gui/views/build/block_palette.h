@@ -19,10 +19,10 @@ class SettingsCard;
 class BlockPalette final : public QWidget {
   Q_OBJECT
  public:
-  // `ofDocument` are buttons at the top, and `ofTests` tiles at the end. `moreKinds` follows the groups. `text` becomes
-  // its child.
-  BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds, const QList<QAction*>& ofTests, QWidget& text,
-               QWidget* parent);
+  // `ofDocument` are buttons at the top, and `ofTests` tiles at the end. `moreKinds` follows the groups, and
+  // `morePatterns` the patterns. `text` becomes its child.
+  BlockPalette(const QList<QAction*>& ofDocument, QAction* moreKinds, QAction* morePatterns,
+               const QList<QAction*>& ofTests, QWidget& text, QWidget* parent);
 
   // While the text is shown, it replaces the tiles, and the column is wider and can be resized.
   void followText();

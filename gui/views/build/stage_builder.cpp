@@ -53,8 +53,7 @@ QString nextStepFor(const SystemBuilder& system) {
     return StageBuilder::tr(
         "Drag from a card's dot to another card to connect them. Click a card for its settings, such as its count.");
   if (!has(PartType::fault))
-    return StageBuilder::tr(
-        "Drop a pattern on a line to apply it to that call. To break the system, drag a fault onto a node.");
+    return StageBuilder::tr("Click a pattern to see where it fits. To break the system, drag a fault onto a node.");
   if (!has(PartType::expectation))
     return StageBuilder::tr(
         "Drag a line across the chart to state what you expect. A fault's bar can be moved and stretched.");
@@ -100,6 +99,9 @@ void StageBuilder::makeActions() {
   QAction* kinds = add(tr("Add a group…"), tr("Add a group of any kind, or a working pattern"), Qt::Key_A,
                        offering([this](QMenu& menu) { fillKinds(menu); }));
   kinds->setIconText(tr("All kinds…"));
+  QAction* allPatterns = add(tr("Apply a pattern…"), tr("Choose a pattern by the problem that it solves"), Qt::Key_R,
+                             offering([this](QMenu& menu) { fillPatterns(menu); }));
+  allPatterns->setIconText(tr("All patterns…"));
   add(tr("Connect groups…"), tr("Make one group call or use another"), Qt::Key_C,
       offering(
           [this](QMenu& menu) {
@@ -130,8 +132,8 @@ void StageBuilder::makeActions() {
   add(tr("Arrange the cards"), tr("Discard the places of dragged and dropped cards"), Qt::Key_L,
       [this] { take(without_yaml_key(desk_.system().text(), {"show", "places"}), tr("arrange the cards")); });
   const EditorDesk::Actions& tools = desk_.tools();
-  palette_ = new BlockPalette({tools.undo, tools.redo, tools.text, tools.save}, kinds, {expect, figure, keep, settings},
-                              desk_.drawer(), &centre_);
+  palette_ = new BlockPalette({tools.undo, tools.redo, tools.text, tools.save}, kinds, allPatterns,
+                              {expect, figure, keep, settings}, desk_.drawer(), &centre_);
 }
 
 SettingsCard* StageBuilder::card() { return card_ != nullptr && card_->isVisible() ? card_.data() : nullptr; }
@@ -214,6 +216,7 @@ void StageBuilder::drop(const Block& block, std::optional<QPoint> onScreen) {
   if (card_ != nullptr) card_->close();
   if (onScreen && palette_->rect().contains(palette_->mapFromGlobal(*onScreen))) return;
   const LinkLayer::Hit hit = onScreen ? layer()->hitAt(layer()->mapFromGlobal(*onScreen)) : LinkLayer::Hit();
+  if (block.type == Block::Type::pattern) return dropPattern(block, partOf(hit.group, hit.other), onScreen);
   if (block.type != Block::Type::fault) {
     const SystemBuilder& system = desk_.system();
     const ScenarioPart under = partOf(hit.group, hit.other);
@@ -234,6 +237,33 @@ void StageBuilder::drop(const Block& block, std::optional<QPoint> onScreen) {
     if (i < kListedOfGroup || nodes[i - kListedOfGroup].group != nodes[i].group)
       menu->addAction(menuText(nodes[i].name), room_, [this, block, i] { addFault(block, NodeId{i}); });
   popUp(menu);
+}
+
+void StageBuilder::dropPattern(const Block& pattern, const ScenarioPart& under, std::optional<QPoint> onScreen) {
+  const bool isAimed = under.type != PartType::scenario;
+  const std::optional<Block> starter = isAimed ? std::nullopt : starterOf(pattern);
+  if (starter && (onScreen || desk_.system().groups().empty())) return drop(*starter, onScreen);
+  const PatternChoices choices = choicesFor(desk_.system(), pattern, under);
+  if (!choices) refuse(qt(choices.error()));
+  if (!choices && !starter) return;
+  if (isAimed && onScreen) return addPattern(pattern, choices->front(), QPointF(layer()->mapFromGlobal(*onScreen)));
+  QMenu* menu = makeMenu();
+  addHeading(*menu, choices ? qt(pattern.label) : tr("It fits nowhere in this system"));
+  for (const PatternChoice& choice : choices.value_or(std::vector<PatternChoice>()))
+    menu->addAction(capitalised(menuText(choice.text)), this,
+                    [this, pattern, choice] { addPattern(pattern, choice, placeAfter(choice.group)); });
+  if (starter) {
+    menu->addSeparator();
+    menu->addAction(tr("Add a separate example system"), this, [this, block = *starter] { drop(block, std::nullopt); });
+  }
+  onScreen ? popUpMenu(menu, *onScreen) : popUp(menu);
+}
+
+void StageBuilder::addPattern(const Block& pattern, const PatternChoice& choice, std::optional<QPointF> wish) {
+  const EditedText edited = choice.apply(desk_.system());
+  if (!edited) return refuse(tr("%1 does not fit here: %2.").arg(qt(pattern.label), qt(edited.error())));
+  take(withCardsKept(edited, wish), tr("add %1").arg(qt(pattern.label).toLower()));
+  palette_->setNote(qt(choice.note));
 }
 
 // The automatic layout depends on all groups and links, so any change of those would rearrange it.
@@ -453,12 +483,22 @@ void StageBuilder::fillKinds(QMenu& menu) {
       if (!isShared || list == nullptr)
         list = menu.addMenu(isShared ? tr("Clients, services and stores")
                                      : menuText(pattern->explanation.title).section(u':', 0, 0));
-      for (const Block& block : paletteBlocks())
-        if (block.source == pattern->explanation.first) add(*list, tr("A working system"), block);
+      if (!pattern->explanation.first.empty()) add(*list, tr("A working system"), starterOf(*pattern));
       // The name for the scenario's text stands where a shortcut would.
       for (const NodeKind& kind : pattern->kinds)
         add(*list, menuText(kind.help).section(kEndOfGist, 0, 0) + u'\t' + menuText(kind.name), blockOf(kind));
     }
+}
+
+void StageBuilder::fillPatterns(QMenu& menu) {
+  addHeading(menu, tr("What is the problem?"));
+  for (const auto& [problem, blocks] : patternsByProblem()) {
+    QMenu* list = menu.addMenu(menuText(problem));
+    list->setToolTipsVisible(true);
+    for (const Block& block : blocks)
+      list->addAction(menuText(block.label), this, [this, block] { drop(block, std::nullopt); })
+          ->setToolTip(qt(block.help));
+  }
 }
 
 void StageBuilder::fillLinks(QMenu& menu, const std::string& group) {

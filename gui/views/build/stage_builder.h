@@ -4,7 +4,7 @@
 
 #include <QPointer>
 
-#include "builder/blocks.h"
+#include "builder/pattern_blocks.h"
 #include "views/build/link_layer.h"
 #include "views/build/load_slider.h"
 
@@ -49,6 +49,8 @@ class StageBuilder final : public QObject {
   void refuse(const QString& why);
 
   void drop(const Block& block, std::optional<QPoint> onScreen);
+  void dropPattern(const Block& pattern, const ScenarioPart& under, std::optional<QPoint> onScreen);
+  void addPattern(const Block& pattern, const PatternChoice& choice, std::optional<QPointF> wish);
   // The edit with the present places of all cards. The first new group gets the free place nearest to `wish`.
   EditedText withCardsKept(const EditedText& edited, std::optional<QPointF> wish = {});
   // The place to the right of the group; nothing if it has no card.
@@ -71,6 +73,7 @@ class StageBuilder final : public QObject {
   QMenu* makeMenu();
   void popUp(QMenu* menu, const QString& ifEmpty = {});
   void fillKinds(QMenu& menu);
+  void fillPatterns(QMenu& menu);
   void fillLinks(QMenu& menu, const std::string& group);
   void fillParts(QMenu& menu, bool removes);
   void fillFigures(QMenu& menu);

@@ -174,6 +174,24 @@ TEST_CASE("cards that were added by a click keep their order when they are conne
   QApplication::activePopupWidget()->close();
 }
 
+TEST_CASE("a click on a pattern starts a system, or lists the places where it fits", "[build]") {
+  Workshop shop;
+  Workshop::press(*shop.window.gallery(), "New system");
+  REQUIRE(test::waitUntil([&] { return shop.window.sketch() != nullptr; }));
+  BlockPalette& palette = shop.window.builder().palette();
+  const auto note = [&] { return palette.findChild<QLabel*>("note")->text().toStdString(); };
+  shop.edit([&] { Workshop::press(palette, "Circuit breaker"); });
+  Workshop::press(palette, "Ambassador");
+  shop.edit([] { Workshop::choose("An ambassador on"); });
+  CHECK_THAT(shop.text(), Catch::Contains("kind: ambassador"));
+  CHECK_THAT(note(), Catch::StartsWith("Added an ambassador") && Catch::Contains("another hop"));
+
+  const QAbstractButton& tile = Workshop::button(palette, "Shards");
+  const QPoint card = shop.centreOf(shop.window.desk().system().groups().front());
+  test::drag(tile, tile.rect().center(), tile.mapFromGlobal(shop.layer().mapToGlobal(card)));
+  CHECK(test::waitUntil([&] { return note().starts_with("“Shards” does not fit here"); }));
+}
+
 TEST_CASE("a system is built by mouse, fails its expectation, and holds it with a breaker", "[build]") {
   Workshop shop;
   Workshop::press(*shop.window.gallery(), "New system");

@@ -1,0 +1,174 @@
+#include "builder/pattern_blocks.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "builder/redesigns.h"
+#include "moves/catalogue.h"
+#include "patterns/registry.h"
+
+namespace orrery::gui {
+
+namespace {
+
+using moves::Sign;
+
+struct PatternTile {
+  std::string_view id;
+  std::string_view starter = {};   // the name of a Pattern
+  std::string_view redesign = {};  // is suggested where the move does not fit
+};
+
+constexpr PatternTile kPatternTiles[] = {{"timeout"},
+                                         {"circuit-breaker", "circuit-breaker"},
+                                         {"retry-elsewhere"},
+                                         {"ambassador", "ambassador"},
+                                         {"read-model", "cqrs"},
+                                         {"shards", "sharding"},
+                                         {"queue-limit"},
+                                         {"topic", "publish-subscribe", "publish-subscribe"},
+                                         {"leader-election", "leader-election", "raft"},
+                                         {"event-sourcing", "event-sourcing"},
+                                         {"strangler-fig", "strangler-fig"}};
+
+constexpr std::pair<Sign, std::string_view> kProblems[] = {
+    {Sign::failing, "A dependency is slow or fails"}, {Sign::instance_lost, "An instance is slow or down"},
+    {Sign::overloaded, "A group is overloaded"},      {Sign::behind, "A consumer falls behind"},
+    {Sign::lost_writes, "Writes are lost"},           {Sign::repeated_work, "Work is done twice"},
+    {Sign::moving, "A migration does harm"}};
+
+PatternTile tileOf(const Block& pattern) {
+  const auto* tile = std::ranges::find(kPatternTiles, pattern.source, &PatternTile::id);
+  return tile != std::end(kPatternTiles) ? *tile : PatternTile();
+}
+
+const Redesign& redesignOf(std::string_view id) {
+  const auto found = std::ranges::find(redesigns(), id, &Redesign::id);
+  ORRERY_CHECK(found != redesigns().end(), "a pattern to be a move or a redesign");
+  return *found;
+}
+
+std::string needsOf(std::string_view id) {
+  const moves::Move* move = moves::find_move(id);
+  std::string needs(move != nullptr                 ? move->needs
+                    : redesignOf(id).replacesTarget ? "the last call of a chain"
+                                                    : "a call");
+  std::erase(needs, '`');
+  return needs;
+}
+
+Block patternBlock(std::string_view id) {
+  const moves::Move* move = moves::find_move(id);
+  return {Block::Type::pattern, std::string(move != nullptr ? move->name : redesignOf(id).name), std::string(id),
+          move != nullptr ? fmt::format("It needs {}.\nDrawback: {}.", needsOf(id), move->drawback)
+                          : fmt::format("It needs {}, and adds {}.", needsOf(id), redesignOf(id).result)};
+}
+
+// A group's own calls come before those that it gets.
+std::vector<GroupLink> callsAt(const SystemBuilder& system, const ScenarioPart& place) {
+  std::vector<GroupLink> calls;
+  for (const auto& [type, name, link] : partsOf(system.root()))
+    if (link.setting.empty() && system.kindOf(link.to) != nullptr &&
+        (place.type == ScenarioPart::Type::scenario || link == place.link || link.from == place.name ||
+         link.to == place.name))
+      calls.push_back(link);
+  std::ranges::stable_partition(calls, [&](const GroupLink& call) { return call.from == place.name; });
+  return calls;
+}
+
+std::vector<std::string> groupsAt(const SystemBuilder& system, const ScenarioPart& place) {
+  if (place.type == ScenarioPart::Type::link) return {place.link.target(), place.link.from};
+  return place.type == ScenarioPart::Type::group ? std::vector{place.name} : system.groups();
+}
+
+PatternChoices choicesOfMove(const SystemBuilder& system, const moves::Move& move, const ScenarioPart& place) {
+  const auto scenario = load_scenario_text(system.source(), {system.variant(), {}});
+  if (!scenario)
+    return tl::unexpected(std::string("Complete the system first. This pattern changes a system that can run."));
+  const SystemGraph& graph = system_of(scenario->groups.front().values);
+  const YamlNode root = moves::tree_of(*scenario);
+  const moves::Figures unmeasured;
+  std::vector<PatternChoice> choices;
+  const auto offer = [&](const GroupSpec& group, const Link* call) {
+    for (const moves::Change& change : moves::changes_at(move, {root, group, call, unmeasured}))
+      choices.push_back({group.name, change.detail,
+                         fmt::format("Added {}. Drawback: {}.", change.detail, move.drawback),
+                         [overrides = change.overrides](const SystemBuilder& to) {
+                           return moves::with_overrides(to.source(), {to.variant(), overrides});
+                         }});
+  };
+  if (move.place == moves::Move::Place::group) {
+    // The stage may still show a group that the text no longer has.
+    for (const std::string& name : groupsAt(system, place))
+      if (const GroupSpec* group = graph.find(name)) offer(*group, nullptr);
+  } else {
+    for (const GroupLink& call : callsAt(system, place))
+      for (const Link& link : graph.find(call.from)->links)
+        if (link.call != nullptr && link.to->name == call.to) offer(*link.from, &link);
+  }
+  return choices;
+}
+
+PatternChoices choicesOfRedesign(const SystemBuilder& system, const Redesign& redesign, const ScenarioPart& place) {
+  std::vector<PatternChoice> choices;
+  for (const GroupLink& call : callsAt(system, place)) {
+    if (redesign.replacesTarget && !linksOf(system.root(), call.to).empty()) continue;
+    const std::string text = fmt::format("{} on {} → {}", redesign.result, call.from, call.to);
+    choices.push_back({call.from, text, fmt::format("Added {}.", text),
+                       [&redesign, call](const SystemBuilder& to) { return withRedesign(to, redesign, call); }});
+  }
+  return choices;
+}
+
+}  // namespace
+
+std::vector<Block> mainPatternBlocks() {
+  std::vector<Block> blocks;
+  for (const PatternTile& tile : kPatternTiles) {
+    Block& block = blocks.emplace_back(patternBlock(tile.id));
+    // A tile has room for about three words.
+    block.label.resize(std::min(block.label.size(), block.label.find(" with ")));
+    if (const std::optional<Block> starter = starterOf(block))
+      block.help = fmt::format("{}\n{}", starter->help, block.help);
+  }
+  return blocks;
+}
+
+std::vector<std::pair<std::string_view, std::vector<Block>>> patternsByProblem() {
+  std::vector<std::pair<std::string_view, std::vector<Block>>> lists;
+  for (const auto& [sign, problem] : kProblems) {
+    lists.push_back({problem, {}});
+    for (const moves::Move& move : moves::catalogue())
+      if (std::ranges::count(move.signs, sign) > 0) lists.back().second.push_back(patternBlock(move.id));
+  }
+  lists.push_back({"It needs another design", {}});
+  for (const Redesign& redesign : redesigns()) lists.back().second.push_back(patternBlock(redesign.id));
+  return lists;
+}
+
+Block starterOf(const Pattern& pattern) {
+  const Explanation& told = pattern.explanation;
+  return {Block::Type::starter, std::string(told.title.substr(0, told.title.find(':'))), std::string(told.first),
+          std::string(told.does)};
+}
+
+std::optional<Block> starterOf(const Block& pattern) {
+  for (const Pattern* known : patterns())
+    if (known->name == tileOf(pattern).starter && !known->explanation.first.empty()) return starterOf(*known);
+  return std::nullopt;
+}
+
+PatternChoices choicesFor(const SystemBuilder& system, const Block& pattern, const ScenarioPart& place) {
+  const moves::Move* move = moves::find_move(pattern.source);
+  PatternChoices choices = move != nullptr ? choicesOfMove(system, *move, place)
+                                           : choicesOfRedesign(system, redesignOf(pattern.source), place);
+  if (!choices || !choices->empty()) return choices;
+  const std::string_view other = tileOf(pattern).redesign;
+  return tl::unexpected(
+      fmt::format("“{}” does not fit {}. It needs {}.{}", pattern.label,
+                  place.type == ScenarioPart::Type::scenario ? "this system" : "here", needsOf(pattern.source),
+                  other.empty() ? "" : fmt::format(" See also “{}” under “All patterns”.", redesignOf(other).name)));
+}
+
+}  // namespace orrery::gui

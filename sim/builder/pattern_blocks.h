@@ -1,0 +1,33 @@
+// The palette's patterns: the moves of the catalogue and the redesigns, and the places where each fits.
+#pragma once
+
+#include <functional>
+#include <optional>
+
+#include "builder/blocks.h"
+#include "kit/pattern.h"
+
+namespace orrery::gui {
+
+// Those that have a tile.
+std::vector<Block> mainPatternBlocks();
+// All of them. One that solves several problems is listed under each.
+std::vector<std::pair<std::string_view, std::vector<Block>>> patternsByProblem();
+
+// The working system that shows a pattern.
+Block starterOf(const Pattern& pattern);
+std::optional<Block> starterOf(const Block& pattern);
+
+struct PatternChoice {
+  std::string group;  // where it goes; of a call, the caller
+  std::string text;   // "a circuit breaker on web → stock"
+  std::string note;   // sentences for when it has been applied
+  std::function<EditedText(const SystemBuilder&)> apply;
+};
+// At least one, or else sentences that say why there is none.
+using PatternChoices = tl::expected<std::vector<PatternChoice>, std::string>;
+
+// The likeliest comes first. A link also stands for its ends, a group for its calls, and the scenario for every place.
+PatternChoices choicesFor(const SystemBuilder& system, const Block& pattern, const ScenarioPart& place);
+
+}  // namespace orrery::gui
