@@ -99,6 +99,18 @@ std::optional<Cost> cost_of(const RunFinding& finding) {
   return finding.counts_requests() ? std::optional(Cost::late) : std::nullopt;
 }
 
+// An outcome counts a group that is behind once, and adds all kinds of damage. So it can hide a longer lag, or the
+// first lost write among many repeated ones. This gives such a finding, or nullptr.
+const RunFinding* grown_finding(Cost cost, const Observation& baseline, const Observation& run) {
+  if (cost != Cost::damaged && cost != Cost::behind) return nullptr;
+  for (const RunFinding& finding : run.findings) {
+    if (cost_of(finding) != cost) continue;
+    const double usual = whole_harm(finding, baseline.findings).amount;
+    if (finding.amount > kClearlyGrown * usual && exceeds(finding.amount, usual)) return &finding;
+  }
+  return nullptr;
+}
+
 // A harm that can end, and that the run without the fault does not have to a similar degree.
 bool bears_on_recovery(const RunFinding& finding, const Observation& baseline) {
   const std::optional<Cost> cost = cost_of(finding);
@@ -121,6 +133,13 @@ void add_recovery(Effect& effect, const Observation& baseline, const Observation
     for (const Episode& episode : finding.episodes) last = std::max(last, episode.last);
   }
   effect.recovery = last - timing.end();
+}
+
+bool may_be_chance(Cost cost, const Effect& effect, const RunFinding* grown, const Timing& timing) {
+  if (cost == Cost::late) return std::ranges::none_of(effect.operations, is_clearly_late);
+  if (cost != Cost::behind) return effect.outcome[cost] < kClearlyGrown * effect.baseline[cost];
+  const auto is_long = [&](const Episode& lag) { return lag.longest >= timing.fault / 2; };
+  return grown == nullptr || std::ranges::none_of(grown->episodes, is_long);
 }
 
 bool adds_load(Stress stress) { return stress == Stress::slow || stress == Stress::surge; }
@@ -152,7 +171,10 @@ const RunFinding* finding_about(Cost cost, const Observation& run) {
 Effect effect_between(const Observation& baseline, const Observation& run, const Timing& timing,
                       const std::vector<Cost>& dismissed) {
   Effect effect{{}, run.outcome, baseline.outcome, harmed_operations(baseline, run), failed_share(run)};
-  const auto counts = [&](Cost cost) { return std::ranges::count(dismissed, cost) == 0 && is_worse(cost, effect); };
+  const auto counts = [&](Cost cost) {
+    return std::ranges::count(dismissed, cost) == 0 &&
+           (is_worse(cost, effect) || grown_finding(cost, baseline, run) != nullptr);
+  };
   if (!counts(Cost::failed)) {
     std::erase_if(effect.operations, [](const HarmedOperation& one) { return one.fails && one.slowdown < kGrown; });
     for (HarmedOperation& operation : effect.operations) operation.fails = false;
@@ -160,7 +182,9 @@ Effect effect_between(const Observation& baseline, const Observation& run, const
   }
   if (const auto cost = std::ranges::find_if(kCosts, counts); cost != kCosts.end()) {
     effect.cost = *cost;
-    const RunFinding* finding = finding_about(*cost, run);
+    const RunFinding* grown = grown_finding(*cost, baseline, run);
+    const RunFinding* finding = grown != nullptr ? grown : finding_about(*cost, run);
+    effect.may_be_chance = may_be_chance(*cost, effect, grown, timing);
     effect.harm = finding != nullptr ? harm_text(*finding) : cost_text(*cost, run.outcome[*cost]);
     if (finding != nullptr) effect.why = finding->why;
   }
@@ -177,13 +201,6 @@ void add_needs(Effect& effect, const Probe& probe, const SystemGraph& system) {
       operation.need = std::max(operation.need, std::min(needs[group], most));
     }
   }
-}
-
-bool may_be_chance(const Effect& effect) {
-  if (!effect.cost) return false;
-  const Cost cost = *effect.cost;
-  if (cost == Cost::late) return std::ranges::none_of(effect.operations, is_clearly_late);
-  return cost == Cost::behind || effect.outcome[cost] < kClearlyGrown * effect.baseline[cost];
 }
 
 bool is_building_up(const Cell& cell, const Observation& run) {
@@ -208,7 +225,11 @@ Surprise surprise_of(const Cell& cell, bool had_time_to_recover) {
   for (const Surprise surprise : {Surprise::unrelated_fails, Surprise::optional_fails, Surprise::overload,
                                   Surprise::redundancy_fails, Surprise::unrelated_waits})
     if (!operations_behind(cell, surprise).empty()) return surprise;
-  return cell.stress == Stress::surge && cell.effect.cost == Cost::behind ? Surprise::overload : Surprise::none;
+  // Jobs and consumers have no operations.
+  const bool is_overloaded = cell.effect.cost == Cost::failed
+                                 ? adds_load(cell.stress)
+                                 : cell.stress == Stress::surge && cell.effect.cost == Cost::behind;
+  return is_overloaded ? Surprise::overload : Surprise::none;
 }
 
 }  // namespace orrery::weak_points

@@ -10,8 +10,6 @@ Effect effect_between(const Observation& baseline, const Observation& run, const
                       const std::vector<Cost>& dismissed = {});
 void add_needs(Effect& effect, const Probe& probe, const SystemGraph& system);
 
-// The effect counts only if another seed shows it too.
-bool may_be_chance(const Effect& effect);
 // Requests were piling up when the fault ended, so a longer one may cause failures that the call graph does not imply.
 bool is_building_up(const Cell& cell, const Observation& run);
 

@@ -64,6 +64,7 @@ struct Effect {
   std::optional<Duration> recovery = {};  // from the fault's end; nothing if the harm lasts until the run's end
   std::string harm = {}, why = {};        // the words of the finding about `cost`
   std::string lasting_harm = {};          // and of the one that has not ended
+  bool may_be_chance = false;             // it counts only if another seed shows it too
 };
 
 struct Cell {

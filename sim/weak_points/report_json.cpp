@@ -22,13 +22,6 @@ constexpr std::array kSurpriseNames{"unrelated_fails", "damage",           "no_r
 
 const char* name_in(const auto& names, auto value) { return names.at(static_cast<std::size_t>(value)); }
 
-Json amounts_json(const RunOutcome& outcome) {
-  Json json{{"requests", outcome.requests}};
-  for (const Cost cost : kCosts)
-    if (cost != Cost::capacity) json[name_in(kEffectNames, cost)] = outcome[cost];
-  return json;
-}
-
 void add_result(Json& json, const Cell& cell) {
   const Effect& effect = cell.effect;
   json["effect"] = effect.cost ? name_in(kEffectNames, *effect.cost) : "none";
@@ -46,8 +39,8 @@ void add_result(Json& json, const Cell& cell) {
                                   {"requests", one.sent},
                                   {"failed", one.failed},
                                   {"longest_ns", one.longest.nanoseconds()}});
-  json["outcome"] = amounts_json(effect.outcome);
-  json["baseline"] = amounts_json(effect.baseline);
+  json["outcome"] = to_json(effect.outcome);
+  json["baseline"] = to_json(effect.baseline);
   for (const auto& [path, value] : cell.overrides) json["overrides"].push_back({{"path", path}, {"value", value}});
   json["option"] = option_of(cell);
   json["fingerprint"] = cell.fingerprint;

@@ -213,7 +213,7 @@ class Search {
     } else if (!cell.effect.recovery && inquiry.longer_aftermaths < (run.records < kCheapRecords ? 2 : 1) &&
                prolong(inquiry, run, {calm, fault, std::max(aftermath * kProlongation, fault)})) {
       ++inquiry.longer_aftermaths;
-    } else if (may_be_chance(cell.effect)) {
+    } else if (cell.effect.may_be_chance) {
       inquiry.unconfirmed = std::move(run);
       ++inquiry.next.seed;
     } else {
@@ -242,7 +242,7 @@ class Search {
     const Cost confirmed =
         effect_between(baselines_.at(inquiry.next), other, cell.timing).cost.value_or(Cost::capacity);
     std::vector<Cost> dismissed;
-    while (run && cell.effect.cost && *cell.effect.cost < confirmed && may_be_chance(cell.effect)) {
+    while (run && cell.effect.cost && *cell.effect.cost < confirmed && cell.effect.may_be_chance) {
       dismissed.push_back(*cell.effect.cost);
       judge(position, *run, dismissed);
     }

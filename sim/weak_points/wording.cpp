@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -15,7 +16,7 @@ namespace orrery::weak_points {
 
 namespace {
 
-constexpr std::size_t kOperationsNamed = 2;
+constexpr std::size_t kOperationsNamed = 3;
 constexpr std::int64_t kFewRequests = 3;
 
 std::string span_text(Duration time) {
@@ -26,8 +27,10 @@ std::string share_text(double share) {
   return share < 0.01 ? "<1%" : fmt::format("{:.0f}%", share < 1 ? std::min(99.0, 100 * share) : 100);
 }
 
-std::string brief_list(std::vector<std::string> names, std::string_view others) {
-  if (names.size() <= kOperationsNamed) return fmt::format("{}", fmt::join(names, " and "));
+std::string brief_list(const std::vector<std::string>& names, std::string_view others) {
+  if (names.size() == 1) return names.front();
+  if (names.size() <= kOperationsNamed)
+    return fmt::format("{} and {}", fmt::join(names.begin(), names.end() - 1, ", "), names.back());
   return fmt::format("{} and {} other {}", names.front(), names.size() - 1, others);
 }
 

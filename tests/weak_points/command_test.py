@@ -79,7 +79,7 @@ class WeakPoints(ProgramTest):
   sink: { kind: consumer, subscribes_to: bus, start_from: earliest, request_timeout: 500ms }
 """)
         self.assertEqual(cells["bus crashed"]["surprise"], "damage")
-        self.assertNotEqual(cells["bus down"]["effect"], "damaged")
+        self.assertEqual(cells["bus hung"]["outcome"]["damaged"], 0)
 
     def test_a_cluster_without_clients_loses_its_leader(self) -> None:
         report = self.json("weak-points", self.scenario(" { server: { kind: raft, count: 3 } }"))

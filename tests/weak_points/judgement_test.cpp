@@ -1,0 +1,53 @@
+#include "weak_points/judgement.h"
+
+#include <catch2/catch.hpp>
+
+namespace orrery::weak_points {
+namespace {
+
+const Timing kTiming{Duration::seconds(1), Duration::seconds(2), Duration::seconds(2)};
+
+Observation with_harm(Cost cost, double total, std::vector<RunFinding> findings = {}) {
+  Observation run;
+  run.outcome.requests = 500;
+  run.outcome[cost] = total;
+  run.findings = std::move(findings);
+  run.tallies[{"user", "get"}] = {.total = 400, .sent = 200, .wait_seconds = 2, .longest_seconds = 0.1};
+  return run;
+}
+
+TEST_CASE("a busy period that also occurs without the fault is no slowdown") {
+  const Observation baseline = with_harm(Cost::late, 0);
+  Observation run = with_harm(Cost::late, 30);
+  CHECK_FALSE(effect_between(baseline, run, kTiming).cost);
+
+  run.tallies.begin()->second.wait_seconds = 4;
+  CHECK(effect_between(baseline, run, kTiming).cost == Cost::late);
+  CHECK(effect_between(baseline, run, kTiming).may_be_chance);
+  CHECK(effect_between(baseline, run, kTiming, {Cost::late}).operations.empty());
+
+  run.tallies.begin()->second.wait_seconds = 20;
+  CHECK_FALSE(effect_between(baseline, run, kTiming).may_be_chance);
+}
+
+TEST_CASE("a group that is always behind can fall further behind") {
+  const auto behind = [](double growth) {
+    return with_harm(Cost::behind, 1,
+                     {{.kind = Harm::backlog, .subject = "sink", .evidence = "queue_growth", .amount = growth}});
+  };
+  CHECK_FALSE(effect_between(behind(10), behind(12), kTiming).cost);
+  CHECK(effect_between(behind(10), behind(90), kTiming).cost == Cost::behind);
+}
+
+TEST_CASE("usual damage does not hide a new kind") {
+  const RunFinding usual{
+      .kind = Harm::violation, .source = RunFinding::Source::invariant, .evidence = "one", .amount = 900};
+  const RunFinding added{
+      .kind = Harm::violation, .source = RunFinding::Source::invariant, .evidence = "other", .amount = 1};
+  const Observation baseline = with_harm(Cost::damaged, 900, {usual});
+  CHECK_FALSE(effect_between(baseline, baseline, kTiming).cost);
+  CHECK(effect_between(baseline, with_harm(Cost::damaged, 901, {usual, added}), kTiming).cost == Cost::damaged);
+}
+
+}  // namespace
+}  // namespace orrery::weak_points
