@@ -27,6 +27,7 @@ PICTURES = {
     "window.png": f"leader-election/leader-crash --seek 3.3s {WINDOW}",
     "compared.png": "one-crash.orrery --compare two-crashes.orrery --seek 3.3s --size 1600x900",
     "editor.png": f"ambassador/first-retry --seek 5s --view editor {WINDOW}",
+    "weak-points.png": "composed/online-boutique --view weak-points --size 1366x768",
     "lesson.png": "lessons/sharding --step 9 --size 1366x768",
     "ambassador.png": f"ambassador/first-retry --seek 3.3s {PATTERN}",
     "circuit-breaker.png": f"circuit-breaker/first-trip --seek 3.5s {PATTERN}",
