@@ -8,6 +8,7 @@
 
 #include "editing/yaml_patch.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/settings.h"
 
@@ -203,6 +204,14 @@ YamlNode overridden_tree(const YamlNode& file, const LoadOptions& options, Way w
   return std::move(tree.base);
 }
 
+EditedText commented_out(const std::string& text, const YamlPath& path, const YamlNode& value) {
+  return without_yaml_key(text, path).map([&](const std::string& rest) {
+    return fmt::format("{1}{0}# This refers to a part that was removed or replaced.{0}# {2}: {3}{0}",
+                       text.find('\r') == std::string::npos ? "\n" : "\r\n", rest, fmt::join(path, "."),
+                       flow_yaml(value));
+  });
+}
+
 EditedText text_if_valid(const ScenarioText& source, const LoadOptions& options) {
   const auto scenario = load_scenario_text(source, options);
   if (!scenario) return tl::unexpected(scenario.error().begin()->text);
@@ -216,15 +225,23 @@ EditedText with_overrides(const ScenarioText& source, const LoadOptions& options
       !valid || options.overrides.empty())
     return valid;
   const YamlNode file = parse_map(source.text).value_or(empty_map());
-  const auto write = [&](Way way) {
-    return with_tree(source.text, overridden_tree(file, options, way)).and_then([&](std::string text) {
+  // With overrides, the loader ignores a sentence or a claim that names a removed part. In a file, that is an error.
+  const YamlPath result{"result"}, claim{"show", "claim"};
+  EditedText text;
+  for (const std::vector<YamlPath>& outdated :
+       std::vector<std::vector<YamlPath>>{{}, {result}, {claim}, {result, claim}})
+    for (const Way way : {Way::natural, Way::strict}) {
+      text = with_tree(source.text, overridden_tree(file, options, way));
+      for (const YamlPath& path : outdated)
+        if (const YamlNode* value = yaml_at(file, path); text && value != nullptr)
+          text = commented_out(*text, path, *value);
+      if (!text) continue;
       ScenarioText edited = source;
-      edited.text = std::move(text);
-      return text_if_valid(edited, {options.variant, {}});
-    });
-  };
-  const EditedText edited = write(Way::natural);
-  return edited ? edited : write(Way::strict);
+      edited.text = *text;
+      text = text_if_valid(edited, {options.variant, {}});
+      if (text) return text;
+    }
+  return text;
 }
 
 }  // namespace orrery::moves

@@ -32,6 +32,15 @@ std::string labelled_line(std::string_view label, std::string_view text, const E
   return fmt::format("  {:9}{}\n", label, hanging(text, kIndent, {layout.width, true}));
 }
 
+Importance importance_of(const ExplainedLine& line, const explain::Explained& found, bool is_first_finding) {
+  using enum ExplainedLine::Type;
+  if (line.type == no_help) return Importance::on_request;
+  if (line.type == note && &line != &found.lines.front()) return Importance::detail;
+  if (&line == &*std::ranges::find(found.lines, line.type, &ExplainedLine::type))
+    return is_first_finding ? Importance::leading : Importance::finding;
+  return line.type == cause ? Importance::finding : Importance::detail;
+}
+
 class ReportText {
  public:
   ReportText(const explain::Report& report, const std::string& command, const ExplainLayout& layout)
@@ -99,11 +108,7 @@ class ReportText {
     last_finding_ = head;
     for (const ExplainedLine& line : found.lines) {
       if (line.type == ExplainedLine::Type::helps) continue;
-      const bool leads_type = &line == &*std::ranges::find(found.lines, line.type, &ExplainedLine::type);
-      const Importance importance = line.type == ExplainedLine::Type::no_help               ? Importance::on_request
-                                    : leads_type && is_first                                ? Importance::leading
-                                    : leads_type || line.type == ExplainedLine::Type::cause ? Importance::finding
-                                                                                            : Importance::detail;
+      const Importance importance = importance_of(line, found, is_first);
       const std::string_view label = explain::kLineLabels[static_cast<std::size_t>(line.type)];
       const std::size_t said = add({labelled_line(label, line.text, layout_), importance, Counted::detail, head});
       if (!line.option.empty()) add({option_line(line.option), Importance::detail, Counted::detail, said});

@@ -227,6 +227,12 @@ class YamlEditor {
     }
   }
 
+  // Below the first entry in the brackets, unless that leaves little room.
+  std::size_t continuation_column(std::size_t inside) const {
+    const std::size_t first = column_of(text_.find_first_not_of(" \r\n", inside));
+    return first <= kEditedWidth / 3 ? first : column_of(text_.find_first_not_of(" -", line_begin(text_, inside))) + 4;
+  }
+
   // An entry that would end beyond `width` starts a new line.
   void add_in_brackets(const Slot& map, const std::string& entry, std::size_t width = kNoOffset) {
     const std::size_t inside = map.value.begin + 1;
@@ -238,7 +244,7 @@ class YamlEditor {
     }
     std::string before = last != inside ? ", " : text_[last] == ']' ? "" : " ";
     if (last != inside && column_of(last) + entry.size() > width)
-      before = fmt::format(",{}{:{}}", newline_, "", column_of(text_.find_first_not_of(" \r\n", inside)));
+      before = fmt::format(",{}{:{}}", newline_, "", continuation_column(inside));
     text_.insert(last, fmt::format("{}{}{}", before, entry, last == inside && text_[last] == '}' ? " " : ""));
   }
 
