@@ -154,7 +154,7 @@ void CommandGrammar::add_scenario_options(CLI::App& command) {
       ->type_name("N");
   command
       .add_option("--set", asked_.run.set,
-                  "Change a value of the scenario, such as system.server.count=7, or add a fault, such as "
+                  "Change a value of the scenario, such as system.server.count=7, or add a group, a call or a fault, such as "
                   "'faults.more={ at: 2.5s, crash: server-1 }'; may be repeated")
       ->type_name("PATH=VALUE")
       ->expected(1)
