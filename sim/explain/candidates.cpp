@@ -59,10 +59,12 @@ std::vector<Suggestion> joint_changes(const std::vector<Suggestion>& singles, co
     };
     if (std::ranges::none_of(places, is_here)) places.push_back(&single);
   }
+  std::map<const Suggestion*, std::vector<const Suggestion*>> in_order;
+  for (const auto& [key, places] : alike)
+    if (places.size() > 1) in_order[places.front()] = places;
   std::vector<Suggestion> joint;
-  for (const auto& [key, places] : alike) {
-    if (places.size() < 2) continue;
-    Candidate& all = joint.emplace_back(*places.front()).candidate;
+  for (const auto& [first, places] : in_order) {
+    Candidate& all = joint.emplace_back(*first).candidate;
     for (const Suggestion* place : places) all.overrides = followed_by(all.overrides, place->candidate.overrides);
     const Candidate& second = places[1]->candidate;
     all.detail += places.size() == 2 ? fmt::format(", and likewise on {} → {}", second.group, second.target)

@@ -51,7 +51,7 @@ findings::GroupSet groups_hit(const RunFinding& finding, const Scenario& scenari
 findings::GroupSet groups_overloaded(const RunFinding& finding, const RunResult& result, const SystemGraph& system) {
   findings::GroupSet groups{system.find(finding.saturated)};
   if (finding.kind == Harm::backlog) groups.insert(system.find(finding.subject));
-  // The last resort is the busiest group, since a wait can come from a queue that is too short to be a clue.
+  // A wait can also come from a queue that is too short to be a clue. The busiest group is then the likeliest.
   if (result.load.utilisation > findings::kSaturation || finding.mechanism.empty())
     groups.insert(system.find(result.load.busiest));
   for (const auto& [group, growth] : result.load.growing) groups.insert(system.find(group));
@@ -59,7 +59,7 @@ findings::GroupSet groups_overloaded(const RunFinding& finding, const RunResult&
     const Clue* clue = findings::find_clue(Name(reason.clue).id());
     if (clue != nullptr && (clue->stage == Clue::queue || clue->stage == Clue::refusal))
       groups.insert(system.find(reason.group));
-    if (reason.clue == findings::kWorkersHeld.text()) groups.insert(system.find(reason.target));
+    if (reason.target == result.load.busiest) groups.insert(system.find(reason.target));
   }
   groups.erase(nullptr);
   return groups;
@@ -90,12 +90,13 @@ Evidence::Evidence(const RunFinding& finding, const Scenario& scenario, const Ru
     suspects_.insert({system.find(reason.group), system.find(reason.target)});
   suspects_.erase(nullptr);
 
-  // The harm begins at the innermost suspects. Without any, each group can be its origin.
-  origins_ = suspects_.empty() ? path_ : suspects_;
-  std::erase_if(origins_, [&](const GroupSpec* group) {
+  // The harm begins where a fault struck, and at the innermost overload. Without either, any suspect can be its origin.
+  origins_ = hit_;
+  for (const GroupSpec* group : overloaded_) {
     const auto is_behind = [&](const Reach& one) { return one.group != group && suspects_.contains(one.group); };
-    return !hit_.contains(group) && std::ranges::any_of(group->reach, is_behind);
-  });
+    if (std::ranges::none_of(group->reach, is_behind)) origins_.insert(group);
+  }
+  if (origins_.empty()) origins_ = suspects_.empty() ? path_ : suspects_;
 }
 
 bool Evidence::leads_to_origin(const GroupSpec& group) const {
@@ -122,7 +123,7 @@ Evidence::Nearness Evidence::nearness(const GroupSpec& group, const GroupSpec* t
   const GroupSpec& end = target != nullptr ? *target : group;
   if (origins_.contains(&end)) return Nearness::origin;
   if (!leads_to_origin(end)) return suspects_.contains(&end) ? Nearness::suspect : Nearness::elsewhere;
-  return suspects_.contains(&group) ? Nearness::suspect : Nearness::on_the_way;
+  return suspects_.contains(&end) || overloaded_.contains(&group) ? Nearness::suspect : Nearness::on_the_way;
 }
 
 }  // namespace orrery::explain

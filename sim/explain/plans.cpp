@@ -13,9 +13,10 @@ namespace {
 constexpr int kSeedsNeeded = 2;
 constexpr std::uint64_t kSeedsMax = 8;
 
-// All capacity is one sort of change.
+// Two values of a setting are one sort of change, and so is all capacity.
 bool is_same_sort(const Candidate& one, const Candidate& other) {
-  return one.name == other.name || (one.is_capacity() && other.is_capacity());
+  return one.name == other.name || one.overrides.front().first == other.overrides.front().first ||
+         (one.is_capacity() && other.is_capacity());
 }
 
 std::size_t sorts_shared(const Plan& one, const Plan& other) {
@@ -119,12 +120,12 @@ std::vector<const Plan*> Plans::ranked() const {
   for (const Plan& plan : all_)
     if (helps(plan) && plan.changes.size() <= kChangesMax && !has_needless_change(plan)) helpful.push_back(&plan);
   const auto effort = [](const Plan* plan) {
-    return std::tuple(plan->has_capacity(), plan->changes.size(), plan->effect.outcome[Cost::capacity]);
+    const RunOutcome& outcome = plan->effect.outcome;
+    return std::tuple(plan->has_capacity(), plan->changes.size(), outcome[Cost::failed], outcome[Cost::capacity]);
   };
   std::ranges::stable_sort(helpful, [&](const Plan* one, const Plan* other) {
     if (const auto order = compare_effects(*one, *other); std::is_neq(order)) return std::is_lt(order);
-    if (effort(one) != effort(other)) return effort(one) < effort(other);
-    return std::is_lt(compare_outcomes(credited(original_, one->effect), credited(original_, other->effect)));
+    return effort(one) < effort(other);
   });
   return helpful;
 }

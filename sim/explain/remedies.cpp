@@ -182,9 +182,9 @@ class RemedySearch {
   bool extend_best(bool with_capacity) {
     const std::vector<const Plan*> ranked = plans_.ranked();
     const auto best = std::ranges::find(ranked, with_capacity, &Plan::has_capacity);
-    // Capacity is worth more runs only where it beats every pattern.
-    if (best == ranked.end() || (with_capacity && best != ranked.begin()) || !extended_.insert(*best).second)
-      return false;
+    // Capacity is worth more runs only where no pattern is enough.
+    if (with_capacity && least_left(0) <= kNearlyGone) return false;
+    if (best == ranked.end() || !extended_.insert(*best).second) return false;
     extend(**best);
     return true;
   }

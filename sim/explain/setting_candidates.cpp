@@ -114,7 +114,7 @@ void add_values(const Scope& scope, const Parameter& setting, const std::string&
     if (value.empty() || (is_section ? scope.values.has(setting.path) != (value == "none") : value == now)) continue;
     const std::string change = value == "none" ? fmt::format("no {}", setting.path)
                                : value == "0%" ? fmt::format("{} {}", key, now)
-                               : is_section    ? fmt::format("adding {}", setting.path)
+                               : is_section    ? fmt::format("{} {}", setting.path, value)
                                                : fmt::format("{} {} (now {})", key, value, now);
     Candidate& one = all.emplace_back(Candidate{{{{path, value}}, fmt::format("{} {}", change, scope.place)}});
     one.name = change_name(setting, now, value);
