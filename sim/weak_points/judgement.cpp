@@ -205,11 +205,13 @@ void add_needs(Effect& effect, const Probe& probe, const SystemGraph& system) {
 
 bool is_building_up(const Cell& cell, const Observation& run) {
   return std::ranges::any_of(cell.effect.operations, [&](const HarmedOperation& operation) {
-    if (operation.fails || (operation.need == Need::required && !adds_load(cell.stress))) return false;
     const Tally& tally = run.tallies.at({operation.client, operation.name});
     const bool grows = tally.open_at_end >= findings::kFewCases &&
                        quotient(static_cast<double>(tally.open_at_end), tally.open_midway) >= kGrown;
-    return grows || operation.longest > cell.timing.fault / 2;
+    const bool waits_long = operation.longest > cell.timing.fault / 2;
+    // A fault that barely outlasts a timeout understates the share that fails.
+    if (operation.fails) return grows && waits_long && operation.failed * 4 < operation.sent;
+    return (grows || waits_long) && (operation.need != Need::required || adds_load(cell.stress));
   });
 }
 

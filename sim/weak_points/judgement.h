@@ -10,7 +10,7 @@ Effect effect_between(const Observation& baseline, const Observation& run, const
                       const std::vector<Cost>& dismissed = {});
 void add_needs(Effect& effect, const Probe& probe, const SystemGraph& system);
 
-// Requests were piling up when the fault ended, so a longer one may cause failures that the call graph does not imply.
+// Requests were piling up when the fault ended, so a longer one may change the result.
 bool is_building_up(const Cell& cell, const Observation& run);
 
 // A system that has had no extra time to recover is not said to have failed at that.
