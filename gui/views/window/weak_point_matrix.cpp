@@ -24,7 +24,8 @@ WeakPointMatrix::WeakPointMatrix(QWidget* parent) : QTableWidget(parent) {
   setSelectionMode(SingleSelection);
   setTabKeyNavigation(false);
   setMouseTracking(true);
-  viewport()->setCursor(Qt::PointingHandCursor);
+  setCornerButtonEnabled(false);
+  setStyleSheet(QStringLiteral("QTableCornerButton::section { background: transparent; border: none; }"));
   horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
   verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
   for (QHeaderView* header : {horizontalHeader(), verticalHeader()}) {
@@ -46,7 +47,7 @@ void WeakPointMatrix::setReport(const QJsonObject& report) {
   setRowCount(static_cast<int>(rows.size()));
   setColumnCount(static_cast<int>(columns.size()));
   setHorizontalHeaderLabels(columns);
-  verticalHeader()->setDefaultSectionSize(fontMetrics().height() * 7 / 4);
+  verticalHeader()->setDefaultSectionSize(fontMetrics().height() * 2);
   QStringList titles;
   for (int row = 0; row < rowCount(); ++row) {
     titles << rows[row][u"title"].toString();

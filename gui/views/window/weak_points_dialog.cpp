@@ -72,7 +72,7 @@ WeakPointsDialog::WeakPointsDialog(MainWindow& window, const QString& program)
 
 void WeakPointsDialog::makeLayout() {
   auto* heading = new QLabel(tr("Unexpected harm"), this);
-  heading->setFont(Look::instance().heading());
+  heading->setFont(Look::instance().heading(13));
   headlines_ = makeParagraph(*this, Qt::RichText);
   headlines_->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
   matrix_ = new WeakPointMatrix(this);
@@ -96,7 +96,8 @@ void WeakPointsDialog::makeLayout() {
   }
   QScrollArea* details = inScrollArea(details_, tr("The current cell"));
   details->setFixedHeight(scaledPixels(kCellDetailsHeight));
-  auto* grid = new QGridLayout(this);
+  auto* grid = new QGridLayout;
+  (new QVBoxLayout(this))->addLayout(grid, 1);
   grid->setHorizontalSpacing(scaledPixels(24));
   grid->addWidget(heading, 0, 0);
   grid->addWidget(inScrollArea(headlines_, heading->text()), 1, 0, 2, 1);
@@ -201,6 +202,9 @@ void WeakPointsDialog::onRoomOpened() {
   Copy& copy = found->second;
   // The remedy panel is made on the same signal, possibly after this.
   if (std::exchange(copy.awaitsRemedies, false)) QTimer::singleShot(0, room, &RunRoom::showRemedies);
+  // A narrow row keeps the tools that are lowest in the stack, and this one leads back to the matrix.
+  for (Pill* tool : room->findChildren<Pill*>("tool"))
+    if (tool->text() == action_->text()) tool->lower();
   if (!copy.original) return;
   auto* back = new Pill(tr("‹ Leave this copy"), Pill::Style::outlined, room);
   back->setToolTip(tr("Return to your own scenario, which is unchanged"));
