@@ -33,8 +33,8 @@ struct Site {
 
 // One way to make a move at a site.
 struct Change {
-  Overrides overrides;
-  std::string detail;  // with its place and values: "a timeout of 150 ms on eta → maps"
+  Overrides overrides;  // the pattern's own setting first
+  std::string detail;   // with its place and values: "a timeout of 150 ms on eta → maps"
 };
 
 struct Move {

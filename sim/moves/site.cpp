@@ -126,6 +126,13 @@ std::vector<const Link*> calls_to(const GroupSpec& target) {
   return calls;
 }
 
+Duration patience_for(const GroupSpec& target) {
+  Duration patience = Duration::max();
+  for (const Link* call : calls_towards(target))
+    patience = std::min(patience, call->call->policies.duration("timeout"));
+  return patience;
+}
+
 bool takes_policies(const Link& call) {
   return has_all_policies(*call.from->kind) && routing_of(*call.from) != Routing::internal;
 }

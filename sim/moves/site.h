@@ -24,6 +24,8 @@ Duration timeout_for(const Site& site, const GroupSpec& target);
 std::vector<const Link*> calls_to(const GroupSpec& target);
 // The calls whose requests can reach the target, at any depth.
 std::vector<const Link*> calls_towards(const GroupSpec& target);
+// The shortest timeout of those calls; Duration::max() if there is none.
+Duration patience_for(const GroupSpec& target);
 // The call serves requests or events, and its caller supports every policy.
 bool takes_policies(const Link& call);
 // Whether a request on the call can change data, publish a message or have a side effect, at any depth.

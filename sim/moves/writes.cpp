@@ -4,13 +4,14 @@
 
 #include "kit/store_operations.h"
 #include "moves/site.h"
+#include "moves/traffic.h"
 #include "services/data/machines.h"
 
 namespace orrery::moves {
 
 namespace {
 
-// Operations that calls carry. steps::kOther stands for any operation.
+// The requests that follow from those sent. steps::kOther stands for any operation.
 class RequestFlow {
  public:
   struct Request {
@@ -49,43 +50,34 @@ class RequestFlow {
   std::vector<Request> requests_;
 };
 
-RequestFlow request_flow_of(const SystemGraph& system) {
-  RequestFlow traffic;
-  for (const GroupSpec& group : system.groups()) {
-    if (group.kind->has_operations && originates_requests(*group.kind)) {
-      for (const Link& link : group.links)
-        if (link.call != nullptr)
-          for (const Name operation : operations_sent(group, *link.call)) traffic.send(link, operation);
-    } else if (is_program(*group.kind) || system.linked_to(group, LinkType::calls).empty()) {
-      traffic.handle(group, steps::kOther);
-    }
-  }
-  return traffic;
-}
-
 // A service without `data` stands for a store if it gets a write that no real store gets.
-bool is_unstored_write(Name operation, const RequestFlow& all) {
+bool is_unstored_write(Name operation, const SystemGraph& system) {
   const auto is_of = [&](const char* data) { return std::ranges::count(machine_operations(data), operation) > 0; };
   return std::ranges::any_of(std::array{"key-value", "accounts", "orders"}, is_of) &&
-         std::ranges::none_of(all.requests(), [&](const RequestFlow::Request& request) {
-           return request.operation == operation && executes_operations(*request.call->to);
+         std::ranges::none_of(system.groups(), [&](const GroupSpec& group) {
+           return executes_operations(group) && received_by(group).contains(operation.text());
          });
 }
 
 }  // namespace
 
 bool may_write(const Link& call) {
-  const RequestFlow all = request_flow_of(system_of(call.from->values));
+  const GroupSpec* primary = call.from->linked(LinkType::writes_to);
+  const bool only_reads = primary != nullptr && call.to != primary && operation_of(*call.call).empty();
   RequestFlow caused;
-  for (const auto& [link, operation] : all.requests())
-    if (link == &call) caused.send(call, operation);
-  if (caused.requests().empty()) caused.send(call, steps::kOther);
+  for (const std::string_view name : sent_over(call))
+    caused.send(call, only_reads ? client_history::kGet : name.empty() ? steps::kOther : Name(name));
+  // A program can send anything, and so can a caller that nobody calls yet.
+  const auto is_of_program = [](const Link* link) { return is_program(*link->from->kind); };
+  if (caused.requests().empty() || std::ranges::any_of(calls_towards(*call.from), is_of_program))
+    caused.send(call, steps::kOther);
   return std::ranges::any_of(caused.requests(), [&](const RequestFlow::Request& request) {
     const GroupSpec& target = *request.call->to;
     if (is_on(target.values, "effects") || is_broker(*target.kind) || is_program(*target.kind) ||
         is_after_commit(*request.call->call))
       return true;
-    return !is_query(request.operation) && (executes_operations(target) || is_unstored_write(request.operation, all));
+    return !is_query(request.operation) &&
+           (executes_operations(target) || is_unstored_write(request.operation, system_of(target.values)));
   });
 }
 

@@ -87,6 +87,7 @@ TEST_CASE("the figures of a run agree with what its client measures") {
 TEST_CASE("limits follow from the healthy figures") {
   CHECK(first_offer("timeout", "api", tiers()) == "api.calls.back.timeout=150ms");
   CHECK(first_offer("timeout", "api", tiers("kind: service", "timeout: 200ms")).empty());
+  CHECK(first_offer("retry", "api", tiers()) == "api.calls.back.retry={ max_attempts: 5, backoff: 100ms..1s }");
   // 7 calls are in flight at the p99.
   CHECK(first_offer("bulkhead", "api", tiers()) == "api.calls.back.bulkhead={ max_concurrent: 20, max_pending: 0 }");
   CHECK(first_offer("bulkhead", "api", tiers("kind: service, workers: 20")).empty());
@@ -142,9 +143,9 @@ TEST_CASE("a change sets all that its pattern needs") {
                     tiers("kind: service", "timeout: 1s, idempotent: false", "kind: service, effects: true")) ==
         "back.idempotent=true api.calls.back.idempotent=true");
   CHECK(first_offer("standby", "back", tiers_to("kind: database")) ==
-        "back.count=3 back.commit=synchronous back.failover.after=1s api.calls.back.balance=leader");
+        "back.failover.after=1s api.calls.back.balance=leader back.count=3 back.commit=synchronous");
   CHECK(first_offer("deadline-propagation", "back", tiers()) ==
-        "user.calls.api.propagate_deadline=true back.queue.drop_expired=true");
+        "back.queue.drop_expired=true user.calls.api.propagate_deadline=true");
   CHECK(first_offer("undo", "api", R"(
   user: { kind: client, operation: put, calls: { api: { timeout: 1s } } }
   api:

@@ -1,4 +1,4 @@
-// The moves that route a call around one slow or failed instance.
+// The moves that repeat a call, or route it around one slow or failed instance.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -10,20 +10,30 @@ namespace orrery::moves {
 
 namespace {
 
-void add_retries(Draft& draft, const Site& site) {
+void add_retries(Draft& draft, const Site& site, int attempts, Duration base) {
   const Link& call = *site.call;
-  const Duration base = rounded_up(shortened_timeout(site, call) / 10);
+  const Duration cap = rounded_up(10 * base);
   // A call that is unsafe to repeat is retried only if the target never began it.
-  draft.set(
-      call, "retry",
-      fmt::format("{{ max_attempts: 3, backoff: {}..{}{} }}", duration_text(base), duration_text(rounded_up(10 * base)),
-                  call.call->policies.boolean("idempotent") ? "" : ", non_idempotent: unstarted"));
-  // A proxy's preset may return to the same host, and a proxy allows few retries at once.
+  draft.set(call, "retry",
+            fmt::format("{{ max_attempts: {}, backoff: {}..{}{} }}", attempts, duration_text(base), duration_text(cap),
+                        call.call->policies.boolean("idempotent") ? "" : ", non_idempotent: unstarted"));
+  // A proxy allows few retries at once.
   const ParameterValues& values = site.group.values;
-  if (!values.has("limits.retries")) return;
-  if (values.text("like") != "none") draft.set(call, "retry.previous_hosts", "exclude");
-  const std::int64_t at_once = rounded_up(rate_on(site, call) * shortened_timeout(site, call).seconds() + 10);
-  if (values.integer("limits.retries") < at_once) draft.set(site.group, "limits.retries", std::to_string(at_once));
+  const std::int64_t at_once = rounded_up(rate_on(site, call) * cap.seconds() + 10);
+  if (values.has("limits.retries") && values.integer("limits.retries") < at_once)
+    draft.set(site.group, "limits.retries", std::to_string(at_once));
+}
+
+// It outlasts a short outage or a failover. The four waits take 7.5 times the base on average.
+std::vector<Change> retry_changes(const Site& site) {
+  const std::optional<CallerRole>& role = site.group.kind->caller;
+  const bool can_retry = role && (role->policies.empty() || std::ranges::count(role->policies, "retry") > 0);
+  if (!can_retry || site.call->call->policies.has("retry")) return {};
+  const Duration base = rounded_up(std::min(Duration::milliseconds(500), patience_for(site.group) / 10));
+  Draft draft(site);
+  add_retries(draft, site, 5, base);
+  draft.mention("a backoff from " + time_text(base));
+  return draft.offer("up to 5 attempts");
 }
 
 std::vector<Change> retry_elsewhere_changes(const Site& site) {
@@ -32,7 +42,10 @@ std::vector<Change> retry_elsewhere_changes(const Site& site) {
   if (!may_go_elsewhere(call)) return {};
   Draft draft(site);
   if (!policies.has("retry")) {
-    add_retries(draft, site);
+    add_retries(draft, site, 3, rounded_up(shortened_timeout(site, call) / 10));
+    // A proxy's preset may return to the same host.
+    if (site.group.values.has("like") && site.group.values.text("like") != "none")
+      draft.set(call, "retry.previous_hosts", "avoid-last");
   } else {
     if (policies.integer("retry.max_attempts") == 1) draft.set(call, "retry.max_attempts", "3");
     const std::string& hosts = policies.word("retry.previous_hosts");
@@ -83,6 +96,13 @@ std::vector<Move> endpoint_moves() {
            .drawback = "retries add load, and can repeat side effects",
            .lesson = "ambassador/slow-replica",
            .changes = retry_elsewhere_changes},
+          {.id = "retry",
+           .name = "Retry with backoff",
+           .signs = {failing, instance_lost},
+           .needs = "a call that supports retries and has none",
+           .drawback = "callers wait longer, and retries can sustain an overload",
+           .lesson = "ambassador/first-retry",
+           .changes = retry_changes},
           {.id = "outlier-detection",
            .name = "Outlier detection",
            .signs = {instance_lost},

@@ -14,15 +14,18 @@ std::vector<Change> retry_budget_changes(const Site& site) {
   const Link& call = *site.call;
   const ParameterValues& policies = call.call->policies;
   if (!policies.has("retry") || policies.integer("retry.max_attempts") == 1) return {};
+  const bool adds_budget = takes_policies(call) && !policies.has("retry_budget");
+  const bool lacks_backoff = policies.duration_range("retry.backoff").low == Duration();
+  const bool lacks_jitter = policies.word("retry.jitter") == "none";
   Draft draft(site);
-  if (policies.duration_range("retry.backoff").low == Duration()) {
+  if (adds_budget) draft.set(call, "retry_budget", "tokens");
+  if (lacks_backoff) {
     const Duration base = rounded_up(figures_at(site, *call.to).mean);
     draft.set(call, "retry.backoff", fmt::format("{}..{}", duration_text(base), duration_text(rounded_up(50 * base))));
   }
-  if (policies.word("retry.jitter") == "none") draft.set(call, "retry.jitter", "full");
-  if (!takes_policies(call) || policies.has("retry_budget")) return draft.offer("a randomised backoff");
-  if (!draft.is_empty()) draft.mention("a randomised backoff");
-  draft.set(call, "retry_budget", "tokens");
+  if (lacks_jitter) draft.set(call, "retry.jitter", "full");
+  if (!adds_budget) return draft.offer("a randomised backoff");
+  if (lacks_backoff || lacks_jitter) draft.mention("a randomised backoff");
   return draft.offer("a retry budget");
 }
 
@@ -40,9 +43,10 @@ std::vector<Change> rate_limit_changes(const Site& site) {
 }
 
 std::vector<Change> deadline_changes(const Site& site) {
-  if (!site.group.kind->server) return {};
+  if (calls_to(site.group).empty()) return {};
   Draft draft(site);
   const bool can_drop = site.group.values.has("queue.drop_expired");
+  if (can_drop) draft.set(site.group, "queue.drop_expired", "true");
   for (const Link* call : calls_towards(site.group)) {
     const ParameterValues& policies = call->call->policies;
     // By default a timeout reaches the target, but not the target's own calls.
@@ -50,10 +54,7 @@ std::vector<Change> deadline_changes(const Site& site) {
     if (takes_policies(*call) && (!ends_here || (can_drop && is_off(policies, "propagate_deadline"))))
       draft.set(*call, "propagate_deadline", "true");
   }
-  if (!can_drop || calls_to(site.group).empty()) return draft.offer("the callers' deadlines");
-  if (!draft.is_empty()) draft.mention("deadlines that travel with each request");
-  draft.set(site.group, "queue.drop_expired", "true");
-  return draft.offer("dropping expired requests");
+  return draft.offer("abandoning work whose caller has given up");
 }
 
 }  // namespace

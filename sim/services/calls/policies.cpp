@@ -64,7 +64,7 @@ constexpr Parameter kRetryRows[] = {
     {"idempotent_reads", ParameterType::boolean, "false", "",
      "Whether a call with `idempotent: false` is still retried when it only reads, as a GET among POST requests is"},
     {"retry", ParameterType::section, "none", "", "Retry policy: repeats an attempt that failed or timed out",
-     against(harms::kStalls | harms::kRepeats | harms::kLoss, "{ max_attempts: 3 }|none", "none: does not retry")},
+     against(harms::kStalls | harms::kRepeats | harms::kLoss, "none", "none: does not retry")},
     {"retry.max_attempts", ParameterType::integer, "3", "1..1000",
      "Maximum attempts per call, including the first (resilience4j and gRPC: maxAttempts)",
      against(harms::kFailures, "<retry.max_attempts*3>")},

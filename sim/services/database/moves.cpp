@@ -52,11 +52,11 @@ void follow_failover(Draft& draft, const GroupSpec& group) {
 std::vector<Change> with_standbys(const Site& site, bool is_synchronous) {
   const GroupSpec& group = site.group;
   Draft draft(site);
+  follow_failover(draft, group);
   // With only one standby, synchronous writes would stop when either server fails.
   if (!set_count(draft, site, group, is_synchronous ? 3 : 2)) return {};
   if (is_synchronous) draft.set(group, "commit", "synchronous");
   if (!system_of(group.values).linked_to(group, LinkType::reads).empty()) draft.set(group, "slots.failover", "true");
-  follow_failover(draft, group);
   std::vector<Change> changes = draft.offer(is_synchronous ? "two standbys and synchronous commit" : "a standby");
   if (is_database(group) || changes.empty()) return changes;
   Overrides& overrides = changes.front().overrides;

@@ -13,9 +13,7 @@ namespace {
 std::vector<Change> queue_limit_changes(const Site& site) {
   const ParameterValues& values = site.group.values;
   if (values.declared().find("queue.limit") == nullptr || calls_to(site.group).empty()) return {};
-  Duration patience = Duration::max();
-  for (const Link* call : calls_towards(site.group))
-    patience = std::min(patience, call->call->policies.duration("timeout"));
+  const Duration patience = patience_for(site.group);
   // A full queue drains in half of the time that the least patient caller can spare.
   const Duration work = worker_time(site, site.group);
   const std::int64_t limit =
