@@ -66,6 +66,8 @@ RemedyCard::RemedyCard(ListedRemedy remedy, Role role, bool hasExports, QWidget*
   column->addWidget(makeRemedyLabel(remedy_.detail, picture::Ink::text));
   column->addWidget(new RemainingHarmBar(remedy_.left));
   column->addLayout(makeFigureRow());
+  if (remedy_.seeds == 0)
+    column->addWidget(makeRemedyLabel(tr("The harm was too rare to test at other seeds."), picture::Ink::quiet));
   column->addWidget(makeRemedyLabel(tr("Price: %1").arg(remedy_.price), picture::Ink::quiet));
   column->addLayout(makeButtonRow(hasExports));
   for (Pill* button : findChildren<Pill*>()) button->setAccessibleDescription(remedy_.name);

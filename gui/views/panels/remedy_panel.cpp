@@ -56,7 +56,7 @@ QString searchStatusText(const RemedyDesk& desk) {
   if (!desk.hasSearch()) return RemedyPanel::tr("This run has not been searched yet.");
   if (desk.isTextAhead()) return RemedyPanel::tr("The text has changed since this run.");
   if (desk.isSearching()) return RemedyPanel::tr("Testing changes: run %1…").arg(state.runsDone + 1);
-  if (desk.applied()) return RemedyPanel::tr("The run now includes this remedy.");
+  if (desk.applied()) return RemedyPanel::tr("The run now includes the marked remedy.");
   if (!state.error.isEmpty()) return RemedyPanel::tr("The search failed.");
   if (!state.isComplete) return RemedyPanel::tr("The search was stopped early.");
   if (!state.report.remedies.empty()) return RemedyPanel::tr("Each remedy was tested by rerunning.");
@@ -84,6 +84,13 @@ RemedyPanel::RemedyPanel(RemedyDesk& desk) : desk_(desk) {
   column->addWidget(makeBody(), 1);
   connect(&desk_, &RemedyDesk::changed, this, &RemedyPanel::refresh);
   refresh();
+  // The cards have their places once the layouts have run.
+  QTimer::singleShot(0, this, &RemedyPanel::revealApplied);
+}
+
+void RemedyPanel::revealApplied() {
+  for (RemedyCard* card : cards_)
+    if (card->remedy() == shownApplied_) findChild<QScrollArea*>()->ensureWidgetVisible(card, 0, 0);
 }
 
 bool RemedyPanel::isBusy() const { return desk_.isSearching() || !std::ranges::all_of(cards_, &RemedyCard::isSettled); }
@@ -125,7 +132,7 @@ QWidget* RemedyPanel::makeBody() {
   rejected_ = new FoldedList(body);
   causes_ = new FoldedList(body);
   summary_ = makeRemedyLabel({}, picture::Ink::quiet, false, 12);
-  search_ = new Pill(tr("Search this run"), Pill::Style::outlined, body);
+  search_ = new Pill(QString(), Pill::Style::outlined, body);
   connect(search_, &Pill::clicked, &desk_, &RemedyDesk::search);
   auto* column = new QVBoxLayout(body);
   column->setContentsMargins(18, 0, 4, 8);
@@ -165,7 +172,9 @@ void RemedyPanel::showStatus() {
   progress_->setValue(state.runsDone);
   progress_->setVisible(desk_.isSearching());
   cancel_->setVisible(desk_.isSearching());
-  search_->setVisible(desk_.canSearch());
+  // The same text can give another run, if a program or a data file has changed.
+  search_->setText(desk_.hasSearch() && !desk_.applied() ? tr("Search again") : tr("Search this run"));
+  search_->setVisible(!desk_.isSearching());
   search_->setPrimary(!desk_.hasSearch());
   error_->setText(state.error);
   summary_->setText(state.isComplete && !desk_.applied() ? state.report.summary : QString());

@@ -35,6 +35,7 @@ class RemedyPanel final : public QWidget {
   QLayout* makeHead();
   QWidget* makeBody();
   void refresh();
+  void revealApplied();
   void showStatus();
   void showCards(const std::vector<ListedRemedy>& remedies);
   RemedyCard* makeCard(const ListedRemedy& remedy);

@@ -211,7 +211,9 @@ void MainWindow::compare(int a, int b) {
     QStringList values;
     for (const DifferenceWords& one : series.changes)
       values << qt(one.part + ": " + one.setting + " " + (branch == a ? one.before : one.after));
-    if (a == series.start && !values.isEmpty()) return values.join(QLatin1String(", "));
+    // One step with many settings, such as a remedy, is better known by its name.
+    const bool isLargeStep = values.size() > 2 && branches_->parentOf(b) == a;
+    if (a == series.start && !values.isEmpty() && !isLargeStep) return values.join(QLatin1String(", "));
     const RunOrder& order = branches_->order(branch);
     const auto parent = branches_->parentOf(branch);
     const bool beginsVariant = parent ? branches_->order(*parent).variant != order.variant : order.results.isEmpty();

@@ -78,8 +78,8 @@ void RemedyDesk::enterRoom() {
   auto* panel = new RemedyPanel(*this);
   room.setRemedyPanel(panel);
   connect(panel, &RemedyPanel::closeWanted, &room, [&room] { room.setRemediesOpen(false); });
-  connect(&room, &RunRoom::remediesWanted, this, [this](bool wasOpen) {
-    if (canSearch() && (wasOpen || state().report.remedies.empty())) search();
+  connect(&room, &RunRoom::remediesWanted, this, [this] {
+    if (!isSearching() && !state().isComplete && state().report.remedies.empty()) search();
   });
 }
 

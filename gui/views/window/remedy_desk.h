@@ -24,8 +24,6 @@ class RemedyDesk final : public QObject {
   const Explainer::State& state() const;
   const std::optional<ListedRemedy>& applied() const { return applied_; }
   bool isSearching() const { return explainer_.isRunning(); }
-  // Whether a search of the shown run could find anything new.
-  bool canSearch() const { return !isSearching() && (applied_ || !state().isComplete); }
   // The user has edited the text since the shown run. Nothing is then applied or undone.
   bool isTextAhead() const;
 

@@ -141,7 +141,7 @@ class RunRoom final : public QWidget {
   void breakWanted(const orrery::gui::RunOrder& order, const QString& name, orrery::Instant at);
   void settingsWanted(const orrery::picture::Subject& subject);
   void editorWanted();
-  void remediesWanted(bool wasOpen);
+  void remediesWanted();
   void branchChosen(int branch);
   void comparisonWanted(int a, int b);
   void saveWanted(int branch);
@@ -215,7 +215,7 @@ class RunRoom final : public QWidget {
   FailureNote* failure_ = nullptr;
   QBoxLayout* tools_ = nullptr;
   QLabel* status_ = nullptr;
-  Pill *editButton_ = nullptr, *saveButton_ = nullptr, *nextButton_ = nullptr;
+  Pill *editButton_ = nullptr, *saveButton_ = nullptr, *nextButton_ = nullptr, *remedyButton_ = nullptr;
   Timeline* timeline_ = nullptr;
   Transport* transport_ = nullptr;
   QWidget* blank_ = nullptr;

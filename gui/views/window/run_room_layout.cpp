@@ -227,7 +227,8 @@ QWidget* RunRoom::makeStageBox() {
   viewMenu_ << makeDiagramActions(*this, *stage_);
   breaks->operate()->setIconText(tr("Admin"));
   breaks->cut()->setIconText(tr("Partition"));
-  addTool(new RemedyButton(explain_, *session_, this));
+  remedyButton_ = new RemedyButton(explain_, *session_, this);
+  addTool(remedyButton_);
   for (QAction* tool : {breaks->operate(), breaks->cut(), following.first(), batch_}) addTool(tool);
   return box;
 }
@@ -350,10 +351,9 @@ void RunRoom::setRemediesOpen(bool open) {
 }
 
 void RunRoom::showRemedies() {
-  const bool wasOpen = !remedies_->isHidden();
   setRemediesOpen(true);
   remedies_->setFocus();
-  emit remediesWanted(wasOpen);
+  emit remediesWanted();
 }
 
 void RunRoom::introduce() {
@@ -418,6 +418,7 @@ void RunRoom::arrange() {
     return std::clamp(width() * percent / 100, scaledPixels(340), scaledPixels(520));
   };
   QList<int> widths{sizeOf(drawers_, kDrawerWidth, share(30)), sizeOf(beside_, kBesideWidth, share(25))};
+  remedyButton_->setVisible(remedies_->isHidden());
   remedies_->setFixedWidth(std::min(share(28), width() / 2));
   const int available = width() - (remedies_->isHidden() ? 0 : remedies_->width());
   widths.insert(1, std::max(1, available - widths[0] - widths[1]));

@@ -117,7 +117,7 @@ function statusText(search, applied) {
   if (!search) return "This run has not been searched yet.";
   if (isTextAhead()) return "The text has changed since this run.";
   if (search.state === "running") return "Testing changes by rerunning…";
-  if (applied) return "The run now includes this remedy.";
+  if (applied) return "The run now includes the marked remedy.";
   if (search.state === "stopped") return search.error ? "The search failed." : "The search was stopped early.";
   if (search.report.remedies.length) return "Each remedy was tested by rerunning.";
   return search.report.findings.length ? "No remedy was found." : "There is nothing to repair.";

@@ -69,6 +69,7 @@ export function remedyCard(remedy, role, { edit, compare }) {
     make("p", "", detail),
     harmBar(remedy),
     make("div", "ends", make("b", "held", figures), seeds ? make("span", "quiet", `${helped} of ${seeds} seeds`) : ""),
+    seeds ? "" : make("p", "quiet", "The harm was too rare to test at other seeds."),
     make("p", "quiet", "Price: " + price),
     make("div", "actions", button(EDIT_LABELS[role], edit, role === "best" ? "edit primary" : "edit"), button("Compare", compare, "compare"),
       exportButton, role === "applied" ? make("b", "held", "✓ Applied") : ""),
