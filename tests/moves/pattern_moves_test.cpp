@@ -72,6 +72,11 @@ TEST_CASE("a topic is not offered for a payment, a stored result or an optional 
   CHECK(offers.front().target == "mail");
 }
 
+TEST_CASE("a topic is not offered for a service that only gathers an answer") {
+  const Overrides gathering{{"system.mail", "{ kind: service, calls: { adverts: {} } }"}};
+  CHECK(pattern_offers(harmed_system("slow-mail", gathering), "topic").empty());
+}
+
 TEST_CASE("views and shards have the costs, the zones and the faults of the store") {
   const Scenario viewed = cured_system("busy-reads", "read-model", "db");
   CHECK(group_called(viewed, "db-view").values.text("service_time") == "20ms");
@@ -81,7 +86,7 @@ TEST_CASE("views and shards have the costs, the zones and the faults of the stor
   CHECK(group_called(sharded, "db").values.text("service_time") == "10ms");
   const Scenario copied = cured_system("busy-writes-standby", "shards", "db");
   CHECK(group_called(copied, "db2").count == 2);
-  CHECK(copied.faults.size() == 2);
+  CHECK(copied.faults.size() == group_called(copied, "db-router").values.calls().size());
 }
 
 TEST_CASE("a new hop finds the leader, and does not multiply the default retries") {

@@ -32,7 +32,7 @@ std::vector<Change> add_ambassador(const Site& site) {
   const bool is_idempotent = before.boolean("idempotent");
   const bool ejects = target.nodes.size() > 1 && before.form("balance").name != "leader";
   YamlNode policies = edit.onward({&call});
-  put(policies, "timeout", text_node(exact_text(timeout)));
+  put(policies, "timeout", text_node(duration_text(timeout)));
   put(policies, "retry",
       value_node(fmt::format("{{ max_attempts: 3, backoff: 5ms..50ms{} }}",
                              is_idempotent ? "" : ", non_idempotent: unstarted")));

@@ -38,7 +38,7 @@ void start_election(Rewiring& edit, const GroupSpec& group) {
     lease = std::clamp(lease, 2 * found->values.duration("tick_time"), 20 * found->values.duration("tick_time"));
   edit.set(group, "election.coordinator",
            found != groups.end() ? found->name : edit.add("etcd", group, "{ kind: etcd, count: 3 }"));
-  edit.set(group, "election.lease_duration", exact_text(lease));
+  edit.set(group, "election.lease_duration", duration_text(lease));
   if (child(edit.entry_of(group), "shares") != nullptr) edit.set(group, "shares", "entities");
 }
 

@@ -99,7 +99,7 @@ std::vector<Change> add_topic(const Site& site) {
   // Nobody waits for the subscriber, and a call that it gives up on too early is executed twice.
   const ParameterValues& before = call.call->policies;
   YamlNode onward = edit.onward({&call});
-  put(onward, "timeout", text_node(exact_text(std::max(before.duration("timeout"), Duration::seconds(5)))));
+  put(onward, "timeout", text_node(duration_text(std::max(before.duration("timeout"), Duration::seconds(5)))));
   if (operations.size() == 1 && !operations.contains(""))
     put(onward, "operation", text_node(std::string(*operations.begin())));
   if (!before.boolean("idempotent")) put(onward, "idempotent", text_node("false"));

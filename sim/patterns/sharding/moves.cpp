@@ -122,8 +122,10 @@ std::vector<Change> add_shards(const Site& site) {
   if (!store.values.has("workers") || links_into(store) != calls || std::ranges::any_of(calls, divides_keys) ||
       !edit.can_redirect(calls) || !edit.can_resize(store))
     return {};
+  // Keys divide unevenly, so two shards leave a busy store little reserve.
+  const auto [first, second] = figures_at(site, store).utilisation > 0.3 ? std::pair(4, 2) : std::pair(2, 4);
   if (can_become_shards(site, edit.entry_of(store)))
-    return {with_shard_router(site, calls, 2), with_shard_router(site, calls, 4)};
+    return {with_shard_router(site, calls, first), with_shard_router(site, calls, second)};
   const OperationNames operations = received_by(store);
   const YamlNode* network = child(site.root, "network");
   const YamlNode* nemesis = child(site.root, "nemesis");
@@ -131,7 +133,7 @@ std::vector<Change> add_shards(const Site& site) {
       (network != nullptr && names_group(*network, store.name)) ||
       (nemesis != nullptr && names_group(*nemesis, store.name)))
     return {};
-  return {with_store_copies(site, calls, 2), with_store_copies(site, calls, 4)};
+  return {with_store_copies(site, calls, first), with_store_copies(site, calls, second)};
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ void tighten_guards(Rewiring& edit, const Site& site) {
   const ParameterValues& values = migration.values;
   const GroupSpec& legacy = *system_of(values).linked(values, "facades")->links.front().to;
   if (values.number("guards.errors") > 0.05) edit.set(migration, "guards.errors", "1%");
-  if (!values.has("guards.latency")) edit.set(migration, "guards.latency", exact_text(timeout_for(site, legacy)));
+  if (!values.has("guards.latency")) edit.set(migration, "guards.latency", duration_text(timeout_for(site, legacy)));
   if (values.integer("guards.bad") > 1) edit.set(migration, "guards.bad", "1");
   if (values.duration("interval") > Duration::seconds(1)) edit.set(migration, "interval", "1s");
 }
