@@ -20,17 +20,18 @@ struct PatternTile {
   std::string_view redesign = {};  // is suggested where the move does not fit
 };
 
-constexpr PatternTile kPatternTiles[] = {{"timeout"},
-                                         {"circuit-breaker", "circuit-breaker"},
-                                         {"retry-elsewhere"},
+// Those that can start a system come first.
+constexpr PatternTile kPatternTiles[] = {{"circuit-breaker", "circuit-breaker"},
                                          {"ambassador", "ambassador"},
                                          {"read-model", "cqrs"},
                                          {"shards", "sharding"},
-                                         {"queue-limit"},
                                          {"topic", "publish-subscribe", "publish-subscribe"},
                                          {"leader-election", "leader-election", "raft"},
                                          {"event-sourcing", "event-sourcing"},
-                                         {"strangler-fig", "strangler-fig"}};
+                                         {"strangler-fig", "strangler-fig"},
+                                         {"timeout"},
+                                         {"retry-elsewhere"},
+                                         {"queue-limit"}};
 
 constexpr std::pair<Sign, std::string_view> kProblems[] = {
     {Sign::failing, "A dependency is slow or fails"}, {Sign::instance_lost, "An instance is slow or down"},
@@ -127,8 +128,8 @@ std::vector<Block> mainPatternBlocks() {
   std::vector<Block> blocks;
   for (const PatternTile& tile : kPatternTiles) {
     Block& block = blocks.emplace_back(patternBlock(tile.id));
-    // A tile has room for about three words.
-    block.label.resize(std::min(block.label.size(), block.label.find(" with ")));
+    // A tile has room only for the first half of a long name.
+    block.label.resize(std::min({block.label.size(), block.label.find(" with "), block.label.find(" and ")}));
     if (const std::optional<Block> starter = starterOf(block))
       block.help = fmt::format("{}\n{}", starter->help, block.help);
   }

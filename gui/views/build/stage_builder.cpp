@@ -244,7 +244,7 @@ void StageBuilder::dropPattern(const Block& pattern, const ScenarioPart& under, 
   const std::optional<Block> starter = isAimed ? std::nullopt : starterOf(pattern);
   if (starter && (onScreen || desk_.system().groups().empty())) return drop(*starter, onScreen);
   const PatternChoices choices = choicesFor(desk_.system(), pattern, under);
-  if (!choices) refuse(qt(choices.error()));
+  choices ? palette_->setNote({}) : refuse(qt(choices.error()));
   if (!choices && !starter) return;
   if (isAimed && onScreen) return addPattern(pattern, choices->front(), QPointF(layer()->mapFromGlobal(*onScreen)));
   QMenu* menu = makeMenu();
