@@ -13,8 +13,10 @@ namespace {
 
 // A count must exceed the usual one by so many standard deviations of their difference.
 constexpr double kDeviations = 3;
-// A mean wait, a queue or a share has grown at the first factor. The second one is beyond chance.
+// A mean wait or a share has grown at the first factor. The second one is beyond chance.
 constexpr double kGrown = 1.5, kClearlyGrown = 4;
+// A backlog that grows throughout the run gains only so much from a fault in a part of it.
+constexpr double kBacklogGrown = 1.25;
 constexpr double kDegradedShare = 0.01;
 // Any crash can fail the requests that are in progress. Redundancy has not worked if this share fails.
 constexpr double kOutageShare = 0.05;
@@ -106,7 +108,9 @@ const RunFinding* grown_finding(Cost cost, const Observation& baseline, const Ob
   for (const RunFinding& finding : run.findings) {
     if (cost_of(finding) != cost) continue;
     const double usual = whole_harm(finding, baseline.findings).amount;
-    if (finding.amount > kClearlyGrown * usual && exceeds(finding.amount, usual)) return &finding;
+    if (finding.amount > (cost == Cost::behind ? kBacklogGrown : kClearlyGrown) * usual &&
+        exceeds(finding.amount, usual))
+      return &finding;
   }
   return nullptr;
 }
@@ -139,7 +143,7 @@ bool may_be_chance(Cost cost, const Effect& effect, const RunFinding* grown, con
   if (cost == Cost::late) return std::ranges::none_of(effect.operations, is_clearly_late);
   if (cost != Cost::behind) return effect.outcome[cost] < kClearlyGrown * effect.baseline[cost];
   const auto is_long = [&](const Episode& lag) { return lag.longest >= timing.fault / 2; };
-  return grown == nullptr || std::ranges::none_of(grown->episodes, is_long);
+  return grown == nullptr || effect.baseline[cost] > 0 || std::ranges::none_of(grown->episodes, is_long);
 }
 
 bool adds_load(Stress stress) { return stress == Stress::slow || stress == Stress::surge; }

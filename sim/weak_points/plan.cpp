@@ -32,12 +32,13 @@ Duration with_one_digit(Duration time) {
 
 Duration whole_steps(Duration time, Duration step) { return step * ((time + step - Duration::nanoseconds(1)) / step); }
 
-// The crash of a leader or a primary matters most.
+// The crash of a leader or a primary matters most. With several replica sets, a random one could be an empty spare.
 std::vector<std::string> crashes_of(const GroupSpec& group) {
+  const bool has_one_leader = group.nodes.size() > 1 && replication_of(*group.kind) != StoreRole::Replication::sets;
   std::vector<std::string> faults;
   for (const Field& field : group.kind->fields)
     for (const Word& role : field.words)
-      if (field.id() == kRoleField.id() && role.standing == Standing::in_charge && group.nodes.size() > 1)
+      if (field.id() == kRoleField.id() && role.standing == Standing::in_charge && has_one_leader)
         faults.push_back(fmt::format("crash: any {} of {}", role.text(), group.name));
   faults.push_back(fmt::format("crash: {}-1", group.name));
   return faults;

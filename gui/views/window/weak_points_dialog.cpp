@@ -15,6 +15,7 @@
 #include "views/common/actions.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
+#include "views/common/popup_frame.h"
 #include "views/editor/editor_desk.h"
 #include "views/window/main_window.h"
 #include "views/window/run_room.h"
@@ -96,8 +97,8 @@ void WeakPointsDialog::makeLayout() {
   }
   QScrollArea* details = inScrollArea(details_, tr("The current cell"));
   details->setFixedHeight(scaledPixels(kCellDetailsHeight));
-  auto* grid = new QGridLayout;
-  (new QVBoxLayout(this))->addLayout(grid, 1);
+  auto* grid = new QGridLayout(this);
+  framePopup(*this);
   grid->setHorizontalSpacing(scaledPixels(24));
   grid->addWidget(heading, 0, 0);
   grid->addWidget(inScrollArea(headlines_, heading->text()), 1, 0, 2, 1);
