@@ -138,6 +138,12 @@ TEST_CASE("instances are added only where they share the work") {
   CHECK(first_offer("more-instances", "back", raft + "\nfaults: [{ at: 1s, partition: back-1 <-> back-2 }]").empty());
 }
 
+TEST_CASE("a store becomes a database unless an expectation depends on its kind") {
+  const std::string store = tiers_to("kind: service, data: key-value");
+  CHECK(first_offer("standby", "back", store).starts_with("back.kind=database"));
+  CHECK(first_offer("standby", "back", store + "\nexpect: [{ event: event_stored, of: back, at_least: 1 }]").empty());
+}
+
 TEST_CASE("a change sets all that its pattern needs") {
   CHECK(first_offer("idempotency-keys", "back",
                     tiers("kind: service", "timeout: 1s, idempotent: false", "kind: service, effects: true")) ==

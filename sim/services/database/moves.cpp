@@ -5,6 +5,7 @@
 
 #include "core/value_text.h"
 #include "moves/instances.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
 
 namespace orrery::moves {
@@ -13,13 +14,22 @@ namespace {
 
 bool is_database(const GroupSpec& group) { return replication_of(*group.kind) == StoreRole::Replication::primary; }
 
+// The events and fields that such an expectation names belong to the group's kind.
+bool is_inspected(const Site& site) {
+  return std::ranges::any_of(items_at(site.root, "expect"), [&](const YamlNode* expected) {
+    const std::string of = text_at(*expected, "of");
+    return (expected->find("event") != nullptr || expected->find("state") != nullptr) &&
+           (of.empty() || of.find(site.group.name) != std::string::npos);
+  });
+}
+
 // A single service that only stores data means the same as a database, which can have standbys.
 bool can_become_database(const Site& site) {
   constexpr std::string_view kCommon[] = {"kind",         "count", "on",          "data",           "workers",
                                           "service_time", "disk",  "deduplicate", "remembers_undo", "initial_balance"};
   const GroupSpec& group = site.group;
   return group.kind->name == "service" && executes_operations(group) && group.nodes.size() == 1 &&
-         system_of(group.values).linked_to(group, LinkType::reads).empty() &&
+         !is_inspected(site) && system_of(group.values).linked_to(group, LinkType::reads).empty() &&
          std::ranges::all_of(node_at_keys(site.root, {"system", group.name})->entries,
                              [&](const YamlEntry& entry) { return std::ranges::count(kCommon, entry.key) > 0; });
 }
