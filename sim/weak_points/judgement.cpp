@@ -130,6 +130,13 @@ void add_recovery(Effect& effect, const Observation& baseline, const Observation
   Instant last = timing.end();
   for (const RunFinding& finding : run.findings) {
     if (!effect.cost || !bears_on_recovery(finding, baseline)) continue;
+    // Latency that rises anyway is attributed to any fault that comes before it.
+    const auto is_slower = [&](const HarmedOperation& one) {
+      return one.client == finding.subject &&
+             (one.slowdown >= kGrown || quotient(static_cast<double>(one.failed), one.sent) >= kOutageShare);
+    };
+    if (finding.is_ongoing && cost_of(finding) == Cost::late && std::ranges::none_of(effect.operations, is_slower))
+      continue;
     if (finding.is_ongoing) {
       effect.lasting_harm = harm_text(finding);
       return;

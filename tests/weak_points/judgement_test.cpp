@@ -30,6 +30,20 @@ TEST_CASE("a busy period that also occurs without the fault is no slowdown") {
   CHECK_FALSE(effect_between(baseline, run, kTiming).may_be_chance);
 }
 
+TEST_CASE("latency that rises anyway is no lack of recovery") {
+  const RunFinding rising{.kind = Harm::high_latency,
+                          .source = RunFinding::Source::requests,
+                          .subject = "user",
+                          .evidence = "latency",
+                          .amount = 90,
+                          .is_ongoing = true,
+                          .faults = {"probe"}};
+  Observation run = with_harm(Cost::failed, 1, {rising});
+  CHECK(effect_between(with_harm(Cost::failed, 0), run, kTiming).recovery);
+  run.tallies.begin()->second.wait_seconds = 20;
+  CHECK_FALSE(effect_between(with_harm(Cost::failed, 0), run, kTiming).recovery);
+}
+
 TEST_CASE("a group that is always behind can fall further behind") {
   const auto behind = [](double growth) {
     return with_harm(Cost::behind, 1,
