@@ -25,6 +25,7 @@ PATTERN = "--size 1200x720"
 PICTURES = {
     "browser.png": "#scenario=leader-election/leader-crash&at=3300000000",
     "window.png": f"leader-election/leader-crash --seek 3.3s {WINDOW}",
+    "remedies.png": f"circuit-breaker/cascade --seek 20s --view remedies {WINDOW}",
     "compared.png": "one-crash.orrery --compare two-crashes.orrery --seek 3.3s --size 1600x900",
     "editor.png": f"ambassador/first-retry --seek 5s --view editor {WINDOW}",
     "weak-points.png": "composed/online-boutique --view weak-points --size 1366x768",

@@ -138,7 +138,11 @@ QWidget* RemedyPanel::makeBody() {
   column->setContentsMargins(18, 0, 4, 8);
   column->setSpacing(4);
   column->addLayout(cardColumn_);
-  for (QWidget* part : QList<QWidget*>{error_, rejected_, causes_, summary_, search_}) column->addWidget(part);
+  for (QWidget* part : QList<QWidget*>{error_, rejected_, causes_}) column->addWidget(part);
+  auto* lastRow = new QHBoxLayout;
+  lastRow->addWidget(summary_, 1);
+  lastRow->addWidget(search_, 0, Qt::AlignLeft | Qt::AlignTop);
+  column->addLayout(lastRow);
   column->addStretch(1);
 
   auto* area = new QScrollArea(this);
