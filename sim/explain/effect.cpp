@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 #include "findings/thresholds.h"
 #include "kit/captions.h"
@@ -15,7 +16,25 @@ double burden(Cost cost, const RunOutcome& outcome) {
   return outcome[cost] + (cost == Cost::late ? outcome[Cost::failed] : 0);
 }
 
-// The least difference from this outcome that matters.
+// The credited outcome, then the other findings, each in the order of the costs.
+using Steps = std::array<double, 2 * kCosts.size()>;
+
+Steps steps_of(const Effect& original, const Effect& changed) {
+  const RunOutcome outcome = credited(original, changed);
+  Steps steps = {};
+  for (const Cost cost : kCosts)
+    if (cost != Cost::capacity)
+      steps.at(static_cast<std::size_t>(cost)) = outcome[cost] / step_of(cost, original.outcome);
+  // A little damage is not the same as none.
+  if (outcome[Cost::damaged] > 0) steps.at(static_cast<std::size_t>(Cost::damaged)) += 1;
+  for (std::size_t i = 0; i < original.findings.size(); ++i)
+    if (const Effect::Part& part = original.findings[i]; !part.counts_requests)
+      steps.at(kCosts.size() + static_cast<std::size_t>(part.cost)) += share_left(original, changed, i) / kNearlyGone;
+  return steps;
+}
+
+}  // namespace
+
 double step_of(Cost cost, const RunOutcome& outcome) {
   double least = 0.5;
   if (cost == Cost::failed) least = std::max(least, kNearlyGone * kNearlyGone * outcome[Cost::late]);
@@ -23,8 +42,6 @@ double step_of(Cost cost, const RunOutcome& outcome) {
   if (cost == Cost::degraded) least = kNoticeableShare;
   return std::max(least, kNearlyGone * burden(cost, outcome));
 }
-
-}  // namespace
 
 Cost cost_of(const RunFinding& finding) {
   if (finding.kind < Harm::failed_requests) return Cost::damaged;
@@ -82,14 +99,19 @@ Difference difference(const Effect& before, const Effect& after) {
   return {};
 }
 
-RunOutcome coarse_outcome(const Effect& original, const Effect& changed) {
-  RunOutcome outcome = credited(original, changed);
-  const bool is_damaged = outcome[Cost::damaged] > 0;
-  for (const Cost cost : kCosts) outcome[cost] = std::round(outcome[cost] / step_of(cost, original.outcome));
-  // A little damage is not the same as none.
-  outcome[Cost::damaged] += is_damaged ? 1 : 0;
-  outcome[Cost::capacity] = 0;
-  return outcome;
+std::vector<std::size_t> equally_best(const Effect& original, const std::vector<Effect>& effects) {
+  ORRERY_CHECK(!effects.empty(), "something to choose from");
+  std::vector<Steps> steps;
+  steps.reserve(effects.size());
+  for (const Effect& effect : effects) steps.push_back(steps_of(original, effect));
+  std::vector<std::size_t> best(effects.size());
+  std::iota(best.begin(), best.end(), 0);
+  for (std::size_t measure = 0; measure < Steps().size(); ++measure) {
+    const auto steps_at = [&](std::size_t position) { return steps[position].at(measure); };
+    const double least = steps_at(std::ranges::min(best, {}, steps_at));
+    std::erase_if(best, [&](std::size_t position) { return steps_at(position) > least + 0.5; });
+  }
+  return best;
 }
 
 }  // namespace orrery::explain

@@ -40,7 +40,11 @@ struct Difference {
 Difference difference(const Effect& before, const Effect& after);
 bool is_clearly_higher(Cost cost, const RunOutcome& before, const RunOutcome& after);
 
-// The credited outcome in steps of a tenth of the original harm, and without capacity. Remedies are ranked by it.
-RunOutcome coarse_outcome(const Effect& original, const Effect& changed);
+// The least difference from this outcome that matters, which is usually a tenth.
+double step_of(Cost cost, const RunOutcome& outcome);
+
+// The positions of the best effects. Each cost in turn rules out those that are more than half a step from the least.
+// The findings that the outcome does not measure come next. Capacity is left to the caller.
+std::vector<std::size_t> equally_best(const Effect& original, const std::vector<Effect>& effects);
 
 }  // namespace orrery::explain

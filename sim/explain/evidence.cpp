@@ -17,6 +17,8 @@ unsigned harms_behind(const RunFinding& finding, const Scenario& scenario, const
     const Metric* metric = find_metric(missed->subject);
     sought = metric != nullptr && metric->harm < Harm::mechanism ? harms::of(metric->harm) : ~0U;
   }
+  // A scheduled job can also fail by running twice.
+  if (finding.kind == Harm::failed_requests && !finding.counts_requests()) sought |= harms::of(Harm::repeated_data);
   // Stale reads, backlogs and missed expectations often follow from another harm.
   if (!finding.counts_requests() && finding.kind >= Harm::failed_requests)
     for (const RunFinding& other : result.findings)

@@ -82,26 +82,28 @@ double Plans::share_left(const Plan& plan, std::size_t finding) const {
   return explain::share_left(original_, plan.effect, finding);
 }
 
+bool Plans::is_by_product(std::size_t finding) const {
+  const Inquiry& inquiry = inquiries_.at(finding);
+  return inquiry.follows && cost_of(inquiry.finding) > cost_of(inquiries_.at(*inquiry.follows).finding);
+}
+
 bool Plans::helps(const Plan& plan) const {
   if (plan.difference.is != Difference::Is::better || plan.is_refuted()) return false;
-  for (std::size_t i = 0; i < inquiries_.size(); ++i) {
-    const Inquiry& leader = inquiries_[inquiries_[i].follows.value_or(i)];
-    if (share_left(plan, i) <= kReduced && cost_of(leader.finding) == cost_of(inquiries_[i].finding)) return true;
-  }
+  for (std::size_t i = 0; i < inquiries_.size(); ++i)
+    if (share_left(plan, i) <= kReduced && !is_by_product(i)) return true;
   return false;
 }
 
-std::weak_ordering Plans::compare_effects(const Plan& one, const Plan& other) const {
-  const auto order = compare_outcomes(coarse_outcome(original_, one.effect), coarse_outcome(original_, other.effect));
-  // The outcome has counted the requests, but it does not measure the other findings.
-  const auto steps_left = [&](const Plan& plan) {
-    std::map<Cost, long> steps;
-    for (std::size_t i = 0; i < inquiries_.size(); ++i)
-      if (const Effect::Part& part = original_.findings[i]; !part.counts_requests)
-        steps[part.cost] += std::lround(share_left(plan, i) / kNearlyGone);
-    return steps;
-  };
-  return std::is_neq(order) ? order : steps_left(one) <=> steps_left(other);
+// At an equal outcome, a pattern comes before capacity, and fewer changes come before more.
+const Plan* Plans::best_of(const std::vector<const Plan*>& plans) const {
+  std::vector<Effect> effects;
+  effects.reserve(plans.size());
+  for (const Plan* plan : plans) effects.push_back(plan->effect);
+  return plans[std::ranges::min(equally_best(original_, effects), {}, [&](std::size_t position) {
+    const Plan& plan = *plans[position];
+    const RunOutcome& outcome = plan.effect.outcome;
+    return std::tuple(plan.has_capacity(), plan.changes.size(), outcome[Cost::failed], outcome[Cost::capacity]);
+  })];
 }
 
 bool Plans::has_needless_change(const Plan& plan) const {
@@ -110,8 +112,7 @@ bool Plans::has_needless_change(const Plan& plan) const {
       return std::ranges::count(plan.changes, change.overrides, &Candidate::overrides) > 0;
     };
     return part.changes.size() < plan.changes.size() && std::ranges::all_of(part.changes, is_in_plan) && helps(part) &&
-           (difference(part.effect, plan.effect).is != Difference::Is::better ||
-            std::is_lteq(compare_effects(part, plan)));
+           (difference(part.effect, plan.effect).is != Difference::Is::better || best_of({&part, &plan}) == &part);
   });
 }
 
@@ -119,15 +120,9 @@ std::vector<const Plan*> Plans::ranked() const {
   std::vector<const Plan*> helpful;
   for (const Plan& plan : all_)
     if (helps(plan) && plan.changes.size() <= kChangesMax && !has_needless_change(plan)) helpful.push_back(&plan);
-  const auto effort = [](const Plan* plan) {
-    const RunOutcome& outcome = plan->effect.outcome;
-    return std::tuple(plan->has_capacity(), plan->changes.size(), outcome[Cost::failed], outcome[Cost::capacity]);
-  };
-  std::ranges::stable_sort(helpful, [&](const Plan* one, const Plan* other) {
-    if (const auto order = compare_effects(*one, *other); std::is_neq(order)) return std::is_lt(order);
-    return effort(one) < effort(other);
-  });
-  return helpful;
+  std::vector<const Plan*> in_order;
+  while (!helpful.empty()) std::erase(helpful, in_order.emplace_back(best_of(helpful)));
+  return in_order;
 }
 
 std::vector<const Plan*> Plans::chosen(bool only_confirmed) const {
@@ -153,7 +148,9 @@ std::vector<const Plan*> Plans::chosen(bool only_confirmed) const {
 
 // Stale answers are a price and no objection, because a cache or a read model cannot work without them.
 std::string Plans::harm_without_faults(const Overrides& overrides) {
-  const Trial healthy{without_faults(reruns_.scenario())}, changed{followed_by(overrides, healthy.overrides)};
+  // A move that copies a group copies its faults too.
+  const Trial healthy{without_faults(reruns_.scenario())},
+      changed{followed_by(overrides, without_faults(reruns_.load({overrides}).value()))};
   reruns_.run({healthy, changed});
   const auto before = effect_of(healthy), after = effect_of(changed);
   if (!before || !after) return "no run without faults was completed";

@@ -41,6 +41,8 @@ class Plans {
 
   const Effect& original() const { return original_; }
   double share_left(const Plan& plan, std::size_t finding) const;
+  // A milder effect of the cause of another finding.
+  bool is_by_product(std::size_t finding) const;
   // It improves the outcome, and not only a by-product of the harm.
   bool helps(const Plan& plan) const;
   // Those that help, the best first.
@@ -52,7 +54,7 @@ class Plans {
 
  private:
   std::optional<Effect> effect_of(const Trial& trial) const;
-  std::weak_ordering compare_effects(const Plan& one, const Plan& other) const;
+  const Plan* best_of(const std::vector<const Plan*>& plans) const;
   bool has_needless_change(const Plan& plan) const;
   std::string harm_without_faults(const Overrides& overrides);
   Confirmation at_further_seeds(const Plan& plan);

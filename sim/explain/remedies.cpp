@@ -12,7 +12,7 @@ namespace {
 // The search decides after each wave of runs what to try next. The size is fixed, so the jobs do not affect the result.
 constexpr std::size_t kWave = 4;
 // A finding gets so many single changes if one of them nearly removes it, if one reduces it, and otherwise.
-constexpr std::size_t kTriesIfCured = 12, kTriesIfReduced = 24, kTriesOtherwise = 48;
+constexpr std::size_t kTriesIfCured = 18, kTriesIfReduced = 24, kTriesOtherwise = 48;
 // So many further changes are tried on top of a plan.
 constexpr std::size_t kAdditions = 8;
 // A harm that depends on a race vanishes with almost any change, and each of those would have to be refuted.
@@ -72,16 +72,21 @@ class RemedySearch {
     if (request_.on_result) request_.on_result(report_);
   }
 
-  // Capacity does not end the search for a pattern.
+  // Such a plan can be the best one, but it does not end the search.
+  bool is_costly(const Plan& plan) const {
+    return plan.has_capacity() || is_clearly_higher(Cost::failed, plans_.original().outcome, plan.effect.outcome);
+  }
+
   double least_left(std::size_t finding) const {
     double least = 1;
     for (const Plan& plan : plans_.all())
-      if (plans_.helps(plan) && !plan.has_capacity()) least = std::min(least, plans_.share_left(plan, finding));
+      if (plans_.helps(plan) && !is_costly(plan)) least = std::min(least, plans_.share_left(plan, finding));
     return least;
   }
 
   std::size_t tries_for(std::size_t finding) const {
     const double left = least_left(finding);
+    if (plans_.is_by_product(finding)) return 0;
     // A secondary finding usually goes with the one that it follows.
     if (inquiries_[finding].is_secondary)
       return left > kReduced && least_left(inquiries_[finding].follows.value_or(0)) <= kNearlyGone ? kWave : 0;
@@ -134,7 +139,7 @@ class RemedySearch {
     std::vector<const Plan*> harmless;
     for (const Candidate& one : leads_[finding].candidates)
       if (const Plan* plan = plans_.find({one});
-          plan != nullptr && !one.is_capacity() && !plan->is_refuted() && !does_harm_up_to(*plan, finding))
+          plan != nullptr && !is_costly(*plan) && !plan->is_refuted() && !does_harm_up_to(*plan, finding))
         harmless.push_back(plan);
     std::ranges::stable_sort(harmless, {},
                              [&](const Plan* plan) { return std::min(kReduced, plans_.share_left(*plan, finding)); });
@@ -191,12 +196,15 @@ class RemedySearch {
 
   // The findings of a plan's run that still matter beside the original harm.
   std::vector<RunFinding> harms_left_by(const Plan& plan) const {
-    const RunOutcome coarse = coarse_outcome(plans_.original(), plan.effect);
     std::vector<RunFinding> left = reruns_.result({overrides_of(plan.changes)})->findings;
     std::erase_if(left, [&](const RunFinding& one) {
       for (std::size_t i = 0; i < inquiries_.size(); ++i)
-        if (one.is_same_harm(inquiries_[i].finding) && plans_.share_left(plan, i) > kNearlyGone) return false;
-      return !is_notable(one) || cost_of(one) > Cost::behind || coarse[cost_of(one)] == 0;
+        if (one.is_same_harm(inquiries_[i].finding) && plans_.share_left(plan, i) > kNearlyGone)
+          return plans_.is_by_product(i) && inquiries_[i].finding.faults == one.faults &&
+                 one.kind != Harm::missed_expectation;
+      const Cost cost = cost_of(one);
+      return !is_notable(one) || cost > Cost::behind ||
+             (cost != Cost::damaged && 2 * plan.effect.outcome[cost] <= step_of(cost, plans_.original().outcome));
     });
     return left;
   }
@@ -258,7 +266,8 @@ class RemedySearch {
         continue;
       std::vector<Line>& lines = inquiries_[i].lines;
       for (const Candidate& one : std::span(leads_[i].candidates).first(leads_[i].next))
-        if (const std::string why = one.is_adjustment ? reruns_.objection({one.overrides}) : ""; !why.empty()) {
+        if (const std::string why = one.is_adjustment ? reruns_.objection({one.overrides}) : "";
+            !why.empty() && (one.group == inquiries_[i].finding.subject || one.group == inquiries_[i].finding.blamed)) {
           lines.push_back({Line::Type::note, fmt::format("untested: {} needs a further change ({})", one.detail, why)});
           break;
         }

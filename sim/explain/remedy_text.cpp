@@ -36,7 +36,9 @@ void add_figures(Remedy& remedy, const Plan& plan, const Plans& plans, const std
   for (std::size_t i = 0; i < inquiries.size(); ++i) {
     const Inquiry& inquiry = inquiries[i];
     const Cost cost = cost_of(inquiry.finding);
-    if (plans.share_left(plan, i) > kReduced || (inquiry.is_secondary && !figures.empty()) || !told.insert(cost).second)
+    if (plans.share_left(plan, i) > kReduced ||
+        (cost > Cost::failed && !figures.empty() && (inquiry.is_secondary || *told.begin() <= Cost::failed)) ||
+        !told.insert(cost).second)
       continue;
     const double before = remedy.before[cost], after = remedy.after[cost];
     if (after < before && cost != Cost::behind && cost != Cost::degraded)
@@ -70,16 +72,21 @@ std::vector<std::string> measured_price(const Plan& plan, const Plans& plans, co
   std::vector<std::string> texts;
   for (const Cost cost : kCosts) {
     // Any damage, and any fallback, is worth telling.
-    const bool is_strict = cost == Cost::damaged || cost == Cost::capacity || before[cost] == 0;
-    if (!(is_strict ? after[cost] > before[cost] : is_clearly_higher(cost, before, after))) continue;
-    texts.push_back(cost == Cost::capacity ? fmt::format("{} workers in all", cost_figure(cost, after[cost]))
-                                           : cost_text(cost, after[cost]));
-    if (before[cost] > 0) texts.back() += fmt::format(" instead of {}", cost_figure(cost, before[cost]));
+    const bool is_strict = cost == Cost::damaged || cost == Cost::degraded || before[cost] == 0;
+    const std::string was = cost_figure(cost, before[cost]);
+    if (cost == Cost::capacity || after[cost] <= before[cost] || was == cost_figure(cost, after[cost])) continue;
+    if (!is_strict && !is_clearly_higher(cost, before, after)) continue;
+    texts.push_back(cost_text(cost, after[cost]));
+    if (before[cost] > 0) texts.back() += fmt::format(" instead of {}", was);
+  }
+  if (const double added = after[Cost::capacity] - before[Cost::capacity]; added > 0) {
+    texts.push_back(fmt::format("{} more worker{}", cost_figure(Cost::capacity, added), added == 1 ? "" : "s"));
   }
   for (const RunFinding& found : changed.findings) {
     const Expectation* missed = expectation_of(found, reruns.scenario());
-    const bool is_beyond_outcome =
-        missed != nullptr ? is_goal(*missed) && missed->variant.empty() : is_notable(found) && found.is_minor;
+    const bool is_beyond_outcome = missed != nullptr
+                                       ? is_goal(*missed) && missed->variant.empty()
+                                       : is_notable(found) && (found.is_minor || found.evidence == "data_set_aside");
     if (is_beyond_outcome && found.part <= 1 && whole_harm(found, original.findings).amount == 0)
       texts.push_back(harm_text(whole_harm(found, changed.findings)));
   }

@@ -22,7 +22,7 @@ DESIGN = re.compile(r"(system|call_defaults)\.(?!.*\.(arrivals|keys|mix|service_
 
 def ask(command, name, *options, text=None):
     source = ["-", "--as", name] if text else [name]
-    done = subprocess.run([sys.argv[1], command, *source, "--json", "--jobs", "1", *options], input=text,
+    done = subprocess.run([sys.argv[1], command, *source, "--json", *options], input=text,
                           capture_output=True, text=True)
     assert done.returncode in (0, 1, 4), f"{name}: {done.stderr}"
     return json.loads(done.stdout)
@@ -43,7 +43,7 @@ def harms(run):
             found[1, "failed"] += amount * (kind == "failed_requests")
             found[2, "late"] += amount
         elif kind in ("backlog", "stale_reads"):
-            key = 3 if kind == "backlog" else 4, one["evidence"]
+            key = 3 if kind == "backlog" and one["evidence"] != "data_set_aside" else 4, one["evidence"]
             found[key] = max(found[key], amount)
     return found
 
@@ -78,7 +78,7 @@ def check(name):
         return None
     key, _, position, before, cured = pair
     hidden = {part: value for part, value in scenario.items() if part not in ("knobs", "expect", "result", "show")}
-    text = json.dumps({**hidden, "variants": [scenario["variants"][position]]})
+    text = yaml.dump({**hidden, "variants": [scenario["variants"][position]]}, sort_keys=False)
     report = ask("explain", name, text=text)
     left = []
     for remedy in report["remedies"][:3]:

@@ -55,12 +55,11 @@ TEST_CASE("a postponed failure still counts") {
 
 TEST_CASE("nearly equal outcomes rank alike, but a little damage is worse than none") {
   const Effect original = costing(failing(1000), Cost::damaged, 500);
-  const auto order = [&](const Effect& one, const Effect& other) {
-    return compare_outcomes(coarse_outcome(original, one), coarse_outcome(original, other));
-  };
-  CHECK(std::is_eq(order(failing(20), costing(failing(0), Cost::capacity, 64))));
-  CHECK(std::is_lt(order(failing(20), failing(200))));
-  CHECK(std::is_lt(order(failing(1000), costing(failing(0), Cost::damaged, 1))));
+  using Positions = std::vector<std::size_t>;
+  CHECK(equally_best(original, {failing(200), failing(20), costing(failing(0), Cost::capacity, 64)}) ==
+        Positions{1, 2});
+  CHECK(equally_best(original, {costing(failing(0), Cost::late, 900), failing(20)}) == Positions{1});
+  CHECK(equally_best(original, {costing(failing(0), Cost::damaged, 1), failing(1000)}) == Positions{1});
 }
 
 }  // namespace

@@ -60,8 +60,7 @@ const Parameters MqttClient::parameters{
      "Maximum number of messages that the broker sends to the client without waiting for an acknowledgement; applies "
      "to `qos` 1 and 2. In Mosquitto it replaces max_inflight_messages, which is 20"},
     {"keep_alive", ParameterType::duration, "60s", "1ms..18h",
-     "Interval between the client's pings; the broker disconnects a client that is silent for 1.5 intervals",
-     against(harms::kLoss, "<keep_alive/10>")},
+     "Interval between the client's pings; the broker disconnects a client that is silent for 1.5 intervals"},
     {"reconnect_after", ParameterType::duration, "1s", "1ms..1h",
      "Delay before the client reconnects after losing its connection. A delay below 1s doubles with each failed "
      "attempt, up to 1s"},
