@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "editing/knob_values.h"
+#include "moves/site.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/call_defaults.h"
@@ -85,7 +86,13 @@ bool Rewiring::is_hit_by_fault(const Link& call) const {
 }
 
 bool Rewiring::can_redirect(const Links& calls) const {
-  return !calls.empty() && std::ranges::all_of(calls, [&](const Link* call) {
+  // A group that copies or compares data must still find it in one store.
+  const auto copies_data = [](const Link* call) {
+    const std::optional<CallerRole>& role = call->from->kind->caller;
+    return role && !role->mirrored_kind.empty();
+  };
+  if (calls.empty() || std::ranges::any_of(calls_towards(*calls.front()->to), copies_data)) return false;
+  return std::ranges::all_of(calls, [&](const Link* call) {
     const auto agrees = [&](std::string_view policy) {
       return call->call->policies.text(policy) == calls.front()->call->policies.text(policy);
     };

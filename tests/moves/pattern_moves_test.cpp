@@ -98,6 +98,22 @@ TEST_CASE("a new hop finds the leader, and does not multiply the default retries
   CHECK(pattern_offers(cached, "cache").empty());
 }
 
+TEST_CASE("an ambassador keeps the call's own rule for failing hosts") {
+  const Scenario scenario = harmed_system("bad-instance", {{"system.web.calls.api.max_fails", "2"}});
+  const Scenario proxied = harmed_system("bad-instance", pattern_offers(scenario, "ambassador").at(1).overrides);
+  CHECK(group_called(proxied, "api-proxy").values.calls().front().policies.integer("max_fails") == 2);
+}
+
+TEST_CASE("a store is not divided while a migration compares its data") {
+  Overrides migrating{{"system.db", "{ kind: database, workers: 1, disk: { sync: 5ms } }"},
+                      {"system.legacy.calls", "{ db: { timeout: 1s } }"},
+                      {"system.rewrite.data", "key-value"},
+                      {"system.user.mix", "{ put: 100% }"}};
+  CHECK(!pattern_offers(harmed_system("big-bang", migrating), "shards").empty());
+  migrating.emplace_back("system.checker", "{ kind: reconciler }");
+  CHECK(pattern_offers(harmed_system("big-bang", migrating), "shards").empty());
+}
+
 TEST_CASE("no detour escapes a fault between the two ends of a call") {
   CHECK(pattern_offers(harmed_system("busy-reads", {{"faults.cut", "{ at: 1s, partition: web-1 <-> db }"}}), "cache")
             .empty());

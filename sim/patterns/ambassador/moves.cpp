@@ -30,7 +30,8 @@ std::vector<Change> add_ambassador(const Site& site) {
   const Duration timeout =
       std::max(Duration::microseconds(1), std::min(timeout_for(site, target), before.duration("timeout") / 2));
   const bool is_idempotent = before.boolean("idempotent");
-  const bool ejects = target.nodes.size() > 1 && before.form("balance").name != "leader";
+  const bool ejects =
+      target.nodes.size() > 1 && before.form("balance").name != "leader" && before.integer("max_fails") == 0;
   YamlNode policies = edit.onward({&call});
   put(policies, "timeout", text_node(duration_text(timeout)));
   put(policies, "retry",
