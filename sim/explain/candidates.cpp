@@ -96,7 +96,8 @@ std::vector<Candidate> candidates_for(const RunFinding& finding, const Scenario&
   std::ranges::stable_sort(all, {}, [&](const Suggestion& one) {
     const bool is_made_for_it =
         (one.candidate.bears_on & harms::of(finding.kind)) != 0 || one.candidate.move != nullptr;
-    return std::tuple(!one.candidate.is_blamed_by(finding), one.turn, !is_made_for_it, one.candidate.move == nullptr);
+    return std::tuple(!one.candidate.is_blamed_by(finding), one.turn, !is_made_for_it, !one.candidate.is_chosen,
+                      one.candidate.move == nullptr);
   });
   std::vector<Candidate> candidates;
   candidates.reserve(all.size());

@@ -16,6 +16,7 @@ struct Candidate : moves::Change {
   unsigned bears_on = 0;       // of a setting
   std::string replaces = {};   // of a setting, as in RunFinding::setting
   bool is_adjustment = false;  // of a number or duration that the group already has
+  bool is_chosen = false;      // it changes a value that the user chose in place of a default
   bool is_defect = false;      // it sets a share of failures to 0%, and so tests a cause instead of a remedy
 
   bool is_capacity() const { return type == moves::Move::Type::capacity; }

@@ -54,7 +54,7 @@ findings::GroupSet groups_overloaded(const RunFinding& finding, const RunResult&
   findings::GroupSet groups{system.find(finding.saturated)};
   if (finding.kind == Harm::backlog) groups.insert(system.find(finding.subject));
   // A wait can also come from a queue that is too short to be a clue. The busiest group is then the likeliest.
-  if (result.load.utilisation > findings::kSaturation || finding.mechanism.empty())
+  if (result.load.utilisation > findings::kSaturation || (finding.kind != Harm::backlog && finding.mechanism.empty()))
     groups.insert(system.find(result.load.busiest));
   for (const auto& [group, growth] : result.load.growing) groups.insert(system.find(group));
   for (const Reason& reason : finding.mechanism) {

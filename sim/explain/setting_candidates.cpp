@@ -125,6 +125,7 @@ void add_values(const Scope& scope, const Parameter& setting, const std::string&
     one.bears_on = setting.effects.bears_on;
     one.replaces = fmt::format("{}: {}", setting.path, now);
     one.is_adjustment = is_own && (read_integer(now) || read_duration(now));
+    one.is_chosen = is_own && now != "none" && now != setting.default_text;
     one.is_defect = value == "0%";
   }
 }
