@@ -18,7 +18,7 @@ double share_of_factor(double factor) { return 1 - 1 / factor; }
 
 // The share of the call's wait that a slowdown can account for. One of unknown strength is taken to account for half.
 double share_of_wait(const Strike& strike, const Evidence& call) {
-  if (strike.verb->impact != FaultImpact::slows || call.is_refusal()) return 0;
+  if (strike.verb->impact != FaultImpact::slows || call.is_refusal() || call.clue->event == kCallRefused) return 0;
   const bool is_on_link = strike.verb->target == FaultTarget::link;
   const bool is_met = is_on_link && call.peer != kNoNode
                           ? strike.holds(call.node, call.peer, call.from, call.to)
@@ -36,9 +36,6 @@ bool stops_only_clients(const Strike& strike) {
            return group->kind->has_operations && !group->kind->consumer;
          });
 }
-
-// What a fault has piled up can take as long again to go away.
-bool is_long_over(const Strike& strike, Instant time) { return time - strike.end > strike.end - strike.begin; }
 
 // A breaker's refusal stands for the failure that opened it.
 Evidence root_of(const Evidence& evidence) {
@@ -89,8 +86,10 @@ const Strike* Attribution::suspect(const Onset& onset) const {
   const Strike* best = nullptr;
   std::tuple<bool, Nearness, Duration> least;
   for (const Strike& strike : faults_.strikes()) {
-    if (strike.begin > onset.latest) continue;
-    const bool is_past = is_long_over(strike, onset.time);
+    // A stopped client only takes load away. It can cause a backlog once it is back.
+    const bool acts_on_return = onset.is_backlog && stops_only_clients(strike);
+    if ((acts_on_return ? strike.end : strike.begin) > onset.latest) continue;
+    const bool is_past = strike.is_long_over(onset.time);
     if (is_past && !onset.may_be_late) continue;
     const Nearness near = nearness(strike, onset);
     const Duration delay = onset.time - (strike.end <= onset.time ? strike.end : strike.begin);
@@ -184,13 +183,23 @@ const Strike* Attribution::surge_behind(const Site& site, const Evidence& eviden
   return nullptr;
 }
 
+// Once the fault has ended: one on the path that began during it and outlasted it. Otherwise the fault itself.
+const Strike& Attribution::successor_of(const Strike& strike, const Onset& onset) const {
+  if (onset.time < strike.end) return strike;
+  for (const Strike& next : faults_.strikes())
+    if (strike.overlaps(next.begin, next.begin) && next.end > strike.end && !next.is_long_over(onset.time) &&
+        nearness(next, onset) == Nearness::on_path)
+      return next;
+  return strike;
+}
+
 // `previous` is the fault of the case before. Without a recent suspect, its harm has spread to this site.
 void Attribution::follow_unexplained(Site& site, const Case& one, const Onset& onset, const Strike* previous) const {
   if (site.unexplained < kFewCases)
     site.strike = suspect(onset);
   else
     site.chronic = root_of(one.evidence).clue;
-  if (site.strike != nullptr && previous != nullptr && is_long_over(*site.strike, onset.time)) site.strike = previous;
+  if (site.strike != nullptr && previous != nullptr && site.strike->is_long_over(onset.time)) site.strike = previous;
   site.unexplained += one.count;
 }
 
@@ -206,11 +215,12 @@ void Attribution::follow_call(Site& site, const Evidence& evidence, const Onset&
   if (evidence.clue == site.chronic)
     site.strike = nullptr;
   else if (const Strike* next = suspect(onset);
-           next != nullptr && next->begin > site.harmed && !is_long_over(*next, onset.time))
+           next != nullptr && next->begin > site.harmed && !next->is_long_over(onset.time))
     site.strike = next;
 }
 
-// A later fault takes a queue over if that queue is new, or if it then grows far beyond its trend.
+// A later fault takes a queue over if that queue is new, or if it then grows far beyond its trend. Of two faults that
+// overlap, the later one also does if the queue still grows when the earlier one has ended.
 void Attribution::follow_queue(Site& site, const Evidence& evidence, Onset onset) const {
   const Queue& queue = evidence.queue;
   if (site.queued_since != queue.since) {
@@ -218,12 +228,16 @@ void Attribution::follow_queue(Site& site, const Evidence& evidence, Onset onset
     const Strike* next = site.strike != nullptr && site.strike->end < queue.since ? suspect(onset) : nullptr;
     if (next != nullptr && next->begin > site.strike->begin) site.strike = next;
   }
-  if (!site.peaks.empty() && queue.length <= site.peaks.rbegin()->second) return;
+  // Cases are in the order of their first attempts, so a retry can have shown a later peak already.
+  const auto later = site.peaks.upper_bound(evidence.from);
+  if (later != site.peaks.begin() && queue.length <= std::prev(later)->second) return;
   site.peaks[evidence.from] = queue.length;
   if (const Strike* surge = site.is_overtaken ? nullptr : surge_behind(site, evidence, onset)) {
     site.strike = surge;
     site.is_overtaken = true;
   }
+  onset.time = evidence.from + (evidence.to - evidence.from) / 2;
+  if (site.strike != nullptr) site.strike = &successor_of(*site.strike, onset);
   onset.time = onset.latest = evidence.from;
   const Strike* next = suspect(onset);
   if (next == nullptr || next->begin <= site.peaks.begin()->first) return;
@@ -251,7 +265,8 @@ void Attribution::follow_burst(std::span<const Case> burst, std::span<Blame> bla
     if (is_queued) follow_queue(site, evidence, onset);
     // Failures that hold workers do not take a queue from a fault that is still filling it.
     const bool is_held = site.strike != nullptr && blame.strike != nullptr &&
-                         blame.strike->begin > evidence.queue.since && site.strike->end > blame.strike->begin;
+                         blame.strike->begin > evidence.queue.since &&
+                         site.strike->end >= std::min(evidence.from, blame.strike->end);
     if ((site.is_overtaken || is_held) && blame.reason.clue->stage == Clue::queue) {
       blame.is_met &= blame.strike == site.strike;
     } else if (blame.strike != nullptr) {

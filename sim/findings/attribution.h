@@ -18,6 +18,7 @@ struct Onset {
   Instant latest = time;     // a fault that began later cannot be its cause
   bool is_wait = false;      // errors are then an unlikely cause
   bool may_be_late = false;  // it can follow a fault that has long been over
+  bool is_backlog = false;
 };
 
 // What one case is attributed to.
@@ -65,6 +66,7 @@ class Attribution {
   Onset onset_of(const Evidence& evidence) const;
   Blame conclusive(const Evidence& evidence) const;
   const Strike* surge_behind(const Site& site, const Evidence& evidence, Onset onset) const;
+  const Strike& successor_of(const Strike& strike, const Onset& onset) const;
   void follow_unexplained(Site& site, const Case& one, const Onset& onset, const Strike* previous) const;
   void follow_call(Site& site, const Evidence& evidence, const Onset& onset) const;
   void follow_queue(Site& site, const Evidence& evidence, Onset onset) const;

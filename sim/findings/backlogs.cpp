@@ -8,19 +8,18 @@
 
 namespace orrery::findings {
 
-BacklogLog::BacklogLog(const SystemGraph& system, Duration run_for)
-    : system_(system), step_(std::max(Duration::nanoseconds(1), run_for / kPolls)) {
+BacklogLog::BacklogLog(const SystemGraph& system, Polls polls) : system_(system), polls_(polls) {
   for (const GroupSpec& group : system.groups()) requests_.insert(requests_.end(), group.nodes.size(), 0);
   events_ = requests_;
 }
 
 Backlog& BacklogLog::advance(Group& group, Instant now) const {
-  if (group.steps.empty()) group.steps.push_back({Instant::at(step_)});
+  if (group.steps.empty()) group.steps.push_back({Instant::at(polls_.step_after(Instant::start()))});
   while (group.steps.back().time < now) {
     Backlog& last = group.steps.back();
     for (const auto& [node, reader] : group.readers)
       if (!reader.waiting.empty()) last.lag = std::max(last.lag, last.time - reader.waiting.front().time);
-    group.steps.push_back({last.time + step_, group.length});
+    group.steps.push_back({last.time + polls_.step_after(last.time), group.length});
   }
   return group.steps.back();
 }

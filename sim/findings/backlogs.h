@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/load_sample.h"
+#include "findings/polls.h"
 #include "kit/system_graph.h"
 
 namespace orrery::findings {
@@ -20,7 +21,7 @@ struct Backlog {
 
 class BacklogLog {
  public:
-  BacklogLog(const SystemGraph& system, Duration run_for);
+  BacklogLog(const SystemGraph& system, Polls polls);
 
   void add(const LoadSample& sample);
   void finish(Instant end);
@@ -46,7 +47,7 @@ class BacklogLog {
   Backlog& advance(Group& group, Instant now) const;
 
   const SystemGraph& system_;
-  Duration step_;
+  Polls polls_;
   std::vector<std::int64_t> requests_, events_;  // that wait, by node
   std::map<const GroupSpec*, Group> groups_;
 };

@@ -1,6 +1,7 @@
 // An incident is a finding that has no words yet. These stages make, rank and explain incidents, in this order.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <span>
 #include <vector>
@@ -46,12 +47,12 @@ struct Series {
   struct Sample {
     Instant time;  // the end of its step
     double value = 0;
+    Duration step = {};
   };
   const Metric* metric = nullptr;
   const GroupSpec* group = nullptr;
   double figure = 0;                        // of the whole run
   bool can_be_drawn = false;                // over time
-  Duration step = {};                       // 0 if it was not polled
   std::vector<Sample> samples = {};         // of the steps that have a figure
   std::int64_t events = 0;                  // of a lag: how many were measured
   Instant measured_until = Instant::max();  // a long run ends its measurement of lags early
@@ -66,6 +67,10 @@ void attribute_fallbacks(Incident& fallbacks, const ClientLog& log, const RunFac
 std::vector<Incident> data_incidents(const DataReport& data);
 // For the incidents of the ledger, the checkers and metrics without samples.
 void attribute_by_timing(Incident& incident, std::span<const Incident> attributed, const RunFacts& run);
+// For a loss whose first case has no fault, since a fault can multiply a loss that the design has begun. `writes`
+// counts the lost writes by the time of their acknowledgement.
+void attribute_later_losses(Incident& loss, const std::map<Instant, std::int64_t>& writes, Polls polls,
+                            const RunFacts& run);
 
 // Whether the ledger counts the same harm. The metric then only shows it over time.
 bool is_in_ledger(const Metric& metric, const GroupSpec& group);

@@ -1,8 +1,10 @@
 // Incidents from the metrics that declare a harm: lags, stale reads, job runs and counts of damage.
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "core/check.h"
+#include "findings/baseline.h"
 #include "findings/incident.h"
 #include "findings/thresholds.h"
 
@@ -28,10 +30,26 @@ double sum_of(Polled samples) {
   return sum;
 }
 
-// The runs of consecutive samples above the limit.
-std::vector<Polled> stretches_above(Polled samples, double limit) {
+// A share counts for as long as its step lasts.
+Dose dose_of(const Series::Sample& sample, const Metric& metric) {
+  return {sample.time, sample.step, sample.value * (metric.unit == MetricUnit::percent ? sample.step.seconds() : 1)};
+}
+
+// The mean of a share, or a count per second.
+double level_of(Polled samples, const Metric& metric) {
+  double amount = 0, seconds = 0;
+  for (const Series::Sample& sample : samples) {
+    amount += dose_of(sample, metric).amount;
+    seconds += sample.step.seconds();
+  }
+  return samples.empty() ? 0 : amount / seconds;
+}
+
+bool has_harm(const Series::Sample& sample) { return sample.value > 0; }
+
+// The runs of consecutive samples above a limit.
+std::vector<Polled> stretches_where(Polled samples, const auto& is_above) {
   std::vector<Polled> stretches;
-  const auto is_above = [&](const Series::Sample& one) { return one.value > limit; };
   for (auto first = std::ranges::find_if(samples, is_above); first != samples.end();) {
     const auto after = std::find_if_not(first, samples.end(), is_above);
     stretches.emplace_back(first, after);
@@ -50,8 +68,8 @@ Incident undated_incident(const Series& series) {
           series.group};
 }
 
-Episode& add_episode(Incident& incident, Polled stretch, const Series& series, Instant end) {
-  incident.finding.resolution = series.step;
+Episode& add_episode(Incident& incident, Polled stretch, Instant end) {
+  incident.finding.resolution = stretch.front().step;
   incident.finding.is_ongoing = stretch.back().time == end;
   return incident.finding.episodes.emplace_back(Episode{stretch.front().time, stretch.back().time});
 }
@@ -77,35 +95,62 @@ std::size_t end_of_start_up(Polled calm) {
 }
 
 // A consumer that ends behind may have lagged for most of the run, so only its best steps are usual.
-double lag_limit(const Series& series, Polled calm, bool ends_behind) {
+double usual_lag(const Series& series, Polled calm, bool ends_behind) {
   std::vector<double> lags;
   for (const Series::Sample& sample : calm.empty() ? Polled(series.samples) : calm) lags.push_back(sample.value);
   std::ranges::sort(lags);
-  const double usual = lags[calm.empty() || ends_behind ? 0 : lags.size() / 2];
-  const auto between_events = static_cast<double>(series.samples.back().time.nanoseconds()) /
-                              static_cast<double>(std::max(kPolls, series.events));
-  return std::max(kLagFactor * usual, kFewCases * between_events);
+  return lags[calm.empty() || ends_behind ? 0 : lags.size() / 2];
+}
+
+// Where events are rare, the limit is relative to the run so far, so that it does not depend on what follows.
+double lag_limit(const Series& series, double usual, Instant time) {
+  const double between_events = static_cast<double>(series.samples.back().time.nanoseconds()) /
+                                static_cast<double>(std::max<std::int64_t>(1, series.events));
+  return std::max(kLagFactor * usual,
+                  kFewCases * std::min(between_events, static_cast<double>(time.nanoseconds()) / kPolls));
+}
+
+// When the event was written that waited longest. That can have been up to a step earlier.
+Instant written_at(const Series::Sample& lag) { return lag.time - Duration::nanoseconds(std::llround(lag.value)); }
+
+// `first` is the first of the `settled` samples in a stretch above the limit.
+Onset onset_of_lag(const Series::Sample& first, Polled settled, double limit, const GroupSpec* group) {
+  const Instant written = written_at(first);
+  Instant latest = written + Duration::nanoseconds(std::llround(limit));
+  // A redelivered event can be older than the last one that was on time.
+  const Polled earlier(settled.data(), &first);
+  if (!earlier.empty()) latest = std::max(latest, written_at(earlier.back()));
+  // No fault has held up an event that was already unusually late.
+  const double unusual = kTailFactor * std::max(settled[0].value, peak_of(samples_before(settled, written)));
+  for (const Series::Sample& one : earlier)
+    if (one.value > unusual && written_at(one) <= written + one.step) latest = std::min(latest, one.time);
+  return {.place = group, .time = written, .latest = latest, .is_backlog = true};
 }
 
 std::vector<Incident> lag_incidents(const Series& series, Polled calm, bool ends_behind, const RunFacts& run) {
   const std::size_t started = end_of_start_up(calm);
-  const double limit = lag_limit(series, started > 0 ? calm.subspan(started) : Polled(), ends_behind);
+  const Polled settled = Polled(series.samples).subspan(started),
+               baseline = started > 0 ? calm.subspan(started) : Polled();
+  const double usual = usual_lag(series, baseline, ends_behind);
+  // Without a calm period, an early lag may be that of the start-up.
+  const auto limit_at = [&](Instant time) { return lag_limit(series, usual, calm.empty() ? run.end : time); };
+  const auto is_high = [&](const Series::Sample& one) { return one.value > limit_at(one.time); };
   std::vector<Incident> parts;
-  for (const Polled stretch : stretches_above(Polled(series.samples).subspan(started), limit)) {
-    // The lag began when the event was written that waited longest in its first step.
-    const Instant written = stretch[0].time - Duration::nanoseconds(std::llround(stretch[0].value));
-    Instant latest = written + Duration::nanoseconds(std::llround(limit));
-    // But a redelivered event can be older than the last one that was on time.
-    if (const Polled earlier = samples_before(series.samples, stretch[0].time - series.step); !earlier.empty())
-      latest = std::max(latest, earlier.back().time - Duration::nanoseconds(std::llround(earlier.back().value)));
-    const Strike* strike = run.attribution.suspect({.place = series.group, .time = written, .latest = latest});
-    const double peak = peak_of(stretch);
-    if (strike == nullptr && peak < kStallFactor * limit && !(ends_behind && stretch.back().time == run.end)) continue;
+  for (const Polled stretch : stretches_where(settled, is_high)) {
+    const double peak = peak_of(stretch), limit = limit_at(stretch[0].time);
+    const Onset onset = onset_of_lag(stretch[0], settled, limit, series.group);
+    const Strike* strike = run.attribution.suspect(onset);
+    // It neither ends with the fault nor stands out from the lags before it.
+    if (strike != nullptr && strike->is_long_over(stretch.back().time) && peak < kTailFactor * peak_of(baseline))
+      strike = nullptr;
+    if (strike == nullptr && peak < kStallFactor * limit_at(run.end) &&
+        !(ends_behind && stretch.back().time == run.end))
+      continue;
     Incident& part = part_for(strike, series, parts);
-    add_episode(part, stretch, series, run.end).longest = Duration::nanoseconds(std::llround(peak));
+    add_episode(part, stretch, run.end).longest = Duration::nanoseconds(std::llround(peak));
     part.finding.amount = std::max(part.finding.amount, peak);
     part.is_stall |= peak >= kStallFactor * limit;
-    part.written = part.written.value_or(written);
+    part.written = part.written.value_or(onset.time);
   }
   number_parts(parts, run);
   const double first_peak = peak_of(calm.first(started));
@@ -126,14 +171,14 @@ Instant first_recovery(const GroupSpec* group, const ClueLog& clues) {
 std::vector<Incident> job_incidents(const Series& series, const RunFacts& run) {
   std::vector<Incident> parts;
   const Strike* strike = nullptr;
-  for (const Polled stretch : stretches_above(series.samples, 0)) {
+  for (const Polled stretch : stretches_where(series.samples, has_harm)) {
     const Instant seen = stretch[0].time;
     const Strike* nearest = run.attribution.suspect(
-        {.place = series.group, .time = seen - series.step, .latest = seen, .may_be_late = true});
+        {.place = series.group, .time = seen - stretch[0].step, .latest = seen, .may_be_late = true});
     // The trouble stays with its fault until a later one strikes.
     if (strike == nullptr || (nearest != nullptr && nearest->begin > strike->begin)) strike = nearest;
     Incident& part = part_for(strike, series, parts);
-    add_episode(part, stretch, series, run.end).amount = std::llround(sum_of(stretch));
+    add_episode(part, stretch, run.end).amount = std::llround(sum_of(stretch));
     part.finding.amount += sum_of(stretch);
     for (const Series::Sample& sample : stretch)
       part.finding.profile[run.step_of(sample.time).since_start() / Duration::seconds(1)] += std::llround(sample.value);
@@ -141,7 +186,7 @@ std::vector<Incident> job_incidents(const Series& series, const RunFacts& run) {
   // A run is known to be missed only when the next one is due.
   const Instant led = first_recovery(series.group, run.clues);
   for (Incident& part : parts)
-    if (part.strikes.empty() && part.finding.episodes.back().begin - series.step <= led + led.since_start())
+    if (part.strikes.empty() && part.finding.episodes.back().begin - part.finding.resolution <= led + led.since_start())
       part.finding.basis = RunFinding::Basis::start_up;
   number_parts(parts, run);
   return parts;
@@ -149,42 +194,29 @@ std::vector<Incident> job_incidents(const Series& series, const RunFacts& run) {
 
 // The harm goes on at about the rate that it had between the start-up and the first fault.
 bool is_routine(const Series& series, Polled calm) {
-  const Polled settled = calm.subspan(calm.size() / 2);
-  return kBurstFactor * sum_of(settled) * static_cast<double>(series.samples.size()) >
-         series.figure * static_cast<double>(settled.size());
+  return kBurstFactor * level_of(calm.subspan(calm.size() / 2), *series.metric) >
+         level_of(series.samples, *series.metric);
 }
 
-// The fault that adds most to a harm which also occurs without it. The harm must be a burst while the fault is recent.
-const Strike* aggravating_strike(const Series& series, const RunFacts& run) {
-  const double all = sum_of(series.samples);
-  double most = kReasonShare * all;
-  const Strike* found = nullptr;
-  for (const Strike* strike : run.attribution.suspects(series.group)) {
-    const Instant end = std::min(strike->end, run.end);
-    const Polled inside = samples_before(series.samples, end + (end - strike->begin) + series.step)
-                              .subspan(samples_before(series.samples, strike->begin).size());
-    if (inside.size() == series.samples.size()) continue;
-    const double expected = (all - sum_of(inside)) * static_cast<double>(inside.size()) /
-                            static_cast<double>(series.samples.size() - inside.size());
-    if (sum_of(inside) < kBurstFactor * expected || sum_of(inside) - expected <= most) continue;
-    most = sum_of(inside) - expected;
-    found = strike;
+// The fault at the onset, if the harm is new or stays above all that came before. Otherwise one that aggravates it.
+const Strike* cause_of_whole(const Series& series, Polled calm, const RunFacts& run) {
+  const Metric& metric = *series.metric;
+  double precedent = 0;
+  for (const Series::Sample& one : calm) precedent = std::max(precedent, level_of({&one, 1}, metric));
+  const std::vector<Polled> bursts = stretches_where(
+      series.samples, [&](const Series::Sample& one) { return level_of({&one, 1}, metric) > precedent; });
+  if (!calm.empty() && !bursts.empty() && level_of(Polled(series.samples).subspan(calm.size()), metric) > precedent) {
+    const Series::Sample& first = (precedent > 0 ? std::ranges::max(bursts, {}, sum_of) : bursts.front()).front();
+    // Damage can come to light at any time, but reads show at once that a copy is behind.
+    return run.attribution.suspect({.place = series.group,
+                                    .time = first.time - first.step,
+                                    .latest = first.time,
+                                    .may_be_late = metric.harm != Harm::stale_reads});
   }
-  return found;
-}
-
-// The fault at the onset is named only if the harm is mostly more than its level before that fault.
-void date_whole(Incident& incident, const Series& series, Polled calm, const RunFacts& run) {
-  for (const Polled stretch : stretches_above(series.samples, 0)) add_episode(incident, stretch, series, run.end);
-  const double normal = sum_of(calm) / static_cast<double>(std::max<std::size_t>(1, calm.size()));
-  if (sum_of(series.samples) < kBurstFactor * normal * static_cast<double>(series.samples.size()))
-    return incident.attribute_to(aggravating_strike(series, run));
-  const std::vector<Polled> bursts = stretches_above(series.samples, normal * kBurstFactor);
-  if (bursts.empty()) return;
-  const Polled main = sum_of(calm) > 0 ? std::ranges::max(bursts, {}, sum_of) : bursts.front();
-
-  incident.attribute_to(run.attribution.suspect(
-      {.place = series.group, .time = main[0].time - series.step, .latest = main[0].time, .may_be_late = true}));
+  std::vector<Dose> doses;
+  doses.reserve(series.samples.size());
+  for (const Series::Sample& sample : series.samples) doses.push_back(dose_of(sample, metric));
+  return aggravating_strike(doses, run.attribution.suspects(series.group));
 }
 
 }  // namespace
@@ -195,9 +227,11 @@ bool is_in_ledger(const Metric& metric, const GroupSpec& group) {
 
 void estimate_later_lags(Series& series, std::span<const Backlog> steps) {
   if (!is_lag(*series.metric)) return;
+  Instant polled = Instant::start();
   for (const Backlog& step : steps) {
+    const Duration length = step.time - std::exchange(polled, step.time);
     if (step.time <= series.measured_until) continue;
-    series.samples.push_back({step.time, static_cast<double>(step.lag.nanoseconds())});
+    series.samples.push_back({step.time, static_cast<double>(step.lag.nanoseconds()), length});
     series.figure = std::max(series.figure, series.samples.back().value);
     series.events += step.arrivals;
   }
@@ -216,7 +250,7 @@ void add_metric_incidents(const Series& series, const RunFacts& run, std::vector
     if (known == incidents.end() || known->finding.amount != series.figure) return;
     known->finding.series = metric.name;
     if (known->finding.episodes.empty())
-      for (const Polled stretch : stretches_above(series.samples, 0)) add_episode(*known, stretch, series, run.end);
+      for (const Polled stretch : stretches_where(series.samples, has_harm)) add_episode(*known, stretch, run.end);
   } else if (is_lag(metric) && !series.samples.empty()) {
     const bool ends_behind =
         std::ranges::any_of(incidents, [&](const Incident& one) { return is_alike(one) && one.finding.is_ongoing; });
@@ -227,8 +261,9 @@ void add_metric_incidents(const Series& series, const RunFacts& run, std::vector
   } else {
     Incident incident = undated_incident(series);
     incident.is_by_product = metric.harm == Harm::stale_reads && known != incidents.end();
+    for (const Polled stretch : stretches_where(series.samples, has_harm)) add_episode(incident, stretch, run.end);
     if (!series.samples.empty())
-      date_whole(incident, series, calm, run);
+      incident.attribute_to(cause_of_whole(series, calm, run));
     else if (metric.harm != Harm::mechanism)
       attribute_by_timing(incident, incidents, run);
     incidents.push_back(std::move(incident));

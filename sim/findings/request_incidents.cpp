@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "core/check.h"
+#include "findings/baseline.h"
 #include "findings/bursts.h"
 #include "findings/incident.h"
 #include "findings/thresholds.h"
@@ -43,25 +44,50 @@ std::span<const Case> start_up_of(std::span<const Case> cases, const ClientLog& 
 }
 
 // The share of the requests before the first fault that had this harm.
-double normal_level(std::span<const Case> cases, const ClientLog& log, Instant first_fault, Harm harm) {
+double normal_level(std::span<const Case> calm, const ClientLog& log, Harm harm) {
   const double least = harm == Harm::high_latency       ? kNormalSlowShare
                        : harm == Harm::overdue_requests ? kNormalOverdueShare
                                                         : 0;
   const std::int64_t all = log.calm.value_or(0);
   if (all < kFewCases) return least;
-  std::int64_t harmed = 0;
-  for (const Case& one : cases) harmed += one.end < first_fault ? one.count : 0;
-  return std::clamp(static_cast<double>(harmed) / static_cast<double>(all), least, 1.0);
+  return std::clamp(static_cast<double>(count_of(calm)) / static_cast<double>(all), least, 1.0);
 }
 
+// Acquits each fault whose cases would mostly have occurred anyway. `calm` are the cases before the first fault.
+void acquit_usual_harm(std::span<const Case> cases, std::span<Blame> blames, std::span<const Case> calm,
+                       std::int64_t requests) {
+  if (calm.empty() || requests < kFewCases) return;
+  std::map<const Strike*, BlamedCases> charges;
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    if (blames[i].strike == nullptr || is_intended(cases[i])) continue;
+    charges[blames[i].strike].cases.push_back(cases[i]);
+    charges[blames[i].strike].blames.push_back(blames[i]);
+  }
+  std::erase_if(charges, [&](const auto& charge) {
+    const auto& [strike, own] = charge;
+    const auto count = static_cast<double>(count_of(own.cases));
+    // Nothing ties such a harm to the fault, unless it stands out from all that came before.
+    if (std::ranges::none_of(own.blames, &Blame::is_met) && strike->is_long_over(own.cases.back().begin))
+      return count < kTailFactor * expected_cases(own.cases, calm, requests, true);
+    return count - expected_cases(own.cases, calm, requests, false) < kReasonShare * count;
+  });
+  for (Blame& blame : blames)
+    if (!charges.contains(blame.strike)) blame = {.is_in_burst = blame.is_in_burst, .reason = blame.reason};
+}
+
+// It compares rates, because a fault that was alone for only a moment had no time for many cases.
 bool harms_before(const Strike& earlier, const Strike& later, std::span<const Case> cases,
                   std::span<const Blame> blames) {
   std::int64_t before = 0, both = 0;
+  Instant last = later.begin;
   for (std::size_t i = 0; i < cases.size(); ++i) {
-    if (blames[i].strike == &earlier || blames[i].strike == &later) both += cases[i].count;
+    if (blames[i].strike != &earlier && blames[i].strike != &later) continue;
+    both += cases[i].count;
+    last = std::max(last, cases[i].evidence.from);
     if (blames[i].strike == &earlier && cases[i].evidence.from < later.begin) before += cases[i].count;
   }
-  return before >= kFewCases || static_cast<double>(before) >= kReasonShare * static_cast<double>(both);
+  const double alone = (later.begin - earlier.begin).seconds() / (last - earlier.begin).seconds();
+  return before >= kFewCases || static_cast<double>(before) >= kReasonShare * alone * static_cast<double>(both);
 }
 
 // A fault that did hardly any harm until another one struck the same group has used up its redundancy. The two are one
@@ -99,8 +125,10 @@ std::map<Cause, BlamedCases> group_by_cause(std::vector<Case> cases, Harm harm, 
   std::span<const Case> others(cases.begin(), intended.begin());
   const std::size_t started = start_up_of(others, log, std::min(first_fault, run.end)).size();
   others = others.subspan(started);
-  const std::vector<Blame> blames =
-      run.attribution.blame(cases, find_bursts(others, normal_level(others, log, first_fault, harm)), harm);
+  std::vector<Case> calm;
+  std::ranges::copy_if(others, std::back_inserter(calm), [&](const Case& one) { return one.end < first_fault; });
+  std::vector<Blame> blames = run.attribution.blame(cases, find_bursts(others, normal_level(calm, log, harm)), harm);
+  acquit_usual_harm(cases, blames, calm, log.calm.value_or(0));
   std::vector<Cause> causes;
   for (std::size_t i = 0; i < cases.size(); ++i) {
     const Case& one = cases[i];

@@ -24,7 +24,7 @@ void add_strength(Strike& strike, const Fault& fault) {
 Duration profile_step(Duration run_for) { return Duration::seconds(1 + run_for / Duration::seconds(kProfileSteps)); }
 
 Signals::Signals(const SystemGraph& system, std::span<const Fault> planned, Duration run_for)
-    : system_(system), planned_(planned), clues_(system), backlogs_(system, run_for) {
+    : system_(system), planned_(planned), clues_(system), backlogs_(system, Polls(run_for, planned)) {
   for (const GroupSpec& group : system.groups()) {
     NodeState state{.has_error_rate = group.values.has("error_rate") && group.values.number("error_rate") > 0};
     if (group.kind->has_operations)

@@ -31,6 +31,8 @@ struct Strike {
   // It acts on the link between the two, or on just one of them.
   bool separates(NodeId one, NodeId other) const;
   bool overlaps(Instant from, Instant to) const { return begin <= to && from < end; }
+  // What a fault has piled up can take as long again to go away.
+  bool is_long_over(Instant time) const { return time > end && time - end > end - begin; }
   // It acts on the messages between the two in that period, or they wait behind one that it has held back.
   bool holds(NodeId one, NodeId other, Instant from, Instant to) const;
 };

@@ -14,6 +14,7 @@ inline constexpr std::int64_t kFewCases = 10;
 inline constexpr std::size_t kMedianSamples = 3, kTailSamples = 32, kPaceSamples = 500;
 // A request is slow at this multiple of the usual 90th percentile. An exponential time exceeds it in 1% of cases.
 // It is overdue at this multiple of the 99th percentile, and at kOverdueFactor times the median.
+// Any other harm stands out at this multiple of its worst precedent.
 inline constexpr std::int64_t kTailFactor = 2;
 // A wait or lag of this many times its limit is a stall. A stable queue hardly ever gets there, so it needs no fault.
 inline constexpr std::int64_t kStallFactor = 5;
@@ -57,6 +58,7 @@ inline constexpr std::size_t kStragglersKept = 2'000, kStragglerSteps = 64;
 // About so many events of a backlog have a date, so an estimated lag is about 1% too short.
 inline constexpr std::int64_t kDatedArrivals = 100;
 // Metrics are polled, and a profile has a step, about this often in a run. Each poll costs time.
+// An early fault adds polls (findings/polls.h).
 inline constexpr std::int64_t kPolls = 100, kProfileSteps = 120;
 
 }  // namespace orrery::findings

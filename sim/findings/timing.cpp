@@ -1,6 +1,7 @@
 // Attributes the incidents that have no requests as evidence.
 #include <algorithm>
 
+#include "findings/baseline.h"
 #include "findings/incident.h"
 #include "findings/thresholds.h"
 
@@ -18,8 +19,11 @@ const Strike* cause_of_backlog(const Incident& incident, std::span<const Backlog
       --step;
     return step->time;
   };
-  const Strike* strike = run.attribution.suspect(
-      {.place = incident.place, .time = passing(kPendingShare), .latest = passing(0.5), .may_be_late = true});
+  const Strike* strike = run.attribution.suspect({.place = incident.place,
+                                                  .time = passing(kPendingShare),
+                                                  .latest = passing(0.5),
+                                                  .may_be_late = true,
+                                                  .is_backlog = true});
   if (strike == nullptr) return nullptr;
   const auto calm = std::ranges::upper_bound(steps, strike->begin, {}, &Backlog::time) - steps.begin();
   if (calm < kFewCases) return strike;
@@ -38,7 +42,8 @@ bool is_found_at_end(const RunFinding& finding, Instant end) {
 // Lasting damage in the same part of the system, whose cause a final check shares; nullptr if there is none.
 const Incident* witness_of(const Incident& violation, std::span<const Incident> all, const SystemGraph& system) {
   const auto witness = std::ranges::find_if(all, [&](const Incident& one) {
-    return one.finding.source == RunFinding::Source::ledger &&
+    const bool is_lag = one.finding.kind == Harm::backlog && !one.finding.episodes.empty();
+    return (one.finding.source == RunFinding::Source::ledger || is_lag) &&
            (one.finding.kind == Harm::lost_data || one.finding.is_ongoing) &&
            (violation.place == nullptr || component_of(*violation.place, system).contains(one.place));
   });
@@ -70,6 +75,25 @@ void attribute_by_timing(Incident& incident, std::span<const Incident> attribute
   const Strike* strike = run.attribution.suspect({.place = incident.place, .time = written, .latest = run.end});
   if (strike != nullptr && (is_admin_command(*strike->verb) || strike->begin - written < written.since_start()))
     incident.attribute_to(strike);
+}
+
+void attribute_later_losses(Incident& loss, const std::map<Instant, std::int64_t>& writes, Polls polls,
+                            const RunFacts& run) {
+  if (loss.finding.amount < kFewCases) return;
+  std::vector<Dose> doses;
+  auto write = writes.begin();
+  for (Instant time = Instant::start(); time < run.end; time = doses.back().time) {
+    const Duration step = std::min(polls.step_after(time), run.end - time);
+    Dose& dose = doses.emplace_back(Dose{time + step, step});
+    for (; write != writes.end() && write->first <= dose.time; ++write)
+      dose.amount += static_cast<double>(write->second);
+  }
+  // A write can be lost anywhere on its way from the client.
+  const GroupSet component = component_of(*loss.place, run.system);
+  std::vector<const Strike*> suspects;
+  for (const Strike& strike : run.faults.strikes())
+    if (strike.hits_any(component)) suspects.push_back(&strike);
+  loss.attribute_to(aggravating_strike(doses, suspects));
 }
 
 }  // namespace orrery::findings

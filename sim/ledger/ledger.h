@@ -20,6 +20,8 @@ class Ledger final : public Sink, private Witness, private Journal {
 
   // Once, after the run.
   DataReport report();
+  // After report().
+  const LossTimes& loss_times() const { return book_.losses.times(); }
 
   bool reads_traffic() const override { return false; }
   void on_start(const RunInfo& info) override {

@@ -81,6 +81,9 @@ void Losses::add(std::uint32_t account, const Loss& loss, const Write& first, st
   if (is_first) sort = {loss, first, sort.count};
   sort.loss.is_overtaken = is_overtaken;
   sort.count += count;
+  if (loss.place != account) return;
+  const GroupSpec* loser = topology_[loss.lacking.value_or(account)].group;
+  times_[loser][first.is_acknowledged() ? first.acknowledged : first.invoked] += count;
 }
 
 std::vector<DataIncident> Losses::of(std::uint32_t account, const RunInfo& info) const {

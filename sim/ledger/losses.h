@@ -23,6 +23,9 @@ struct Loss {
   std::optional<std::uint32_t> lacking = {};  // the store that serves the key, if `place` still holds the write
 };
 
+// The number of lost writes, by the group that lacks them and the time of their acknowledgement.
+using LossTimes = std::map<const GroupSpec*, std::map<Instant, std::int64_t>>;
+
 class Losses {
  public:
   explicit Losses(const Topology& topology);
@@ -31,6 +34,7 @@ class Losses {
   void on_record(const Record& record);
   void add(std::uint32_t account, const Loss& loss, const Write& first, std::int64_t count);
   std::vector<DataIncident> of(std::uint32_t account, const RunInfo& info) const;
+  const LossTimes& times() const { return times_; }
   // Whether the broker's retention has deleted messages that are as old as this one.
   bool has_expired(const GroupSpec& broker, const Write& write) const;
 
@@ -51,6 +55,7 @@ class Losses {
   const Record* find_event(const Risk& risk, const GroupSpec& group, const Write& write, Duration delay) const;
 
   const Topology& topology_;
+  LossTimes times_;
   std::vector<std::pair<const Risk*, const NodeKind*>> risks_;              // by rank; nullptr: of any kind
   FlatTable<bool> is_named_;                                                // events
   std::map<std::pair<std::uint32_t, NameId>, std::vector<Record>> events_;  // by account and name

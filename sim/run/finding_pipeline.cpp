@@ -70,11 +70,11 @@ FindingPipeline::FindingPipeline(const Scenario& scenario, bool is_sampled)
       signals_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values), scenario.faults,
                scenario.run_for),
       queries_(harm_queries(signals_.system(), is_sampled)),
-      polled_(queries_.polled, scenario.run_for, scenario.placements.size(), false),
-      sampled_(queries_.sampled, scenario.run_for, scenario.placements.size(), is_sampled) {}
+      polled_(queries_.polled, polls_, scenario.placements.size(), false),
+      sampled_(queries_.sampled, polls_, scenario.placements.size(), is_sampled) {}
 
-std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const Metrics& metrics,
-                                                std::size_t first_query) const {
+std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const ledger::LossTimes& losses,
+                                                const Metrics& metrics, std::size_t first_query) const {
   const SystemGraph& system = signals_.system();
   findings::RunFacts run{system,
                          signals_.faults(),
@@ -88,8 +88,12 @@ std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const M
       run.attribution.note_slowdowns(cases->in_order());
 
   std::vector<findings::Incident> incidents = incidents_in(result, system);
-  for (findings::Incident& one : incidents)
-    if (one.finding.source != RunFinding::Source::expectation) attribute_by_timing(one, incidents, run);
+  for (findings::Incident& one : incidents) {
+    if (one.finding.kind != Harm::missed_expectation && one.finding.kind != Harm::violation)
+      attribute_by_timing(one, incidents, run);
+    if (one.finding.evidence == "data_lost" && one.strikes.empty())
+      attribute_later_losses(one, losses.at(one.place), polls_, run);
+  }
   std::vector<findings::Series> whole;
   whole.reserve(queries_.whole.size());
   for (const MetricQuery& query : queries_.whole)
@@ -100,6 +104,9 @@ std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const M
     add_metric_incidents(series, run, incidents);
   }
   for (const findings::Series& series : whole) add_metric_incidents(series, run, incidents);
+  // A final check shares the cause of the damage or the lag that it finds.
+  for (findings::Incident& one : incidents)
+    if (one.finding.kind == Harm::violation) attribute_by_timing(one, incidents, run);
   for (const findings::Signals::Client& client : signals_.clients()) {
     for (findings::Incident& one : incidents)
       if (one.place == client.group && is_absorbed(one.finding)) attribute_fallbacks(one, client.log, run);

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "findings/signals.h"
+#include "ledger/losses.h"
 #include "run/harm_metrics.h"
 #include "run/result.h"
 
@@ -22,11 +23,13 @@ class FindingPipeline {
   const std::vector<MetricQuery>& queries() const { return queries_.whole; }
 
   // `result` is otherwise complete, and `metrics` has the answers from the position `first_query` on.
-  std::vector<RunFinding> finish(const RunResult& result, const Metrics& metrics, std::size_t first_query) const;
+  std::vector<RunFinding> finish(const RunResult& result, const ledger::LossTimes& losses, const Metrics& metrics,
+                                 std::size_t first_query) const;
 
  private:
   const Scenario& scenario_;
   findings::Signals signals_;
+  findings::Polls polls_{scenario_.run_for, scenario_.faults};
   HarmQueries queries_;
   PolledMetrics polled_, sampled_;
 };

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "findings/thresholds.h"
 #include "patterns/registry.h"
 #include "scenario/expectations/read_sentence.h"
 
@@ -51,14 +50,12 @@ findings::Series series_of(const MetricQuery& query, double figure) {
   return {query.metric, query.system->group_of(query.nodes.front()), figure, has_time_series(*query.metric)};
 }
 
-PolledMetrics::PolledMetrics(std::vector<MetricQuery> queries, Duration run_for, std::size_t node_count,
+PolledMetrics::PolledMetrics(std::vector<MetricQuery> queries, findings::Polls polls, std::size_t node_count,
                              bool is_sampled)
-    : queries_(std::move(queries)),
-      step_(std::max(Duration::nanoseconds(1), run_for / findings::kPolls)),
-      is_sampled_(is_sampled) {
+    : queries_(std::move(queries)), polls_(polls), is_sampled_(is_sampled) {
   for (const MetricQuery& query : queries_) {
     measured_.push_back(series_.size());
-    series_.emplace_back(series_of(query)).step = step_;
+    series_.push_back(series_of(query));
   }
   begin_sample(node_count);
 }
@@ -81,10 +78,10 @@ void PolledMetrics::on_start(const RunInfo& info) {
 void PolledMetrics::on_batch(const RecordBatch& batch) {
   for (std::span<const Record> rest = batch.records; !rest.empty() && !measured_.empty();) {
     const auto later =
-        std::ranges::partition_point(rest, [&](const Record& one) { return one.time - polled_ < step_; });
+        std::ranges::partition_point(rest, [&](const Record& one) { return one.time - polled_ < step(); });
     metrics_->on_batch({{rest.begin(), later}, batch.descriptions});
     rest = {later, rest.end()};
-    if (!rest.empty()) poll(polled_ + step_);
+    if (!rest.empty()) poll(polled_ + step());
   }
   if (is_sampled_) operations_ += std::ranges::count(batch.records, RecordKind::invoked, &Record::kind);
   if (operations_ < kOperationsRemembered) return;
@@ -98,17 +95,17 @@ void PolledMetrics::on_batch(const RecordBatch& batch) {
 }
 
 void PolledMetrics::on_finish(Instant end) {
-  while (end - polled_ > step_) poll(polled_ + step_);
+  while (end - polled_ > step()) poll(polled_ + step());
   poll(end);
   end_sample(end);
 }
 
 void PolledMetrics::poll(Instant now) {
   metrics_->poll(polled_, now);
-  polled_ = now;
   for (std::size_t i = 0; i < measured_.size(); ++i)
     if (const std::optional<double> figure = metrics_->figure(2 * i + 1))
-      series_[measured_[i]].samples.push_back({now, *figure});
+      series_[measured_[i]].samples.push_back({now, *figure, step()});
+  polled_ = now;
 }
 
 // The figure of the run is the mean of its samples, weighted by their lengths.

@@ -15,7 +15,7 @@ inline constexpr std::int64_t kOperationsRemembered = 50'000;
 class PolledMetrics final : public Sink {
  public:
   // With `is_sampled`, shares are then measured afresh, and all other metrics end.
-  PolledMetrics(std::vector<MetricQuery> queries, Duration run_for, std::size_t node_count, bool is_sampled);
+  PolledMetrics(std::vector<MetricQuery> queries, findings::Polls polls, std::size_t node_count, bool is_sampled);
 
   bool reads_traffic() const override { return metrics_->reads_traffic(); }
   void on_start(const RunInfo& info) override;
@@ -29,9 +29,10 @@ class PolledMetrics final : public Sink {
   void begin_sample(std::size_t node_count);
   void end_sample(Instant now);
   void poll(Instant now);
+  Duration step() const { return polls_.step_after(polled_); }
 
   const std::vector<MetricQuery> queries_;
-  const Duration step_;
+  const findings::Polls polls_;
   const bool is_sampled_;
   RunInfo info_;
   std::vector<findings::Series> series_;

@@ -289,9 +289,9 @@ class Judgement {
   }
 
   // Once the rest of the result is complete.
-  void report_findings(RunResult& result) {
+  void report_findings(RunResult& result, const ledger::LossTimes& losses) {
     if (!findings_) return;
-    result.findings = findings_->finish(result, metrics_, all_queries().size() - findings_->queries().size());
+    result.findings = findings_->finish(result, losses, metrics_, all_queries().size() - findings_->queries().size());
   }
 
  private:
@@ -421,7 +421,7 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   if (scenario.nemesis && !nemesis.has_struck() && result.end >= result.planned_end)
     result.story.push_back({.time = result.end, .who = "fault", .text = std::string(kIdleNemesis), .is_warning = true});
   programs.report(result, request.replays_programs);
-  if (judgement) judgement->report_findings(result);
+  if (judgement && ledger) judgement->report_findings(result, ledger->loss_times());
   return result;
 } catch (const std::bad_alloc&) {
   return tl::unexpected(error_in(

@@ -17,6 +17,9 @@ from configuration import Configuration  # noqa: E402
 from registry import Registry  # noqa: E402
 from runner import Runner, scenario_text  # noqa: E402
 
+# By whether the finding names a fault, and whether `explain` finds one, if they have none in common.
+VERDICTS = {(True, True): "other", (True, False): "needless", (False, True): "unnamed", (False, False): "neither"}
+
 
 def with_few_faults(scenario: dict, seed: int) -> dict:
     """Keeps up to two faults, and moves them to the middle of the run."""
@@ -47,8 +50,8 @@ def verdicts(program: str, text: str, seed: int) -> Iterator[str]:
         if finding["minor"] or finding["kind"] == "missed_expectation" or not lines:
             continue
         named, causes = set(finding["faults"]), {fault for line in lines for fault in line["faults"]}
-        verdict = "right" if named & causes else "wrong" if named else "unnamed" if causes else "neither"
-        if verdict in ("wrong", "unnamed"):
+        verdict = "right" if named & causes else VERDICTS[bool(named), bool(causes)]
+        if verdict not in ("right", "neither"):
             print(verdict, seed, finding["text"], "Cause:", lines[0]["text"])
         yield verdict
 
@@ -64,6 +67,8 @@ def main(build: str, seeds: str) -> None:
             configuration.settle(runner, run=False)
             counts.update(verdicts(program, scenario_text(with_few_faults(configuration.scenario, seed)), seed))
     print(dict(counts))
+    print(f"Agreement: {counts['right'] + counts['neither']} of {counts.total()}")
+    print(f"True causes named: {counts['right']} of {counts['right'] + counts['other'] + counts['unnamed']}")
 
 
 if __name__ == "__main__":

@@ -98,22 +98,22 @@ class Properties(unittest.TestCase):
             self.counts[verdict] += 1
             print(scenario["seed"], verdict, one["text"], "became", after.get(key, {}).get("text"), harms)
 
-    @suite.sampled
+    @suite.swept
     def test_background_errors_change_no_incident(self):
         self.for_each_system(lambda one: self.compare_incidents(one, systems.with_errors(one)))
 
-    @suite.sampled
+    @suite.swept
     def test_ten_times_the_times_change_no_incident(self):
         self.for_each_system(lambda one: self.compare_incidents(one, systems.scaled(one, 10), 10))
 
-    @suite.sampled
+    @suite.swept
     def test_a_disconnected_system_changes_nothing(self):
         def check(scenario):
             for has_fault in (False, True):
                 self.assertEqual(account(scenario), account(systems.with_neighbour(scenario, has_fault)))
         self.for_each_system(check)
 
-    @suite.sampled
+    @suite.swept
     def test_a_longer_quiet_end_changes_nothing(self):
         def check(scenario):
             before = account(scenario)
@@ -123,7 +123,7 @@ class Properties(unittest.TestCase):
                 self.assertEqual(*({key: one for key, one in found.items() if key[2:]} for found in (before, after)))
         self.for_each_system(check)
 
-    @suite.sampled
+    @suite.swept
     def test_a_steady_system_has_no_incident_at_any_speed(self):
         for seed in SEEDS:
             text = json.dumps(systems.scaled(systems.steady_system(seed, (0.3, 0.8)), 10**(seed % 4)))
@@ -134,7 +134,7 @@ class Properties(unittest.TestCase):
                 self.assertEqual([one["text"] for one in result["findings"]], [])
                 self.assertEqual([line["text"] for line in result["story"] if line["tone"] == "failing"], [])
 
-    @suite.sampled
+    @suite.swept
     def test_the_named_fault_is_the_cause_that_reruns_find(self):
         """Without the fault, half of the incident must go. If another fault masks that, it must do that harm alone."""
         verdicts = Counter()
@@ -157,7 +157,7 @@ class Properties(unittest.TestCase):
         self.assertGreater(verdicts["needed"], 0)
         self.assertLessEqual(verdicts["wrong"], 0.05 * verdicts.total())
 
-    @suite.sampled
+    @suite.swept
     def test_headlines_are_short_and_plain(self):
         def check(scenario):
             for one in run(systems.with_errors(scenario))["findings"]:
@@ -166,7 +166,7 @@ class Properties(unittest.TestCase):
                 self.assertNotRegex(one["why"], r"[?{]|\. ")
         self.for_each_system(check)
 
-    @suite.sampled
+    @suite.swept
     def test_no_client_recovers_in_the_narration_while_an_incident_fails_it(self):
         def check(scenario):
             for line in run(scenario)["story"]:
@@ -178,6 +178,27 @@ class Properties(unittest.TestCase):
                             self.assertFalse(episode["begin_ns"] < line["time_ns"] < episode["last_ns"],
                                              (line, one["text"]))
         self.for_each_system(check)
+
+    def test_background_errors_change_no_incident_of_overlapping_faults(self) -> None:
+        self.counts = Counter()
+        for scenario in map(systems.faulty_system, (5195, 5212)):
+            self.compare_incidents(scenario, systems.with_errors(scenario))
+        self.assertEqual(set(self.counts), {"same"})
+
+    def test_a_lag_survives_a_much_longer_quiet_end(self) -> None:
+        system = {"shop": {"kind": "publisher", "publishes_to": "broker", "arrivals": "constant rate=1.5/s"},
+                  "broker": {"kind": "broker", "initial_delay": "100ms"},
+                  "mail": {"kind": "consumer", "subscribes_to": "broker", "service_time": "250ms", "session": "2s",
+                           "heartbeat": "500ms"}}
+        peaks = set()
+        for seconds in (12, 120, 1200):
+            result = run({"orrery": 1, "title": "Lag", "run_for": f"{seconds}s", "system": system,
+                          "faults": [{"id": "down", "during": "4s..8s", "crash": "mail"}]})
+            [lag] = [one for one in result["findings"] if one["evidence"] == "lag_time"]
+            self.assertEqual((lag["faults"], lag["minor"]), (["down"], False))
+            self.assertAlmostEqual(period(lag)[0], 5, delta=1)
+            peaks.add(lag["amount"])
+        self.assertEqual(len(peaks), 1)
 
     def test_background_errors_do_not_move_the_end_of_the_failures_in_the_narration(self):
         system = {"web": {"kind": "client", "arrivals": "poisson rate=60/s", "calls": {"api": {"timeout": "2s"}}},

@@ -3,6 +3,7 @@
 
 #include <catch2/catch.hpp>
 
+#include "findings/baseline.h"
 #include "findings/bursts.h"
 #include "findings/incident.h"
 #include "findings/thresholds.h"
@@ -47,12 +48,24 @@ struct TwoTiers {
     faults.begin({verb, find_fault_verb(verb), ms(begin), ms(end), {{node}, {}, {}}, {system.group_of(node)}, factor});
     return &faults.strikes().back();
   }
+  // Whether a fault is named for a metric of api. `value_at` takes the time in milliseconds.
+  bool blames_fault(const char* metric, const auto& value_at) const {
+    Series series{find_metric(metric), system.find("api"), 0, true, {}, 5000};
+    for (int time = 100; time <= 10'000; time += 100) {
+      series.samples.push_back({ms(time), value_at(time), 100_ms});
+      series.figure = std::max(series.figure, value_at(time));
+    }
+    std::vector<Incident> incidents;
+    add_metric_incidents(series, run, incidents);
+    REQUIRE(!incidents.empty());
+    return std::ranges::any_of(incidents, [](const Incident& one) { return !one.strikes.empty(); });
+  }
 
   Scenario scenario = load();
   const SystemGraph& system = system_of(scenario.groups[0].values);
   FaultLog faults;
   ClueLog clues{system};
-  BacklogLog backlogs{system, 10_s};
+  BacklogLog backlogs{system, Polls(10_s)};
   NameTable names;
   RunFacts run{system, faults, clues, backlogs, names, ms(10'000), 1_s};
 };
@@ -193,9 +206,9 @@ TEST_CASE("lags: neither a steady lag nor that of the start-up is an incident") 
   TwoTiers tiers;
   tiers.strike("pause", kDb, 5000, 7000);
   const double usual = GENERATE(1e7, 1.2e9);
-  Series lag{find_metric("lag_time"), tiers.system.find("api"), 90 * usual, true, 100_ms, {}, 5000};
+  Series lag{find_metric("lag_time"), tiers.system.find("api"), 90 * usual, true, {}, 5000};
   for (std::int64_t step = 1; step <= 100; ++step)
-    lag.samples.push_back({ms(100 * step), step < 5 ? 90 * usual : usual});
+    lag.samples.push_back({ms(100 * step), step < 5 ? 90 * usual : usual, 100_ms});
   std::vector<Incident> incidents;
   add_metric_incidents(lag, tiers.run, incidents);
   CHECK(incidents.empty());
@@ -205,6 +218,87 @@ TEST_CASE("lags: neither a steady lag nor that of the start-up is an incident") 
   REQUIRE(incidents.size() == 1);
   CHECK(incidents[0].finding.amount == usual + 5e9);
   CHECK(incidents[0].finding.faults == std::vector<std::string>{"pause"});
+}
+
+TEST_CASE("lags: a fault is not blamed for an event that was already late") {
+  TwoTiers tiers;
+  tiers.strike("pause", kDb, 5000, 9000);
+  const int stuck_at = GENERATE(4700, 5000);
+  CHECK(tiers.blames_fault("lag_time", [&](int time) { return 1e6 * std::max(80, time - stuck_at); }) ==
+        (stuck_at == 5000));
+}
+
+TEST_CASE("lags: one that outlasts its fault must stand out from those before it") {
+  TwoTiers tiers;
+  tiers.strike("pause", kDb, 6000, 6500);
+  const int earlier = GENERATE(0, 2000);
+  const auto lag_at = [&](int time) {
+    if (time > 6000 && time < 8000) return 1e6 * (time - 6000);
+    return time > 1000 && time < 1000 + earlier ? 1e6 * (time - 1000) : time == 100 ? 2e6 : 1e6;
+  };
+  CHECK(tiers.blames_fault("lag_time", lag_at) == (earlier == 0));
+}
+
+TEST_CASE("lags: a stopped client can cause one only when it returns") {
+  TwoTiers tiers;
+  tiers.strike("pause", kUser, 4000, 7000);
+  const int stuck_at = GENERATE(5000, 7000);
+  CHECK(tiers.blames_fault("lag_time", [&](int time) { return 1e6 * std::max(1, time - stuck_at); }) ==
+        (stuck_at == 7000));
+}
+
+TEST_CASE("stale reads: a fault is named only if they differ from the time without it") {
+  TwoTiers tiers;
+  const int begin = GENERATE(0, 4000);
+  tiers.strike("isolate", kDb, begin, begin + 1000);
+  CHECK(!tiers.blames_fault("stale_reads", [](int) { return 0.1; }));
+  CHECK(!tiers.blames_fault("stale_reads", [](int time) { return time > 9000 ? 0.5 : 0; }));
+  CHECK(tiers.blames_fault("stale_reads", [&](int time) { return time > begin && time <= begin + 1000 ? 0.9 : 0.1; }));
+}
+
+TEST_CASE("losses: a fault is named if it multiplies those of the design") {
+  TwoTiers tiers;
+  tiers.strike("isolate", kApi, 4000, 5000);
+  const int during = GENERATE(1, 30);
+  std::map<Instant, std::int64_t> writes;
+  for (int time = 500; time < 10'000; time += 1000) writes[ms(time)] = time == 4500 ? during : 1;
+  Incident loss{{.kind = Harm::lost_data, .amount = 9.0 + during}, tiers.system.find("db")};
+  attribute_later_losses(loss, writes, Polls(10_s), tiers.run);
+  CHECK(loss.strikes.empty() == (during == 1));
+}
+
+TEST_CASE("requests: a crash is not blamed for requests that fail anyway") {
+  TwoTiers tiers;
+  tiers.strike("crash", kDb, 1000, 2000);
+  tiers.faults.stop(kDb, ms(1000), false);
+  const int tenths = GENERATE(5, 9);
+  ClientLog log(1_s);
+  log.sent = log.ended = 2000;
+  log.calm = 1000;
+  log.operations[kNoName] = {};
+  for (const Case& one : cases_where(2000, [&](auto n) { return n >= 1000 || n % 10 < tenths; })) log.failed.add(one);
+  const auto incidents = request_incidents(*tiers.system.find("user"), log, tiers.run);
+  CHECK(incidents.at(0).strikes.empty() == (tenths == 9));
+  CHECK(incidents.at(0).finding.amount == (tenths == 9 ? 1900 : 1000));
+}
+
+TEST_CASE("baseline: the worst stretch allows for clusters, and the mean does not") {
+  const auto calm = cases_where(1000, [](auto n) { return n >= 500 && n < 550; });
+  const auto cases = cases_where(2100, [](auto n) { return n >= 2000; });
+  CHECK(expected_cases(cases, calm, 1000, false) == 5);
+  CHECK(expected_cases(cases, calm, 1000, true) == 50);
+}
+
+TEST_CASE("polls: a long end leaves the steps near a fault short, and adds few") {
+  std::vector<Fault> planned(1);
+  planned[0].schedule.when.begin.offset = 4_s;
+  CHECK(Polls(10_s, planned).step_after(ms(0)) == 100_ms);
+  const Duration run_for = GENERATE(100_s, 100000_s);
+  const Polls polls(run_for, planned);
+  CHECK(polls.step_after(ms(4000)) == 400_ms);
+  std::int64_t count = 0;
+  for (Instant time = ms(0); time.since_start() < run_for; time = time + polls.step_after(time)) ++count;
+  CHECK(count < 2 * kPolls);
 }
 
 TEST_CASE("ranking: an outage precedes more background errors, and its own waits are minor") {
