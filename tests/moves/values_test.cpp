@@ -144,6 +144,23 @@ TEST_CASE("a store becomes a database unless an expectation depends on its kind"
   CHECK(first_offer("standby", "back", store + "\nexpect: [{ event: event_stored, of: back, at_least: 1 }]").empty());
 }
 
+TEST_CASE("a group spreads to the zones that can hold servers") {
+  const std::string wan = "\nnetwork: { preset: wan }";
+  CHECK(first_offer("spread-zones", "back", tiers_to("kind: raft, count: 3, on: eu-west") + wan) ==
+        "back.on=[eu-west, us-east, us-west]");
+  CHECK(first_offer("spread-zones", "back", tiers_to("kind: raft, count: 3") + wan).empty());
+  const std::string custom = tiers_to("kind: service, on: a") + R"(
+network: { zones: { a: {}, b: {} }, links: [{ between: a <-> b, latency: 1ms, bandwidth: 1Gbit/s }] })";
+  CHECK(first_offer("spread-zones", "back", custom) == "back.on=[a, b] back.count=2");
+  CHECK(first_offer("spread-zones", "back", custom, {{"system.user.on", "b"}}).empty());
+}
+
+TEST_CASE("only bursts are paced") {
+  CHECK(first_offer("pacing", "user", tiers()).empty());
+  CHECK(first_offer("pacing", "user", tiers(), {{"system.user.arrivals", "burst rate=500/s size=40 every=2s"}}) ==
+        "user.calls.api.rate_limit=token-bucket rate=30/s wait=2s");
+}
+
 TEST_CASE("a change sets all that its pattern needs") {
   CHECK(first_offer("idempotency-keys", "back",
                     tiers("kind: service", "timeout: 1s, idempotent: false", "kind: service, effects: true")) ==

@@ -42,6 +42,20 @@ std::vector<Change> rate_limit_changes(const Site& site) {
   return draft.offer(fmt::format("a rate limit of {}/s", limit));
 }
 
+// A burst is spread over at most two thirds of its period, so that it has drained before the next one.
+std::vector<Change> pacing_changes(const Site& site) {
+  const Link& call = *site.call;
+  if (!takes_policies(call) || call.call->policies.has("rate_limit") || !site.group.values.has("arrivals")) return {};
+  const auto& [form, burst] = site.group.values.form("arrivals");
+  if (form != "burst") return {};
+  const Duration period = burst->duration("every");
+  const std::int64_t rate = rounded_up(1.5 * static_cast<double>(burst->integer("size")) / period.seconds());
+  if (static_cast<double>(rate) >= burst->number("rate")) return {};
+  Draft draft(site);
+  draft.set(call, "rate_limit", fmt::format("token-bucket rate={}/s wait={}", rate, duration_text(period)));
+  return draft.offer(fmt::format("bursts paced at {}/s", rate));
+}
+
 std::vector<Change> deadline_changes(const Site& site) {
   if (calls_to(site.group).empty()) return {};
   Draft draft(site);
@@ -75,6 +89,13 @@ std::vector<Move> call_moves() {
            .drawback = "this caller's bursts are rejected even with spare capacity",
            .lesson = "circuit-breaker/rate-limit",
            .changes = rate_limit_changes},
+          {.id = "pacing",
+           .name = "Rate limit with a queue",
+           .signs = {overloaded, failing},
+           .needs = "a call without a rate limit, from a client that sends in bursts",
+           .drawback = "the calls of a burst wait for their turn",
+           .lesson = "circuit-breaker/rate-limit",
+           .changes = pacing_changes},
           {.id = "deadline-propagation",
            .name = "Deadline propagation",
            .place = Move::Place::group,
