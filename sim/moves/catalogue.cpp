@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "moves/instances.h"
 #include "moves/spelling.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/read_choices.h"
@@ -31,6 +32,7 @@ std::vector<Change> changes_at(const Move& move, const Site& site) {
   std::vector<Change> changes;
   for (Change& change : move.changes(site))
     if (respell(site.root, change.overrides)) changes.push_back(std::move(change));
+  for (Change& change : changes) pin_machine_faults(site, change);
   return changes;
 }
 

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/faults/read_faults.h"
 #include "scenario/language/settings.h"
 #include "text/words.h"
 
@@ -67,6 +70,23 @@ bool set_count(Draft& draft, const Site& site, const GroupSpec& group, std::int6
     draft.set(*member, "count", std::to_string(count));
   }
   return true;
+}
+
+void pin_machine_faults(const Site& site, Change& change) {
+  const std::vector<const YamlNode*> faults = items_at(site.root, "faults");
+  for (std::size_t at = 0; at < faults.size(); ++at)
+    for (const std::string_view verb : {"crash", "kill", "pause", "isolate"}) {
+      const GroupSpec* group = system_of(site.group.values).find(text_at(*faults[at], verb));
+      if (group == nullptr || group->nodes.size() > 1 ||
+          std::ranges::count(change.overrides, fmt::format("system.{}.count", group->name),
+                             &Overrides::value_type::first) == 0)
+        continue;
+      change.overrides.emplace_back(fmt::format("faults.{}.{}", fault_id(*faults[at], at), verb),
+                                    fmt::format("{}-1", group->name));
+      const std::string note =
+          fmt::format("; the {} still hits only {}-1", verb == "isolate" ? "isolation" : verb, group->name);
+      if (change.detail.find(note) == std::string::npos) change.detail += note;
+    }
 }
 
 }  // namespace orrery::moves

@@ -13,5 +13,7 @@ bool may_go_elsewhere(const Link& call);
 bool has_equal_endpoints(const Link& call);
 // Sets the count of the group, and of the groups that are paired with it, such as sidecars. False if one cannot grow.
 [[nodiscard]] bool set_count(Draft& draft, const Site& site, const GroupSpec& group, std::int64_t count);
+// `crash: db` means one machine while db has one instance. If the change adds instances, it keeps that meaning.
+void pin_machine_faults(const Site& site, Change& change);
 
 }  // namespace orrery::moves

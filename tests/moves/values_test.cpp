@@ -155,6 +155,12 @@ network: { zones: { a: {}, b: {} }, links: [{ between: a <-> b, latency: 1ms, ba
   CHECK(first_offer("spread-zones", "back", custom, {{"system.user.on", "b"}}).empty());
 }
 
+TEST_CASE("the crash of a single machine does not spread to new instances") {
+  const std::string faulty = tiers() + "\nfaults: [{ at: 1s, outage: back }, { id: down, at: 2s, crash: back }]";
+  CHECK(first_offer("more-instances", "back", faulty) == "back.count=2 faults.down.crash=back-1");
+  CHECK(first_offer("more-instances", "back", faulty, {{"system.back.count", "2"}}) == "back.count=4");
+}
+
 TEST_CASE("only bursts are paced") {
   CHECK(first_offer("pacing", "user", tiers()).empty());
   CHECK(first_offer("pacing", "user", tiers(), {{"system.user.arrivals", "burst rate=500/s size=40 every=2s"}}) ==

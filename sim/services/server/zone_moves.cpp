@@ -6,6 +6,7 @@
 #include "moves/instances.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
+#include "scenario/system/regions.h"
 
 namespace orrery::moves {
 
@@ -39,7 +40,8 @@ std::vector<std::string> zones_for_servers(const Site& site) {
   const YamlNode* network = child(site.root, "network");
   if (network == nullptr || network->find("hosts") != nullptr) return {};
   std::vector<std::string> zones = zones_listed(*network, "regions");
-  if (zones.empty() && text_at(*network, "preset") == "wan") return {"us-east", "us-west", "eu-west"};
+  if (zones.empty() && text_at(*network, "preset") == "wan")
+    return {std::begin(kWanDefaultRegions), std::end(kWanDefaultRegions)};
   if (const YamlNode* custom = child(*network, "zones"))
     for (const YamlEntry& zone : custom->entries)
       if (text_at(zone.value, "hosts") != "0" && !has_only_clients(site, zone.key)) zones.push_back(zone.key);
