@@ -80,6 +80,12 @@ double share_left(const Effect& before, const Effect& after, std::size_t finding
   return 1 - removed / was.amount;
 }
 
+bool degrades_more_than_it_saves(const Effect& before, const Effect& after) {
+  const RunOutcome &was = before.outcome, now = credited(before, after);
+  const double degraded = (now[Cost::degraded] - was[Cost::degraded]) * was.requests;
+  return difference(before, after).cost == Cost::late && degraded > was[Cost::late] - now[Cost::late];
+}
+
 bool is_clearly_higher(Cost cost, const RunOutcome& before, const RunOutcome& after) {
   return after[cost] > before[cost] + step_of(cost, before);
 }

@@ -38,6 +38,8 @@ struct Difference {
   Cost cost = Cost::capacity;  // the one that decides
 };
 Difference difference(const Effect& before, const Effect& after);
+// Behind a fallback, a change can remove the last waits by never calling at all.
+bool degrades_more_than_it_saves(const Effect& before, const Effect& after);
 bool is_clearly_higher(Cost cost, const RunOutcome& before, const RunOutcome& after);
 
 // The least difference from this outcome that matters, which is usually a tenth.

@@ -5,6 +5,8 @@
 
 #include <fmt/ranges.h>
 
+#include "kit/captions.h"
+
 namespace orrery::explain {
 
 namespace {
@@ -23,6 +25,13 @@ std::size_t sorts_shared(const Plan& one, const Plan& other) {
   return static_cast<std::size_t>(std::ranges::count_if(one.changes, [&](const Candidate& change) {
     return std::ranges::any_of(other.changes, [&](const Candidate& known) { return is_same_sort(change, known); });
   }));
+}
+
+double fallback_share(const RunResult& result) {
+  double highest = 0;
+  for (const RunFinding& finding : result.findings)
+    if (finding.evidence == "fallback_rate") highest = std::max(highest, finding.amount);
+  return highest;
 }
 
 }  // namespace
@@ -84,6 +93,10 @@ double Plans::share_left(const Plan& plan, std::size_t finding) const {
 
 bool Plans::is_by_product(std::size_t finding) const {
   const Inquiry& inquiry = inquiries_.at(finding);
+  // A queue of requests matters through those requests.
+  const GroupSpec* subject = reruns_.system().find(inquiry.finding.subject);
+  if (inquiry.finding.evidence == "queue_growth" && subject != nullptr && subject->kind->server && finding > 0)
+    return true;
   return inquiry.follows && cost_of(inquiry.finding) > cost_of(inquiries_.at(*inquiry.follows).finding);
 }
 
@@ -112,7 +125,8 @@ bool Plans::has_needless_change(const Plan& plan) const {
       return std::ranges::count(plan.changes, change.overrides, &Candidate::overrides) > 0;
     };
     return part.changes.size() < plan.changes.size() && std::ranges::all_of(part.changes, is_in_plan) && helps(part) &&
-           (difference(part.effect, plan.effect).is != Difference::Is::better || best_of({&part, &plan}) == &part);
+           (difference(part.effect, plan.effect).is != Difference::Is::better ||
+            degrades_more_than_it_saves(part.effect, plan.effect) || best_of({&part, &plan}) == &part);
   });
 }
 
@@ -154,6 +168,9 @@ std::string Plans::harm_without_faults(const Overrides& overrides) {
   reruns_.run({healthy, changed});
   const auto before = effect_of(healthy), after = effect_of(changed);
   if (!before || !after) return "no run without faults was completed";
+  const double fallbacks = fallback_share(*reruns_.result(changed));
+  if (fallbacks > fallback_share(*reruns_.result(healthy)) + before->outcome.level(Cost::failed) + kNoticeableShare)
+    return "without any fault, " + cost_text(Cost::degraded, fallbacks);
   const Difference found = difference(*before, *after);
   if (found.is != Difference::Is::worse || found.cost == Cost::degraded) return {};
   return "without any fault, " + cost_text(found.cost, after->outcome[found.cost]);

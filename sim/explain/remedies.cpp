@@ -18,13 +18,17 @@ constexpr std::size_t kAdditions = 8;
 // A harm that depends on a race vanishes with almost any change, and each of those would have to be refuted.
 constexpr std::size_t kConfirmationsMax = 12;
 
-// They set the same thing to different values.
-bool is_in_conflict(const Overrides& some, const Overrides& others) {
-  for (const auto& [path, value] : some)
-    for (const auto& [other_path, other_value] : others)
-      if (path == other_path ? value != other_value : is_within(path, other_path) || is_within(other_path, path))
-        return true;
+bool undoes(const Overrides& later, const Overrides& earlier) {
+  for (const auto& [path, value] : later)
+    for (const auto& [earlier_path, earlier_value] : earlier)
+      if (path == earlier_path ? value != earlier_value : is_within(earlier_path, path)) return true;
   return false;
+}
+
+// It would make the words of an earlier change untrue. A move may complete another, but a setting does not retune it.
+bool is_in_conflict(const Changes& earlier, const Candidate& one) {
+  const Overrides made = overrides_of(earlier);
+  return undoes(one.overrides, made) || (one.move == nullptr && undoes(made, one.overrides));
 }
 
 Changes with(Changes changes, const Candidate& one) {
@@ -145,8 +149,8 @@ class RemedySearch {
                              [&](const Plan* plan) { return std::min(kReduced, plans_.share_left(*plan, finding)); });
     Changes all;
     for (const Plan* plan : harmless)
-      if (const Candidate& one = plan->changes.front(); !is_in_conflict(overrides_of(all), one.overrides) &&
-                                                        reruns_.objection({overrides_of(with(all, one))}).empty())
+      if (const Candidate& one = plan->changes.front();
+          !is_in_conflict(all, one) && reruns_.objection({overrides_of(with(all, one))}).empty())
         all.push_back(one);
     const auto left_by = [&](const Changes& changes) {
       if (!changes.empty()) plans_.run({changes});
@@ -204,7 +208,7 @@ class RemedySearch {
                  one.kind != Harm::missed_expectation;
       const Cost cost = cost_of(one);
       return !is_notable(one) || cost > Cost::behind ||
-             (cost != Cost::damaged && 2 * plan.effect.outcome[cost] <= step_of(cost, plans_.original().outcome));
+             (cost != Cost::damaged && plan.effect.outcome[cost] <= step_of(cost, plans_.original().outcome));
     });
     return left;
   }
@@ -224,7 +228,7 @@ class RemedySearch {
                  std::tie(proven.name, proven.group, proven.target);
         });
         if (again != turns.end() && additions.size() < kWave && (plan.has_capacity() || !proven.is_capacity()) &&
-            !is_in_conflict(overrides_of(plan.changes), again->second.overrides) &&
+            !is_in_conflict(plan.changes, again->second) &&
             std::ranges::count(additions, proven.name, &Candidate::name) == 0)
           additions.push_back(turns.extract(again).mapped());
       }
@@ -233,19 +237,13 @@ class RemedySearch {
   }
 
   void extend(const Plan& plan) {
-    const Overrides made = overrides_of(plan.changes);
-    const auto changed = reruns_.load({made});
+    const auto changed = reruns_.load({overrides_of(plan.changes)});
     if (plan.changes.size() >= kChangesMax || !changed || report_.is_cut_short) return;
     std::set<Overrides> tried;
     std::vector<Changes> wave;
     for (Candidate& one : additions_to(plan, *changed)) {
-      // A second value for the same setting would make the first change's words untrue.
-      const auto is_replaced = [&](const auto& earlier) {
-        return std::ranges::any_of(one.overrides, [&](const auto& later) {
-          return later != earlier && (later.first == earlier.first || is_within(earlier.first, later.first));
-        });
-      };
-      if ((one.is_capacity() && !plan.has_capacity()) || std::ranges::any_of(made, is_replaced)) continue;
+      if (one.is_capacity() && !plan.has_capacity()) continue;
+      if (is_in_conflict(plan.changes, one)) continue;
       if (!make_valid(one, plan.changes, *changed) || !tried.insert(one.overrides).second) continue;
       wave.push_back(with(plan.changes, one));
       if (wave.size() < kWave) continue;

@@ -91,11 +91,12 @@ class ReportText {
     return fmt::format("{:11}{}\n", "", layout_.paint.faint(option));
   }
 
+  // A preview is erased again, so it must fit the screen even where the terminal wraps a line of options.
   std::size_t rows_of(const std::string& text) const {
     const std::string visible = for_terminal(text);
     std::size_t rows = 0;
     for (const std::string_view line : parts_between(visible, "\n"))
-      rows += std::max<std::size_t>(1, (columns(line) + layout_.width - 1) / layout_.width);
+      rows += is_final_ ? 1 : std::max<std::size_t>(1, (columns(line) + layout_.width - 1) / layout_.width);
     return rows - 1;
   }
 

@@ -83,6 +83,7 @@ def check(name):
     left = []
     for remedy in report["remedies"][:3]:
         options = [f"--set={one['path']}={one['value']}" for one in remedy["overrides"]]
+        options.append(f"--variant={report['variant']}")
         left.append((remedy["name"], harms(ask("run", name, *options, text=text)["runs"][0])[key]))
     is_found = any(before - after >= 0.9 * (before - cured) for _, after in left)
     print(f"{'found ' if is_found else 'MISSED'} {name} ({report['variant']}, {report['runs']} runs): "

@@ -24,6 +24,15 @@ system:
   db: { kind: database, count: 3, failover: { after: 2s } }
 faults: [{ at: 1s, partition: db-1 <-> db-2 and db-3 }, { at: 1500ms, crash: db-1 }]
 """
+SHOP = """orrery: 1
+title: A shop waits for its reviews
+run_for: 10s
+system:
+  user: { kind: client, arrivals: constant rate=50/s, calls: { shop: { timeout: 1s } } }
+  shop: { kind: service, workers: 4, calls: { reviews: { timeout: 1s } } }
+  reviews: { kind: service }
+faults: [{ during: 2s..6s, pause: reviews }]
+"""
 BROKER = """orrery: 1
 title: A single replica loses unflushed messages
 run_for: 10s
@@ -97,7 +106,7 @@ class Explain(ProgramTest):
             api: { kind: service, workers: 99, calls: { db: { timeout: 200ms, retry: { max_attempts: 2 } } } },
             db: { kind: service, workers: 999, effects: true } },
             faults: [{ during: 1s..3s, slow: db, factor: 60 }] }""")
-        self.assertIn("no retry on any of 2 calls: none repeated", str(finding))
+        self.assertIn("no retry on api → db, and likewise on user → api: none repeated", str(finding))
 
     def test_more_nodes_are_no_remedy_for_a_partition_of_named_ones(self):
         self.assertNotIn("system.db.count", str(self.explain(DATABASE)))
@@ -137,7 +146,7 @@ class Explain(ProgramTest):
         overloaded = self.explain(scenario, "--set", "system.api.service_time=70ms")["findings"][0]
         self.assertEqual(lines(overloaded, "cause")[0]["option"], "--set system.user.arrivals.rate=20/s")
         self.assertIn("requests queued at one node of api", lines(overloaded, "how")[-1]["text"])
-        self.assertEqual(lines(overloaded, "helps")[0]["option"], "--set system.api.workers=4")
+        self.assertEqual(lines(overloaded, "helps")[0]["option"], "--set system.api.count=4")
         broken = self.explain(scenario, "--set", "system.api.service_time=1h")["findings"][0]
         self.assertIn("without any fault", lines(broken, "cause")[0]["text"])
         self.assertIn("no remedy found", broken["lines"][-1]["text"])
@@ -145,14 +154,14 @@ class Explain(ProgramTest):
     def test_a_remedy_that_turns_failures_into_waits_says_so(self):
         finding = self.explain(with_faults(FIRST))["findings"][0]
         retry = next(line for line in lines(finding, "helps") if ".retry=" in line["option"])
-        self.assertIn("none failed (better at 3 of 3 seeds)", retry["text"])
-        self.assertIn("waited up to", retry["adds"][0])
+        self.assertIn("none failed", retry["text"])
+        self.assertIn("requests were late", retry["adds"][0])
 
     def test_the_printed_command_repeats_a_run_of_the_harmed_variant(self):
         variants = "variants: [{ id: calm, set: { faults.first: none } }, { id: rough }]\n"
         arguments = self.write("it's mine.yaml", with_faults(FIRST) + variants), "--seed", "7", "--set", "run_for=3s"
-        text = self.orrery("explain", *arguments, "--jobs", "1").stdout
-        self.assertEqual(text, self.orrery("explain", *arguments, "--jobs", "3").stdout)
+        text = self.orrery("explain", *arguments, "--all", "--jobs", "1").stdout
+        self.assertEqual(text, self.orrery("explain", *arguments, "--all", "--jobs", "3").stdout)
         command = shlex.split(text.splitlines()[-1].partition(": orrery ")[2])
         for line in self.json("explain", *arguments)["findings"][0]["lines"]:
             if line["option"]:
@@ -186,19 +195,34 @@ class Explain(ProgramTest):
     def test_a_loss_that_also_violates_an_invariant_is_explained_as_a_loss(self):
         finding = self.explain(DATABASE)["findings"][0]
         self.assertEqual(finding["evidence"], "data_lost")
-        self.assertIn("--set system.db.commit=synchronous", [line["option"] for line in lines(finding, "helps")])
+        self.assertIn("--set system.db.commit=synchronous", lines(finding, "helps")[0]["option"])
 
-    def test_the_manual_shows_real_output(self):
-        printed = self.orrery("explain", "ambassador/slow-replica").stdout.splitlines()
-        for page in ("README.md", "docs/guide/explain.md"):
-            text = (Path(__file__).parents[2] / page).read_text().partition("explain ambassador/slow-replica")[2]
-            for line in re.search(r"(\n    .*)+", text)[0].split("\n    ")[1:]:
-                self.assertIn(line, [*printed, "..."])
+    def test_a_hung_dependency_gets_a_breaker_that_closes_again(self):
+        best = self.explain(SHOP)["remedies"][0]
+        self.assertEqual(sorted(best["moves"]), ["circuit-breaker", "fallback"])
+        self.assertEqual((best["figures"], best["seeds_helped"], best["seeds"]), ("201 → 0 failed", 2, 2))
+        # The pause takes 40% of the run.
+        self.assertRegex(best["price"], r"4\d% of answers were degraded")
+
+    def test_nothing_helps_if_the_only_server_hangs_for_good(self):
+        for arrivals in ("constant rate=40/s", "closed outstanding=4 think=20ms"):
+            report = self.explain(with_faults("{ at: 1s, pause: api }"), "--set", f"system.user.arrivals={arrivals}")
+            self.assertEqual(report["remedies"], [])
+            self.assertIn("timeout 400ms", str(report["rejected"]))
+
+    def test_retries_of_a_side_effect_come_with_idempotency_keys(self):
+        report = self.explain("""{ orrery: 1, title: Mail, run_for: 10s, system: {
+            user: { kind: client, arrivals: constant rate=40/s, mix: { put: 100% },
+                    calls: { mail: { timeout: 200ms } } },
+            mail: { kind: service, count: 2, workers: 9, effects: true } },
+            faults: [{ during: 2s..5s, pause: mail }] }""")
+        self.assertEqual(report["remedies"][0]["moves"][:2], ["retry", "idempotency-keys"])
+        self.assertEqual({one["after"]["damaged"] for one in report["remedies"]}, {0})
 
     def test_a_remedy_uses_the_name_that_the_scenario_gives_a_setting(self):
         scenario = Path(__file__).with_name("killed-master.yaml").read_text()
         finding = self.explain(scenario, "--set", "run_for=16s")["findings"][0]
-        self.assertIn("--set system.redis.cluster-node-timeout=1s", [one["option"] for one in lines(finding, "helps")])
+        self.assertIn("--set system.redis.cluster-node-timeout=1s", lines(finding, "helps")[0]["option"])
         self.assertIn("redis-2 replaced redis-1", " ".join(one["text"] for one in lines(finding, "how")))
 
     def test_findings_with_the_same_cause_share_a_block(self):

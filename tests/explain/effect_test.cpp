@@ -53,6 +53,12 @@ TEST_CASE("a postponed failure still counts") {
   CHECK(difference(failing(1000), patient).is == Difference::Is::same);
 }
 
+TEST_CASE("a few waits are not worth many substitutes") {
+  const Effect waiting = costing(failing(0), Cost::late, 500);
+  CHECK(degrades_more_than_it_saves(waiting, costing(failing(0), Cost::degraded, 0.4)));
+  CHECK_FALSE(degrades_more_than_it_saves(waiting, costing(failing(0), Cost::degraded, 0.01)));
+}
+
 TEST_CASE("nearly equal outcomes rank alike, but a little damage is worse than none") {
   const Effect original = costing(failing(1000), Cost::damaged, 500);
   using Positions = std::vector<std::size_t>;

@@ -70,8 +70,7 @@ constexpr Parameter kBreakerRows[] = {
      against(harms::kFailures, "1s", "none: waits for its probes without a timeout")},
     {"breaker.half_open_timeout", ParameterType::duration, "none", "1us..24h",
      "Timeout of a probe call, which a half-open breaker sends to test the target. If unset, the call's timeout "
-     "applies (Semian: half_open_resource_timeout)",
-     against(harms::kRequests, "<timeout/10>")},
+     "applies (Semian: half_open_resource_timeout)"},
     {"breaker.automatic", ParameterType::boolean, "false", "",
      "If true, an open breaker becomes half-open (ready to test the target) as soon as wait_open has elapsed. If "
      "false, the change waits for the next call (resilience4j: automaticTransitionFromOpenToHalfOpenEnabled)"},
