@@ -115,7 +115,8 @@ std::vector<std::size_t> equally_best(const Effect& original, const std::vector<
   for (std::size_t measure = 0; measure < Steps().size(); ++measure) {
     const auto steps_at = [&](std::size_t position) { return steps[position].at(measure); };
     const double least = steps_at(std::ranges::min(best, {}, steps_at));
-    std::erase_if(best, [&](std::size_t position) { return steps_at(position) > least + 0.5; });
+    const double tolerance = measure <= static_cast<std::size_t>(Cost::failed) ? 0.5 : 1;
+    std::erase_if(best, [&](std::size_t position) { return steps_at(position) > least + tolerance; });
   }
   return best;
 }

@@ -45,8 +45,8 @@ bool is_clearly_higher(Cost cost, const RunOutcome& before, const RunOutcome& af
 // The least difference from this outcome that matters, which is usually a tenth.
 double step_of(Cost cost, const RunOutcome& outcome);
 
-// The positions of the best effects. Each cost in turn rules out those that are more than half a step from the least.
-// The findings that the outcome does not measure come next. Capacity is left to the caller.
+// The positions of the best effects. Each cost in turn rules out those that are more than a step from the least, or
+// half a step for damage and failures. The other findings come next. Capacity is left to the caller.
 std::vector<std::size_t> equally_best(const Effect& original, const std::vector<Effect>& effects);
 
 }  // namespace orrery::explain
