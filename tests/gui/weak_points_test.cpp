@@ -56,6 +56,10 @@ faults: [{ id: own, at: 4s, pause: api }]
     if (button->text().contains("Leave this copy")) button->click();
   REQUIRE(QTest::qWaitFor([&] { return window.desk().document() == own; }, test::kPatienceMs));
   CHECK(window.desk().order().value_or(RunOrder()).draft.toUtf8() == text);
+
+  // The window is destroyed with the dialog open.
+  dialog.action()->trigger();
+  CHECK(QTest::qWaitForWindowActive(&dialog, test::kPatienceMs));
 }
 
 }  // namespace orrery::gui

@@ -99,6 +99,8 @@ MainWindow::MainWindow(QString program)
 }
 
 MainWindow::~MainWindow() {
+  // A dialog that closes while QWidget deletes the children would dim a window that is half gone.
+  for (QDialog* dialog : findChildren<QDialog*>()) dialog->hide();
   // QWidget deletes the children after this class's members, and they can still emit signals: a QProcess does.
   for (const QObject* child : findChildren<QObject*>()) disconnect(child, nullptr, this, nullptr);
   // These refer to the branches.
