@@ -122,12 +122,12 @@ class Search {
 
   void plan(const Scale& scale) {
     spare_records_ = scale.spare_records;
-    // The times in a scenario can rule out a shorter run.
+    // The times in a scenario can rule out a shorter run. A small saving is not worth undecided expectations.
     const bool can_shorten = load(calm_overrides(scenario_, scale.calm + scale.step)).has_value();
     for (Inquiry& inquiry : inquiries_) {
       Timing timing = timing_of(scenario_, inquiry.probe, scale);
       const Duration rest = scenario_.run_for - timing.length();
-      if (rest > Duration() && (!can_shorten || rest <= scale.step)) timing.aftermath = timing.aftermath + rest;
+      if (rest > Duration() && (!can_shorten || rest <= timing.aftermath)) timing.aftermath = timing.aftermath + rest;
       inquiry.next = {timing, report_.seed};
     }
   }
