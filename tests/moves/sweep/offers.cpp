@@ -34,6 +34,7 @@ std::vector<std::string> meaning_of(const Scenario& scenario) {
       lines.push_back(flow_text(*steps));
   }
   for (const Scenario::Placement& placement : scenario.placements) lines.push_back(placement.host);
+  for (const HostSpec& host : scenario.platform.hosts) lines.push_back(host.zone);
   for (const Fault& fault : scenario.faults) list_values(fault.options, fault.id, lines);
   return lines;
 }

@@ -44,14 +44,14 @@ class Offers(unittest.TestCase):
     def test_shipped_scenarios(self) -> None:
         files = [path for path in sorted((ROOT / "scenarios").rglob("*.yaml"))
                  if "exercises" not in path.parts and "\nsystem:" in path.read_text(encoding="utf-8")]
-        self.valid_offers(suite.sweep(files, 50))
+        self.valid_offers(suite.sweep(files, 100))
 
     @suite.sampled
     def test_random_systems_of_all_kinds(self) -> None:
         files = []
         with closing(Runner(os.environ["ORRERY_SWEEP_RUNNER"])) as runner:
             registry = Registry(os.environ["ORRERY_PROGRAM"], runner)
-            for seed in suite.sweep(range(FIRST_SEED, FIRST_SEED + 150), 19):
+            for seed in suite.sweep(range(FIRST_SEED, FIRST_SEED + 150), 38):
                 configuration = Configuration(registry, seed)
                 configuration.settle(runner, run=False)
                 files.append(self.written(seed, configuration.scenario))
