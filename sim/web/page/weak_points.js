@@ -47,7 +47,6 @@ async function openCell(position) {
   session.next.plays = true;
   mine.copies.push(currentOrder());
   awaitingRemedies = cell.effect === "none" ? undefined : currentOrder();
-  notify(`This is a copy, with ${cell.title}. The browser's Back button returns to your scenario.`);
 }
 
 /** @param {KeyboardEvent} event @param {Report["rows"]} rows @param {number} position */
@@ -130,6 +129,7 @@ element("weak-stop").onclick = () => search?.state === "running" ? search.work.a
 // The search goes on behind a cell's run, but not once the user closes the dialog.
 for (const name of ["cancel", "submit"]) element("weak").addEventListener(name, () => search?.work.abort());
 addEventListener("ran", () => {
+  if (search?.copies.some(isCurrent)) notify("This is a copy. The browser's Back button returns to your scenario.");
   if (isCurrent(awaitingRemedies)) showRemedies();
   awaitingRemedies = undefined;
 });
