@@ -40,6 +40,8 @@ Json on_edit(const Json& request);
 Json on_run(const Json& request);
 Json on_verdict(const Json& request);
 Json on_summarise(const Json& request);
+
+// remedies.cpp
 Json on_explain(const Json& request);
 
 // failure_search.cpp

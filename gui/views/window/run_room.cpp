@@ -31,7 +31,8 @@ tl::expected<std::unique_ptr<RunRoom>, QString> RunRoom::open(Branches& branches
   if (!session) return tl::unexpected(QString::fromStdString(session.error()));
   std::vector<std::string> ancestors;
   for (auto parent = branches.parentOf(branch); parent; parent = branches.parentOf(*parent))
-    ancestors.push_back(branches.path(*parent).toStdString());
+    if (branches.documentOf(*parent) == branches.documentOf(branch))
+      ancestors.push_back(branches.path(*parent).toStdString());
   (*session)->setAncestors(std::move(ancestors));
   try {
     return std::unique_ptr<RunRoom>(new RunRoom(*std::move(session), branches, branch));
