@@ -12,7 +12,7 @@ const EDIT_LABELS = { best: "Apply", other: "Apply", applied: "Undo", alternativ
 
 /** @param {string} name in the library @returns {string} the pattern's shelf if this site lacks the lesson; may be empty */
 function lessonAddress(name) {
-  const lesson = courseItems.find(item => item.type === "lesson" && item.name === name);
+  const lesson = courseItems.find(item => item.type === "lesson" && `lessons/${item.name}` === `${name}.html`);
   if (lesson) return lesson.href;
   if (gallery.scenarios.some(one => one.name === name)) return "#scenario=" + name;
   const shelf = gallery.shelves.find(one => name === "lessons/" + one.name);
