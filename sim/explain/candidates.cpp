@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "moves/catalogue.h"
 
 namespace orrery::explain {

@@ -94,7 +94,9 @@ std::vector<std::string> measured_price(const Plan& plan, const Plans& plans, co
     if (const auto slower = slower_clients(original, changed, reruns); !slower.empty()) texts.push_back(slower.front());
   for (const std::string& caveat : changed.unmodelled)
     if (std::ranges::count(original.unmodelled, caveat) == 0) texts.push_back(caveat);
-  if (verdict_of(changed) == Verdict::undecided && verdict_of(original) != Verdict::undecided)
+  const auto is_open = [](const ExpectationFinding& one) { return one.finding.verdict == Verdict::undecided; };
+  if (verdict_of(changed) == Verdict::undecided && verdict_of(original) != Verdict::undecided &&
+      std::ranges::none_of(original.expectations, is_open))
     texts.emplace_back("the run's verdict is undecided");
   return texts;
 }

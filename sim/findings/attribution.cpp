@@ -184,13 +184,13 @@ const Strike* Attribution::surge_behind(const Site& site, const Evidence& eviden
 }
 
 // Once the fault has ended: one on the path that began during it and outlasted it. Otherwise the fault itself.
-const Strike& Attribution::successor_of(const Strike& strike, const Onset& onset) const {
-  if (onset.time < strike.end) return strike;
+const Strike* Attribution::successor_of(const Strike& strike, const Onset& onset) const {
+  if (onset.time < strike.end) return &strike;
   for (const Strike& next : faults_.strikes())
     if (strike.overlaps(next.begin, next.begin) && next.end > strike.end && !next.is_long_over(onset.time) &&
         nearness(next, onset) == Nearness::on_path)
-      return next;
-  return strike;
+      return &next;
+  return &strike;
 }
 
 // `previous` is the fault of the case before. Without a recent suspect, its harm has spread to this site.
@@ -237,7 +237,7 @@ void Attribution::follow_queue(Site& site, const Evidence& evidence, Onset onset
     site.is_overtaken = true;
   }
   onset.time = evidence.from + (evidence.to - evidence.from) / 2;
-  if (site.strike != nullptr) site.strike = &successor_of(*site.strike, onset);
+  if (site.strike != nullptr) site.strike = successor_of(*site.strike, onset);
   onset.time = onset.latest = evidence.from;
   const Strike* next = suspect(onset);
   if (next == nullptr || next->begin <= site.peaks.begin()->first) return;

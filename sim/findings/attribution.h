@@ -66,7 +66,7 @@ class Attribution {
   Onset onset_of(const Evidence& evidence) const;
   Blame conclusive(const Evidence& evidence) const;
   const Strike* surge_behind(const Site& site, const Evidence& evidence, Onset onset) const;
-  const Strike& successor_of(const Strike& strike, const Onset& onset) const;
+  const Strike* successor_of(const Strike& strike, const Onset& onset) const;
   void follow_unexplained(Site& site, const Case& one, const Onset& onset, const Strike* previous) const;
   void follow_call(Site& site, const Evidence& evidence, const Onset& onset) const;
   void follow_queue(Site& site, const Evidence& evidence, Onset onset) const;
