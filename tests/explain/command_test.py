@@ -30,7 +30,7 @@ run_for: 10s
 system:
   user: { kind: client, arrivals: constant rate=50/s, calls: { shop: { timeout: 1s } } }
   shop: { kind: service, workers: 4, calls: { reviews: { timeout: 1s } } }
-  reviews: { kind: service }
+  reviews: { kind: service, count: 2 }
 faults: [{ during: 2s..6s, pause: reviews }]
 """
 BROKER = """orrery: 1
@@ -200,7 +200,7 @@ class Explain(ProgramTest):
     def test_a_hung_dependency_gets_a_breaker_that_closes_again(self):
         best = self.explain(SHOP)["remedies"][0]
         self.assertEqual(sorted(best["moves"]), ["circuit-breaker", "fallback"])
-        self.assertEqual((best["figures"], best["seeds_helped"], best["seeds"]), ("201 → 0 failed", 2, 2))
+        self.assertEqual((best["figures"], best["seeds_helped"], best["seeds"]), ("173 → 0 failed", 2, 2))
         # The pause takes 40% of the run.
         self.assertRegex(best["price"], r"4\d% of answers were degraded")
 

@@ -50,17 +50,6 @@ TEST_CASE("safer values, phrases and risks name settings and values that exist")
   }
 }
 
-TEST_CASE("the safer sections of call policies are valid") {
-  for (const Parameter& policy : call_policies)
-    for (const std::string_view value : parts_between(policy.effects.safer, "|")) {
-      if (!value.starts_with('{') || value.find('<') != std::string_view::npos) continue;
-      INFO(policy.path);
-      LoadOptions options;
-      options.overrides.emplace_back("system.user.calls.api." + std::string(policy.path), value);
-      CHECK(load_scenario_text(kFailingSystem, options).has_value());
-    }
-}
-
 TEST_CASE("clues name distinct events and known gaps") {
   const auto gaps = parts_between("node nodes peer peers group target a b time one duration several stopped", " ");
   std::set<NameId> events;

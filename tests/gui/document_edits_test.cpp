@@ -207,9 +207,10 @@ TEST_CASE("a pattern finds its place from a line or a card, or says what it need
   CHECK_THAT(outcome(system, "circuit-breaker", service), Catch::Contains("service → database"));
   CHECK_THAT(outcome(system, "shards", {ScenarioPart::Type::link, {}, {"service", {}, "database"}}),
              Catch::Contains("2 shards of database"));
-  CHECK_THAT(outcome(system, "shards", service), Catch::StartsWith("“Shards” does not fit here. It needs a store"));
+  CHECK_THAT(outcome(system, "shards", service),
+             Catch::Matchers::StartsWith("“Shards” does not fit here. It needs a store"));
   CHECK_THAT(outcome(system, "leader-election", service), Catch::Contains("Raft cluster"));
-  CHECK_THAT(outcome(chainOf({"Client"}), "timeout", {}), Catch::StartsWith("Complete the system"));
+  CHECK_THAT(outcome(chainOf({"Client"}), "timeout", {}), Catch::Matchers::StartsWith("Complete the system"));
 }
 
 TEST_CASE("each pattern that fits becomes part of a working system (long)") {

@@ -184,7 +184,7 @@ TEST_CASE("a click on a pattern starts a system, or lists the places where it fi
   Workshop::press(palette, "Ambassador");
   shop.edit([] { Workshop::choose("An ambassador on"); });
   CHECK_THAT(shop.text(), Catch::Contains("kind: ambassador"));
-  CHECK_THAT(note(), Catch::StartsWith("Added an ambassador") && Catch::Contains("another hop"));
+  CHECK_THAT(note(), Catch::Matchers::StartsWith("Added an ambassador") && Catch::Contains("another hop"));
 
   const QAbstractButton& tile = Workshop::button(palette, "Shards");
   const QPoint card = shop.centreOf(shop.window.desk().system().groups().front());
