@@ -17,7 +17,7 @@ check_options() {
 sweep_patterns() {
   local seeds=1..200 jobs failed=0 pattern file scenario told
   local -a patterns=()
-  local other_folders='^(experiments|exercises|lessons)/'
+  local other_folders='^(challenges|experiments|exercises|lessons)/'
   jobs=$(nproc)
   while (($# > 0)); do
     case $1 in

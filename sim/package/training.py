@@ -17,7 +17,7 @@ BAD_INPUT, BUG = 2, 3
 def workload(scenarios: Path) -> list[list[str]]:
     """Text exercises the narration, and JSON every metric. The first scenario of each pattern is also recorded."""
     runs = []
-    for folder in sorted(path for path in scenarios.iterdir() if path.name != "lessons"):
+    for folder in sorted(path for path in scenarios.iterdir() if path.name not in ("challenges", "lessons")):
         names = [f"{folder.name}/{file.stem}" for file in sorted(folder.glob("*.yaml"))
                  if not file.name.endswith(".experiment.yaml")]
         runs += [[name] for name in names] + [[name, "--json"] for name in names]

@@ -23,9 +23,10 @@ target_link_options(orrery_module PRIVATE -O1 -fwasm-exceptions --no-entry -Wno-
   -sEXPORTED_FUNCTIONS=_orrery_call,_malloc,_free -sEXPORTED_RUNTIME_METHODS=FS,stringToNewUTF8,UTF8ToString
   -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=2GB -sSTACK_SIZE=8MB)
 
-# The page adds the public files of a course's exercises. Their folders may also hold solutions.
+# The page adds the public files of a course's exercises and challenges. Their folders may also hold solutions.
 file(GLOB embedded CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/scenarios/*)
-list(REMOVE_ITEM embedded scenarios/exercises)
+list(REMOVE_ITEM embedded scenarios/challenges scenarios/exercises)
+target_link_options(orrery_module PRIVATE "--exclude-file=*.solutions.yaml")
 foreach(part ${embedded})
   target_link_options(orrery_module PRIVATE "--embed-file=${PROJECT_SOURCE_DIR}/${part}@/share/orrery/${part}")
 endforeach()

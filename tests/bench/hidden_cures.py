@@ -93,7 +93,8 @@ def check(name):
 
 
 def main():
-    files = [file for file in sorted(LIBRARY.glob("*/*.yaml")) if file.parent.name not in ("experiments", "lessons")]
+    files = [file for file in sorted(LIBRARY.glob("*/*.yaml"))
+             if file.parent.name not in ("challenges", "experiments", "lessons")]
     names = sys.argv[2:] or [f"{file.parent.name}/{file.stem}" for file in files]
     results = [result for result in map(check, names) if result is not None]
     print(f"{sum(results)} of {len(results)} cures were found")

@@ -12,7 +12,7 @@ class UnknownKind(ProgramTest):
     @suite.swept
     def test_a_misspelt_kind_in_any_group_of_any_scenario_is_reported(self):
         files = []
-        for path in sorted(SCENARIOS.glob("*/*.yaml")):
+        for path in sorted(path for path in SCENARIOS.glob("*/*.yaml") if path.parent.name != "challenges"):
             text = path.read_text()
             for kind in re.finditer(r"(?<=\bkind: )[a-z]", text):
                 misspelt = text[:kind.start()] + "x" + text[kind.start():]

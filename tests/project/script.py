@@ -216,7 +216,7 @@ class Script(unittest.TestCase):
         self.assertFalse((self.home / "build/release").exists())
 
     def test_a_sweep_of_all_patterns_runs_only_their_scenarios(self):
-        for name in ("cqrs/a", "lessons/b", "experiments/c"):
+        for name in ("cqrs/a", "lessons/b", "experiments/c", "challenges/d"):
             (self.home / "scenarios" / name).parent.mkdir(parents=True)
             (self.home / f"scenarios/{name}.yaml").touch()
         self.mock("cmake", "install -D /bin/true build/release/sim/cli/orrery")

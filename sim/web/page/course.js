@@ -5,7 +5,7 @@ import { fromBase64 } from "./streams.js";
 
 /**
  * @typedef {object} CourseItem
- * @property {"lesson" | "exercise" | "scenario"} type
+ * @property {"lesson" | "exercise" | "challenge" | "scenario"} type
  * @property {string} name
  * @property {string} title
  * @property {string} summary
@@ -43,7 +43,7 @@ if (course.isFirst) element("home").textContent = "‹ Course";
 
 // Lessons and Python are files beside index.html, which the single file lacks.
 /** @param {CourseItem} item */
-const isAvailable = item => item.type === "scenario" || Boolean(element("engine").dataset.href);
+const isAvailable = item => ["scenario", "challenge"].includes(item.type) || Boolean(element("engine").dataset.href);
 
 const allItems = course.units.flatMap(unit => unit.items);
 export const courseItems = allItems.filter(isAvailable);
