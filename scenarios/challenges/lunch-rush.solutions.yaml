@@ -1,0 +1,1 @@
+breaker: [circuit-breaker at app -> ratings]
