@@ -72,8 +72,8 @@ include(targets.cmake)
 include(profiles.cmake)
 
 foreach(folder text core input engine faults kit services program patterns scenario ledger findings run reference
-               run_file frontend cli output presentation editing moves builder lesson experiment fuzz explain exercise export
-               weak_points web tools)
+               run_file frontend cli output presentation editing moves builder challenge lesson experiment fuzz explain
+               exercise export weak_points web tools)
   if(NOT (EMSCRIPTEN AND folder MATCHES "^(cli|tools)$"))
     add_subdirectory(sim/${folder})
   endif()

@@ -75,7 +75,7 @@ bool set_count(Draft& draft, const Site& site, const GroupSpec& group, std::int6
 void pin_machine_faults(const Site& site, Change& change) {
   const std::vector<const YamlNode*> faults = items_at(site.root, "faults");
   for (std::size_t at = 0; at < faults.size(); ++at)
-    for (const std::string_view verb : {"crash", "kill", "pause", "isolate"}) {
+    for (const std::string_view verb : kMachineFaults) {
       const GroupSpec* group = system_of(site.group.values).find(text_at(*faults[at], verb));
       if (group == nullptr || group->nodes.size() > 1 ||
           std::ranges::count(change.overrides, fmt::format("system.{}.count", group->name),

@@ -5,6 +5,9 @@
 
 namespace orrery::moves {
 
+// The faults that hit a machine, and not the software that all instances share.
+inline constexpr std::string_view kMachineFaults[] = {"crash", "kill", "pause", "isolate"};
+
 // The group is an unreplicated table, so each instance is a separate store.
 bool has_separate_stores(const GroupSpec& group);
 // Another instance of the target, if there were one, could serve the same request.

@@ -42,8 +42,9 @@ struct Move {
   enum class Type : std::uint8_t { pattern, setting, capacity };
   enum class Place : std::uint8_t { call, group };
 
-  std::string_view id;    // "circuit-breaker"
-  std::string_view name;  // "Circuit breaker"
+  std::string_view id;            // "circuit-breaker"
+  std::string_view name;          // "Circuit breaker"
+  std::string_view purpose = {};  // a few words for a tile: "Stop calling what fails"
   Type type = Type::pattern;
   Place place = Place::call;
   std::vector<Sign> signs = {};    // any of them suggests it: at the group, or at the target of the call

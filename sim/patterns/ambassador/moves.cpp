@@ -59,6 +59,7 @@ std::vector<Change> add_ambassador(const Site& site) {
 std::vector<Move> ambassador_moves() {
   return {{.id = "ambassador",
            .name = "Ambassador",
+           .purpose = "Let a proxy make the calls",
            .signs = {Sign::instance_lost},
            .needs = "a direct call to a service or a store, which no fault names",
            .drawback = "each call takes another hop, and retries add load",

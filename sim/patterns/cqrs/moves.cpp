@@ -68,6 +68,7 @@ std::vector<Change> add_read_model(const Site& site) {
 std::vector<Move> read_model_moves() {
   return {{.id = "read-model",
            .name = "Read model (CQRS)",
+           .purpose = "Serve reads from a copy",
            .place = Move::Place::group,
            .signs = {Sign::overloaded},
            .needs = "a store with a change feed, whose callers read (`get`) from it directly",

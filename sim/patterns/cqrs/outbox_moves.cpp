@@ -129,6 +129,7 @@ std::vector<Change> add_outbox(const Site& site) {
 std::vector<Move> outbox_moves() {
   return {{.id = "outbox",
            .name = "Outbox",
+           .purpose = "Publish what was stored",
            .place = Move::Place::group,
            .signs = {Sign::lost_writes},
            .needs = "a service that publishes each write, and is the only writer of its store",

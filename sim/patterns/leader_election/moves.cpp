@@ -63,6 +63,7 @@ std::vector<Change> add_election(const Site& site) {
 std::vector<Move> election_moves() {
   return {{.id = "leader-election",
            .name = "Leader election with fencing",
+           .purpose = "Let only one work",
            .place = Move::Place::group,
            .signs = {Sign::repeated_work, Sign::instance_lost, Sign::lost_writes},
            .needs = "a scheduled job, relay, event handler or balancer that lacks an election, a standby or fencing",

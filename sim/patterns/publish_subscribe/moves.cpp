@@ -150,6 +150,7 @@ std::vector<Change> add_dead_letters(const Site& site) {
 std::vector<Move> topic_moves() {
   return {{.id = "topic",
            .name = "Topic and consumer",
+           .purpose = "Do the work later",
            .signs = {Sign::failing, Sign::overloaded},
            .needs = "a service's call whose answer it does not use, such as a mail after a stored order",
            .drawback = "the work happens later, and the caller gets no result",
@@ -157,6 +158,7 @@ std::vector<Move> topic_moves() {
            .changes = add_topic},
           {.id = "dead-letters",
            .name = "Dead letters",
+           .purpose = "Set bad messages aside",
            .place = Move::Place::group,
            .signs = {Sign::behind, Sign::lost_writes, Sign::repeated_work},
            .needs = "a consumer that retries forever, or discards what fails",

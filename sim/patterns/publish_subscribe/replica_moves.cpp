@@ -25,6 +25,7 @@ std::vector<Change> in_sync_changes(const Site& site) {
 std::vector<Move> replica_moves() {
   return {{.id = "in-sync-replicas",
            .name = "In-sync replicas",
+           .purpose = "Copy each message first",
            .place = Move::Place::group,
            .signs = {Sign::lost_writes},
            .needs = "several brokers with a controller that can acknowledge a single copy",

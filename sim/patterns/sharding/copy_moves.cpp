@@ -38,6 +38,7 @@ std::vector<Change> copy_throttling_changes(const Site& site) {
 std::vector<Move> shard_copy_moves() {
   return {{.id = "copy-throttling",
            .name = "Throttled migration",
+           .purpose = "Move data gently",
            .place = Move::Place::group,
            .signs = {Sign::moving},
            .needs = "shards that copy in large batches or without pauses",

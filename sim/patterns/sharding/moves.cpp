@@ -141,6 +141,7 @@ std::vector<Change> add_shards(const Site& site) {
 std::vector<Move> shard_moves() {
   return {{.id = "shards",
            .name = "Shards",
+           .purpose = "Divide the data by key",
            .place = Move::Place::group,
            .signs = {Sign::overloaded},
            .needs = "a store that is called directly and that nobody follows, or shards that are all in use",

@@ -25,6 +25,7 @@ std::vector<Change> backfill_throttling_changes(const Site& site) {
 std::vector<Move> backfill_moves() {
   return {{.id = "backfill-throttling",
            .name = "Throttled backfill",
+           .purpose = "Copy old data gently",
            .place = Move::Place::group,
            .signs = {Sign::moving},
            .needs = "a change capture that copies in large batches or without pauses",

@@ -58,6 +58,7 @@ std::vector<Change> add_canary(const Site& site) {
 std::vector<Move> canary_moves() {
   return {{.id = "canary",
            .name = "Canary with a guard",
+           .purpose = "Try a few users first",
            .place = Move::Place::group,
            .signs = {Sign::moving},
            .needs = "a migration with a large first step or weak guards",

@@ -127,6 +127,7 @@ std::vector<Move> data_moves() {
   using enum Sign;
   return {{.id = "idempotency-keys",
            .name = "Idempotency keys",
+           .purpose = "Recognise a repeat",
            .place = Move::Place::group,
            .signs = {repeated_work},
            .needs = "a store, a side effect or a consumer that does not recognise repeats",
@@ -135,6 +136,7 @@ std::vector<Move> data_moves() {
            .changes = idempotency_changes},
           {.id = "undo",
            .name = "Saga with undo",
+           .purpose = "Undo half-done work",
            .place = Move::Place::group,
            .signs = {lost_writes},
            .needs = "steps under `handles` that can fail after a write that nothing undoes",

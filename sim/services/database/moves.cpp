@@ -107,6 +107,7 @@ std::vector<Move> database_moves() {
   using enum Sign;
   return {{.id = "standby",
            .name = "Standby with failover",
+           .purpose = "Take over after a crash",
            .place = Move::Place::group,
            .signs = {instance_lost},
            .needs = "a single plain store, or a database whose failover is manual or slow",
@@ -115,6 +116,7 @@ std::vector<Move> database_moves() {
            .changes = standby_changes},
           {.id = "synchronous-replication",
            .name = "Synchronous replication",
+           .purpose = "Copy before confirming",
            .place = Move::Place::group,
            .signs = {lost_writes},
            .needs = "a database with standbys that can commit without them",

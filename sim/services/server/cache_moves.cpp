@@ -44,6 +44,7 @@ std::vector<Change> add_shared_cache(const Site& site) {
 std::vector<Move> cache_moves() {
   return {{.id = "cache",
            .name = "Cache",
+           .purpose = "Answer repeated reads",
            .place = Move::Place::group,
            .signs = {Sign::overloaded},
            .needs = "a store that gets reads (`get`), and has no cache or query router yet",

@@ -74,6 +74,7 @@ std::vector<Change> spread_changes(const Site& site) {
 std::vector<Move> zone_moves() {
   return {{.id = "spread-zones",
            .name = "Spread across zones",
+           .purpose = "Survive the loss of a zone",
            .place = Move::Place::group,
            .signs = {Sign::instance_lost},
            .needs = "a group that is placed in fewer zones than it could use",

@@ -1,0 +1,92 @@
+#include "challenge/design.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "challenge/rebuild.h"
+#include "challenge/trees.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
+#include "text/safe_text.h"
+
+namespace orrery::challenge {
+
+namespace {
+
+// The largest design of a shipped challenge has a few kilobytes.
+constexpr std::size_t kTextKilobytesMax = 100;
+constexpr std::size_t kProblemsMax = 20;
+
+bool overlap(const std::string& a, const std::string& b) {
+  return (a + ".").starts_with(b + ".") || b.starts_with(a + ".");
+}
+
+std::string sentence_about(const Difference& change, const Rebuilt& rebuilt) {
+  const std::string path = fmt::format("{}", fmt::join(change.keys, "."));
+  if (change.keys.size() == 2 && change.keys.front() == "system") {
+    if (change.found == nullptr) return fmt::format("The group {} may not be removed or renamed.", change.keys.back());
+    if (change.expected == nullptr)
+      return fmt::format("The group {} may not be added. Only the challenge's parts add groups, under their own names.",
+                         change.keys.back());
+  }
+  if (change.found == nullptr)
+    return fmt::format("{} is missing. It must be {}.", path,
+                       change.keys.size() > 1 ? flow_yaml(*change.expected) : "as at the start");
+  for (const auto& [setting, why] : rebuilt.refusals)
+    if (overlap(path, setting))
+      return fmt::format("{} cannot have this value: {}{}", path, why, why.ends_with('?') ? "" : ".");
+  if (change.expected == nullptr) return fmt::format("{} may not be added in this challenge.", path);
+  return fmt::format("{} may not change in this challenge. It must be {}.", path, flow_yaml(*change.expected));
+}
+
+tl::expected<YamlNode, Problem> parse_design(const std::string& text) {
+  if (text.size() > kTextKilobytesMax * 1000)
+    return tl::unexpected(Problem{1, 1, fmt::format("A design may have at most {} kB.", kTextKilobytesMax)});
+  Reporter reporter;
+  reporter.add_source(kDesignFile, text);
+  auto root = parse_yaml(text, reporter);
+  if (reporter.has_errors()) {
+    const Diagnostic error = reporter.errors().front();
+    return tl::unexpected(Problem{std::max(error.line, 1), std::max(error.column, 1),
+                                  fmt::format("The text cannot be read: {}.", error.text)});
+  }
+  if (!root || child(*root, "system") == nullptr)
+    return tl::unexpected(Problem{1, 1, "This is not a design, because it has no `system`."});
+  return *std::move(root);
+}
+
+}  // namespace
+
+std::string Placed::text() const {
+  return fmt::format("{} {} {}{}", part->name, spot.target.empty() ? "at" : "on", spot.text(),
+                     units > 1 ? fmt::format(" (×{})", units) : "");
+}
+
+Design design_of(const Challenge& challenge, const std::string& text) {
+  const auto wanted = parse_design(text);
+  if (!wanted)
+    return {.text = text, .tree = parse_map(challenge.start).value_or(empty_map()), .problems = {wanted.error()}};
+  const Rebuilt rebuilt = rebuild(challenge, *wanted);
+  Design design{text, rebuilt.tree, rebuilt.placed, rebuilt.price};
+  for (const Difference& change : differences(rebuilt.tree, *wanted))
+    if (design.problems.size() < kProblemsMax)
+      design.problems.push_back(
+          {std::max(change.place.line, 1), change.place.column, single_line(sentence_about(change, rebuilt))});
+  std::ranges::stable_sort(design.problems, {}, &Problem::line);
+  if (design.price > challenge.budget)
+    design.problems.push_back(
+        {0, 0, fmt::format("The design costs {}, but the budget is {}.", design.price, challenge.budget)});
+  return design;
+}
+
+std::string problems_text(const Design& design, const std::string& file) {
+  std::string text;
+  for (const Problem& problem : design.problems)
+    text += problem.line > 0 ? fmt::format("{}:{}:{}: {}\n", file, problem.line, problem.column, problem.text)
+                             : fmt::format("{}: {}\n", file, problem.text);
+  return text;
+}
+
+}  // namespace orrery::challenge

@@ -1,0 +1,25 @@
+// Rebuilds a wanted scenario from the start of a challenge. Each step takes the allowed change that comes nearest to
+// the wanted tree, until none comes nearer. So whatever the wanted tree contains, the result is an allowed design.
+#pragma once
+
+#include <map>
+#include <optional>
+
+#include "challenge/design.h"
+
+namespace orrery::challenge {
+
+struct Rebuilt {
+  YamlNode tree;
+  std::vector<Placed> placed = {};
+  std::int64_t price = 0;
+  std::map<std::string, std::string> refusals = {};  // by the path of a setting that may change: why not to this value
+};
+
+// Whether the setting is a number or a quantity, and the range has two valid ends in the right order.
+bool has_order(const Parameter& declared, const OpenSetting& open);
+
+// With a stock, only its parts are used: each once, and at its spot unless that is empty.
+Rebuilt rebuild(const Challenge& challenge, const YamlNode& wanted, std::optional<std::vector<Placed>> stock = {});
+
+}  // namespace orrery::challenge
