@@ -97,7 +97,8 @@ test_site() {
   fi
   node tests/site/fingerprints.mjs build/web/module
   python3 -B tests/site/secrets_test.py
-  exec node --test tests/site/*_test.mjs
+  # By default, Node.js leaves one core idle.
+  exec node --test --test-concurrency="$(nproc)" tests/site/*_test.mjs
 }
 
 # Puts Debian's nginx and HAProxy on the PATH. They are unpacked, so that no service starts; their libraries are installed.

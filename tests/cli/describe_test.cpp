@@ -114,7 +114,7 @@ TEST_CASE("everything that is listed can be described (swept)") {
 }
 
 // tests/cli/systems has the groups that the examples name, a file a pattern.
-TEST_CASE("the example of every fault runs as it is printed (sampled)") {
+TEST_CASE("the example of every fault runs as it is printed (swept)") {
   std::string groups;
   for (const auto& entry : std::filesystem::directory_iterator(ORRERY_SOURCE_DIR "/tests/cli/systems"))
     groups += orrery::test::file_text(entry.path().string());

@@ -8,7 +8,7 @@
 
 namespace orrery::hostile {
 
-TEST_CASE("a hundred hostile seeds keep every invariant, and make progress when the faults are over (sampled)") {
+TEST_CASE("a hundred hostile seeds keep every invariant, and make progress when the faults are over (swept)") {
   const SeedRange seeds{1, test::last_seed(100)};
   std::string failures;
   std::uint64_t runs = 0, undecided = 0;

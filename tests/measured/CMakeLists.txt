@@ -1,7 +1,9 @@
 orrery_python_test("measured: the metrics of outages agree with the event log" delays_test.py)
 orrery_python_test("measured: the report on medians" medians_test.py)
 orrery_python_test("measured: failovers agree with the real systems" compare.py
-  ARGUMENTS etcd-kill-3 etcd-pause-3-nodes-2500 etcd-lease-5s-leader redis-kill-2000 zookeeper patroni mongodb-kill mosquitto)
+  ARGUMENTS etcd-kill-3 etcd-pause-3-nodes-2500 etcd-lease-5s-leader redis-kill-2000 patroni mongodb-kill mosquitto)
+orrery_python_test("measured: ZooKeeper agrees with the real system" compare.py ARGUMENTS zookeeper)
 orrery_python_test("measured: proxies agree with the real systems" compare.py
   ARGUMENTS nginx-retries nginx-max-fails haproxy-retries)
-orrery_long_test("measured: failovers agree with the real systems")
+orrery_long_test("measured: ZooKeeper agrees with the real system")
+orrery_long_test("measured: failovers agree with the real systems" nightly)

@@ -1,7 +1,7 @@
 """Short runs, recordings, scenes and the start execute as many instructions as stored, within 10%.
 
 Unlike a time, that depends on no machine. The counts in instructions.json are for release builds by one compiler each.
-ORRERY_UPDATE_GOLDENS=1 stores new ones. Valgrind takes ten seconds to start a run, so CI takes every second case.
+ORRERY_UPDATE_GOLDENS=1 stores new ones. Valgrind takes ten seconds to start a run, so CI takes one case of each test.
 """
 import json
 import os
@@ -43,8 +43,8 @@ system:
 """
 
 
-def ci_sample(cases: list, first: int = 0) -> list:
-    return cases[first::2] if suite.IS_CI_SAMPLE and "ORRERY_UPDATE_GOLDENS" not in os.environ else cases
+def ci_sample(cases: list, index: int = 0) -> list:
+    return [cases[index]] if suite.IS_CI_SAMPLE and "ORRERY_UPDATE_GOLDENS" not in os.environ else cases
 
 
 class Instructions(ProgramTest):
@@ -72,7 +72,7 @@ class Instructions(ProgramTest):
                 self.check(f"scene of {run}", self.count(["r.orrery", "--to=svg"], "export"))
 
     def test_no_run_does_more_or_less_work_than_stored(self):
-        for run in ci_sample(RUNS, first=1):
+        for run in ci_sample(RUNS, index=1):
             with self.subTest(run):
                 # Loading the libraries and the scenario is left out.
                 arguments = run.split()
