@@ -142,6 +142,19 @@ class BrowserTest(ProgramTest):
             browser.open(page)
             self.assertGreater(self.pdf_pages(), 2)
 
+        with self.subTest("a picture of any size fits on a sheet"):
+            for side in ("width", "height"):
+                browser.open(page)
+                browser.value(f"""for (const {{ stage, diagram }} of lessonPage.scenes) {{
+                    stage?.views.forEach(view => view.{side} += 900);
+                    diagram?.frames.values.forEach(size => size[1] += 1200);
+                }}""")
+                self.assertLess(browser.value("""drawWorksheet(); document.documentElement.classList.add("paper");
+                    Math.max(...[...element("worksheet").querySelectorAll("article")].map(one => one.offsetHeight))
+                    """), A4_HEIGHT)
+                self.assertLessEqual(browser.value("""Math.max(...[...element("worksheet").querySelectorAll("canvas")]
+                    .map(one => one.offsetWidth))"""), 680)
+
         with self.subTest("PageDown alone goes through everything, and PageUp goes back"):
             browser.open(page, motion=True)
             # Playback advances only when the test says so.

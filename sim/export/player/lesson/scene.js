@@ -36,6 +36,8 @@ export class SceneView {
   constructor(index, isPaper = false) {
     const scene = this.scene = lessonPage.scenes[index], { stage } = scene;
     this.isPaper = isPaper;
+    /** The most pixels that the picture may take of a printed page's height. */
+    this.paperHeight = Infinity;
     this.pace = paceOfScene(scene);
     /** Milliseconds of playback, and how many of them have been played. */
     this.length = this.played = this.pace.watched[this.pace.watched.length - 1];
@@ -110,7 +112,8 @@ export class SceneView {
   drawDiagram({ frames, outlines }) {
     const frame = diagramAt(frames, this.now), marks = shapesOf(outlines), { box } = this;
     const across = box.clientWidth / (frame.width + 2 * OUTLINE_MARGIN);
-    const most = this.isPaper ? PAPER_DIAGRAM_SCALE : this.isFlowing ? 1.2 : Math.min(box.clientHeight / (frame.height + 2 * OUTLINE_MARGIN), MOST_DIAGRAM_SCALE);
+    const down = (this.isPaper ? this.paperHeight : box.clientHeight) / (frame.height + 2 * OUTLINE_MARGIN);
+    const most = this.isPaper ? Math.min(down, PAPER_DIAGRAM_SCALE) : this.isFlowing ? 1.2 : Math.min(down, MOST_DIAGRAM_SCALE);
     const isSmall = across < Math.min(SMALL_DIAGRAM_SCALE, most), scrolls = isSmall && this.isEnlarged;
     const scale = Math.min(scrolls ? 1 : across, most);
     this.fit.hidden = !isSmall;
@@ -123,12 +126,23 @@ export class SceneView {
     if (xs.length) box.scrollLeft = scale * (Math.min(...xs) + Math.max(...xs)) / 2 - box.clientWidth / 2;
   }
 
+  /** @param {{width: number, height: number}} layout */
+  paperScale({ width, height }) {
+    return Math.min(1, this.box.clientWidth / width, this.paperHeight / height);
+  }
+
+  /** Paper cannot scroll, so it takes the layout that shrinks least. @param {import("./types.js").Stage} stage */
+  paperLayout({ views }) {
+    return views.reduce((best, one) => this.paperScale(one) >= this.paperScale(best) ? one : best);
+  }
+
   /** @param {import("./types.js").Stage} stage */
   drawStage(stage) {
-    const frame = frameAt(stage, this.now, this.box.clientWidth), shapes = this.isAtStop ? shapesOf(frame.stop) : frame.shapes;
-    this.picture.style.minHeight = frame.height + "px";
+    const frame = frameAt(stage, this.now, this.isPaper ? this.paperLayout(stage).width : this.box.clientWidth);
+    const shapes = this.isAtStop ? shapesOf(frame.stop) : frame.shapes;
+    if (!this.isPaper) this.picture.style.minHeight = frame.height + "px";
     if (!this.isAtStop) setText(this.clock, this.timeText(frame.sampled));
-    const scale = this.isPaper ? 1 : sceneScale(frame, this.box, this.isFlowing);
+    const scale = this.isPaper ? this.paperScale(frame) : sceneScale(frame, this.box, this.isFlowing);
     this.box.tabIndex = frame.width > this.box.clientWidth ? 0 : -1;
     showTips(this.canvas, paintDiagram(this.canvas, { ...frame, shapes, summary: this.scene.summary, watched: 1e6 * this.played }, scale));
   }

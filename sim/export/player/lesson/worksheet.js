@@ -7,6 +7,8 @@ import { SceneView } from "./scene.js";
 import { attemptText, solutionsOf } from "./task.js";
 
 const MOST_PRINTED_SOLUTIONS = 4;
+// In pixels. The first is the room below the worksheet's heading on Letter paper, which is shorter than A4.
+const PRINTED_PAGE_HEIGHT = 880, LEAST_PRINTED_PICTURE_HEIGHT = 200;
 
 /** @param {string[]} texts */
 const boxes = texts => make("ul", "boxes", ...texts.map(text => make("li", "", text)));
@@ -36,6 +38,18 @@ function printedAnswer(index) {
     ...answers.map((text, k) => make("p", "", k ? "or " : "", make("b", "", text))), make("p", "", more + explanation));
 }
 
+/** Shrinks the pictures if the article would not fit on a page. @param {HTMLElement} article @param {SceneView[]} pictures */
+function drawOnOnePage(article, pictures) {
+  for (const picture of pictures) picture.draw();
+  const excess = article.offsetHeight - PRINTED_PAGE_HEIGHT;
+  if (excess <= 0) return;
+  const room = pictures.reduce((sum, { canvas }) => sum + canvas.offsetHeight, 0) - excess;
+  for (const picture of pictures) {
+    picture.paperHeight = Math.max(room / pictures.length, LEAST_PRINTED_PICTURE_HEIGHT);
+    picture.draw();
+  }
+}
+
 /** Canvases keep what is drawn here, in the light theme, after the page has returned to its own. */
 export function drawWorksheet() {
   const sheet = element("worksheet"), root = document.documentElement;
@@ -51,7 +65,7 @@ export function drawWorksheet() {
   exercises.length ? Object.assign(answers, { id: "answers" }) : make("p", "", "This lesson has no questions."));
   root.classList.add("paper");
   forgetColours();
-  for (const picture of pictures) picture.draw();
+  sheet.querySelectorAll("article").forEach(article => drawOnOnePage(article, pictures.filter(one => article.contains(one.root))));
   root.classList.remove("paper");
   forgetColours();
 }
