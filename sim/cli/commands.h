@@ -89,7 +89,7 @@ std::vector<std::string> list_topics();
 
 // `seed`: also what a scenario's nemesis draws for it.
 ExitCode describe(const std::string& what, std::optional<std::uint64_t> seed);
-ExitCode validate(const std::vector<std::string>& files, const std::string& lesson_seeds = {}, bool json = false);
+ExitCode validate(const std::vector<std::string>& files, const std::string& seeds = {}, bool json = false);
 ExitCode schema(const std::string& of);  // scenario, experiment or lesson
 
 struct ExportOptions {

@@ -35,6 +35,9 @@ struct Tools {
   std::vector<CatalogEntry> (*exercise_rows)();
   language::Format (*lesson_format)();
   language::Format (*exercise_format)();
+  Validation (*validate_challenge)(const std::string& what, const std::string& seeds);
+  std::vector<CatalogEntry> (*challenge_rows)();
+  language::Format (*challenge_format)();
   Validation (*validate_course)(const std::string& path);
   language::Format (*course_format)();
   ExitCode (*weak_points)(const RunOptions& run, bool shows_all, bool reports_progress);

@@ -100,11 +100,13 @@ void resolve_numbered_groups(std::map<std::string, Upload>& uploads) {
 Submissions split_download(const fs::path& source, const Names& names, const Names& ignored) {
   std::map<std::string, Upload> uploads;
   Submissions split;
-  int majority = 0;  // of the programs and archives that belong to a student
+  int majority = 0;         // of the programs and archives that belong to a student
+  int design_majority = 0;  // decides a tie
   for (const Names* list : {&names, &ignored})
     for (const std::string& name : *list) {
       const auto upload = upload_named(name);
       if (list == &names && (name.ends_with(".py") || is_archive(name))) majority += upload ? 1 : -1;
+      if (list == &names && (name.ends_with(".yaml") || name.ends_with(".yml"))) design_majority += upload ? 1 : -1;
       if (upload)
         uploads.emplace(name, *upload);
       else if (!name.ends_with('/'))
@@ -123,7 +125,7 @@ Submissions split_download(const fs::path& source, const Names& names, const Nam
       student.ignored.insert(upload.file);
   }
   for (auto& [key, submission] : students) split.found.push_back(std::move(submission));
-  const bool is_download = majority > 0 || split.strays.empty() ||
+  const bool is_download = (majority != 0 ? majority : design_majority) > 0 || split.strays.empty() ||
                            std::ranges::count(split.found, std::string(kMoodle), &Submission::platform) > 1;
   return is_download ? split : Submissions{};
 }

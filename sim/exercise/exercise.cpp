@@ -117,18 +117,31 @@ tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise
   return stage;
 }
 
+Exercise with_challenge(Exercise exercise, const challenge::Challenge& challenge) {
+  exercise.title = challenge.title;
+  exercise.parts = {{{}, challenge::kDesignFile, {}}};
+  for (const challenge::Stage& stage : challenge.stages)
+    exercise.stages.push_back({stage.id, stage.title, stage.points, stage.seeds, {}, {}, {}, exercise.parts});
+  exercise.challenge = std::make_shared<const challenge::Challenge>(challenge);
+  return exercise;
+}
+
 }  // namespace
 
 tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_folder) {
-  const std::vector<std::string> shipped = shipped_exercises();
+  const std::vector<std::string> shipped = shipped_names();
   Exercise exercise{name_or_folder, exercise_file(name_or_folder).parent_path(), {}, {}, {}};
   if (std::error_code error; !fs::is_regular_file(exercise_file(name_or_folder), error))
     return tl::unexpected(
         fmt::format("{}: error: no such exercise, and no folder with an {}{}\n"
                     "`orrery exercise` lists the exercises\n",
-                    name_or_folder, kExerciseFile, suggestion(name_or_folder, {shipped.begin(), shipped.end()})));
+                    name_or_folder, kExerciseFile,
+                    suggestion(fs::path(name_or_folder).filename().string(), {shipped.begin(), shipped.end()})));
 
   const std::string path = exercise_file(name_or_folder).string();
+  if (challenge::is_challenge(path))
+    return challenge::read_challenge(fs::path(name_or_folder) == fs::path(path).filename() ? name_or_folder : path)
+        .map([&](const auto& read) { return with_challenge(exercise, read); });
   const auto source = read_text_file(path);
   Reporter reporter;
   reporter.add_source(path, source.value_or(""));
@@ -151,6 +164,20 @@ tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_fol
 }
 
 language::Format file_format() { return kExerciseFormat; }
+
+bool has_own_folder(const Exercise& exercise) {
+  return !exercise.challenge || fs::path(exercise.challenge->path).filename() == kChallengeFile;
+}
+
+std::string short_name(const Exercise& exercise) {
+  if (!has_own_folder(exercise)) return exercise.challenge->name;
+  return fs::weakly_canonical(exercise.folder / kExerciseFile).parent_path().filename();
+}
+
+bool is_shipped(const Exercise& exercise) {
+  std::error_code error;
+  return fs::equivalent(exercise.folder / (exercise.challenge ? ".." : "../.."), library_directory(), error);
+}
 
 std::string node_options(const Stage& stage, const fs::path& folder) {
   std::string options;

@@ -1,17 +1,17 @@
 #include "exercise/grade.h"
 
 #include <algorithm>
-#include <span>
 
 #include <fmt/format.h>
 
+#include "core/check.h"
+#include "exercise/stage_runs.h"
 #include "exercise/wrong_request.h"
 #include "fuzz/shrink.h"
 #include "kit/program_binding.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "text/ascii.h"
-#include "text/safe_text.h"
 
 namespace orrery::exercise {
 
@@ -19,13 +19,6 @@ namespace {
 
 constexpr std::size_t kShrinkBudget = 30;
 constexpr double kRunCpuSeconds = 30;
-
-// Why a program of the stage is missing; empty if none is.
-std::string packaging_problem(const Stage& stage, const Unpacked& unpacked) {
-  for (const Part& part : stage.parts)
-    if (unpacked.problems.contains(part.file)) return unpacked.problems.at(part.file);
-  return {};
-}
 
 tl::expected<void, std::string> bind_stage(const Stage& stage, const Unpacked& unpacked, const Sandbox& sandbox) {
   const auto wrap = [&sandbox](const CommandLine& command) { return sandbox.wrap(command); };
@@ -50,53 +43,14 @@ std::optional<RequestName> request_named_by(const fuzz::Shrunk& example) {
   return result ? request_named_in(failure_reason(*result, false)) : std::nullopt;
 }
 
-// Adds the stages of an exercise to a grade, in their order.
-class StageRuns {
+class ProgramRunner final : public StageRunner {
  public:
-  StageRuns(Grade& graded, const Sandbox& sandbox, const GradeSettings& settings)
-      : graded_(graded), sandbox_(sandbox), settings_(settings) {}
+  ProgramRunner(const Grade& graded, const Sandbox& sandbox) : graded_(graded), sandbox_(sandbox) {}
 
-  // Adds at least the first of these stages, and stops after one that does not hold. Their seeds share the jobs, so no
-  // processor waits for the last run of a stage.
-  tl::expected<void, std::string> grade_from(std::span<const Stage> stages) {
-    stages_ = stages;
-    std::size_t count = 0;
-    for (const Stage& stage : stages) {
-      if (!packaging_problem(stage, graded_.unpacked).empty()) break;
-      count += seed_count(stage);
-    }
-    if (count == 0)
-      add({&stages.front(), Verdict::undecided, true, {}, false, packaging_problem(stages.front(), graded_.unpacked)});
-    launch_all(
-        count, settings_.jobs, [this](std::size_t number) { return body_of(run_at(number)); },
-        [this](std::size_t number, const auto& result) { return judge(run_at(number), result); }, Telling::in_order,
-        settings_.is_cancelled);
-    if (!error_.empty()) return tl::unexpected(error_);
-    return {};
-  }
-
- private:
-  struct Run {
-    const Stage& stage;
-    std::size_t position;  // among the stage's seeds
-    std::uint64_t seed;
-    bool is_private;
-  };
-
-  std::size_t seed_count(const Stage& stage) const {
-    return stage.seeds.count() + (settings_.private_seeds ? settings_.private_seeds->count() : 0);
-  }
-
-  Run run_at(std::size_t number) const {
-    auto stage = stages_.begin();
-    for (; number >= seed_count(*stage); ++stage) number -= seed_count(*stage);
-    if (const auto& secret = settings_.private_seeds; secret && number >= stage->seeds.count())
-      return {*stage, number, (*secret)[number - stage->seeds.count()], true};
-    return {*stage, number, stage->seeds[number], false};
-  }
+  Processes processes() const override { return Processes::one_each; }
 
   // Runs start in their order, and each inherits the programs that are bound at that time.
-  RunBody body_of(const Run& run) {
+  RunBody body_of(const StageRun& run) override {
     if (run.position == 0) bound_ = bind_stage(run.stage, graded_.unpacked, sandbox_);
     return [this, run]() -> tl::expected<RunResult, std::string> {
       if (!bound_) return tl::unexpected(fmt::format("orrery grade: {}\n", bound_.error()));
@@ -108,18 +62,11 @@ class StageRuns {
     };
   }
 
-  // False at the first seed that does not hold, which has the stage itself as its example.
-  bool judge(const Run& run, const tl::expected<RunResult, RunError>& result) {
-    if (settings_.is_cancelled()) return false;
-    if (result && verdict_of(*result) == Verdict::held) {
-      if (run.position + 1 == seed_count(run.stage)) add({&run.stage});
-      return true;
-    }
-    if (!result && result.error().kind == RunError::Kind::input) {
-      error_ = result.error().text;
-      return false;
-    }
-    StageGrade one{&run.stage, Verdict::undecided, false, run.seed, run.is_private};
+  tl::expected<StageGrade, std::string> judge(const StageRun& run,
+                                              const tl::expected<RunResult, RunError>& result) const override {
+    if (result && verdict_of(*result) == Verdict::held) return StageGrade{&run.stage};
+    if (!result && result.error().kind == RunError::Kind::input) return tl::unexpected(result.error().text);
+    StageGrade one{&run.stage, Verdict::undecided};
     // A stage's hints are about what it adds to the earlier ones, so they would mislead about a bug that those found.
     const bool gives_hints = std::ranges::count(graded_.stages, Verdict::failed, &StageGrade::verdict) == 0;
     one.reason = result ? failure_reason(*result, gives_hints) : result.error().text;
@@ -132,26 +79,17 @@ class StageRuns {
       // Each further run of an endless loop would cost seconds.
       one.can_shrink = !failure || failure->kind != "endless-loop";
     }
-    add(std::move(one));
-    return false;
-  }
-
-  void add(StageGrade one) {
     // Without a sandbox, tracebacks name the copy.
     const std::string temporary = sandbox_.folder();
     for (std::size_t at = one.reason.find(temporary); at != std::string::npos; at = one.reason.find(temporary))
       one.reason.replace(at, temporary.size(), kSubmissionFolder);
-    one.reason.erase(one.reason.find_last_not_of('\n') + 1);
-    graded_.stages.push_back(std::move(one));
-    if (settings_.on_stage) settings_.on_stage(graded_);
+    return one;
   }
 
-  Grade& graded_;
+ private:
+  const Grade& graded_;
   const Sandbox& sandbox_;
-  const GradeSettings& settings_;
-  std::span<const Stage> stages_;
   tl::expected<void, std::string> bound_;  // for the latest stage that has started
-  std::string error_;
 };
 
 }  // namespace
@@ -203,15 +141,10 @@ bool Grade::is_packaging_problem() const { return std::ranges::any_of(stages, &S
 
 tl::expected<Grade, std::string> grade(const Exercise& exercise, const Submission& submission, const Sandbox& sandbox,
                                        const GradeSettings& settings) {
+  ORRERY_CHECK(exercise.challenge == nullptr, "a programming exercise");
   Grade graded{submission, unpack(exercise, submission, sandbox.folder())};
-  if (!graded.unpacked.machine_error.empty())
-    return tl::unexpected(fmt::format("orrery grade: {}\n", single_line(graded.unpacked.machine_error)));
-  if (settings.restore && settings.restore(graded)) return graded;
-  StageRuns runs(graded, sandbox, settings);
-  while (graded.stages.size() < exercise.stages.size() && !settings.is_cancelled())
-    if (const auto ran = runs.grade_from(std::span(exercise.stages).subspan(graded.stages.size())); !ran)
-      return tl::unexpected(ran.error());
-  return graded;
+  ProgramRunner runner(graded, sandbox);
+  return grade_stages(exercise, runner, settings, graded).map([&] { return std::move(graded); });
 }
 
 void shrink_failure(StageGrade& failed, const Unpacked& unpacked, const Sandbox& sandbox,

@@ -10,6 +10,7 @@
 
 #include <tl/expected.hpp>
 
+#include "challenge/design.h"
 #include "exercise/exercise.h"
 #include "exercise/sandbox.h"
 #include "exercise/unpack.h"
@@ -36,13 +37,23 @@ struct StageGrade {
   bool can_shrink = false;                  // false once the example is shrunk
   std::filesystem::path example_file = {};  // set by GradeFolder::save()
 
+  std::string summary = {};  // the first line of the reason; if a design passed, the figures of its first seed
+
+  bool is_watchable() const { return verdict == Verdict::held || example.has_value(); }
   std::int64_t points() const { return verdict == Verdict::held ? stage->points : 0; }
+};
+
+struct DesignReport {
+  std::int64_t price = 0, budget = 0;
+  std::vector<challenge::Problem> problems;  // with any, every stage fails without a run
+  std::string problems_text;                 // a line for each, with the name of the student's file
 };
 
 struct Grade {
   Submission submission;
   Unpacked unpacked;
   std::vector<StageGrade> stages = {};
+  std::optional<DesignReport> design = {};  // in a challenge, unless there is a packaging problem
 
   std::int64_t points() const;
   std::int64_t points_max() const;
@@ -61,8 +72,8 @@ struct GradeSettings {
   bool (*is_cancelled)() = [] { return false; };
 };
 
-// The error is the exercise's or the machine's, as text to show with its final newline. The grade refers to the
-// exercise.
+// Grades programs. The error is the exercise's or the machine's, as text to show with its final newline. The grade
+// refers to the exercise.
 tl::expected<Grade, std::string> grade(const Exercise& exercise, const Submission& submission, const Sandbox& sandbox,
                                        const GradeSettings& settings);
 // The sandbox must still hold the submission.

@@ -47,7 +47,7 @@ std::vector<std::string> result_folders(const std::vector<std::string>& submissi
       shared.pop_back();
   for (const std::string& path : submissions) {
     std::string name = path.substr(shared.size());
-    for (const std::string_view ending : {"/solution.py", ".py", ".zip", "/"})
+    for (const std::string_view ending : {"/solution.py", ".py", "/design.yaml", ".yaml", ".zip", "/"})
       if (name.ends_with(ending)) name.erase(name.size() - ending.size());
     name = name.empty() ? "submission" : terminal_text(name.substr(0, 100));
     name.resize(std::min<std::size_t>(name.size(), 240));
@@ -102,15 +102,18 @@ std::string record_text(const Grade& graded, const GradeRow& revision) {
 
 StageGrade recorded_stage(const Stage& stage, const nlohmann::ordered_json& record) {
   StageGrade one{&stage};
-  if (record.at("seed").is_null()) return one;
-  fuzz::Shrunk example{.scenario = stage.text, .seed = record.at("seed").get<std::uint64_t>()};
-  record.at("scenario").get_to(example.scenario.text);
+  one.summary = record.value("summary", "");
+  if (record.at("status") == "passed") return one;
+  one.verdict = Verdict::failed;
   record.at("private").get_to(one.is_private);
   record.at("reason").get_to(one.reason);
-  record.at("can_shrink").get_to(one.can_shrink);
-  one.verdict = Verdict::failed;
-  one.request = read_request_name(record.value("request", ""));
+  if (record.at("seed").is_null()) return one;
+  fuzz::Shrunk example{.scenario = stage.text, .seed = record.at("seed").get<std::uint64_t>()};
   one.seed = example.seed;
+  if (!record.value("watchable", true)) return one;
+  record.at("scenario").get_to(example.scenario.text);
+  record.at("can_shrink").get_to(one.can_shrink);
+  one.request = read_request_name(record.value("request", ""));
   one.example = std::move(example);
   return one;
 }
@@ -120,11 +123,13 @@ StageGrade recorded_stage(const Stage& stage, const nlohmann::ordered_json& reco
 GradeFolder::GradeFolder(const Exercise& exercise, const fs::path& path, std::vector<std::string> submissions,
                          const Grading& grading)
     : exercise_(exercise),
-      exercise_name_(fs::weakly_canonical(exercise.folder / kExerciseFile).parent_path().filename()),
+      exercise_name_(short_name(exercise)),
       path_(path.empty() ? fs::path("results/grades") / exercise_name_ : path),
       submissions_(std::move(submissions)),
       folders_(result_folders(submissions_)),
-      runtime_(fmt::format("{} {}", grading.is_sandboxed, python_interpreter().value_or(fs::path()).string())) {
+      runtime_(exercise.challenge
+                   ? ""
+                   : fmt::format("{} {}", grading.is_sandboxed, python_interpreter().value_or(fs::path()).string())) {
   for (const Stage& stage : exercise.stages)
     seeds_ += fmt::format("stage {}: {}\n", stage.id, experiment::seeds_text(stage.seeds));
   if (grading.private_seeds) seeds_ += fmt::format("private: {}\n", experiment::seeds_text(*grading.private_seeds));

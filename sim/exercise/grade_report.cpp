@@ -13,6 +13,7 @@ namespace {
 
 std::string watch_command(const StageGrade& graded, const std::string& example, const Unpacked& unpacked) {
   Stage stage = *graded.stage;
+  std::erase_if(stage.parts, [](const Part& part) { return part.group.empty(); });
   for (Part& part : stage.parts)
     if (unpacked.programs.contains(part.file)) part.file = unpacked.programs.at(part.file);
   return fmt::format("orrery gui {} --seed {}{}{}", experiment::shell_word(example), graded.seed.value_or(1),
@@ -29,13 +30,18 @@ std::string indented_lines(const std::string& text) {
   return out + "\n";
 }
 
-std::string student_output(const StageGrade& graded) {
+std::string student_output(const StageGrade& graded, bool is_design) {
   if (graded.is_packaging_problem) return fmt::format("Not graded: {}. Correct this and submit again.", graded.reason);
   if (graded.verdict == Verdict::held) return "Passed at every seed.";
   if (graded.verdict == Verdict::undecided)
     return "Undecided: the run did not finish. Ask your lecturer to grade it again.";
-  if (graded.is_private) return "Passed at the public seeds, but failed at a private one. Try more seeds with --seeds.";
+  if (graded.is_private)
+    return fmt::format("Passed at the public seeds, but failed at a private one. Try more seeds with {}.",
+                       is_design ? "`orrery grade --private-seeds`" : "--seeds");
   if (!graded.example) return graded.reason;
+  if (is_design)
+    return graded.reason +
+           "\n\nTo see the failure, open the challenge with your design, and choose Check and then Watch.";
   if (graded.example->scenario.text == graded.stage->text.text)
     return fmt::format("{}\n\nTo watch the failure, run this in the folder that `orrery exercise` wrote:\n{}",
                        graded.reason, watch_command(graded, graded.stage->file, {}));
@@ -52,9 +58,26 @@ const char* status_word(Verdict verdict, bool is_packaging_problem) {
   return verdict == Verdict::held ? "passed" : verdict == Verdict::failed ? "failed" : "undecided";
 }
 
-const char* status_of(const StageGrade& one) { return status_word(one.verdict, one.is_packaging_problem); }
+std::string design_lines(const DesignReport& design) {
+  return fmt::format("  Price {}, budget {}\n{}", design.price, design.budget, design.problems_text);
+}
+
+nlohmann::ordered_json design_json(const DesignReport& design) {
+  nlohmann::ordered_json problems = nlohmann::ordered_json::array();
+  for (const challenge::Problem& one : design.problems)
+    problems.push_back({{"line", one.line}, {"column", one.column}, {"text", one.text}});
+  return {{"price", design.price}, {"budget", design.budget}, {"problems", problems}};
+}
+
+std::string student_heading(const Exercise& exercise, const Grade& graded) {
+  if (graded.is_packaging_problem()) return "This score is no grade: the submission has a packaging problem.";
+  if (graded.verdict() == Verdict::undecided) return "This score is provisional.";
+  return graded.design ? fmt::format("{}\n{}", exercise.title, design_lines(*graded.design)) : exercise.title;
+}
 
 }  // namespace
+
+const char* status_of(const StageGrade& one) { return status_word(one.verdict, one.is_packaging_problem); }
 
 const char* status_of(const Grade& graded) { return status_word(graded.verdict(), graded.is_packaging_problem()); }
 
@@ -63,11 +86,14 @@ std::string progress_text(const Exercise& exercise, const Grade& graded) {
   const StageGrade& one = graded.stages.back();
   const std::string name = single_line(graded.submission.name), &note = graded.unpacked.note;
   std::string text = count > 1 ? "" : fmt::format("{}{}\n", name, note.empty() ? "" : " (" + note + ")");
+  if (count == 1 && graded.design) text += design_lines(*graded.design);
   const std::string seed = one.seed ? fmt::format(" at {}seed {}", one.is_private ? "private " : "", *one.seed) : "";
   text += fmt::format("  {:>3}/{:<3} {}: {} ({}{})\n", one.is_packaging_problem ? "-" : std::to_string(one.points()),
                       one.stage->points, one.stage->id, one.stage->title, status_of(one), seed);
   if (!one.reason.empty())
     text += indented_lines(count > 1 && graded.stages[count - 2].reason == one.reason ? "as above" : one.reason);
+  else if (!one.summary.empty())
+    text += indented_lines(one.summary);
   if (count < exercise.stages.size()) return text;
   if (graded.is_packaging_problem()) return text + name + ": no grade; correct the packaging and grade it again\n";
   return text + fmt::format("{}: {} of {} points{}\n", name, graded.points(), graded.points_max(),
@@ -96,15 +122,19 @@ nlohmann::ordered_json grade_json(const Grade& graded) {
                       {"seed", one.seed ? Json(*one.seed) : Json()},
                       {"private", one.is_private},
                       {"reason", one.reason},
-                      {"example", one.example_file.string()}});
-  return {{"submission", graded.submission.name},
-          {"student", graded.submission.student},
-          {"student_id", graded.submission.student_id},
-          {"note", graded.unpacked.note},
-          {"status", status_of(graded)},
-          {"points", points(graded.verdict(), graded.points())},
-          {"points_max", graded.points_max()},
-          {"stages", stages}};
+                      {"example", one.example_file.string()},
+                      {"summary", one.summary},
+                      {"watchable", one.is_watchable()}});
+  Json json{{"submission", graded.submission.name},
+            {"student", graded.submission.student},
+            {"student_id", graded.submission.student_id},
+            {"note", graded.unpacked.note},
+            {"status", status_of(graded)},
+            {"points", points(graded.verdict(), graded.points())},
+            {"points_max", graded.points_max()},
+            {"stages", stages}};
+  if (graded.design) json.update(design_json(*graded.design));
+  return json;
 }
 
 std::string gradescope_json(const Exercise& exercise, const Grade& graded) {
@@ -112,7 +142,7 @@ std::string gradescope_json(const Exercise& exercise, const Grade& graded) {
   Json tests = Json::array();
   for (const StageGrade& one : graded.stages) {
     Json test{{"name", one.stage->title},       {"number", std::to_string(tests.size() + 1)},
-              {"max_score", one.stage->points}, {"output", student_output(one)},
+              {"max_score", one.stage->points}, {"output", student_output(one, graded.design.has_value())},
               {"output_format", "text"},        {"visibility", "visible"}};
     if (one.verdict != Verdict::undecided) {
       test["score"] = one.points();
@@ -121,14 +151,8 @@ std::string gradescope_json(const Exercise& exercise, const Grade& graded) {
     tests.push_back(std::move(test));
   }
   const Json results{
-      {"score", graded.points()},
-      {"output", graded.is_packaging_problem() ? "This score is no grade: the submission has a packaging problem."
-                 : graded.verdict() == Verdict::undecided ? "This score is provisional."
-                                                          : exercise.title},
-      {"output_format", "text"},
-      {"stdout_visibility", "hidden"},
-      {"extra_data", {{"status", status_of(graded)}}},
-      {"tests", tests}};
+      {"score", graded.points()},      {"output", student_heading(exercise, graded)},   {"output_format", "text"},
+      {"stdout_visibility", "hidden"}, {"extra_data", {{"status", status_of(graded)}}}, {"tests", tests}};
   return dump_json(results, 2) + "\n";
 }
 

@@ -15,6 +15,7 @@ std::string progress_text(const Exercise& exercise, const Grade& graded);
 std::string watch_text(const Grade& graded);
 // "passed", "failed", "undecided" or "packaging".
 const char* status_of(const Grade& graded);
+const char* status_of(const StageGrade& one);
 // For `grade --json`: it includes the failures at private seeds.
 nlohmann::ordered_json grade_json(const Grade& graded);
 // Students see this, so it has nothing of a run at a private seed.

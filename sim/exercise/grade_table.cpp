@@ -35,6 +35,10 @@ GradeRow grade_row(const Grade& graded) {
                {"status", status_of(graded)},
                {"points", points(graded.verdict(), graded.points())},
                {"points_max", std::to_string(graded.points_max())}};
+  if (const auto& design = graded.design) {
+    row["price"] = std::to_string(design->price);
+    row["first_failure"] = design->problems_text.substr(0, design->problems_text.find('\n'));
+  }
   for (const StageGrade& one : graded.stages) {
     row["stage_" + one.stage->id] = points(one.verdict, one.points());
     if (row["first_failure"].empty() || one.is_packaging_problem)

@@ -12,6 +12,7 @@
 #include "exercise/command_output.h"
 #include "exercise/hand_out.h"
 #include "exercise/package.h"
+#include "exercise/revision.h"
 #include "input/installation.h"
 #include "output/digest.h"
 
@@ -107,6 +108,8 @@ tl::expected<void, std::string> write_autograder(const Exercise& exercise, const
   Files files{{"setup.sh", kSetupScript},
               {"run_autograder",
                fmt::format(kRunScript, private_seeds.empty() ? "" : " --private-seeds " + shell_word(private_seeds))}};
+  // `orrery validate` accepts a challenge without its solutions only if it is frozen.
+  if (exercise.challenge) files[fs::path("exercise") / kFrozenFile] = frozen_file_text(revision_of(exercise).value());
   for (const auto& [name, source] : sources) {
     auto content = output::file_content(source);
     if (!content) return tl::unexpected(fmt::format("cannot read {}", source.string()));

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "exercise/design_task.h"
 #include "exercise/revision.h"
 #include "experiment/inputs.h"
 #include "kit/program_binding.h"
@@ -66,8 +67,10 @@ void add_mentioned(const fs::path& folder, const fs::path& page, const std::vect
       add_mentioned(folder, name, names, sources);
 }
 
+// The files beside a challenge do not belong to it.
 tl::expected<std::vector<fs::path>, std::string> files_of(const Exercise& exercise) try {
   std::vector<fs::path> names;
+  if (exercise.challenge) return names;
   for (const fs::directory_entry& entry :
        fs::recursive_directory_iterator(exercise.folder, fs::directory_options::skip_permission_denied))
     if (entry.is_regular_file()) names.push_back(name_within(entry.path(), exercise.folder));
@@ -92,10 +95,30 @@ tl::expected<HandedOut, std::string> write_sources(const Exercise& exercise, con
   return out.commit().map([&] { return handed; });
 }
 
+tl::expected<HandedOut, std::string> hand_out_challenge(const Exercise& exercise, const fs::path& folder) {
+  const challenge::Challenge& challenge = *exercise.challenge;
+  Files files{{challenge::kDesignFile, challenge.start}, {kTaskFile, design_task(challenge, handed_name(exercise))}};
+  if (std::error_code error;
+      !is_shipped(exercise) && !fs::equivalent(challenge.path, folder / handed_name(exercise), error))
+    files[handed_name(exercise)] = challenge.source;
+  output::OutputFolder out(folder);
+  if (const auto checked = out.check(); !checked) return tl::unexpected(checked.error());
+  HandedOut handed;
+  for (const auto& [name, content] : files) out.add(handed.written.emplace_back(name), content);
+  return out.commit().map([&] { return handed; });
+}
+
 }  // namespace
+
+std::string handed_name(const Exercise& exercise) {
+  const std::string name = short_name(exercise);
+  if (is_shipped(exercise)) return "challenges/" + name;
+  return name + ".yaml" == challenge::kDesignFile ? kChallengeFile : name + ".yaml";
+}
 
 tl::expected<Sources, std::string> stage_sources(const Exercise& exercise) {
   if (const auto revision = revision_of(exercise); !revision) return tl::unexpected(revision.error());
+  if (exercise.challenge) return Sources{{kChallengeFile, exercise.challenge->path}};
   Sources sources{{kExerciseFile, exercise_file(exercise.name)}};
   for (const Stage& stage : exercise.stages)
     if (const auto added = add_stage(exercise, stage, sources); !added) return tl::unexpected(added.error());
@@ -117,6 +140,9 @@ tl::expected<Sources, std::string> public_sources(const Exercise& exercise) {
 tl::expected<HandedOut, std::string> hand_out(const Exercise& exercise, const fs::path& folder) {
   const auto published = public_sources(exercise);
   if (!published) return tl::unexpected(published.error());
+  if (frozen_revision(folder))
+    return tl::unexpected(folder.string() + " holds a frozen exercise; choose another folder");
+  if (exercise.challenge) return hand_out_challenge(exercise, folder);
   Sources sources = *published;
   sources[python_library().filename()] = python_library();
   for (const Part& part : exercise.parts) {
@@ -125,8 +151,6 @@ tl::expected<HandedOut, std::string> hand_out(const Exercise& exercise, const fs
     sources.erase(part.skeleton);
     sources[part.file] = exercise.folder / part.skeleton;
   }
-  if (frozen_revision(folder))
-    return tl::unexpected(folder.string() + " holds a frozen exercise; choose another folder");
   output::OutputFolder out(folder);
   return write_sources(exercise, sources, out);
 }

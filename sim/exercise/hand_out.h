@@ -15,10 +15,13 @@ namespace orrery::exercise {
 using Sources = std::map<std::filesystem::path, std::filesystem::path>;  // by their name in the student's folder
 
 // What grading needs: exercise.yaml, the stages, the files that they read, and any skeletons. The error is one line; a
-// frozen exercise that has changed is one.
+// frozen exercise that has changed is one. A challenge needs only its file, as kChallengeFile.
 tl::expected<Sources, std::string> stage_sources(const Exercise& exercise);
 // Those, and the task with the files that it mentions: all that a student may see.
 tl::expected<Sources, std::string> public_sources(const Exercise& exercise);
+
+// What names a challenge in the student's folder: "challenges/NAME", or else the copy of its file there.
+std::string handed_name(const Exercise& exercise);
 
 struct HandedOut {
   std::vector<std::string> written;
@@ -27,6 +30,7 @@ struct HandedOut {
 
 // Writes the task and the files that it mentions, the stages and the files that they read, the Python library, and the
 // skeleton as the solution. If a file of the user's is in the way, it writes none. The error is one line.
+// Of a challenge, it writes the task, the first design and, unless it is shipped, its file.
 tl::expected<HandedOut, std::string> hand_out(const Exercise& exercise, const std::filesystem::path& folder);
 // Writes the public files as an exercise of its own, which is refused if its stages change.
 tl::expected<HandedOut, std::string> freeze(const Exercise& exercise, const std::filesystem::path& folder);

@@ -1,5 +1,6 @@
 #include "exercise/revision.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <fstream>
 #include <random>
@@ -9,6 +10,7 @@
 #include "experiment/inputs.h"
 #include "input/installation.h"
 #include "output/digest.h"
+#include "scenario/document/yaml_nodes.h"
 #include "text/ascii.h"
 #include "text/text_encoding.h"
 #include "text/words.h"
@@ -45,9 +47,30 @@ std::string digest_key() {
   return key;
 }
 
-}  // namespace
+// It does not use the YAML writer, whose style may change.
+std::string canonical_yaml(const YamlNode& node) {
+  std::string text = fmt::format("({}:{}", node.text.size(), node.text);
+  for (const YamlNode& item : node.items) text += canonical_yaml(item);
+  for (const YamlEntry& entry : node.entries)
+    text += fmt::format("{}:{}{}", entry.key.size(), entry.key, canonical_yaml(entry.value));
+  return text + ")";
+}
 
-tl::expected<Revision, std::string> revision_of(const Exercise& exercise) {
+void remove_prose(YamlNode& section) {
+  for (const char* key : {"title", "minutes", "brief", "best_price", "hints", "explanation", "name", "help", "label"})
+    erase(section, key);
+  for (const char* key : {"parts", "settings", "stages", "goals"})
+    if (YamlEntry* list = section.find(key)) std::ranges::for_each(list->value.items, remove_prose);
+}
+
+std::string challenge_definition(const challenge::Challenge& challenge) {
+  YamlNode root = parse_map(without_returns(challenge.source)).value_or(YamlNode());
+  remove_prose(root);
+  return canonical_yaml(root);
+}
+
+tl::expected<std::string, std::string> graded_definition(const Exercise& exercise) {
+  if (exercise.challenge) return challenge_definition(*exercise.challenge);
   std::string text;
   for (const Part& part : exercise.parts) text += fmt::format("group {} {}\n", part.group, part.file);
   for (const Stage& stage : exercise.stages) {
@@ -60,8 +83,16 @@ tl::expected<Revision, std::string> revision_of(const Exercise& exercise) {
     for (const experiment::InputFile& input : *inputs)
       text += fmt::format("input {}\n", short_digest(without_returns(output::file_content(input.path).value_or(""))));
   }
-  const std::string digest = short_digest(text);
-  Revision revision = frozen_revision(exercise.folder).value_or(Revision{digest});
+  return text;
+}
+
+}  // namespace
+
+tl::expected<Revision, std::string> revision_of(const Exercise& exercise) {
+  const auto text = graded_definition(exercise);
+  if (!text) return tl::unexpected(text.error());
+  const std::string digest = short_digest(*text);
+  Revision revision = frozen_revision(exercise).value_or(Revision{digest});
   if (revision.digest == digest) return revision;
   return tl::unexpected(
       fmt::format("the exercise has changed since it was frozen: its digest is {}, which is not the one in {}. Undo "
@@ -83,6 +114,10 @@ std::optional<Revision> frozen_revision(const fs::path& folder) {
     return std::string("unknown");
   };
   return Revision{value_of("exercise_digest:"), value_of("orrery_version:")};
+}
+
+std::optional<Revision> frozen_revision(const Exercise& exercise) {
+  return has_own_folder(exercise) ? frozen_revision(exercise.folder) : std::nullopt;
 }
 
 std::string short_digest(std::string_view text) { return output::digest_of(text).substr(0, 16); }

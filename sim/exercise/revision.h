@@ -14,6 +14,7 @@ namespace orrery::exercise {
 
 inline constexpr const char* kFrozenFile = "frozen.txt";
 
+// The digest of a challenge covers all of its file except the prose and the best price.
 struct Revision {
   std::string digest;          // of the groups, and of each stage's id, points, seeds, scenario and input files
   std::string frozen_by = {};  // the version of Orrery; empty unless the exercise is frozen
@@ -24,6 +25,7 @@ tl::expected<Revision, std::string> revision_of(const Exercise& exercise);
 std::string frozen_file_text(const Revision& revision);
 // Nothing unless the folder has a kFrozenFile.
 std::optional<Revision> frozen_revision(const std::filesystem::path& folder);
+std::optional<Revision> frozen_revision(const Exercise& exercise);
 
 std::string short_digest(std::string_view text);
 // Includes a random key from the user's configuration folder, so that nobody can find the text by trying candidates.

@@ -14,6 +14,7 @@
 #include <fmt/format.h>
 
 #include "exercise/jail.h"
+#include "experiment/trial.h"
 #include "input/installation.h"
 #include "kit/program_binding.h"
 
@@ -210,6 +211,8 @@ CommandLine Sandbox::wrap(const CommandLine& command) const {
   }
   return wrapped;
 }
+
+void limit_this_process() { experiment::apply_limits({.processor_seconds = 30, .memory = std::int64_t{2} << 30U}); }
 
 int execute_in_jail(const char* root, char** command) {
   CommandLine variables = sandbox_environment(command[0]);

@@ -43,6 +43,9 @@ class Sandbox {
   std::string note_;
 };
 
+// Limits the CPU time and memory of the process that runs a design. It does nothing in the browser.
+void limit_this_process();
+
 // `orrery-tools --in-jail ROOT COMMAND...` starts each process of a jail. It returns only an exit code for a failure.
 inline constexpr std::string_view kInJailOption = "--in-jail";
 int execute_in_jail(const char* root, char** command);

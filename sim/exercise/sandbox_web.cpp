@@ -13,4 +13,6 @@ CommandLine Sandbox::wrap(const CommandLine& command) const { return command; }
 
 tl::expected<void, std::string> Sandbox::check() const { return {}; }
 
+void limit_this_process() {}
+
 }  // namespace orrery::exercise

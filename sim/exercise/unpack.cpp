@@ -11,11 +11,14 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "exercise/design_file.h"
 #include "exercise/jail.h"
 #include "kit/program_binding.h"
 #include "output/digest.h"
 #include "output/temporary.h"
+#include "scenario/document/text_file.h"
 #include "text/safe_text.h"
+#include "text/text_encoding.h"
 
 namespace orrery::exercise {
 
@@ -25,12 +28,13 @@ namespace {
 
 constexpr std::size_t kProgramMebibytesMax = 32, kArchiveMebibytesMax = 256, kInnerArchivesMax = 8, kGuessesMax = 50;
 
-// Undoes what browsers, Canvas and editors do to the name of a Python file: "raft-1.py", "raft (2).py", "raft.py.txt".
+// Undoes what browsers, Canvas and editors do to the name of a file: "raft-1.py", "raft (2).py", "raft.py.txt".
 // After -7, Canvas appends a UUID (make_unique_filename in app/models/attachment.rb).
 std::string plain_name(const std::string& name) {
-  static const std::regex kEnding(R"((-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|-\d{1,2}| ?\(\d+\))*(\.py)+(\.txt)?$)",
-                                  std::regex::icase);
-  return std::regex_replace(name, kEnding, ".py");
+  static const std::string kCopy = R"((-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|-\d{1,2}| ?\(\d+\))*)";
+  static const std::regex kPython(kCopy + R"((\.py)+(\.txt)?$)", std::regex::icase);
+  static const std::regex kYaml(kCopy + R"((\.ya?ml)+(\.txt)?$)", std::regex::icase);
+  return std::regex_replace(std::regex_replace(name, kPython, ".py"), kYaml, ".yaml");
 }
 
 bool is_named(const fs::path& name, const std::string& file) {
@@ -75,16 +79,23 @@ std::string bare_code(std::string_view source) {
   return code;
 }
 
+// In a challenge, the design takes the place of the program, and the start that of the skeleton.
 class Unpacker {
  public:
-  Unpacker(const Exercise& exercise, const fs::path& copy) : exercise_(exercise), copy_(copy) {
-    for (const Part& part : exercise.parts)
-      if (const auto text = output::file_content(exercise.folder / part.skeleton)) skeletons_.insert(bare_code(*text));
+  Unpacker(const Exercise& exercise, const fs::path& copy)
+      : exercise_(exercise), copy_(copy), ending_(fs::path(exercise.parts.front().file).extension()) {
+    if (exercise.challenge)
+      skeletons_.insert(bare_design(exercise.challenge->start));
+    else
+      for (const Part& part : exercise.parts)
+        if (const auto text = output::file_content(exercise.folder / part.skeleton))
+          skeletons_.insert(bare_code(*text));
   }
 
   Unpacked run(const Submission& submission) && {
     read(submission);
-    for (const auto& [name, content] : result_.files) write_copy(copy_ / name, content);
+    if (!exercise_.challenge)
+      for (const auto& [name, content] : result_.files) write_copy(copy_ / name, content);
     std::vector<std::string> notes;
     for (const Part& part : exercise_.parts) {
       if (result_.programs.contains(part.file)) continue;
@@ -96,7 +107,7 @@ class Unpacker {
     for (const auto& [name, content] : result_.files)
       for (const auto& [file, program] : result_.programs)
         if ((name == program || is_named(name, file)) && is_skeleton(name))
-          notes.push_back(name + " is the unchanged skeleton");
+          notes.push_back(fmt::format("{} is the unchanged {}", name, exercise_.challenge ? "start" : "skeleton"));
         else if (is_named(name, file) && content != result_.files.at(program))
           passed_over_.insert(name);
     passed_over_.merge(unused_programs());
@@ -108,7 +119,17 @@ class Unpacker {
  private:
   using Members = std::map<std::string, std::string>;  // as in Submission
 
-  bool is_skeleton(const std::string& name) const { return skeletons_.contains(bare_code(result_.files.at(name))); }
+  bool is_skeleton(const std::string& name) const {
+    return skeletons_.contains(exercise_.challenge ? bare_design(result_.files.at(name))
+                                                   : bare_code(result_.files.at(name)));
+  }
+
+  // Of a file that is submitted alone.
+  bool is_program_file(const fs::path& file) const {
+    if (file.native().ends_with(ending_)) return true;
+    if (exercise_.challenge) return resembles_design(read_file_start(file, kTextFileBytesMost).value_or(""));
+    return !plain_name(file.filename()).ends_with(".py") && ::access(file.c_str(), X_OK) == 0;
+  }
 
   void read(const Submission& submission) {
     const fs::path& source = submission.source;
@@ -124,14 +145,13 @@ class Unpacker {
     if (is_folder || is_archive(source)) return collect(source, submission.members, {});
     const std::string name = source.filename();
     const fs::path folder = fs::absolute(source).parent_path();
-    const bool is_program =
-        name.ends_with(".py") || (!plain_name(name).ends_with(".py") && ::access(source.c_str(), X_OK) == 0);
-    if (!is_program || exercise_.parts.size() > 1) return collect(folder, {{name, name}}, {});
+    if (!is_program_file(source) || exercise_.parts.size() > 1) return collect(folder, {{name, name}}, {});
     result_.files = read_files(folder, {name}, program_bytes_, kProgramMebibytesMax);
     result_.programs[exercise_.parts.front().file] = name;
   }
 
-  // Reads the Python files; and, unless a program is among them, those of the archives, as if each were a folder.
+  // Reads the Python or YAML files; and, unless a program is among them, those of the archives, as if each were a
+  // folder.
   void collect(const fs::path& package, Members members, const fs::path& prefix) {
     if (members.empty())
       for (const std::string& name : list_files(package)) members[name] = name;
@@ -142,7 +162,7 @@ class Unpacker {
       ++uses[plain_name(name)];
       if (is_archive(name))
         archives.insert(member);
-      else if (plain_name(name).ends_with(".py") && !is_named(name, python_library().filename()))
+      else if (plain_name(name).ends_with(ending_) && !is_named(name, python_library().filename()))
         modules.insert(member);
       else
         others_.insert(prefix / name);
@@ -191,11 +211,21 @@ class Unpacker {
     return found;
   }
 
+  // The files that could be the program, whatever their name.
+  Names candidates() const {
+    if (!exercise_.challenge) return main_modules();
+    Names found;
+    for (const auto& [name, content] : result_.files)
+      if (resembles_design(content)) found.insert(name);
+    return found;
+  }
+
   // One of these may be the student's work, if the graded file is a skeleton whose code has changed since.
   Names unused_programs() const {
-    Names unused = result_.programs.empty() ? Names() : main_modules();
+    Names unused = result_.programs.empty() ? Names() : candidates();
     for (const auto& chosen : result_.programs) {
-      for (const fs::path& used : program_files(copy_ / chosen.second)) unused.erase(used.lexically_relative(copy_));
+      if (!exercise_.challenge)
+        for (const fs::path& used : program_files(copy_ / chosen.second)) unused.erase(used.lexically_relative(copy_));
       std::erase_if(unused, [&](const std::string& name) {
         return is_skeleton(name) || result_.files.at(name) == result_.files.at(chosen.second);
       });
@@ -209,7 +239,8 @@ class Unpacker {
     Names found, skeletons, all = others_;
     for (const auto& [name, content] : files) {
       all.insert(name);
-      if (name.ends_with(".py") && is_named(name, file)) (is_skeleton(name) ? skeletons : found).insert(name);
+      if ((exercise_.challenge || name.ends_with(".py")) && is_named(name, file))
+        (is_skeleton(name) ? skeletons : found).insert(name);
     }
     for (const std::string& name : found) {
       const std::string folder = fs::path(name).parent_path() / "";
@@ -217,7 +248,7 @@ class Unpacker {
       if (is_outermost && fs::path(name).filename() == file) return name;
     }
     if (found.empty() && exercise_.parts.size() == 1)
-      for (const std::string& name : main_modules()) (is_skeleton(name) ? skeletons : found).insert(name);
+      for (const std::string& name : candidates()) (is_skeleton(name) ? skeletons : found).insert(name);
     if (found.empty() && !skeletons.empty()) return skeletons.contains(file) ? file : *skeletons.begin();
     if (found.empty())
       return tl::unexpected(
@@ -230,10 +261,11 @@ class Unpacker {
 
   const Exercise& exercise_;
   const fs::path& copy_;
+  const std::string ending_;  // of the files that are read
   Unpacked result_;
   Names others_;                     // files that are not read
   Names passed_over_;                // files that may hold another version of a program
-  std::set<std::string> skeletons_;  // as bare_code() gives them
+  std::set<std::string> skeletons_;  // as bare_code() or bare_design() gives them
   std::size_t program_bytes_ = 0, archive_bytes_ = 0, inner_archives_ = 0;
 };
 
@@ -243,7 +275,7 @@ Unpacked unpack(const Exercise& exercise, const Submission& submission, const fs
   Unpacked refused;
   std::string problem;
   try {
-    fs::remove_all(copy);
+    if (!exercise.challenge) fs::remove_all(copy);
     return Unpacker(exercise, copy).run(submission);
   } catch (const PackagingProblem& thrown) {
     problem = thrown.text;

@@ -1,4 +1,4 @@
-// Finds the programs in a submission, however it is packaged (docs/teaching/grading.md).
+// Finds the programs or the design in a submission, however it is packaged (docs/teaching/grading.md).
 #pragma once
 
 #include <filesystem>
@@ -23,7 +23,7 @@ struct Unpacked {
 };
 
 // Replaces `copy` by a folder with the files, which anyone may read. The copy keeps the submission from other
-// submissions beside it, and from files that its symbolic links point to.
+// submissions beside it, and from files that its symbolic links point to. A challenge makes no copy.
 Unpacked unpack(const Exercise& exercise, const Submission& submission, const std::filesystem::path& copy);
 
 }  // namespace orrery::exercise

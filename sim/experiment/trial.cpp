@@ -28,18 +28,6 @@ constexpr bool kCanLimitMemory = !__has_feature(address_sanitizer);
 constexpr bool kCanLimitMemory = true;
 #endif
 
-void apply(const Limits& limits) {
-  const rlimit no_core{0, 0};
-  ::setrlimit(RLIMIT_CORE, &no_core);
-  const auto limit = [](int resource, std::int64_t most, std::int64_t grace) {
-    if (most == 0) return;
-    const rlimit both{static_cast<rlim_t>(most), static_cast<rlim_t>(most + grace)};
-    ::setrlimit(static_cast<decltype(RLIMIT_AS)>(resource), &both);
-  };
-  limit(RLIMIT_CPU, limits.processor_seconds, 1);
-  if (kCanLimitMemory) limit(RLIMIT_AS, limits.memory, 0);
-}
-
 // What an experiment does not keep need not be handed over.
 void shorten(RunResult& result) {
   result.metrics.clear();
@@ -134,9 +122,21 @@ tl::expected<RunResult, std::string> run_measured(const Scenario& scenario, cons
 
 }  // namespace
 
+void apply_limits(const Limits& limits) {
+  const rlimit no_core{0, 0};
+  ::setrlimit(RLIMIT_CORE, &no_core);
+  const auto limit = [](int resource, std::int64_t most, std::int64_t grace) {
+    if (most == 0) return;
+    const rlimit both{static_cast<rlim_t>(most), static_cast<rlim_t>(most + grace)};
+    ::setrlimit(static_cast<decltype(RLIMIT_AS)>(resource), &both);
+  };
+  limit(RLIMIT_CPU, limits.processor_seconds, 1);
+  if (kCanLimitMemory) limit(RLIMIT_AS, limits.memory, 0);
+}
+
 RunBody trial_body(const Experiment& experiment, std::size_t level, std::uint64_t seed, const Limits& limits) {
   return [&experiment, level, seed, limits] {
-    apply(limits);
+    apply_limits(limits);
     const Scenario& scenario = experiment.levels[level].scenario;
     Outline outline{with_halves(experiment, level, seed), {}};
     std::size_t figure = 0;

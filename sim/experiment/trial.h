@@ -14,6 +14,8 @@ struct Limits {
   std::int64_t processor_seconds = 600;
   std::int64_t memory = 0;  // bytes
 };
+// To this process.
+void apply_limits(const Limits& limits);
 
 // The run of a level at a seed, for launch() and launch_all(). The experiment must outlive it.
 RunBody trial_body(const Experiment& experiment, std::size_t level, std::uint64_t seed, const Limits& limits);

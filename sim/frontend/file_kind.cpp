@@ -34,6 +34,8 @@ constexpr KindText kKindTexts[] = {
     {FileKind::course, "a folder of lessons", "`orrery export {0} --to html -o FOLDER` writes its pages"},
     {FileKind::course_file, "a course file", "`orrery export {0} --to site -o FOLDER` writes its site"},
     {FileKind::exercise, "an exercise", "`orrery exercise {0}` prints its task, and `orrery grade` grades a solution"},
+    {FileKind::challenge, "a challenge", "`orrery gui {0}` opens it, and `orrery grade {0} DESIGN` grades a design"},
+    {FileKind::solutions, "the solutions of a challenge", "`orrery validate CHALLENGE` checks them"},
     {FileKind::run_file, "a run file", "`orrery log {0}` prints it, and `orrery gui {0}` plays it"},
     {FileKind::results, "the results of a batch", "`orrery rerun {0}` repeats a run, and `orrery gui {0}` shows them"},
     {FileKind::program, "a Python program",
@@ -71,6 +73,8 @@ FileKind kind_of_file(const std::string& name) {
   if (has_top_key(text, "orrery")) return FileKind::scenario;
   if (has_top_key(text, "orrery-course")) return FileKind::course_file;
   if (has_top_key(text, "orrery-exercise")) return FileKind::exercise;
+  if (has_top_key(text, "orrery-challenge")) return FileKind::challenge;
+  if (name.ends_with(".solutions.yaml")) return FileKind::solutions;
   if (!lesson::find_lessons(name).empty()) return FileKind::lesson;
   if (!experiment::find_experiment(name).empty()) return FileKind::experiment;
   if (head.starts_with('<') && head.find("<platform") != std::string::npos) return FileKind::platform;
@@ -95,6 +99,8 @@ FileKind kind_of(const std::string& name) {
           name.starts_with("exercises/") ? exercise::exercise_file(name) : fs::path(name) / exercise::kExerciseFile,
           ignored))
     return FileKind::exercise;
+  if (const fs::path file = exercise::exercise_file(name); file.filename() != exercise::kExerciseFile)
+    return FileKind::challenge;
   if (!lesson::find_lessons(name).empty()) return lesson::is_course(name) ? FileKind::course : FileKind::lesson;
   return FileKind::unknown;
 }

@@ -15,6 +15,8 @@ enum class FileKind : std::uint8_t {
   course,  // a folder of lessons
   course_file,
   exercise,
+  challenge,
+  solutions,  // of a challenge
   run_file,
   results,
   program,

@@ -35,6 +35,7 @@ bool is_our_version(const YamlNode& root, Reporter& reporter) {
   const YamlEntry* entry = root.find("orrery");
   for (const auto& [key, what, use] : {std::array{"experiment", "an experiment", "run it with `orrery batch`"},
                                        {"lesson", "a lesson", "open it with `orrery gui`"},
+                                       {"orrery-challenge", "a challenge", "open it with `orrery gui`"},
                                        {"orrery-exercise", "an exercise", "hand it out with `orrery exercise`"}}) {
     if (entry != nullptr || root.find(key) == nullptr) continue;
     reporter.error(root.place, fmt::format("this is {} file, not a scenario", what), use);

@@ -26,6 +26,9 @@ const Tools* all_tools() {
                                 .exercise_rows = exercise_rows,
                                 .lesson_format = lesson::file_format,
                                 .exercise_format = exercise::file_format,
+                                .validate_challenge = validate_challenge,
+                                .challenge_rows = challenge_rows,
+                                .challenge_format = challenge::file_format,
                                 .validate_course = validate_course,
                                 .course_format = course_format,
                                 .weak_points = weak_points_command};

@@ -30,8 +30,11 @@ ExitCode exercise_command(const ExerciseOptions& options);
 ExitCode grade_command(const ExerciseOptions& options);
 ExitCode describe_exercise(const std::string& what);
 Validation validate_exercise(const std::string& what);
-// The shipped exercises.
+// Grades the start and the solutions. `seeds` is a checked range of further seeds, or empty.
+Validation validate_challenge(const std::string& what, const std::string& seeds);
+// The shipped ones.
 std::vector<CatalogEntry> exercise_rows();
+std::vector<CatalogEntry> challenge_rows();
 
 // Prints the state of an aggregate after each of its events.
 ExitCode replay(const ReplayOptions& options);

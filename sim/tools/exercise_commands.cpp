@@ -7,6 +7,9 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/describe/catalog.h"
+#include "exercise/design_proof.h"
+#include "exercise/design_task.h"
+#include "exercise/grade_design.h"
 #include "exercise/grade_folder.h"
 #include "exercise/grade_report.h"
 #include "exercise/gradescope.h"
@@ -18,6 +21,7 @@
 #include "output/interrupt.h"
 #include "run/launch.h"
 #include "scenario/document/text_file.h"
+#include "text/json.h"
 #include "text/safe_text.h"
 #include "tools/commands.h"
 #include "tools/named_output.h"
@@ -28,8 +32,45 @@ namespace {
 
 ExitCode list_exercises() {
   print(entries_text(exercise_rows()));
-  print("\n`orrery exercise NAME` prints the task; `orrery exercise NAME DIR` writes it, with a skeleton.\n");
+  print_entries("In a challenge, you design a system within a budget, without programming:", challenge_rows());
+  print("\n`orrery exercise NAME` prints the task; `orrery exercise NAME DIR` writes it, with a file to edit.\n");
   return ExitCode::held;
+}
+
+ExitCode print_task(const exercise::Exercise& exercise) {
+  const std::string path = (exercise.folder / exercise::kTaskFile).string();
+  const auto task =
+      exercise.challenge ? exercise::design_task(*exercise.challenge, exercise.name) : read_text_file(path);
+  if (!task) return refuse("exercise", fmt::format("{}: {}", path, task.error().text));
+  print(*task);
+  return ExitCode::held;
+}
+
+void describe_programs(const exercise::Exercise& exercise) {
+  print(fmt::format("{}: an exercise\n  {}\n\nFolder  {}\n", exercise.name, exercise.title, exercise.folder.string()));
+  for (const exercise::Part& part : exercise.parts)
+    print(fmt::format("Group   {}{}\n", part.group, part.file == exercise::kSolutionFile ? "" : ", in " + part.file));
+}
+
+void describe_palette(const std::string& name, const challenge::Challenge& challenge) {
+  print(fmt::format("{}: a challenge\n  {}\n\nFile    {}\nBudget  {}\n", name, challenge.title, challenge.path,
+                    challenge.budget));
+  std::vector<CatalogEntry> rows;
+  rows.reserve(challenge.parts.size() + challenge.settings.size());
+  for (const challenge::Part& part : challenge.parts)
+    rows.push_back({part.id, fmt::format("{} (price {})", part.name, part.price)});
+  for (const challenge::OpenSetting& setting : challenge.settings)
+    rows.push_back({setting.path, fmt::format("{} (price {})", setting.label, setting.price)});
+  print_entries("Parts and settings", rows);
+}
+
+// Also refuses a frozen exercise that has changed.
+tl::expected<exercise::Exercise, std::string> read_unchanged(const std::string& what) {
+  auto read = exercise::read_exercise(what);
+  if (read)
+    if (const auto revision = exercise::revision_of(*read); !revision)
+      return tl::unexpected(fmt::format("{}: error: {}\n", what, revision.error()));
+  return read;
 }
 
 ExitCode write_gradescope(const exercise::Exercise& exercise, const ExerciseOptions& options) {
@@ -73,7 +114,7 @@ struct ClassGrader {
   const ExerciseOptions& options;
   const exercise::Exercise& task;
   const std::vector<exercise::Submission>& submissions;
-  const exercise::Sandbox& sandbox;
+  const exercise::Sandbox* sandbox;  // null for a challenge
   const exercise::GradeFolder& out;
   exercise::GradeSettings settings = {};
   nlohmann::ordered_json grades = nlohmann::ordered_json::array();
@@ -103,12 +144,14 @@ struct ClassGrader {
     settings.on_stage = [&](const exercise::Grade& graded) {
       if (graded.stages.size() < task.stages.size()) show(exercise::progress_text(task, graded));
     };
-    auto graded = exercise::grade(task, submissions[position], sandbox, settings);
+    auto graded = sandbox != nullptr ? exercise::grade(task, submissions[position], *sandbox, settings)
+                                     : exercise::grade_submitted_design(task, submissions[position], settings);
     if (!graded) code = refuse_text(graded.error());
     if (!graded || output::is_interrupted()) return false;
     const std::string name = single_line(graded->submission.name);
-    if (!is_restored && std::ranges::count(graded->stages, Verdict::failed, &exercise::StageGrade::verdict) > 0)
-      if (const auto works = sandbox.check(); !works)
+    if (sandbox != nullptr && !is_restored &&
+        std::ranges::count(graded->stages, Verdict::failed, &exercise::StageGrade::verdict) > 0)
+      if (const auto works = sandbox->check(); !works)
         return !output::is_interrupted() &&
                stop(
                    fmt::format("{} was not graded, because this machine cannot run programs: {}", name, works.error()));
@@ -124,7 +167,7 @@ struct ClassGrader {
       grade_note(fmt::format("{}: {}", name, *note));
       ++(kept.empty() ? changed_count : kept_count);
     }
-    if (kept.empty() && !shrink(position, *graded)) return false;
+    if (kept.empty() && sandbox != nullptr && !shrink(position, *graded)) return false;
     show(exercise::watch_text(*graded) + "\n");
     grades.push_back(exercise::grade_json(*graded));
     grades.back()["submission_digest"] = exercise::submission_digest(graded->unpacked);
@@ -137,7 +180,7 @@ struct ClassGrader {
     for (exercise::StageGrade& one : graded.stages) {
       if (options.no_shrink || !one.can_shrink) continue;
       show(fmt::format("  Shrinking the failure of {} (--no-shrink skips this)\n", one.stage->id));
-      exercise::shrink_failure(one, graded.unpacked, sandbox, settings);
+      exercise::shrink_failure(one, graded.unpacked, *sandbox, settings);
       if (output::is_interrupted()) return false;
       if (const auto saved = out.save(position, graded, is_partial()); !saved) return stop(saved.error());
     }
@@ -180,13 +223,7 @@ ExitCode exercise_command(const ExerciseOptions& options) {
   const auto read = exercise::read_exercise(options.exercise);
   if (!read) return refuse_text(read.error());
   if (!options.gradescope.empty()) return write_gradescope(*read, options);
-  if (options.folder.empty()) {
-    const std::string path = (read->folder / exercise::kTaskFile).string();
-    const auto task = read_text_file(path);
-    if (!task) return refuse("exercise", fmt::format("{}: {}", path, task.error().text));
-    print(*task);
-    return ExitCode::held;
-  }
+  if (options.folder.empty()) return print_task(*read);
   const std::filesystem::path folder = options.folder;
   const auto handed = options.freeze ? exercise::freeze(*read, folder) : exercise::hand_out(*read, folder);
   if (!handed) return refuse("exercise", handed.error());
@@ -200,6 +237,13 @@ ExitCode exercise_command(const ExerciseOptions& options) {
     print(
         fmt::format("\nThis copy is frozen. Use it in place of the exercise's name:\n  orrery grade {} SUBMISSION...\n",
                     experiment::shell_word((folder.has_parent_path() ? folder : "." / folder).string())));
+    return ExitCode::held;
+  }
+  if (read->challenge) {
+    const std::string name = exercise::handed_name(*read);
+    print(fmt::format(
+        "\nRead {0}, then edit {1}.\n  Or use the mouse:  orrery gui {2}\n  Grade all stages:  orrery grade {2} {1}\n",
+        word(exercise::kTaskFile), word(challenge::kDesignFile), exercise::is_shipped(*read) ? name : word(name)));
     return ExitCode::held;
   }
   std::vector<std::string> files;
@@ -233,9 +277,13 @@ ExitCode grade_command(const ExerciseOptions& options) {
   };
   if (std::ranges::all_of(options.submissions, is_missing))
     return refuse("grade", fmt::format("no such file or folder: {}", options.submissions.front()));
-  const auto sandbox = exercise::Sandbox::create(!options.no_sandbox);
-  if (!sandbox) return refuse_text(fmt::format("orrery grade: {}\n", sandbox.error()));
-  if (!sandbox->note().empty()) complain_text(fmt::format("orrery grade: note: {}\n", sandbox->note()));
+  std::optional<exercise::Sandbox> sandbox;
+  if (!read->challenge) {
+    auto made = exercise::Sandbox::create(!options.no_sandbox);
+    if (!made) return refuse_text(fmt::format("orrery grade: {}\n", made.error()));
+    if (!made->note().empty()) complain_text(fmt::format("orrery grade: note: {}\n", made->note()));
+    sandbox.emplace(*std::move(made));
+  }
 
   const exercise::Submissions all = exercise::find_submissions(options.submissions);
   const std::vector<exercise::Submission>& submissions = all.found;
@@ -257,7 +305,8 @@ ExitCode grade_command(const ExerciseOptions& options) {
                                   {revision->digest, settings.private_seeds, !options.no_sandbox});
   if (const auto checked = out.check(); !checked && options.stages.empty()) return refuse("grade", checked.error());
   const output::DeferredSignals signals;
-  const ExitCode code = ClassGrader{options, *read, submissions, *sandbox, out, settings}.run(worksheet);
+  const ExitCode code =
+      ClassGrader{options, *read, submissions, sandbox ? &*sandbox : nullptr, out, settings}.run(worksheet);
   output::raise_deferred_signal();
   return code;
 }
@@ -271,12 +320,21 @@ std::vector<CatalogEntry> exercise_rows() {
   return rows;
 }
 
+std::vector<CatalogEntry> challenge_rows() {
+  std::vector<CatalogEntry> rows;
+  for (const challenge::Challenge& one : challenge::shipped_challenges())
+    rows.push_back({one.name, fmt::format("{} (challenge, {} stages{})", one.title, one.stages.size(),
+                                          one.minutes > 0 ? fmt::format(", {} minutes", one.minutes) : "")});
+  return rows;
+}
+
 ExitCode describe_exercise(const std::string& what) {
   const auto read = exercise::read_exercise(what);
   if (!read) return refuse_text(read.error());
-  print(fmt::format("{}: an exercise\n  {}\n\nFolder  {}\n", what, read->title, read->folder.string()));
-  for (const exercise::Part& part : read->parts)
-    print(fmt::format("Group   {}{}\n", part.group, part.file == exercise::kSolutionFile ? "" : ", in " + part.file));
+  if (read->challenge)
+    describe_palette(what, *read->challenge);
+  else
+    describe_programs(*read);
   std::vector<CatalogEntry> stages;
   stages.reserve(read->stages.size());
   for (const exercise::Stage& stage : read->stages)
@@ -288,11 +346,26 @@ ExitCode describe_exercise(const std::string& what) {
 }
 
 Validation validate_exercise(const std::string& what) {
-  const auto read = exercise::read_exercise(what);
+  const auto read = read_unchanged(what);
   if (!read) return {what, ExitCode::bad_input, read.error()};
-  if (const auto revision = exercise::revision_of(*read); !revision)
-    return {what, ExitCode::bad_input, fmt::format("{}: error: {}\n", what, revision.error())};
   return {what, ExitCode::held, {}, "stages", read->stages.size()};
+}
+
+Validation validate_challenge(const std::string& what, const std::string& seeds) {
+  const auto read = read_unchanged(what);
+  if (!read) return {what, ExitCode::bad_input, read.error()};
+  if (!read->challenge) return validate_exercise(what);
+  const exercise::Proof proof =
+      exercise::prove_challenge(*read, {experiment::read_seeds(seeds), available_processors()});
+  nlohmann::ordered_json grades = nlohmann::ordered_json::array();
+  for (const exercise::Grade& graded : proof.grades) grades.push_back(exercise::grade_json(graded));
+  return {.name = what,
+          .code = proof.errors.empty() ? ExitCode::held : ExitCode::bad_input,
+          .messages = proof.warnings + proof.errors,
+          .counted = "stages",
+          .count = read->stages.size(),
+          .grades_text = exercise::proof_text(proof),
+          .grades_json = dump_json(grades)};
 }
 
 }  // namespace orrery::cli

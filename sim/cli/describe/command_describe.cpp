@@ -97,8 +97,9 @@ ExitCode describe(const std::string& what, std::optional<std::uint64_t> seed) {
   if (what == "lesson") return describe_format(what, tools().lesson_format());
   if (what == "course") return describe_format(what, tools().course_format());
   if (what == "exercise") return describe_format(what, tools().exercise_format());
+  if (what == "challenge") return describe_format(what, tools().challenge_format());
   // The folder of a student's exercise often has the name of its pattern.
-  if (kind_of(what) == FileKind::exercise && reference::lookup(what).empty()) return tools().describe_exercise(what);
+  if (const FileKind kind = kind_of(what); (kind == FileKind::exercise || kind == FileKind::challenge) && reference::lookup(what).empty()) return tools().describe_exercise(what);
   if (lesson::names_lessons(what)) return tools().describe_lesson(what, seed.value_or(1));
   if (const std::string file = experiment::find_experiment(what); !file.empty())
     return tools().describe_experiment(what, file);

@@ -90,7 +90,7 @@ ExitCode print_listings(const std::vector<Listing>& listings, const ListOptions&
 
 ExitCode list_overview(const ListOptions& options) {
   std::vector<Listing> listings;
-  std::vector<std::string_view> topics{"lessons", "exercises"};
+  std::vector<std::string_view> topics{"lessons", "exercises", "challenges"};
   if (options.all) listings.push_back(lesson_listing());
   for (const Topic& topic : kTopics) {
     if (topic.is_main) topics.push_back(topic.name);
@@ -157,16 +157,16 @@ std::vector<std::string> list_topics() {
     names.emplace_back(topic.name);
     if (!topic.other_name.empty()) names.emplace_back(topic.other_name);
   }
-  names.insert(names.end(), {"lessons", "exercises"});
+  names.insert(names.end(), {"lessons", "exercises", "challenges"});
   return names;
 }
 
 ExitCode list(const ListOptions& options) {
   const std::string& topic = options.topic;
-  if (topic == "lessons" || topic == "exercises") {
+  if (topic == "lessons" || topic == "exercises" || topic == "challenges") {
     if (!options.search.empty()) return cli::refuse("list", "--search does not apply to " + topic);
-    return print_listings({topic == "lessons" ? lesson_listing() : Listing{topic, {}, tools().exercise_rows()}},
-                          options);
+    if (topic == "lessons") return print_listings({lesson_listing()}, options);
+    return print_listings({{topic, {}, topic == "exercises" ? tools().exercise_rows() : tools().challenge_rows()}}, options);
   }
   const Topic* chosen = nullptr;
   for (const Topic& one : kTopics)

@@ -25,19 +25,22 @@ std::string check_argument_kinds(const std::string& command, const Asked& asked)
   need({asked.rerun.results}, {results});
   need({asked.log.run, asked.why.run, asked.state.run, asked.replay.run, asked.diff.a, asked.diff.b}, {run_file});
   if (!asked.exercise.exercise.empty() &&
-      std::ranges::count(orrery::exercise::shipped_exercises(), asked.exercise.exercise) == 0)
-    need({asked.exercise.exercise}, {exercise});
+      std::ranges::count(orrery::exercise::shipped_names(), asked.exercise.exercise) == 0)
+    need({asked.exercise.exercise}, {exercise, challenge});
   // In a class, one student's wrong file must not stop the grading of the others.
   if (std::error_code ignored; asked.exercise.submissions.size() == 1 &&
-                               !std::filesystem::is_directory(asked.exercise.submissions.front(), ignored))
-    need(asked.exercise.submissions, {program});
+                               !std::filesystem::is_directory(asked.exercise.submissions.front(), ignored)) {
+    const FileKind task = kind_of(orrery::exercise::exercise_file(asked.exercise.exercise));
+    if (task != unknown) need(asked.exercise.submissions, {task == challenge ? scenario : program});
+  }
   for (const std::string& binding : asked.nodes) need({binding.substr(binding.find('=') + 1)}, {program});
 
   const std::string words = fmt::format("{}", fmt::join(asked.words, " "));
-  if (command == "validate") need(asked.words, {scenario, experiment, lesson, course, course_file, exercise});
+  if (command == "validate")
+    need(asked.words, {scenario, experiment, lesson, course, course_file, exercise, challenge});
   if (command == "describe" && kind_of(words) != course && kind_of(words) != unknown &&
       reference::lookup(words).empty())
-    need({words}, {scenario, experiment, lesson, exercise});
+    need({words}, {scenario, experiment, lesson, exercise, challenge});
 
   const ExportOptions& exported = asked.exported;
   if (exported.to == "html" && exported.call.empty())

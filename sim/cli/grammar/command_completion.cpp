@@ -177,12 +177,14 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   if (command == "run" || command == "gui" || command == "batch" || command == "validate") {
     std::vector<std::string> names = scenario_names();
     if (command == "batch" || command == "validate") append(names, experiment::experiment_names());
-    if (command == "gui" || command == "validate")
+    if (command == "gui" || command == "validate") {
       for (const lesson::Entry& entry : lesson::shipped_lessons()) names.push_back(entry.name);
+      for (const std::string& name : exercise::shipped_challenge_names()) names.push_back("challenges/" + name);
+    }
     return names;
   }
-  if (command == "schema") return {"scenario", "experiment", "lesson", "exercise", "course"};
-  if ((command == "exercise" || command == "grade") && words.size() == 2) return exercise::shipped_exercises();
+  if (command == "schema") return {"scenario", "experiment", "lesson", "exercise", "challenge", "course"};
+  if ((command == "exercise" || command == "grade") && words.size() == 2) return exercise::shipped_names();
   if (command == "explain" || command == "weak-points" || command == "fuzz" || command == "shrink")
     return scenario_names();
   if (command == "list") return list_topics();

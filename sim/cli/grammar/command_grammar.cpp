@@ -341,7 +341,7 @@ void CommandGrammar::add_describe() {
           [this] { return describe(fmt::format("{}", fmt::join(asked_.words, " ")), asked_.drawn_seed); });
   command
       .add_option("name", asked_.words,
-                  "A term, a name that `orrery list` shows, or a scenario, experiment, lesson or exercise file")
+                  "A term, a name that `orrery list` shows, or a scenario, experiment, lesson, exercise or challenge")
       ->required();
   command
       .add_option("--seed", asked_.drawn_seed_text,
@@ -350,10 +350,10 @@ void CommandGrammar::add_describe() {
 }
 
 void CommandGrammar::add_validate() {
-  CLI::App& command = add(kWriting, "validate", "Check scenario, experiment, lesson and exercise files",
+  CLI::App& command = add(kWriting, "validate", "Check scenarios, experiments, lessons, exercises and challenges",
                           [this] { return validate(asked_.words, asked_.run.seeds, asked_.json); });
   command.add_option("file", asked_.words, "One or more files or ids, or a folder of lessons")->required();
-  command.add_option("--seeds", asked_.run.seeds, "Run lessons at these seeds, such as 1..20 (default 1)")
+  command.add_option("--seeds", asked_.run.seeds, "Seeds for lessons (default 1), or further seeds for a challenge's solutions")
       ->type_name("A..B");
   command.add_flag("--json", asked_.json, "Print one JSON document, with the errors and warnings of each file");
 }
@@ -361,7 +361,7 @@ void CommandGrammar::add_validate() {
 void CommandGrammar::add_schema() {
   CLI::App& command = add(kWriting, "schema", "Print the JSON Schema of a file format, for editors",
                           [this] { return schema(asked_.word); });
-  command.add_option("of", asked_.word, "scenario (default), experiment, lesson, exercise or course");
+  command.add_option("of", asked_.word, "scenario (default), experiment, lesson, exercise, challenge or course");
 }
 
 void CommandGrammar::add_export() {

@@ -6,9 +6,9 @@ namespace orrery::cli {
 
 void CommandGrammar::add_exercises() {
   constexpr const char* kGroup = "Learn and teach";
-  constexpr const char* kWhich = "An exercise's name, or a folder with an exercise.yaml";
+  constexpr const char* kWhich = "The name of an exercise or challenge, or its folder or file";
   ExerciseOptions& options = asked_.exercise;
-  CLI::App& exercise = add(kGroup, "exercise", "List the programming exercises, or write one's task and skeleton",
+  CLI::App& exercise = add(kGroup, "exercise", "List the exercises and challenges, or hand one out",
                            [this] { return tools().exercise(asked_.exercise); });
   exercise.add_option("name", options.exercise, kWhich);
   exercise.add_option("folder", options.folder,
@@ -34,12 +34,12 @@ void CommandGrammar::add_exercises() {
       "  orrery exercise sharding autumn/sharding --freeze\n"
       "  orrery exercise sharding --gradescope autograder.zip --private-seeds 7001..7020");
 
-  CLI::App& grade = add(kGroup, "grade", "Grade solutions of an exercise in a sandbox",
+  CLI::App& grade = add(kGroup, "grade", "Grade programs for an exercise, or designs for a challenge",
                         [this] { return tools().grade(asked_.exercise); });
   grade.add_option("exercise", options.exercise, kWhich)->required();
   grade
       .add_option("submission", options.submissions,
-                  "Programs, folders, zip or tar files, or a download of Moodle or Canvas")
+                  "Programs, designs, folders, zip or tar files, or a download of Moodle or Canvas")
       ->required();
   grade.add_option("--stage", options.stages, "Run only these stages, and record no grade")
       ->type_name("ID,...")
@@ -61,6 +61,7 @@ void CommandGrammar::add_exercises() {
   grade.footer(
       "Examples:\n"
       "  orrery grade circuit-breaker my-breaker/solution.py\n"
+      "  orrery grade my-challenge.yaml design.yaml\n"
       "  orrery grade sharding class/* --private-seeds 7001..7020 --out grades\n\n"
       "Repeat the command to resume an interrupted class.\n"
       "Exit codes: 0 all stages passed, 1 a stage failed, 2 bad input or no sandbox, 4 undecided or a packaging "

@@ -165,7 +165,7 @@ std::string check_values(CommandGrammar& grammar) {
   if (std::string empty = find_empty_value(*command); !empty.empty()) return empty;
   if (command->get_name() == "completion") return check_word("expected", asked.word, {"bash", "zsh", "fish"});
   if (command->get_name() == "schema" && !asked.word.empty())
-    return check_word("expected", asked.word, {"scenario", "experiment", "lesson", "exercise", "course"});
+    return check_word("expected", asked.word, {"scenario", "experiment", "lesson", "exercise", "challenge", "course"});
   if (command->get_name() == "describe" && !asked.drawn_seed_text.empty())
     return read_seed(asked.drawn_seed_text, asked.drawn_seed.emplace());
   if (std::string wrong = check_word("--color needs", asked.color_text, {"auto", "always", "never"}); !wrong.empty())

@@ -18,6 +18,7 @@
 #include "run/run.h"
 #include "scenario/checks/knob_check.h"
 #include "scenario/language/schema.h"
+#include "text/json.h"
 
 namespace orrery::cli {
 
@@ -92,14 +93,16 @@ nlohmann::ordered_json diagnostics_json(const std::string& messages) {
   return list;
 }
 
+bool takes_seeds(const std::string& file) { return kind_of(file) == FileKind::challenge || lesson::names_lessons(file); }
+
 }  // namespace
 
-ExitCode validate(const std::vector<std::string>& files, const std::string& lesson_seeds, bool json) {
-  if (!lesson_seeds.empty() && !std::ranges::all_of(files, lesson::names_lessons))
-    return refuse("validate", "--seeds applies only to lessons; for a scenario use `orrery run --seeds`");
+ExitCode validate(const std::vector<std::string>& files, const std::string& seeds, bool json) {
+  if (!seeds.empty() && !std::ranges::all_of(files, takes_seeds))
+    return refuse("validate", "--seeds applies only to lessons and challenges; for a scenario use `orrery run --seeds`");
   // tools() may restart the command, so it must come before any output.
   for (const std::string& file : files)
-    if (lesson::names_lessons(file) || kind_of(file) == FileKind::exercise || kind_of(file) == FileKind::experiment ||
+    if (takes_seeds(file) || kind_of(file) == FileKind::exercise || kind_of(file) == FileKind::experiment ||
         kind_of(file) == FileKind::course_file)
       tools();
   ExitCode code = ExitCode::held;
@@ -111,18 +114,23 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& less
     list.push_back({{"file", found.name}, {"valid", is_valid}, {"diagnostics", diagnostics_json(found.messages)}});
     if (!found.counted.empty()) list.back()[std::string(found.counted)] = found.count;
     for (const RecognisedInput& input : found.inputs) list.back()["inputs"].push_back(input_json(input));
+    if (!found.grades_json.empty()) list.back()["grades"] = parse_json(found.grades_json);
+    if (!is_valid && !json && !found.grades_text.empty()) print(fmt::format("{}: not valid\n{}", found.name, found.grades_text));
     if (!is_valid || json) return;
     print(fmt::format("{}: valid{}\n", found.name,
                       found.counted.empty() ? "" : fmt::format(", {} {}", found.count, found.counted)));
     for (const RecognisedInput& input : found.inputs) print(fmt::format("  {}\n", input_line(input)));
+    print(found.grades_text);
   };
   for (const std::string& file : files) {
     if (kind_of(file) == FileKind::exercise)
       report(tools().validate_exercise(file));
+    else if (kind_of(file) == FileKind::challenge)
+      report(tools().validate_challenge(file, seeds));
     else if (kind_of(file) == FileKind::course_file)
       report(tools().validate_course(file));
     else if (lesson::names_lessons(file))
-      tools().validate_lessons(file, lesson_seeds, report);
+      tools().validate_lessons(file, seeds, report);
     else if (const std::string found = experiment::find_experiment(file); !found.empty())
       report(tools().validate_experiment(file, found));
     else
@@ -135,6 +143,7 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& less
 ExitCode schema(const std::string& of) {
   print(of == "lesson"       ? schema_text(tools().lesson_format())
         : of == "exercise"   ? schema_text(tools().exercise_format())
+        : of == "challenge"  ? schema_text(tools().challenge_format())
         : of == "course"     ? schema_text(tools().course_format())
         : of == "experiment" ? experiment_schema_text()
                              : schema_text());

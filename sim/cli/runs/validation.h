@@ -19,6 +19,8 @@ struct Validation {
   std::string_view counted = {};  // what a valid file has `count` of, such as "steps"
   std::uint64_t count = 0;
   std::vector<RecognisedInput> inputs = {};
+  // The grades of a challenge's start and solutions, as lines to show and as a JSON array.
+  std::string grades_text = {}, grades_json = {};
 };
 
 using ReportValidation = std::function<void(const Validation&)>;

@@ -1,0 +1,157 @@
+#include "exercise/design_task.h"
+
+#include <algorithm>
+#include <deque>
+#include <map>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "challenge/edits.h"
+#include "scenario/document/yaml_nodes.h"
+#include "text/ascii.h"
+#include "text/shell_word.h"
+
+namespace orrery::exercise {
+
+namespace {
+
+constexpr const char* kTaskForm = R"(# {title}
+
+{brief}
+
+## How to work
+
+Change the system so that it passes every stage. Your budget is {budget}. To build with the mouse, and for hints, run:
+
+    orrery gui {argument}
+
+You can also edit `design.yaml` in a text editor. Check it with this command, and then hand in that file:
+
+    orrery grade {argument} design.yaml
+
+You may use only the parts and settings below. Any other change, or a price above the budget, gives 0 points.
+
+## Stages
+
+A stage gives its points if the design meets all of its goals at every seed.
+{stages}
+## What you may change
+
+Each setting below is written with its path in `design.yaml`. For example, `system.a.calls.b.timeout: 1s` means:
+
+    system:
+      a:
+        calls:
+          b: {{ timeout: 1s }}
+
+The value `none` removes a setting. `orrery describe NAME` explains a setting, such as `timeout`.
+{parts}{settings})";
+
+// "- Slowest 1%: `p99 latency of web, at most 500ms`"
+std::string goal_line(const YamlNode& goal) {
+  std::string figure;
+  std::vector<std::string> terms;
+  for (const char* key : {"stat", "metric"})
+    if (goal.find(key) != nullptr) figure += fmt::format("{} ", text_at(goal, key));
+  for (const YamlEntry& entry : goal.entries) {
+    if (entry.key == "label" || entry.key == "hint" || entry.key == "stat" || entry.key == "metric") continue;
+    std::string key = entry.key == "if_group" ? "only with" : entry.key == "unless_group" ? "only without" : entry.key;
+    std::ranges::replace(key, '_', ' ');
+    terms.push_back(fmt::format("{} {}", key, flow_text(entry.value)));
+  }
+  const std::string label = text_at(goal, "label");
+  return fmt::format("- {}`{}{}`\n", label.empty() ? "" : label + ": ", figure, fmt::join(terms, ", "));
+}
+
+std::string stage_sections(const challenge::Challenge& challenge) {
+  std::string text;
+  for (const challenge::Stage& stage : challenge.stages) {
+    text += fmt::format("\n### {} ({} points)\n\n", stage.title, stage.points);
+    for (const YamlNode* goal : items_at(stage.node, "goals")) text += goal_line(*goal);
+  }
+  return text;
+}
+
+// Finds how to write each part at each place. Some places exist only after another part.
+class PartRecipes {
+ public:
+  explicit PartRecipes(const challenge::Challenge& challenge) : challenge_(challenge) {
+    for (bases_.push_back(challenge::design_of(challenge, challenge.start)); !bases_.empty(); bases_.pop_front())
+      for (const challenge::Part& part : challenge.parts) add_places(bases_.front(), part);
+  }
+
+  std::string text() const {
+    std::string text;
+    for (const challenge::Part& part : challenge_.parts) {
+      if (!recipes_.contains(part.id)) continue;
+      text += fmt::format("\n### {}\n\n{}{}Each use costs {}.\n", part.name, part.help,
+                          part.help.empty()          ? ""
+                          : part.help.ends_with('.') ? " "
+                                                     : ". ",
+                          part.price);
+      for (const auto& [place, recipe] : recipes_.at(part.id)) text += recipe;
+    }
+    return text;
+  }
+
+ private:
+  // A part that adds a group can create places without end.
+  static constexpr std::size_t kPartsBeforeMax = 2;
+
+  void add_places(const challenge::Design& base, const challenge::Part& part) {
+    const auto choices = challenge::choices_for(challenge_, base, part);
+    if (!choices || std::ranges::count(base.placed, &part, &challenge::Placed::part) > 0) return;
+    std::map<std::string, std::string> found;
+    for (const challenge::Choice& choice : *choices) {
+      if (recipes_[part.id].contains(choice.spot.text())) continue;
+      const auto edited = challenge::with_part(challenge_, base, part, choice);
+      if (!edited) continue;
+      challenge::Design design = challenge::design_of(challenge_, *edited);
+      found[choice.spot.text()] += recipe(base, part, choice, design);
+      if (base.placed.size() < kPartsBeforeMax && design.is_allowed()) bases_.push_back(std::move(design));
+    }
+    recipes_[part.id].merge(found);
+  }
+
+  static std::string recipe(const challenge::Design& base, const challenge::Part& part, const challenge::Choice& choice,
+                            const challenge::Design& design) {
+    std::string text = fmt::format("\n    # {} (price {})\n", choice.text, design.price - base.price);
+    for (const challenge::Placed& needed : base.placed) text += fmt::format("    # First add: {}\n", needed.text());
+    for (const auto& setting : choice.overrides) {
+      const bool is_tunable = std::ranges::any_of(design.placed, [&](const challenge::Placed& placed) {
+        return placed.part == &part && std::ranges::count(placed.tunable, setting.first) > 0;
+      });
+      text += fmt::format("    {}: {}{}\n", setting.first, setting.second, is_tunable ? "  # or other values" : "");
+    }
+    return text;
+  }
+
+  const challenge::Challenge& challenge_;
+  std::deque<challenge::Design> bases_;
+  // By the part's id and then by the place's name, so that the order reveals nothing.
+  std::map<std::string, std::map<std::string, std::string>> recipes_;
+};
+
+std::string settings_section(const challenge::Challenge& challenge) {
+  if (challenge.settings.empty()) return {};
+  std::string text =
+      "\n### Settings\n\nThe price of a whole number is for each unit above its first value. Any other price is for a "
+      "change.\n\n";
+  for (const challenge::OpenSetting& one : challenge.settings)
+    text += fmt::format("- {} (price {}): `{}` may be {}\n", one.label, one.price, one.path,
+                        one.values.empty() ? fmt::format("from {} to {}", one.low, one.high)
+                                           : fmt::format("`{}`", fmt::join(one.values, "` or `")));
+  return text;
+}
+
+}  // namespace
+
+std::string design_task(const challenge::Challenge& challenge, const std::string& argument) {
+  return fmt::format(kTaskForm, fmt::arg("title", challenge.title), fmt::arg("brief", ascii::trimmed(challenge.brief)),
+                     fmt::arg("budget", challenge.budget), fmt::arg("argument", shell_word(argument)),
+                     fmt::arg("stages", stage_sections(challenge)), fmt::arg("parts", PartRecipes(challenge).text()),
+                     fmt::arg("settings", settings_section(challenge)));
+}
+
+}  // namespace orrery::exercise
