@@ -43,6 +43,21 @@ YamlNode read_start(const YamlNode& root, Reporter& reporter) {
   return start;
 }
 
+// Each call gets its own line, so that it has room for policies, and a line's number points at one thing.
+std::string start_text(const YamlNode& map, const YamlPath& path = {}) {
+  std::string text;
+  for (const YamlEntry& entry : map.entries) {
+    YamlPath inner = path;
+    inner.push_back(entry.key);
+    const bool is_block = !entry.value.entries.empty() && inner.front() == "system" &&
+                          (inner.size() < 3 || (inner.size() == 3 && (entry.key == "calls" || entry.key == "handles")));
+    text += fmt::format("{:{}}{}:", "", 2 * path.size(), scalar_yaml(entry.key));
+    text +=
+        is_block ? fmt::format("\n{}", start_text(entry.value, inner)) : fmt::format(" {}\n", flow_yaml(entry.value));
+  }
+  return text;
+}
+
 std::vector<std::string> read_fixed(const YamlNode& root, const Scenario& start) {
   std::vector<std::string> fixed;
   for (const YamlNode* name : items_at(root, "fixed")) fixed.push_back(name->text);
@@ -106,7 +121,7 @@ Stage read_stage(const YamlNode& node, const YamlNode& root, Reporter& reporter)
   else
     reporter.error(child(node, "seeds")->place, fmt::format("expected {}", experiment::kSeedsForm));
   std::vector<YamlNode> goals;
-  for (const YamlNode* owner : {&root, &node})
+  for (const YamlNode* owner : {&node, &root})
     for (const YamlNode* goal : items_at(*owner, "goals")) {
       if (text_at(*goal, "label").empty()) reporter.error(goal->place, "a goal needs a `label`, which students see");
       goals.push_back(*goal);
@@ -136,7 +151,7 @@ void read_rules(Challenge& challenge, const YamlNode& root, Reporter& reporter) 
   check_unique(root, "stages", "id", reporter);
   const YamlNode start = read_start(root, reporter);
   if (reporter.has_errors()) return;
-  challenge.start = document_yaml(start);
+  challenge.start = start_text(start);
   challenge.fixed = read_fixed(root, system_from(start).scenario);
   for (const Stage& stage : challenge.stages) check_stage(challenge, stage, {challenge.start, start}, reporter);
 }

@@ -26,7 +26,11 @@ struct Step {
   std::int64_t retuning = 0;  // the distance from the values that the move suggests
   std::int64_t remaining = 0;
 
-  auto rank() const { return std::tuple(remaining, placed.price, retuning); }
+  // Policies come last, because the groups and their sizes decide which of them fit.
+  auto rank() const {
+    const bool is_policy = placed.part != nullptr && !is_capacity(*placed.part) && !placed.tunable.empty();
+    return std::tuple(is_policy, remaining, placed.price, retuning);
+  }
 };
 
 bool is_in_range(const OpenSetting& open, const Parameter* declared, const std::string& value) {

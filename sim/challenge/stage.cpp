@@ -12,6 +12,7 @@
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/settings.h"
+#include "text/replace.h"
 
 namespace orrery::challenge {
 
@@ -54,7 +55,7 @@ YamlNode stage_tree(const Challenge& challenge, const Stage& stage, const Design
   for (YamlNode& fault : faults) pin_to_first_instance(fault, start, design.tree);
   for (YamlNode& goal : goals) {
     erase(goal, "label");
-    put(goal, "goal", text_node("true"));
+    if (child(goal, "invariants") == nullptr) put(goal, "goal", text_node("true"));
   }
   if (goals.empty()) reporter.error(stage.node.place, "this stage has no goal, so it cannot judge");
   if (!faults.empty()) put(tree, "faults", list_node(std::move(faults)));
@@ -85,7 +86,7 @@ std::string figure_line(const YamlNode& goal, const Finding& finding) {
   const std::string demand = demand_of(goal), label = text_at(goal, "label");
   const bool has_held = finding.verdict == Verdict::held;
   if (demand.empty()) return fmt::format("{}: {}", label, has_held ? "yes" : finding.figure);
-  const std::string figure = finding.figure.substr(0, finding.figure.find(" ("));
+  const std::string figure = replaced_all(finding.figure.substr(0, finding.figure.find(" (")), ".00%", "%");
   return has_held ? fmt::format("{}: {}", label, figure) : fmt::format("{}: {}; the goal is {}", label, figure, demand);
 }
 

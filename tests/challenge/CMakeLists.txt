@@ -1,0 +1,14 @@
+file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
+orrery_tests(challenge SOURCES ${sources} LINKS orrery_challenge)
+
+add_executable(orrery_challenge_probe probe/designs.cpp probe/probe.cpp)
+target_link_libraries(orrery_challenge_probe PRIVATE orrery_challenge)
+orrery_compile(orrery_challenge_probe cold)
+orrery_tests_need(orrery_challenge_probe)
+
+set(probe ORRERY_PROBE=$<TARGET_FILE:orrery_challenge_probe>)
+orrery_python_test("challenge: shipped" shipped_test.py ENVIRONMENT ${probe} ORRERY_SEEDS=1..10 ORRERY_DESIGNS=21)
+orrery_long_test("challenge: shipped")
+orrery_python_test("challenge: shipped, 200 seeds" shipped_test.py
+  ENVIRONMENT ${probe} ORRERY_SEEDS=1..200 ORRERY_DESIGNS=200)
+orrery_long_test("challenge: shipped, 200 seeds" nightly)
