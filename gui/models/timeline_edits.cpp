@@ -43,19 +43,6 @@ bool isWholeRun(const scene::Claim& claim, TimeSpan window) {
 
 }  // namespace
 
-Instant roundedTime(Instant time, Duration span) {
-  const auto step = std::max(1LL, std::llround(scene::round_up(static_cast<double>(span.nanoseconds()) / 100)));
-  return Instant::nanoseconds((time.nanoseconds() + step / 2) / step * step);
-}
-
-EditedText withNewFault(const SystemBuilder& system, const std::string& fault, Instant at) {
-  const std::string verb = fault.substr(0, fault.find(':'));
-  std::string id;
-  for (int number = 1; id.empty() || node_at_keys(system.root(), {"faults", id}) != nullptr; ++number)
-    id = fmt::format("{}-{}", verb, number);
-  return withFault(system.text(), id, fmt::format("{{ at: {}, {} }}", duration_text(at.since_start()), fault));
-}
-
 EditedText withFaultMoved(const SystemBuilder& system, const std::string& id, TimeSpan before, TimeSpan after) {
   const YamlNode* fault = node_at_keys(system.root(), {"faults", id});
   if (fault == nullptr) return tl::unexpected(std::string("this fault is drawn at random by the nemesis"));

@@ -5,16 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "builder/system_builder.h"
+#include "builder/new_fault.h"
 #include "presentation/claim/framing.h"
 
 namespace orrery::gui {
 
-// The nearest round time, in steps of about a hundredth of the span.
-Instant roundedTime(Instant time, Duration span);
-
-// `fault` has no time: "crash: server-1, for: 2s".
-EditedText withNewFault(const SystemBuilder& system, const std::string& fault, Instant at);
 // `before` and `after` are where the fault's bar was and is to be. Only a change of length changes the duration.
 EditedText withFaultMoved(const SystemBuilder& system, const std::string& id, TimeSpan before, TimeSpan after);
 

@@ -81,18 +81,6 @@ Variation variationOf(const YamlNode& root, const ScenarioPart& part, const Part
   return variation;
 }
 
-// Returns `value` at either end of the scale.
-double nextRound(double value, const QString& unit, int direction) {
-  if (unit.isEmpty() && value == std::floor(value) && value + direction < 20) return value + direction;
-  std::vector<double> scale{0};
-  for (int power = value == 0 ? 0 : -3; power <= 9; ++power)
-    for (const double digit : {1, 2, 3, 5}) scale.push_back(digit * std::pow(10, power));
-  if (unit == u"%") scale = {0, 1, 2, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 99.9, 100};
-  if (direction < 0) std::ranges::reverse(scale);
-  const auto next = std::ranges::find_if(scale, [&](double one) { return (one - value) * direction > 1e-9; });
-  return next == scale.end() ? value : *next;
-}
-
 std::string conditionOf(const Expectation& expectation) {
   YamlNode condition = empty_map();
   const auto add = [&](std::string_view key, const std::string& value) {
@@ -115,36 +103,6 @@ bool canVary(const PartForm& form, const SettingField& field) {
   return !(form.prefix.empty() && field.path != "run_for" && field.path != "warm_up" &&
            !field.path.starts_with("network.")) &&
          field.path != kNameField;
-}
-
-std::string steppedValue(const SettingField& field, int direction, int& cursor) {
-  using enum ParameterType;
-  static const QRegularExpression kQuantity(QStringLiteral(R"((?<=^|[ =]|\.\.)(\d+(?:\.\d+)?)([a-zA-Z%/]*))"));
-  const ParameterType type = field.parameter.type;
-  QString value = qt(field.value.empty() ? field.parameter.default_text : std::string_view(field.value));
-  if (value.isEmpty() || value == u"none") {
-    const std::string example(example_value(type));
-    return type != text && type != name && read_parameter(field.parameter, example) ? example : "";
-  }
-  std::vector<QRegularExpressionMatch> numbers;
-  for (auto all = kQuantity.globalMatch(value); all.hasNext();) numbers.push_back(all.next());
-  if (numbers.empty() || type == choice || (type == text && value.contains(u' '))) return {};
-  std::size_t at = 0;
-  while (at + 1 < numbers.size() && numbers[at].capturedEnd() < cursor) ++at;
-  std::vector<double> changes(numbers.size());
-  const double present = numbers[at].captured(1).toDouble();
-  changes[at] = nextRound(present, numbers[at].captured(2), direction) - present;
-  // Shares add up to 100%.
-  if (type == shares) changes[(at + 1) % numbers.size()] -= changes[at];
-  for (std::size_t i = numbers.size(); i-- > 0;) {
-    if (changes[i] == 0) continue;
-    std::string next =
-        fmt::format("{:.12g}{}", numbers[i].captured(1).toDouble() + changes[i], numbers[i].captured(2).toStdString());
-    if (const auto time = read_duration(next); time && next.ends_with('s')) next = duration_text(*time);
-    value.replace(numbers[i].capturedStart(), numbers[i].capturedLength(), qt(next));
-  }
-  cursor = static_cast<int>(numbers[at].capturedStart());
-  return value.toStdString();
 }
 
 std::vector<Variation> variationsOf(const YamlNode& root, const std::vector<Knob>& knobs) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "builder/part_form.h"
+#include "editing/stepped_value.h"
 #include "scenario/scenario.h"
 
 namespace orrery::gui {
@@ -18,10 +19,6 @@ struct Variation {
 // The knobs, and then every other setting of the groups, calls and faults. `root` is as from treeOf().
 std::vector<Variation> variationsOf(const YamlNode& root, const std::vector<Knob>& knobs);
 bool canVary(const PartForm& form, const SettingField& field);
-
-// The field's value with one number moved to the next round value; `direction` is 1 or -1. That number is the first
-// that ends at or after `cursor`, which moves to its start. Empty if the value has no such number.
-std::string steppedValue(const SettingField& field, int direction, int& cursor);
 
 struct Target {
   std::string label;

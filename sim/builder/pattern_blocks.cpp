@@ -97,7 +97,8 @@ PatternChoices choicesOfMove(const SystemBuilder& system, const moves::Move& mov
                          fmt::format("Added {}. Drawback: {}.", change.detail, move.drawback),
                          [overrides = change.overrides](const SystemBuilder& to) {
                            return moves::with_overrides(to.source(), {to.variant(), overrides});
-                         }});
+                         },
+                         call != nullptr ? call->to->name : ""});
   };
   if (move.place == moves::Move::Place::group) {
     // The stage may still show a group that the text no longer has.
@@ -117,7 +118,8 @@ PatternChoices choicesOfRedesign(const SystemBuilder& system, const Redesign& re
     if (redesign.replacesTarget && !linksOf(system.root(), call.to).empty()) continue;
     const std::string text = fmt::format("{} on {} → {}", redesign.result, call.from, call.to);
     choices.push_back({call.from, text, fmt::format("Added {}.", text),
-                       [&redesign, call](const SystemBuilder& to) { return withRedesign(to, redesign, call); }});
+                       [&redesign, call](const SystemBuilder& to) { return withRedesign(to, redesign, call); },
+                       call.to});
   }
   return choices;
 }

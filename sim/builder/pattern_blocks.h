@@ -23,6 +23,8 @@ struct PatternChoice {
   std::string text;   // "a circuit breaker on web → stock"
   std::string note;   // sentences for when it has been applied
   std::function<EditedText(const SystemBuilder&)> apply;
+  std::string target = {};             // of a call
+  std::optional<Instant> begins = {};  // of a fault
 };
 // At least one, or else sentences that say why there is none.
 using PatternChoices = tl::expected<std::vector<PatternChoice>, std::string>;

@@ -46,8 +46,12 @@ std::string clickedTarget(const run_file::RunFile& file, const run_file::Frame& 
 
 std::vector<Break> breaksOfTarget(const run_file::RunFile& file, NodeId node, const std::string& target) {
   const RunInfo::NodeInfo& info = file.info().nodes[index(node)];
-  const NodeKind* kind = find_node_kind(info.kind);
-  const std::string& name = info.name;
+  return breaksOfKind(find_node_kind(info.kind), info.name, target);
+}
+
+}  // namespace
+
+std::vector<Break> breaksOfKind(const NodeKind* kind, const std::string& name, const std::string& target) {
   std::vector<Break> all{{"&Crash", fmt::format("crash {}", name), {"crash: " + target}},
                          {"&Pause", fmt::format("pause {}", name), {"pause: " + target}},
                          {"&Slow",
@@ -62,8 +66,6 @@ std::vector<Break> breaksOfTarget(const run_file::RunFile& file, NodeId node, co
     all.push_back({"Return &errors", fmt::format("outage of {}", name), {"outage: " + target}});
   return all;
 }
-
-}  // namespace
 
 Break lastingFor(Break fault, std::optional<Duration> lasts) {
   if (!lasts || !fault.takesDuration) return fault;

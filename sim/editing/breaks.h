@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/time.h"
+#include "kit/node_kind.h"
 #include "presentation/marks.h"
 #include "presentation/picture.h"
 #include "presentation/stage_sides.h"
@@ -43,6 +44,8 @@ Instant breakTime(const run_file::RunFile& file, const run_file::Frame& frame);
 std::vector<Break> breaksOf(const run_file::RunFile& file, NodeId node);
 // The same at one moment: a node that is down can only be started, and a leader is named by its role.
 std::vector<Break> breaksOf(const run_file::RunFile& file, const run_file::Frame& frame, NodeId node);
+// The same without a run. `target` is a selector, and `name` says it in words.
+std::vector<Break> breaksOfKind(const NodeKind* kind, const std::string& name, const std::string& target);
 // Of the link between two nodes.
 std::vector<Break> breaksOfLink(const std::string& from, const std::string& to);
 // Of a line drawn across the stage.

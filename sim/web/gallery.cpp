@@ -37,7 +37,7 @@ Json batch_json(const scene::RecordedBatch& batch, page::ShapeTable& shapes) {
 }  // namespace
 
 Json on_gallery(const Json& request) {
-  Json gallery{{"template", gui::kService},
+  Json gallery{{"template", gui::kEmptySystem},
                {"version", program_version()},
                {"mostBytes", kTextFileBytesMost},
                {"searchRuns", fuzz::kDefaultRuns}};

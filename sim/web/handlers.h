@@ -36,6 +36,13 @@ Json on_check(const Json& request);
 Json on_complete(const Json& request);
 Json on_edit(const Json& request);
 
+// building.cpp
+Json on_tiles(const Json& request);
+Json on_parts(const Json& request);
+Json on_sketch(const Json& request);
+Json on_placements(const Json& request);
+Json on_build(const Json& request);
+
 // runs.cpp
 Json on_run(const Json& request);
 Json on_verdict(const Json& request);

@@ -16,6 +16,7 @@
 #include "presentation/scene/layout.h"
 #include "web/comparison.h"
 #include "web/open_run.h"
+#include "web/spots.h"
 
 // The page carries the layout from the Worker of one run to that of the next.
 namespace orrery::gui {
@@ -79,18 +80,20 @@ page::Json scene_json(OpenRun& run, const run_file::Frame& frame, const Json& re
                           {"height", drawn.height},
                           {"frames", page::Json::array({indices})},
                           {"outlines", page::node_outlines(run.scene, view, shapes)}};
-  page::Json areas = page::Json::object();
-  for (const auto& [group, area] : run.scene.areas(view))
-    areas[group] = {area.centre().x / drawn.width, area.centre().y / drawn.height, area.width / drawn.width,
-                    area.height / drawn.height};
+  // A stack has no places to keep, so it reports those on a laptop.
+  const scene::View laptop;
+  const Json areas = view.height > 0 ? areas_json(run.scene.areas(view), {drawn.width, drawn.height})
+                                     : areas_json(run.scene.areas(laptop), {laptop.width, laptop.height});
   page::Track summaries;
   summaries.set(frame.time.nanoseconds(), shapes.add_string(drawn.summary));
-  return {{"at", page::Json::array({frame.time.nanoseconds()})},
-          {"views", page::Json::array({layout})},
-          {"headlines", constant(shapes.add_string(scene::headline_of(run.scene.reader(), content)))},
-          {"summaries", summaries.json()},
-          {"areas", std::move(areas)},
-          {"subjects", std::move(subjects)}};
+  return {
+      {"at", page::Json::array({frame.time.nanoseconds()})},
+      {"views", page::Json::array({layout})},
+      {"headlines", constant(shapes.add_string(scene::headline_of(run.scene.reader(), content)))},
+      {"summaries", summaries.json()},
+      {"areas", page::Json(areas)},
+      {"spots", page::Json(spots_json(drawn, [&](NodeId node) { return run.file.info().nodes[index(node)].group; }))},
+      {"subjects", std::move(subjects)}};
 }
 
 page::Json chart_json(const requests::Chart& chart, const Json& size, Instant time) {

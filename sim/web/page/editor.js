@@ -45,7 +45,7 @@ function showHistory() {
 }
 
 /**
- * Starts a document with an empty history.
+ * Starts a document with an empty history. The window gets the event "edited" after each change.
  * @param {string} doc @param {(isTyped: boolean) => void} onChange
  */
 export function openText(doc, onChange) {
@@ -57,6 +57,7 @@ export function openText(doc, onChange) {
     EditorView.updateListener.of(({ docChanged, transactions }) => {
       showHistory();
       if (docChanged) onChange(transactions.some(one => one.isUserEvent("input") || one.isUserEvent("delete")));
+      if (docChanged) dispatchEvent(new Event("edited"));
     }),
   ] }));
   editor.dispatch({ selection: { anchor: Math.max(0, currentText().search(/^run_for:|^system:/m)) } });

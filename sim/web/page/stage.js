@@ -11,6 +11,8 @@ import { currentDiagram, sceneRoom } from "../../export/player/run_scene.js";
 import { canvasOf, clamp, element, isNarrow, setText } from "../../export/player/support.js";
 import { timelineRoom } from "../../export/player/timeline.js";
 import { runSource, showRun, view } from "../../export/player/view.js";
+import { cancelPlacing } from "./placing.js";
+import { board, moveMarks, onSpotClick, shownCanvas } from "./spots.js";
 
 // Each new size needs new shapes, so sizes are rounded down to this.
 const SIZE_STEP = 16;
@@ -29,6 +31,12 @@ export const stage = {
   layout: undefined,
   /** @type {import("./types.js").Frame["scene"]["areas"]} */
   areas: {},
+  /** The areas that an edit keeps: those of the sketch while it replaces the run. */
+  get cards() {
+    return board.sketch?.cards ?? this.areas;
+  },
+  /** @type {Parameters<typeof onSpotClick>[0] | undefined} Takes clicks on cards and lines. */
+  onPick: undefined,
   isComparing: false,
   /** The latest request, as text, and whether its answer is awaited. */
   asked: "",
@@ -59,6 +67,7 @@ function frameRequest(time) {
 /** @param {import("./types.js").Run} run @param {ReturnType<typeof frameRequest>} request @param {import("./types.js").Frame} frame */
 function adopt(run, request, { isFirst, tables, scene, timeline, diagram, panel, chart, compared, layout = stage.layout }) {
   Object.assign(stage, { layout, areas: scene.areas });
+  board.run = scene.spots;
   extendTables(JSON.parse(tables), isFirst);
   Object.assign(run, { scene, timeline });
   for (const subject of scene.subjects) shapesOf([subject.shape])[0].subject = subject;
@@ -73,6 +82,7 @@ function adopt(run, request, { isFirst, tables, scene, timeline, diagram, panel,
 
 // At most one request is pending, so a slow scene skips frames and never falls behind.
 runSource.afterDraw = async () => {
+  moveMarks();
   const { engine } = stage, request = { ...frameRequest(view.now), count: view.count }, asked = JSON.stringify(request);
   if (!engine || stage.isWaiting || stage.asked === asked) return;
   Object.assign(stage, { asked, isWaiting: true });
@@ -84,16 +94,18 @@ runSource.afterDraw = async () => {
   if (!view.isPlaying) view.draw();
 };
 
+onSpotClick((spot, event) => stage.onPick?.(spot, event) ?? false);
+
 /**
  * Lets the mouse move a group.
  * @param {(places: Record<string, number[]>) => void} save gets the centres of all groups
  */
 export function makeCardsDraggable(save) {
-  const canvas = canvasOf("scene");
-  canvas.onmousedown = down => {
-    const { left, top, width, height } = canvas.getBoundingClientRect(), areas = Object.entries(stage.areas);
+  element("scene-box").onmousedown = down => {
+    const canvas = shownCanvas();
+    const { left, top, width, height } = canvas.getBoundingClientRect(), areas = Object.entries(stage.cards);
     const hit = areas.find(([, [x, y, w, h]]) => Math.abs((down.x - left) / width - x) < w / 2 && Math.abs((down.y - top) / height - y) < h / 2);
-    if (!hit || down.button || isNarrow() || currentDiagram()) return;
+    if (!hit || down.button || down.target !== canvas || isNarrow() || (!board.sketch && currentDiagram())) return;
     const [group, [x, y, w, h]] = hit, drag = new AbortController();
     const copy = Object.assign(document.createElement("canvas"), { width: w * canvas.width, height: h * canvas.height });
     copy.getContext("2d")?.drawImage(canvas, (w / 2 - x) * canvas.width, (h / 2 - y) * canvas.height);
@@ -137,7 +149,9 @@ export async function openStage(engine, trace, { variants, variant }, time) {
 
 export function closeStage() {
   pause();
-  Object.assign(stage, { engine: undefined, groups: {}, layout: undefined });
+  Object.assign(stage, { engine: undefined, groups: {}, layout: undefined, areas: {}, onPick: undefined });
+  board.run = undefined;
+  cancelPlacing();
   Object.assign(view, { run: undefined, events: undefined, now: 0, diagram: "", panel: "", hasDetails: false, isCovered: true });
   element("request").hidden = element("drawer").hidden = element("variants").hidden = true;
 }

@@ -1,0 +1,85 @@
+#include "builder/kept_cards.h"
+
+#include <algorithm>
+#include <set>
+
+#include "builder/part_form.h"
+#include "scenario/document/yaml_nodes.h"
+
+namespace orrery::gui {
+
+namespace {
+
+struct CardGraph {
+  std::vector<std::string> groups;
+  std::set<std::pair<std::string, std::string>> links;
+
+  bool has(const std::string& group) const { return std::ranges::count(groups, group) > 0; }
+  bool operator==(const CardGraph&) const = default;
+};
+
+CardGraph cardGraphOf(const YamlNode& root) {
+  CardGraph graph;
+  for (const ScenarioPart& part : partsOf(root)) {
+    if (part.type == ScenarioPart::Type::group) graph.groups.push_back(part.name);
+    if (part.type == ScenarioPart::Type::link) graph.links.emplace(part.link.from, part.link.target());
+  }
+  return graph;
+}
+
+// To the right of the groups that use it, and to the left of those that it uses.
+Vec2 placeAmongNeighbours(const std::string& group, const CardGraph& graph, const CardAreas& cards) {
+  constexpr Vec2 kColumn{0.25, 0};
+  Vec2 sum{};
+  double count = 0;
+  for (const auto& [from, to] : graph.links) {
+    const auto other = cards.find(from == group ? to : from);
+    if ((from != group && to != group) || other == cards.end()) continue;
+    sum = sum + other->second.centre() + kColumn * (to == group ? 1 : -1);
+    ++count;
+  }
+  if (count > 0) return sum * (1 / count);
+  Vec2 last{-kColumn.x, 0.5};
+  for (const std::string& other : graph.groups)
+    if (cards.contains(other)) last = cards.at(other).centre();
+  return last + kColumn;
+}
+
+// The true size is known only after the run. These are usual ones.
+scene::Rect newCardArea(const YamlNode& root, const std::string& group, Vec2 wish, const CardAreas& cards) {
+  constexpr Vec2 kSingle{0.17, 0.24}, kSeveral{0.17, 0.44}, kRoomForLines{0.08, 0.1};
+  const YamlNode* count = yaml_at(root, {"system", group, "count"});
+  const Vec2 size = count == nullptr || count->text == "1" ? kSingle : kSeveral;
+  std::vector<scene::Rect> taken;
+  taken.reserve(cards.size());
+  for (const auto& [name, area] : cards) taken.push_back(area);
+  const Vec2 centre = freePlace(wish, size + kRoomForLines, taken);
+  return {centre.x - size.x / 2, centre.y - size.y / 2, size.x, size.y};
+}
+
+}  // namespace
+
+EditedText withCardsKept(const std::string& before, const std::string& edited, CardAreas shown,
+                         std::optional<Vec2> wish) {
+  const YamlNode root = parse_map(edited).value_or(empty_map());
+  const CardGraph old = cardGraphOf(parse_map(before).value_or(empty_map())), graph = cardGraphOf(root);
+  if (old == graph) return edited;
+  EditedText text = edited;
+  for (const std::string& group : old.groups)
+    if (text && !graph.has(group)) text = without_yaml_key(*text, {"show", "places", group});
+  std::erase_if(shown, [&](const auto& card) { return !graph.has(card.first); });
+  // A whole system on an empty stage is arranged automatically.
+  if (!text || (shown.empty() && graph.groups.size() > 1)) return text;
+  CardPlaces places;
+  for (const std::string& group : graph.groups) {
+    if (yaml_at(root, {"show", "places", group}) != nullptr) continue;
+    if (!old.has(group) && !shown.contains(group)) {
+      const Vec2 near = std::exchange(wish, std::nullopt).value_or(placeAmongNeighbours(group, graph, shown));
+      shown.emplace(group, newCardArea(root, group, near, shown));
+    }
+    if (shown.contains(group)) places[group] = {shown[group].centre().x, shown[group].centre().y};
+  }
+  return withPlaces(*text, places);
+}
+
+}  // namespace orrery::gui

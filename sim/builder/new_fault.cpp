@@ -1,0 +1,28 @@
+#include "builder/new_fault.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "editing/branch_scenario.h"
+#include "presentation/claim/sampler.h"
+#include "scenario/language/settings.h"
+
+namespace orrery::gui {
+
+Instant roundedTime(Instant time, Duration span) {
+  const auto step = std::max(1LL, std::llround(scene::round_up(static_cast<double>(span.nanoseconds()) / 100)));
+  return Instant::nanoseconds((time.nanoseconds() + step / 2) / step * step);
+}
+
+EditedText withNewFault(const SystemBuilder& system, const std::string& fault, Instant at) {
+  const std::string verb = fault.substr(0, fault.find(':'));
+  std::string id;
+  for (int number = 1; id.empty() || node_at_keys(system.root(), {"faults", id}) != nullptr; ++number)
+    id = fmt::format("{}-{}", verb, number);
+  return withFault(system.text(), id, fmt::format("{{ at: {}, {} }}", duration_text(at.since_start()), fault));
+}
+
+}  // namespace orrery::gui

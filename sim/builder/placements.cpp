@@ -1,0 +1,112 @@
+#include "builder/placements.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "builder/new_fault.h"
+#include "core/value_text.h"
+#include "editing/breaks.h"
+#include "patterns/registry.h"
+
+namespace orrery::gui {
+
+namespace {
+
+PatternChoice onFreeStage(const Block& block, const std::string& what) {
+  return {{}, what, fmt::format("Added {}.", what), [block](const SystemBuilder& to) { return withBlock(to, block); }};
+}
+
+PatternChoices placementsOfGroup(const SystemBuilder& system, const Block& block) {
+  const std::string name = system.freeName(block.groupName());
+  const EditedText added = withBlock(system, block);
+  if (!added) return tl::unexpected(fmt::format("Fix the text first: {}.", added.error()));
+  const SystemBuilder larger = system.with(*added);
+  std::vector<PatternChoice> choices{onFreeStage(block, fmt::format("{} without a connection", name))};
+  for (const std::string& group : system.groups()) {
+    std::vector<GroupLink> links = larger.possibleLinks(group, name);
+    if (links.empty()) links = larger.possibleLinks(name, group);
+    for (const GroupLink& link : links)
+      choices.push_back(
+          {group, link.text(), fmt::format("Added {}: {}.", name, link.text()), [block, link](const SystemBuilder& to) {
+             return withBlock(to, block).and_then(
+                 [&](std::string text) { return to.with(std::move(text)).withLink(link); });
+           }});
+  }
+  if (!larger.kindOf(name)->server || !larger.kindOf(name)->caller) return choices;
+  for (const ScenarioPart& part : partsOf(system.root())) {
+    if (part.type != ScenarioPart::Type::link || !part.link.setting.empty()) continue;
+    const auto insert = [block, part](const SystemBuilder& to) { return withBlock(to, block, part); };
+    if (const EditedText edited = insert(system);
+        !edited || edited == added || (system.errors().empty() && !system.newError(*edited).empty()))
+      continue;
+    const std::string text = fmt::format("{} between {} and {}", name, part.link.from, part.link.to);
+    choices.push_back({part.link.from, text, fmt::format("Added {}.", text), insert, part.link.to});
+  }
+  return choices;
+}
+
+PatternChoices placementsOfPattern(const SystemBuilder& system, const Block& pattern) {
+  PatternChoices choices = choicesFor(system, pattern, {});
+  const std::optional<Block> starter = starterOf(pattern);
+  if (!starter) return choices;
+  if (!choices) choices.emplace();
+  choices->push_back(onFreeStage(*starter, "a separate example system"));
+  return choices;
+}
+
+// Selectors, each with its words.
+std::vector<std::pair<std::string, std::string>> faultTargetsIn(const GroupSpec& group) {
+  if (group.nodes.size() == 1) return {{group.name, group.name}};
+  return {{group.name + "-1", "one instance of " + group.name}, {group.name, "all instances of " + group.name}};
+}
+
+PatternChoices placementsOfFault(const SystemBuilder& system, const Block& block, Instant shown) {
+  const auto scenario = load_scenario_text(system.source(), {system.variant(), {}});
+  if (!scenario) return tl::unexpected(std::string("Complete the system first: a fault needs a run."));
+  const Duration run = scenario->run_for, lasts = whileOf(run);
+  const Instant at =
+      roundedTime(std::clamp(shown - lasts / 2, Instant::at(lasts / 2), Instant::at(run - lasts - lasts / 2)), run);
+  std::vector<PatternChoice> choices;
+  const auto offer = [&](const std::vector<Break>& breaks, const std::string& group, const std::string& target) {
+    for (const Break& one : breaks) {
+      if (!one.faults.front().starts_with(fmt::format("{}:", block.source))) continue;
+      const Break lasting = lastingFor(one, lasts);
+      const auto add = [fault = lasting.faults.front(), at](const SystemBuilder& to) {
+        return withNewFault(to, fault, at);
+      };
+      choices.push_back({group, lasting.told,
+                         fmt::format("Added at {}: {}.", exact_text(at.since_start()), lasting.told), add, target, at});
+    }
+  };
+  const SystemGraph& graph = system_of(scenario->groups.front().values);
+  for (const Group& group : scenario->groups) {
+    for (const auto& [selector, words] : faultTargetsIn(*graph.find(group.name)))
+      offer(breaksOfKind(group.kind, words, selector), group.name, {});
+    for (const GroupLink& link : linksOf(system.root(), group.name))
+      offer(breaksOfLink(group.name, link.target()), group.name, link.target());
+  }
+  if (choices.empty()) return tl::unexpected(fmt::format("“{}” fits no card or line of this system.", block.label));
+  return choices;
+}
+
+}  // namespace
+
+PatternChoices placementsOf(const SystemBuilder& system, const Block& block, Instant shown) {
+  ORRERY_CHECK(block.type != Block::Type::starter, "a starter to be offered by its pattern");
+  if (block.type == Block::Type::group) return placementsOfGroup(system, block);
+  return block.type == Block::Type::fault ? placementsOfFault(system, block, shown)
+                                          : placementsOfPattern(system, block);
+}
+
+PatternChoices connectionsFrom(const SystemBuilder& system, const std::string& group) {
+  std::vector<PatternChoice> choices;
+  for (const std::string& other : system.groups())
+    for (const GroupLink& link : system.possibleLinks(group, other))
+      choices.push_back({other, link.text(), fmt::format("Now {}.", link.text()),
+                         [link](const SystemBuilder& to) { return to.withLink(link); }});
+  if (choices.empty()) return tl::unexpected(fmt::format("There is no further group that {} can use.", group));
+  return choices;
+}
+
+}  // namespace orrery::gui

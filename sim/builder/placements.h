@@ -1,0 +1,13 @@
+// The places where a block or a connection fits, and the edit for each. Groups and faults are offered like patterns.
+#pragma once
+
+#include "builder/pattern_blocks.h"
+
+namespace orrery::gui {
+
+// A choice without a group is for the free stage. A fault is in force at about the time `shown`.
+PatternChoices placementsOf(const SystemBuilder& system, const Block& block, Instant shown = {});
+// The group of each choice is the other end.
+PatternChoices connectionsFrom(const SystemBuilder& system, const std::string& group);
+
+}  // namespace orrery::gui

@@ -1,0 +1,80 @@
+#include "editing/stepped_value.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "faults/fault_example.h"
+#include "text/ascii.h"
+
+namespace orrery::gui {
+
+namespace {
+
+struct WrittenNumber {
+  std::size_t begin, end;  // with the unit
+  double value;
+  std::string unit;
+};
+
+// Those at the start, or after a space, "=" or "..".
+std::vector<WrittenNumber> writtenNumbers(const std::string& text) {
+  std::vector<WrittenNumber> numbers;
+  for (std::size_t begin = 0; begin < text.size(); ++begin) {
+    const std::string_view before(text.data(), begin);
+    if (!ascii::is_digit(text[begin]) ||
+        !(before.empty() || before.ends_with(' ') || before.ends_with('=') || before.ends_with("..")))
+      continue;
+    const std::size_t unit =
+        std::min({text.size(), text.find_first_not_of("0123456789.", begin), text.find("..", begin)});
+    std::size_t end = unit;
+    while (ascii::is_lower(text[end]) || ascii::is_upper(text[end]) || text[end] == '%' || text[end] == '/') ++end;
+    if (const auto value = read_number(text.substr(begin, unit - begin)))
+      numbers.push_back({begin, end, *value, text.substr(unit, end - unit)});
+  }
+  return numbers;
+}
+
+// Returns `value` at either end of the scale.
+double nextRound(double value, std::string_view unit, int direction) {
+  if (unit.empty() && value == std::floor(value) && value + direction < 20) return value + direction;
+  std::vector<double> scale{0};
+  for (int power = value == 0 ? 0 : -3; power <= 9; ++power)
+    for (const double digit : {1, 2, 3, 5}) scale.push_back(digit * std::pow(10, power));
+  if (unit == "%") scale = {0, 1, 2, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 99.9, 100};
+  if (direction < 0) std::ranges::reverse(scale);
+  const auto next = std::ranges::find_if(scale, [&](double one) { return (one - value) * direction > 1e-9; });
+  return next == scale.end() ? value : *next;
+}
+
+}  // namespace
+
+std::string steppedValue(const SettingField& field, int direction, int& cursor) {
+  using enum ParameterType;
+  const ParameterType type = field.parameter.type;
+  std::string value(field.value.empty() ? field.parameter.default_text : std::string_view(field.value));
+  if (value.empty() || value == "none") {
+    const std::string example(example_value(type));
+    return type != text && type != name && read_parameter(field.parameter, example) ? example : "";
+  }
+  const std::vector<WrittenNumber> numbers = writtenNumbers(value);
+  if (numbers.empty() || type == choice || (type == text && value.find(' ') != std::string::npos)) return {};
+  std::size_t at = 0;
+  while (at + 1 < numbers.size() && static_cast<int>(numbers[at].end) < cursor) ++at;
+  std::vector<double> changes(numbers.size());
+  changes[at] = nextRound(numbers[at].value, numbers[at].unit, direction) - numbers[at].value;
+  // Shares add up to 100%.
+  if (type == shares) changes[(at + 1) % numbers.size()] -= changes[at];
+  for (std::size_t i = numbers.size(); i-- > 0;) {
+    if (changes[i] == 0) continue;
+    std::string next = fmt::format("{:.12g}{}", numbers[i].value + changes[i], numbers[i].unit);
+    if (const auto time = read_duration(next); time && next.ends_with('s')) next = duration_text(*time);
+    value.replace(numbers[i].begin, numbers[i].end - numbers[i].begin, next);
+  }
+  cursor = static_cast<int>(numbers[at].begin);
+  return value;
+}
+
+}  // namespace orrery::gui
