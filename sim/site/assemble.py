@@ -60,15 +60,17 @@ def unpack_course_files(site: Path, root: Path) -> None:
 
 
 def write_relink_folder(folder: Path, public: Path) -> None:
-    """Takes scenarios/exercises from `public`, because the source tree's may hold solutions and example programs."""
-    scenarios = sorted(f"scenarios/{name}" for name in os.listdir(ROOT / "scenarios") if name != "exercises")
-    (public / "scenarios/exercises").mkdir(parents=True, exist_ok=True)
+    """Takes the homework from `public`, because its folders in the source tree hold solutions and example programs."""
+    homework = ["scenarios/challenges", "scenarios/exercises"]
+    scenarios = sorted({f"scenarios/{name}" for name in os.listdir(ROOT / "scenarios")}.difference(homework))
+    for name in homework:
+        (public / name).mkdir(parents=True, exist_ok=True)
     folder.mkdir()
     (folder / "README.txt").write_text(RELINKING)
     subprocess.run(["tar", "--create", "--gzip", f"--file={folder}/source.tar.gz", "--sort=name", "--mtime=2020-01-01Z",
                     "--owner=0", "--group=0", "--numeric-owner", "--exclude=node_modules", "--exclude=__pycache__",
-                    "--transform=s,^,orrery/,S", *SOURCES, *scenarios, f"--directory={public}", "scenarios/exercises"],
-                   cwd=ROOT, check=True)
+                    "--exclude=*.solutions.yaml", "--transform=s,^,orrery/,S", *SOURCES, *scenarios,
+                    f"--directory={public}", *homework], cwd=ROOT, check=True)
 
 
 def main() -> None:

@@ -19,13 +19,14 @@ namespace {
 constexpr language::Key kCourseItemKeys[] = {
     language::value("lesson", ParameterType::text, "", "", "A lesson file, a folder of lessons, or a shipped lesson"),
     language::value("exercise", ParameterType::text, "", "", "An exercise's folder, or a shipped exercise"),
+    language::value("challenge", ParameterType::text, "", "", "A challenge file, or a shipped challenge"),
     language::value("scenario", ParameterType::text, "", "", "A scenario file, or a shipped scenario"),
-    language::value("id", ParameterType::text, "", "", "The name of a lesson or exercise in addresses and saved work"),
+    language::value("id", ParameterType::text, "", "", "Its name in addresses and saved work; not for a scenario"),
     language::value("variant", ParameterType::text, "", "", "The variant at which the scenario opens"),
     language::value("summary", ParameterType::text, "", "", "Replaces the text under its title, as for a deadline"),
 };
 constexpr language::Section kCourseItem{
-    .name = "item", .help = "One lesson, exercise or scenario", .keys = kCourseItemKeys, .is_literal = true};
+    .name = "item", .help = "One lesson, exercise, challenge or scenario", .keys = kCourseItemKeys, .is_literal = true};
 constexpr language::Key kCourseUnitKeys[] = {
     language::required_value("title", ParameterType::text, "", "Its heading"),
     language::value("summary", ParameterType::text, "", "", "Text under the heading"),
@@ -44,6 +45,13 @@ constexpr language::Key kCourseKeys[] = {
 constexpr language::Section kCourse{
     .name = "course", .help = "Top-level keys", .keys = kCourseKeys, .is_file = true, .is_literal = true};
 constexpr const language::Section* kCourseFormat[] = {&kCourse, &kCourseUnit, &kCourseItem};
+
+// Of an exercise or a challenge, which several units may list. Empty for other items.
+std::string homework_path(const decltype(CourseItem::content)& content) {
+  if (const auto* one = std::get_if<exercise::Exercise>(&content)) return one->name;
+  if (const auto* one = std::get_if<challenge::Challenge>(&content)) return one->path;
+  return {};
+}
 
 // A name is a path from the course file's folder, or else that of something shipped.
 class CourseReader {
@@ -78,37 +86,39 @@ class CourseReader {
 
   void read_item(const YamlNode& item) {
     const auto count = [&](std::string_view key) { return text_at(item, key).empty() ? 0 : 1; };
-    if (count("lesson") + count("exercise") + count("scenario") != 1)
-      return reporter_.error(item.place, "an item needs exactly one of `lesson`, `exercise` and `scenario`");
+    if (count("lesson") + count("exercise") + count("challenge") + count("scenario") != 1)
+      return reporter_.error(item.place,
+                             "an item needs exactly one of `lesson`, `exercise`, `challenge` and `scenario`");
     if (count("variant") > count("scenario"))
       return reporter_.error(child(item, "variant")->place, "only a scenario has variants");
     if (count("id") > 0 && count("scenario") > 0)
-      return reporter_.error(child(item, "id")->place, "only a lesson or an exercise has an id",
+      return reporter_.error(child(item, "id")->place, "only a lesson, an exercise or a challenge has an id",
                              "a scenario is identified by its path");
     check_id(item);
     if (count("lesson") > 0) add_lessons(item, *child(item, "lesson"));
     if (count("exercise") > 0) add_exercise(item, *child(item, "exercise"));
+    if (count("challenge") > 0) add_challenge(item, *child(item, "challenge"));
     if (count("scenario") > 0) add_scenario(item, *child(item, "scenario"));
   }
 
   void add(const YamlNode& item, decltype(CourseItem::content) content) {
     const std::string id = text_at(item, "id");
     const auto is_namesake = [&](const CourseItem& other) {
-      const auto *mine = std::get_if<exercise::Exercise>(&content),
-                 *its = std::get_if<exercise::Exercise>(&other.content);
-      const bool is_repeated = mine != nullptr && its != nullptr && mine->name == its->name;
-      return other.id == id && other.content.index() == content.index() && !is_repeated;
+      const std::string mine = homework_path(content), its = homework_path(other.content);
+      const bool is_repeated = !mine.empty() && mine == its;
+      return other.id == id && mine.empty() == its.empty() && !is_repeated;
     };
     if (!id.empty() && std::ranges::any_of(course_.items, is_namesake))
       reporter_.error(child(item, "id")->place, fmt::format("an earlier item has the id {}", in_quotes(id)));
     course_.items.push_back({course_.units.size() - 1, std::move(content), text_at(item, "summary"), id});
   }
 
-  void report_unknown(const YamlNode& name, std::string_view type, const std::vector<std::string>& shipped) {
+  void report_unknown(const YamlNode& name, std::string_view type, std::string_view topic,
+                      const std::vector<std::string>& shipped) {
     const std::string meant = did_you_mean(name.text, {shipped.begin(), shipped.end()});
     reporter_.error(
         name.place, fmt::format("no such {}: {}", type, in_quotes(name.text)),
-        meant.empty() ? fmt::format("give a path from this file, or a name of `orrery list {}s`", type) : meant);
+        meant.empty() ? fmt::format("give a path from this file, or a name of `orrery list {}`", topic) : meant);
   }
 
   void report_invalid(const YamlNode& name, const std::string& errors) {
@@ -131,7 +141,7 @@ class CourseReader {
       shipped.push_back(std::filesystem::path(entry.name).filename());
       if (name.text == entry.name || name.text == shipped.back()) return add(item, entry);
     }
-    report_unknown(name, "lesson", shipped);
+    report_unknown(name, "lesson", "lessons", shipped);
   }
 
   void add_exercise(const YamlNode& item, const YamlNode& name) {
@@ -140,9 +150,28 @@ class CourseReader {
       const std::string path = folder / name.text;
       if (std::error_code error; !std::filesystem::is_regular_file(exercise::exercise_file(path), error)) continue;
       const auto loaded = exercise::read_exercise(path);
+      if (!loaded) return report_invalid(name, loaded.error());
+      return loaded->challenge ? add(item, *loaded->challenge) : add(item, *loaded);
+    }
+    if (!challenge_file(name.text).empty()) return add_challenge(item, name);
+    report_unknown(name, "exercise", "exercises", exercise::shipped_exercises());
+  }
+
+  // Empty if there is none.
+  std::string challenge_file(const std::string& name) const {
+    const std::filesystem::path library = library_directory();
+    for (const std::filesystem::path& file : {exercise::exercise_file(folder_ / name), folder_ / (name + ".yaml"),
+                                              library / "challenges" / (name + ".yaml"), library / (name + ".yaml")})
+      if (std::error_code error; std::filesystem::is_regular_file(file, error)) return file;
+    return {};
+  }
+
+  void add_challenge(const YamlNode& item, const YamlNode& name) {
+    if (const std::string file = challenge_file(name.text); !file.empty()) {
+      const auto loaded = challenge::read_challenge(file);
       return loaded ? add(item, *loaded) : report_invalid(name, loaded.error());
     }
-    report_unknown(name, "exercise", exercise::shipped_exercises());
+    report_unknown(name, "challenge", "exercises", exercise::shipped_challenge_names());
   }
 
   void add_scenario(const YamlNode& item, const YamlNode& name) {

@@ -1,4 +1,4 @@
-// A course file: the lessons, exercises and scenarios of a site, in order (docs/teaching/course-site.md).
+// A course file: the lessons, exercises, challenges and scenarios of a site (docs/teaching/course-site.md).
 #pragma once
 
 #include <cstddef>
@@ -8,6 +8,7 @@
 
 #include <tl/expected.hpp>
 
+#include "challenge/challenge.h"
 #include "exercise/exercise.h"
 #include "lesson/catalog.h"
 
@@ -19,7 +20,7 @@ struct CourseUnit {
 
 struct CourseItem {
   std::size_t unit = 0;  // in Course::units
-  std::variant<lesson::Entry, exercise::Exercise, Scenario> content;
+  std::variant<lesson::Entry, exercise::Exercise, challenge::Challenge, Scenario> content;
   std::string summary;  // empty: that of the content
   std::string id;       // empty: the name of its file or folder
 };
@@ -33,7 +34,7 @@ struct Course {
   std::vector<CourseItem> items;
 };
 
-// Loads the exercises and scenarios, but does not run the lessons. The error is text to show, with its final newline.
+// Loads the items, but runs none of them. The error is text to show, with its final newline.
 tl::expected<Course, std::string> read_course(const std::string& path);
 language::Format course_format();
 

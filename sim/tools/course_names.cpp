@@ -16,7 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// A lesson's or an exercise's request for a name.
+// An item's request for a name.
 struct NameClaim {
   std::string type, wanted;
   fs::path source;
@@ -53,6 +53,12 @@ std::optional<NameClaim> name_claim(const CourseItem& item) {
   if (const auto* one = std::get_if<exercise::Exercise>(&item.content))
     return claim("exercise", slug_or(fs::canonical(one->folder).filename(), "item"),
                  exercise::exercise_file(one->name));
+  // A challenge and an exercise save their work under the same keys.
+  if (const auto* one = std::get_if<challenge::Challenge>(&item.content)) {
+    const fs::path file = fs::absolute(one->path).lexically_normal();
+    const bool has_own_folder = file.filename() == exercise::kChallengeFile;
+    return claim("exercise", slug_or(has_own_folder ? file.parent_path().filename() : file.stem(), "item"), file);
+  }
   return std::nullopt;
 }
 

@@ -14,7 +14,7 @@ namespace orrery::cli {
 
 // What a site records for the next export to its folder.
 struct PublishedNames {
-  std::map<std::string, std::string> items;    // of the course, its lessons and exercises, by a digest of the source
+  std::map<std::string, std::string> items;    // of the course and its named items, by a digest of the source
   std::map<std::string, std::string> aliases;  // the name of each own scenario, by its name in version 0.4.0
 };
 
@@ -26,7 +26,7 @@ class CourseNames {
   const std::string& course_id() const { return course_id_; }
   // Digests of the course's title and folder, by which a page recognises a course whose derived id has changed.
   const std::vector<std::string>& traits() const { return traits_; }
-  // The name of the lesson or exercise at this index of Course::items.
+  // The name of the lesson, exercise or challenge at this index of Course::items.
   const std::string& item(std::size_t index) const { return items_.at(index); }
   // Names a scenario that the gallery lacks. `folder` has its data files. Call it in the order of the course.
   std::string add_scenario(const std::filesystem::path& file, const std::filesystem::path& folder);

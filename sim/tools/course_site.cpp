@@ -11,6 +11,7 @@
 #include <boost/archive/iterators/base64_from_binary.hpp>
 #include <boost/archive/iterators/transform_width.hpp>
 
+#include "challenge/solutions.h"
 #include "cli/runs/run_queries.h"
 #include "editing/branch_scenario.h"
 #include "exercise/hand_out.h"
@@ -29,6 +30,7 @@
 #include "scenario/document/yaml_writer.h"
 #include "scenario/library.h"
 #include "text/json.h"
+#include "tools/commands.h"
 #include "tools/course_file.h"
 #include "tools/course_names.h"
 #include "tools/lesson_commands.h"
@@ -69,6 +71,17 @@ std::string base64_of(const std::string& bytes) {
       .append((3 - bytes.size() % 3) % 3, '=');
 }
 
+// A lecturer might note a solution or the private seeds in a comment.
+std::string without_comments(const std::string& yaml) { return document_yaml(parse_map(yaml).value_or(empty_map())); }
+
+// On one line.
+std::string first_sentence(std::string text) {
+  std::ranges::replace(text, '\n', ' ');
+  return text.substr(0, std::min(text.find(". "), text.size()) + 1);
+}
+
+std::string minutes_text(std::int64_t minutes) { return minutes > 0 ? fmt::format("{} min", minutes) : ""; }
+
 // The files that the page adds to the WebAssembly module's file system.
 class ModuleFiles {
  public:
@@ -87,9 +100,7 @@ class ModuleFiles {
     const fs::path file = exercise::exercise_file(one.name);
     const fs::path folder = fs::path(kModuleLibrary) / "exercises" / site_name;
     const exercise::Sources handout = required(exercise::public_sources(one));
-    // Without its comments, where a lecturer might note the private seeds.
-    files_[folder / exercise::kExerciseFile] =
-        document_yaml(parse_map(read_text_file(file).value_or("")).value_or(empty_map()));
+    files_[folder / exercise::kExerciseFile] = without_comments(read_text_file(file).value_or(""));
     for (const exercise::Part& part : one.parts) add(folder / part.skeleton, one.folder / part.skeleton);
     for (const exercise::Stage& stage : one.stages) {
       add(folder / stage.file, one.folder / stage.file);
@@ -98,6 +109,10 @@ class ModuleFiles {
     if (handout.contains(exercise::kTaskFile)) add_with_links(exercise::kTaskFile, handout, folder);
     for (const auto& [name, source] : handout)
       if (!files_.contains(folder / name)) unlinked.insert(fs::proximate(source));
+  }
+
+  void add_challenge(const challenge::Challenge& one, const std::string& site_name) {
+    add(fs::path(kModuleLibrary) / "challenges" / (site_name + ".yaml"), one.path, without_comments(one.source));
   }
 
   Json json() const {
@@ -110,8 +125,13 @@ class ModuleFiles {
   std::set<std::string> unlinked;   // mentioned in a task, but left out
 
  private:
-  void add(const fs::path& target, const fs::path& source) {
-    const std::string content = content_of(source);
+  void add(const fs::path& target, const fs::path& source) { add(target, source, content_of(source)); }
+
+  void add(const fs::path& target, const fs::path& source, const std::string& content) {
+    for (const fs::path& name : {source, fs::canonical(source)})
+      if (name.string().ends_with(challenge::kSolutionsEnding))
+        throw Refusal{fmt::format(
+            "{} holds a challenge's solutions and cannot be published; remove the reference to it", source.string())};
     const auto [entry, is_new] = files_.emplace(target.lexically_normal(), content);
     if (entry->second != content)
       throw Refusal{fmt::format("{} has the same name on the site as another file; rename it", source.string())};
@@ -193,7 +213,7 @@ class Content {
             {"summary", entry.summary},
             {"pattern", entry.pattern},
             {"href", "course/" + file},
-            {"extent", entry.minutes > 0 ? fmt::format("{} min", entry.minutes) : ""}};
+            {"extent", minutes_text(entry.minutes)}};
   }
 
   Json add(const exercise::Exercise& one, std::size_t index) {
@@ -212,12 +232,25 @@ class Content {
             {"extent", counted_noun(one.stages.size(), "stage")}};
   }
 
+  // It has no pattern, which would give the solution away.
+  Json add(const challenge::Challenge& one, std::size_t index) {
+    const std::string& name = names.item(index);
+    files.add_challenge(one, name);
+    return {{"type", "challenge"},
+            {"name", name},
+            {"title", one.title},
+            {"summary", first_sentence(one.brief)},
+            {"pattern", ""},
+            {"href", "#challenge=" + name},
+            {"extent", minutes_text(one.minutes)}};
+  }
+
   Json add(const Scenario& scenario, std::size_t /*index*/) {
-    const std::string name = files.add_scenario(scenario.path, scenario.source, names), &story = scenario.story;
+    const std::string name = files.add_scenario(scenario.path, scenario.source, names);
     return {{"type", "scenario"},
             {"name", name},
             {"title", scenario.title.empty() ? name : scenario.title},
-            {"summary", story.substr(0, std::min(story.find(". "), story.size()) + 1)},
+            {"summary", first_sentence(scenario.story)},
             {"pattern", ""},
             {"extent", ""},
             {"href", "#scenario=" + name + (scenario.variant.empty() ? "" : "&variant=" + scenario.variant)}};
@@ -313,8 +346,10 @@ void write_site(const std::string& path, const std::string& folder, std::uint64_
                       folder, source.string())};
   };
   check_outside(path);
-  for (const CourseItem& item : course.items)
+  for (const CourseItem& item : course.items) {
     if (const auto* one = std::get_if<exercise::Exercise>(&item.content)) check_outside(one->folder);
+    if (const auto* one = std::get_if<challenge::Challenge>(&item.content)) check_outside(one->path);
+  }
   const fs::path site = prebuilt_site();
   output::OutputFolder out(folder);
   required(out.check({"index.html"}));
@@ -369,7 +404,14 @@ Validation validate_course(const std::string& path) {
       course ? course_site::errors_of("validate", [&] { warnings = course_site::Content(*course, 1).names.warnings(); })
              : course.error();
   if (!errors.empty()) return {path, ExitCode::bad_input, errors};
-  return {path, ExitCode::held, warnings, "items", course->items.size()};
+  Validation result{path, ExitCode::held, warnings, "items", course->items.size()};
+  for (const CourseItem& item : course->items)
+    if (const auto* one = std::get_if<challenge::Challenge>(&item.content)) {
+      const Validation proof = validate_challenge(one->path, "");
+      result.messages += proof.messages;
+      if (result.code == ExitCode::held) result.code = proof.code;
+    }
+  return result;
 }
 
 }  // namespace orrery::cli

@@ -108,6 +108,46 @@ class CourseSite(ProgramTest):
         item = self.course()["units"][0]["items"][0]
         self.assertEqual((item["name"], item["title"]), ("cqrs", "Answer every request"))
 
+    def test_a_challenge_is_published_without_its_comments_and_solutions(self) -> None:
+        self.choose("challenge: two/rush.yaml, { challenge: lunch-rush, id: first }")
+        self.assertIn("mine/two/rush.yaml", self.export())
+        item, files = self.course()["units"][0]["items"][0], self.course()["files"]
+        self.assertEqual([item[key] for key in ("type", "href", "summary", "extent")],
+                         ["challenge", "#challenge=rush", "The till is too slow.", "3 min"])
+        self.assertEqual(set(files), {f"{LIBRARY}challenges/{name}.yaml" for name in ("rush", "first")})
+        published = base64.b64decode(files[LIBRARY + "challenges/rush.yaml"])
+        self.assertNotIn(b"#", published)
+        self.assertIn("private files", self.export("-o", "mine/two", code=2))
+
+        self.orrery("exercise", "mine/two/rush.yaml", "original")
+        self.orrery("exercise", self.write("mine/two/rush.yaml", published), "copy")
+        self.assertEqual(*((self.folder / name / "task.md").read_text() for name in ("original", "copy")))
+        self.orrery("validate", "mine/two/rush.yaml")
+
+    def test_a_challenge_is_named_like_an_exercise(self) -> None:
+        self.orrery("exercise", "mine/two/rush.yaml", "mine/frozen", "--freeze")
+        for key in ("challenge", "exercise"):
+            items = ", ".join(f"{key}: {name}" for name in ("frozen", "two/rush.yaml", "challenges/lunch-rush"))
+            self.assertEqual(self.addresses(items), ["#challenge=frozen", "#challenge=rush", "#challenge=lunch-rush"])
+        shutil.copy(self.folder / "mine/two/rush.yaml", self.folder / "mine/echo.yaml")
+        self.assertEqual(self.addresses("exercise: one/echo, challenge: echo"), ["#exercise=echo", "#challenge=echo-2"])
+
+    def test_validate_proves_each_challenge_and_export_needs_no_solution(self) -> None:
+        self.choose("challenge: two/rush.yaml")
+        self.assertIn("valid, 1 item", self.orrery("validate", "mine/course.yaml").stdout)
+        self.write("mine/two/rush.yaml", (self.folder / "mine/two/rush.yaml").read_text().replace("15/s", "50/s"))
+        self.assertIn("second-cashier", self.orrery("validate", "mine/course.yaml", codes=(1, 2)).stderr)
+        (self.folder / "mine/two/rush.solutions.yaml").unlink()
+        self.export()
+
+    def test_a_link_in_a_task_does_not_publish_the_solutions_of_a_challenge(self) -> None:
+        self.choose("exercise: one/echo")
+        shutil.copy(self.folder / "mine/two/rush.solutions.yaml", self.folder / "mine/one/echo")
+        (self.folder / "mine/one/echo/notes.txt").symlink_to("rush.solutions.yaml")
+        for name in ("rush.solutions.yaml", "notes.txt"):
+            self.write("mine/one/echo/task.md", f"Read [this]({name}).")
+            self.assertIn("cannot be published", self.export(code=2))
+
     def test_a_mistake_is_explained_and_nothing_is_written(self) -> None:
         for options, words in [(["-o", "."], "private files"), (["-o", "mine/one"], "private files"),
                                (["--seed", "1"], "with -o"), (["-o", "site", "--seeds", "1..2"], "one seed"),
@@ -121,7 +161,10 @@ class CourseSite(ProgramTest):
                              ("{ scenario: one/service.yaml, variant: a }", "no variant"),
                              ("{ exercise: cqrs, id: ../a }", "cannot be an id"),
                              ("{ exercise: cqrs, id: a }, { exercise: sharding, id: a }", "an earlier item"),
-                             ("{ scenario: one/service.yaml, id: a }", "only a lesson or an exercise"),
+                             ("{ scenario: one/service.yaml, id: a }", "only a lesson, an exercise or a challenge"),
+                             ("challenge: lunch-rsh", "'lunch-rush'"), ("challenge: two/service.yaml", "be loaded"),
+                             ("challenge: two/rush.solutions.yaml", "be loaded"),
+                             ("{ exercise: cqrs, id: a }, { challenge: lunch-rush, id: a }", "an earlier item"),
                              ("{ lesson: cqrs, id: index }", "its own page"),
                              ("scenario: one/echo/answer.yaml", "needs a program")]:
             self.choose(items)

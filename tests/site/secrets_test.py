@@ -6,6 +6,7 @@ import io
 import json
 import os
 import re
+import shutil
 import subprocess
 import tarfile
 import tempfile
@@ -22,6 +23,7 @@ SOLUTIONS = [*(path for path in ROOT.glob("tests/exercises/solutions/*.py")
              *(ROOT / f"tests/course_project/solution/{name}.py"
                for name in ("controller", "raft", "router", "server")),
              COURSE / "one/echo/solution.py"]
+DESIGNS = [*ROOT.glob("scenarios/challenges/*.solutions.yaml"), COURSE / "two/rush.solutions.yaml"]
 PRIVATE_SEED = b"918273645"
 BASE64 = re.compile(rb'(?<=[",>=])[\w+/-]{12,}(?==*["<&)])')
 
@@ -35,6 +37,7 @@ def pieces_of(program: Path) -> list[bytes]:
 
 
 PIECES = {path.name: pieces_of(path) for path in SOLUTIONS}
+DESIGN_PIECES = {path.name: pieces_of(path)[:2] for path in DESIGNS}
 
 
 def inner_parts(data: bytes) -> Iterator[bytes]:
@@ -54,6 +57,7 @@ def inner_parts(data: bytes) -> Iterator[bytes]:
 def secrets_in(data: bytes) -> frozenset[str]:
     """Programs share some lines by chance, so it takes four to recognise a solution."""
     found = {name for name, pieces in PIECES.items() if sum(piece in data for piece in pieces) >= 4}
+    found |= {name for name, pieces in DESIGN_PIECES.items() if all(piece in data for piece in pieces)}
     found |= {"seed"} if PRIVATE_SEED in data else set()
     return frozenset(found).union(*map(secrets_in, inner_parts(data)))
 
@@ -71,25 +75,32 @@ class Secrets(unittest.TestCase):
         return site
 
     def test_the_default_site_the_manual_and_the_examples_have_none(self) -> None:
-        self.assertEqual(leaks(SITE, ROOT / "docs", ROOT / "scenarios"), set())
+        self.assertEqual(leaks(SITE, ROOT / "docs"), set())
+        self.assertEqual(leaks(ROOT / "scenarios"), {(path.name, path.name) for path in DESIGNS[:-1]})
         with tarfile.open(SITE / "relink/source.tar.gz") as archive:
-            programs = [name for name in archive.getnames() if re.match(r"orrery/(scenarios|tests)/.*\.(py|cpp)", name)]
+            names = archive.getnames()
+        self.assertIn("orrery/scenarios/challenges/lunch-rush.yaml", names)
+        self.assertEqual([name for name in names if re.search(r"^orrery/(tests|results)/|\.solutions\.", name)], [])
+        programs = [name for name in names if re.match(r"orrery/scenarios/.*\.(py|cpp)", name)]
         self.assertEqual([name for name in programs if "/skeleton" not in name], [])
 
-    def test_a_lecturers_site_has_none_of_those_in_the_exercises_folder(self) -> None:
-        self.assertEqual({secret for _, secret in leaks(COURSE)}, {"solution.py", "seed"})
-        site = self.export(COURSE / "course.yaml")
+    def test_a_lecturers_site_has_none_of_those_in_the_courses_folders(self) -> None:
+        self.assertEqual({secret for _, secret in leaks(COURSE)}, {"solution.py", "rush.solutions.yaml", "seed"})
+        mine = shutil.copytree(COURSE, Path(self.enterContext(tempfile.TemporaryDirectory()), "mine"))
+        with open(mine / "course.yaml", "a") as course:
+            course.write("      - challenge: two/rush.yaml\n      - challenge: lunch-rush\n")
+        site = self.export(mine / "course.yaml")
         self.assertEqual(leaks(site), set())
         for name in ("engine.bin", "orrery.html", "relink/source.tar.gz", "pyodide"):
             self.assertTrue((site / name).exists(), name)
 
     def test_the_search_knows_every_solution(self) -> None:
         self.assertGreaterEqual(len(SOLUTIONS), 13)
-        for path in SOLUTIONS:
+        for path in SOLUTIONS + DESIGNS:
             self.assertIn(path.name, secrets_in(json.dumps(path.read_text()).encode()))
 
     def test_the_search_finds_what_is_planted_in_any_part(self) -> None:
-        planted = SOLUTIONS[0].read_bytes() + PRIVATE_SEED
+        planted = SOLUTIONS[0].read_bytes() + DESIGNS[-1].read_bytes() + PRIVATE_SEED
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         comments = b"".join(b"# " + line + b"\n" for line in planted.splitlines())
         scenario = (ROOT / "scenarios/circuit-breaker/first-trip.yaml").read_bytes()
@@ -107,7 +118,8 @@ class Secrets(unittest.TestCase):
         with tarfile.open(site / "relink/source.tar.gz", "w:gz") as archive:
             archive.add(site / "pyodide/library.zip", "orrery/docs/library.zip")
         parts = ("index.html", "engine.bin", "orrery.html", "library.zip", "source.tar.gz")
-        self.assertEqual(leaks(site), {(part, secret) for part in parts for secret in (SOLUTIONS[0].name, "seed")})
+        secrets = (SOLUTIONS[0].name, DESIGNS[-1].name, "seed")
+        self.assertEqual(leaks(site), {(part, secret) for part in parts for secret in secrets})
 
 
 if __name__ == "__main__":

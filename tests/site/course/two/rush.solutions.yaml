@@ -1,0 +1,1 @@
+second-cashier: [cashier at till]
