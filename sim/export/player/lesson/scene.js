@@ -131,7 +131,8 @@ export class SceneView {
     return Math.min(1, this.box.clientWidth / width, this.paperHeight / height);
   }
 
-  /** Paper cannot scroll, so it takes the layout that shrinks least. @param {import("./types.js").Stage} stage */
+  // Paper cannot scroll, so it takes the layout that shrinks least.
+  /** @param {import("./types.js").Stage} stage */
   paperLayout({ views }) {
     return views.reduce((best, one) => this.paperScale(one) >= this.paperScale(best) ? one : best);
   }

@@ -38,7 +38,8 @@ function printedAnswer(index) {
     ...answers.map((text, k) => make("p", "", k ? "or " : "", make("b", "", text))), make("p", "", more + explanation));
 }
 
-/** Shrinks the pictures if the article would not fit on a page. @param {HTMLElement} article @param {SceneView[]} pictures */
+// Shrinks the pictures if the article would not fit on a page.
+/** @param {HTMLElement} article @param {SceneView[]} pictures */
 function drawOnOnePage(article, pictures) {
   for (const picture of pictures) picture.draw();
   const excess = article.offsetHeight - PRINTED_PAGE_HEIGHT;
