@@ -89,8 +89,8 @@ std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const l
 
   std::vector<findings::Incident> incidents = incidents_in(result, system);
   for (findings::Incident& one : incidents) {
-    if (one.finding.kind != Harm::missed_expectation && one.finding.kind != Harm::violation)
-      attribute_by_timing(one, incidents, run);
+    if (one.finding.kind == Harm::missed_expectation || one.finding.kind == Harm::violation) continue;
+    attribute_by_timing(one, incidents, run);
     if (one.finding.evidence == "data_lost" && one.strikes.empty())
       attribute_later_losses(one, losses.at(one.place), polls_, run);
   }

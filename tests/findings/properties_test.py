@@ -185,6 +185,15 @@ class Properties(unittest.TestCase):
             self.compare_incidents(scenario, systems.with_errors(scenario))
         self.assertEqual(set(self.counts), {"same"})
 
+    def test_a_missed_expectation_on_losses_is_no_loss_of_a_group(self):
+        system = {"web": {"kind": "client", "arrivals": "constant rate=9/s", "mix": {"put": "100%"},
+                          "calls": {"db": {}}},
+                  "db": {"kind": "service", "data": "key-value"}}
+        for place in ({}, {"of": "db"}):
+            result = run({"orrery": 1, "title": "No loss", "run_for": "2s", "system": system,
+                          "expect": [{"metric": "data_lost", "at_least": 1, **place}]})
+            self.assertEqual([one["kind"] for one in result["findings"]], ["missed_expectation"])
+
     def test_a_lag_survives_a_much_longer_quiet_end(self) -> None:
         system = {"shop": {"kind": "publisher", "publishes_to": "broker", "arrivals": "constant rate=1.5/s"},
                   "broker": {"kind": "broker", "initial_delay": "100ms"},
