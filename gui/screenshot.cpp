@@ -13,6 +13,7 @@
 #include "presenters/passage.h"
 #include "presenters/run_session.h"
 #include "stage_options.h"
+#include "views/challenge/challenge_room.h"
 #include "views/compare/batch_room.h"
 #include "views/compare/compare_room.h"
 #include "views/panels/charts.h"
@@ -43,6 +44,7 @@ void whenCharted(MainWindow& window, std::function<void()> act) {
   const auto panels = window.findChildren<PanelView*>();
   const bool areRead = std::ranges::all_of(panels, [](const PanelView* one) { return one->isReady(); });
   const bool isMeasuring = (window.room() != nullptr && window.room()->claims().isBusy()) ||
+                           (window.challengeRoom() != nullptr && window.challengeRoom()->isBusy()) ||
                            (window.compareRoom() != nullptr && window.compareRoom()->claims().isBusy());
   const bool isSearching =
       window.weakPoints().isBusy() || std::ranges::any_of(window.findChildren<RemedyPanel*>(), &RemedyPanel::isBusy);
@@ -152,7 +154,7 @@ void takeScreenshot(MainWindow& window, const WindowCommand& command, std::funct
   // A run file is opened at once, before anyone listens.
   if (!window.failure().isEmpty()) return refuse(window.failure());
   QObject::connect(&window, &MainWindow::failed, &window, refuse);
-  if (command.subject.isEmpty()) return finish();
+  if (command.subject.isEmpty() || command.isChallenge) return finish();
   if (command.isLesson) {
     if (lesson::is_course(command.subject.toStdString())) return finish();
     QObject::connect(

@@ -7,7 +7,9 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include "challenge/challenge.h"
 #include "core/value_text.h"
+#include "exercise/catalog.h"
 #include "experiment/planning/experiment_file.h"
 #include "frontend/help_formatter.h"
 #include "frontend/loading.h"
@@ -20,6 +22,7 @@
 #include "patterns/aliases.h"
 #include "run/programs.h"
 #include "run_file/run_file.h"
+#include "scenario/document/text_file.h"
 #include "scenario/language/language.h"
 #include "scenario/picture_name.h"
 #include "views/panels/panel.h"
@@ -28,12 +31,13 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr const char* kAbout = "Opens the gallery, a lesson, a scenario, a run file, an experiment or its results in the window.";
+constexpr const char* kAbout = "Opens the gallery, a lesson, a challenge, a scenario, a run file, an experiment or its results in the window.";
 constexpr const char* kExamples =
     "Examples:\n"
     "  orrery gui                                       choose a scenario\n"
     "  orrery gui --new                                 build a system of your own\n"
     "  orrery gui lessons/sharding                      give a lesson with Page Down\n"
+    "  orrery gui challenges/lunch-rush                 make a system survive, within a budget\n"
     "  orrery gui leader-election/leader-crash          run it and watch\n"
     "  orrery gui crash.orrery --seek 2s                a run recorded with `orrery run --trace`\n"
     "  orrery gui crash.orrery --compare calm.orrery    two runs side by side, and where they diverge\n"
@@ -92,12 +96,12 @@ std::string readView(const std::string& name, WindowCommand& command) {
 
 struct Texts {
   std::string subject, compare, seed = "1", variant, seek, until, view, screenshot, gif, size, diagram, follow, step;
-  std::string request;
+  std::string request, design;
   std::vector<std::string> set, nodes;
 };
 
 void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
-  app.add_option("subject", texts.subject, "A lesson, a scenario, a run file, an experiment, or a results folder (default: the gallery)");
+  app.add_option("subject", texts.subject, "A lesson, a challenge, a scenario, a run file, an experiment, or a results folder (default: the gallery)");
   app.add_flag("--new", command.isNew, "Build a system on an empty stage");
   app.add_option("--seed", texts.seed, "Random seed of the scenario or lesson (default: the scenario's, or 1)")
       ->type_name("N");
@@ -133,6 +137,7 @@ void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
       ->type_name("N");
   app.add_flag("--answer", command.showsAnswer, "Show the answer or a solution of the lesson's --step");
   app.add_flag("--notes", command.showsNotes, "Open the lesson's speaker notes; --screenshot then shows those");
+  app.add_option("--design", texts.design, "Open this design in the challenge, and check it")->type_name("FILE");
   app.add_flag("--dark", command.dark, "Use the dark theme");
   app.add_flag("--present", command.present, "Start in presentation mode: larger text and fewer panels");
   app.footer(kExamples);
@@ -153,6 +158,10 @@ std::string findBindingError(const Scenario& scenario) {
 // What is wrong with the subject; empty where nothing is.
 std::string findSubjectError(WindowCommand& command, const Texts& texts, bool hasSeed) {
   if (texts.subject.empty() || command.isLesson) return {};
+  if (command.isChallenge) {
+    const auto task = challenge::read_challenge(exercise::exercise_file(texts.subject).string());
+    return task ? "" : task.error();
+  }
   if (command.isRunFile) {
     const std::string wrong = findRunFileError(texts.subject);
     return wrong.empty() && !texts.compare.empty() ? findRunFileError(texts.compare) : wrong;
@@ -208,6 +217,19 @@ std::string readLessonOptions(const CLI::App& app, const Texts& texts, WindowCom
   return {};
 }
 
+// Returns what is wrong with the options of a challenge, or an empty text.
+std::string findChallengeError(const CLI::App& app, const Texts& texts, const WindowCommand& command) {
+  if (!command.isChallenge) return texts.design.empty() ? "" : "--design requires a challenge";
+  for (const char* option : {"--seed", "--variant", "--set", "--program", "--compare", "--seek", "--view", "--gif",
+                             "--until", "--diagram", "--diagram-only", "--follow", "--request", "--no-narration"})
+    if (app.count(option) > 0)
+      return fmt::format("{} applies to one run, but {} is a challenge", option, in_quotes(texts.subject));
+  if (texts.screenshot.ends_with(".svg")) return "--screenshot of a challenge needs a file that ends with .png";
+  if (texts.design.empty()) return {};
+  const auto text = read_text_file(texts.design);
+  return text ? "" : fmt::format("--design {}: {}", texts.design, text.error().text);
+}
+
 }  // namespace
 
 tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::string>& arguments) {
@@ -243,6 +265,9 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
   command.isRunFile = kind == FileKind::run_file;
   command.isBatch = kind == FileKind::results || kind == FileKind::experiment;
   command.isLesson = kind == FileKind::lesson;
+  command.isChallenge = kind == FileKind::challenge;
+  command.design = qt(texts.design);
+  if (const std::string wrong = findChallengeError(app, texts, command); !wrong.empty()) return refusal(wrong);
   if (const std::string wrong = readLessonOptions(app, texts, command); !wrong.empty()) return refusal(wrong);
   for (const char* option : {"--seed", "--variant", "--set", "--compare", "--seek", "--view", "--gif", "--until"})
     if (command.isBatch && app.count(option) > 0)

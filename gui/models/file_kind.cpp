@@ -19,7 +19,7 @@ FileKind kindOf(const std::string& name) {
 
 std::string wrongKindError(const std::string& name) {
   using enum FileKind;
-  return cli::wrong_kind_error(name, {scenario, run_file, lesson, course, experiment, results});
+  return cli::wrong_kind_error(name, {scenario, run_file, lesson, course, challenge, experiment, results});
 }
 
 }  // namespace orrery::gui

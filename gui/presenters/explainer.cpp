@@ -12,12 +12,12 @@ Explainer::Explainer(const QString& program) : process_(program, QProcess::Stand
   connect(&process_, &ChildCommand::finished, this, &Explainer::finish);
 }
 
-void Explainer::start(const RunOrder& order) {
+void Explainer::start(const RunOrder& order, const QStringList& options) {
   process_.cancel();
   state_ = {};
   messages_.clear();
   const QStringList command = QStringLiteral("explain - --json --progress --seed %1").arg(order.seed).split(u' ');
-  process_.start(command + scenarioOptions(order) + ProgramChoices::instance().argumentsFor(order),
+  process_.start(command + options + scenarioOptions(order) + ProgramChoices::instance().argumentsFor(order),
                  order.draft.toUtf8());
   emit changed();
 }

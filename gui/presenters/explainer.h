@@ -20,7 +20,7 @@ class Explainer final : public QObject {
   explicit Explainer(const QString& program);
 
   // Replaces the previous search and its report. The order's draft is the text of the run.
-  void start(const RunOrder& order);
+  void start(const RunOrder& order, const QStringList& options = {});
   // Keeps what has been found.
   void cancel();
   bool isRunning() const { return process_.isRunning(); }

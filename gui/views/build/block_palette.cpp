@@ -3,14 +3,13 @@
 #include <QAbstractButton>
 #include <QGridLayout>
 #include <QLabel>
-#include <QMouseEvent>
 #include <QScrollArea>
 #include <QSplitter>
 
 #include "models/qt_text.h"
+#include "views/build/drag_tile.h"
 #include "views/build/settings_card.h"
 #include "views/common/elided_label.h"
-#include "views/common/local_commands.h"
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/shape_painter.h"
@@ -21,47 +20,16 @@ namespace {
 
 using picture::Ink;
 
-// A button that can also be dragged. While it is, a picture of it follows the pointer.
-class Tile final : public QAbstractButton {
+class Tile final : public DragTile {
  public:
-  Tile(const QString& label, const QString& tip, Ink ink, QGridLayout& grid) : ink_(ink) {
-    setText(label);
-    setAccessibleName(label);
-    setToolTip(tip);
-    setAttribute(Qt::WA_Hover);
-    setFocusPolicy(Qt::TabFocus);
+  Tile(const QString& label, const QString& tip, Ink ink, QGridLayout& grid) : DragTile(label, tip), ink_(ink) {
     setCursor(ink == Ink::none ? Qt::PointingHandCursor : Qt::OpenHandCursor);
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     followLook(*this, [this] { setFixedHeight(scaledPixels(28)); });
-    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Space}) addLocalCommand(*this, label, key, [this] { click(); });
     const int place = grid.count();
     grid.addWidget(this, place / 2, place % 2);
   }
 
-  std::function<void(QPoint position, bool isReleased)> onDrag;
-
  protected:
-  void mouseMoveEvent(QMouseEvent* event) override {
-    if (ghost_ == nullptr && (onDrag == nullptr || !isDown() || rect().contains(event->pos()))) return;
-    if (ghost_ == nullptr) {
-      setDown(false);
-      ghost_ = new QLabel(window());
-      ghost_->setAttribute(Qt::WA_TransparentForMouseEvents);
-      ghost_->setPixmap(grab());
-      ghost_->show();
-    }
-    ghost_->move(mapTo(window(), event->pos()) + QPoint(8, 8));
-    onDrag(event->globalPosition().toPoint(), false);
-  }
-
-  void mouseReleaseEvent(QMouseEvent* event) override {
-    if (ghost_ == nullptr) return QAbstractButton::mouseReleaseEvent(event);
-    delete std::exchange(ghost_, nullptr);
-    onDrag(event->globalPosition().toPoint(), true);
-  }
-
-  void hideEvent(QHideEvent* /*event*/) override { delete std::exchange(ghost_, nullptr); }
-
   void paintEvent(QPaintEvent* /*event*/) override {
     const Look& look = Look::instance();
     QPainter painter(this);
@@ -81,7 +49,6 @@ class Tile final : public QAbstractButton {
 
  private:
   Ink ink_;
-  QLabel* ghost_ = nullptr;
 };
 
 void addActionTile(QAction* action, QGridLayout& grid) {

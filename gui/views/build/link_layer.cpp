@@ -11,23 +11,7 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr double kDotRadius = 8, kLineReach = 32;
-
-bool isCard(const picture::Shape& shape) {
-  const picture::Subject& subject = shape.subject;
-  return subject.node != kNoNode &&
-         (subject.type.empty() || subject.type == "folded-group" || subject.type == "open-group");
-}
-
-bool joinsGroups(const LinkLayer::Scene& scene, const picture::Shape& shape) {
-  return shape.subject.type == "link" && shape.points.size() > 1 &&
-         scene.groupOf(shape.subject.node) != scene.groupOf(shape.subject.peer);
-}
-
-QPointF nearestOn(QPointF from, QPointF to, QPointF position) {
-  const double length = std::max(1e-9, QPointF::dotProduct(to - from, to - from));
-  return from + (to - from) * std::clamp(QPointF::dotProduct(position - from, to - from) / length, 0.0, 1.0);
-}
+constexpr double kDotRadius = 8;
 
 }  // namespace
 
@@ -50,22 +34,11 @@ LinkLayer::LinkLayer(QWidget& canvas, Scene scene, EditorDesk& desk)
 QPointF LinkLayer::dotOf(const QRectF& area) const {
   const QRectF edge(area.right() - kDotRadius, area.top(), 2 * kDotRadius, area.height());
   for (const picture::Shape& shape : scene_.shapes()) {
-    if (!joinsGroups(scene_, shape)) continue;
+    if (!scene_.joinsGroups(shape)) continue;
     const QPointF start = scene_.mapping().toPixels(shape.points.front());
     if (edge.contains(start)) return {area.right() + 1, start.y()};
   }
   return {area.right() + 1, area.center().y()};
-}
-
-// The heading of an open group directly follows its frame.
-std::map<std::string, QRectF> LinkLayer::areas() const {
-  std::map<std::string, QRectF> areas;
-  const ShapeMapping mapping = scene_.mapping();
-  for (const picture::Shape& shape : scene_.shapes())
-    if (isCard(shape) && shape.form == picture::Form::cell)
-      areas[scene_.groupOf(shape.subject.node)] |=
-          boundsOf(shape.subject.type == "open-group" ? *std::prev(&shape) : shape, mapping);
-  return areas;
 }
 
 CardPlaces LinkLayer::placesWith(const std::string& group, QPointF centre) const {
@@ -92,30 +65,11 @@ CardPlaces LinkLayer::placesWithNew(const std::string& group, std::optional<QPoi
 }
 
 LinkLayer::Hit LinkLayer::hitAt(QPointF position) const {
-  Hit card, line;
-  double nearest = scaledPixels(kLineReach);
-  const ShapeMapping mapping = scene_.mapping();
-  for (const picture::Shape& shape : scene_.shapes()) {
-    const picture::Subject& subject = shape.subject;
-    if (isCard(shape) && boundsOf(shape, mapping).contains(position))
-      card = {scene_.groupOf(subject.node), {}, subject.node, boundsOf(shape, mapping)};
-    if (!joinsGroups(scene_, shape)) continue;
-    for (std::size_t i = 1; i < shape.points.size(); ++i) {
-      const QPointF on = nearestOn(mapping.toPixels(shape.points[i - 1]), mapping.toPixels(shape.points[i]), position);
-      if (QLineF(on, position).length() >= nearest) continue;
-      nearest = QLineF(on, position).length();
-      line = {scene_.groupOf(subject.node), scene_.groupOf(subject.peer), kNoNode,
-              QRectF(on, on).adjusted(-5, -5, 5, 5)};
-    }
-  }
-  if (!card.group.empty()) return card;
-  // A group's dot and the gaps between its cards belong to it, except right on a line.
-  const bool isOnLine = nearest < scaledPixels(kDotRadius) && !targets_;
+  Hit hit = scene_.hitAt(position, targets_ ? 0 : scaledPixels(kDotRadius));
+  if (hit.node != kNoNode) return hit;
   for (const auto& [group, area] : areas())
-    if ((area.contains(position) && !isOnLine) ||
-        QLineF(dotOf(area), position).length() <= scaledPixels(kDotRadius + 3))
-      return {group, {}, kNoNode, area};
-  return line;
+    if (QLineF(dotOf(area), position).length() <= scaledPixels(kDotRadius + 3)) return {group, {}, kNoNode, area};
+  return hit;
 }
 
 void LinkLayer::pointAt(QPointF position) {
@@ -180,14 +134,7 @@ void LinkLayer::paintEvent(QPaintEvent* /*event*/) {
   };
   const std::set<std::string> edited = scene_.edited();
   painter.setPen(QPen(colourOf({picture::Ink::serving, 0, 0.35}), scaledPixels(14), Qt::SolidLine, Qt::FlatCap));
-  for (const picture::Shape& shape : scene_.shapes()) {
-    if (!joinsGroups(scene_, shape) ||
-        edited != std::set{scene_.groupOf(shape.subject.node), scene_.groupOf(shape.subject.peer)})
-      continue;
-    QPolygonF line;
-    for (const auto& point : shape.points) line << scene_.mapping().toPixels(point);
-    painter.drawPolyline(line);
-  }
+  for (const QPolygonF& line : scene_.linesBetween(edited)) painter.drawPolyline(line);
   const bool isLinking =
       grabbed_ && targets_ &&
       (holdsDot_ || (!pointed_.group.empty() && pointed_.other.empty() && pointed_.group != grabbed_->group));

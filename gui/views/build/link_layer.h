@@ -9,8 +9,7 @@
 
 #include <QWidget>
 
-#include "scenario/scenario.h"
-#include "views/common/shape_painter.h"
+#include "views/build/scene_hits.h"
 
 namespace orrery::gui {
 
@@ -19,28 +18,15 @@ class EditorDesk;
 class LinkLayer final : public QWidget {
   Q_OBJECT
  public:
-  struct Scene {
-    std::function<std::span<const picture::Shape>()> shapes;  // empty while the mouse has another job
-    std::function<ShapeMapping()> mapping;
-    std::function<std::string(NodeId)> groupOf;
-    std::function<CardPlaces::mapped_type(QPointF)> placeAt;
-    // The group whose settings are open, or the two groups of such a link.
-    std::function<std::set<std::string>()> edited = {};
-  };
-  // Positions and areas are in the pixels of the canvas.
-  struct Hit {
-    std::string group = {};  // empty: nothing
-    std::string other = {};  // of a line: the group at its other end
-    NodeId node = kNoNode;
-    QRectF area = {};
-  };
+  using Scene = DrawnScene;
+  using Hit = SceneHit;
 
   // It is a child of the canvas, and active while the desk is open.
   LinkLayer(QWidget& canvas, Scene scene, EditorDesk& desk);
 
   Hit hitAt(QPointF position) const;
   // Of each group's cards.
-  std::map<std::string, QRectF> areas() const;
+  std::map<std::string, QRectF> areas() const { return scene_.areas(); }
   // The places of all groups, if this one had its centre there.
   CardPlaces placesWith(const std::string& group, QPointF centre) const;
   // The same with a new group, at the free place that is nearest to the wish, or else to the left edge.

@@ -30,7 +30,8 @@ void SceneHeader::setNarration(Narration narration) {
 std::string SceneHeader::headline() const try {
   if (narration_ == Narration::none) return {};
   const bool isOver = narration_ == Narration::conditionThenResult && session_.time() >= session_.reached();
-  if (isOver && !session_.consequence().empty()) return session_.consequence();
+  if ((isOver || narration_ == Narration::consequence) && !session_.consequence().empty())
+    return session_.consequence();
   if (isOver && stage_.content().closing.empty() && !claims_.closingSentence().empty())
     return qt(claims_.closingSentence()).simplified().toStdString();
   return scene::headline_of(stage_.scene().reader(), stage_.content());

@@ -14,7 +14,8 @@ class Stage;
 class SceneHeader final : public QWidget, public TextEquivalent {
   Q_OBJECT
  public:
-  enum class Narration : std::uint8_t { none, condition, conditionThenResult };
+  // `consequence` is what the user's latest change did, at any moment of the run.
+  enum class Narration : std::uint8_t { none, condition, conditionThenResult, consequence };
 
   // All must outlive this. `position` is that of the session's run among the claims; without it, the run is the
   // first, and is compared with the others.

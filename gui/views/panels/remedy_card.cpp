@@ -9,6 +9,7 @@
 #include "views/common/look.h"
 #include "views/common/pill.h"
 #include "views/common/shape_painter.h"
+#include "views/common/text_blocks.h"
 
 namespace orrery::gui {
 
@@ -44,18 +45,6 @@ class RemainingHarmBar final : public QWidget {
 
 }  // namespace
 
-QLabel* makeRemedyLabel(const QString& text, picture::Ink ink, bool isBold, double pixels) {
-  auto* label = new QLabel(typeset(text));
-  label->setTextFormat(Qt::PlainText);
-  label->setWordWrap(true);
-  label->setMinimumWidth(1);
-  followLook(*label, [=] {
-    label->setStyleSheet(QStringLiteral("color: %1").arg(textColourOf(ink).name()));
-    label->setFont(shapeFont(scaledPixels(pixels), isBold));
-  });
-  return label;
-}
-
 RemedyCard::RemedyCard(ListedRemedy remedy, Role role, bool hasExports, QWidget* parent)
     : QFrame(parent), remedy_(std::move(remedy)), role_(role) {
   setAccessibleName(remedy_.name);
@@ -63,12 +52,12 @@ RemedyCard::RemedyCard(ListedRemedy remedy, Role role, bool hasExports, QWidget*
   column->setContentsMargins(14, 9, 14, 11);
   column->setSpacing(5);
   column->addLayout(makeTitleRow());
-  column->addWidget(makeRemedyLabel(remedy_.detail, picture::Ink::text));
+  column->addWidget(makeTextLabel(remedy_.detail, picture::Ink::text));
   column->addWidget(new RemainingHarmBar(remedy_.left));
   column->addLayout(makeFigureRow());
   if (remedy_.seeds == 0)
-    column->addWidget(makeRemedyLabel(tr("The harm was too rare to test at other seeds."), picture::Ink::quiet));
-  column->addWidget(makeRemedyLabel(tr("Price: %1").arg(remedy_.price), picture::Ink::quiet));
+    column->addWidget(makeTextLabel(tr("The harm was too rare to test at other seeds."), picture::Ink::quiet));
+  column->addWidget(makeTextLabel(tr("Price: %1").arg(remedy_.price), picture::Ink::quiet));
   column->addLayout(makeButtonRow(hasExports));
   for (Pill* button : findChildren<Pill*>()) button->setAccessibleDescription(remedy_.name);
   settling_.setSingleShot(true);
@@ -79,7 +68,7 @@ RemedyCard::RemedyCard(ListedRemedy remedy, Role role, bool hasExports, QWidget*
 
 QLayout* RemedyCard::makeTitleRow() {
   auto* row = new QHBoxLayout;
-  row->addWidget(makeRemedyLabel(remedy_.name, picture::Ink::text, true, 14), 1);
+  row->addWidget(makeTextLabel(remedy_.name, picture::Ink::text, true, 14), 1);
   if (remedy_.lesson.isEmpty()) return row;
   auto* lesson = new Pill(tr("Lesson ›"), Pill::Style::small, this);
   lesson->setInk(picture::Ink::serving);
@@ -91,10 +80,9 @@ QLayout* RemedyCard::makeTitleRow() {
 
 QLayout* RemedyCard::makeFigureRow() const {
   auto* row = new QHBoxLayout;
-  row->addWidget(makeRemedyLabel(remedy_.figures, picture::Ink::good, true), 1);
+  row->addWidget(makeTextLabel(remedy_.figures, picture::Ink::good, true), 1);
   if (remedy_.seeds == 0) return row;
-  QLabel* seeds =
-      makeRemedyLabel(tr("%1 of %2 seeds").arg(remedy_.seedsHelped).arg(remedy_.seeds), picture::Ink::quiet);
+  QLabel* seeds = makeTextLabel(tr("%1 of %2 seeds").arg(remedy_.seedsHelped).arg(remedy_.seeds), picture::Ink::quiet);
   seeds->setWordWrap(false);
   row->addWidget(seeds, 0, Qt::AlignTop);
   return row;
@@ -124,7 +112,7 @@ QLayout* RemedyCard::makeButtonRow(bool hasExports) {
   }
   row->addStretch(1);
   if (!isApplied) return row;
-  QLabel* mark = makeRemedyLabel(tr("✓ Applied"), picture::Ink::good, true);
+  QLabel* mark = makeTextLabel(tr("✓ Applied"), picture::Ink::good, true);
   mark->setWordWrap(false);
   row->addWidget(mark);
   return row;

@@ -12,9 +12,6 @@ namespace orrery::gui {
 
 class Pill;
 
-// Plain text that wraps, and follows the theme and the scale.
-QLabel* makeRemedyLabel(const QString& text, picture::Ink ink, bool isBold = false, double pixels = 13);
-
 // A new card ignores clicks for a moment, because the user was aiming at what stood there before.
 class RemedyCard final : public QFrame {
   Q_OBJECT

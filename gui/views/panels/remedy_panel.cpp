@@ -10,6 +10,7 @@
 #include "views/common/elided_label.h"
 #include "views/common/later.h"
 #include "views/common/pill.h"
+#include "views/common/text_blocks.h"
 #include "views/panels/remedy_card.h"
 #include "views/window/remedy_desk.h"
 
@@ -102,7 +103,7 @@ QLayout* RemedyPanel::makeHead() {
   closer->setAccessibleName(tr("Close the remedies"));
   connect(closer, &Pill::clicked, this, &RemedyPanel::closeWanted);
   auto* titleRow = new QHBoxLayout;
-  titleRow->addWidget(makeRemedyLabel(accessibleName(), picture::Ink::text, true, 16), 1);
+  titleRow->addWidget(makeTextLabel(accessibleName(), picture::Ink::text, true, 16), 1);
   titleRow->addWidget(cancel_);
   titleRow->addWidget(closer);
 
@@ -128,10 +129,10 @@ QWidget* RemedyPanel::makeBody() {
   body->setBackgroundRole(QPalette::Base);
   cardColumn_ = new QVBoxLayout;
   cardColumn_->setSpacing(8);
-  error_ = makeRemedyLabel({}, picture::Ink::refusing);
+  error_ = makeTextLabel({}, picture::Ink::refusing);
   rejected_ = new FoldedList(body);
   causes_ = new FoldedList(body);
-  summary_ = makeRemedyLabel({}, picture::Ink::quiet, false, 12);
+  summary_ = makeTextLabel({}, picture::Ink::quiet, false, 12);
   search_ = new Pill(QString(), Pill::Style::outlined, body);
   connect(search_, &Pill::clicked, &desk_, &RemedyDesk::search);
   auto* column = new QVBoxLayout(body);
@@ -217,7 +218,7 @@ RemedyCard* RemedyPanel::makeCard(const ListedRemedy& remedy) {
 
 void RemedyPanel::showRejected(const QStringList& changes) {
   QList<QWidget*> rows;
-  for (const QString& change : changes) rows << makeRemedyLabel(change, picture::Ink::quiet);
+  for (const QString& change : changes) rows << makeTextLabel(change, picture::Ink::quiet);
   rejected_->fill(changes.size() == 1 ? tr("1 change did not help") : tr("%1 changes did not help").arg(changes.size()),
                   rows);
 }
@@ -225,7 +226,7 @@ void RemedyPanel::showRejected(const QStringList& changes) {
 void RemedyPanel::showCauses(const std::vector<CauseLine>& causes) {
   QList<QWidget*> rows;
   for (const CauseLine& line : causes) {
-    rows << makeRemedyLabel(line.text, picture::Ink::text, line.isFinding);
+    rows << makeTextLabel(line.text, picture::Ink::text, line.isFinding);
     if (line.overrides.empty()) continue;
     auto* button = new Pill(tr("Compare with that run ›"), Pill::Style::small, nullptr);
     button->setInk(picture::Ink::serving);

@@ -9,8 +9,10 @@
 #include <QScrollBar>
 #include <QThread>
 
+#include "challenge/screen.h"
 #include "exercise/catalog.h"
 #include "experiment/catalog.h"
+#include "models/challenge_work.h"
 #include "models/file_kind.h"
 #include "models/qt_text.h"
 #include "presentation/patterns/emblems.h"
@@ -70,11 +72,16 @@ Gallery::Gallery(QString program, const QStringList& recent, const QString& cour
   auto* build = new QPushButton(tr("New system"), head_);
   build->setDefault(true);
   build->setToolTip(tr("Build a system of your own on an empty stage (Ctrl+T)"));
+  auto* challenges = new QPushButton(tr("Challenges"), head_);
+  challenges->setToolTip(tr("Make a system survive, within a budget"));
+  connect(challenges, &QPushButton::clicked, this, goingTo(kChallengeShelf));
   auto* row = new QHBoxLayout(head_);
   row->setSpacing(12);
   row->addWidget(motto, 5);
   row->addWidget(words_, 2);
+  row->addWidget(challenges);
   row->addWidget(build);
+  setTabOrder(words_, challenges);
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(0);
@@ -104,7 +111,7 @@ Gallery::Gallery(QString program, const QStringList& recent, const QString& cour
   if (!course.isEmpty()) shelf_ = kCourseShelf;
   followLook(*this, [=, this] {
     motto->setFont(shapeFont(scaledPixels(28), true));
-    for (QWidget* control : std::initializer_list<QWidget*>{words_, build}) {
+    for (QWidget* control : std::initializer_list<QWidget*>{words_, challenges, build}) {
       control->setFont(shapeFont(scaledPixels(15), false));
       control->setFixedHeight(scaledPixels(36));
     }
@@ -143,6 +150,8 @@ void Gallery::fill() {
   const auto found = std::ranges::find(reference::shelves(), shelf_.toStdString(), &reference::Shelf::name);
   if (!query.isEmpty()) {
     addResults(query);
+  } else if (shelf_ == kChallengeShelf) {
+    addChallenges();
   } else if (found != reference::shelves().end()) {
     addShelf(*found);
   } else if (shelf_ == kCourseShelf) {
@@ -238,6 +247,18 @@ void Gallery::addCourse() {
   for (const std::string& name : exercise::shipped_exercises())
     addCard(qt(read_library_entry(exercise::exercise_file(name).string()).title), taskSummary(qt(name)),
             goingTo(kExerciseShelves + qt(name)));
+  addChallenges();
+}
+
+void Gallery::addChallenges() {
+  addText(tr("Challenges"), tr("Make a system survive, within a budget. You need no programming, and your work is saved."));
+  for (const challenge::Challenge& task : challenge::shipped_challenges()) {
+    const ChallengeWork work = storedWork(task);
+    GalleryCard& card = addSubject(qt("challenges/" + task.name), qt(task.title), firstSentence(qt(task.brief).simplified()));
+    const bool isStarted = work.bestPoints == 0 && work.text != qt(task.start);
+    const QString progress = qt(challenge::progress_line(task, work.bestPoints, work.bestPrice));
+    card.addLink((isStarted ? tr("▶ %1 · Started") : tr("▶ %1")).arg(progress), [&card] { card.click(); });
+  }
 }
 
 void Gallery::addResults(const QString& query) {

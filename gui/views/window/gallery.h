@@ -27,8 +27,10 @@ class Gallery final : public QWidget {
   // once, in place of the shipped ones.
   Gallery(QString program, const QStringList& recent, const QString& course, QWidget* parent);
 
+  static constexpr QLatin1String kChallengeShelf{"challenges"};
+
   TopBar& topBar() { return *bar_; }
-  // A folder of the library, "course", "recent" or "exercises/NAME"; empty for the patterns.
+  // A folder of the library, "course", "challenges", "recent" or "exercises/NAME"; empty for the patterns.
   const QString& shelf() const { return shelf_; }
   QString query() const;
   // The results of a query cover the shelf until it is cleared.
@@ -52,6 +54,7 @@ class Gallery final : public QWidget {
   // False if the shelf has no experiment files.
   bool addBatches(const reference::Shelf& shown);
   void addCourse();
+  void addChallenges();
   void addRecent();
   void addResults(const QString& query);
   void addText(const QString& heading, const QString& text = {});

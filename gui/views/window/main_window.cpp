@@ -26,6 +26,7 @@
 #include "scenario/loader.h"
 #include "views/build/settings_card.h"
 #include "views/build/stage_builder.h"
+#include "views/challenge/challenge_room.h"
 #include "views/common/actions.h"
 #include "views/common/failure_note.h"
 #include "views/common/later.h"
@@ -151,7 +152,7 @@ void MainWindow::makeMenus() {
       });
   ofGallery_ << add(
       file, tr("Open a file…"),
-      tr("Open a scenario, a lesson, a run file, an experiment file or the results of a batch"), {QKeySequence::Open},
+      tr("Open a scenario, a lesson, a challenge, a run file, an experiment file or the results of a batch"), {QKeySequence::Open},
       [this] {
         open(QFileDialog::getOpenFileName(this, tr("Open"), {},
                                           tr("Orrery files (*.yaml *.yml *.json *.orrery *.sqlite);;All files (*)")));
@@ -332,6 +333,9 @@ void MainWindow::open(const QString& subject) {
   const FileKind kind = kindOf(subject.toStdString());
   if (kind == FileKind::run_file) return openRunFile(subject);
   if (kind == FileKind::lesson) return openLesson(subject);
+  if (kind == FileKind::challenge) return openChallenge(subject);
+  if (kind == FileKind::scenario && challenge_ != nullptr && challenge_->isDesign(subject))
+    return challenge_->openDesign(subject);
   if (kind == FileKind::scenario) return runScenario(firstOrderOf(subject));
   openBatch(subject, kind == FileKind::experiment);
 }
@@ -380,7 +384,7 @@ void MainWindow::runScenario(const RunOrder& order) {
 void MainWindow::showFailure(const QString& why, std::optional<RunOrder> of, const QString& heading) {
   failed_ = std::move(of);
   failure_ = why;
-  if (showsBatch() || showsLesson() || sketch_ != nullptr) {
+  if (showsBatch() || showsLesson() || sketch_ != nullptr || challenge_ != nullptr) {
     showBanner(why, heading);
   } else if (room_ != nullptr) {
     room_->note().tell(why, {}, heading);
@@ -425,6 +429,11 @@ void MainWindow::carryOut(const WindowCommand& command) {
   if (command.isNew) return openDraft(draftOf(emptyTemplate()));
   if (command.subject.isEmpty()) return showGallery();
   if (command.isBatch) return open(command.subject);
+  if (command.isChallenge) {
+    openChallenge(command.subject);
+    if (challenge_ != nullptr && !command.design.isEmpty()) challenge_->openDesign(command.design);
+    return;
+  }
   if (command.isLesson) {
     openLesson(command.subject, command.seed);
     return applyLessonOptionsLater(*this, command);

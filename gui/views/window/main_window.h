@@ -20,6 +20,7 @@ namespace orrery::gui {
 
 class BatchRoom;
 class Branches;
+class ChallengeRoom;
 class CompareRoom;
 class EditorDesk;
 class FailureFinder;
@@ -44,7 +45,7 @@ class MainWindow final : public QMainWindow {
 
   // `course`: a folder of lessons to show in place of the shipped ones.
   void showGallery(const QString& course = {});
-  // A scenario, a lesson, a run file, an experiment file, or the results of a batch.
+  // A scenario, a lesson, a challenge, a run file, an experiment file, or the results of a batch.
   void open(const QString& subject);
   void openRunFile(const QString& path);
   // Prepares it in a child; what is shown stays until then. `step` counts from 0.
@@ -72,6 +73,8 @@ class MainWindow final : public QMainWindow {
   // nullptr until a lesson is opened. It stays, behind other pages, until the gallery or another lesson replaces it.
   LessonRoom* lesson() { return lesson_; }
   bool showsLesson() const;
+  // nullptr unless a challenge is in front.
+  ChallengeRoom* challengeRoom() { return challenge_; }
   EditorDesk& desk() { return *desk_; }
   RemedyDesk& remedies() { return *remedies_; }
   StageBuilder& builder() { return *builder_; }
@@ -127,6 +130,8 @@ class MainWindow final : public QMainWindow {
   void leaveBatch();
   // Leaves the batch for the user's own run, even if one of the batch was watched since.
   void returnToDocument();
+  void openChallenge(const QString& subject);
+  void leaveChallenge();
   QWidget* makeLessonBar();
   // The scale, the menu bar and the lesson bar, which depend on the page that is shown.
   void fitToLesson();
@@ -184,6 +189,7 @@ class MainWindow final : public QMainWindow {
   bool isPairOfBatch_ = false;  // of compareRoom_
   BatchRoom* batchRoom_ = nullptr;
   QList<QAction*> ofBatch_, ofGallery_;
+  ChallengeRoom* challenge_ = nullptr;
   LessonRoom* lesson_ = nullptr;
   std::unique_ptr<LessonExport> comingLesson_;
   std::uint64_t lessonSeed_ = 1;  // the latest that was asked for

@@ -67,6 +67,7 @@ void MainWindow::makeDesk(QWidget& centre) {
 void MainWindow::followPage() {
   const QWidget* page = rooms_->currentWidget();
   desk_->setInFront(page != nullptr && (page == room_ || page == sketch_));
+  if (page != challenge_) leaveChallenge();
 }
 
 SketchPage* MainWindow::sketch() { return rooms_->currentWidget() == sketch_ ? sketch_ : nullptr; }

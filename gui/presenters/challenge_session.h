@@ -1,0 +1,66 @@
+// A student's work on a challenge: the design with its history, the hints and Check. Every change is stored at once.
+#pragma once
+
+#include <memory>
+
+#include <QTemporaryDir>
+#include <QTimer>
+
+#include "challenge/design.h"
+#include "models/challenge_work.h"
+#include "presenters/child_run.h"
+
+namespace orrery::gui {
+
+class ChallengeSession final : public QObject {
+  Q_OBJECT
+ public:
+  // `program` is the command orrery.
+  ChallengeSession(const QString& program, challenge::Challenge task);
+  ~ChallengeSession() override;
+
+  const challenge::Challenge& task() const { return task_; }
+  const challenge::Design& design() const { return design_; }
+  const ChallengeWork& work() const { return work_; }
+
+  void edit(const QString& text);
+  // The text becomes an edit after a pause in typing, or with finishTyping().
+  void type(const QString& text);
+  void finishTyping();
+  void undo();
+  void redo();
+  void showHint();
+
+  void check();
+  bool isChecking() const { return checkFolder_ != nullptr; }
+  // Whether the latest check was of this design. Comments and the places of cards do not count.
+  bool isChecked() const;
+  bool hasPassed() const;
+  // The seed at which the latest check failed, or else the stage's first.
+  std::uint64_t seedToWatch(std::size_t stage) const;
+  RunOrder orderOf(std::size_t stage, std::uint64_t seed) const;
+
+ signals:
+  void edited();   // design() is another one
+  void changed();  // anything, also after edited()
+  void checked();
+  void failed(const QString& why);
+
+ private:
+  void adopt(const QString& text);
+  void finishCheck(const ChildCommand::Result& result);
+  void publish();
+
+  const challenge::Challenge task_;
+  ChallengeWork work_;
+  challenge::Design design_;
+  QStringList undone_;
+  QString stored_;  // the text that this session last read or wrote
+  QString typed_;   // valid while typingPause_ runs
+  QTimer typingPause_;
+  QString checking_;  // identifies the design that is being checked
+  std::unique_ptr<QTemporaryDir> checkFolder_;
+  ChildCommand grader_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,148 @@
+#include "views/challenge/design_scene.h"
+
+#include <QBoxLayout>
+
+#include "models/qt_text.h"
+#include "presentation/opening_time.h"
+#include "presentation/scene/layout.h"
+#include "views/common/pill.h"
+#include "views/common/playback_actions.h"
+#include "views/common/scene_header.h"
+#include "views/common/timeline.h"
+#include "views/stage/stage.h"
+#include "views/stage/stage_actions.h"
+
+namespace orrery::gui {
+
+// A transparent layer that highlights cards and lines.
+class SpotMarks final : public QWidget {
+ public:
+  SpotMarks(const DrawnScene& drawn, QWidget* canvas) : QWidget(canvas), drawn_(drawn) {
+    setAttribute(Qt::WA_TransparentForMouseEvents);
+  }
+
+  void mark(std::vector<challenge::Spot> fitting, challenge::Spot pointed) {
+    fitting_ = std::move(fitting);
+    pointed_ = std::move(pointed);
+    setGeometry(parentWidget()->rect());
+    update();
+  }
+
+ protected:
+  void paintEvent(QPaintEvent* /*event*/) override {
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    for (const challenge::Spot& spot : fitting_) paintSpot(painter, spot, colourOf({picture::Ink::good, 0, 0.3}));
+    if (!pointed_.group.empty()) paintSpot(painter, pointed_, colourOf({picture::Ink::serving, 0, 0.6}));
+  }
+
+ private:
+  void paintSpot(QPainter& painter, const challenge::Spot& spot, const QColor& colour) const {
+    painter.setPen(QPen(colour, scaledPixels(spot.target.empty() ? 5 : 16), Qt::SolidLine, Qt::FlatCap));
+    for (const QPolygonF& line : drawn_.linesBetween({spot.group, spot.target})) painter.drawPolyline(line);
+    const QRectF card = drawn_.areas()[spot.group];
+    if (spot.target.empty() && !card.isEmpty()) painter.drawRoundedRect(card.adjusted(-4, -4, 4, 4), 12, 12);
+  }
+
+  const DrawnScene& drawn_;
+  std::vector<challenge::Spot> fitting_;
+  challenge::Spot pointed_;
+};
+
+tl::expected<std::unique_ptr<DesignScene>, QString> DesignScene::open(std::unique_ptr<ChildRun> run) try {
+  auto session = RunSession::open(run->path().toStdString());
+  if (!session) return tl::unexpected(qt(session.error()));
+  return std::unique_ptr<DesignScene>(new DesignScene(std::move(run), *std::move(session)));
+} catch (const SqliteError& error) {
+  return tl::unexpected(qt(error.what()));
+}
+
+DesignScene::DesignScene(std::unique_ptr<ChildRun> run, std::unique_ptr<RunSession> session)
+    : run_(std::move(run)),
+      session_(std::move(session)),
+      marks_(session_->file()),
+      playback_(*session_, marks_),
+      opening_(scene::opening_time(session_->file(), marks_)) {
+  session_->seek(opening_);
+  makeStage();
+  header_ = new SceneHeader(*session_, *stage_, claims_, std::nullopt, this);
+  connect(session_.get(), &RunSession::moved, header_,
+          [this] { header_->setNarration(SceneHeader::Narration::conditionThenResult); });
+  auto* column = new QVBoxLayout(this);
+  column->setContentsMargins(0, 0, 0, 0);
+  column->setSpacing(0);
+  column->addWidget(header_);
+  column->addWidget(stage_, 1);
+  column->addWidget(makeTransport());
+  makeRequestActions(*this, *stage_);
+  claims_.read({{.path = run_->path()}});
+}
+
+// The views refer to the members.
+DesignScene::~DesignScene() { qDeleteAll(findChildren<QWidget*>(Qt::FindDirectChildrenOnly)); }
+
+void DesignScene::makeStage() {
+  constexpr Vec2 kLaptopStage{966, 350};
+  stage_ = new Stage(*session_, marks_, playback_, show_, this);
+  stage_->setCardLayout(std::make_shared<scene::Layout>(scene::Layout{kLaptopStage}));
+  drawn_ = {[this] { return stage_->showsScene() ? stage_->shapes() : std::span<const picture::Shape>(); },
+            [this] { return stage_->mapping(); },
+            [this](NodeId node) { return node == kNoNode ? "" : session_->file().info().nodes[index(node)].group; },
+            [this](QPointF at) { return stage_->placeAt(at); }};
+  spots_ = new SpotMarks(drawn_, stage_);
+  connect(stage_, &Stage::cardWanted, this, [this](const picture::Subject& subject, QRectF beside) {
+    const std::string group = drawn_.groupOf(subject.node), other = drawn_.groupOf(subject.peer);
+    emit spotChosen({group, other == group ? "" : other}, stage_->mapToGlobal(beside.bottomLeft().toPoint()));
+  });
+}
+
+QWidget* DesignScene::makeTransport() {
+  constexpr double kLowTimeline = 96;
+  auto* timeline = new Timeline(*session_, marks_, claims_);
+  connect(timeline, &Timeline::scrubbed, &playback_, &Playback::pause);
+  auto* transport =
+      new Transport(*session_, playback_, makePlaybackActions(*this, playback_).transport, timeline, this);
+  transport->setTimelineHeight(kLowTimeline);
+  return transport;
+}
+
+void DesignScene::keepCardsOf(DesignScene& before) {
+  stage_->setCardLayout(before.stage_->cardLayout());
+  stage_->setOpenGroups(before.stage_->openGroups());
+}
+
+void DesignScene::compareWith(const DesignScene& before) {
+  session_->seek(before.session_->time());
+  session_->setAncestors({before.run_->path().toStdString()});
+  header_->setNarration(SceneHeader::Narration::consequence);
+}
+
+void DesignScene::play() {
+  session_->seek(opening_ - std::min(opening_.since_start(), session_->end().since_start() / 8));
+  playback_.play();
+}
+
+bool DesignScene::contains(QPoint position) const { return stage_->rect().contains(stage_->mapFromGlobal(position)); }
+
+challenge::Spot DesignScene::spotAt(QPoint position) const {
+  const SceneHit hit = drawn_.hitAt(stage_->mapFromGlobal(position), scaledPixels(8));
+  return {hit.group, hit.other};
+}
+
+// In a run, cards grow and shrink, so the centre of what is drawn is not exactly their place.
+CardAreas DesignScene::cardAreas() const {
+  CardAreas cards;
+  std::map<std::string, QRectF> areas = drawn_.areas();
+  for (const auto& [group, centre] : stage_->places()) {
+    const auto [left, top] = drawn_.placeAt(areas[group].topLeft());
+    const auto [right, bottom] = drawn_.placeAt(areas[group].bottomRight());
+    cards[group] = {centre.first - (right - left) / 2, centre.second - (bottom - top) / 2, right - left, bottom - top};
+  }
+  return cards;
+}
+
+void DesignScene::mark(std::vector<challenge::Spot> fitting, challenge::Spot pointed) {
+  spots_->mark(std::move(fitting), std::move(pointed));
+}
+
+}  // namespace orrery::gui

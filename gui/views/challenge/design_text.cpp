@@ -1,0 +1,42 @@
+#include "views/challenge/design_text.h"
+
+#include <QScrollBar>
+
+#include "models/qt_text.h"
+#include "views/editor/code_edit.h"
+#include "views/editor/yaml_highlighter.h"
+
+namespace orrery::gui {
+
+namespace {
+
+void showDesignIn(CodeEdit& code, const challenge::Design& design) {
+  if (code.toPlainText() != qt(design.text)) {
+    const int scrolled = code.verticalScrollBar()->value();
+    code.setPlainText(qt(design.text));
+    code.verticalScrollBar()->setValue(scrolled);
+  }
+  std::vector<LineMessage> messages;
+  for (const challenge::Problem& problem : design.problems)
+    if (problem.line > 0) messages.push_back({problem.line, problem.column, true, qt(problem.text), {}});
+  code.setMessages(messages);
+}
+
+}  // namespace
+
+QWidget* makeDesignText(ChallengeSession& session, QWidget* parent) {
+  auto* code = new CodeEdit(parent);
+  code->setAccessibleName(QObject::tr("Text of the design"));
+  code->setFrameShape(QFrame::NoFrame);
+  new YamlHighlighter(code->document());
+  showDesignIn(*code, session.design());
+  QObject::connect(&session, &ChallengeSession::edited, code,
+                   [code, &session] { showDesignIn(*code, session.design()); });
+  QObject::connect(code, &CodeEdit::textChanged, &session, [code, &session] {
+    // Only typing leaves a history in the editor.
+    if (code->document()->isUndoAvailable() || code->document()->isRedoAvailable()) session.type(code->toPlainText());
+  });
+  return code;
+}
+
+}  // namespace orrery::gui

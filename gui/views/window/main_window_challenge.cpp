@@ -1,0 +1,58 @@
+// The window's challenge. Its work is always stored, so its page exists only while it is in front.
+#include <QFileInfo>
+#include <QMenuBar>
+#include <QStackedWidget>
+
+#include "exercise/catalog.h"
+#include "models/qt_text.h"
+#include "presenters/branches.h"
+#include "views/challenge/challenge_room.h"
+#include "views/common/failure_note.h"
+#include "views/common/later.h"
+#include "views/common/top_bar.h"
+#include "views/editor/editor_desk.h"
+#include "views/window/gallery.h"
+#include "views/window/main_window.h"
+
+namespace orrery::gui {
+
+void MainWindow::openChallenge(const QString& subject) {
+  auto task = challenge::read_challenge(exercise::exercise_file(subject.toStdString()).string());
+  if (!task) return showFailure(qt(task.error()).trimmed());
+  if (!desk_->mayLeave()) return;
+  coming_.reset();
+  leaveRoom();
+  leaveSketch();
+  branches_.reset();
+  closeLesson();
+  leaveChallenge();
+  banner_->hide();
+  failure_.clear();
+  if (QFileInfo(subject).isFile()) remember(subject);
+  setWindowTitle(tr("%1 · Orrery").arg(qt(task->title)));
+  auto* page = new ChallengeRoom(program_, *std::move(task), this);
+  rooms_->addWidget(page);
+  rooms_->setCurrentWidget(page);
+  challenge_ = page;
+  page->topBar().setMenus(menuBar()->actions());
+  page->setFocus();
+  connectLater(&page->topBar(), &TopBar::backWanted, [this] {
+    showGallery();
+    gallery_->showShelf(Gallery::kChallengeShelf);
+  });
+  connectLater(page, &ChallengeRoom::nextWanted, [this](const QString& next) { openChallenge(next); });
+  connect(desk_, &EditorDesk::choiceWanted, page, &ChallengeRoom::toggleText);
+  connect(page, &ChallengeRoom::sceneShown, this, [this](const QList<QAction*>& playActions) {
+    play_->addActions(playActions);
+    play_->menuAction()->setEnabled(true);
+  });
+}
+
+void MainWindow::leaveChallenge() {
+  if (challenge_ == nullptr) return;
+  challenge_->session().finishTyping();
+  disconnect(challenge_, nullptr, this, nullptr);
+  std::exchange(challenge_, nullptr)->deleteLater();
+}
+
+}  // namespace orrery::gui

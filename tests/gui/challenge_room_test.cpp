@@ -1,0 +1,173 @@
+#include "views/challenge/challenge_room.h"
+
+#include <QMenu>
+#include <catch2/catch.hpp>
+
+#include "gui/gallery_window.h"
+#include "models/qt_text.h"
+#include "models/save_file.h"
+#include "views/challenge/cause_panel.h"
+#include "views/common/settings_dialog.h"
+#include "views/editor/code_edit.h"
+#include "views/stage/stage.h"
+#include "views/window/gallery.h"
+#include "views/window/gallery_card.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr const char* kSmallChallenge = R"(orrery-challenge: 1
+title: Rush
+brief: Serve everyone.
+start:
+  run_for: 4s
+  system:
+    users: { kind: client, arrivals: poisson rate=2/s, calls: { web: { timeout: 1s } } }
+    web: { kind: service, workers: 1, service_time: 100ms }
+budget: 2
+best_price: 1
+parts:
+  - { id: tuning, name: Tuning, help: Answer sooner, price: 1, at: [web], set: { system.web.service_time: 5ms } }
+settings:
+  - { path: system.web.workers, label: Workers, range: 1..4, price: 1 }
+goals:
+  - { label: Served, metric: success_rate, of: users, at_least: 99% }
+stages:
+  - { id: calm, title: Calm, points: 20, seeds: 1..1 }
+  - { id: rush, title: Busy, points: 80, seeds: 7..7, set: { system.users.arrivals: poisson rate=60/s } }
+hints: [Look at web., Tune it.]
+explanation: The queue is gone.
+)";
+
+struct ChallengeWindow : GalleryWindow {
+  ChallengeWindow() {
+    REQUIRE(saveFile(path, kSmallChallenge).isEmpty());
+    window.open(path);
+    wait();
+  }
+  ChallengeRoom& room() { return *window.challengeRoom(); }
+  void wait() {
+    INFO(window.failure().toStdString());
+    REQUIRE(window.challengeRoom() != nullptr);
+    REQUIRE(QTest::qWaitFor([this] { return !room().isBusy(); }, test::kPatienceMs));
+  }
+  QAbstractButton* button(const QString& text) {
+    for (auto* one : room().findChildren<QAbstractButton*>())
+      if (one->text() == text) return one;
+    throw std::runtime_error("no button " + text.toStdString());
+  }
+  void click(const QString& text) {
+    button(text)->click();
+    QTest::qWait(1);
+    wait();
+  }
+  bool shows(const QString& text) {
+    return std::ranges::any_of(room().findChildren<QLabel*>(), [&](const QLabel* label) {
+      return label->isVisible() && label->text().simplified().contains(text);
+    });
+  }
+  void dropOn(const QString& part, NodeId node) {
+    QWidget* tile = button(part);
+    Stage& stage = room().viewer().scene()->stage();
+    const QPoint at = tile->mapFromGlobal(stage.mapToGlobal(stage.placeOf(node).value_or(QRectF()).center().toPoint()));
+    QTest::mousePress(tile, Qt::LeftButton);
+    QMouseEvent move(QEvent::MouseMove, at, tile->mapToGlobal(at), Qt::NoButton, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(tile, &move);
+    QTest::mouseRelease(tile, Qt::LeftButton, {}, at);
+    wait();
+  }
+
+  QTemporaryDir folder;
+  QString path = folder.filePath("rush.yaml");
+};
+
+TEST_CASE("a challenge is solved by a drop, and its work survives leaving the page") {
+  ChallengeWindow one;
+  CHECK(one.room().viewer().order().seed == 7);
+  one.click("Check");
+  CHECK(one.shows("20 of 100"));
+  one.click("Hint 1 of 2");
+  CHECK(one.shows("Look at web."));
+  CHECK_FALSE(one.shows("Tune it."));
+  one.dropOn("Tuning", NodeId{1});
+  CHECK(one.shows("1 of 2"));
+  CHECK(one.shows("Outdated"));
+  CHECK_FALSE(one.shows("20 of 100"));
+  CHECK_FALSE(one.shows("The queue is gone."));
+  one.click("Check");
+  CHECK(one.shows("100 of 100"));
+  one.click("Start again");
+
+  one.window.showGallery();
+  CHECK(one.window.challengeRoom() == nullptr);
+  one.window.open(one.path);
+  CHECK(one.shows("Look at web."));
+  one.click("Undo");
+  CHECK(one.shows("The queue is gone."));
+  one.click("✕");
+  CHECK(one.shows("0 of 2"));
+}
+
+TEST_CASE("a challenge names a forbidden change, never runs it, and saves and opens the text as typed") {
+  ChallengeWindow one;
+  const RunOrder before = one.room().viewer().order();
+  auto* code = one.room().findChild<CodeEdit*>();
+  REQUIRE(code->find("100ms"));
+  code->insertPlainText("1ms");
+  const QString typed = code->toPlainText(), file = one.folder.filePath("design.yaml");
+  one.room().saveDesign(file);
+  CHECK(one.shows(QString("Text, line %1:").arg(code->textCursor().blockNumber() + 1)));
+  CHECK(one.room().viewer().order() == before);
+  one.click("Start again");
+  one.window.open(file);
+  one.wait();
+  CHECK(code->toPlainText() == typed);
+  CHECK(one.room().session().isChecked());
+  CHECK(one.room().session().work().points() == 0);
+  one.room().saveDesign(one.path);
+  CHECK(challenge::read_challenge(one.path.toStdString()).has_value());
+}
+
+TEST_CASE("the form of a challenge keeps a setting within its range, and charges for it") {
+  ChallengeWindow one;
+  one.click("Workers: 1 ›");
+  auto* form = one.room().findChild<SettingsDialog*>();
+  form->findChild<QLineEdit*>()->setText("400");
+  form->accept();
+  CHECK_FALSE(form->error().isEmpty());
+  form->findChild<QLineEdit*>()->setText("4");
+  form->accept();
+  CHECK(one.shows("3 of 2: 1 too much"));
+}
+
+TEST_CASE("in a challenge, Explain gives causes and no remedies") {
+  ChallengeWindow one;
+  one.click("Explain");
+  const Explainer& explainer = one.room().findChild<CausePanel*>()->explainer();
+  REQUIRE(QTest::qWaitFor([&] { return !explainer.isRunning(); }, test::kPatienceMs));
+  CHECK_FALSE(explainer.state().report.causes.empty());
+  CHECK(explainer.state().report.remedies.empty());
+}
+
+TEST_CASE("a challenge that is open twice loses neither design") {
+  QSettings().clear();
+  const challenge::Challenge task = challenge::read_challenge_text(kSmallChallenge, "rush.yaml").value();
+  ChallengeSession first(ORRERY_PROGRAM, task), second(ORRERY_PROGRAM, task);
+  first.edit(qt(task.start + "# first\n"));
+  second.edit(qt(task.start + "# second\n"));
+  CHECK(storedWork(task).text == second.work().text);
+  CHECK(storedWork(task).earlier.contains(first.work().text));
+}
+
+TEST_CASE("the start screen leads to each shipped challenge") {
+  GalleryWindow one;
+  one.window.showGallery();
+  one.window.gallery()->showShelf(Gallery::kChallengeShelf);
+  const auto cards = one.window.gallery()->findChild<QScrollArea*>()->findChildren<GalleryCard*>();
+  REQUIRE(cards.size() == std::ssize(challenge::shipped_challenges()));
+  cards.first()->click();
+  CHECK(QTest::qWaitFor([&] { return one.window.challengeRoom() != nullptr; }, test::kPatienceMs));
+}
+
+}  // namespace
+}  // namespace orrery::gui
