@@ -101,6 +101,7 @@ EditedText with_knob(const Scenario& scenario, const std::string& path, const st
 }  // namespace
 
 ScenarioText text_of(const Json& request) {
+  if (request.contains("challenge")) return stage_text_of(request);
   const std::string name = request.at("scenario");
   if (!request.contains("text")) return required(read_scenario_text(name).map_error(&Diagnostics::str));
   auto text = check_text(request.at("text"));

@@ -66,6 +66,17 @@ Json on_exercise(const Json& request);
 Json on_grade(const Json& request);
 Json on_bind(const Json& request);
 Json on_program(const Json& request);
+// Writes the seeds of grade_json() as strings, because a number in JavaScript has only 53 bits.
+Json with_text_seeds(Json grade);
+
+// challenge.cpp. The document of a request with a `challenge` is the scenario of its design in its `stage`.
+ScenarioText stage_text_of(const Json& request);
+Json on_challenge(const Json& request);
+Json on_design(const Json& request);
+Json on_check_design(const Json& request);
+Json on_design_choices(const Json& request);
+Json on_edit_design(const Json& request);
+Json on_grade_design(const Json& request);
 
 // weak_points.cpp
 Json on_weak_points(const Json& request);

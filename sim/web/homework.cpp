@@ -23,13 +23,7 @@ exercise::Exercise exercise_of(const Json& request) {
   return required(exercise::read_exercise(name));
 }
 
-// Seeds are strings, because a number in JavaScript has only 53 bits.
-Json page_grade(const exercise::Grade& graded) {
-  Json json = exercise::grade_json(graded);
-  for (Json& stage : json.at("stages"))
-    if (Json& seed = stage.at("seed"); !seed.is_null()) seed = std::to_string(seed.get<std::uint64_t>());
-  return json;
-}
+Json page_grade(const exercise::Grade& graded) { return with_text_seeds(exercise::grade_json(graded)); }
 
 Json first_violation_time(const RunResult& result) {
   for (const InvariantFinding& invariant : result.invariants)
@@ -39,6 +33,12 @@ Json first_violation_time(const RunResult& result) {
 }
 
 }  // namespace
+
+Json with_text_seeds(Json grade) {
+  for (Json& stage : grade.at("stages"))
+    if (Json& seed = stage.at("seed"); !seed.is_null()) seed = std::to_string(seed.get<std::uint64_t>());
+  return grade;
+}
 
 Json on_exercise(const Json& request) {
   const exercise::Exercise read = exercise_of(request);

@@ -27,7 +27,9 @@ Json applicable_report_json(const explain::Report& report, const ScenarioText& s
 
 Json on_explain(const Json& request) {
   const ScenarioText source = text_of(request);
-  explain::Request wanted{.load = {scenario_of(request).variant, {}}};
+  const Scenario scenario = scenario_of(request);
+  explain::Request wanted{.load = {scenario.variant, {}}, .seeks_remedies = !request.contains("challenge")};
+  if (request.contains("seed")) wanted.seed = scenario.seed;
   wanted.on_progress = [](std::size_t done, std::size_t planned) {
     report_progress({{"runs", done}, {"planned", planned}});
     return true;

@@ -34,7 +34,8 @@ function withNames(text) {
 
 export function drawHeadline() {
   const { scene, timeline } = view.run, [value, caption, role] = valueAt(timeline.readings, view.now);
-  const headline = (view.now >= view.run.end && view.run.consequence) || page.strings[valueAt(scene.headlines, view.now)];
+  const compares = view.now >= view.run.end || view.now === view.run.changedAt;
+  const headline = (compares && view.run.consequence) || page.strings[valueAt(scene.headlines, view.now)];
   if (element("headline").textContent !== headline) {
     const split = headline.indexOf(". ") + 1 || headline.length;
     element("headline").replaceChildren(make("span", "", ...withNames(headline.slice(0, split))), make("small", "", ...withNames(headline.slice(split))));

@@ -137,6 +137,7 @@
  * @property {string} story
  * @property {string} result
  * @property {string} [consequence] on the live page: the closing headline after a change
+ * @property {number} [changedAt] another time at which that headline is shown
  * @property {string} scenario
  * @property {string} variant
  * @property {string} seed

@@ -93,6 +93,8 @@ export function openCardAtSelection() {
 
 runSource.pick = ({ subject, node, event }, { clientX, clientY, target }) => {
   if (target !== element("scene") || (!subject && (event || node === undefined))) return false;
+  // The faults of a challenge are fixed.
+  if (session.task) return true;
   anchor = { x: clientX, y: clientY };
   openCard(subject ?? { node });
   return true;

@@ -39,7 +39,7 @@ export function readBackup(bytes) {
 }
 
 /**
- * Adds the entries to the store, and replaces nothing.
+ * Adds the entries to the store, and replaces none of the work in progress.
  * @param {import("../../export/player/saved/store.js").WorkStore} store @param {Entry[]} entries
  * @returns {string} what happened, for the student
  */
@@ -47,7 +47,7 @@ export function restoreEntries(store, entries) {
   const outcomes = entries.map(entry => {
     const present = store.read(entry.kind, entry.name);
     if (store.add(entry) !== entry.name) return "Kept as another version, because this browser has other text";
-    if (!present) return "Entries restored";
+    if (!isSameJson(present, store.read(entry.kind, entry.name))) return "Entries restored";
     return isSameJson(present, entry.value) ? "Already here" : "Answers and points left as this browser has them";
   });
   const counts = [...new Set(outcomes)].map(text => `${text}: ${outcomes.filter(one => one === text).length}.`);

@@ -47,6 +47,9 @@ const isAvailable = item => ["scenario", "challenge"].includes(item.type) || Boo
 
 const allItems = course.units.flatMap(unit => unit.items);
 export const courseItems = allItems.filter(isAvailable);
+/** Each once, the shortest first, as in the window. */
+export const challengeItems = [...new Map(allItems.filter(({ type }) => type === "challenge").map(item => [item.name, item])).values()]
+  .sort((a, b) => (parseInt(a.extent) || 0) - (parseInt(b.extent) || 0));
 
 /** @param {CourseItem["type"]} type @param {string} name */
 export const courseItem = (type, name) => allItems.find(item => item.type === type && item.name === name);
@@ -69,6 +72,7 @@ export function presentName(name) {
 
 /** @param {CourseItem["type"]} type @param {string} name @returns {string} empty without a check or an answer */
 export function progressOf(type, name) {
+  if (type === "challenge") return store.read("best", name)?.status ?? (store.read("homework", name) ? "Started" : "");
   const check = type === "exercise" && store.read("check", name);
   const answers = type === "lesson" && store.list("answer", name).length;
   if (check) return "Last check: " + check.status;
@@ -76,7 +80,7 @@ export function progressOf(type, name) {
 }
 
 /** @param {CourseItem} item */
-const itemTile = ({ type, name, title, summary, extent, href }) => Object.assign(
+export const itemTile = ({ type, name, title, summary, extent, href }) => Object.assign(
   make("a", "tile " + type, make("small", "", extent ? `${type} · ${extent}` : type), make("b", "", title),
     make("span", "", summary), make("span", "progress", progressOf(type, name))), { href });
 

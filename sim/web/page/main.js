@@ -6,6 +6,8 @@ import { view } from "../../export/player/view.js";
 import { openCardAtSelection } from "./action_card.js";
 import { isBackup } from "./backup.js";
 import { findFailure, runSeeds } from "./batches.js";
+import { isBuilding } from "./builder.js";
+import { importDesign, leaveChallenge, openChallenge } from "./challenge.js";
 import { showComparison } from "./comparison.js";
 import { complain, dialogOf, download, gallery, inputOf, messageOf, notify, showTab } from "./controls.js";
 import { presentName, store } from "./course.js";
@@ -19,6 +21,7 @@ import { fragmentOf, isCutAddress, linkOf } from "./link.js";
 import "./phone.js";
 import { showProgram } from "./program_tab.js";
 import { showRemedies } from "./remedies.js";
+import { readScenarioFile } from "./scenario_file.js";
 import { closeDocument, currentOrder, isCurrent, openDocument, openNew, rerun, session, stopRun } from "./session.js";
 import { showStartScreen } from "./start_screen.js";
 import { paintPictures } from "./thumbnails.js";
@@ -33,6 +36,7 @@ async function openAddress() {
   const fragment = location.hash, options = new URLSearchParams(fragment.slice(1));
   const draft = storedDraft(history.state?.draft ?? options.get("draft") ?? "");
   notify("");
+  leaveChallenge();
   leaveHomework(draft?.value.scenario ?? options.get("scenario") ?? "");
   if (draft) {
     history.replaceState({ draft: draft.name }, "", "#text=");
@@ -43,6 +47,7 @@ async function openAddress() {
   showStartScreen(options.get("shelf") ?? "");
   if (!fragment || options.has("shelf")) return;
   if (options.has("exercise")) return openHomework(options);
+  if (options.has("challenge")) return openChallenge(options);
   if (options.has("draft")) throw new Error("This browser has no such draft. To share a scenario, use Copy link.");
   notify("Loading the simulator…");
   const link = await linkOf(fragment), text = link.text ?? (await deskEngine().ask("read", link)).text;
@@ -78,11 +83,9 @@ async function copyLink() {
 async function openFile(file) {
   if (!file) return;
   if (await isBackup(file)) return restoreWork(file).finally(() => inputOf("file").value = "");
+  if (session.task) return importDesign(file).finally(() => inputOf("file").value = "");
   if (isAtHomework()) return importWork(file).finally(() => inputOf("file").value = "");
-  // The loader decodes the bytes, and refuses a file that is too long.
-  const bytes = new Uint8Array(await file.slice(0, gallery.mostBytes + 1).arrayBuffer());
-  inputOf("file").value = "";
-  const { text } = await deskEngine().ask("read", { scenario: file.name, trace: file.name, file: bytes });
+  const text = await readScenarioFile(file).finally(() => inputOf("file").value = "");
   notify("");
   openNew(file.name, text);
   showFirstHarm();
@@ -90,8 +93,9 @@ async function openFile(file) {
 
 /** @type {Record<string, () => unknown>} */
 const ACTIONS = {
-  "new": () => { openNew("my-system.yaml", gallery.template); showTab("text-tab"); },
+  "new": () => { openNew("my-system.yaml", gallery.template); showTab("build-tab"); },
   "open": () => element("file").click(),
+  "show-challenges": () => location.hash = "shelf=challenges",
   "show-work": () => location.hash = "shelf=work",
   "download": () => download(session.link.scenario.replace(/^.*\/|\.ya?ml$/g, "") + ".yaml", currentText()),
   "copy-link": copyLink,
@@ -122,10 +126,10 @@ addEventListener("drop", event => {
   openFile(event.dataTransfer.files[0]).catch(complain);
 }, { capture: true });
 addEventListener("keydown", event => {
-  if (!view.run || (event.target instanceof Element && event.target.closest("input:not([type=range]), select, dialog, .cm-editor"))) return;
+  if ((!view.run && !isBuilding()) || (event.target instanceof Element && event.target.closest("input:not([type=range]), select, dialog, .cm-editor"))) return;
   const key = (event.ctrlKey || event.metaKey ? "Ctrl+" : "") + (event.shiftKey ? "Shift+" : "") + event.key.toLowerCase();
   const action = new Map([["x", "inject"], ["Ctrl+z", "undo"], ["Ctrl+Shift+z", "redo"], ["Ctrl+y", "redo"]]).get(key);
-  if (!action) return;
+  if (!action || (action === "inject" && session.task)) return;
   event.preventDefault();
   ACTIONS[action]();
 });
@@ -133,7 +137,7 @@ addEventListener("checked", () => session.outline && showKnobs(session.outline))
 addEventListener("ran", showProgram);
 addEventListener("ran", () => session.shown && showVerdict(session.shown));
 addEventListener("ran", () => session.previous || limitLoad(view.run.count));
-addEventListener("ran", () => view.isPlaying && !element("notice").className && notify("Click a card or a line to break it."), { once: true });
+addEventListener("ran", () => view.isPlaying && !isBuilding() && !session.task && !element("notice").className && notify("Click a card or a line to break it."), { once: true });
 for (const name of ["ran", "tab"]) addEventListener(name, showComparison);
 for (const listener of [revealCursor, view.draw]) addEventListener("tab", listener);
 addEventListener("unhandledrejection", event => {

@@ -10,7 +10,8 @@ element("commands").addEventListener("click", ({ target }) => {
 });
 
 const tabs = new MutationObserver(changes => {
-  if (isNarrow() && !desk.hidden && !drawer.hidden) {
+  // A challenge also has room for only one of them.
+  if ((isNarrow() || document.body.matches(".at-challenge")) && !desk.hidden && !drawer.hidden) {
     if (changes.some(({ target }) => target === desk)) element("more").click();
     else showTab("");
   }

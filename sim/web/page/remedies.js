@@ -7,7 +7,7 @@ import { button, messageOf, notify, showTab } from "./controls.js";
 import { replaceText } from "./editor.js";
 import { withEngine } from "./engine.js";
 import { remedyCard } from "./remedy_card.js";
-import { isCurrent, session } from "./session.js";
+import { isCurrent, isSameStage, session } from "./session.js";
 
 /** @typedef {import("./types.js").Remedy} Remedy */
 /** @typedef {import("./types.js").Answers["explain"]} Report */
@@ -35,7 +35,7 @@ const drawn = { report: NO_REPORT, keys: [] };
 /** @returns {{search?: Search, applied?: Remedy}} empty unless the shown run is the searched one, with at most one of its remedies */
 function searchOfShownRun() {
   const order = session.shown?.order;
-  if (!order || latest?.session !== session || latest.order.variant !== order.variant) return {};
+  if (!order || latest?.session !== session || latest.order.variant !== order.variant || !isSameStage(order, latest.order)) return {};
   if (latest.order.text === order.text) return { search: latest };
   const applied = latest.report.remedies.find(({ text }) => text === order.text);
   return applied ? { search: latest, applied } : {};
@@ -92,7 +92,7 @@ function showCards(search, applied) {
 function causesOf({ text, lines }, order) {
   const rows = lines.filter(({ type }) => type !== "helps" && type !== "no_help").flatMap(({ label, text: line, overrides }) => {
     const compare = () => compareWithRerun("The tested change", { ...order, overrides }, true);
-    return [make("dt", "quiet", label), make("dd", "", overrides.length ? button(line, compare, "plain") : line)];
+    return [make("dt", "quiet", label), make("dd", "", overrides.length && !order.challenge ? button(line, compare, "plain") : line)];
   });
   return make("li", "", make("b", "", text), make("dl", "", ...rows));
 }
@@ -110,6 +110,7 @@ function showFolds(search) {
   const { rejected } = search?.report ?? NO_REPORT;
   fillFold("rejected", `${rejected.length} ${rejected.length === 1 ? "change" : "changes"} did not help`, rejected.map(text => make("li", "quiet", text)));
   fillFold("tested-causes", "Tested causes", search?.report.findings.map(finding => causesOf(finding, search.order)) ?? []);
+  if (session.task) element("tested-causes").setAttribute("open", "");
 }
 
 /** @param {Search} [search] @param {Remedy} [applied] */
@@ -119,12 +120,15 @@ function statusText(search, applied) {
   if (search.state === "running") return "Testing changes by rerunning…";
   if (applied) return "The run now includes the marked remedy.";
   if (search.state === "stopped") return search.error ? "The search failed." : "The search was stopped early.";
+  if (session.task && search.report.findings.length) return "Finding the remedy is your task.";
   if (search.report.remedies.length) return "Each remedy was tested by rerunning.";
   return search.report.findings.length ? "No remedy was found." : "There is nothing to repair.";
 }
 
 function refresh() {
   const { search, applied } = searchOfShownRun(), report = search?.report ?? NO_REPORT;
+  setText(element("remedies-title"), session.task ? "What went wrong" : "What would help");
+  element("remedies-close").setAttribute("aria-label", session.task ? "Close the causes" : "Close the remedies");
   setText(element("explain-status"), statusText(search, applied));
   setText(element("explain-error"), search?.error ?? "");
   setText(element("explain-summary"), search?.state === "complete" && !applied ? report.summary : "");
@@ -170,7 +174,7 @@ element("explain-cancel").onclick = () => {
 };
 element("remedies-close").onclick = () => {
   showTab("");
-  element("explain").focus();
+  element(session.task ? "design-explain" : "explain").focus();
 };
 for (const name of ["running", "ran", "tab"]) addEventListener(name, refresh);
 addEventListener("tab", () => !element("remedies-tab").hidden && !searchOfShownRun().search && searchShownRun());

@@ -30,9 +30,11 @@ const TRACE = "/tmp/shown.orrery";
 
 /**
  * The window gets the event "running" when a run begins, "checked" when `outline` is new, and "ran" when `shown` is.
+ * With a `task`, the text is a design. It has no draft and no link, and the window gets "edited" when it changes.
  * @typedef {object} Session
  * @property {import("./link.js").Link & {text: string}} link what was opened
  * @property {string} variant
+ * @property {{challenge: string, stage: string, seed: string}} [task]
  * @property {import("./drafts.js").Draft} [draft]
  * @property {import("./types.js").Outline} [outline] of the latest valid text
  * @property {ShownRun} [shown]
@@ -46,9 +48,11 @@ export let session = { link: { scenario: "", variant: "", text: "" }, variant: "
 let attempt;
 let timer = 0;
 
-export const currentOrder = () => ({ scenario: session.link.scenario, variant: session.variant, text: currentText() });
+export const currentOrder = () => ({ scenario: session.link.scenario, variant: session.variant, text: currentText(), ...session.task });
+/** @param {import("./types.js").Order} order @param {{stage?: string, seed?: string}} [other] */
+export const isSameStage = (order, other) => order.stage === other?.stage && (!order.stage || order.seed === other?.seed);
 /** @param {import("./types.js").Order} [order] */
-export const isCurrent = order => order?.text === currentText() && order.variant === session.variant;
+export const isCurrent = order => order?.text === currentText() && order.variant === session.variant && isSameStage(order, session.task);
 
 /** @param {"running" | "ready" | "stopped"} state @param {string} why it has stopped */
 function showState(state, why = "") {
@@ -60,6 +64,7 @@ function showState(state, why = "") {
 
 // The address is always a link to the document, and also restores it where the browser stores no drafts.
 function updateAddress() {
+  if (session.task) return;
   const order = currentOrder(), isShipped = order.text === session.link.text && !/[#&]text=/.test(location.hash);
   const fragment = fragmentOf(isShipped ? { ...order, text: undefined, seed: session.link.seed } : order) ?? "#text=";
   history.replaceState({ draft: savedName(session.draft) }, "", fragment);
@@ -85,7 +90,7 @@ function acceptCheck(order, { problems, outline }) {
 
 /** @param {ShownRun["order"]} order @param {AbortController} life */
 async function runAndShow(order, life) {
-  const engine = takeEngine(life.signal), outline = acceptCheck(order, await engine.ask("check", order));
+  const engine = takeEngine(life.signal), outline = acceptCheck(order, await engine.ask(order.challenge ? "checkDesign" : "check", order));
   const { result } = await engine.ask("run", { ...order, trace: TRACE, mostEvents: MOST_EVENTS }, share => element("progress").setAttribute("value", String(share)));
   element("progress").removeAttribute("value");
   await openStage(engine, TRACE, outline, session.next.at);
@@ -94,7 +99,8 @@ async function runAndShow(order, life) {
     notify("This run differs from the one that the link was made of. "
       + (session.link.warning ?? "The link may come from another version of Orrery."), true);
   const last = session.shown, { fingerprint } = view.run;
-  const before = last?.fingerprint === fingerprint ? last.before : last && { ...last.order, result: last.result };
+  const before = !last || !isSameStage(order, last.order) ? undefined
+    : last.fingerprint === fingerprint ? last.before : { ...last.order, result: last.result };
   last?.life.abort();
   Object.assign(session, { previous: last?.order, shown: { order, outline, engine, result, fingerprint, before, life }, next: {} });
   dispatchEvent(new Event("ran"));
@@ -145,7 +151,7 @@ export function stopRun(why) {
   attempt?.life.abort();
   attempt = undefined;
   showState("stopped", why);
-  if (why && !session.shown) showTab("text-tab");
+  if (why && element("build-tab").hidden && !session.shown) showTab("text-tab");
 }
 
 function keepDraft() {
@@ -156,7 +162,8 @@ function keepDraft() {
 
 /** @param {boolean} isTyped */
 function onTextChanged(isTyped) {
-  keepDraft();
+  if (session.task) dispatchEvent(new Event("edited"));
+  else keepDraft();
   showState("running");
   clearTimeout(timer);
   timer = window.setTimeout(rerun, isTyped ? TYPING_MS : 0);
@@ -177,7 +184,7 @@ let edits = Promise.resolve();
  */
 export function editText(change) {
   return edits = edits.catch(() => {}).then(async () => {
-    const order = currentOrder(), { text } = await deskEngine().ask("edit", { ...order, ...change });
+    const order = currentOrder(), { text } = await deskEngine().ask("edit", { ...order, challenge: undefined, seed: undefined, ...change });
     if (isCurrent(order)) replaceText(text);
   });
 }
@@ -193,11 +200,11 @@ export function closeDocument() {
   document.querySelectorAll("dialog").forEach(dialog => dialog.close());
 }
 
-/** @param {Session["link"]} link @param {import("./drafts.js").Draft} [draft] */
-export function openDocument(link, draft) {
+/** @param {Session["link"]} link @param {import("./drafts.js").Draft} [draft] @param {Session["task"]} [task] */
+export function openDocument(link, draft, task) {
   closeDocument();
   openText(link.text, onTextChanged);
-  session = { link: { ...link, text: currentText() }, draft, variant: link.variant, next: { at: link.at, plays: link.at === undefined } };
+  session = { link: { ...link, text: currentText() }, draft, task, variant: link.variant, next: { at: link.at, plays: link.at === undefined } };
   document.body.classList.remove("at-start");
   setText(element("title"), document.title = link.scenario);
   scrollTo(0, 0);

@@ -1,14 +1,14 @@
 // The start screen: the patterns, the scenarios of one of them, the results of a search, or the saved work.
 import { element, make, setText } from "../../export/player/support.js";
 import { gallery, inputOf, tile } from "./controls.js";
-import { course, courseItems, courseSections, store } from "./course.js";
+import { challengeItems, course, courseItems, courseSections, itemTile, store } from "./course.js";
 import { editedText, storedDrafts } from "./drafts.js";
 import { deskEngine } from "./engine.js";
 import { batchReport, batchTiles, findBatch } from "./recorded_batches.js";
 import { canvasOf, paintPictures, thumbnailOf } from "./thumbnails.js";
 import { drawWork } from "./work_shelf.js";
 
-const WORK = "work", COURSE = "course", PATTERNS = "patterns";
+const WORK = "work", COURSE = "course", PATTERNS = "patterns", CHALLENGES = "challenges";
 const emblems = gallery.patterns.map(pattern => ({ ...pattern, canvas: canvasOf(pattern.picture) }));
 let shownShelf = "";
 
@@ -61,9 +61,13 @@ async function drawStartScreen() {
     fill(heading, definitions, [...names.flatMap(foundTiles), ...terms.length ? [make("h2", "", "Nearest terms")] : [], ...terms.map(termTile)]);
   } else if (batch) {
     fill(batch.title, batch.story, [batchReport(batch), make("h2", "", "Watch a single run"), ...foundTiles(batch.scenario)]);
+  } else if (shownShelf === CHALLENGES && challengeItems.length) {
+    document.title = "Challenges";
+    fill("Challenges", "Make a system survive within a budget. You choose the parts and place them, without programming.",
+      [make("section", "unit", make("div", "", ...challengeItems.map(itemTile)))]);
   } else if (shelf) {
     const results = batchTiles(shelf.name);
-    const exercises = courseItems.filter(({ type, pattern }) => type === "exercise" && pattern === shelf.name);
+    const exercises = courseItems.filter(({ type, pattern }) => ["challenge", "exercise"].includes(type) && pattern === shelf.name);
     fill(shelf.title, shelf.about, [...results, ...results.length ? [make("h2", "", "Single runs")] : [],
       ...scenariosOf(shelf.name).map(scenarioTile), ...exercises.length ? [make("h2", "", "Exercises")] : [],
       ...exercises.map(({ href, title, summary }) => tile(href, title, summary))]);
@@ -72,11 +76,11 @@ async function drawStartScreen() {
     fill(course.title, course.summary, courseSections());
   } else if (shownShelf === WORK) {
     const starters = () => emblems.map(({ name }) => scenarioTile(scenariosOf(name)[0]));
-    fill("Your work", "Your homework, points, lesson answers and edited scenarios are saved in this browser only.",
+    fill("Your work", "Your homework, designs, points, lesson answers and edited scenarios are saved in this browser only.",
       store.entries().length ? [] : [make("h2", "", "Nothing is saved yet. Begin with a starter"), ...starters()]);
     drawWork();
   } else {
-    const extent = ["lesson", "exercise", "scenario"].flatMap(type => {
+    const extent = ["lesson", "challenge", "exercise", "scenario"].flatMap(type => {
       const count = courseItems.filter(item => item.type === type).length;
       return count ? `${count} ${type}${count > 1 ? "s" : ""}` : [];
     }).join(", ");
@@ -85,7 +89,7 @@ async function drawStartScreen() {
   }
 }
 
-/** @param {string} shelf a folder of the library, an experiment, "patterns", "course" or "work"; empty for the site's first page */
+/** @param {string} shelf a folder of the library, an experiment, "patterns", "course", "challenges" or "work"; empty for the site's first page */
 export function showStartScreen(shelf) {
   // Version 0.4.0 called it "drafts".
   shownShelf = shelf === "drafts" ? WORK : shelf || (course.isFirst ? COURSE : PATTERNS);
@@ -96,7 +100,8 @@ export function showStartScreen(shelf) {
   return drawStartScreen();
 }
 
-store.watch(() => [WORK, COURSE].includes(shownShelf) && drawStartScreen());
+store.watch(() => [WORK, COURSE, CHALLENGES].includes(shownShelf) && drawStartScreen());
+element("show-challenges").hidden = !challengeItems.length;
 element("search").oninput = drawStartScreen;
 element("search").onkeydown = ({ key }) => void (key === "Enter" && drawStartScreen().then(() => element("shelf").querySelector("a")?.click()));
 Object.assign(element("all-patterns"), { href: "#shelf=" + PATTERNS, onclick: () => showStartScreen(PATTERNS) });

@@ -6,7 +6,8 @@
 
 /**
  * What a request says about the scenario. Without `text`, it is the library's; without `seed`, the text's applies.
- * @typedef {{scenario: string, variant: string, text?: string, seed?: string, overrides?: Override[]}} Order
+ * @typedef {{scenario: string, variant: string, text?: string, seed?: string, overrides?: Override[], challenge?: string,
+ *   stage?: string}} Order with a `challenge`, the text is a design, which runs in that `stage`
  * @typedef {{path: string, value: string}} Override
  * @typedef {{title: string, label: string, text: string, details: string[], effect?: string, surprise?: string | null,
  *   from_ns?: number, overrides?: Override[]}} MatrixCell
@@ -57,7 +58,7 @@
  * @typedef {object} Frame
  * @property {boolean} isFirst its tables replace the earlier ones
  * @property {string} tables as JSON
- * @property {SceneFrames & {subjects: (Subject & {shape: number})[], areas: Record<string, number[]>}} scene an area is a centre and a size, in shares
+ * @property {SceneFrames & {subjects: (Subject & {shape: number})[], areas: Record<string, number[]>, spots: import("./spots.js").Spots}} scene an area is a centre and a size, in shares
  * @property {object} [layout]
  * @property {SceneFrames} [compared]
  * @property {{width: number, height: number, summary: string, shapes: number[]}} [chart] of the followed request
@@ -75,6 +76,24 @@
  */
 
 /**
+ * Each of the longer texts is a list of paragraphs. `opening` is the position of the stage that is shown first.
+ * @typedef {{name: string, title: string, source: string, start: string, budget: number, points: number, opening: number,
+ *   brief: string[], explanation: string[], hints: string[][], parts: {id: string, name: string, help: string, badge: string}[],
+ *   stages: {id: string, title: string, points: number, seed: string}[]}} Challenge
+ */
+
+/**
+ * @typedef {object} Design
+ * @property {number} price
+ * @property {string} budgetLine
+ * @property {string} priceToBeat
+ * @property {{text: string, help: string, badge: string, spot: import("./spots.js").Spot, groups: string[],
+ *   fields: import("./settings_form.js").Field[]}[]} placed
+ * @property {import("./settings_form.js").Field[]} settings
+ * @property {string[][]} goals of each stage
+ */
+
+/**
  * By the name of the request.
  * @typedef {object} Answers
  * @property {{heading: string, definitions: string, names: string[], terms: {name: string, about: string}[]}} search
@@ -83,6 +102,11 @@
  * @property {{problems: Problem[], outline?: Outline}} check
  * @property {{typed: number, options: {label: string, info: string}[]}} complete
  * @property {{text: string}} edit
+ * @property {{shelves: import("./builder.js").Shelf[]}} tiles
+ * @property {{parts: import("./builder.js").Part[], canRun: boolean}} parts
+ * @property {import("./sketch.js").Sketch} sketch
+ * @property {{choices: import("./placing.js").Choice[]}} placements
+ * @property {{text: string, note?: string, part?: string, at?: number}} build
  * @property {{result: object, verdict: string, file?: Uint8Array}} run
  * @property {{sentence: string, consequence: string, data: string, badge: {light: number, text: string, note: string}, checks: {verdict: string, text: string}[]}} verdict the first check is the whole
  * @property {{findings: Explained[], remedies: Remedy[], rejected: string[], summary: string}} explain
@@ -100,6 +124,12 @@
  * @property {{}} submit
  * @property {{}} bind
  * @property {Grade} grade
+ * @property {Challenge} challenge
+ * @property {Design} design
+ * @property {{problems: Problem[], outline?: Outline}} checkDesign
+ * @property {{choices: {spot: import("./spots.js").Spot, text: string, position: number}[]}} designChoices
+ * @property {{text: string}} editDesign
+ * @property {Grade & {price: number, pointsLine: string, progressLine: string}} gradeDesign
  * @property {{reason: string, at: ?number, warnings: string, prints: {time: number, node: string, text: string}[]}} program
  * @property {{title: string, event: number, hasPrevious: boolean, hasNext: boolean, hasHistory: boolean, showsHistory: boolean}} follow `event` is 0 without a request
  * @property {Offers} offers

@@ -11,6 +11,9 @@ import { downloadFiles, storedPrograms } from "./work.js";
 
 const REMOVED = "No longer in the course";
 
+/** @param {string} name */
+const homeworkItem = name => courseItem("exercise", name) ?? courseItem("challenge", name);
+
 /** @param {Entry} entry @param {string} description */
 const deleteButton = ({ kind, name }, description) => button("Delete", () => {
   if (confirm(`Delete ${description}? This cannot be undone.`)) store.remove(kind, name);
@@ -30,7 +33,7 @@ function useVersion({ name, value }) {
   }
   if (store.replace("homework", exercise, value, present) === exercise && store.isSaved("homework", exercise))
     store.remove("version", name);
-  location.hash = "exercise=" + exercise;
+  location.hash = `${homeworkItem(exercise)?.type}=${exercise}`;
 }
 
 /**
@@ -44,10 +47,10 @@ function workCard(linked, title, notes, ...buttons) {
 
 /** @param {Entry} entry */
 function programCard(entry) {
-  const name = itemOf(entry.name), item = courseItem("exercise", name), title = item?.title ?? name;
+  const name = itemOf(entry.name), item = homeworkItem(name), title = item?.title ?? name;
   const isVersion = entry.kind === "version", lines = Object.values(entry.value).join("\n").trim().split("\n").length;
   const files = `${Object.keys(entry.value).join(", ")} · ${lines} ${lines === 1 ? "line" : "lines"}`;
-  const notes = [item ? "" : REMOVED, files, isVersion ? "" : progressOf("exercise", name)];
+  const notes = [item ? "" : REMOVED, files, isVersion ? "" : progressOf(item?.type ?? "exercise", name)];
   const save = button("Download", () => downloadFiles(name, entry.value));
   save.setAttribute("aria-label", "Download the files of " + title);
   return workCard(isVersion ? undefined : item, isVersion ? "Other version: " + title : title, notes,

@@ -5,7 +5,8 @@
  * @property {string} files checksum of the student's files
  * @property {string} exercise checksum of the exercise's files
  * @property {string} status
- * @property {{id: string, status: string, points: ?number, seed: ?string, reason: string}[]} stages
+ * @property {{id: string, status: string, points: ?number, seed: ?string, reason: string, summary?: string,
+ *   watchable?: boolean}[]} stages
  */
 
 /**
@@ -14,6 +15,9 @@
  * @property {Record<string, string>} homework the student's files, named EXERCISE
  * @property {Record<string, string>} version files that conflicted with the homework, named EXERCISE/RANDOM
  * @property {SavedCheck} check the latest complete check, named EXERCISE
+ * @property {{text: string, points: number, price: number, status: string, challenge: string}} best the best checked
+ *   design, with the checksum of its challenge; named CHALLENGE
+ * @property {{count: number}} hints how many the student has read, named CHALLENGE
  * @property {{chosen: ?string[], solver?: "student" | "lesson"}} answer to a question or task, named LESSON/CHECKSUM
  * @property {{scenario: string, variant: string, text: string, edited: number}} draft an edited scenario
  */
@@ -26,7 +30,7 @@ const areTexts = values => Array.isArray(values) && values.every(value => typeof
 const areFiles = files => Object.keys(files).length > 0 && areTexts(Object.values(files))
   && !Object.keys(files).some(name => /^$|^\/|\.\.[/\\]/.test(name));
 /** @param {any} stage */
-const isGradedStage = stage => areTexts([stage?.id, stage?.status, stage?.seed ?? "", stage?.reason])
+const isGradedStage = stage => areTexts([stage?.id, stage?.status, stage?.seed ?? "", stage?.reason, stage?.summary ?? ""])
   && Number.isFinite(stage.points ?? 0);
 
 /** @type {Record<keyof Saved, (value: any) => boolean>} */
@@ -35,6 +39,9 @@ const VALIDATORS = {
   version: areFiles,
   check: ({ files, exercise, status, stages }) =>
     areTexts([files, exercise, status]) && Array.isArray(stages) && stages.every(isGradedStage),
+  best: ({ text, points, price, status, challenge }) =>
+    areTexts([text, status, challenge]) && [points, price].every(Number.isFinite),
+  hints: ({ count }) => Number.isInteger(count) && count >= 0,
   answer: ({ chosen, solver }) =>
     (chosen === null || areTexts(chosen)) && [undefined, "student", "lesson"].includes(solver),
   draft: ({ scenario, variant, text, edited }) => areTexts([scenario, variant, text]) && Number.isFinite(edited),
@@ -45,6 +52,9 @@ export const ENTRY_KINDS = /** @type {(keyof Saved)[]} */ (Object.keys(VALIDATOR
 /** @param {Entry} entry */
 export const isValidEntry = ({ kind, name, value }) => ENTRY_KINDS.includes(kind) && typeof name === "string"
   && /^[\w:./-]{1,400}$/.test(name) && Object(value) === value && !Array.isArray(value) && VALIDATORS[kind](value);
+
+/** @param {{points: number, price: number}} one @param {{points: number, price: number}} other */
+export const isBetterDesign = (one, other) => (one.points - other.points || other.price - one.price) > 0;
 
 /** @param {string} name of an entry @returns {string} the exercise or lesson that it belongs to */
 export const itemOf = name => name.split("/")[0];

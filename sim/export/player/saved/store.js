@@ -1,5 +1,5 @@
 // A student's work for one course, in localStorage. The live page and the lessons share it.
-import { ENTRY_KINDS, isValidEntry, itemOf } from "./entries.js";
+import { ENTRY_KINDS, isBetterDesign, isValidEntry, itemOf } from "./entries.js";
 
 /** @typedef {import("./entries.js").Saved} Saved */
 /** @typedef {import("./entries.js").Entry} Entry */
@@ -99,13 +99,15 @@ export class WorkStore {
   }
 
   /**
-   * Replaces nothing. If the name is taken, a text gets another name, and a check or answer yields to the present one.
+   * If the name is taken, a text gets another name, and a check or answer yields to the present one. Of two best designs,
+   * the better one stays.
    * @param {Entry} entry @returns {string} the name that the value now has
    */
   add({ kind, name, value }) {
     const present = this.read(kind, name);
-    if (!present) this.write(kind, name, value);
-    if (!present || isSameJson(present, value) || kind === "check" || kind === "answer") return name;
+    const best = kind === "best" && this.read(kind, name);
+    if (!present || (best && best.challenge === value.challenge && isBetterDesign(value, best))) this.write(kind, name, value);
+    if (!present || isSameJson(present, value) || !["homework", "version", "draft"].includes(kind)) return name;
     const copyKind = kind === "draft" ? kind : "version", item = itemOf(name);
     const copy = this.list(copyKind, item).find(one => isSameJson(one.value, value))?.name ?? `${item}/${randomName()}`;
     this.write(copyKind, copy, value);

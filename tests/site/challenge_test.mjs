@@ -1,0 +1,69 @@
+// Solving a design challenge by mouse.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { launch, serve, Visitor } from "./browser.mjs";
+import { nativeJson } from "./homework.mjs";
+
+const browser = launch(), server = serve();
+after(async () => (await browser).close());
+
+async function visit(t, fragment) {
+  const user = await Visitor.open(await browser, (await server).address + fragment);
+  t.after(() => user.context.close());
+  return user;
+}
+
+async function check(user) {
+  await user.press("Check");
+  return +(await user.sees("#design-points:not(.outdated)", /(\d+) of 100/))[1];
+}
+
+test("the first challenge is solved by mouse, graded alike by the command, and restored from a backup", async t => {
+  const user = await visit(t, "");
+  await user.press("Challenges");
+  await user.press("Challenge · 2 min");
+  await user.sees("#design-stage", /The ratings become slow/);
+  assert.ok(await check(user) < 50);
+  await user.press("Explain");
+  await user.sees("#tested-causes", /slowdown of ratings/);
+  await user.sees("#explain-status", /your task/);
+  assert.doesNotMatch(await user.text("#remedies-tab"), /breaker/i);
+  await user.press("Hint 1");
+  await user.sees("#design-hints", /^Hint 1\s+.*$/);
+
+  await user.press("Circuit breaker");
+  await (await user.page.waitForSelector('.spot[data-spot="app -> ratings"]')).click();
+  await user.sees("#design-stale", /Check it again/);
+  await user.sees("#headline", /After your change/);
+  assert.equal(await check(user), 100);
+  await user.sees("#design-passed", /lowest known price[^]*Next: /);
+  assert.deepEqual(await user.seriousFindings(), []);
+  const design = await user.download("design.yaml");
+  assert.equal(nativeJson("grade", "lunch-rush", join(user.downloads, "design.yaml")).submissions[0].points, 100);
+  assert.ok(![...(await server).sent.keys()].some(name => name.includes("pyodide")));
+
+  await user.openFile("design.yaml", design.replace(/rate=\d+/, "rate=1"));
+  await user.press("Text");
+  await user.sees("#problems", new RegExp(`^Line ${design.split("rate=")[0].split("\n").length}: .*arrivals`));
+  assert.equal(await check(user), 0);
+  await user.press("‹ Challenges");
+  await user.sees("#shelf .progress", /Passed at price 2/);
+  await user.press("Your work");
+  await user.press("Download all work");
+  const backup = await user.until("the backup", () => readdirSync(user.downloads).find(name => name.endsWith(".json")));
+
+  const other = await visit(t, "#shelf=work");
+  await other.openFile(backup, readFileSync(join(user.downloads, backup)));
+  await other.press("Lunch rush");
+  await other.sees("#problems", /arrivals/);
+  await other.press("Hint 2");
+  await other.press("Restore your design");
+  assert.equal(await other.download("design.yaml"), design);
+  await other.press("Remove Circuit breaker");
+  await other.sees("#design-price", /^0 of/);
+  await other.press("Undo");
+  await other.sees("#design-price", /^2 of/);
+  assert.deepEqual([...user.errors, ...other.errors], []);
+});
