@@ -15,8 +15,8 @@ start:
       kind: service
       workers: 20
       calls:
-        menus: { timeout: 1s }
         ratings: { timeout: 1s, fallback: { answer: static } }
+        menus: { timeout: 1s }
     menus: { kind: service, workers: 4, service_time: 10ms }
     ratings: { kind: service, workers: 11, service_time: uniform 100ms..250ms }
 fixed: [ratings]
@@ -24,7 +24,7 @@ budget: 3
 best_price: 2
 parts:
   - { id: retry, price: 1 }
-  - { id: timeout, price: 1 }
+  - { id: short-timeout, name: Timeout of 500 ms, price: 1, at: [app -> ratings], set: { system.app.calls.ratings.timeout: 500ms } }
   - { id: circuit-breaker, price: 2 }
   - { id: more-workers, price: 2 }
 goals:
