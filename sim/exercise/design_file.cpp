@@ -9,7 +9,8 @@ namespace orrery::exercise {
 namespace {
 
 std::optional<YamlNode> design_root(const std::string& text) {
-  return text.size() <= kTextFileBytesMost ? parse_map(text) : std::nullopt;
+  constexpr std::size_t kBytesMax = 200'000;  // no design is this large, and parsing could take seconds
+  return text.size() <= kBytesMax ? parse_map(text) : std::nullopt;
 }
 
 }  // namespace

@@ -30,6 +30,8 @@ You can also edit `design.yaml` in a text editor. Check it with this command, an
 
     orrery grade {argument} design.yaml
 
+To continue with the mouse from that file, add `--design design.yaml` to the first command.
+
 You may use only the parts and settings below. Any other change, or a price above the budget, gives 0 points.
 
 ## Stages
@@ -45,7 +47,8 @@ Each setting below is written with its path in `design.yaml`. For example, `syst
         calls:
           b: {{ timeout: 1s }}
 
-The value `none` removes a setting. `orrery describe NAME` explains a setting, such as `timeout`.
+A value replaces what the path had, and `none` removes it. If two parts change the same path, combine their changes.
+`orrery describe NAME` explains a setting, such as `timeout`.
 {parts}{settings})";
 
 // "- Slowest 1%: `p99 latency of web, at most 500ms`"
@@ -85,11 +88,7 @@ class PartRecipes {
     std::string text;
     for (const challenge::Part& part : challenge_.parts) {
       if (!recipes_.contains(part.id)) continue;
-      text += fmt::format("\n### {}\n\n{}{}Each use costs {}.\n", part.name, part.help,
-                          part.help.empty()          ? ""
-                          : part.help.ends_with('.') ? " "
-                                                     : ". ",
-                          part.price);
+      text += fmt::format("\n### {}{}{}\n", part.name, part.help.empty() ? "" : ": ", part.help);
       for (const auto& [place, recipe] : recipes_.at(part.id)) text += recipe;
     }
     return text;
@@ -118,11 +117,13 @@ class PartRecipes {
                             const challenge::Design& design) {
     std::string text = fmt::format("\n    # {} (price {})\n", choice.text, design.price - base.price);
     for (const challenge::Placed& needed : base.placed) text += fmt::format("    # First add: {}\n", needed.text());
+    const bool is_capacity = part.move != nullptr && part.move->type == moves::Move::Type::capacity;
+    const char* const freedom = is_capacity ? "  # or more, at a higher price" : "  # or other values";
     for (const auto& setting : choice.overrides) {
       const bool is_tunable = std::ranges::any_of(design.placed, [&](const challenge::Placed& placed) {
         return placed.part == &part && std::ranges::count(placed.tunable, setting.first) > 0;
       });
-      text += fmt::format("    {}: {}{}\n", setting.first, setting.second, is_tunable ? "  # or other values" : "");
+      text += fmt::format("    {}: {}{}\n", setting.first, setting.second, is_tunable ? freedom : "");
     }
     return text;
   }

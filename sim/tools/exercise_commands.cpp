@@ -167,6 +167,10 @@ struct ClassGrader {
       grade_note(fmt::format("{}: {}", name, *note));
       ++(kept.empty() ? changed_count : kept_count);
     }
+    if (std::error_code error; submissions.size() == 1 && graded->unpacked.programs.empty() &&
+                               graded->unpacked.files.size() > 1 && std::filesystem::is_directory(name, error))
+      grade_note(
+          fmt::format("a folder is one submission; if it holds a class, write {}/*", experiment::shell_word(name)));
     if (kept.empty() && sandbox != nullptr && !shrink(position, *graded)) return false;
     show(exercise::watch_text(*graded) + "\n");
     grades.push_back(exercise::grade_json(*graded));

@@ -69,7 +69,7 @@ class PublicNames(ProgramTest):
                     if owner:
                         yield f"{'kind' if section == 'group' else 'fault'} {spelling}"
                     yield from schema_names(definition, spelling)
-        for file in ("lesson", "exercise", "course"):
+        for file in ("lesson", "exercise", "challenge", "course"):
             for name, definition in json.loads(self.orrery("schema", file).stdout)["$defs"].items():
                 yield from schema_names(definition, f"{file}:{name}")
         yield from (f"event {name}" for name in self.listed("list", "events"))
@@ -123,7 +123,8 @@ class PublicNames(ProgramTest):
 
     def course_names(self):
         yield from (f"lesson {name}" for name in self.listed("list", "lessons"))
-        for name in self.listed("exercise"):
+        yield from (f"challenge {name}" for name in self.listed("list", "challenges"))
+        for name in self.listed("list", "exercises"):
             yield f"exercise {name}"
             self.orrery("exercise", name, name)
             yield from (f"stage {name} {file.stem}" for file in (self.folder / name).glob("*.yaml")

@@ -162,6 +162,7 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   if (before == "--runs" || before == "--for" || before == "--shrink-runs" || before == "--junit") return {};
   if (before == "--apply") return {"1", "2", "3"};
   if (command == "explain" && (before == "-o" || before == "--out" || before == "--output")) return {};
+  if (before == "--design") return {};
   if (before == "--color") return {"auto", "always", "never"};
   if (before == "--launcher") return {"slurm"};
   if (before == "--seed" || before == "--seeds" || before == "--jobs" || before == "--until" || before == "--measure" ||
@@ -172,7 +173,7 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   if (last.starts_with("-") && command == "gui")
     return {"--seed",       "--variant", "--set",   "--node",    "--seek",  "--view",
             "--screenshot", "--gif",     "--until", "--compare", "--size",  "--dark",
-            "--present",    "--help",    "--step",  "--answer",  "--notes", "--program"};
+            "--present",    "--help",    "--step",  "--answer",  "--notes", "--program", "--design"};
   if (last.starts_with("-")) return option_names(command);
   if (command == "run" || command == "gui" || command == "batch" || command == "validate") {
     std::vector<std::string> names = scenario_names();
