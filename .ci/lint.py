@@ -96,10 +96,9 @@ def tidy_commands(files: list[Path], build: Path, scratch: Path) -> list[Command
     return commands
 
 
-def commands_for(files: list[Path], build: Path, scratch: Path, tidies_tests: bool) -> list[Command]:
+def commands_for(files: list[Path], build: Path, scratch: Path) -> list[Command]:
     sources = [path for path in files if not path.resolve().is_relative_to(Path.cwd() / "tests")]
-    tidied = files if tidies_tests else sources
-    commands = tidy_commands([path for path in tidied if language_of(path) == "c++"], build, scratch)
+    commands = tidy_commands([path for path in files if language_of(path) == "c++"], build, scratch)
     mypy = ["mypy", "--strict", "--scripts-are-modules", f"--cache-dir={build}/mypy"]
     # The exercises' skeletons all have one module name, so mypy takes them one at a time.
     commands += [[*mypy, str(path), "sim/program/orrery.py"] for path in sources if path.name == "skeleton.py"]
@@ -130,10 +129,8 @@ def main(build: str, *names: str) -> int:
             print(f"lint: {name} is not a C++, Python, JavaScript or shell file", file=sys.stderr)
             return 2
     files = [Path(name) for name in names] or [path for path in new_files(BASELINE) if language_of(path)]
-    # Each folder of tests parses all headers again for a few files, so CI leaves their clang-tidy to .ci/nightly.
-    tidies_tests = bool(names) or not os.environ.get("ORRERY_CI")
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(os.cpu_count()) as pool:
-        results = list(pool.map(passes, commands_for(files, Path(build), Path(scratch), tidies_tests)))
+        results = list(pool.map(passes, commands_for(files, Path(build), Path(scratch))))
     print(f"lint: {len(files)} files, {results.count(False)} of {len(results)} checks failed")
     return 0 if all(results) else 1
 
