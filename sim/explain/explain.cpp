@@ -132,6 +132,35 @@ std::string closing_text(const Report& report, const Request& request, bool is_u
   return text;
 }
 
+// A milder finding with the same causes as an earlier one follows from that one.
+void mark_consequences(std::vector<Inquiry>& inquiries) {
+  for (Inquiry& inquiry : inquiries) {
+    const Inquiry& first = *std::ranges::find(inquiries, causes_of(inquiry), causes_of);
+    const RunFinding& finding = inquiry.finding;
+    const bool is_milder =
+        finding.kind > Harm::failed_requests || finding.is_minor || finding.kind == first.finding.kind;
+    if (&first != &inquiry && is_milder && !is_aftermath(finding, first.finding) && !causes_of(inquiry).empty())
+      inquiry.follows = &first - inquiries.data();
+    inquiry.is_secondary |= inquiry.follows.has_value();
+  }
+}
+
+void add_mechanism(Inquiry& inquiry) {
+  const RunFinding& finding = inquiry.finding;
+  if (finding.kind == Harm::missed_expectation) return;
+  if (!finding.mechanism.empty()) inquiry.lines.push_back({Line::Type::how, mechanism_text(finding)});
+  if (!finding.risk.empty() && !finding.setting.empty())
+    inquiry.lines.push_back({Line::Type::how, suspect_text(finding)});
+  if (!finding.example.empty()) inquiry.lines.push_back({Line::Type::how, "the first case: " + finding.example});
+}
+
+void add_minor_headlines(const RunResult& result, bool has_inquiries, std::vector<std::string>& headlines) {
+  for (const RunFinding& one : result.findings)
+    if ((one.is_minor && one.kind == Harm::failed_requests) ||
+        (!has_inquiries && one.kind != Harm::high_latency && !is_absorbed(one) && one.part <= 1))
+      headlines.push_back(headline_text(one));
+}
+
 }  // namespace
 
 std::string suspect_text(const RunFinding& finding) {
@@ -152,20 +181,8 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
     add_gauges(inquiries, reruns);
     const RunResult* result = reruns.result();
     for (Inquiry& inquiry : inquiries) find_causes(inquiry, reruns);
-    for (Inquiry& inquiry : inquiries) {
-      const Inquiry& first = *std::ranges::find(inquiries, causes_of(inquiry), causes_of);
-      const RunFinding& finding = inquiry.finding;
-      const bool is_milder =
-          finding.kind > Harm::failed_requests || finding.is_minor || finding.kind == first.finding.kind;
-      if (&first != &inquiry && is_milder && !is_aftermath(finding, first.finding) && !causes_of(inquiry).empty())
-        inquiry.follows = &first - inquiries.data();
-      inquiry.is_secondary |= inquiry.follows.has_value();
-      if (!request.seeks_remedies || finding.kind == Harm::missed_expectation) continue;
-      if (!finding.mechanism.empty()) inquiry.lines.push_back({Line::Type::how, mechanism_text(finding)});
-      if (!finding.risk.empty() && !finding.setting.empty())
-        inquiry.lines.push_back({Line::Type::how, suspect_text(finding)});
-      if (!finding.example.empty()) inquiry.lines.push_back({Line::Type::how, "the first case: " + finding.example});
-    }
+    mark_consequences(inquiries);
+    if (request.seeks_remedies) std::ranges::for_each(inquiries, add_mechanism);
     report.findings.assign(inquiries.begin(), inquiries.end());
     if (!inquiries.empty()) report.variant = scenario.variant;
     if (request.seeks_remedies && !inquiries.empty()) {
@@ -174,10 +191,7 @@ tl::expected<Report, RunError> explain_scenario(const ScenarioText& text, const 
     }
     if (result != nullptr && (!inquiries.empty() || variants->size() == 1)) {
       add_absorbed(report, reruns);
-      for (const RunFinding& one : result->findings)
-        if ((one.is_minor && one.kind == Harm::failed_requests) ||
-            (inquiries.empty() && one.kind != Harm::high_latency && !is_absorbed(one) && one.part <= 1))
-          minor.push_back(headline_text(one));
+      add_minor_headlines(*result, !inquiries.empty(), minor);
     }
     if (const auto& error = reruns.error()) return tl::unexpected(*error);
     is_undecided = is_undecided || result == nullptr || verdict_of(*result) == Verdict::undecided;
