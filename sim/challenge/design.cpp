@@ -23,6 +23,12 @@ bool overlap(const std::string& a, const std::string& b) {
   return (a + ".").starts_with(b + ".") || b.starts_with(a + ".");
 }
 
+// The loader begins its reason with the key.
+std::string refusal_text(const std::string& path, std::string_view prefix, std::string_view why) {
+  if (why.starts_with(prefix)) why.remove_prefix(prefix.size());
+  return fmt::format("{} cannot have this value: {}{}", path, why, why.ends_with('?') ? "" : ".");
+}
+
 std::string sentence_about(const Difference& change, const Rebuilt& rebuilt) {
   const std::string path = fmt::format("{}", fmt::join(change.keys, "."));
   if (change.keys.size() == 2 && change.keys.front() == "system") {
@@ -35,8 +41,7 @@ std::string sentence_about(const Difference& change, const Rebuilt& rebuilt) {
     return fmt::format("{} is missing. It must be {}.", path,
                        change.keys.size() > 1 ? flow_yaml(*change.expected) : "as at the start");
   for (const auto& [setting, why] : rebuilt.refusals)
-    if (overlap(path, setting))
-      return fmt::format("{} cannot have this value: {}{}", path, why, why.ends_with('?') ? "" : ".");
+    if (overlap(path, setting)) return refusal_text(path, change.keys.back() + ": ", why);
   if (change.expected == nullptr) return fmt::format("{} may not be added in this challenge.", path);
   return fmt::format("{} may not change in this challenge. It must be {}.", path, flow_yaml(*change.expected));
 }
@@ -71,7 +76,7 @@ Design design_of(const Challenge& challenge, const std::string& text) {
   const Rebuilt rebuilt = rebuild(challenge, *wanted);
   Design design{text, rebuilt.tree, rebuilt.placed, rebuilt.price};
   for (const Difference& change : differences(rebuilt.tree, *wanted))
-    if (design.problems.size() < kProblemsMax)
+    if (design.problems.size() < kProblemsMax && change.keys.front() != "title" && change.keys.front() != "story")
       design.problems.push_back(
           {std::max(change.place.line, 1), change.place.column, single_line(sentence_about(change, rebuilt))});
   std::ranges::stable_sort(design.problems, {}, &Problem::line);

@@ -51,6 +51,7 @@ TEST_CASE("a text that is no design has a problem") {
 TEST_CASE("comments, a title and the places of cards survive edits") {
   const Design design = edited(after({}), "title: Shop", "title: Mine # first try\nshow: { places: { web: 20% 30% } }");
   REQUIRE(problems_text(design).empty());
+  CHECK(edited(after({}), "title: Shop", "").is_allowed());
   const std::string text = with_step(rules(), design, "cache").value();
   CHECK_THAT(text, Catch::Contains("Mine # first try") && Catch::Contains("web: 20% 30%"));
 }
