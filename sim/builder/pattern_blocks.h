@@ -25,6 +25,7 @@ struct PatternChoice {
   std::function<EditedText(const SystemBuilder&)> apply;
   std::string target = {};             // of a call
   std::optional<Instant> begins = {};  // of a fault
+  std::string whyAlone = {};           // sentences, if this is only a substitute
 };
 // At least one, or else sentences that say why there is none.
 using PatternChoices = tl::expected<std::vector<PatternChoice>, std::string>;

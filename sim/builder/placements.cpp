@@ -7,6 +7,7 @@
 #include "builder/new_fault.h"
 #include "core/value_text.h"
 #include "editing/breaks.h"
+#include "moves/catalogue.h"
 #include "patterns/registry.h"
 
 namespace orrery::gui {
@@ -46,12 +47,29 @@ PatternChoices placementsOfGroup(const SystemBuilder& system, const Block& block
   return choices;
 }
 
-PatternChoices placementsOfPattern(const SystemBuilder& system, const Block& pattern) {
+// A redesign is validated only when it is applied.
+PatternChoices applicableChoices(const SystemBuilder& system, const Block& pattern) {
   PatternChoices choices = choicesFor(system, pattern, {});
+  if (!choices || moves::find_move(pattern.source) != nullptr) return choices;
+  std::string error;
+  std::erase_if(*choices, [&](const PatternChoice& choice) {
+    const EditedText edited = choice.apply(system);
+    if (!edited) error = edited.error();
+    return !edited;
+  });
+  if (choices->empty()) return tl::unexpected(fmt::format("“{}” does not fit this system: {}.", pattern.label, error));
+  return choices;
+}
+
+PatternChoices placementsOfPattern(const SystemBuilder& system, const Block& pattern) {
+  PatternChoices choices = applicableChoices(system, pattern);
   const std::optional<Block> starter = starterOf(pattern);
   if (!starter) return choices;
+  PatternChoice example =
+      onFreeStage(*starter, system.groups().empty() ? "an example system" : "a separate example system");
+  if (!choices && !system.groups().empty()) example.whyAlone = choices.error();
   if (!choices) choices.emplace();
-  choices->push_back(onFreeStage(*starter, "a separate example system"));
+  choices->push_back(std::move(example));
   return choices;
 }
 

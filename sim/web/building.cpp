@@ -122,7 +122,9 @@ Json on_sketch(const Json& request) {
 Json on_placements(const Json& request) {
   Json choices = Json::array();
   for (const gui::PatternChoice& choice : requested_placements(builder_of(request), request))
-    choices.push_back({{"spot", {{"group", choice.group}, {"target", choice.target}}}, {"text", choice.text}});
+    choices.push_back({{"spot", {{"group", choice.group}, {"target", choice.target}}},
+                       {"text", choice.text},
+                       {"whyAlone", choice.whyAlone}});
   return {{"choices", std::move(choices)}};
 }
 

@@ -1,5 +1,5 @@
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
-orrery_tests(moves SOURCES ${sources} LINKS orrery_moves)
+orrery_tests(moves SOURCES ${sources} LINKS orrery_builder)
 
 add_executable(orrery_offers sweep/offers.cpp)
 target_link_libraries(orrery_offers PRIVATE orrery_moves)

@@ -27,7 +27,7 @@ let parts = [];
 let opened;
 /** @type {HTMLElement[]} */
 let marks = [];
-/** @type {Promise<unknown>} */
+/** @type {Promise<string | void>} */
 let edits = Promise.resolve();
 /** @type {Promise<void> | undefined} */
 let shelvesShown;
@@ -36,12 +36,15 @@ let refreshes = 0;
 export const isBuilding = () => !tab.hidden && !element("desk").hidden;
 const say = (/** @type {string} */ text, isError = false) => sayInPalette(palette, text, isError);
 
-/** Edits are made one after the other. @param {object} request @returns {Promise<string | void>} what was done */
+/**
+ * Edits are made one after the other.
+ * @param {object} request @returns {Promise<string | void>} what was done
+ */
 function edit(request, part = opened) {
   return edits = edits.catch(() => {}).then(async () => {
     const order = currentOrder(), answer = await deskEngine().ask("build", { ...order, cards: stage.cards, part: part?.id, ...request });
     if (!isCurrent(order)) throw new Error("The text has changed meanwhile. Try again.");
-    if (part) part.id = answer.part ?? part.id;
+    if (part && answer.part !== undefined) Object.assign(part, { id: answer.part });
     if (answer.at !== undefined) session.next = { at: answer.at, plays: true };
     if (answer.text !== order.text) replaceText(answer.text);
     return answer.note;

@@ -6,7 +6,7 @@ import { addMark, areaOf, isSameSpot, moveMarks, overlay, sharesOf, spotAt } fro
 /**
  * @typedef {import("./spots.js").Spot} Spot
  * @typedef {import("./spots.js").Pointer} Pointer
- * @typedef {{spot: Spot, text: string}} Choice a spot without a group is the free stage
+ * @typedef {{spot: Spot, text: string, whyAlone?: string}} Choice a spot without a group is the free stage
  */
 
 /**
@@ -71,7 +71,10 @@ class Placing {
     });
   }
 
-  /** One more button has the choices whose place is not drawn. @param {Option[]} choices */
+  /**
+   * One more button has the choices whose place is not drawn.
+   * @param {Option[]} choices
+   */
   highlight(choices) {
     this.choices = choices;
     const others = choices.filter(({ spot }) => !areaOf(spot));
@@ -90,7 +93,7 @@ class Placing {
     }
     if (others.length) overlay.append(markOf(others, others.length > 1 ? "Other places…" : `Add ${others[0].text}`));
     moveMarks();
-    this.thing.say(this.thing.prompt ?? `${this.thing.name}: choose a highlighted place${choices[0]?.spot.group ? "" : ", or a free one"}`);
+    this.thing.say(choices[0]?.whyAlone || this.thing.prompt || `${this.thing.name}: choose a ${choices[0]?.spot.group ? "highlighted place" : "place on the stage"}`);
   }
 
   cancel() {
@@ -102,7 +105,10 @@ class Placing {
     this.thing.say("");
   }
 
-  /** Undefined on the free stage. @param {Pointer} pointer */
+  /**
+   * Undefined on the free stage.
+   * @param {Pointer} pointer
+   */
   choicesUnder(pointer) {
     const spot = spotAt(pointer);
     return this.marks.get(/** @type {HTMLElement} */ (document.elementFromPoint(pointer.x, pointer.y))) ?? (spot && choicesAt(this.choices, spot));
@@ -121,8 +127,8 @@ class Placing {
     if (!element("scene-box").contains(document.elementFromPoint(pointer.x, pointer.y))) return this.cancel();
     const here = this.choicesUnder(pointer), [first] = this.choices;
     if (here?.length) return this.finish(here, pointer);
-    if (!here && first && !first.spot.group) return this.finish([first], pointer, sharesOf(pointer));
-    this.thing.say(`${this.thing.name} does not fit there. Choose a highlighted place.`, true);
+    if (!here && first && !first.spot.group && !first.whyAlone) return this.finish([first], pointer, sharesOf(pointer));
+    this.thing.say(first?.whyAlone || `${this.thing.name} does not fit there. Choose a highlighted place.`, true);
   }
 
   /** @param {Option[]} choices @param {Pointer} [pointer] @param {number[]} [at] */

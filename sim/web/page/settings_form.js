@@ -61,7 +61,10 @@ class Row {
     setText(this.error, "");
   }
 
-  /** What is being typed stays, and so does a row whose value was just removed. @param {Field} field */
+  /**
+   * What is being typed stays, and so does a row whose value was just removed.
+   * @param {Field} field
+   */
   update(field) {
     const old = this.field;
     this.field = { ...field, isMain: field.isMain || old.isMain };

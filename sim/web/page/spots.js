@@ -23,7 +23,10 @@ export const shownCanvas = () => canvasOf(board.sketch ? "sketch" : "scene");
 /** @returns {Spots} */
 const shownSpots = () => board.sketch ?? (board.run && view.run && !currentDiagram() ? board.run : { cards: {}, lines: [] });
 
-/** A line may be drawn in either direction. @param {Spot} a @param {Spot} b */
+/**
+ * A line may be drawn in either direction.
+ * @param {Spot} a @param {Spot} b
+ */
 export const isSameSpot = (a, b) => (a.group === b.group && a.target === b.target) || (a.group === b.target && a.target === b.group);
 
 /** @param {Pointer} pointer */
@@ -32,7 +35,10 @@ export function sharesOf({ x, y }) {
   return [(x - left) / width, (y - top) / height];
 }
 
-/** The point of a polyline that is nearest to another, and its distance in pixels. @param {number[][]} points @param {number[]} to */
+/**
+ * The point of a polyline that is nearest to another, and its distance in pixels.
+ * @param {number[][]} points @param {number[]} to
+ */
 function nearestOn(points, [x, y]) {
   const { width, height } = shownCanvas().getBoundingClientRect();
   return points.slice(1).map(([toX, toY], i) => {
@@ -52,7 +58,10 @@ export function spotAt(pointer) {
   return line?.distance < LINE_REACH ? { group: line.group, target: line.target } : undefined;
 }
 
-/** A card's area or the middle of a line, if it is drawn. @param {Spot} spot @returns {number[] | undefined} */
+/**
+ * A card's area or the middle of a line, if it is drawn.
+ * @param {Spot} spot @returns {number[] | undefined}
+ */
 export function areaOf(spot) {
   const { cards, lines } = shownSpots();
   if (!spot.target) return Object.entries(cards).find(([group]) => group === spot.group)?.[1];
@@ -75,7 +84,10 @@ export function moveMarks() {
   });
 }
 
-/** It stays on the spot until it is removed. Call moveMarks() after the last one. @param {HTMLElement} mark @param {Spot} spot */
+/**
+ * It stays on the spot until it is removed. Call moveMarks() after the last one.
+ * @param {HTMLElement} mark @param {Spot} spot
+ */
 export function addMark(mark, spot) {
   mark.dataset.spot = spot.target ? `${spot.group} -> ${spot.target}` : spot.group;
   mark.classList.add(spot.target ? "on-line" : "on-card");

@@ -1,0 +1,87 @@
+#include "builder/placements.h"
+
+#include <random>
+
+#include <fmt/format.h>
+#include <catch2/catch.hpp>
+
+#include "builder/kept_cards.h"
+#include "builder/tiles.h"
+#include "editing/template_texts.h"
+
+namespace orrery::gui {
+
+namespace {
+
+SystemBuilder builderOf(const std::string& text) { return {scenario_text_as(text, "built.yaml"), {}}; }
+
+std::vector<std::string> textsOfChoices(const PatternChoices& choices) {
+  std::vector<std::string> texts;
+  std::ranges::transform(choices.value(), std::back_inserter(texts), [](const PatternChoice& choice) {
+    return fmt::format("{}|{}|{}", choice.group, choice.target, choice.text);
+  });
+  return texts;
+}
+
+CardPlaces savedPlacesOf(const std::string& text) {
+  return load_scenario_text(builderOf(text).source()).value().show.places;
+}
+
+}  // namespace
+
+TEST_CASE("every place that a main tile offers gives a valid system") {
+  const SystemBuilder shop = builderOf(kShop);
+  for (const TileShelf& shelf : tileShelves())
+    for (const Tile& tile : shelf.tiles) {
+      CAPTURE(tile.id);
+      CHECK_FALSE(tile.purpose.empty());
+      CHECK(findTile(tile.id)->block.source == tile.block.source);
+      if (!shelf.heading.empty()) continue;
+      for (const PatternChoice& choice : placementsOf(shop, tile.block).value_or(std::vector<PatternChoice>())) {
+        CAPTURE(choice.text);
+        const EditedText edited = choice.apply(shop);
+        REQUIRE(edited);
+        CHECK(*edited != shop.text());
+        // A new group may still lack a connection of its own.
+        if (tile.block.type != Block::Type::group || !choice.target.empty()) CHECK(shop.newError(*edited).empty());
+      }
+    }
+}
+
+TEST_CASE("groups, connections and faults are offered at their cards and lines") {
+  using Texts = std::vector<std::string>;
+  const SystemBuilder system = builderOf(kService);
+  CHECK(textsOfChoices(placementsOf(system, findTile("group/service")->block)) ==
+        Texts{"||service without a connection", "users||users calls service", "web||web calls service",
+              "users|web|service between users and web"});
+  CHECK(textsOfChoices(placementsOf(system, findTile("fault/outage")->block)) ==
+        Texts{"web||outage of one instance of web for 2 s", "web||outage of all instances of web for 2 s"});
+  const PatternChoices delays =
+      placementsOf(system, findTile("fault/delay")->block, Instant::at(Duration::seconds(20)));
+  CHECK(textsOfChoices(delays) == Texts{"users|web|delay users ↔ web for 2 s"});
+  CHECK(delays->front().begins == Instant::at(Duration::seconds(17)));
+  const SystemBuilder apart = system.with(system.without({ScenarioPart::Type::link, {}, {"users", {}, "web"}}).value());
+  CHECK(textsOfChoices(connectionsFrom(apart, "users")) == Texts{"web||users calls web"});
+  CHECK_FALSE(connectionsFrom(system, "users"));
+  CHECK_FALSE(placementsOf(apart, findTile("fault/crash")->block));
+}
+
+TEST_CASE("cards keep their places, and a new one covers none") {
+  const std::string larger = withBlock(builderOf(kService), findTile("group/service")->block).value();
+  const std::uint32_t seed = GENERATE(range(0U, 10U));
+  std::mt19937 random(seed);
+  const auto share = [&] { return static_cast<double>(random() % 80) / 100; };
+  const CardAreas shown{{"users", {share(), share(), 0.2, 0.2}}, {"web", {share(), share(), 0.2, 0.2}}};
+  const std::string kept = withCardsKept(kService, larger, shown, Vec2{share(), share()}).value();
+  CardPlaces places = savedPlacesOf(kept);
+  for (const auto& [group, area] : shown) {
+    CHECK(norm(Vec2{places.at(group).first, places.at(group).second} - area.centre()) < 0.001);
+    CHECK_FALSE(area.grown(0.1).contains({places.at("service").first, places.at("service").second}));
+  }
+  places.erase("service");
+  CHECK(savedPlacesOf(withCardsKept(kept, without_yaml_key(kept, {"system", "service"}).value(), shown).value()) ==
+        places);
+  CHECK(withCardsKept(kService, kService, shown).value() == kService);
+}
+
+}  // namespace orrery::gui
