@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -48,7 +49,7 @@ Each setting below is written with its path in `design.yaml`. For example, `syst
           b: {{ timeout: 1s }}
 
 A value replaces what the path had, and `none` removes it. If two parts change the same path, combine their changes.
-`orrery describe NAME` explains a setting, such as `timeout`.
+A number in a path counts the items of a list from 1. `orrery describe NAME` explains a setting, such as `timeout`.
 {parts}{settings})";
 
 // "- Slowest 1%: `p99 latency of web, at most 500ms`"
@@ -81,7 +82,8 @@ class PartRecipes {
  public:
   explicit PartRecipes(const challenge::Challenge& challenge) : challenge_(challenge) {
     for (bases_.push_back(challenge::design_of(challenge, challenge.start)); !bases_.empty(); bases_.pop_front())
-      for (const challenge::Part& part : challenge.parts) add_places(bases_.front(), part);
+      for (const challenge::Part& part : challenge.parts)
+        if (is_worth_trying(bases_.front(), part)) add_places(bases_.front(), part);
   }
 
   std::string text() const {
@@ -90,6 +92,8 @@ class PartRecipes {
       if (!recipes_.contains(part.id)) continue;
       text += fmt::format("\n### {}{}{}\n", part.name, part.help.empty() ? "" : ": ", part.help);
       for (const auto& [place, recipe] : recipes_.at(part.id)) text += recipe;
+      if (free_form_.contains(part.id) && has_new_groups_)
+        text += "\nWrite it in the same way where it fits a group or call that another part adds.\n";
     }
     return text;
   }
@@ -98,9 +102,16 @@ class PartRecipes {
   // A part that adds a group can create places without end.
   static constexpr std::size_t kPartsBeforeMax = 2;
 
+  // Every combination would make the task hundreds of lines longer.
+  bool is_worth_trying(const challenge::Design& base, const challenge::Part& part) const {
+    if (free_form_.contains(part.id) || std::ranges::count(base.placed, &part, &challenge::Placed::part) > 0)
+      return false;
+    return base.placed.size() < kPartsBeforeMax || !recipes_.contains(part.id) || !part.spots.empty();
+  }
+
   void add_places(const challenge::Design& base, const challenge::Part& part) {
     const auto choices = challenge::choices_for(challenge_, base, part);
-    if (!choices || std::ranges::count(base.placed, &part, &challenge::Placed::part) > 0) return;
+    if (!choices) return;
     std::map<std::string, std::string> found;
     for (const challenge::Choice& choice : *choices) {
       if (recipes_[part.id].contains(choice.spot.text())) continue;
@@ -108,9 +119,17 @@ class PartRecipes {
       if (!edited) continue;
       challenge::Design design = challenge::design_of(challenge_, *edited);
       found[choice.spot.text()] += recipe(base, part, choice, design);
+      if (base.placed.empty() && design.placed.size() == 1) classify(design.placed.front());
       if (base.placed.size() < kPartsBeforeMax && design.is_allowed()) bases_.push_back(std::move(design));
     }
     recipes_[part.id].merge(found);
+  }
+
+  void classify(const challenge::Placed& placed) {
+    if (!placed.groups.empty())
+      has_new_groups_ = true;
+    else if (placed.part->spots.empty() && !placed.tunable.empty())
+      free_form_.insert(placed.part->id);
   }
 
   static std::string recipe(const challenge::Design& base, const challenge::Part& part, const challenge::Choice& choice,
@@ -130,6 +149,8 @@ class PartRecipes {
 
   const challenge::Challenge& challenge_;
   std::deque<challenge::Design> bases_;
+  std::set<std::string> free_form_;  // parts that fit the start, and whose places and values the student chooses
+  bool has_new_groups_ = false;
   // By the part's id and then by the place's name, so that the order reveals nothing.
   std::map<std::string, std::map<std::string, std::string>> recipes_;
 };

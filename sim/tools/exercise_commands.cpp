@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/describe/catalog.h"
+#include "exercise/design_file.h"
 #include "exercise/design_proof.h"
 #include "exercise/design_task.h"
 #include "exercise/grade_design.h"
@@ -109,6 +110,13 @@ void note_frozen_state(const exercise::Exercise& exercise, const exercise::Revis
                            program_version()));
 }
 
+bool may_be_class(const exercise::Grade& graded) {
+  const auto is_design = [](const auto& file) { return exercise::resembles_design(file.second); };
+  std::error_code error;
+  return std::filesystem::is_directory(graded.submission.name, error) &&
+         std::ranges::count_if(graded.unpacked.files, is_design) > 1;
+}
+
 // Grades, saves and prints one submission after another.
 struct ClassGrader {
   const ExerciseOptions& options;
@@ -167,8 +175,7 @@ struct ClassGrader {
       grade_note(fmt::format("{}: {}", name, *note));
       ++(kept.empty() ? changed_count : kept_count);
     }
-    if (std::error_code error; submissions.size() == 1 && graded->unpacked.programs.empty() &&
-                               graded->unpacked.files.size() > 1 && std::filesystem::is_directory(name, error))
+    if (task.challenge && submissions.size() == 1 && may_be_class(*graded))
       grade_note(
           fmt::format("a folder is one submission; if it holds a class, write {}/*", experiment::shell_word(name)));
     if (kept.empty() && sandbox != nullptr && !shrink(position, *graded)) return false;

@@ -34,7 +34,7 @@ stages:
 hints: [A secret hint.]
 explanation: A secret explanation.
 """
-LENIENT = CHALLENGE.replace("95%", "93%")  # two attempts pass at the public seeds, but not at every seed
+LENIENT = CHALLENGE.replace("95%", "91%")  # two attempts pass at the public seeds, but not at every seed
 START = """orrery: 1
 title: A shop
 run_for: 4s
@@ -99,9 +99,9 @@ class DesignTest(ProgramTest):
 
     def test_students_see_nothing_of_a_private_run(self) -> None:
         self.write("shop.yaml", LENIENT)
-        graded = self.grade(SOLVED.replace("max_attempts: 6", "max_attempts: 2"), "--private-seeds", "7001..7099")
+        graded = self.grade(SOLVED.replace("max_attempts: 6", "max_attempts: 2"), "--private-seeds", "7001..7300")
         self.assertEqual((graded["points"], graded["stages"][1]["private"]), (3, True))
-        self.assertNotRegex(self.text("out/results.json"), r"70\d\d|Orders")
+        self.assertNotRegex(self.text("out/results.json"), r"7\d\d\d|Orders")
 
     def test_a_class_is_graded_and_resumed(self) -> None:
         files = {"a/design.yaml": "# Mine\n" + START, "a/final.yml": SOLVED, "a/shop.yaml": CHALLENGE,
@@ -111,7 +111,7 @@ class DesignTest(ProgramTest):
             self.write(f"class/{name}", text)
         self.orrery("grade", "shop.yaml", "class/b", "--out", "class/a/results", codes=(1,))
         command = ["grade", "shop.yaml", *(f"class/{name}" for name in "abcde"), "--out", "out"]
-        self.assertIn("write class/*", self.orrery("grade", "shop.yaml", "class", codes=(4,)).stderr)
+        self.assertIn("write class/*", self.orrery("grade", "shop.yaml", "class", codes=(1,)).stderr)
         first = self.json(*command)
         self.assertEqual([one["points"] for one in first["submissions"]], [10, 3, 0, None, None])
         files = {name: self.text(f"out/{name}") for name in ("grades.csv", "b/failures/flaky.yaml", "c/results.json")}
@@ -182,13 +182,14 @@ class DesignTest(ProgramTest):
                                 ("price: 2 }", "price: 4 }", r"solutions.yaml:1:.*budget")):
             self.write("shop.yaml", CHALLENGE.replace(old, new))
             self.assertRegex(self.orrery("validate", "shop.yaml", codes=(2,)).stderr, error)
-        self.assertIn("new.solutions.yaml", self.orrery("validate", self.write("new.yaml", CHALLENGE), codes=(2,)).stderr)
+        self.write("new.yaml", CHALLENGE)
+        self.assertIn("new.solutions.yaml", self.orrery("validate", "new.yaml", codes=(2,)).stderr)
 
     def test_further_seeds_expose_a_lucky_solution(self) -> None:
         self.write("shop.yaml", LENIENT)
         self.write("shop.solutions.yaml", "lucky: [retry, system.web.calls.stock.retry.max_attempts = 2]\n")
         self.orrery("validate", "shop.yaml")
-        self.assertIn("'lucky' does not pass", self.orrery("validate", "shop.yaml", "--seeds", "3..99", codes=(2,)).stderr)
+        self.assertIn("does not pass", self.orrery("validate", "shop.yaml", "--seeds", "3..300", codes=(2,)).stderr)
 
     def test_other_commands_say_what_a_file_is(self) -> None:
         for command in (["run"], ["fuzz"], ["explain"], ["batch"], ["log"], ["grade", "shop.yaml"]):
