@@ -1,0 +1,1 @@
+events: [event-store, version-check, stable-ids, snapshots]
