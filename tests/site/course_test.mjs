@@ -19,11 +19,12 @@ async function inLivePage(user) {
   return Object.assign(new Visitor(), { page, pointAt: ({ x, y }) => user.pointAt({ x: origin.x + x, y: origin.y + y }) });
 }
 
-test("the default site offers every shipped lesson and exercise", () => {
+test("the default site offers every shipped lesson, exercise and challenge", () => {
   const { units } = JSON.parse(readFileSync(join(ORRERY_SITE, "index.html"), "utf8").match(/ id="course">([^<]*)/)[1]);
   const names = type => units.flatMap(unit => unit.items).filter(item => item.type === type).map(item => item.name.replace(".html", ".yaml")).sort();
   assert.deepEqual(names("lesson"), readdirSync("scenarios/lessons").filter(name => name.endsWith(".yaml")).sort());
   assert.deepEqual(names("exercise"), readdirSync("scenarios/exercises").filter(name => existsSync(`scenarios/exercises/${name}/exercise.yaml`)).sort());
+  assert.deepEqual(names("challenge"), readdirSync("scenarios/challenges").flatMap(name => name.match(/^[^.]+(?=\.yaml$)/) ?? []).sort());
 });
 
 test("the text of a lesson's live run gives the run that the lesson shows", () => {
