@@ -62,7 +62,7 @@ bool is_prose_key(std::string_view key) {
 // Where a line break is the author's choice, in any of Orrery's YAML files.
 bool keeps_line_breaks(std::string_view key) {
   constexpr std::string_view kKeys =
-      "story result because source hint definition summary say notes question context explanation feedback";
+      "story result because source hint definition summary say notes question context explanation feedback brief hints";
   return std::ranges::count(words(kKeys), key) > 0;
 }
 
