@@ -25,6 +25,7 @@ void DragTile::mouseMoveEvent(QMouseEvent* event) {
     ghost_ = new QLabel(window());
     ghost_->setAttribute(Qt::WA_TransparentForMouseEvents);
     ghost_->setPixmap(grab());
+    ghost_->resize(size());
     ghost_->show();
   }
   ghost_->move(mapTo(window(), event->pos()) + QPoint(8, 8));

@@ -62,8 +62,8 @@ DesignScene::DesignScene(std::unique_ptr<ChildRun> run, std::unique_ptr<RunSessi
       session_(std::move(session)),
       marks_(session_->file()),
       playback_(*session_, marks_),
-      opening_(scene::opening_time(session_->file(), marks_)) {
-  session_->seek(opening_);
+      findings_(session_->file().result().value_or(RunResult()).findings) {
+  seekTrouble();
   makeStage();
   header_ = new SceneHeader(*session_, *stage_, claims_, std::nullopt, this);
   connect(session_.get(), &RunSession::moved, header_,
@@ -80,6 +80,15 @@ DesignScene::DesignScene(std::unique_ptr<ChildRun> run, std::unique_ptr<RunSessi
 
 // The views refer to the members.
 DesignScene::~DesignScene() { qDeleteAll(findChildren<QWidget*>(Qt::FindDirectChildrenOnly)); }
+
+// Rates on the cards cover the recent past, so a fault needs some time to show.
+void DesignScene::seekTrouble() {
+  const Instant harm = scene::opening_time(session_->file(), marks_);
+  const std::vector<scene::FaultBar> faults = scene::fault_bars(session_->file(), marks_, session_->reached());
+  const bool followsFault = !faults.empty() && faults.front().from <= harm;
+  trouble_ = followsFault ? faults.front().from : harm;
+  session_->seek(followsFault ? std::max(harm, scene::opening_time({}, faults, session_->reached())) : harm);
+}
 
 void DesignScene::makeStage() {
   constexpr Vec2 kLaptopStage{966, 350};
@@ -99,6 +108,7 @@ void DesignScene::makeStage() {
 QWidget* DesignScene::makeTransport() {
   constexpr double kLowTimeline = 96;
   auto* timeline = new Timeline(*session_, marks_, claims_);
+  timeline->setEditing(true);
   connect(timeline, &Timeline::scrubbed, &playback_, &Playback::pause);
   auto* transport =
       new Transport(*session_, playback_, makePlaybackActions(*this, playback_).transport, timeline, this);
@@ -118,7 +128,7 @@ void DesignScene::compareWith(const DesignScene& before) {
 }
 
 void DesignScene::play() {
-  session_->seek(opening_ - std::min(opening_.since_start(), session_->end().since_start() / 8));
+  session_->seek(trouble_ - std::min(trouble_.since_start(), session_->end().since_start() / 12));
   playback_.play();
 }
 

@@ -27,12 +27,13 @@ class DesignScene final : public QWidget {
 
   Stage& stage() { return *stage_; }
   const RunOrder& order() const { return run_->order(); }
+  const std::vector<RunFinding>& findings() const { return findings_; }
   bool isBusy() const { return claims_.isBusy(); }
 
   void keepCardsOf(DesignScene& before);
   // Shows the same moment as the run before an edit. The headline says what the edit did, until the playhead moves.
   void compareWith(const DesignScene& before);
-  // From shortly before the first harm.
+  // From shortly before the trouble.
   void play();
 
   // Positions are on the screen. The ends of a line come in either order.
@@ -47,6 +48,7 @@ class DesignScene final : public QWidget {
 
  private:
   DesignScene(std::unique_ptr<ChildRun> run, std::unique_ptr<RunSession> session);
+  void seekTrouble();
   void makeStage();
   QWidget* makeTransport();
 
@@ -55,8 +57,9 @@ class DesignScene final : public QWidget {
   Marks marks_;
   Playback playback_;
   Claims claims_;
+  std::vector<RunFinding> findings_;
   Show show_;
-  Instant opening_;
+  Instant trouble_;  // the first fault, or an earlier harm
   DrawnScene drawn_;
   Stage* stage_ = nullptr;
   SceneHeader* header_ = nullptr;

@@ -20,6 +20,8 @@ void showDesignIn(CodeEdit& code, const challenge::Design& design) {
   for (const challenge::Problem& problem : design.problems)
     if (problem.line > 0) messages.push_back({problem.line, problem.column, true, qt(problem.text), {}});
   code.setMessages(messages);
+  // A message stands under its line, which may be the last one in view.
+  if (code.hasFocus() && !messages.empty() && code.cursorRect().bottom() > code.height() * 3 / 4) code.centerCursor();
 }
 
 }  // namespace

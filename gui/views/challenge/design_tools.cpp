@@ -100,8 +100,12 @@ void DesignTools::offerParts(const challenge::Spot& spot, QPoint position) {
   session_.finishTyping();
   QMenu* menu = makeMenu(tr("Add to %1").arg(qt(spot.text())));
   const qsizetype headings = menu->actions().size();
-  for (const challenge::Part& part : session_.task().parts)
-    for (const challenge::Choice& choice : choices(part, spot)) addChoice(*menu, part, choice);
+  for (const challenge::Part& part : session_.task().parts) {
+    const std::vector<challenge::Choice> fitting = choices(part, spot);
+    if (fitting.empty()) continue;
+    QMenu* list = menu->addMenu(withoutMnemonic(qt(part.name)));
+    for (const challenge::Choice& choice : fitting) addChoice(*list, part, choice);
+  }
   if (menu->actions().size() == headings) menu->addAction(tr("No part can be added here"))->setEnabled(false);
   const std::vector<challenge::Placed>& placed = session_.design().placed;
   for (std::size_t i = 0; i < placed.size(); ++i) {
@@ -135,9 +139,17 @@ void DesignTools::remove(std::size_t placed) {
   take(challenge::without_part(session_.task(), session_.design(), placed));
 }
 
+void DesignTools::arrangeCards() {
+  const YamlNode* show = yaml_at(session_.design().tree, {"show"});
+  const bool hasMore = show != nullptr && show->entries.size() > 1;
+  take(without_yaml_key(session_.design().text, hasMore ? YamlPath{"show", "places"} : YamlPath{"show"}));
+}
+
 void DesignTools::configure(std::size_t placed) {
   const challenge::Placed& part = session_.design().placed.at(placed);
-  openForm(qt(part.text()), challenge::fields_of(session_.design(), part));
+  std::vector<SettingField> fields = challenge::fields_of(session_.design(), part);
+  for (SettingField& field : fields) field.label = capitalised(qt(field.label)).toStdString();
+  openForm(qt(part.text()), std::move(fields));
 }
 
 void DesignTools::openSettings(const std::string& path) {

@@ -23,6 +23,8 @@ class DesignTools final : public QObject {
   void offerPlaces(const challenge::Part& part, QPoint position, const challenge::Spot& spot = {});
   void configure(std::size_t placed);
   void remove(std::size_t placed);
+  // Discards the places that the cards have kept.
+  void arrangeCards();
   // The form of the open settings, with the focus on this one.
   void openSettings(const std::string& path);
 

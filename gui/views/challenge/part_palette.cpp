@@ -41,8 +41,9 @@ class PartTile final : public DragTile {
     const Look& look = Look::instance();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(hasFocus() ? QPen(look.of(Tone::serving), 2)
-                              : QPen(underMouse() ? look.quietInk() : look.hairline()));
+    // Qt sends no leave event while a menu is open.
+    const bool isHovered = underMouse() && rect().contains(mapFromGlobal(QCursor::pos()));
+    painter.setPen(hasFocus() ? QPen(look.of(Tone::serving), 2) : QPen(isHovered ? look.quietInk() : look.hairline()));
     painter.setBrush(look.panel());
     const double inset = hasFocus() ? 1 : 0.5;
     painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), 9, 9);
@@ -81,7 +82,7 @@ PartPalette::PartPalette(ChallengeSession& session, DesignTools& tools, QWidget*
     : QWidget(parent), session_(session), tools_(tools) {
   setAccessibleName(tr("Parts"));
   auto* grid = new QGridLayout(this);
-  grid->setContentsMargins(24, 10, 12, 4);
+  grid->setContentsMargins(24, 8, 12, 4);
   grid->setHorizontalSpacing(16);
   grid->setVerticalSpacing(7);
   grid->addWidget(makeTextLabel(tr("Drop a part on a card or a line"), picture::Ink::text, true, 15), 0, 0);
@@ -89,6 +90,11 @@ PartPalette::PartPalette(ChallengeSession& session, DesignTools& tools, QWidget*
   QLabel* heading = makeTextLabel(tr("Your design"), picture::Ink::text, true, 15);
   heading->setIndent(5);
   grid->addWidget(heading, 0, 1);
+  arrange_ = new Pill(tr("Arrange the cards"), Pill::Style::small, this);
+  arrange_->setInk(picture::Ink::quiet);
+  followLook(*this, [this, grid] { grid->setRowMinimumHeight(0, arrange_->sizeHint().height()); });
+  connect(arrange_, &Pill::clicked, &tools_, &DesignTools::arrangeCards);
+  grid->addWidget(arrange_, 0, 1, Qt::AlignRight);
   inUse_ = new QScrollArea(this);
   inUse_->setAccessibleName(heading->text());
   grid->addWidget(inUse_, 1, 1);
@@ -128,6 +134,7 @@ void PartPalette::listDesign() {
   if (inUse_->isAncestorOf(window()->focusWidget())) inUse_->setFocus();
   QVBoxLayout& column = makeScrollingColumn(*inUse_, {}, 1);
   const challenge::Design& design = session_.design();
+  arrange_->setVisible(yaml_at(design.tree, {"show", "places"}) != nullptr);
   for (std::size_t i = 0; i < design.placed.size(); ++i) column.addLayout(makePlacedRow(i));
   if (design.placed.empty()) {
     QLabel* empty = makeTextLabel(tr("The parts that you add appear here."), picture::Ink::quiet, false, 12);

@@ -9,6 +9,8 @@ class QScrollArea;
 
 namespace orrery::gui {
 
+class Pill;
+
 class PartPalette final : public QWidget {
   Q_OBJECT
  public:
@@ -26,6 +28,7 @@ class PartPalette final : public QWidget {
 
   ChallengeSession& session_;
   DesignTools& tools_;
+  Pill* arrange_ = nullptr;
   QScrollArea* inUse_ = nullptr;
 };
 

@@ -42,11 +42,12 @@ void StageCard::refresh(bool isWatched) {
   using picture::Ink;
   const challenge::Stage& stage = session_.task().stages[stage_];
   const std::optional<StageResult> result = session_.work().resultOf(stage_);
+  const QString mark = !result ? QString() : result->hasPassed ? tr("✓") : tr("✗");
   if (result && session_.isChecked()) {
-    setLabelText(*mark_, result->hasPassed ? tr("✓") : tr("✗"), result->hasPassed ? Ink::good : Ink::refusing);
+    setLabelText(*mark_, mark, result->hasPassed ? Ink::good : Ink::refusing);
     setLabelText(*summary_, result->summary, result->hasPassed ? Ink::quiet : Ink::refusing);
   } else {
-    setLabelText(*mark_, {}, Ink::quiet);
+    setLabelText(*mark_, mark, Ink::quiet);
     setLabelText(*summary_, result ? tr("Outdated. %1").arg(result->summary) : tr("%1 points").arg(stage.points),
                  Ink::quiet);
   }

@@ -17,19 +17,24 @@ namespace {
 using picture::Ink;
 
 void addTaskParagraphs(QLayout& column, const std::string& text, double pixels) {
-  for (const std::string& paragraph : challenge::paragraphs_of(text))
-    column.addWidget(makeTextLabel(qt(paragraph), Ink::text, false, pixels));
+  for (const std::string& paragraph : challenge::paragraphs_of(text)) {
+    const QString html = QStringLiteral("<div style='line-height:112%'>%1</div>").arg(qt(paragraph).toHtmlEscaped());
+    QLabel* label = makeTextLabel(html, Ink::text, false, pixels);
+    label->setTextFormat(Qt::RichText);
+    column.addWidget(label);
+  }
 }
 
 QWidget* makeTintedNote(const QString& heading, const std::string& text, Ink ink) {
   auto* note = new QFrame;
-  note->setObjectName(QStringLiteral("note"));
+  note->setObjectName(QStringLiteral("tinted"));
   note->setAccessibleName(heading);
   followLook(*note, [note, ink] {
-    note->setStyleSheet(QStringLiteral("#note { background: %1; }").arg(colourOf({ink, 0, 0.1}).name(QColor::HexArgb)));
+    note->setStyleSheet(QStringLiteral("#tinted { background: %1; border-radius: 12px; }")
+                            .arg(colourOf({ink, 0, 0.1}).name(QColor::HexArgb)));
   });
   auto* column = new QVBoxLayout(note);
-  column->setContentsMargins(2, 0, 0, 0);
+  column->setContentsMargins(15, 10, 12, 10);
   column->addWidget(makeTextLabel(heading, ink, true, 14));
   addTaskParagraphs(*column, text, 13);
   return note;
@@ -180,7 +185,7 @@ void TaskPanel::showFooter() {
     setLabelText(*points_, qt(challenge::points_line(session_.task(), work.points())),
                  hasPassed ? Ink::good : Ink::text);
   else
-    setLabelText(*points_, work.grade.isEmpty() ? QString() : tr("Check again"), Ink::quiet);
+    setLabelText(*points_, work.grade.isEmpty() ? QString() : tr("Not checked"), Ink::quiet);
 }
 
 void TaskPanel::revealResult() {

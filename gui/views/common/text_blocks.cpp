@@ -30,7 +30,8 @@ QLabel* makeTextLabel(const QString& text, picture::Ink ink, bool isBold, double
 
 void setLabelText(QLabel& label, const QString& text, picture::Ink ink) {
   setLabelInk(label, ink);
-  label.setText(typeset(text));
+  // A word joiner keeps a rate such as 45/s on one line.
+  label.setText(typeset(text).replace(u'/', QStringLiteral("/\u2060")));
   label.setHidden(text.isEmpty());
 }
 
