@@ -66,6 +66,19 @@ std::string why_no_choice(const Design& design, const Part& part, const std::vec
   return fmt::format("“{}” does not fit this design. It needs {}.", part.name, needs);
 }
 
+// A part of the design that the new list lacks. A timeout is not lost if a breaker has taken it over.
+const Placed* lost_part(const Design& design, const std::vector<Placed>& now) {
+  for (const Placed& old : design.placed) {
+    const auto covers = [&](const Placed& one) {
+      return !old.tunable.empty() && std::ranges::count(one.tunable, old.tunable.front()) > 0;
+    };
+    if (std::ranges::count(now, old.part, &Placed::part) < std::ranges::count(design.placed, old.part, &Placed::part) &&
+        std::ranges::none_of(now, covers))
+      return &old;
+  }
+  return nullptr;
+}
+
 }  // namespace
 
 tl::expected<std::vector<Choice>, std::string> choices_for(const Challenge& challenge, const Design& design,
@@ -100,6 +113,8 @@ EditedText with_part(const Challenge& challenge, const Design& design, const Par
   const Rebuilt rebuilt = rebuild(challenge, *wanted, std::move(stock));
   if (distance(rebuilt.tree, *wanted) >= distance(design.tree, *wanted))
     return tl::unexpected(fmt::format("“{}” cannot be combined with the parts that are there.", part.name));
+  if (const Placed* lost = lost_part(design, rebuilt.placed))
+    return tl::unexpected(fmt::format("“{}” would replace “{}”. Remove that part first.", part.name, lost->text()));
   return accepted_text(challenge, design, rebuilt.tree);
 }
 

@@ -68,6 +68,15 @@ TEST_CASE("a part fits only where the challenge allows it") {
   CHECK_FALSE(with_step(rules(), after({"faster"}), "faster"));
 }
 
+TEST_CASE("a new part never removes another") {
+  Challenge challenge = rules();
+  challenge.parts.push_back(
+      {"best", "Best machine", "", 9, {{"stock"}}, nullptr, {{"system.stock.service_time", "1ms"}}});
+  const EditedText text = with_step(challenge, design_of(challenge, after({"faster"}).text), "best");
+  REQUIRE_FALSE(text);
+  CHECK(text.error() == "“Best machine” would replace “Faster machine at stock”. Remove that part first.");
+}
+
 TEST_CASE("the forms have only what may change") {
   const Design design = after({"circuit-breaker at web -> ads"});
   const std::vector<gui::SettingField> fields = fields_of(design, design.placed.front());
