@@ -5,7 +5,7 @@ brief: |
   Your insurance company keeps its policies on a mainframe whose contract is ending. The rewrite is ready, but it holds
   no data and has never served a customer.
 
-  Move everybody to the rewrite within 25 seconds, while the portal stays open. If the rewrite turns out to be faulty,
+  Move everybody to the rewrite within 25 seconds, while the portal stays open. If the rewrite is faulty,
   few customers may notice. The board may also order everybody back. Whatever happens, customers must find every change that they have saved.
 start:
   run_for: 30s

@@ -110,7 +110,7 @@ stages:
       - { during: 4s..7s, partition: wallet-1 -> employers }
       - { at: 10s, start: auditor }
 hints:
-  - Compare the payments that were made with those that the auditor saw. Would a second copy of the balances tell the auditor more?
+  - The database shows the auditor only what changes after it connects. Compare the payments that were made with those that the auditor saw. Would a second copy of the balances tell the auditor more?
   - Store the payments themselves. The database did three things that you must now arrange yourself. It ordered simultaneous payments, recognised retries, and had each balance ready.
   - Put the event store on accounts. Then put the version check, stable event ids and snapshots on wallet.
 explanation: |
