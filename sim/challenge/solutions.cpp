@@ -46,7 +46,7 @@ tl::expected<std::vector<Solution>, std::string> read_solutions(const Challenge&
   if (!text) return tl::unexpected(text.error());
   Reporter reporter;
   reporter.add_source(solutions_file(challenge), *text);
-  const YamlNode root = parse_yaml(*text, reporter).value_or(empty_map());
+  const YamlNode root = ascii::trimmed(*text).empty() ? empty_map() : parse_yaml(*text, reporter).value_or(empty_map());
   if (root.entries.empty() && !reporter.has_errors())
     reporter.error(root.place, "expected the names of solutions, each with a list of steps");
   std::vector<Solution> solutions;

@@ -81,10 +81,20 @@ std::string demand_of(const YamlNode& goal) {
   return most.empty() ? text_at(goal, "is") : most == "0" ? most : "at most " + most;
 }
 
+// Empty if no invariant is violated.
+std::string first_breach(const RunResult& result) {
+  for (const InvariantFinding& invariant : result.invariants)
+    if (!invariant.breaches.empty() && !invariant.breach_is_expected)
+      return breach_sentence(invariant.breaches.front());
+  return {};
+}
+
 // A finding's text ends with its bounds in brackets.
-std::string figure_line(const YamlNode& goal, const Finding& finding) {
+std::string figure_line(const YamlNode& goal, const Finding& finding, const std::string& breach) {
   const std::string demand = demand_of(goal), label = text_at(goal, "label");
   const bool has_held = finding.verdict == Verdict::held;
+  if (!has_held && child(goal, "invariants") != nullptr && !breach.empty())
+    return fmt::format("{}: no; {}", label, breach);
   if (demand.empty()) return fmt::format("{}: {}", label, has_held ? "yes" : finding.figure);
   const std::string figure = replaced_all(finding.figure.substr(0, finding.figure.find(" (")), ".00%", "%");
   return has_held ? fmt::format("{}: {}", label, figure) : fmt::format("{}: {}; the goal is {}", label, figure, demand);
@@ -123,14 +133,13 @@ void check_stage(const Challenge& challenge, const Stage& stage, const Design& d
 std::string summary_of(const Stage& stage, const Design& design, const Scenario& scenario, const RunResult& result) {
   const std::vector<YamlNode> goals = items_for(stage, "goals", design);
   ORRERY_CHECK(goals.size() == scenario.expectations.size(), "the scenario to be that of the stage");
+  const std::string breach = first_breach(result);
   const Verdict verdict = verdict_of(result);
   std::vector<std::string> lines;
   for (std::size_t i = 0; i < std::min(goals.size(), result.expectations.size()); ++i)
     if (const Finding& finding = result.expectations[i].finding; finding.verdict == verdict)
-      lines.push_back(figure_line(goals[i], finding));
-  for (const InvariantFinding& invariant : result.invariants)
-    if (!invariant.breaches.empty() && !invariant.breach_is_expected)
-      lines.push_back("A guarantee is broken: " + breach_sentence(invariant.breaches.front()));
+      lines.push_back(figure_line(goals[i], finding, breach));
+  if (!breach.empty()) lines.push_back("A guarantee is broken: " + breach);
   if (lines.empty()) return "The run does not show that the data is intact";
   lines.resize(std::min<std::size_t>(lines.size(), verdict == Verdict::held ? 2 : 1));
   return fmt::format("{}", fmt::join(lines, ". "));
