@@ -24,7 +24,7 @@ budget: 3
 best_price: 2
 parts:
   - { id: retry, price: 1 }
-  - { id: short-timeout, name: Timeout of 500 ms, price: 1, at: [app -> ratings], set: { system.app.calls.ratings.timeout: 500ms } }
+  - { id: short-timeout, name: Timeout of 500 ms, help: Stop waiting sooner, price: 1, at: [app -> ratings], set: { system.app.calls.ratings.timeout: 500ms } }
   - { id: circuit-breaker, price: 2 }
   - { id: more-workers, price: 2 }
 goals:

@@ -7,6 +7,7 @@
 
 #include "challenge/offers.h"
 #include "challenge/trees.h"
+#include "core/value_text.h"
 #include "editing/knob_values.h"
 #include "moves/instances.h"
 #include "scenario/document/yaml_nodes.h"
@@ -76,7 +77,7 @@ YamlNode stage_tree(const Challenge& challenge, const Stage& stage, const Design
 
 // "at least 99%"; empty for an invariant.
 std::string demand_of(const YamlNode& goal) {
-  const std::string least = text_at(goal, "at_least"), most = text_at(goal, "at_most");
+  const std::string least = in_prose(text_at(goal, "at_least")), most = in_prose(text_at(goal, "at_most"));
   if (!least.empty()) return most.empty() ? "at least " + least : fmt::format("{} to {}", least, most);
   return most.empty() ? text_at(goal, "is") : most == "0" ? most : "at most " + most;
 }
@@ -89,14 +90,21 @@ std::string first_breach(const RunResult& result) {
   return {};
 }
 
-// A finding's text ends with its bounds in brackets.
+// A finding's text ends with its bounds in brackets. If unanswered requests decide it, their figure comes last.
+std::string deciding_figure(const Finding& finding) {
+  constexpr std::string_view kBut = ", but ";
+  std::string figure = finding.figure.substr(0, finding.figure.find(" ("));
+  if (const std::size_t at = figure.find(kBut); at != std::string::npos) figure.erase(0, at + kBut.size());
+  return replaced_all(figure, ".00%", "%");
+}
+
 std::string figure_line(const YamlNode& goal, const Finding& finding, const std::string& breach) {
   const std::string demand = demand_of(goal), label = text_at(goal, "label");
   const bool has_held = finding.verdict == Verdict::held;
   if (!has_held && child(goal, "invariants") != nullptr && !breach.empty())
     return fmt::format("{}: no; {}", label, breach);
   if (demand.empty()) return fmt::format("{}: {}", label, has_held ? "yes" : finding.figure);
-  const std::string figure = replaced_all(finding.figure.substr(0, finding.figure.find(" (")), ".00%", "%");
+  const std::string figure = deciding_figure(finding);
   return has_held ? fmt::format("{}: {}", label, figure) : fmt::format("{}: {}; the goal is {}", label, figure, demand);
 }
 
