@@ -45,11 +45,11 @@ Vec2 placeAmongNeighbours(const std::string& group, const CardGraph& graph, cons
   return last + kColumn;
 }
 
-// The true size is known only after the run. These are usual ones.
+// The true size is known only after the run. These are usual ones. Instances stand in a ring among few cards.
 scene::Rect newCardArea(const YamlNode& root, const std::string& group, Vec2 wish, const CardAreas& cards) {
-  constexpr Vec2 kSingle{0.17, 0.24}, kSeveral{0.17, 0.44}, kRoomForLines{0.08, 0.1};
+  constexpr Vec2 kSingle{0.17, 0.24}, kColumn{0.2, 0.5}, kRing{0.42, 0.5}, kRoomForLines{0.08, 0.1};
   const YamlNode* count = yaml_at(root, {"system", group, "count"});
-  const Vec2 size = count == nullptr || count->text == "1" ? kSingle : kSeveral;
+  const Vec2 size = count == nullptr || count->text == "1" ? kSingle : cards.size() <= 2 ? kRing : kColumn;
   std::vector<scene::Rect> taken;
   taken.reserve(cards.size());
   for (const auto& [name, area] : cards) taken.push_back(area);

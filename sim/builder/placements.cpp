@@ -76,7 +76,14 @@ PatternChoices placementsOfPattern(const SystemBuilder& system, const Block& pat
 // Selectors, each with its words.
 std::vector<std::pair<std::string, std::string>> faultTargetsIn(const GroupSpec& group) {
   if (group.nodes.size() == 1) return {{group.name, group.name}};
-  return {{group.name + "-1", "one instance of " + group.name}, {group.name, "all instances of " + group.name}};
+  constexpr std::size_t kListed = 5;
+  std::vector<std::pair<std::string, std::string>> targets;
+  for (std::size_t number = 1; number <= std::min(kListed, group.nodes.size()); ++number) {
+    const std::string instance = fmt::format("{}-{}", group.name, number);
+    targets.emplace_back(instance, instance);
+  }
+  targets.emplace_back(group.name, "all instances of " + group.name);
+  return targets;
 }
 
 PatternChoices placementsOfFault(const SystemBuilder& system, const Block& block, Instant shown) {
@@ -125,6 +132,18 @@ PatternChoices connectionsFrom(const SystemBuilder& system, const std::string& g
                          [link](const SystemBuilder& to) { return to.withLink(link); }});
   if (choices.empty()) return tl::unexpected(fmt::format("There is no further group that {} can use.", group));
   return choices;
+}
+
+EditedText withPartTakenOut(const SystemBuilder& system, const ScenarioPart& part) {
+  const std::vector<GroupLink> own = linksOf(system.root(), part.name);
+  if (part.type != ScenarioPart::Type::group || own.size() != 1 || !own.front().setting.empty())
+    return system.without(part);
+  EditedText text = system.text();
+  for (const ScenarioPart& other : partsOf(system.root()))
+    if (text && other.link.to == part.name && other.link.setting.empty())
+      text = system.with(*text).withCallRedirected(other.link, own.front().to);
+  if (text) text = system.with(*text).without(part);
+  return text && system.newError(*text).empty() ? text : system.without(part);
 }
 
 }  // namespace orrery::gui

@@ -9,5 +9,7 @@ namespace orrery::gui {
 PatternChoices placementsOf(const SystemBuilder& system, const Block& block, Instant shown = {});
 // The group of each choice is the other end.
 PatternChoices connectionsFrom(const SystemBuilder& system, const std::string& group);
+// Removes the part. If it is a group with a single call, its callers call that target instead, where this is valid.
+EditedText withPartTakenOut(const SystemBuilder& system, const ScenarioPart& part);
 
 }  // namespace orrery::gui

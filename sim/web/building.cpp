@@ -64,12 +64,12 @@ Json build_setting(const gui::SystemBuilder& system, Json request) {
 
 Json build_removal(const gui::SystemBuilder& system, const Json& request) {
   const gui::ScenarioPart part = requested_part(system, request);
-  const std::string edited = required(system.without(part));
+  const std::string edited = required(gui::withPartTakenOut(system, part));
   const bool took_more = gui::partsOf(system.with(edited).root()).size() + 1 < gui::partsOf(system.root()).size();
   return {{"text", with_cards_kept(request, edited)},
           {"part", ""},
           {"note", fmt::format("Removed “{}”{}.", gui::formOf(system.root(), part).title,
-                               took_more ? " and everything that referred to it" : "")}};
+                               took_more ? " and the parts that needed it" : "")}};
 }
 
 }  // namespace

@@ -55,7 +55,8 @@ TEST_CASE("groups, connections and faults are offered at their cards and lines")
         Texts{"||service without a connection", "users||users calls service", "web||web calls service",
               "users|web|service between users and web"});
   CHECK(textsOfChoices(placementsOf(system, findTile("fault/outage")->block)) ==
-        Texts{"web||outage of one instance of web for 2 s", "web||outage of all instances of web for 2 s"});
+        Texts{"web||outage of web-1 for 2 s", "web||outage of web-2 for 2 s", "web||outage of web-3 for 2 s",
+              "web||outage of all instances of web for 2 s"});
   const PatternChoices delays =
       placementsOf(system, findTile("fault/delay")->block, Instant::at(Duration::seconds(20)));
   CHECK(textsOfChoices(delays) == Texts{"users|web|delay users ↔ web for 2 s"});
@@ -64,6 +65,14 @@ TEST_CASE("groups, connections and faults are offered at their cards and lines")
   CHECK(textsOfChoices(connectionsFrom(apart, "users")) == Texts{"web||users calls web"});
   CHECK_FALSE(connectionsFrom(system, "users"));
   CHECK_FALSE(placementsOf(apart, findTile("fault/crash")->block));
+}
+
+TEST_CASE("taking a group out of a line restores the line") {
+  const SystemBuilder shop = builderOf(kShop);
+  const ScenarioPart line{ScenarioPart::Type::link, {}, {"shop", {}, "stock"}};
+  const SystemBuilder longer = shop.with(withBlock(shop, findTile("group/proxy")->block, line).value());
+  REQUIRE(linksOf(longer.root(), "shop").front().to == "proxy");
+  CHECK(withPartTakenOut(longer, {ScenarioPart::Type::group, "proxy"}).value() == kShop);
 }
 
 TEST_CASE("cards keep their places, and a new one covers none") {

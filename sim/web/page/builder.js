@@ -122,6 +122,7 @@ function showSettings() {
   setText(element("part-title"), part.title);
   element("part-duplicate").hidden = part.type !== "group";
   element("part-remove").hidden = part.type === "scenario";
+  setText(element("part-remove"), part.type === "link" ? "Disconnect" : "Remove");
   showFields(mine.form, part.fields ?? [], (path, value) => edit({ edit: "set", path, value }, mine));
   if (mine.form.isConnected) return;
   element("part-form").replaceChildren(mine.form);

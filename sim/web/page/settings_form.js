@@ -49,7 +49,7 @@ class Row {
     this.steppers.forEach((stepper, i) => stepper.setAttribute("aria-label", `${i ? "Increase" : "Decrease"} ${field.label}`));
     this.line = make("div", field.section ? "setting inner" : "setting", Object.assign(make("label", "", field.label), { htmlFor: id }),
       make("span", "", input, list ?? "", ...this.steppers), this.error,
-      Object.assign(make("p", "quiet", field.help.split(/\. /)[0]), { id: id + "-help", title: field.help }));
+      Object.assign(make("p", "quiet", field.help.replace(/ \([^)]*\)/g, "").split(/\. /)[0]), { id: id + "-help", title: field.help }));
     this.showValue();
   }
 

@@ -9,7 +9,8 @@ import { view } from "../../export/player/view.js";
  * @typedef {{x: number, y: number}} Pointer in pixels of the window
  */
 
-const LINE_REACH = 14;
+// In pixels. A line can run through the frame of an unfolded group.
+const LINE_REACH = 18, LINE_REACH_IN_CARD = 5;
 
 /** @type {{run?: Spots, sketch?: Spots}} A sketch replaces the run. */
 export const board = {};
@@ -53,9 +54,9 @@ function nearestOn(points, [x, y]) {
 export function spotAt(pointer) {
   const { cards, lines } = shownSpots(), at = sharesOf(pointer);
   const card = Object.entries(cards).find(([, [x, y, width, height]]) => Math.abs(at[0] - x) < width / 2 && Math.abs(at[1] - y) < height / 2);
-  if (card) return { group: card[0], target: "" };
   const [line] = lines.map(one => ({ ...one, ...nearestOn(one.points, at) })).sort((a, b) => a.distance - b.distance);
-  return line?.distance < LINE_REACH ? { group: line.group, target: line.target } : undefined;
+  if (line?.distance < (card ? LINE_REACH_IN_CARD : LINE_REACH)) return { group: line.group, target: line.target };
+  return card && { group: card[0], target: "" };
 }
 
 /**
