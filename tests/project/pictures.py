@@ -26,6 +26,7 @@ PICTURES = {
     "browser.png": "#scenario=leader-election/leader-crash&at=3300000000",
     "window.png": f"leader-election/leader-crash --seek 3.3s {WINDOW}",
     "remedies.png": f"circuit-breaker/cascade --seek 20s --view remedies {WINDOW}",
+    "challenge.png": f"challenges/friday-night --design handout/design.yaml {WINDOW}",
     "compared.png": "one-crash.orrery --compare two-crashes.orrery --seek 3.3s --size 1600x900",
     "editor.png": f"ambassador/first-retry --seek 5s --view editor {WINDOW}",
     "weak-points.png": "composed/online-boutique --view weak-points --size 1366x768",
@@ -55,6 +56,8 @@ def retake(build, names):
             arguments = shlex.split(PICTURES[name])
             for run in RUNS.keys() & arguments:
                 call(build / "sim/cli/orrery", "run", *shlex.split(RUNS[run]), "--trace", run)
+            if "--design" in arguments:
+                call(build / "sim/cli/orrery", "exercise", arguments[0], "handout")
             is_animation = name.endswith(".gif")
             if arguments[0].startswith("#"):
                 subprocess.run([ROOT / "orrery", "site"], check=True)
