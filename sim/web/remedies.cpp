@@ -1,6 +1,9 @@
 // The search for causes and remedies. Each remedy comes with its repaired text and its exported policies.
+#include <algorithm>
+
 #include "explain/explain.h"
 #include "export/policy_names.h"
+#include "findings/text.h"
 #include "moves/overrides.h"
 #include "text/json.h"
 #include "web/handlers.h"
@@ -23,6 +26,17 @@ Json applicable_report_json(const explain::Report& report, const ScenarioText& s
   return json;
 }
 
+// Without remedies, a student needs the mechanism of each harm. The findings that follow from another would bury it.
+explain::Report with_main_causes(explain::Report report) {
+  std::erase_if(report.findings, [](const explain::Explained& one) { return one.follows.has_value(); });
+  for (explain::Explained& one : report.findings) {
+    const bool has_mechanism = std::ranges::count(one.lines, explain::Line::Type::how, &explain::Line::type) > 0;
+    if (!has_mechanism && one.finding.kind != Harm::missed_expectation && !one.finding.mechanism.empty())
+      one.lines.push_back({explain::Line::Type::how, mechanism_text(one.finding)});
+  }
+  return report;
+}
+
 }  // namespace
 
 Json on_explain(const Json& request) {
@@ -39,7 +53,7 @@ Json on_explain(const Json& request) {
   };
   const auto report = explain::explain_scenario(source, wanted);
   if (!report) throw std::runtime_error(report.error().text);
-  return applicable_report_json(*report, source, wanted.load);
+  return applicable_report_json(wanted.seeks_remedies ? *report : with_main_causes(*report), source, wanted.load);
 }
 
 }  // namespace orrery::web

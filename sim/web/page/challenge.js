@@ -1,5 +1,5 @@
 // The screen of a challenge. The open document is the student's design, and its run is that of one stage.
-import { pause } from "../../export/player/playback.js";
+import { pause, seek } from "../../export/player/playback.js";
 import { element } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
 import { DesignCheck } from "./challenge_check.js";
@@ -47,7 +47,6 @@ async function onEdited() {
   if (!mine) return;
   mine.work.save();
   pause();
-  view.isCovered = false;
   session.next = { at: mine.moment };
   refresh();
   const design = await deskEngine().ask("design", { challenge: mine.challenge.name, text });
@@ -63,6 +62,10 @@ function onRan() {
   else view.run.changedAt = view.now;
 }
 
+function pauseAtTrouble() {
+  if (view.run) seek(Math.max(view.now, opened?.moment ?? 0));
+}
+
 function revealPanel() {
   showTab("");
   if (view.hasDetails) element("more").click();
@@ -71,8 +74,7 @@ function revealPanel() {
 /** @param {OpenChallenge} screen */
 async function runCheck({ check }) {
   // Playback would compete with the check for a processor.
-  pause();
-  view.draw();
+  pauseAtTrouble();
   revealPanel();
   await check.run();
   if (opened?.check !== check) return;
@@ -85,7 +87,7 @@ function showNextHint({ challenge }) {
   revealPanel();
   store.write("hints", challenge.name, { count: Math.min(hintsSeen(challenge) + 1, challenge.hints.length) });
   refresh();
-  element("design-hints").lastElementChild?.scrollIntoView({ block: "nearest" });
+  requestAnimationFrame(() => element("design-hints").lastElementChild?.scrollIntoView({ block: "nearest" }));
 }
 
 /** @param {URLSearchParams} options of the address */
@@ -104,6 +106,7 @@ export async function openChallenge(options) {
   const { id, seed } = challenge.stages[challenge.opening];
   document.body.classList.add("at-challenge");
   openDocument({ scenario: DESIGN_FILE, variant: "", text }, undefined, { challenge: name, stage: id, seed });
+  view.isCovered = false;
   opened = { challenge, design, work, watch, check: new DesignCheck(challenge, refresh) };
   openPanel(challenge);
   openParts(challenge);
@@ -114,7 +117,6 @@ export async function openChallenge(options) {
 export function leaveChallenge() {
   opened?.check.stop();
   opened = undefined;
-  cancelPlacing();
   document.body.classList.remove("at-challenge");
 }
 
@@ -132,7 +134,7 @@ const ACTIONS = {
   "design-text": () => showTab(element("text-tab").hidden ? "text-tab" : ""),
   "design-close-text": () => showTab(""),
   "design-download": downloadDesign,
-  "design-explain": showRemedies,
+  "design-explain": () => { pauseAtTrouble(); showRemedies(); },
   "design-hint": showNextHint,
   "design-check": screen => screen.check.running ? screen.check.running.life.abort() : runCheck(screen),
 };

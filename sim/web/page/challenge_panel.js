@@ -31,7 +31,8 @@ function stageCard({ challenge, design, check, watch }, index) {
   mark.setAttribute("aria-label", graded?.status ?? "not checked");
   const goals = graded ? design.goals[index] : design.goals[index].filter(goal => !commonGoals(design).includes(goal));
   const list = make("div", "quiet", ...paragraphs(goals));
-  const summary = graded && make("summary", tone === "held" ? "quiet" : tone, graded.summary || graded.reason.split("\n")[0]);
+  const summary = graded && make("summary", tone === "held" ? "quiet" : tone,
+    check.staleness() && "Outdated · ", graded.summary || graded.reason.split("\n")[0]);
   summary?.setAttribute("title", "Show the goals");
   const play = button("Watch ›", () => watch(id, graded?.seed ?? seed), "plain");
   play.setAttribute("aria-label", "Watch " + title);

@@ -19,7 +19,7 @@ let design;
 let selection;
 /** @type {Map<string, HTMLElement>} the dialog's forms, by the text of their part; the settings have no text */
 const forms = new Map();
-/** @type {Promise<unknown>} */
+/** @type {Promise<void>} */
 let edits = Promise.resolve();
 
 /**
@@ -55,6 +55,7 @@ function refreshForm() {
   if (!selection) return;
   const { title } = selection, sections = sectionsOf(selection);
   if (!sections.length) return dialog.close();
+  setText(element("design-form-price"), "Budget: " + design?.budgetLine);
   if (sections.length !== forms.size || sections.some(({ text }) => !forms.has(text))) {
     forms.clear();
     element("design-fields").replaceChildren(...sections.map(({ text, part }) => {
@@ -71,7 +72,7 @@ function refreshForm() {
 
 /** @param {Selection} selected */
 function openForm(selected) {
-  if (!sectionsOf(selected).length) return notify(`There is no part on ${selected.title} yet. Choose one below.`);
+  if (!sectionsOf(selected).length) return notify(`There is no part on ${selected.title}. Choose a part first, and then its place.`);
   selection = selected;
   forms.clear();
   setText(element("design-form-title"), selected.title);
@@ -99,7 +100,7 @@ function partChip(part) {
     title: part.text, hasPart: ({ text }) => text === part.text, hasSetting: path => belongsTo(path, part.groups),
   }));
   open.title = "Change its settings";
-  open.append(make("span", "quiet", ` · ${part.badge}`));
+  open.append(` · ${part.badge}`);
   return make("li", "", open, removeButton(part, "×"));
 }
 
@@ -117,7 +118,7 @@ export function showUsedParts(described) {
 export function openParts({ parts }) {
   showUsedParts();
   stage.onPick = openSpot;
-  showPalette(element("design-palette"), parts, {
+  showPalette(element("design-palette"), parts.map(part => ({ ...part, tip: part.help })), {
     async choicesOf({ id }) {
       const order = currentOrder(), { choices } = await deskEngine().ask("designChoices", { ...order, part: id });
       return choices.map(choice => ({ ...choice, order }));

@@ -9,6 +9,7 @@ import { canvasOf, paintPictures, thumbnailOf } from "./thumbnails.js";
 import { drawWork } from "./work_shelf.js";
 
 const WORK = "work", COURSE = "course", PATTERNS = "patterns", CHALLENGES = "challenges";
+const TYPES_IN_A_LINE = 3;
 const emblems = gallery.patterns.map(pattern => ({ ...pattern, canvas: canvasOf(pattern.picture) }));
 let shownShelf = "";
 
@@ -64,7 +65,7 @@ async function drawStartScreen() {
   } else if (shownShelf === CHALLENGES && challengeItems.length) {
     document.title = "Challenges";
     fill("Challenges", "Make a system survive within a budget. You choose the parts and place them, without programming.",
-      [make("section", "unit", make("div", "", ...challengeItems.map(itemTile)))]);
+      [make("section", "unit challenges", make("div", "", ...challengeItems.map(itemTile)))]);
   } else if (shelf) {
     const results = batchTiles(shelf.name);
     const exercises = courseItems.filter(({ type, pattern }) => ["challenge", "exercise"].includes(type) && pattern === shelf.name);
@@ -83,7 +84,7 @@ async function drawStartScreen() {
     const extent = ["lesson", "challenge", "exercise", "scenario"].flatMap(type => {
       const count = courseItems.filter(item => item.type === type).length;
       return count ? `${count} ${type}${count > 1 ? "s" : ""}` : [];
-    }).join(", ");
+    }).slice(0, TYPES_IN_A_LINE).join(", ");
     fill("", "", [...gallery.shelves.map(shelfCard), ...extent ? [tile("#shelf=" + COURSE, "The course", extent)] : [],
       tile("#shelf=" + WORK, "Continue", drafts.length ? `${drafts[0].value.scenario.split("/").pop()}, ${editedText(drafts[0])}` : "Your drafts will be here")]);
   }
