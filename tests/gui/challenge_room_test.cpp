@@ -130,7 +130,7 @@ TEST_CASE("a challenge names a forbidden change, never runs it, and saves and op
 
 TEST_CASE("the form of a challenge keeps a setting within its range, and charges for it") {
   ChallengeWindow one;
-  one.click("Workers: 1 ›");
+  one.click("Workers ›");
   auto* form = one.room().findChild<SettingsDialog*>();
   form->findChild<QLineEdit*>()->setText("400");
   form->accept();

@@ -142,7 +142,7 @@ void PartPalette::listDesign() {
     column.addWidget(empty);
   }
   for (const SettingField& field : challenge::open_fields(session_.task(), design))
-    column.addWidget(makeSettingRow(field));
+    column.addLayout(makeSettingRow(field));
   column.addStretch();
   QWidget* previous = inUse_;
   for (Pill* button : inUse_->findChildren<Pill*>()) setTabOrder(std::exchange(previous, button), button);
@@ -176,13 +176,22 @@ QLayout* PartPalette::makePlacedRow(std::size_t position) {
   return row;
 }
 
-QWidget* PartPalette::makeSettingRow(const SettingField& field) {
+QLayout* PartPalette::makeSettingRow(const SettingField& field) {
   const auto& settings = session_.task().settings;
   const auto open = std::ranges::find(settings, field.path, &challenge::OpenSetting::path);
   const QString value = field.value.empty() ? qt(field.parameter.default_text) : qt(field.value);
-  Pill* link = makeDesignLink(tr("%1: %2 ›").arg(qt(open == settings.end() ? field.label : open->label), value));
+  Pill* link = makeDesignLink(tr("%1 ›").arg(qt(open == settings.end() ? field.label : open->label)));
   connect(link, &Pill::clicked, this, [this, path = field.path] { tools_.openSettings(path); });
-  return link;
+  QLabel* shown =
+      makeTextLabel(fontMetrics().elidedText(value, Qt::ElideRight, scaledPixels(110)), picture::Ink::text, false, 12);
+  shown->setWordWrap(false);
+  shown->setMinimumWidth(0);  // a long label gives way to the value
+  auto* row = new QHBoxLayout;
+  row->setContentsMargins(0, 0, 6, 0);
+  row->addWidget(link);
+  row->addStretch();
+  row->addWidget(shown);
+  return row;
 }
 
 }  // namespace orrery::gui

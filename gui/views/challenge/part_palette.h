@@ -24,7 +24,7 @@ class PartPalette final : public QWidget {
   QWidget* makeTiles();
   void listDesign();
   QLayout* makePlacedRow(std::size_t position);
-  QWidget* makeSettingRow(const SettingField& field);
+  QLayout* makeSettingRow(const SettingField& field);
 
   ChallengeSession& session_;
   DesignTools& tools_;
