@@ -1,14 +1,22 @@
 #include "builder/kept_cards.h"
 
 #include <algorithm>
+#include <cmath>
 #include <set>
 
 #include "builder/part_form.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/read_choices.h"
 
 namespace orrery::gui {
 
 namespace {
+
+constexpr Vec2 kSingleCard{0.17, 0.24};
+
+scene::Rect areaAround(Vec2 centre, Vec2 size) {
+  return {centre.x - size.x / 2, centre.y - size.y / 2, size.x, size.y};
+}
 
 struct CardGraph {
   std::vector<std::string> groups;
@@ -47,14 +55,21 @@ Vec2 placeAmongNeighbours(const std::string& group, const CardGraph& graph, cons
 
 // The true size is known only after the run. These are usual ones. Instances stand in a ring among few cards.
 scene::Rect newCardArea(const YamlNode& root, const std::string& group, Vec2 wish, const CardAreas& cards) {
-  constexpr Vec2 kSingle{0.17, 0.24}, kColumn{0.2, 0.5}, kRing{0.42, 0.5}, kRoomForLines{0.08, 0.1};
+  constexpr Vec2 kColumn{0.2, 0.5}, kRing{0.42, 0.5}, kRoomForLines{0.08, 0.1};
   const YamlNode* count = yaml_at(root, {"system", group, "count"});
-  const Vec2 size = count == nullptr || count->text == "1" ? kSingle : cards.size() <= 2 ? kRing : kColumn;
+  const Vec2 size = count == nullptr || count->text == "1" ? kSingleCard : cards.size() <= 2 ? kRing : kColumn;
   std::vector<scene::Rect> taken;
   taken.reserve(cards.size());
   for (const auto& [name, area] : cards) taken.push_back(area);
-  const Vec2 centre = freePlace(wish, size + kRoomForLines, taken);
-  return {centre.x - size.x / 2, centre.y - size.y / 2, size.x, size.y};
+  // On a crowded stage, a tight place nearby is better than a free one far away. The scene then makes room.
+  constexpr double kReach = 0.3;
+  for (const double share : {1.0, 0.7, 0.45}) {
+    const Vec2 room = (size + kRoomForLines) * share, centre = freePlace(wish, room, taken);
+    const auto isCovered = [&](const scene::Rect& card) { return card.overlaps(areaAround(centre, room)); };
+    if (std::hypot(centre.x - wish.x, (centre.y - wish.y) / 2) < kReach && std::ranges::none_of(taken, isCovered))
+      return areaAround(centre, size);
+  }
+  return areaAround(freePlace(wish, size, taken), size);
 }
 
 }  // namespace
@@ -68,6 +83,11 @@ EditedText withCardsKept(const std::string& before, const std::string& edited, C
   for (const std::string& group : old.groups)
     if (text && !graph.has(group)) text = without_yaml_key(*text, {"show", "places", group});
   std::erase_if(shown, [&](const auto& card) { return !graph.has(card.first); });
+  // The picture may be older than the text.
+  for (const std::string& group : graph.groups)
+    if (const YamlNode* saved = yaml_at(root, {"show", "places", group}))
+      if (const auto place = read_card_place(saved->text))
+        shown.try_emplace(group, areaAround({place->first, place->second}, kSingleCard));
   // A whole system on an empty stage is arranged automatically.
   if (!text || (shown.empty() && graph.groups.size() > 1)) return text;
   CardPlaces places;

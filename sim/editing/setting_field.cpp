@@ -35,8 +35,9 @@ SettingChange changeOf(const SettingField& field, std::string_view entered) {
     return {field.path, fmt::format("{{ {} }}", entered)};
   const std::string shown = field.value.empty() ? std::string(field.parameter.default_text) : field.value;
   const std::size_t digit = shown.find_last_of("0123456789");
+  // "5xx" is a class of statuses.
   const bool takesUnit = digit != std::string::npos && shown.find("..") == std::string::npos && read_number(entered) &&
-
+                         !shown.ends_with("xx") &&
                          (field.parameter.type != ParameterType::text || read_number(shown.substr(0, digit + 1)));
   if (!takesUnit) return {field.path, scalar_yaml(entered)};
   // Of "poisson rate=100/s" only the number is replaced.

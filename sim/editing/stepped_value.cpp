@@ -53,6 +53,7 @@ double nextRound(double value, std::string_view unit, int direction) {
 
 std::string steppedValue(const SettingField& field, int direction, int& cursor) {
   using enum ParameterType;
+  if (!suggestedWords(field.parameter).empty()) return {};
   const ParameterType type = field.parameter.type;
   std::string value(field.value.empty() ? field.parameter.default_text : std::string_view(field.value));
   if (value.empty() || value == "none") {
@@ -75,6 +76,18 @@ std::string steppedValue(const SettingField& field, int direction, int& cursor) 
   }
   cursor = static_cast<int>(numbers[at].begin);
   return value;
+}
+
+std::vector<std::string> suggestedWords(const Parameter& parameter) {
+  if (parameter.type != ParameterType::text || parameter.default_text == "none") return {};
+  std::vector<std::string> words;
+  for (bool isQuoted = false; const char letter : parameter.help) {
+    if (letter == '`') isQuoted = !isQuoted;
+    if (isQuoted && letter == '`') words.emplace_back();
+    if (isQuoted && letter != '`') words.back() += letter;
+  }
+  if (std::ranges::count(words, parameter.default_text) == 0) words.clear();
+  return words;
 }
 
 }  // namespace orrery::gui

@@ -1,4 +1,4 @@
-// What the − and + buttons of a setting do.
+// Values of a setting that a mouse can choose.
 #pragma once
 
 #include "editing/setting_field.h"
@@ -8,5 +8,9 @@ namespace orrery::gui {
 // The field's value with one number moved to the next round value; `direction` is 1 or -1. That number is the first
 // that ends at or after `cursor`, which moves to its start. Empty if the value has no such number.
 std::string steppedValue(const SettingField& field, int direction, int& cursor);
+
+// The values that the help of a text setting quotes, if its default is among them. They are words, even if they begin
+// with a digit.
+std::vector<std::string> suggestedWords(const Parameter& parameter);
 
 }  // namespace orrery::gui

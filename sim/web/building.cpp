@@ -33,15 +33,27 @@ gui::ScenarioPart requested_part(const gui::SystemBuilder& system, const Json& r
 }
 
 // Those of a `tile`, or of a connection `from` a group.
-std::vector<gui::PatternChoice> requested_placements(const gui::SystemBuilder& system, const Json& request) {
+std::vector<gui::PatternChoice> find_placements(const gui::SystemBuilder& system, const Json& request) {
   if (request.contains("from")) return required(gui::connectionsFrom(system, request.at("from")));
   const gui::Tile* tile = gui::findTile(request.at("tile").get<std::string>());
   if (tile == nullptr) throw std::runtime_error("There is no such tile.");
   return required(gui::placementsOf(system, tile->block, Instant::nanoseconds(request.at("at"))));
 }
 
+// Each place costs several validations, so the edit reuses those that were just highlighted.
+const std::vector<gui::PatternChoice>& requested_placements(const gui::SystemBuilder& system, const Json& request) {
+  static Json known;
+  static std::vector<gui::PatternChoice> choices;
+  Json key;
+  for (const char* name : {"scenario", "text", "variant", "tile", "from", "at"})
+    key[name] = request.value(name, Json());
+  if (key != known) choices = find_placements(system, request);
+  known = std::move(key);
+  return choices;
+}
+
 Json build_placement(const gui::SystemBuilder& system, const Json& request) {
-  const std::vector<gui::PatternChoice> choices = requested_placements(system, request);
+  const std::vector<gui::PatternChoice>& choices = requested_placements(system, request);
   const gui::PatternChoice& choice = choices.at(request.at("choice"));
   const EditedText edited = choice.apply(system);
   if (!edited) throw std::runtime_error(fmt::format("It does not fit here: {}.", edited.error()));
@@ -121,7 +133,8 @@ Json on_sketch(const Json& request) {
 
 Json on_placements(const Json& request) {
   Json choices = Json::array();
-  for (const gui::PatternChoice& choice : requested_placements(builder_of(request), request))
+  const gui::SystemBuilder system = builder_of(request);
+  for (const gui::PatternChoice& choice : requested_placements(system, request))
     choices.push_back({{"spot", {{"group", choice.group}, {"target", choice.target}}},
                        {"text", choice.text},
                        {"whyAlone", choice.whyAlone}});

@@ -40,7 +40,7 @@ Json fields_json(const std::vector<gui::SettingField>& fields) {
                    {"control", control_of(field)},
                    {"value", field.value},
                    {"fallback", field.parameter.default_text},
-                   {"choices", field.choices},
+                   {"choices", field.choices.empty() ? gui::suggestedWords(field.parameter) : field.choices},
                    {"help", help},
                    {"isMain", field.isMain},
                    {"less", gui::steppedValue(field, -1, cursor)},

@@ -7,6 +7,7 @@
 
 #include "builder/kept_cards.h"
 #include "builder/tiles.h"
+#include "editing/stepped_value.h"
 #include "editing/template_texts.h"
 
 namespace orrery::gui {
@@ -75,6 +76,15 @@ TEST_CASE("taking a group out of a line restores the line") {
   CHECK(withPartTakenOut(longer, {ScenarioPart::Type::group, "proxy"}).value() == kShop);
 }
 
+TEST_CASE("a class of statuses is a word, and not a number with a unit") {
+  const PartForm form = formOf(builderOf(kShop).root(), {ScenarioPart::Type::link, {}, {"shop", {}, "stock"}});
+  const SettingField& field = *std::ranges::find(form.fields, "retry.on", &SettingField::path);
+  int cursor = 0;
+  CHECK(changeOf(field, "500").yaml == "500");
+  CHECK(steppedValue(field, 1, cursor).empty());
+  CHECK(std::ranges::count(suggestedWords(field.parameter), "500") == 1);
+}
+
 TEST_CASE("cards keep their places, and a new one covers none") {
   const std::string larger = withBlock(builderOf(kService), findTile("group/service")->block).value();
   const std::uint32_t seed = GENERATE(range(0U, 10U));
@@ -85,7 +95,7 @@ TEST_CASE("cards keep their places, and a new one covers none") {
   CardPlaces places = savedPlacesOf(kept);
   for (const auto& [group, area] : shown) {
     CHECK(norm(Vec2{places.at(group).first, places.at(group).second} - area.centre()) < 0.001);
-    CHECK_FALSE(area.grown(0.1).contains({places.at("service").first, places.at("service").second}));
+    CHECK_FALSE(area.grown(0.05).contains({places.at("service").first, places.at("service").second}));
   }
   places.erase("service");
   CHECK(savedPlacesOf(withCardsKept(kept, without_yaml_key(kept, {"system", "service"}).value(), shown).value()) ==

@@ -1,4 +1,5 @@
 // The Build tab: a palette, the list of the document's parts, and the settings of one part. Each action edits the text.
+import { currentDiagram } from "../../export/player/run_scene.js";
 import { element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
 import { button, complain } from "./controls.js";
@@ -137,6 +138,8 @@ async function refresh() {
     opened = undefined;
     return showSketch();
   }
+  // A pattern's diagram has no places to build on.
+  if (view.run && currentDiagram()) Object.assign(view, { diagram: "stage" }).draw();
   await (shelvesShown = shelvesShown ?? showShelves());
   const answer = await deskEngine().ask("parts", { ...order, part: opened?.id });
   // A completed sketch stays until its run has a picture.

@@ -64,6 +64,7 @@ class Placing {
     source.setAttribute("aria-pressed", "true");
     overlay.classList.add("placing");
     overlay.onclick = event => event.target === overlay ? this.drop(event) : undefined;
+    thing.say(`${thing.name}: looking for places…`);
     this.ready = thing.choices().then(choices => active === this && this.highlight(choices), error => {
       if (active !== this) return;
       this.cancel();

@@ -1,6 +1,6 @@
 // A form for the fields of fields_json(). Each change is reported at once.
 import { make, setText } from "../../export/player/support.js";
-import { button, messageOf, textField } from "./controls.js";
+import { button, chooser, messageOf } from "./controls.js";
 
 /**
  * @typedef {object} Field
@@ -21,12 +21,17 @@ import { button, messageOf, textField } from "./controls.js";
 const SWITCHED_ON = "{}";
 let rowCount = 0;
 
-/** @param {Field} field @returns {[HTMLInputElement | HTMLSelectElement, HTMLElement?]} */
-function controlOf({ control, choices, fallback }) {
+/** @param {Field} field @returns {[HTMLInputElement | HTMLSelectElement, HTMLSelectElement?]} */
+function controlOf({ control, choices, fallback, label }) {
   if (control === "switch") return [Object.assign(make("input", ""), { type: "checkbox" })];
   if (control === "choice") return [make("select", "", new Option(fallback ? `default (${fallback})` : "default", ""), ...choices.map(text => new Option(text)))];
-  const [input, list] = textField("", choices);
-  input.placeholder = fallback;
+  const input = Object.assign(make("input", ""), { placeholder: fallback, spellcheck: false, autocapitalize: "off" });
+  // A datalist would offer only the values that contain the present one.
+  const list = chooser(`Choices for ${label}`, choices, -1);
+  list.onchange = () => {
+    input.value = list.value;
+    input.dispatchEvent(new Event("change"));
+  };
   return choices.length ? [input, list] : [input];
 }
 
@@ -36,6 +41,7 @@ class Row {
     const [input, list] = controlOf(field), id = input.id = `setting-${++rowCount}`;
     this.field = field;
     this.input = input;
+    this.list = list;
     this.error = make("p", "failing");
     this.error.setAttribute("role", "alert");
     const enter = (/** @type {string} */ value) => change(field.path, value).then(() => setText(this.error, ""), error => {
@@ -57,6 +63,7 @@ class Row {
     const { input, field: { value, control, more } } = this;
     if (input instanceof HTMLSelectElement && !Array.from(input.options).some(option => option.value === value)) input.add(new Option(value));
     Object.assign(input, control === "switch" ? { checked: Boolean(value) } : { value });
+    if (this.list) this.list.value = value;
     for (const stepper of this.steppers) stepper.hidden = control !== "text" || !more;
     setText(this.error, "");
   }
