@@ -42,7 +42,14 @@ std::string sentence_about(const Difference& change, const Rebuilt& rebuilt) {
                        change.keys.size() > 1 ? flow_yaml(*change.expected) : "as at the start");
   for (const auto& [setting, why] : rebuilt.refusals)
     if (overlap(path, setting)) return refusal_text(path, change.keys.back() + ": ", why);
-  if (change.expected == nullptr) return fmt::format("{} may not be added in this challenge.", path);
+  if (change.keys.back().find('.') != std::string::npos)
+    return fmt::format("{} is a path. Write each of its keys inside the one before.", change.keys.back());
+  const auto setter = rebuilt.setters.find(path);
+  if (setter != rebuilt.setters.end())
+    return fmt::format("{} may not change in this way. “{}” changes it, with the settings that the task shows.", path,
+                       setter->second->name);
+  if (change.expected == nullptr)
+    return fmt::format("{} may not be added. No part that fits this design sets it.", path);
   return fmt::format("{} may not change in this challenge. It must be {}.", path, flow_yaml(*change.expected));
 }
 

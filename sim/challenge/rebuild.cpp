@@ -120,8 +120,10 @@ class Rebuilder {
 
   std::vector<Step> possible_steps() {
     std::vector<Step> steps;
+    result_.setters.clear();
     for (const Part& part : challenge_.parts)
       for (const Choice& offer : offers_of(challenge_, system_, part)) {
+        for (const auto& [path, value] : offer.overrides) result_.setters.emplace(path, &part);
         if (has_stock_ && in_stock(part, offer.spot) == stock_.end()) continue;
         if (auto step = is_capacity(part) ? capacity_step(part, offer) : part_step(part, offer))
           steps.push_back(*std::move(step));

@@ -14,6 +14,7 @@ struct Rebuilt {
   std::vector<Placed> placed = {};
   std::int64_t price = 0;
   std::map<std::string, std::string> refusals = {};  // by the path of a setting that may change: why not to this value
+  std::map<std::string, const Part*> setters = {};   // by path: the first further part that would set it
 };
 
 // Whether the setting is a number or a quantity, and the range has two valid ends in the right order.

@@ -73,6 +73,9 @@ std::string stage_sections(const challenge::Challenge& challenge) {
   for (const challenge::Stage& stage : challenge.stages) {
     text += fmt::format("\n### {} ({} points)\n\n", stage.title, stage.points);
     for (const YamlNode* goal : items_at(stage.node, "goals")) text += goal_line(*goal);
+    text += fmt::format("\nIt runs with:\n\n    seeds: {}\n", experiment::seeds_text(stage.seeds));
+    for (const char* key : {"set", "faults"})
+      if (const YamlNode* given = child(stage.node, key)) text += fmt::format("    {}: {}\n", key, flow_text(*given));
   }
   return text;
 }

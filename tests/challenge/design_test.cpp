@@ -28,6 +28,8 @@ TEST_CASE("a forbidden change is named with its line, and never reaches the desi
       {"service_time: 7ms", "service_time: samples secret.csv", "may not change"},
       {"service_time: 100us", "service_time: 1us", "system.stock-cache.service_time may not change"},
       {"ttl: 30s", "ttl: 1h", "it must be 1s or 30s"},
+      {"service_time: 5ms", "service_time: 1ms", "“Faster machine” changes it"},
+      {"run_for: 2s", "system.web.count: 2\nrun_for: 2s", "is a path"},
       {"kind: client", "kind: program", "may not change"},
       {"ads: { timeout: 2s }", "ads: { timeout: soon }", "expected a duration"},
       {"ads: { timeout: 2s }", "ads: { timeout: 2s, cache: {} }", "may not be added"},
