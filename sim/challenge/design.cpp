@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "challenge/quantities.h"
 #include "challenge/rebuild.h"
 #include "challenge/trees.h"
 #include "scenario/document/yaml_nodes.h"
@@ -53,6 +54,14 @@ std::string sentence_about(const Difference& change, const Rebuilt& rebuilt) {
   return fmt::format("{} may not change in this challenge. It must be {}.", path, flow_yaml(*change.expected));
 }
 
+bool is_harmless(const Difference& change, const YamlNode& tree, const YamlNode& wanted) {
+  if (change.keys.front() == "title" || change.keys.front() == "story") return true;
+  // A key with dots, or an alias, is not the setting that its path names.
+  const std::string path = fmt::format("{}", fmt::join(change.keys, "."));
+  const auto setting = find_setting(tree, path);
+  return setting && setting->keys == change.keys && is_same_value(tree, wanted, path);
+}
+
 tl::expected<YamlNode, Problem> parse_design(const std::string& text) {
   if (text.size() > kTextKilobytesMax * 1000)
     return tl::unexpected(Problem{1, 1, fmt::format("A design may have at most {} kB.", kTextKilobytesMax)});
@@ -83,7 +92,7 @@ Design design_of(const Challenge& challenge, const std::string& text) {
   const Rebuilt rebuilt = rebuild(challenge, *wanted);
   Design design{text, rebuilt.tree, rebuilt.placed, rebuilt.price};
   for (const Difference& change : differences(rebuilt.tree, *wanted))
-    if (design.problems.size() < kProblemsMax && change.keys.front() != "title" && change.keys.front() != "story")
+    if (design.problems.size() < kProblemsMax && !is_harmless(change, rebuilt.tree, *wanted))
       design.problems.push_back(
           {std::max(change.place.line, 1), change.place.column, single_line(sentence_about(change, rebuilt))});
   std::ranges::stable_sort(design.problems, {}, &Problem::line);

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "challenge/offers.h"
-#include "challenge/rebuild.h"
+#include "challenge/quantities.h"
 #include "challenge/stage.h"
 #include "challenge/trees.h"
 #include "core/value_text.h"
@@ -61,7 +61,7 @@ void check_setting(const OpenSetting& open, const Sample& sample, Reporter& repo
   const auto first = std::ranges::find_if(sample.trees, has_it);
   const auto setting = find_setting(first != sample.trees.end() ? *first : sample.trees.front(), open.path);
   if (!setting) return reporter.error(open.place, setting.error().text, setting.error().note);
-  if (open.values.empty() && (setting->parameter == nullptr || !has_order(*setting->parameter, open)))
+  if (open.values.empty() && !is_between(setting->parameter, open.low, open.low, open.high))
     reporter.error(open.place, "range: expected two valid values of a number or a quantity, the lower one first",
                    "use `values` for other settings");
   for (const std::string& value : open.values) {

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "challenge/offers.h"
+#include "challenge/quantities.h"
 #include "challenge/trees.h"
 #include "core/value_text.h"
 #include "editing/knob_values.h"
@@ -37,9 +38,7 @@ bool is_in_range(const OpenSetting& open, const Parameter* declared, const std::
   if (open.low.empty())
     return std::ranges::any_of(open.values,
                                [&](const std::string& one) { return flow_text(value_node(one)) == value; });
-  const std::string range = open.low + ".." + open.high;
-  return declared != nullptr && has_order(*declared, open) &&
-         read_parameter({declared->path, declared->type, "", range, ""}, value).has_value();
+  return is_between(declared, value, open.low, open.high);
 }
 
 std::vector<std::string> added_groups(const YamlNode& before, const YamlNode& after) {
@@ -133,18 +132,37 @@ class Rebuilder {
     return steps;
   }
 
-  std::optional<Step> part_step(const Part& part, const Choice& offer) const {
+  // A section makes its part. So a shorter timeout alone is no breaker, although a breaker brings one.
+  bool is_asked_for(const Choice& offer, const std::vector<std::string>& tunable) const {
+    const auto is_changed = [&](const std::string& path) {
+      const YamlPath keys = gui::keysOfPath(path);
+      const YamlNode *now = yaml_at(system_.tree, keys), *given = yaml_at(wanted_, keys);
+      return given != nullptr &&
+             (now == nullptr || (distance(*now, *given) > 0 && !is_same_value(system_.tree, wanted_, path)));
+    };
+    const auto& [own, value] = offer.overrides.front();
+    if (std::ranges::count(tunable, own) == 0) return true;
+    return value.starts_with('{') ? is_changed(own) : std::ranges::any_of(tunable, is_changed);
+  }
+
+  // Moves only shorten timeouts. A longer one could wait out the trouble that the author has set.
+  bool refuse_longer_timeout(const std::string& path) {
+    const auto setting = find_setting(system_.tree, path);
+    if (!setting || setting->keys.back() != "timeout") return false;
+    const std::string most = value_or_default(system_.tree, path, *setting);
+    if (is_between(setting->parameter, value_or_default(wanted_, path, *setting), {}, most)) return false;
+    result_.refusals[path] = "expected a duration of at most " + most;
+    return true;
+  }
+
+  std::optional<Step> part_step(const Part& part, const Choice& offer) {
     const std::vector<std::string> tunable = tunable_paths(challenge_, system_.tree, part, offer);
-    // A shorter timeout alone is no breaker, although a breaker brings one.
-    if (const std::string& own = offer.overrides.front().first; std::ranges::count(tunable, own) > 0) {
-      const YamlNode *now = yaml_at(system_.tree, gui::keysOfPath(own)),
-                     *given = yaml_at(wanted_, gui::keysOfPath(own));
-      if (given == nullptr || (now != nullptr && distance(*now, *given) == 0)) return std::nullopt;
-    }
+    if (!is_asked_for(offer, tunable)) return std::nullopt;
     const auto suggested = overridden(system_.tree, offer.overrides);
     if (!suggested) return std::nullopt;
     Step step{*suggested, {.part = &part, .spot = offer.spot, .price = part.price, .tunable = tunable}};
-    for (const std::string& path : tunable) copy_value(step.tree, wanted_, gui::keysOfPath(path));
+    for (const std::string& path : tunable)
+      if (!refuse_longer_timeout(path)) copy_value(step.tree, wanted_, gui::keysOfPath(path));
     // The author's range also binds a setting of a part.
     for (const OpenSetting& open : challenge_.settings)
       if (const auto setting = find_setting(*suggested, open.path)) copy_value(step.tree, *suggested, setting->keys);
@@ -184,8 +202,7 @@ class Rebuilder {
     }
     auto tree = overridden(system_.tree, {{open.path, value}});
     if (!tree) return std::nullopt;
-    const std::string before =
-        now.value_or(setting->parameter != nullptr ? std::string(setting->parameter->default_text) : "");
+    const std::string before = value_or_default(system_.tree, open.path, *setting);
     const auto from = read_integer(before), to = read_integer(value);
     const std::int64_t units = from && to        ? std::clamp<std::int64_t>(*to - *from, 0, kPriceMax)
                                : before != value ? 1
@@ -202,15 +219,6 @@ class Rebuilder {
 };
 
 }  // namespace
-
-bool has_order(const Parameter& declared, const OpenSetting& open) {
-  using enum ParameterType;
-  constexpr ParameterType kOrdered[] = {integer, number, percent, duration, rate, size, bandwidth};
-  if (std::ranges::count(kOrdered, declared.type) == 0) return false;
-  const std::string above = open.low + "..";
-  return read_parameter(declared, open.low) && read_parameter(declared, open.high) &&
-         read_parameter({declared.path, declared.type, "", above, ""}, open.high);
-}
 
 Rebuilt rebuild(const Challenge& challenge, const YamlNode& wanted, std::optional<std::vector<Placed>> stock) {
   return Rebuilder(challenge, wanted, std::move(stock)).run();

@@ -17,9 +17,6 @@ struct Rebuilt {
   std::map<std::string, const Part*> setters = {};   // by path: the first further part that would set it
 };
 
-// Whether the setting is a number or a quantity, and the range has two valid ends in the right order.
-bool has_order(const Parameter& declared, const OpenSetting& open);
-
 // With a stock, only its parts are used: each once, and at its spot unless that is empty.
 Rebuilt rebuild(const Challenge& challenge, const YamlNode& wanted, std::optional<std::vector<Placed>> stock = {});
 

@@ -30,6 +30,7 @@ TEST_CASE("a forbidden change is named with its line, and never reaches the desi
       {"ttl: 30s", "ttl: 1h", "it must be 1s or 30s"},
       {"service_time: 5ms", "service_time: 1ms", "“Faster machine” changes it"},
       {"run_for: 2s", "system.web.count: 2\nrun_for: 2s", "is a path"},
+      {"ads: { timeout: 2s }", "ads: { timeout: 9s }", "at most 2s"},
       {"kind: client", "kind: program", "may not change"},
       {"ads: { timeout: 2s }", "ads: { timeout: soon }", "expected a duration"},
       {"ads: { timeout: 2s }", "ads: { timeout: 2s, cache: {} }", "may not be added"},
@@ -42,6 +43,15 @@ TEST_CASE("a forbidden change is named with its line, and never reaches the desi
   CHECK(design.problems.front().line == 1 + std::ranges::count(design.text.substr(0, design.text.find(to)), '\n'));
   CHECK(distance(design.tree, cached.tree) == 0);
   CHECK_FALSE(with_step(rules(), design, "circuit-breaker"));
+}
+
+TEST_CASE("another spelling of a value is no change") {
+  for (const Design& design :
+       {edited(after({}), "timeout: 2s", "timeout: 2000ms"), edited(after({}), "timeout: 3s", "timeout: 3000ms"),
+        edited(after({}), "workers: 4", "workers: 4\n    count: 1")}) {
+    CHECK(problems_text(design).empty());
+    CHECK(design.placed.empty());
+  }
 }
 
 TEST_CASE("a text that is no design has a problem") {
