@@ -1,7 +1,7 @@
 // The screen of a challenge. The open document is the student's design, and its run is that of one stage.
 import { pause, seek } from "../../export/player/playback.js";
 import { element } from "../../export/player/support.js";
-import { view } from "../../export/player/view.js";
+import { show, view } from "../../export/player/view.js";
 import { DesignCheck } from "./challenge_check.js";
 import { hintsSeen, openPanel, showPanel } from "./challenge_panel.js";
 import { openParts, showUsedParts } from "./challenge_parts.js";
@@ -20,6 +20,9 @@ import { storedPrograms } from "./work.js";
  * `moment` is the time of the watched stage's trouble, at which the effect of an edit is shown.
  * @typedef {import("./challenge_panel.js").Screen & {work: DesignWork, moment?: number}} OpenChallenge
  */
+
+// Playback skips this much, because the start of the nodes would play in slow motion.
+const START_UP_NS = 1e9;
 
 /** @type {OpenChallenge | undefined} */
 let opened;
@@ -58,8 +61,11 @@ async function onEdited() {
 
 function onRan() {
   if (!opened) return;
-  if (opened.moment === undefined) opened.moment = view.run.opening;
-  else view.run.changedAt = view.now;
+  if (opened.moment === undefined) {
+    opened.moment = view.run.opening ?? 0;
+    show(view.isPlaying ? Math.min(START_UP_NS, opened.moment / 2) : opened.moment);
+  }
+  if (!view.isPlaying) view.run.changedAt = view.now;
 }
 
 function pauseAtTrouble() {

@@ -130,4 +130,8 @@ export function openParts({ parts }) {
   });
 }
 
+dialog.addEventListener("pointerdown", ({ target, offsetX: x, offsetY: y }) => {
+  const isOutside = x < 0 || y < 0 || x > dialog.offsetWidth || y > dialog.offsetHeight;
+  if (target === dialog && isOutside) dialog.close();
+});
 element("design-settings").onclick = () => openForm({ title: "Settings", hasPart: () => false, hasSetting: () => true });
