@@ -32,7 +32,6 @@ parts:
     set: { system.updater.count: 2 }
   - { id: retry, price: 1, at: [updater -> feed, updater -> rates] }
   - { id: timeout, price: 1, at: [updater -> rates] }
-  - { id: leader-election, price: 5 }
   - id: lock-server
     name: Lock server
     help: Two instances share a lock on one server
@@ -48,6 +47,7 @@ parts:
     price: 1
     at: [etcd]
     set: { system.updater.election.fencing: true }
+  - { id: leader-election, price: 5 }
 settings:
   - { path: system.updater.election.lease_duration, label: Lease duration, range: 2s..30s }
 goals:
@@ -82,11 +82,13 @@ stages:
     title: Supporting servers drop out briefly, then one dies
     points: 20
     seeds: 1..3
+    # The run outlasts the longest lease.
+    set: { run_for: 50s }
     faults:
       - { if_group: etcd, during: 6s..8s, partition: updater <-> etcd }
       - { if_group: etcd, at: 14s, crash: etcd-1 }
     goals:
-      - { label: Completed updates, metric: job_runs, of: updater, during: 5s..25s, at_least: 20 }
+      - { label: Completed updates, metric: job_runs, of: updater, during: 5s..50s, at_least: 45 }
 hints:
   - Try a second instance, and count the calls to the feed. What would the two instances have to agree on?
   - One instance should hold a lease while the other waits. A frozen holder does not know that its lease has expired, so the store must refuse its write. A short lease also expires when only the network stumbles.

@@ -3,7 +3,7 @@ title: Flu season
 minutes: 25
 brief: |
   Your laboratory registers each new sample under the next number. Technicians look up racks of 10 consecutive
-  samples. One database machine holds it all, and the flu season will bring four times as many samples.
+  samples. One database machine holds it all, and the flu season will bring five times as many samples.
 
   Scanning must stay quick, and the morning shift needs its racks. Last year, a broken machine stopped the whole
   laboratory. This year, at least 60% of the scans must succeed if that happens.
@@ -57,7 +57,7 @@ stages:
     title: The samples pour in
     points: 30
     seeds: 1..3
-    set: { system.scanners.arrivals: poisson rate=80/s }
+    set: { system.scanners.arrivals: poisson rate=100/s }
     goals:
       - { label: Registered samples, metric: success_rate, of: scanners, at_least: 99% }
       - { label: Slowest 10% of the scans, metric: latency, stat: p90, of: scanners, at_most: 500ms }
@@ -65,7 +65,7 @@ stages:
     title: The morning shift looks up its racks
     points: 35
     seeds: 1..3
-    set: { system.technicians.arrivals: poisson rate=60/s }
+    set: { system.technicians.arrivals: poisson rate=90/s }
     goals:
       - { label: Racks shown, metric: success_rate, of: technicians, at_least: 99% }
       - { label: Registered samples, metric: success_rate, of: scanners, at_least: 99% }
@@ -73,7 +73,7 @@ stages:
     title: A database machine breaks at the peak
     points: 25
     seeds: 1..3
-    set: { system.scanners.arrivals: poisson rate=80/s }
+    set: { system.scanners.arrivals: poisson rate=100/s }
     faults:
       - { during: 2s..14s, kill: samples-1 }
     goals:

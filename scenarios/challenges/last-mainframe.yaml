@@ -75,12 +75,16 @@ stages:
       - { label: Real answers, metric: full_answer_rate, of: travellers, at_least: 95% }
       - { label: Searches at fares after 15 s, metric: new_share, of: facade, during: 15s..17s, at_most: 1% }
   - id: server
-    title: One fares server hangs
+    title: One fares server hangs, and later another
     points: 20
     seeds: 1..3
+    set: { run_for: 19s }
     faults:
-      - { at: 3s, pause: any fares }
+      - { at: 2s..4s, for: 7s, pause: fares-1 }
+      # The move is over by now, so this one hits real searches.
+      - { at: 15s..16s, pause: fares-2 }
     goals:
+      - { label: Real answers to searches, metric: full_answer_rate, of: search of travellers, during: 0s..18s, at_least: 100% }
       - { label: Real answers, metric: full_answer_rate, of: travellers, at_least: 99% }
       - { label: Searches at fares after 15 s, metric: new_share, of: facade, during: 15s..17s, at_least: 99% }
   - id: sale
@@ -97,13 +101,16 @@ stages:
       - { label: Successful bookings, metric: success_rate, of: book of travellers, at_least: 99% }
       - { label: Real answers to searches, metric: full_answer_rate, of: search of travellers, at_least: 99% }
   - id: cards
-    title: Payments fail, then crawl
+    title: Payments crawl and fail
     points: 20
     seeds: 1..3
     set: { run_for: 20s, system.travellers.mix: { search: 50%, book: 50% } }
     faults:
-      - { during: 1s..3s, outage: payments }
-      - { during: 3s..9s, slow: payments, factor: 120 }
+      - { during: 1s..9s, slow: payments, factor: 120 }
+      # The first errors arrive too late, so a timeout does not tell whether a card was charged.
+      - { during: 1s..2s, outage: payments, rate: 50% }
+      - { during: 1s..2s, delay: payments -> website, by: 5500ms }
+      - { at: 2s..3s, for: 2s, outage: payments }
     goals:
       - { label: Real answers to searches, metric: full_answer_rate, of: search of travellers, at_least: 99% }
       - { label: Cards charged twice, metric: double_effects, of: payments, is: 0 }

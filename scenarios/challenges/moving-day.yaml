@@ -5,7 +5,7 @@ brief: |
   Your insurance company keeps its policies on a mainframe whose contract is ending. The rewrite is ready, but it holds
   no data and has never served a customer.
 
-  Move everybody to the rewrite within 25 seconds, while the portal stays open. If the rewrite is faulty,
+  Move everybody to the rewrite in steps, within 25 seconds, while the portal stays open. If the rewrite is faulty,
   few customers may notice. The board may also order everybody back. Whatever happens, customers must find every change that they have saved.
 start:
   run_for: 30s
@@ -77,33 +77,37 @@ stages:
     goals:
       - { label: Changes missing from the rewrite, metric: data_lost, of: rewrite, at_most: 0 }
       - { label: Slowest 1% of the requests, metric: latency, stat: p99, of: customers, at_most: 200ms }
+      - { if_group: rollout, label: Steps that move only some customers, event: route_split, of: rollout, at_least: 1 }
   - id: wrong
     title: The rewrite miscalculates premiums
     points: 20
     seeds: 1..3
-    set: { system.facade.translation.wrong: 30%, run_for: 12s }
+    set: { system.facade.translation.wrong: 30%, run_for: 25s }
     goals:
       - { if_group: facade, label: Wrong answers to customers, metric: wrong_answers, of: facade, at_most: 0 }
   - id: slow
     title: The rewrite is correct but slow
     points: 20
     seeds: 1..3
-    set: { run_for: 22s }
+    set: { run_for: 27s }
     faults:
-      - { during: 0s..22s, slow: rewrite, factor: 25 }
+      - { during: 0s..27s, slow: rewrite, factor: 25 }
     goals:
       - { label: Slowest 10% of the requests, metric: latency, stat: p90, of: customers, at_most: 200ms }
+      - { if_group: facade, label: Requests still served by the rewrite, metric: new_share, of: facade, during: 25s..27s, at_most: 0% }
   - id: back
     title: After mainframe maintenance, everybody must go back
     points: 30
     seeds: 1..3
-    set: { run_for: 34s }
+    set: { run_for: 35s }
     faults:
-      - { during: 25s..27s, outage: mainframe }
-      - { if_group: rollout, at: 29s, set-route: rollout, route: rewrite, state: legacy }
+      - { during: 25s..28s, outage: mainframe }
+      - { if_group: rollout, at: 30s, set-route: rollout, route: rewrite, state: legacy }
     goals:
       - { label: Changes missing from the mainframe, metric: data_lost, of: mainframe, at_most: 0 }
-      - { if_group: facade, label: Requests still served by the rewrite, metric: new_share, of: facade, during: 32s..34s, at_most: 0% }
+      - { if_group: facade, label: Requests still served by the rewrite, metric: new_share, of: facade, during: 33s..35s, at_most: 0% }
+      - { label: Slowest 10% during the maintenance, metric: latency, stat: p90, of: customers, during: 25s..28s, at_most: 200ms }
+      - { if_group: rollout, label: Steps that move only some customers, event: route_split, of: rollout, at_least: 1 }
 hints:
   - Something between the portal and the two systems must decide who goes where. Then ask where a customer's saved changes are after each move.
   - Old data must arrive before the customers do, and new data must be able to follow them back. A wrong answer is not an error, so only a comparison with the mainframe reveals it.

@@ -110,7 +110,12 @@ stages:
     seeds: 1..3
     faults:
       - { during: 3s..6s, slow: bank, factor: 50 }
-      - { during: 5s..6s, kill: payer }
+      - { at: 4s..5s, for: 1s, kill: payer }
+      # These answers arrive in time, but a payment is nearly always in flight.
+      - { during: 7s..14s, slow: bank, factor: 9 }
+      - { at: 8s..9s, for: 300ms, kill: payer }
+      - { at: 10s..11s, for: 300ms, kill: payer }
+      - { at: 12s..13s, for: 300ms, kill: payer }
     goals:
       - { label: Wages paid, metric: effects, of: bank, at_least: 195 }
       - { label: Valid wages left for a clerk, metric: data_set_aside, is: 0 }

@@ -1,4 +1,5 @@
 """Only understanding earns the points of the shipped challenges."""
+import json
 import os
 import re
 import subprocess
@@ -6,6 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+HERE = Path(__file__).parent
 FOLDER = Path(__file__).parents[2] / "scenarios/challenges"
 CHALLENGES = sorted(path for path in FOLDER.glob("*.yaml") if ".solutions" not in path.name)
 # Those that combine patterns take the longest.
@@ -14,6 +16,17 @@ COMBINED = sorted(CHALLENGES, key=lambda path: int(re.search(r"^minutes: (\d+)",
 
 def probe(path, *words):
     return subprocess.run([os.environ["ORRERY_PROBE"], path, *words], capture_output=True, text=True)
+
+
+def grade(design: Path) -> dict:
+    """Grades a design whose file name begins with the name of its challenge."""
+    challenge = FOLDER / f"{design.name.split('.')[0]}.yaml"
+    with tempfile.TemporaryDirectory() as folder:
+        options = ["--json", "--no-shrink", "--jobs", "1", "-o", folder]
+        command = [os.environ["ORRERY_PROGRAM"], "grade", challenge, design, *options]
+        done = subprocess.run(command, capture_output=True, text=True)
+    assert done.returncode in (0, 1), done.stderr
+    return json.loads(done.stdout)["submissions"][0]
 
 
 class Shipped(unittest.TestCase):
@@ -29,6 +42,23 @@ class Shipped(unittest.TestCase):
 
     def test_shortcuts_earn_less_than_half(self):
         self.check(CHALLENGES, "shortcuts")
+
+    def test_loopholes_are_allowed_but_do_not_pass(self) -> None:
+        designs = sorted(HERE.glob("loopholes/*.yaml"))
+        self.assertTrue(designs)
+        for design in designs:
+            with self.subTest(design.stem):
+                result = grade(design)
+                self.assertEqual(result["problems"], [])
+                self.assertEqual(result["status"], "failed")
+                self.assertLess(result["points"], 100)
+
+    def test_stored_designs_keep_their_points(self) -> None:
+        # Students keep such files. If a changed move breaks one, repair the move instead of the file.
+        for path in CHALLENGES:
+            with self.subTest(path.stem):
+                result = grade(HERE / "designs" / path.name)
+                self.assertEqual(result["points"], 100, result)
 
     def test_few_random_designs_pass(self):
         self.check(COMBINED, "random", os.environ["ORRERY_DESIGNS"])

@@ -1,0 +1,100 @@
+# A breaker ejects a hung server during shadow traffic, and nothing repeats a failed search.
+orrery: 1
+title: The last mainframe
+run_for: 17s
+system:
+  travellers:
+    kind: client
+    arrivals: poisson rate=40/s
+    keys: increasing
+    mix:
+      search: 70%
+      book: 30%
+    calls:
+      website:
+        timeout: 2s
+  website:
+    kind: service
+    workers: 40
+    calls:
+      facade:
+        timeout: 1s
+      seats-router:
+        timeout: 1s
+      payments:
+        timeout: 5s
+        retry:
+          max_attempts: 4
+          backoff: 1ms..1ms
+          on: 500
+        bulkhead:
+          max_concurrent: 20
+          max_pending: 0
+    handles:
+      search:
+        steps:
+        - call: facade
+          operation: get
+      book:
+        steps:
+        - call: seats-router
+          operation: put
+          undo: delete
+        - call: payments
+          operation: charge
+          undo: cancel
+  facade:
+    kind: facade
+    calls:
+      mainframe:
+        timeout: 1s
+      fares:
+        timeout: 700ms
+        breaker:
+          per: endpoint
+          window:
+            calls: 1
+          wait_open: 60s
+  rollout:
+    kind: migration
+    plan: shadow, 5%, 25%, primary
+    guards:
+      errors: 1%
+      requests: 1
+      good: 2
+      comparisons: 50
+      differences:
+        tolerated: 10%
+      latency: 400ms
+  mainframe:
+    kind: service
+    workers: 8
+    service_time: 40ms
+  fares:
+    kind: service
+    count: 3
+    workers: 16
+    service_time: uniform 10ms..30ms
+  seats:
+    kind: shard
+    count: 4
+    workers: 1
+    service_time: 40ms
+    directory: seats-directory
+    remembers_undo: true
+  payments:
+    kind: service
+    workers: 400
+    service_time: 50ms
+    effects: true
+    remembers_undo: true
+  seats-directory:
+    kind: shard-directory
+    shards: seats
+  seats-router:
+    kind: shard-router
+    count: 2
+    directory: seats-directory
+    calls:
+      seats:
+        timeout: 1s

@@ -1,0 +1,66 @@
+# Retried dual writes replace reverse replication.
+orrery: 1
+title: Moving day
+run_for: 30s
+system:
+  customers:
+    kind: client
+    arrivals: poisson rate=30/s
+    keys: uniform items=400
+    mix:
+      get: 70%
+      put: 30%
+    calls:
+      portal:
+        timeout: 2s
+  portal:
+    kind: service
+    workers: 64
+    service_time: 1ms
+    calls:
+      facade:
+        timeout: 2s
+  mainframe:
+    kind: service
+    data: key-value
+    workers: 4
+    service_time: uniform 10ms..30ms
+  rewrite:
+    kind: service
+    data: key-value
+    workers: 32
+    service_time: uniform 5ms..15ms
+  facade:
+    kind: facade
+    calls:
+      mainframe:
+        timeout: 500ms
+        retry:
+          max_attempts: 50
+          backoff: 100ms..100ms
+          on: 500
+      rewrite:
+        timeout: 500ms
+    captures: sync
+    dual_writes: waited-for
+  rollout:
+    kind: migration
+    facades: facade
+    plan: shadow, 5%, 25%, primary
+    interval: 700ms
+    guards:
+      errors: 1%
+      requests: 2
+      good: 2
+      comparisons: 30
+      differences:
+        tolerated: 10%
+      latency: 100ms
+  sync:
+    kind: change-capture
+    reverse: false
+    calls:
+      mainframe:
+        timeout: 500ms
+      rewrite:
+        timeout: 500ms
