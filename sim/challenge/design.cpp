@@ -81,8 +81,11 @@ tl::expected<YamlNode, Problem> parse_design(const std::string& text) {
 }  // namespace
 
 std::string Placed::text() const {
-  return fmt::format("{} {} {}{}", part->name, spot.target.empty() ? "at" : "on", spot.text(),
-                     units > 1 ? fmt::format(" (×{})", units) : "");
+  const auto is_brought_timeout = [&](const std::string& path) {
+    return path != tunable.front() && path.ends_with(".timeout");
+  };
+  return fmt::format("{}{} {} {}{}", part->name, std::ranges::any_of(tunable, is_brought_timeout) ? " and timeout" : "",
+                     spot.target.empty() ? "at" : "on", spot.text(), units > 1 ? fmt::format(" (×{})", units) : "");
 }
 
 Design design_of(const Challenge& challenge, const std::string& text) {

@@ -48,6 +48,11 @@ std::vector<gui::SettingField> open_fields(const Challenge& challenge, const Des
     field.path = open.path;
     field.value = gui::givenValue(design.tree, open.path).value_or("");
     field.choices = open.values;
+    // A form would also take free text.
+    if (field.parameter.forms != nullptr) {
+      field.parameter.type = ParameterType::text;
+      field.parameter.forms = nullptr;
+    }
     field.label = open.values.empty() ? fmt::format("{}, {}", open.label, open.allowed_text()) : open.label;
     if (open.price > 0)
       field.label += fmt::format(" ({} costs {})",

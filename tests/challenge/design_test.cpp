@@ -12,7 +12,7 @@ TEST_CASE("a handwritten policy is recognised and priced") {
       edited(after({}), "ads: { timeout: 2s }", "ads: { breaker: { failure_rate: 9% }, timeout: 77ms }");
   CHECK(problems_text(design).empty());
   REQUIRE(design.placed.size() == 1);
-  CHECK(design.placed.front().text() == "Circuit breaker on web → ads");
+  CHECK(design.placed.front().text() == "Circuit breaker and timeout on web → ads");
   CHECK(design.price == 2);
   CHECK(edited(after({}), "ads: { timeout: 2s }", "ads: { timeout: 77ms }").price == 0);
 }

@@ -16,7 +16,7 @@ async function visit(t, fragment) {
 }
 
 async function check(user) {
-  await user.press("Check");
+  await user.page.click("#design-check");
   return +(await user.sees("#design-points:not(.outdated)", /(\d+) of 100/))[1];
 }
 
@@ -37,10 +37,14 @@ test("the first challenge is solved by mouse, graded alike by the command, and r
   await (await user.page.waitForSelector('.spot[data-spot="app -> ratings"]')).click();
   await user.sees("#design-stale", /Check it again/);
   await user.sees("#headline", /After your change/);
+  // Check takes a value that is still being typed.
+  await user.press("Circuit breaker on app");
+  await (await user.page.waitForSelector('#design-form [name$="failure_rate"]')).type("45%");
   assert.equal(await check(user), 100);
   await user.sees("#design-passed", /lowest known price[^]*Next: /);
   assert.deepEqual(await user.seriousFindings(), []);
   const design = await user.download("design.yaml");
+  assert.match(design, /failure_rate: 45%/);
   assert.equal(nativeJson("grade", "lunch-rush", join(user.downloads, "design.yaml")).submissions[0].points, 100);
   assert.ok(![...(await server).sent.keys()].some(name => name.includes("pyodide")));
 

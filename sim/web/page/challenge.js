@@ -4,7 +4,7 @@ import { element } from "../../export/player/support.js";
 import { show, view } from "../../export/player/view.js";
 import { DesignCheck } from "./challenge_check.js";
 import { hintsSeen, openPanel, showPanel } from "./challenge_panel.js";
-import { openParts, showUsedParts } from "./challenge_parts.js";
+import { closeForm, openParts, showUsedParts } from "./challenge_parts.js";
 import { DESIGN_FILE, DesignWork, downloadDesign } from "./challenge_work.js";
 import { inputOf, notify, showTab } from "./controls.js";
 import { courseItem, store } from "./course.js";
@@ -79,6 +79,7 @@ function revealPanel() {
 
 /** @param {OpenChallenge} screen */
 async function runCheck({ check }) {
+  await closeForm();
   // Playback would compete with the check for a processor.
   pauseAtTrouble();
   revealPanel();
@@ -121,6 +122,7 @@ export async function openChallenge(options) {
 }
 
 export function leaveChallenge() {
+  closeForm();
   opened?.check.stop();
   opened = undefined;
   document.body.classList.remove("at-challenge");
@@ -139,7 +141,7 @@ const ACTIONS = {
   "design-best": ({ work, check }) => work.replace(check.best()?.text ?? currentText()),
   "design-text": () => showTab(element("text-tab").hidden ? "text-tab" : ""),
   "design-close-text": () => showTab(""),
-  "design-download": downloadDesign,
+  "design-download": () => closeForm().then(downloadDesign),
   "design-explain": () => { pauseAtTrouble(); showRemedies(); },
   "design-hint": showNextHint,
   "design-check": screen => screen.check.running ? screen.check.running.life.abort() : runCheck(screen),

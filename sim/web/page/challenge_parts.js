@@ -1,6 +1,6 @@
 // Below a challenge's scene: the palette, the parts in use and the open settings.
 import { element, make, setText } from "../../export/player/support.js";
-import { button, dialogOf, notify } from "./controls.js";
+import { button, complain, dialogOf, notify } from "./controls.js";
 import { currentText, replaceText } from "./editor.js";
 import { deskEngine } from "./engine.js";
 import { showPalette } from "./palette.js";
@@ -67,7 +67,10 @@ function refreshForm() {
     }));
   }
   for (const { text, fields } of sections)
-    showFields(/** @type {HTMLElement} */ (forms.get(text)), fields, (path, value) => editDesign({ path, value }));
+    showFields(/** @type {HTMLElement} */ (forms.get(text)), fields, (path, value) => editDesign({ path, value }).catch(error => {
+      if (dialog.open) throw error;
+      complain(error);
+    }));
 }
 
 /** @param {Selection} selected */
@@ -77,7 +80,7 @@ function openForm(selected) {
   forms.clear();
   setText(element("design-form-title"), selected.title);
   refreshForm();
-  dialog.showModal();
+  dialog.show();
 }
 
 /** @param {string} path of a setting @param {string[]} groups */
@@ -101,6 +104,7 @@ function partChip(part) {
   }));
   open.title = "Change its settings";
   open.append(` · ${part.badge}`);
+  open.classList.toggle("tunable", part.fields.length > 0);
   return make("li", "", open, removeButton(part, "×"));
 }
 
@@ -130,8 +134,16 @@ export function openParts({ parts }) {
   });
 }
 
-dialog.addEventListener("pointerdown", ({ target, offsetX: x, offsetY: y }) => {
-  const isOutside = x < 0 || y < 0 || x > dialog.offsetWidth || y > dialog.offsetHeight;
-  if (target === dialog && isOutside) dialog.close();
-});
+/** @returns {Promise<void>} once a value that was being typed is in the text */
+export function closeForm() {
+  if (dialog.contains(document.activeElement)) /** @type {HTMLElement} */ (document.activeElement).blur();
+  dialog.close();
+  return edits.catch(() => {});
+}
+
+// The form is not modal, so the click that closes it also reaches its target.
+addEventListener("pointerdown", ({ target }) => {
+  if (dialog.open && !dialog.contains(/** @type {Node} */ (target))) closeForm();
+}, { capture: true });
+dialog.addEventListener("keydown", ({ key }) => key === "Escape" && dialog.close());
 element("design-settings").onclick = () => openForm({ title: "Settings", hasPart: () => false, hasSetting: () => true });
