@@ -187,7 +187,7 @@ class Properties(unittest.TestCase):
 
     def test_a_missed_expectation_on_losses_is_no_loss_of_a_group(self):
         system = {"web": {"kind": "client", "arrivals": "constant rate=9/s", "mix": {"put": "100%"},
-                          "calls": {"db": {}}},
+                          "calls": {"db": {"timeout": "1s"}}},
                   "db": {"kind": "service", "data": "key-value"}}
         for place in ({}, {"of": "db"}):
             result = run({"orrery": 1, "title": "No loss", "run_for": "2s", "system": system,
