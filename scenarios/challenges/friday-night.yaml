@@ -66,13 +66,15 @@ stages:
   - id: crash
     title: The database crashes
     points: 30
-    seeds: 1..3
+    # The length of the failover varies, and a timeout must not fit only the short ones.
+    seeds: 1..12
     set: { run_for: 16s }
     faults:
-      - { at: 3700ms, partition: database-1 <-> standby of database, optional: true }
+      - { during: 3700ms..4s, partition: database-1 <-> standby of database, optional: true }
       - { at: 4s, crash: database }
     goals:
       - { label: Successful bookings, metric: success_rate, of: riders, at_least: 99% }
+      - { label: Successful bookings around the crash, metric: success_rate, of: riders, during: 3s..8s, at_least: 99% }
   - id: concert
     title: The concert ends
     points: 30
