@@ -1,5 +1,7 @@
 #include "views/challenge/challenge_room.h"
 
+#include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
 #include <catch2/catch.hpp>
 

@@ -108,7 +108,8 @@ inline constexpr const char* kBatchExamples =
     "Finished runs are stored: repeating the command resumes the batch, and more seeds or levels extend it.";
 
 inline constexpr const char* kGuiArguments =
-    "Arguments: a scenario, a challenge or a run file (default: the gallery), --seed N, --variant ID, --set PATH=VALUE, "
+    "Arguments: a scenario, a challenge or a run file (default: the gallery), --seed N, --variant ID, "
+    "--set PATH=VALUE, "
     "--program GROUP=FILE (or --node), --seek TIME, --view NAME, --size WxH, --dark, --present, --compare RUN (a "
     "second run file, side by side), --new (build a system), --diagram NAME, --diagram-only, --follow NODE and "
     "--no-narration. A lesson takes --step N, --answer and --notes, and a challenge --design FILE. --screenshot "
