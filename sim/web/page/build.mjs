@@ -1,9 +1,9 @@
 // Writes the site without a course. Usage: node build.mjs MODULE_DIR NPM_DIR LICENCES_TXT OUT_DIR; `./orrery site` calls it.
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
-import { gzipSync } from "node:zlib";
 import { writePyodide } from "./build_pyodide.mjs";
 import { callInstance } from "./call.js";
 
@@ -42,8 +42,8 @@ async function build() {
     + read(here, "request.css") + read(here, "remedies.css") + read(here, "weak_points.css") + read(here, "parts.css")
     + read(here, "challenge.css") });
   const script = bundle("main.js"), licences = read(licenceFile) + npmLicences() + writePyodide(npm, out), markup = read(player, "player.html");
-  // The page decompresses the module itself, so the server needs no configuration.
-  const engine = gzipSync(readFileSync(join(moduleFolder, "orrery.wasm")), { level: 9 });
+  // The page decompresses the module itself, so the server needs no configuration. zlib's result is 5% larger.
+  const engine = execFileSync("libdeflate-gzip", ["-12", "-c", join(moduleFolder, "orrery.wasm")], { maxBuffer: Infinity });
   const common = { data, script, style: fonts() + style, hash: "sha256-" + digest(script, "base64"),
     licences: JSON.stringify(licences).replace(/</g, "\\u003c"),
     player: markup.slice(markup.indexOf("<header>"), markup.indexOf("<!--DATA-->")),
