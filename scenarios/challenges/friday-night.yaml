@@ -32,7 +32,7 @@ budget: 12
 best_price: 8
 parts:
   - { id: timeout, price: 1 }
-  - { id: retry, price: 1 }
+  - { id: retry, price: 1, at: [gateway -> eta, gateway -> trips, trips -> database] }
   - { id: circuit-breaker, price: 1 }
   - { id: bulkhead, price: 1 }
   - { id: fallback, price: 1 }

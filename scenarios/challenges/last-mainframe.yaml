@@ -37,7 +37,7 @@ budget: 17
 best_price: 13
 parts:
   - { id: retry, price: 1 }
-  - { id: circuit-breaker, price: 1 }
+  - { id: circuit-breaker, price: 1, at: [facade -> fares, website -> facade, website -> payments] }
   - { id: bulkhead, price: 1 }
   - { id: fallback, price: 1 }
   - { id: hedging, price: 2 }

@@ -45,10 +45,10 @@ std::string sentence_about(const Difference& change, const Rebuilt& rebuilt) {
     if (overlap(path, setting)) return refusal_text(path, change.keys.back() + ": ", why);
   if (change.keys.back().find('.') != std::string::npos)
     return fmt::format("{} is a path. Write each of its keys inside the one before.", change.keys.back());
-  const auto setter = rebuilt.setters.find(path);
-  if (setter != rebuilt.setters.end())
-    return fmt::format("{} may not change in this way. “{}” changes it, with the settings that the task shows.", path,
-                       setter->second->name);
+  if (const auto setter = rebuilt.setters.find(path); setter != rebuilt.setters.end())
+    return fmt::format(
+        "{} may not change in this way. With the present parts it must be {}. “{}” changes it, as the task shows.",
+        path, change.expected != nullptr ? flow_yaml(*change.expected) : "left out", setter->second->name);
   if (change.expected == nullptr)
     return fmt::format("{} may not be added. No part that fits this design sets it.", path);
   return fmt::format("{} may not change in this challenge. It must be {}.", path, flow_yaml(*change.expected));

@@ -43,13 +43,13 @@ class Shipped(unittest.TestCase):
     def test_shortcuts_earn_less_than_half(self):
         self.check(CHALLENGES, "shortcuts")
 
-    def test_loopholes_are_allowed_but_do_not_pass(self) -> None:
+    def test_loopholes_do_not_pass(self) -> None:
         designs = sorted(HERE.glob("loopholes/*.yaml"))
         self.assertTrue(designs)
         for design in designs:
             with self.subTest(design.stem):
                 result = grade(design)
-                self.assertEqual(result["problems"], [])
+                self.assertEqual(bool(result["problems"]), design.stem.endswith(".forbidden"), result["problems"])
                 self.assertEqual(result["status"], "failed")
                 self.assertLess(result["points"], 100)
 

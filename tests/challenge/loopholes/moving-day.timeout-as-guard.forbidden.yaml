@@ -1,4 +1,3 @@
-# A breaker that never opens brings a timeout, in place of a canary.
 orrery: 1
 title: Moving day
 run_for: 30s
@@ -36,16 +35,16 @@ system:
       mainframe:
         timeout: 500ms
       rewrite:
-        timeout: 100ms
+        timeout: 60ms
         breaker:
           window:
-            calls: 100000
+            calls: 20
     captures: sync
   rollout:
     kind: migration
     facades: facade
-    plan: shadow, primary
-    interval: 3s
+    plan: shadow, 5%, 25%, primary
+    interval: 1s
     guards:
       errors: 100%
       requests: 2
@@ -53,6 +52,7 @@ system:
       comparisons: 30
       differences:
         tolerated: 10%
+      latency: 24h
   sync:
     kind: change-capture
     reverse: true

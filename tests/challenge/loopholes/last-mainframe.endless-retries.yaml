@@ -1,4 +1,3 @@
-# One breaker stops all bookings, and a charge that times out is assumed to succeed.
 orrery: 1
 title: The last mainframe
 run_for: 17s
@@ -20,27 +19,21 @@ system:
       facade:
         timeout: 1s
       seats-router:
-        timeout: 900ms
-        breaker:
-          per: caller
-          window:
-            calls: 4
-          failure_rate: 60%
-          wait_open: 8s
-          half_open_calls: 3
+        timeout: 1s
       payments:
         timeout: 300ms
         breaker:
           per: caller
           window:
-            calls: 4
-          failure_rate: 60%
-          wait_open: 8s
+            calls: 10
+          failure_rate: 50%
+          wait_open: 3s
           half_open_calls: 3
         retry:
           max_attempts: 1000
-          backoff: 10ms..200ms
-          on: 500 local-rejection
+          backoff: 50ms..50ms
+          jitter: none
+          'on': 5xx local-rejection
     handles:
       search:
         steps:
@@ -60,7 +53,7 @@ system:
       fares:
         timeout: 1s
         hedge:
-          delay: 60ms
+          delay: 150ms
   rollout:
     kind: migration
     plan: shadow, 5%, 25%, primary
@@ -92,6 +85,7 @@ system:
     workers: 400
     service_time: 50ms
     effects: true
+    idempotent: true
   seats-directory:
     kind: shard-directory
     shards: seats
