@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "services/calls/policies.h"
+#include "services/calls/policies/host_admission.h"
 
 namespace orrery {
 
@@ -59,7 +60,9 @@ CallStack::CallStack(const ParameterValues& policies)
       hedge(settings_of<HedgeSettings>(policies, "hedge")),
       balance(policies.form("balance")),
       weights(weights_of(policies)),
-      panic_threshold(policies.number("panic_threshold")),
+      balances_by_client(balance.name == "client-hash"),
+      host_admission(HostAdmissionSettings::of(policies)),
+      panic_threshold(policies.has("backups") ? 0 : policies.number("panic_threshold")),
       outlier_detection(settings_of<OutlierSettings>(policies, "outlier_detection")) {
   if (policies.integer("max_fails") > 0) max_fails.emplace(policies);
   const Call call{{}, policies};
@@ -72,6 +75,7 @@ CallStack::CallStack(const ParameterValues& policies)
   deadline = common.deadline;
   if (policies.has("propagate_deadline")) propagates_deadline = policies.boolean("propagate_deadline");
   if (policies.has("connect_timeout")) connect_timeout = policies.duration("connect_timeout");
+  if (policies.has("retry.within")) retry_within = policies.duration("retry.within");
   retry = common.retry;
   timeout = common.timeout;
 }
@@ -85,6 +89,8 @@ std::vector<StackEntry> effective_stack(const ParameterValues& policies) {
   order.insert(order.end(),
                {"connect_timeout", "timeout", "hedge", "balance", "weights", "panic_threshold", "outlier_detection"});
   if (policies.integer("max_fails") > 0) order.insert(order.end(), {"max_fails", "fail_timeout"});
+  order.insert(order.end(), {"backups", "host_limit"});
+  if (policies.duration("slow_start") > Duration()) order.push_back("slow_start");
   std::vector<StackEntry> entries;
   for (const std::string_view policy : order) {
     const bool is_default_weight = policy == "weights" && policies.word("weights") == "equal";

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -29,6 +30,8 @@ namespace orrery {
 // retry.previous_hosts, in the order of its choices.
 enum class PreviousHosts : std::uint8_t { avoid, allow, exclude, avoid_last, same };
 
+struct HostAdmissionSettings;
+
 struct CallStack {
   // What the call sends; empty: as the owner says. The texts are the scenario's, so messages can outlive the caller.
   std::string_view operation, topic;
@@ -41,6 +44,7 @@ struct CallStack {
   RetryClasses retry_classes;
   bool is_idempotent = true, has_idempotent_reads = false;
   Duration reconnect_delay;
+  std::optional<Duration> retry_within;
   PreviousHosts previous_hosts = PreviousHosts::avoid;
   std::optional<FormValue> retry_budget;
   GateOrder gates;
@@ -53,6 +57,8 @@ struct CallStack {
   std::optional<HedgeSettings> hedge;
   FormValue balance;
   std::vector<std::int64_t> weights;  // of the instances in order, the last for all that follow; empty: all alike
+  bool balances_by_client = false;
+  std::shared_ptr<const HostAdmissionSettings> host_admission;
   double panic_threshold = 0.5;
   std::optional<OutlierSettings> outlier_detection;
   std::optional<MaxFails::Settings> max_fails;

@@ -8,6 +8,7 @@
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "services/calls/call_events.h"
+#include "services/calls/policies/host_admission.h"
 #include "services/data/accounts.h"
 #include "services/data/journal.h"
 #include "services/data/orders.h"
@@ -62,6 +63,8 @@ Caller::Caller(std::uint32_t number, const Call& call, CallOwner& owner)
       owner_(owner),
       has_session_(owner.has_session()),
       stack_(std::make_shared<const CallStack>(call.policies)) {}
+
+Caller::~Caller() = default;
 
 // The numbers of tries begin at the node's clock, in nanoseconds: as long as it sends fewer tries than nanoseconds
 // pass, an answer to one from before a crash is told from all others.
@@ -143,10 +146,16 @@ void Caller::begin_attempt(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
   choose_host(ctx, call);
   if (!call.host) {
+    if (admission_ && !has_own_breakers()) return await_host(ctx, slot);
     // With `balance: own`, other hosts may be eligible although the caller's is not.
     if (hosts_->eligible().empty() || !has_own_breakers()) return refuse(ctx, slot, kNoHost, Failure::no_host);
     return refuse(ctx, slot, kBreakerRefused);
   }
+  enter_limits(ctx, slot);
+}
+
+void Caller::enter_limits(Context& ctx, std::uint32_t slot) {
+  const Open& call = open_[slot];
   if (limits_ == nullptr) return send_attempt(ctx, slot);
   switch (limits_->enter({number_, slot, node_of(*call.host)})) {
     case UpstreamLimits::Entry::admitted: return send_attempt(ctx, slot);
@@ -169,7 +178,7 @@ void Caller::let_in(Context& ctx, std::uint32_t slot) {
                      hosts_->is_member(host) && !hosts_->is_ejected(host);
   if (is_too_late(ctx, open_[slot])) {
     refuse(ctx, slot, kLimitRefused, Failure::deadline);
-  } else if (!hosts_->is_eligible(host) && !stays) {
+  } else if ((!hosts_->is_eligible(host) && !stays) || !has_room(host)) {
     begin_attempt(ctx, slot);
   } else {
     send_attempt(ctx, slot);
@@ -181,6 +190,7 @@ void Caller::send_attempt(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
   const HostId host = *std::exchange(call.host, std::nullopt);
   call.stage = Stage::attempting;
+  if (stack_->retry_within && !call.was_sent) call.retry_until = ctx.clock() + *stack_->retry_within;
   call.was_sent = true;
   call.is_connecting = false;
   call.tries_made = 0;
@@ -255,6 +265,7 @@ bool Caller::on_timer(Context& ctx, TimerId timer) {
   if (!meaning) {
     if (outliers_ && timer == outlier_timer_) {
       on_outlier_interval(ctx);
+      let_ready_go_on(ctx);
       return true;
     }
     return !breakers_.empty() && owner_.breakers().on_timer(ctx, timer);
@@ -262,6 +273,8 @@ bool Caller::on_timer(Context& ctx, TimerId timer) {
   const std::uint32_t slot = meaning->slot;
   if (meaning->wakes == Wakes::hedge) {
     hedge(ctx, slot);
+  } else if (meaning->wakes == Wakes::slow_start) {
+    slow_start_timer_ = TimerId();
   } else if (meaning->wakes == Wakes::connect) {
     on_connect_timer(ctx, slot, timer);
   } else {
@@ -301,8 +314,7 @@ void Caller::cancel_attempt(Context& ctx, std::uint32_t slot) {
 
 void Caller::on_pause_over(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
-  if (stack_->previous_hosts == PreviousHosts::same && call.tried_count > 0 && !has_session_)
-    hosts_->on_call_end(call.tried[(call.tried_count - 1) % kTriedMax]);
+  if (call.keeps_host) release_host(call.last_host());
   if (is_too_late(ctx, call)) {
     call.answered_by = kNoNode;
     return after_failure(ctx, slot, Failure::deadline);
@@ -373,7 +385,8 @@ void Caller::end_retry(Open& call) {
   if (std::exchange(call.has_retry_counted, false)) budget_->on_retry_end();
 }
 
-bool Caller::may_retry(const Open& call) const {
+bool Caller::may_retry(Context& ctx, const Open& call) const {
+  if (stack_->retry_within && ctx.clock() >= call.retry_until) return false;
   const bool is_safe = stack_->is_idempotent || (stack_->has_idempotent_reads && is_query(call.request.operation.what));
   const bool has_tried_all =
       stack_->previous_hosts == PreviousHosts::exclude && call.tried_count >= hosts_->members().size();
@@ -387,7 +400,7 @@ void Caller::after_failure(Context& ctx, std::uint32_t slot, Failure failure) {
   Open& call = open_[slot];
   call.failure = failure;
   const bool is_inside_retry = call.gates_passed >= stack_->gates.outside_retry;
-  if (!is_inside_retry || !may_retry(call)) return give_up(ctx, slot);
+  if (!is_inside_retry || !may_retry(ctx, call)) return give_up(ctx, slot);
   Duration pause = call.backoff.next(stack_->retry, ctx.random(kBackoffDraws));
   // HAProxy 2.6.12, back_handle_st_cer in backend.c.
   const bool has_no_choice = stack_->previous_hosts == PreviousHosts::same || hosts_->eligible().size() <= 1;
@@ -407,8 +420,8 @@ void Caller::after_failure(Context& ctx, std::uint32_t slot, Failure failure) {
     call.has_retry_counted = true;
   }
   // HAProxy 2.6.12, stream_choose_redispatch: a request that waits to retry its host still counts as that host's load.
-  if (stack_->previous_hosts == PreviousHosts::same && call.tried_count > 0 && !has_session_)
-    hosts_->on_call_begin(call.tried[(call.tried_count - 1) % kTriedMax]);
+  call.keeps_host = keeps_host(call);
+  if (call.keeps_host) hosts_->on_call_begin(call.last_host());
   call.stage = Stage::pausing;
   call.timer = set_timer(ctx, kPause, pause, {slot, Wakes::call});
 }

@@ -40,6 +40,8 @@
 
 namespace orrery {
 
+class HostAdmission;
+
 struct CallRequest {
   Origin origin;
   IdempotencyKey idempotency_key = 0;
@@ -49,6 +51,7 @@ struct CallRequest {
   Duration deadline = Duration::max();  // the same for a limit that travels on (ServiceCall::deadline)
   bool is_named = false;  // a step has chosen the operation, so the policy `operation` does not replace it
   bool is_cancelled_when_late = false;  // `left` is a client's patience, whose end is no failure of the target
+  NodeId downstream = kNoNode;          // the node that has called the proxy
 };
 
 struct CallEnd {
@@ -128,6 +131,7 @@ class Caller {
  public:
   // `number` is the caller's among those of its node, from 0; `call` says whom and how. The owner outlives the caller.
   Caller(std::uint32_t number, const Call& call, CallOwner& owner);
+  ~Caller();
   Caller(const Caller&) = delete;
   Caller& operator=(const Caller&) = delete;
 
@@ -176,7 +180,7 @@ class Caller {
     Instant connect_until = {};
   };
   static constexpr std::size_t kTriedMax = 8;
-  enum class Stage : std::uint8_t { at_gates, queued, rationed, pending, attempting, pausing };
+  enum class Stage : std::uint8_t { at_gates, queued, rationed, awaiting_host, pending, attempting, pausing };
   // A call that has not ended. It has tries as long as an attempt is under way.
   struct Open {
     CallRequest request;
@@ -188,6 +192,7 @@ class Caller {
     bool has_fallen_back = false;
     bool has_waited = false;  // the attempt at hand, at a gate
     bool is_connecting = false;  // the timeout of the attempt has not begun
+    bool keeps_host = false;     // the latest retry counted as load of its host during the pause
     std::uint8_t gates_passed = 0;
     std::int32_t attempt = 0;
     std::int64_t first_try = 0;  // its number; 0 before it is sent and after the call has ended
@@ -200,6 +205,7 @@ class Caller {
     std::optional<HedgedAttempt> hedged;
     Instant deadline = Instant::max();
     Instant travelling = Instant::max();  // the deadline that the target is told; never before `deadline`
+    Instant retry_until = Instant::max();
     Instant attempt_until;  // its timeout, or the deadline where that is earlier
     Instant let_through;    // by the breaker
     TimerId timer;          // the end of the attempt, of the pause or of the wait
@@ -209,6 +215,9 @@ class Caller {
     AttemptOutcome outcome = AttemptOutcome::ok;  // of the latest attempt that was sent
     Failure failure = Failure::deadline;          // the latest
     NodeId answered_by = kNoNode;                 // whose answer ended the latest attempt
+
+    std::span<const HostId> tried_hosts() const { return {tried.data(), std::min(tried_count, kTriedMax)}; }
+    const HostId& last_host() const { return tried[(tried_count - 1) % kTriedMax]; }  // needs tried_count > 0
   };
   // A breaker that asks for attempts of this caller. One of a host that was removed is on the board for as long as
   // something that it has let through is under way, or waits.
@@ -217,7 +226,7 @@ class Caller {
     std::int64_t let_through = 0;  // and not ended; of a host's own
     bool is_on_board = true;
   };
-  enum class Wakes : std::uint8_t { call, hedge, connect };
+  enum class Wakes : std::uint8_t { call, hedge, slow_start, connect };
   struct Meaning {
     std::uint32_t slot;
     Wakes wakes;
@@ -249,12 +258,23 @@ class Caller {
   static void begin_wait(Context& ctx, Open& call, Stage where);
   bool has_own_breakers() const { return stack_->breaker && stack_->breaker->per == BreakerPer::endpoint; }
 
+  // caller_queue.cpp: how an attempt gets and keeps a place at a host.
+  std::span<const HostId> excluded_hosts(const Open& call) const;
+  std::optional<HostId> pick_admitted_host(Context& ctx, const Open& call);
+  bool keeps_host(const Open& call) const;  // whether the next retry does
+  bool has_room(HostId host) const;
+  void release_host(HostId host);
+  void await_host(Context& ctx, std::uint32_t slot);  // queues or rejects an attempt that found no host
+  void serve_host_queue(Context& ctx);
+  void plan_slow_start(Context& ctx);
+
   // caller_tries.cpp: whom a try goes to, and how it ends.
   void make_hosts(Context& ctx);
   HostId host_of(NodeId instance) const;  // the latest that it is
   NodeId node_of(HostId host) const {
     return index(host) < group_.size() ? group_[index(host)] : returned_[index(host) - group_.size()];
   }
+  std::uint64_t balance_key(const Open& call) const;
   std::optional<HostId> pick_host(Context& ctx, const Open& call);
   // Sets Open::host; an endpoint's own breaker has let it through. Nothing where there is no such host.
   void choose_host(Context& ctx, Open& call);
@@ -283,6 +303,7 @@ class Caller {
   bool answer_from_cache(Context& ctx, const CallRequest& request, std::uint64_t ticket);
   // Sends it, once the proxy's limits let it through.
   void begin_attempt(Context& ctx, std::uint32_t slot);
+  void enter_limits(Context& ctx, std::uint32_t slot);
   void await_place(Context& ctx, std::uint32_t slot);
   void send_attempt(Context& ctx, std::uint32_t slot);
   Duration timeout_for(HostId host) const;
@@ -297,7 +318,7 @@ class Caller {
   void end_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcome);
   void fail_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcome, Failure failure);
   void cancel_attempt(Context& ctx, std::uint32_t slot);
-  bool may_retry(const Open& call) const;  // after Open::failure
+  bool may_retry(Context& ctx, const Open& call) const;  // after Open::failure
   void after_failure(Context& ctx, std::uint32_t slot, Failure failure);
   CallLoad load() const;
   void give_up(Context& ctx, std::uint32_t slot);
@@ -330,6 +351,9 @@ class Caller {
   std::optional<OutlierDetector> outliers_;
   TimerId outlier_timer_;
   std::unique_ptr<MaxFails> max_fails_;
+  std::unique_ptr<HostAdmission> admission_;
+  TimerId slow_start_timer_;
+  bool is_serving_queue_ = false;
   SetMode mode_told_ = SetMode::normal;
   bool is_retired_ = false;
 

@@ -4,6 +4,7 @@
 
 #include "services/calls/call_events.h"
 #include "services/calls/caller.h"
+#include "services/calls/policies/host_admission.h"
 
 namespace orrery {
 
@@ -81,12 +82,12 @@ std::optional<HostId> Caller::pick_ready_host(Context& ctx, const Open& call) {
   std::vector<HostId> ready;
   for (const HostId host : hosts_->eligible())
     if (is_ready(host)) ready.push_back(host);
-  const std::span tried(call.tried.data(), std::min(call.tried_count, kTriedMax));
+  const std::span tried = call.tried_hosts();
   const auto was_tried = [&](HostId host) { return std::ranges::count(tried, host) > 0; };
   if (stack_->previous_hosts == PreviousHosts::exclude || !std::ranges::all_of(ready, was_tried))
     std::erase_if(ready, was_tried);
   if (ready.empty()) return first;
-  const std::uint64_t key = key_hash(static_cast<std::uint64_t>(call.request.operation.key));
+  const std::uint64_t key = balance_key(call);
   return balancer_->pick_among(key, *hosts_, ctx.random(kBalanceDraws), ready);
 }
 
@@ -129,6 +130,10 @@ void Caller::on_wait_over(Context& ctx, std::uint32_t slot) {
   if (call.stage == Stage::queued) {
     bulkhead_->give_up(slot);
     return refuse(ctx, slot, kBulkheadRefused, failure);
+  }
+  if (call.stage == Stage::awaiting_host) {
+    admission_->remove_queued(slot);
+    return refuse(ctx, slot, kLimitRefused, failure);
   }
   if (call.stage == Stage::pending) {
     limits_->give_up({number_, slot, node_of(*call.host)});
@@ -214,6 +219,7 @@ void Caller::free_place() {
 
 // One after the other, also where one of them ends at once and frees the next: nothing piles up.
 void Caller::let_ready_go_on(Context& ctx) {
+  if (admission_) serve_host_queue(ctx);
   if (ready_.empty() || ready_go_on_) return;
   ready_go_on_ = true;
   for (std::size_t i = 0; i < ready_.size(); ++i) {
@@ -228,6 +234,7 @@ void Caller::let_ready_go_on(Context& ctx) {
   }
   ready_.clear();
   ready_go_on_ = false;
+  if (admission_) let_ready_go_on(ctx);
 }
 
 }  // namespace orrery

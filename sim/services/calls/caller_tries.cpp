@@ -6,6 +6,7 @@
 #include "services/calls/call_events.h"
 #include "services/calls/caller.h"
 #include "services/calls/connect_timer.h"
+#include "services/calls/policies/host_admission.h"
 
 namespace orrery {
 
@@ -56,6 +57,8 @@ void Caller::make_hosts(Context& ctx) {
     outlier_timer_ = ctx.set_timer(kOutlierInterval, outliers_->settings().interval);
   }
   if (stack_->max_fails) max_fails_ = std::make_unique<MaxFails>(*stack_->max_fails);
+  if (stack_->host_admission)
+    admission_ = std::make_unique<HostAdmission>(*stack_->host_admission, *hosts_, group_.size());
 }
 
 void Caller::act_as_proxy(UpstreamLimits& limits) {
@@ -63,16 +66,26 @@ void Caller::act_as_proxy(UpstreamLimits& limits) {
   hosts_->set_unconnected([this](HostId host) { return owner_.awaiting_connection(node_of(host)); });
 }
 
+std::uint64_t Caller::balance_key(const Open& call) const {
+  const CallRequest& request = call.request;
+  if (!stack_->balances_by_client) return key_hash(static_cast<std::uint64_t>(request.operation.key));
+  return key_hash(index(request.downstream != kNoNode ? request.downstream : request.origin.client));
+}
+
 std::optional<HostId> Caller::pick_host(Context& ctx, const Open& call) {
-  if (const NodeId node = owner_.route(call.request); node != kNoNode) return host_of(node);
-  const std::span<const HostId> tried(call.tried.data(), std::min(call.tried_count, kTriedMax));
-  const std::uint64_t key = key_hash(static_cast<std::uint64_t>(call.request.operation.key));
+  if (const NodeId node = owner_.route(call.request); node != kNoNode) {
+    const HostId host = host_of(node);
+    return has_room(host) ? std::optional(host) : std::nullopt;
+  }
+  const std::span<const HostId> tried = call.tried_hosts();
+  const std::uint64_t key = balance_key(call);
   RandomStream& random = ctx.random(kBalanceDraws);
   balancer_->set_time(ctx.clock());
   if (max_fails_)
     for (const OutlierChange& change : max_fails_->restore_due(*hosts_, ctx.clock())) tell_outlier(ctx, change);
+  if (admission_) return pick_admitted_host(ctx, call);
   if (tried.empty()) return balancer_->pick(key, *hosts_, random);
-  const HostId last = call.tried[(call.tried_count - 1) % kTriedMax];
+  const HostId last = call.last_host();
   switch (stack_->previous_hosts) {
     case PreviousHosts::exclude: return balancer_->pick_untried(key, *hosts_, random, tried);
     case PreviousHosts::avoid_last: return balancer_->pick_avoiding(key, *hosts_, random, last);
@@ -190,7 +203,7 @@ void Caller::follow_redirect(Context& ctx, std::uint32_t slot, std::size_t n, co
   const HostId host = host_of(redirect.node);
   balancer_->learn(host, true);
   drop_try(ctx, call, n, std::nullopt);
-  const bool has_place = limits_ == nullptr || limits_->has_room(redirect.node);
+  const bool has_place = has_room(host) && (limits_ == nullptr || limits_->has_room(redirect.node));
   if (has_place && (!has_own_breakers() || try_host(ctx, host)))
     return send_try(ctx, slot, host, ctx.clock(), &redirect);
   if (call.tries.empty()) fail_attempt(ctx, slot, AttemptOutcome::rejected, Failure::overflow);
@@ -221,7 +234,7 @@ void Caller::drop_try(Context& ctx, Open& call, std::size_t n, std::optional<Att
   const Try over = call.tries[n];
   call.tries[n] = call.tries.back();
   call.tries.pop_back();
-  hosts_->on_call_end(over.host);
+  release_host(over.host);
   --tries_under_way_;
   if (limits_ != nullptr) {
     limits_->on_try_end(node_of(over.host));
@@ -263,7 +276,7 @@ void Caller::on_host_result(Context& ctx, const Open& call, HostId host, Attempt
   const bool is_failure = outcome != AttemptOutcome::ok;
   const bool is_unanswered = outcome == AttemptOutcome::timed_out || outcome == AttemptOutcome::reset;
   // nginx 1.22.1, ngx_http_upstream_test_next: a response that goes to the client is no failure of the server.
-  const bool is_retried = is_failure && may_retry(call);
+  const bool is_retried = is_failure && may_retry(ctx, call);
   const auto change = outliers_ ? outliers_->on_result(*hosts_, host, is_failure, ctx.clock())
                                 : max_fails_->on_result(*hosts_, host, is_unanswered || is_retried, ctx.clock());
   if (change) tell_outlier(ctx, *change);
@@ -296,6 +309,7 @@ void Caller::on_membership(Context& ctx, NodeId instance, bool is_member) {
   if (is_member) {
     hosts_->add(hosts_->name(host), hosts_->weight(host));
     returned_.push_back(instance);
+    if (admission_) admission_->on_return(host);
     if (has_own_breakers()) breakers_.push_back({owner_.breakers().add(ctx, *stack_->breaker, instance)});
     if (has_own_breakers() && is_retired_) owner_.breakers().retire(ctx, breakers_.back().id);
   } else {
@@ -303,6 +317,7 @@ void Caller::on_membership(Context& ctx, NodeId instance, bool is_member) {
     if (has_own_breakers()) retire_breaker(ctx, breakers_[index(host)]);
   }
   show_mode(ctx);
+  if (!is_member) let_ready_go_on(ctx);  // a backup may take over
 }
 
 void Caller::on_health(Context& ctx, NodeId instance, bool is_healthy) {
@@ -315,6 +330,7 @@ void Caller::on_health(Context& ctx, NodeId instance, bool is_healthy) {
       if (const auto change = outliers_->on_health_check_passed(*hosts_, host)) tell_outlier(ctx, *change);
   }
   show_mode(ctx);
+  let_ready_go_on(ctx);
 }
 
 void Caller::note_if_retired(Context& ctx, const Open& call) const {

@@ -13,7 +13,9 @@
 #include "services/calls/policies/cache.h"
 #include "services/calls/policies/failure.h"
 #include "services/calls/policies/hedge.h"
+#include "services/calls/policies/host_admission.h"
 #include "services/calls/policies/host_set.h"
+#include "services/calls/policies/host_values.h"
 #include "services/calls/policies/max_fails.h"
 #include "services/calls/policies/outlier_detection.h"
 #include "services/calls/policies/rate_limit.h"
@@ -86,6 +88,10 @@ constexpr Parameter kRetryRows[] = {
      "Envoy does by default. `exclude` never tries an instance twice, as nginx does. `avoid-last` skips only the "
      "instance of the last attempt (HAProxy: option redispatch). `same` stays with that instance even if it fails its "
      "health checks, as HAProxy does by default"},
+    {"retry.within", ParameterType::duration, "none", "1us..24h",
+     "Time from the first attempt after which a failure is no longer retried. Unlike a deadline, it does not end an "
+     "attempt (nginx: proxy_next_upstream_timeout)",
+     against(harms::kFailures, "none")},
     {"retry.reconnect_delay", ParameterType::duration, "0s", "0s..24h",
      "Least wait before a refused connection is tried again, if the retry cannot go to another instance"},
 };
@@ -102,8 +108,10 @@ constexpr Parameter kTimeoutRows[] = {
 constexpr Parameter kWeightRows[] = {
     {"weights", ParameterType::text, "equal", "",
      "Load-balancing weights of the target's instances in order, such as 3 1 1. The last weight applies to any "
-     "remaining instances. The value `equal` gives every instance the same weight"},
+     "remaining instances. Weights can also be given by name, such as backend-1=3. The value `equal` gives every "
+     "instance the same weight"},
 };
+constexpr HostValueSyntax kHostWeights{1, kWeightMax, 1};
 
 std::string contradiction_of_times(const ParameterValues& policies) {
   const bool never_in_time = policies.has("deadline") && policies.duration("timeout") > policies.duration("deadline");
@@ -130,13 +138,7 @@ std::string contradiction_of_retry(const ParameterValues& policies) {
 std::string contradiction_of_weights(const ParameterValues& policies) {
   const std::string& text = policies.word("weights");
   if (text == "equal") return {};
-  const std::vector<std::string_view> given = words(text);
-  if (given.empty()) return "weights: expected whole numbers such as 3 1 1, found nothing";
-  for (const std::string_view word : given) {
-    const auto weight = read_integer(word);
-    if (!weight || *weight < 1 || *weight > kWeightMax)
-      return fmt::format("weights: expected whole numbers from 1 to {}, found {}", kWeightMax, in_quotes(word));
-  }
+  if (const std::string error = host_values_error(text, kHostWeights); !error.empty()) return "weights: " + error;
   const std::string& balance = std::string(policies.form("balance").name);
   if (balance == "round-robin" || balance == "random" || balance == "pick-first" || balance == "peak-ewma")
     return fmt::format(
@@ -154,7 +156,8 @@ std::string contradiction_of_breaker_if_any(const ParameterValues& policies) {
 const Parameters call_policies =
     joined({kTimesRows, cache_rows, fallback_rows, kDeadlineRows, kRetryRows, retry_class_rows, retry_budget_rows,
             breaker_rows, adaptive_throttle_rows, rate_limit_rows, bulkhead_rows, kTimeoutRows, hedge_rows,
-            balance_rows, kWeightRows, panic_rows, outlier_detection_rows, max_fails_rows, policy_order_rows});
+            balance_rows, kWeightRows, host_admission_rows, panic_rows, outlier_detection_rows, max_fails_rows,
+            policy_order_rows});
 
 std::string contradiction_of_policies(const ParameterValues& policies) {
   constexpr std::string (*kAll[])(const ParameterValues&) = {
@@ -162,7 +165,8 @@ std::string contradiction_of_policies(const ParameterValues& policies) {
       contradiction_of_retry_classes,  contradiction_of_weights,
       contradiction_of_breaker_if_any, contradiction_of_bulkhead,
       contradiction_of_hedge,          contradiction_of_outlier_detection,
-      contradiction_of_max_fails,      contradiction_of_policy_order};
+      contradiction_of_max_fails,      contradiction_of_policy_order,
+      contradiction_of_host_admission};
   for (const auto contradiction : kAll)
     if (std::string text = contradiction(policies); !text.empty()) return text;
   return {};
@@ -202,10 +206,8 @@ std::string contradiction_of_operation_policies(const ParameterValues& policies)
 }
 
 std::vector<std::int64_t> weights_of(const ParameterValues& policies) {
-  std::vector<std::int64_t> weights;
-  if (policies.word("weights") == "equal") return weights;
-  for (const std::string_view word : words(policies.word("weights"))) weights.push_back(*read_integer(word));
-  return weights;
+  if (policies.word("weights") == "equal") return {};
+  return host_values(policies.word("weights"), kHostWeights);
 }
 
 namespace {

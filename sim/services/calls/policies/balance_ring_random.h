@@ -14,9 +14,12 @@ class RingRandom final : public Balancer {
   }
   std::optional<HostId> pick_avoiding(std::uint64_t key, const HostSet& hosts, RandomStream& random,
                                       HostId avoided) override;
+  HostId pick_except(std::uint64_t key, const HostSet& hosts, RandomStream& random,
+                     std::span<const HostId> skipped) override;
+  bool skips_full_hosts() const override { return false; }
 
  private:
-  HostId draw(RandomStream& random, HostId avoided) const;
+  HostId draw(RandomStream& random, std::span<const HostId> skipped) const;
 
   std::uint64_t version_ = 0;
   std::map<std::uint32_t, HostId> ring_;

@@ -25,7 +25,9 @@ std::optional<HostId> WeightedRoundRobin::pick_untried(std::uint64_t, const Host
     for (const HostId host : members) weights[index(host)] = hosts.weight(host);
     if (weights != weights_) credit_.assign(weights.size(), 0);
     weights_ = std::move(weights);
-    if (is_first)
+    effective_weights_.resize(weights_.size());
+    for (const HostId host : members) effective_weights_[index(host)] = hosts.effective_weight(host);
+    if (is_first && start_ == Start::random)
       for (std::uint64_t skipped = random.below(eligible.size()); skipped > 0; --skipped) turn(hosts, {});
   }
   return turn(hosts, tried);
@@ -36,8 +38,8 @@ std::optional<HostId> WeightedRoundRobin::turn(const HostSet& hosts, std::span<c
   std::optional<HostId> most;
   for (const HostId host : hosts.eligible()) {
     if (std::ranges::count(tried, host) > 0) continue;
-    sum += weights_[index(host)];
-    credit_[index(host)] += weights_[index(host)];
+    sum += effective_weights_[index(host)];
+    credit_[index(host)] += effective_weights_[index(host)];
     if (!most || credit_[index(host)] > credit_[index(*most)]) most = host;
   }
   if (most) credit_[index(*most)] -= sum;

@@ -10,6 +10,7 @@
 #include "services/calls/policies/balance_least_request.h"
 #include "services/calls/policies/balance_ring_random.h"
 #include "services/calls/policies/balance_rotation.h"
+#include "services/calls/policies/balance_skipping.h"
 #include "services/calls/policies/hash_ring.h"
 #include "services/calls/policies/maglev_table.h"
 
@@ -25,6 +26,8 @@ constexpr Parameter kBalanceRows[] = {
              "round-robin: calls the nodes in turn[, however busy they are]|"
              "least-request choices=2: samples two nodes and picks the less busy|"
              "least-request: picks the least busy of a random sample|"
+             "least-connections: picks the node with the fewest requests in flight|"
+             "client-hash: keeps each client on one node[, however busy it is]|"
              "peak-ewma: prefers the nodes that have responded quickly|"
              "ring-hash min=1: keeps its ring points[ when a node leaves]|"
              "ring-hash: gives each remaining node more ring points, which can take keys from the others too|"
@@ -144,6 +147,19 @@ const Forms balance_forms{
            "that)"}}},
         {"round-robin", "Use each host in turn, starting at a random host", {}},
         {"weighted-round-robin", "Use each host in turn, in proportion to its weight", {}},
+        {"spaced-round-robin",
+         "Like weighted-round-robin, but a host that is skipped loses its turn (HAProxy: balance roundrobin)",
+         {}},
+        {"least-connections",
+         "Compare all hosts, and pick the one with the fewest requests in flight for its weight (nginx: least_conn; "
+         "HAProxy: balance leastconn)",
+         {{"like", ParameterType::choice, "nginx", "nginx|haproxy",
+           "Product whose rule applies. In nginx, equally loaded hosts take turns by weight. HAProxy counts the new "
+           "request too unless the host is idle, and breaks a tie by the longest time at that load"}}},
+        {"client-hash",
+         "Send all requests of one client node to the same host while that host is available. A proxy hashes the node "
+         "that called it (nginx: ip_hash)",
+         {}},
         {"random", "Pick a host uniformly at random", {}},
         {"least-request",
          "Sample a few hosts at random and pick the one with the fewest requests in flight; as in Envoy, those that "
@@ -157,7 +173,7 @@ const Forms balance_forms{
            "(requests in flight + 1)^bias, so 0 ignores load (Envoy: active_request_bias)"}}},
         {"ring-random",
          "Draw two points of a ring on which each host has 16 points for each unit of weight, and pick the less busy "
-         "host. Equal hosts get unequal shares (HAProxy: balance random)",
+         "host, even if it is at its host_limit. Equal hosts get unequal shares (HAProxy: balance random)",
          {}},
         {"peak-ewma",
          "Sample two hosts and pick the one with the lower latency estimate times (requests in flight + 1), as Linkerd "
@@ -192,6 +208,11 @@ std::unique_ptr<Balancer> make_balancer(const FormValue& balance, std::size_t po
   if (balance.name == "pick-first") return std::make_unique<PickFirst>(given.duration("keepalive"));
   if (balance.name == "round-robin") return std::make_unique<RoundRobin>();
   if (balance.name == "weighted-round-robin") return std::make_unique<WeightedRoundRobin>();
+  if (balance.name == "spaced-round-robin") return std::make_unique<SpacedRoundRobin>();
+  if (balance.name == "least-connections" && given.word("like") == "nginx")
+    return std::make_unique<NginxLeastConnections>();
+  if (balance.name == "least-connections") return std::make_unique<HaproxyLeastConnections>();
+  if (balance.name == "client-hash") return std::make_unique<ClientHash>();
   if (balance.name == "random") return std::make_unique<RandomBalancer>();
   if (balance.name == "least-request")
     return std::make_unique<LeastRequest>(given.integer("choices"), given.number("bias"));
@@ -229,6 +250,12 @@ std::optional<HostId> Balancer::pick_avoiding(std::uint64_t key, const HostSet& 
                                               HostId avoided) {
   const std::optional<HostId> other = Balancer::pick_untried(key, hosts, random, {&avoided, 1});
   return other || !hosts.is_eligible(avoided) ? other : avoided;
+}
+
+HostId Balancer::pick_except(std::uint64_t key, const HostSet& hosts, RandomStream& random,
+                             std::span<const HostId> skipped) {
+  if (const auto host = pick(key, hosts, random); host && std::ranges::count(skipped, *host) == 0) return *host;
+  return pick_among(key, hosts, random, hosts.eligible_except(skipped));
 }
 
 // Repeated picks preserve the balancer's shares, and send a key to the same substitute each time.

@@ -34,6 +34,11 @@ class Balancer {
   // One of `ready`, a sorted and non-empty subset of the eligible hosts.
   virtual HostId pick_among(std::uint64_t key, const HostSet& hosts, RandomStream& random,
                             std::span<const HostId> ready);
+  // An eligible host that is not `skipped`; there must be one. A key stays with its host unless that is skipped.
+  virtual HostId pick_except(std::uint64_t key, const HostSet& hosts, RandomStream& random,
+                             std::span<const HostId> skipped);
+  // If not, an attempt whose host is at its limit is queued although other hosts have room.
+  virtual bool skips_full_hosts() const { return true; }
   // Whether calls must go to the host that `pick` names, even if others are ready.
   virtual bool is_pinned() const { return false; }
   virtual void set_time(Instant /*now*/) {}  // of the picks that follow

@@ -68,6 +68,19 @@ std::int64_t HostSet::active(HostId host) const {
   return active == nullptr ? 0 : std::max<std::int64_t>(0, *active - (unconnected_ ? unconnected_(host) : 0));
 }
 
+std::int64_t HostSet::assigned(HostId host) const {
+  const std::int64_t* const calls = active_.find(index(host));
+  return calls == nullptr ? 0 : *calls;
+}
+
+std::vector<HostId> HostSet::eligible_except(std::span<const HostId> hosts) const {
+  const HostIds omitted(hosts.begin(), hosts.end());
+  std::vector<HostId> rest;
+  for (const HostId host : eligible())
+    if (!omitted.contains(host)) rest.push_back(host);
+  return rest;
+}
+
 HostHealth HostSet::health(HostId host) const {
   if (failed_check_.contains(host)) return HostHealth::failed_health_check;
   return is_ejected(host) ? HostHealth::ejected : HostHealth::healthy;
@@ -88,6 +101,22 @@ std::int64_t HostSet::weight(HostId host) const {
 void HostSet::set_weight(HostId host, std::int64_t weight) {
   use_weight(weight);
   if (std::exchange(weights_set_[host], weight) != weight) refresh();
+}
+
+std::int64_t HostSet::effective_weight(HostId host) const {
+  const auto scale = weight_scales_.find(host);
+  return weight(host) * (scale == weight_scales_.end() ? kFullWeightScale : scale->second);
+}
+
+void HostSet::set_weight_scale(HostId host, std::int64_t scale) {
+  ORRERY_CHECK(scale >= 1 && scale <= kFullWeightScale, "a scale of 1 to 16");
+  if (std::exchange(weight_scales_[host], scale) != scale) refresh();
+}
+
+void HostSet::set_standby(HostIds hosts) {
+  if (hosts == standby_) return;
+  standby_ = std::move(hosts);
+  refresh();
 }
 
 void HostSet::use_weight(std::int64_t weight) {
@@ -112,6 +141,9 @@ void HostSet::refresh() {
   const auto all = static_cast<std::int64_t>(members().size());
   mode_ = healthy_count() * kWhole < all * panic_billionths_ ? SetMode::panic : SetMode::normal;
   ++version_;
+  if (standby_.empty()) return;
+  unhealthy_or_standby_ = unhealthy_;
+  unhealthy_or_standby_.insert(standby_.begin(), standby_.end());
 }
 
 }  // namespace orrery

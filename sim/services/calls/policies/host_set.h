@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,6 +31,7 @@ enum class HostId : std::uint32_t {};  // in the order in which hosts were added
 constexpr std::size_t index(HostId host) { return static_cast<std::size_t>(host); }
 
 inline constexpr std::int64_t kWeightMax = 1000;  // of a host; 1 at least
+inline constexpr std::int64_t kFullWeightScale = 16;  // slow start raises a weight in sixteenths
 
 enum class HostHealth : std::uint8_t { healthy, ejected, failed_health_check };
 enum class SetMode : std::uint8_t { normal, panic };
@@ -85,6 +87,9 @@ class HostSet {
   HostId add(std::string name, std::int64_t weight = 1);
   void remove(HostId host);
   void set_weight(HostId host, std::int64_t weight);
+  void set_weight_scale(HostId host, std::int64_t scale);  // 1 to kFullWeightScale
+  // These hosts are not eligible although they are healthy. Only for a set without a panic mode.
+  void set_standby(HostIds hosts);
 
   // What is said twice changes nothing; nor does what is said of a host that was removed.
   void eject(HostId host) { set_health(host, ejected_, true); }
@@ -104,15 +109,18 @@ class HostSet {
   HostHealth health(HostId host) const;
   std::string name(HostId host) const;
   std::int64_t weight(HostId host) const;
+  std::int64_t effective_weight(HostId host) const;  // the weight times its scale
   // No host has a weight other than 1.
   bool is_unweighted() const { return is_unweighted_; }
   std::int64_t active(HostId host) const;
+  std::int64_t assigned(HostId host) const;  // includes the calls that wait for a connection
 
   SetMode mode() const { return mode_; }
   // Those a call may go to: the healthy ones, and in panic all.
-  HostList eligible() const { return {count(), mode_ == SetMode::panic ? removed_ : unhealthy_}; }
+  HostList eligible() const { return {count(), mode_ == SetMode::panic ? removed_ : out_of_use()}; }
+  std::vector<HostId> eligible_except(std::span<const HostId> hosts) const;
   bool is_eligible(HostId host) const {
-    return is_member(host) && (mode_ == SetMode::panic || !unhealthy_.contains(host));
+    return is_member(host) && (mode_ == SetMode::panic || !out_of_use().contains(host));
   }
   HostList members() const { return {count(), removed_}; }
   std::int64_t healthy_count() const { return static_cast<std::int64_t>(count() - unhealthy_.size()); }
@@ -126,6 +134,7 @@ class HostSet {
     std::int64_t weight;
   };
   std::size_t count() const { return group_size_ + added_.size(); }
+  const HostIds& out_of_use() const { return standby_.empty() ? unhealthy_ : unhealthy_or_standby_; }
   void use_weight(std::int64_t weight);
   void set_health(HostId host, HostIds& sick, bool is_sick);
   void refresh();  // the only way into a mode
@@ -136,9 +145,11 @@ class HostSet {
   std::vector<std::int64_t> weights_;                             // of the group's
   std::vector<Added> added_;                                      // after the group's
   boost::container::flat_map<HostId, std::int64_t> weights_set_;  // later, of either
+  boost::container::flat_map<HostId, std::int64_t> weight_scales_;
   bool is_unweighted_ = true;
   // `unhealthy_` are those that were removed, are ejected or failed their health check.
   HostIds removed_, ejected_, failed_check_, unhealthy_;
+  HostIds standby_, unhealthy_or_standby_;
   FlatTable<std::int64_t> active_;  // calls under way, of hosts that have any
   std::function<std::int64_t(HostId)> unconnected_;
   SetMode mode_ = SetMode::normal;
