@@ -8,6 +8,8 @@ std::span<const Alias> aliases() {
   // Category, scope, alias, declared name, value conversion.
   static const std::vector<Alias> table{
       {setting, "broker", "copies", "replication_factor"},
+      {setting, "call", "execution.isolation.thread.interruptOnTimeout",
+       "execution.isolation.thread.interrupt_on_timeout"},
       {setting, "command-handler", "attempts", "max_attempts"},
       {setting, "consumer", "from", "start_from"},
       {setting, "consumer", "poison", "poison_rate"},

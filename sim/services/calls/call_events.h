@@ -59,6 +59,13 @@ inline constexpr DomainEvent kRetryAdmitted{"retry_admitted", Tone::plain, Weigh
                                             "schedules a retry of operation {op} within the retry budget"};
 inline constexpr DomainEvent kBudgetRefused{"budget_refused", Tone::failing, Weight::detail,
                                             "does not retry operation {op}: the retry budget is exhausted"};
+// An attempt has timed out, but its thread still waits. peer: the called instance, b: the attempt.
+inline constexpr DomainEvent kThreadBlocked{
+    "thread_blocked", Tone::failing, Weight::detail,
+    "cannot interrupt attempt {b} of operation {op}: it has timed out, but a thread still waits for {peer}"};
+// Such a call returns to the caller's own thread. b: the timeout in nanoseconds.
+inline constexpr DomainEvent kThreadUnblocked{"thread_unblocked", Tone::plain, Weight::detail,
+                                              "continues operation {op}: its timed-out call to {peer} has returned"};
 // The cache answers; nothing is asked. b: how old the answer is, in nanoseconds.
 inline constexpr DomainEvent kCacheHit{"cache_hit", Tone::plain, Weight::detail,
                                        "serves operation {op} from its cache"};
@@ -119,7 +126,8 @@ inline constexpr DomainEvent kEvents[] = {kAttempted,       kHedged,
                                           kBreakerReleased, kHostEjected,
                                           kHostRestored,    kPanicBegan,
                                           kPanicEnded,      kPoliciesSet,
-                                          kPoliciesRefused, kOldPoliciesUsed};
+                                          kPoliciesRefused, kOldPoliciesUsed,
+                                          kThreadBlocked,   kThreadUnblocked};
 // Those events and the events of the node's own.
 inline std::vector<DomainEvent> events_with(std::initializer_list<DomainEvent> own) {
   std::vector<DomainEvent> all(own);

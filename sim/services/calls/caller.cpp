@@ -9,6 +9,7 @@
 #include "kit/store_operations.h"
 #include "services/calls/call_events.h"
 #include "services/calls/policies/host_admission.h"
+#include "services/calls/policies/isolation.h"
 #include "services/data/accounts.h"
 #include "services/data/journal.h"
 #include "services/data/orders.h"
@@ -62,7 +63,8 @@ Caller::Caller(std::uint32_t number, const Call& call, CallOwner& owner)
       target_(call.target),
       owner_(owner),
       has_session_(owner.has_session()),
-      stack_(std::make_shared<const CallStack>(call.policies)) {}
+      stack_(std::make_shared<const CallStack>(call.policies)),
+      blocked_(outlives_timeout(call.policies) ? std::make_unique<BlockedTries>(call.policies) : nullptr) {}
 
 Caller::~Caller() = default;
 
@@ -253,9 +255,10 @@ void Caller::on_answer(Context& ctx, const ServiceAnswer& answer) {
 }
 
 void Caller::on_late_success(Context& ctx, std::uint32_t slot, const ServiceAnswer& answer) {
+  if (blocked_ && unblock_thread(ctx, answer.to.number)) return;
   Open& call = open_[slot];
   const bool is_for_call = call.first_try != 0 && answer.to.number >= call.first_try;
-  if (!has_session_ || !is_for_call || answer.result.status != AnswerStatus::ok) return;
+  if (!has_session_ || !is_for_call || call.stage == Stage::blocked || answer.result.status != AnswerStatus::ok) return;
   end_attempt(ctx, slot, AttemptOutcome::ok);
   end(ctx, slot, {.is_ok = true, .is_full = answer.is_full, .attempts = call.attempt, .result = answer.result});
 }
@@ -268,6 +271,7 @@ bool Caller::on_timer(Context& ctx, TimerId timer) {
       let_ready_go_on(ctx);
       return true;
     }
+    if (const auto number = blocked_ ? blocked_->on_timer(timer) : std::nullopt) return unblock_thread(ctx, *number);
     return !breakers_.empty() && owner_.breakers().on_timer(ctx, timer);
   }
   const std::uint32_t slot = meaning->slot;
@@ -291,6 +295,7 @@ void Caller::on_attempt_timer(Context& ctx, std::uint32_t slot) {
   call.may_have_effect = true;
   call.answered_by = kNoNode;
   if (call.request.is_cancelled_when_late && is_too_late(ctx, call)) return cancel_attempt(ctx, slot);
+  if (blocked_ && block_thread(ctx, slot)) return;
   const bool joins = stack_->hedge && !stack_->hedge->delay && call.deadline > ctx.clock();
   if (joins) {
     await_answer(ctx, slot, stack_->timeout);
@@ -332,6 +337,8 @@ void Caller::on_reset(Context& ctx, NodeId peer) {
   std::iota(slots.begin(), slots.end(), 0);
   if (has_session_) std::ranges::stable_sort(slots, {}, [&](std::uint32_t slot) { return open_[slot].first_try; });
   for (const std::uint32_t slot : slots) reset_tries(ctx, slot, peer, sent_before);
+  if (blocked_)
+    for (const std::int64_t number : blocked_->sent_to(peer)) unblock_thread(ctx, number);
   let_ready_go_on(ctx);
 }
 
@@ -375,10 +382,14 @@ void Caller::end_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcom
 }
 
 void Caller::fail_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcome, Failure failure) {
+  count_failed_attempt(ctx, slot, outcome, failure);
+  after_failure(ctx, slot, failure);
+}
+
+void Caller::count_failed_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcome, Failure failure) {
   open_[slot].failure = failure;
   end_attempt(ctx, slot, outcome);
   if (budget_ && stack_->retry_classes.covers(failure, stack_->is_idempotent)) budget_->on_failure();
-  after_failure(ctx, slot, failure);
 }
 
 void Caller::end_retry(Open& call) {

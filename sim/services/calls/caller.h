@@ -40,6 +40,7 @@
 
 namespace orrery {
 
+class BlockedTries;
 class HostAdmission;
 
 struct CallRequest {
@@ -180,7 +181,7 @@ class Caller {
     Instant connect_until = {};
   };
   static constexpr std::size_t kTriedMax = 8;
-  enum class Stage : std::uint8_t { at_gates, queued, rationed, awaiting_host, pending, attempting, pausing };
+  enum class Stage : std::uint8_t { at_gates, queued, rationed, awaiting_host, pending, attempting, blocked, pausing };
   // A call that has not ended. It has tries as long as an attempt is under way.
   struct Open {
     CallRequest request;
@@ -298,6 +299,10 @@ class Caller {
   void note_if_retired(Context& ctx, const Open& call) const;
   void show_mode(Context& ctx);
 
+  // caller_isolation.cpp: attempts that keep a thread after their timeout.
+  bool block_thread(Context& ctx, std::uint32_t slot);     // true if the call now waits for that thread
+  bool unblock_thread(Context& ctx, std::int64_t number);  // false if no thread is blocked on this try
+
   // caller.cpp: the life of a call.
   void begin_call(Context& ctx, const CallRequest& request, std::uint64_t ticket);
   bool answer_from_cache(Context& ctx, const CallRequest& request, std::uint64_t ticket);
@@ -317,6 +322,8 @@ class Caller {
   // Whatever was on its way is given up, and every policy that let the attempt through hears of its end.
   void end_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcome);
   void fail_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcome, Failure failure);
+  // The part of fail_attempt that precedes the decision to retry.
+  void count_failed_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcome, Failure failure);
   void cancel_attempt(Context& ctx, std::uint32_t slot);
   bool may_retry(Context& ctx, const Open& call) const;  // after Open::failure
   void after_failure(Context& ctx, std::uint32_t slot, Failure failure);
@@ -343,6 +350,7 @@ class Caller {
   std::optional<AdaptiveThrottle> throttle_;
   std::optional<RateLimiter> rate_limiter_;
   std::optional<Bulkhead> bulkhead_;
+  std::unique_ptr<BlockedTries> blocked_;
   std::optional<HedgeAllowance> hedge_allowance_;
   std::unique_ptr<Balancer> balancer_;
   std::optional<HostSet> hosts_;

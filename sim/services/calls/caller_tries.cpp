@@ -7,6 +7,7 @@
 #include "services/calls/caller.h"
 #include "services/calls/connect_timer.h"
 #include "services/calls/policies/host_admission.h"
+#include "services/calls/policies/isolation.h"
 
 namespace orrery {
 
@@ -178,6 +179,8 @@ void Caller::transmit(Context& ctx, std::uint32_t slot, const Try& one) {
                       consistency_of(*stack_, request.operation),
                       time_until(call.travelling, now)};
   if (stack_->propagates_deadline == true) message.deadline = message.left;
+  if (blocked_ && stack_->propagates_deadline != true)
+    message.left = time_until(std::max(until, blocked_->socket_limit(one.since, call.deadline)), now);
   if (stack_->propagates_deadline == false) message.left = message.deadline = Duration::max();
   if (!stack_->is_idempotent)
     message.operation.salt = Digest().add(index(ctx.self())).add(number_).add(one.number).value();

@@ -16,6 +16,7 @@
 #include "services/calls/policies/host_admission.h"
 #include "services/calls/policies/host_set.h"
 #include "services/calls/policies/host_values.h"
+#include "services/calls/policies/isolation.h"
 #include "services/calls/policies/max_fails.h"
 #include "services/calls/policies/outlier_detection.h"
 #include "services/calls/policies/rate_limit.h"
@@ -155,7 +156,7 @@ std::string contradiction_of_breaker_if_any(const ParameterValues& policies) {
 
 const Parameters call_policies =
     joined({kTimesRows, cache_rows, fallback_rows, kDeadlineRows, kRetryRows, retry_class_rows, retry_budget_rows,
-            breaker_rows, adaptive_throttle_rows, rate_limit_rows, bulkhead_rows, kTimeoutRows, hedge_rows,
+            breaker_rows, adaptive_throttle_rows, rate_limit_rows, bulkhead_rows, kTimeoutRows, isolation_rows, hedge_rows,
             balance_rows, kWeightRows, host_admission_rows, panic_rows, outlier_detection_rows, max_fails_rows,
             policy_order_rows});
 
@@ -166,6 +167,7 @@ std::string contradiction_of_policies(const ParameterValues& policies) {
       contradiction_of_breaker_if_any, contradiction_of_bulkhead,
       contradiction_of_hedge,          contradiction_of_outlier_detection,
       contradiction_of_max_fails,      contradiction_of_policy_order,
+      contradiction_of_isolation,
       contradiction_of_host_admission};
   for (const auto contradiction : kAll)
     if (std::string text = contradiction(policies); !text.empty()) return text;

@@ -14,9 +14,10 @@ inline constexpr FollowedProduct kCallPolicyProducts[] = {
     {"resilience4j 2.2.0", "recorded traces for the circuit breaker; documentation for the other modules",
      "ignoreExceptions for failures of the target; races between threads; the thread pool bulkhead",
      "breaker, retry, bulkhead, rate_limit"},
-    {"Hystrix 1.5.12", "source; Hystrix was not run",
-     "thread pool isolation; request collapsing; the probe rules of 1.5.18, which has no half-open state",
-     "breaker.like: hystrix"},
+    {"Hystrix 1.5.12", "source, and measurements under load",
+     "a timeout that includes the wait in the thread pool's queue; a pool that several commands share; the limit on "
+     "concurrent fallbacks; request collapsing; the probe rules of 1.5.18, which has no half-open state",
+     "breaker.like: hystrix, execution.isolation"},
     {kEnvoy.product, kEnvoy.checked, kEnvoy.not_modelled, "balance, outlier_detection, retry.on, retry_budget"},
     {"nginx 1.22.1 and HAProxy 2.6.12", "source, and measurements under load",
      "nginx's lower weight for a host that has just failed; backup servers", "max_fails, retry.previous_hosts"},

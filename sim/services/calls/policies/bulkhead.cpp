@@ -57,7 +57,7 @@ Bulkhead::Entry Bulkhead::enter(Ticket call) {
 
 std::optional<Bulkhead::Ticket> Bulkhead::leave() {
   ORRERY_CHECK(admitted_ > 0, "a call that leaves to have been admitted");
-  if (queue_.empty()) {
+  if (queue_.empty() || admitted_ > settings_.concurrent_max) {
     --admitted_;
     return {};
   }

@@ -33,6 +33,8 @@ class Bulkhead {
   Entry enter(Ticket call);
   // A call that was admitted is over. Its place goes to the call that waited longest, which is admitted by this.
   std::optional<Ticket> leave();
+  // An admitted call keeps its place until leave() has been called twice.
+  void hold_place() { ++admitted_; }
   // A call no longer wants to wait, or may no longer. False where it does not wait here.
   bool give_up(Ticket call);
 

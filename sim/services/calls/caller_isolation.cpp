@@ -1,0 +1,44 @@
+// Attempts that keep a thread after their timeout (policies/isolation.h).
+#include "services/calls/call_events.h"
+#include "services/calls/caller.h"
+#include "services/calls/policies/isolation.h"
+
+namespace orrery {
+
+bool Caller::block_thread(Context& ctx, std::uint32_t slot) {
+  Open& call = open_[slot];
+  if (call.tries.empty() || call.is_connecting) return false;
+  const Try sent = call.tries.front();
+  const Instant until = blocked_->socket_limit(sent.since, call.deadline);
+  if (until <= ctx.clock()) return false;
+  const Origin& origin = call.request.origin;
+  const NodeId peer = node_of(sent.host);
+  blocked_->add(ctx, sent.number, {peer, slot}, until);
+  ctx.record(calls::kThreadBlocked, peer, origin.operation, call.attempt, index(origin.client));
+  if (!blocked_->blocks_caller()) {
+    bulkhead_->hold_place();
+    ++in_flight_;
+    return false;
+  }
+  count_failed_attempt(ctx, slot, AttemptOutcome::timed_out, Failure::timeout);
+  call.stage = Stage::blocked;
+  return true;
+}
+
+bool Caller::unblock_thread(Context& ctx, std::int64_t number) {
+  const auto blocked = blocked_->take(ctx, number);
+  if (!blocked) return false;
+  if (blocked_->blocks_caller()) {
+    const Origin& origin = open_[blocked->slot].request.origin;
+    ctx.record(calls::kThreadUnblocked, blocked->peer, origin.operation, stack_->timeout.nanoseconds(),
+               index(origin.client));
+    after_failure(ctx, blocked->slot, Failure::timeout);
+  } else {
+    --in_flight_;
+    free_place();
+  }
+  let_ready_go_on(ctx);
+  return true;
+}
+
+}  // namespace orrery
