@@ -8,6 +8,7 @@
 #include "patterns/sharding/sharding_events.h"
 #include "services/data/journal.h"
 #include "services/data/machines.h"
+#include "services/protocol/bulk_rows.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
@@ -328,7 +329,8 @@ Result ShardServer::write(Context& ctx, const Request& request) {
   }
   if (!written.events.empty())
     ctx.record(service::kEffectApplied, request.from, call.origin.operation, call.idempotency_key, client);
-  keep(ctx, written, kShardRowSize);
+  if (result.status == AnswerStatus::ok) written.inserted = inserted_bytes(call.operation);
+  keep(ctx, written, kShardRowSize + written.inserted);
   return result;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/protocol/bulk_rows.h"
 #include "services/protocol/fence.h"
 #include "services/protocol/fencing_token.h"
 
@@ -61,6 +62,7 @@ Result Data::carry_out(const Origin& origin, IdempotencyKey effect, const Operat
   const Result result = machine_->decide(operation, events);
   // What was not begun may yet be, here or elsewhere.
   if (result.status != AnswerStatus::ok && result.status != AnswerStatus::conflict) return result;
+  inserted_ += inserted_bytes(operation);
   for (std::size_t i = first; i < events.size(); ++i) {
     events[i].origin = origin;
     events[i].effect = effect;
@@ -86,16 +88,18 @@ void Data::take_in(const Change& change) {
   if (change.gone) drop(change.gone);
   if (change.part) join(*change.part);
   for (const StoredEvent& event : change.events) evolve(event);
+  inserted_ += change.inserted;
   if (change.handover) raise_fences(change.handover->fences);
 }
 
 StateMachine::Part Data::part(const StateMachine::KeyTest& is_wanted) const {
   StateMachine::Part machine = machine_->part(is_wanted);
   Effects effects = is_wanted ? effects_.part(is_wanted) : effects_;
-  const Bytes size = machine.size + effects.size();
-  return {
-      StoredValue::of(Part{std::move(machine.state), std::move(effects), is_wanted ? decltype(fences_)() : fences_}),
-      size};
+  const Bytes inserted = is_wanted ? 0 : inserted_;
+  const Bytes size = machine.size + effects.size() + inserted;
+  return {StoredValue::of(
+              Part{std::move(machine.state), std::move(effects), is_wanted ? decltype(fences_)() : fences_, inserted}),
+          size};
 }
 
 void Data::join(const StoredValue& part) {
@@ -103,6 +107,7 @@ void Data::join(const StoredValue& part) {
   machine_->join(joined.machine);
   effects_.join(joined.effects);
   raise_fences(joined.fences);
+  inserted_ = std::max(inserted_, joined.inserted);
 }
 
 void Data::restore(const StoredValue& snapshot) {
@@ -118,6 +123,7 @@ void Data::drop(const StateMachine::KeyTest& is_gone) {
   } else {
     effects_ = {};
     fences_.clear();
+    inserted_ = 0;
   }
 }
 

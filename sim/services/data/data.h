@@ -27,6 +27,7 @@ class Data {
     std::vector<StoredEvent> events = {};
     std::shared_ptr<const Handover> handover = {};
     bool is_local = false;  // the events originate in this store, and so belong in its change feed
+    Bytes inserted = 0;     // by a bulk insert
   };
   // Asks a replicated store to take a Change in: the body.
   static constexpr Name kTakeIn{"take-in"};
@@ -59,6 +60,7 @@ class Data {
     StoredValue machine;
     Effects effects;
     std::map<std::int64_t, std::int64_t> fences;  // only in a snapshot
+    Bytes inserted = 0;                           // only in a snapshot
   };
   std::optional<Result> fence_refusal(const Operation& operation) const;
   void raise_fences(const std::map<std::int64_t, std::int64_t>& fences);
@@ -66,6 +68,7 @@ class Data {
   std::unique_ptr<StateMachine> machine_;
   Effects effects_;
   std::map<std::int64_t, std::int64_t> fences_;  // of a shard, whose machine holds only the keys that it owns
+  Bytes inserted_ = 0;                           // by all bulk inserts
 };
 
 }  // namespace orrery

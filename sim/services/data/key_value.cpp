@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "services/protocol/bulk_rows.h"
 #include "services/protocol/digest.h"
 #include "services/protocol/fence.h"
 
@@ -38,7 +39,7 @@ Result KeyValueStore::decide(const Operation& operation, std::vector<StoredEvent
   const Row row = row_of(operation.key);
   if (operation.what == kGet) return {AnswerStatus::ok, row.value, row.version};
   if (operation.what != kPut && operation.what != kAdd && operation.what != kRaise && operation.what != kDelete)
-    return AnswerStatus::failed;
+    return operation.what == kBulkInsert ? AnswerStatus::ok : AnswerStatus::failed;
   if (operation.expected != kAnyVersion && operation.expected != row.version)
     return {AnswerStatus::conflict, row.value, row.version};
   const auto before = static_cast<std::uint64_t>(operation.what == kAdd ? row.value : 0);

@@ -7,6 +7,7 @@
 #include "services/data/change_log.h"
 #include "services/data/journal.h"
 #include "services/data/log_capture.h"
+#include "services/protocol/bulk_rows.h"
 #include "services/protocol/store_events.h"
 
 namespace orrery {
@@ -108,6 +109,13 @@ Result Store::carry_out(Context& ctx, const Origin& origin, IdempotencyKey effec
   } else {
     result = data_.carry_out(origin, effect, operation, events_);
     data_.forget(origin);
+    if (const Bytes size = inserted_bytes(operation); size > 0 && result.status == AnswerStatus::ok) {
+      Kept rows;
+      rows.batch = std::make_shared<const CopyBatch>(
+          CopyBatch{.range = {}, .changes = std::make_shared<const std::vector<StoredEvent>>()});
+      ctx.storage().append(kLog, rows, size);
+      disk_.wrote();
+    }
   }
   // A later change of an entity never has an earlier position: a row is locked while its change has a number.
   const std::int64_t* latest = position ? latest_.find(static_cast<std::uint64_t>(operation.key)) : nullptr;

@@ -9,7 +9,7 @@ namespace orrery::database {
 
 struct ClusterState {
   NodeId primary = kNoNode;                 // the latest holder of the leader key
-  std::int64_t timeline = 1, position = 0;  // of its log at the latest renewal
+  std::int64_t timeline = 1, position = 0;  // the rows in its log at the latest renewal
   std::vector<NodeId> synchronous = {};     // standbys that have every commit
   std::int64_t revision = 0;
   bool is_locked = true;  // the leader key has not expired

@@ -4,6 +4,7 @@
 
 #include "services/data/journal.h"
 #include "services/data/machines.h"
+#include "services/protocol/bulk_rows.h"
 #include "services/protocol/fence.h"
 
 namespace orrery::database {
@@ -11,12 +12,13 @@ namespace orrery::database {
 namespace {
 // Records that take less than this together are replayed in one step.
 constexpr Duration kReplayStep = Duration::milliseconds(1);
+constexpr Duration kReplayTimeMax = Duration::seconds(1'000'000'000);
 }  // namespace
 
 Database::Database(const ParameterValues& values)
     : values_(values), operations_(machine_operations(values.word("data"))), pool_(values) {
   server_.set_key_rules(KeyRules(values, true));
-  if (values.word("data") == "key-value") operations_.push_back(kRaise);
+  if (values.word("data") == "key-value") operations_.insert(operations_.end(), {kRaise, kBulkInsert});
 }
 
 void Database::initialize(Context& ctx) {
@@ -218,7 +220,8 @@ void Database::execute(Context& ctx, const Request& request) {
     read.expected = kAnyVersion;
     if (const Result found = replica_->tables().read(read); found.version >= call.operation.expected) result = found;
   }
-  server_.respond(ctx, request.from, {call.from, result});
+  server_.respond(ctx, request.from,
+                  {.to = call.from, .result = result, .size = response_size(call.operation, result.status)});
 }
 
 void Database::on_consumer_message(Context& ctx, const Envelope& envelope) {
@@ -243,7 +246,7 @@ bool Database::follow(Context& ctx, NodeId sender, const PrimaryState& state) {
   upstream_timeline_ = state.timeline;
   has_own_slots_ = false;
   seeded_ = seeded_.value_or(state.flushed);
-  failover_->on_primary_heard(ctx, state.flushed, state.key_age);
+  failover_->on_primary_heard(ctx, state.flushed_rows, state.key_age);
   const WriteAheadLog& log = replica_->log;
   if (const std::int64_t common = log.common_length(*state.history); common < log.length()) {
     if (const std::int64_t lost = log.changes_before(log.length()) - log.changes_before(common); lost > 0)
@@ -274,8 +277,11 @@ void Database::on_log(Context& ctx, NodeId sender, const StreamLog& message) {
     return ctx.send(sender, response);
   }
   const std::int64_t count = std::ssize(message.records);
+  std::int64_t rows = 0;
+  for (const LogRecordPtr& record : message.records) rows += record->rows;
   for (std::int64_t n = log.length() - message.from; n < count; ++n) {
-    log.append(ctx.storage(), message.records[static_cast<std::size_t>(n)], message.size / count);
+    const LogRecordPtr& record = message.records[static_cast<std::size_t>(n)];
+    log.append(ctx.storage(), record, message.size / std::max<std::int64_t>(1, rows) * record->rows);
     if (WriteAheadLog::is_compaction_due(ctx.storage())) replica_->compact_log(ctx, log.length());
   }
 }
@@ -321,10 +327,15 @@ void Database::plan_replay(Context& ctx) {
     return std::max(Duration(), log.at(position)->written + settings.replay_delay - ctx.clock());
   };
   const Duration each = stretched(settings.replay_time, ctx.service_slowness());
+  // The limit keeps extreme settings from overflowing the clock.
+  const auto time_for = [&](std::int64_t position) {
+    const std::int64_t rows = log.at(position)->rows;
+    return rows == 1 ? each : std::min(each, kReplayTimeMax / rows) * rows;
+  };
   replaying_ = replica_->replayed();
-  Duration time = held_for(replaying_++) + each;
-  for (; replaying_ < log.flushed() && time + each < kReplayStep && held_for(replaying_) <= time; ++replaying_)
-    time += each;
+  Duration time = held_for(replaying_) + time_for(replaying_);
+  while (++replaying_ < log.flushed() && time + time_for(replaying_) < kReplayStep && held_for(replaying_) <= time)
+    time += time_for(replaying_);
   replay_due_ = ctx.set_timer(kReplayDue, time);
 }
 

@@ -36,6 +36,9 @@ inline constexpr DomainEvent kBaseBackupSent{"base_backup_sent", Tone::undecided
 // At each heartbeat. peer: the standby, a: its lag in nanoseconds, b: the log records that it has not replayed.
 inline constexpr DomainEvent kLagMeasured{"lag_measured", Tone::plain, Weight::detail,
                                           "finds {peer} {b} log record{s} behind"};
+// After lag_measured, if the standby responds and bulk inserts are most of its backlog. peer and a as there.
+inline constexpr DomainEvent kBackfillLagMeasured{"backfill_lag_measured", Tone::plain, Weight::detail,
+                                                  "finds that a backfill keeps {peer} behind"};
 // At each heartbeat. a: bytes.
 inline constexpr DomainEvent kLogMeasured{"log_measured", Tone::plain, Weight::detail, "retains {a} bytes of log"};
 // a: 1 if the disk is full now, 0 if there is space again.

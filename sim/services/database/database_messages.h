@@ -13,6 +13,7 @@ struct PrimaryState {
   History history = {};
   std::int64_t flushed = 0;
   Duration key_age = {};  // the time since it renewed its leader key
+  std::int64_t flushed_rows = 0;
 };
 
 struct PrimaryHeartbeat {

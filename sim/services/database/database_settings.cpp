@@ -51,7 +51,8 @@ constexpr Parameter kDatabaseRows[] = {
      "possibly stale, data, and redirect a session that has seen a newer version (PostgreSQL: hot_standby)",
      against(harms::kStale | harms::kRequests, "primary|any")},
     {"replay.time", ParameterType::duration, "20us", "0ns..1h",
-     "Time that a standby takes to replay one log record. It replays one record at a time"},
+     "Time that a standby takes to replay one log record. It replays one record at a time. A backfill writes one "
+     "record for each log.record_size of its data"},
     {"replay.delay", ParameterType::duration, "0s", "0ns..8760h",
      "Minimum age of a log record before a standby replays it (PostgreSQL: recovery_min_apply_delay)"},
     {"heartbeat", ParameterType::duration, "100ms", "1ms..1h",

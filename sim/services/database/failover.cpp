@@ -41,7 +41,7 @@ std::optional<Promotion> Failover::on_timer(Context& ctx) {
     return std::nullopt;
   }
   const Settings& settings = replica_.settings;
-  const bool is_too_far_behind = primary_end_ - replica_.log.length() > settings.failover_max_lag;
+  const bool is_too_far_behind = primary_end_ - replica_.log.rows() > settings.failover_max_lag;
   if ((!settings.is_automatic && !needs_successor_) || is_too_far_behind || ctx.is_stopping()) return std::nullopt;
   return ask(ctx, true, false, std::max(highest_timeline_, replica_.control().timeline) + 1);
 }
@@ -72,7 +72,7 @@ std::optional<Promotion> Failover::on_store_reply(Context& ctx, bool is_written)
   if (ctx.is_stopping()) return std::nullopt;
   const std::int64_t timeline = std::max({highest_timeline_, control.timeline, state.timeline}) + 1;
   const bool was_primary = state.primary == ctx.self() && state.timeline >= control.timeline;
-  const bool is_lagging = state.position - replica_.log.length() > settings.failover_max_lag;
+  const bool is_lagging = state.position - replica_.log.rows() > settings.failover_max_lag;
   if (state.timeline <= handed_timeline_ || (state.is_locked && was_primary && !control.is_blank))
     take_key(ctx, timeline);
   else if (state.is_locked || is_lagging || !may_lead(ctx.self()) || !(settings.is_automatic || was_primary))
@@ -84,7 +84,7 @@ std::optional<Promotion> Failover::on_store_reply(Context& ctx, bool is_written)
 
 void Failover::take_key(Context& ctx, std::int64_t timeline) {
   request_.reset();
-  replica_.store->request(ctx, ClusterState{ctx.self(), timeline, replica_.log.flushed()});
+  replica_.store->request(ctx, ClusterState{ctx.self(), timeline, replica_.log.flushed_rows()});
 }
 
 // A vote waits for the voter's disk, so it gets more time than a poll.

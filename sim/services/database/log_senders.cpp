@@ -35,7 +35,7 @@ LogSenders::LogSenders(Context& ctx, const Replica& replica, std::int64_t first)
 PrimaryState LogSenders::state(Instant now) const {
   const Instant scheduled = replica_.renewals ? replica_.renewals->at_or_before(now) : now;
   return {replica_.control().timeline, replica_.log.history(), replica_.log.flushed(),
-          now - (replica_.store ? replica_.store->renewed() : scheduled)};
+          now - (replica_.store ? replica_.store->renewed() : scheduled), replica_.log.flushed_rows()};
 }
 
 void LogSenders::send_heartbeats(Context& ctx) const {
@@ -52,15 +52,17 @@ void LogSenders::send_log(Context& ctx, std::int64_t first) {
 void LogSenders::send_log(Context& ctx, Standby& standby, std::int64_t first) const {
   const Bytes record_size = replica_.settings.record_size;
   const std::int64_t batch = std::max<std::int64_t>(1, kBatchBytes / record_size);
+  const LogVolume& volume = replica_.log.volume();
   for (const std::int64_t flushed = replica_.log.flushed();;) {
-    const std::int64_t from = standby.next.value_or(flushed), end = std::min(flushed, from + batch);
-    if (from >= flushed || from - standby.flushed >= batch * kBatchesInFlight) return;
+    const std::int64_t from = standby.next.value_or(flushed);
+    if (from >= flushed || volume.between(standby.flushed, from) >= batch * kBatchesInFlight) return;
     if (from < first) {
       // One base backup at a time.
       if (from == standby.flushed) send_base_backup(ctx, standby);
       return;
     }
-    send_records(ctx, standby, from, end, (end - from) * record_size);
+    const std::int64_t end = std::clamp(volume.position_of(volume.before(from) + batch), from + 1, flushed);
+    send_records(ctx, standby, from, end, volume.between(from, end) * record_size);
   }
 }
 
@@ -74,7 +76,8 @@ void LogSenders::send_records(Context& ctx, Standby& standby, std::int64_t from,
 
 // It has the size of the tables. It carries the missing records, from which the standby builds them.
 void LogSenders::send_base_backup(Context& ctx, Standby& standby) const {
-  const Bytes size = replica_.settings.data_size + replica_.tables().part().size;
+  const Bytes inserted = (replica_.log.flushed_rows() - replica_.log.flushed()) * replica_.settings.record_size;
+  const Bytes size = replica_.settings.data_size + inserted + replica_.tables().part().size;
   ctx.record(kBaseBackupSent, standby.node, size);
   standby.retained = replica_.log.flushed();
   send_records(ctx, standby, standby.flushed, replica_.log.flushed(), size);
@@ -98,6 +101,7 @@ void LogSenders::on_status(Context& ctx, NodeId from, const StandbyStatus& statu
   replace_sorted(replayed_, before.replayed, standby.replayed);
   standby.retained = std::max(standby.retained, standby.flushed);
   if (status.heartbeat) standby.is_streaming = !status.is_blank && !status.is_stopping;
+  standby.heard = ctx.clock();
   standby.heartbeat = std::max(standby.heartbeat, status.heartbeat);
   if (!standby.next || status.has_gap) {
     standby.next = std::clamp(status.received, standby.flushed, end);
@@ -150,11 +154,27 @@ Duration LogSenders::age_of(Context& ctx, std::int64_t position) const {
 // Unlike pg_stat_replication, this keeps measuring a standby that is disconnected.
 void LogSenders::measure_lag(Context& ctx) {
   for (Standby& standby : standbys_) {
-    const std::int64_t replayed = standby.started ? standby.replayed : began_;
+    const std::int64_t replayed = replayed_by(standby);
     const Duration lag = std::max(std::exchange(standby.lag, {}), age_of(ctx, replayed));
-    ctx.record(kLagMeasured, standby.node, lag.nanoseconds(),
-               std::max<std::int64_t>(0, replica_.log.flushed() - replayed));
+    const std::int64_t end = std::max(replayed, replica_.log.flushed());
+    const std::int64_t rows = replica_.log.volume().between(replayed, end);
+    ctx.record(kLagMeasured, standby.node, lag.nanoseconds(), rows);
+    if (rows > 2 * (end - replayed) && lag > replica_.settings.replay_delay * 2 && !is_silent(standby, ctx.clock()))
+      ctx.record(kBackfillLagMeasured, standby.node, lag.nanoseconds());
   }
+}
+
+bool LogSenders::is_silent(const Standby& standby, Instant now) const {
+  return !standby.heard || now - *standby.heard > replica_.settings.heartbeat * 3;
+}
+
+LagReport LogSenders::report_lag(Context& ctx, const LagQuery& query) const {
+  LagReport worst{query.asked};
+  for (const Standby& standby : standbys_) {
+    const LagReport one{query.asked, standby.node, age_of(ctx, replayed_by(standby)), is_silent(standby, ctx.clock())};
+    if (std::pair(one.is_silent, one.lag) >= std::pair(worst.is_silent, worst.lag)) worst = one;
+  }
+  return worst;
 }
 
 std::int64_t LogSenders::reached_by(std::size_t count, std::int64_t Standby::* position) const {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "services/database/database_messages.h"
+#include "services/database/lag_query.h"
 #include "services/database/replica.h"
 
 namespace orrery::database {
@@ -21,6 +22,7 @@ class LogSenders {
     std::int64_t retained = 0;              // its slot
     std::optional<Instant> heartbeat = {};  // when the latest one that it has answered was sent
     Duration lag = {};                      // the highest since the last measurement
+    std::optional<Instant> heard = {};      // when its latest status arrived
     bool is_streaming = false;              // it is connected, has a copy of the data, and is not stopping
   };
 
@@ -32,6 +34,7 @@ class LogSenders {
   void on_status(Context& ctx, NodeId from, const StandbyStatus& status, std::int64_t first);
   void on_reset(Context& ctx, NodeId peer);
   void measure_lag(Context& ctx);
+  LagReport report_lag(Context& ctx, const LagQuery& query) const;
 
   // The highest flushed or replayed position that `count` standbys have reached; the primary's own for 0.
   std::int64_t reached_by(std::size_t count, std::int64_t Standby::* position) const;
@@ -57,6 +60,8 @@ class LogSenders {
   void send_records(Context& ctx, Standby& standby, std::int64_t from, std::int64_t end, Bytes size) const;
   void send_base_backup(Context& ctx, Standby& standby) const;
   Duration age_of(Context& ctx, std::int64_t position) const;
+  std::int64_t replayed_by(const Standby& standby) const { return standby.started ? standby.replayed : began_; }
+  bool is_silent(const Standby& standby, Instant now) const;
 
   const Replica& replica_;
   const std::int64_t began_;                      // the length of the log when this server became primary

@@ -5,6 +5,7 @@
 #include "services/data/change_log.h"
 #include "services/data/journal.h"
 #include "services/database/database_events.h"
+#include "services/protocol/bulk_rows.h"
 #include "services/protocol/store_events.h"
 
 namespace orrery::database {
@@ -29,8 +30,9 @@ Primary::Primary(Context& ctx, Replica& replica, Server& server, const SystemGra
       settings_(replica.settings),
       beginning_(beginning),
       began_(ctx.clock()),
-      replayed_at_(began_ + settings_.replay_time * (replica.log.length() - replica.replayed())),
-      first_(std::min(std::max<std::int64_t>(0, replica.log.length() - settings_.log_keep),
+      replayed_at_(began_ +
+                   settings_.replay_time * replica.log.volume().between(replica.replayed(), replica.log.length())),
+      first_(std::min(replica.log.volume().start_of_last(settings_.log_keep, replica.log.length()),
                       replica.slots.oldest().value_or(replica.log.length()))),
       committed_(replica.log.known_committed()),
       latest_(replay_all(replica)),
@@ -57,7 +59,7 @@ Primary::Primary(Context& ctx, Replica& replica, Server& server, const SystemGra
 // Patroni 3.0.2, ha.py: process_sync_replication. A standby leaves the store's list before commits stop waiting for
 // it, and enters the list only once they wait for it and it has caught up.
 void Primary::renew_key(Context& ctx) {
-  ClusterState state{ctx.self(), replica_.control().timeline, replica_.log.flushed()};
+  ClusterState state{ctx.self(), replica_.control().timeline, replica_.log.flushed_rows()};
   picked_.clear();
   for (const Standby& standby : senders_.pick_synchronous(ctx.clock())) {
     picked_.push_back(standby.node);
@@ -116,7 +118,11 @@ void Primary::execute(Context& ctx, NodeId from, const ServiceCall& call) {
   const bool is_read = latest_.machine().is_read(call.operation.what);
   if (!is_open(ctx.clock(), is_read) || (!is_read && switchover_.target != kNoNode))
     return server_.respond(ctx, from, {call.from, AnswerStatus::redirected});
-  if (is_read) return server_.respond(ctx, from, {call.from, replica_.tables().read(call.operation)});
+  if (is_read) {
+    const Result result = replica_.tables().read(call.operation);
+    return server_.respond(ctx, from,
+                           {.to = call.from, .result = result, .size = response_size(call.operation, result.status)});
+  }
   delete_log(ctx);
   if (is_disk_full_) return server_.respond(ctx, from, {call.from, AnswerStatus::failed});
   write(ctx, from, call);
@@ -131,6 +137,8 @@ void Primary::write(Context& ctx, NodeId from, const ServiceCall& call) {
   } else {
     result = latest_.carry_out(call.origin, call.idempotency_key, call.operation, events_);
     latest_.forget(call.origin);
+    if (const Bytes size = inserted_bytes(call.operation); size > 0 && result.status == AnswerStatus::ok)
+      append(ctx, {.rows = (size + settings_.record_size - 1) / settings_.record_size});
   }
   for (StoredEvent& event : events_) {
     journal(ctx).applied(ctx.self(), event);
@@ -144,7 +152,8 @@ void Primary::append(Context& ctx, LogRecord record) {
   record.written = ctx.clock();
   record.changes = replica_.log.changes_before(replica_.log.length()) + (record.change ? 1 : 0);
   record.committed = committed_;
-  replica_.log.append(ctx.storage(), std::make_shared<const LogRecord>(std::move(record)), settings_.record_size);
+  const Bytes size = record.rows * settings_.record_size;
+  replica_.log.append(ctx.storage(), std::make_shared<const LogRecord>(std::move(record)), size);
   if (WriteAheadLog::is_compaction_due(ctx.storage())) replica_.compact_log(ctx, senders_.oldest_needed());
 }
 
@@ -193,6 +202,8 @@ void Primary::on_consumer_message(Context& ctx, const Envelope& envelope) {
     changes_.mark_sent(ctx, *marks);
     append(ctx, {.sent = marks->positions});
   } else if (is_open(ctx.clock())) {
+    if (const auto* query = envelope.as<LagQuery>())
+      return ctx.send(envelope.from(), senders_.report_lag(ctx, *query), Transport::datagram);
     changes_.on_message(ctx, envelope, first_);
   }
 }
@@ -200,15 +211,18 @@ void Primary::on_consumer_message(Context& ctx, const Envelope& envelope) {
 // The log is deleted up to the oldest of log.keep and the slots. What is deleted does not return for a later slot.
 void Primary::delete_log(Context& ctx) {
   const std::int64_t end = replica_.log.length();
-  const std::int64_t limit = end - std::max(settings_.slot_limit, settings_.log_keep);
+  const LogVolume& volume = replica_.log.volume();
+  const std::int64_t limit = volume.start_of_last(std::max(settings_.slot_limit, settings_.log_keep), end);
   for (const auto& [owner, position] : replica_.slots.invalidate_before(limit)) {
     ctx.record(kSlotInvalidated, owner, position);
     replica_.save_slots(ctx);
   }
-  std::int64_t needed = std::min({end - settings_.log_keep, committed_, replica_.slots.oldest().value_or(end)});
+  std::int64_t needed =
+      std::min({volume.start_of_last(settings_.log_keep, end), committed_, replica_.slots.oldest().value_or(end)});
   if (settings_.has_standby_slots) needed = std::min(needed, senders_.oldest_retained(std::max(limit, first_)));
   first_ = std::max(first_, needed);
-  if (const bool is_full = end - first_ >= settings_.log_disk; std::exchange(is_disk_full_, is_full) != is_full)
+  if (const bool is_full = volume.between(first_, end) >= settings_.log_disk;
+      std::exchange(is_disk_full_, is_full) != is_full)
     ctx.record(kLogDiskChanged, kNoNode, is_full ? 1 : 0);
 }
 
@@ -218,7 +232,7 @@ void Primary::on_tick(Context& ctx) {
   senders_.send_heartbeats(ctx);
   senders_.measure_lag(ctx);
   delete_log(ctx);
-  ctx.record(kLogMeasured, kNoNode, (log.length() - first_) * settings_.record_size);
+  ctx.record(kLogMeasured, kNoNode, log.volume().between(first_, log.length()) * settings_.record_size);
   if (switchover_.target != kNoNode && now - switchover_.shut_down >= settings_.failover_after)
     ctx.record(kSwitchoverAborted, std::exchange(switchover_.target, kNoNode));
   if (is_degraded_ || !settings_.synchronous_timeout || committed_ >= log.flushed()) return;

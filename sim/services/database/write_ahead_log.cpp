@@ -17,7 +17,10 @@ History history_before(std::vector<Timeline> history, std::int64_t position) {
 }  // namespace
 
 void WriteAheadLog::recover(Storage& storage) {
-  if (const auto* checkpoint = storage.read<Checkpoint>(kWal)) history_ = checkpoint->history;
+  if (const auto* checkpoint = storage.read<Checkpoint>(kWal)) {
+    history_ = checkpoint->history;
+    volume_ = checkpoint->volume;
+  }
   first_ = static_cast<std::int64_t>(storage.first(kWal));
   for (std::size_t position = storage.first(kWal); position < storage.length(kWal); ++position)
     hold(storage.shared_entry<LogRecord>(kWal, position));
@@ -44,6 +47,8 @@ void WriteAheadLog::compact(Storage& storage, Checkpoint checkpoint) {
   std::int64_t first = std::max(first_, at(checkpoint.replayed - 1)->committed - 1);
   while (first > first_ && !at(first)->change) --first;
   checkpoint.history = history_before(*history_, first);
+  checkpoint.volume = volume_;
+  checkpoint.volume.truncate(first);
   disk.compact(kWal, static_cast<std::size_t>(first), StoredValue::of(std::move(checkpoint)));
   records_.erase(records_.begin(), records_.begin() + static_cast<std::ptrdiff_t>(first - first_));
   first_ = first;
@@ -55,6 +60,7 @@ void WriteAheadLog::hold(LogRecordPtr record) {
     history->push_back(*begins);
     history_ = std::move(history);
   }
+  volume_.add(length(), record->rows);
   records_.push_back(std::move(record));
 }
 
@@ -69,6 +75,7 @@ void WriteAheadLog::truncate(Storage& storage, std::int64_t length) {
   disk_.wrote();
   records_.resize(static_cast<std::size_t>(length - first_));
   history_ = history_before(*history_, length);
+  volume_.truncate(length);
   flushed_ = std::min(flushed_, length);
   flushing_ = std::min(flushing_, length);
 }

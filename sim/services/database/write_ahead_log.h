@@ -10,6 +10,7 @@
 
 #include "services/data/data.h"
 #include "services/data/synced_disk.h"
+#include "services/database/log_volume.h"
 
 namespace orrery::database {
 
@@ -21,7 +22,7 @@ struct Timeline {
 };
 using History = std::shared_ptr<const std::vector<Timeline>>;
 
-// A change, marks of the outbox, or a promotion.
+// A change, a bulk insert, marks of the outbox, or a promotion.
 struct LogRecord {
   std::optional<StoredEvent> change = {};
   std::vector<std::int64_t> sent = {};
@@ -29,6 +30,7 @@ struct LogRecord {
   Instant written = {};
   std::int64_t changes = 0;    // in the log up to and including this record
   std::int64_t committed = 0;  // the primary's commit position when it wrote this record
+  std::int64_t rows = 1;       // more in a bulk insert
 };
 using LogRecordPtr = std::shared_ptr<const LogRecord>;
 
@@ -44,6 +46,7 @@ class WriteAheadLog {
     StateMachine::Part tables;
     std::int64_t replayed = 0;  // the tables hold the log up to here
     History history = {};       // of the compacted records
+    LogVolume volume = {};      // of the compacted records
   };
 
   void recover(Storage& storage);
@@ -67,6 +70,9 @@ class WriteAheadLog {
   std::int64_t changes_before(std::int64_t position) const { return position == 0 ? 0 : at(position - 1)->changes; }
   // A lower bound of what has been committed.
   std::int64_t known_committed() const { return records_.empty() ? 0 : records_.back()->committed; }
+  const LogVolume& volume() const { return volume_; }
+  std::int64_t rows() const { return volume_.before(length()); }
+  std::int64_t flushed_rows() const { return volume_.before(flushed_); }
   const History& history() const { return history_; }
   // How much of this log is also in the log of a primary with that history.
   std::int64_t common_length(const std::vector<Timeline>& primary) const;
@@ -82,6 +88,7 @@ class WriteAheadLog {
   std::vector<LogRecordPtr> records_;
   std::int64_t first_ = 0;  // the position of records_[0]
   History history_ = std::make_shared<const std::vector<Timeline>>(1);
+  LogVolume volume_;
   SyncedDisk disk_;
   std::int64_t flushed_ = 0;
   std::int64_t flushing_ = 0;
