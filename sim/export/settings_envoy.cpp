@@ -359,6 +359,10 @@ constexpr MissingSetting kMissing[] = {
     {"idempotent", kByFailure},
     {"retry.non_idempotent", kByFailure},
     {"idempotent_reads", kByFailure},
+    {"retry.within", "Envoy limits retries only by their number and the route's timeout"},
+    {"backups", "give these endpoints a lower priority in Envoy"},
+    {"host_limit", "Envoy's per_host_thresholds do not make the load balancer skip a full host"},
+    {"slow_start", "use Envoy's slow_start_config"},
     {"retry.reconnect_delay", "Envoy has one backoff for all failures"},
     {"breaker", "Envoy's circuit breakers are concurrency limits; use outlier detection to eject failing hosts"},
     {"adaptive_throttle", "use Envoy's admission_control filter"},
@@ -368,6 +372,7 @@ constexpr MissingSetting kMissing[] = {
 };
 constexpr MissingSetting kMissingAtListener[] = {
     {"tls.handshake_time", "it is a cost, not a setting"},
+    {"processes", "Envoy is one process; --concurrency sets its threads"},
     {"on_client_timeout", "Envoy always cancels the request"},
     {"status", "use Envoy's local_reply_config"},
     {"certificate", "the issuer of a certificate sets its lifetime"},

@@ -9,7 +9,9 @@
 #include "core/time.h"
 #include "export/call_settings.h"
 #include "export/settings_notes.h"
+#include "services/calls/policies.h"
 #include "services/calls/policies/failure.h"
+#include "services/calls/policies/host_values.h"
 
 namespace orrery {
 
@@ -33,6 +35,37 @@ std::string variable(std::string name) {
   return name;
 }
 
+std::string balancing_method(const ParameterValues& policies, SettingsNotes& notes) {
+  const FormValue& balance = policies.form("balance");
+  if (balance.name == "least-connections") {
+    if (balance.arguments->word("like") != "nginx") notes.add("balance: nginx's least_conn breaks ties differently");
+    return "    least_conn;\n";
+  }
+  if (balance.name == "client-hash" && !policies.has("backups")) return "    ip_hash;\n";
+  if (balance.name == "client-hash")
+    notes.add("balance is omitted: nginx does not support backup servers with ip_hash");
+  else if (balance.name != "round-robin" && balance.name != "weighted-round-robin")
+    notes.add("balance is omitted: this file uses nginx's round robin");
+  return {};
+}
+
+std::string server_parameters(const ParameterValues& policies, std::size_t position) {
+  const auto value = [&](std::string_view path, const HostValueSyntax& syntax) {
+    return policies.has(path) ? host_value_at(host_values(policies.word(path), syntax), position) : 0;
+  };
+  std::string text;
+  if (const auto weight = host_value_at(weights_of(policies), position); weight > 1)
+    text += fmt::format(" weight={}", weight);
+  if (const auto limit = value("host_limit.requests", kHostLimits); limit > 0)
+    text += fmt::format(" max_conns={}", limit);
+  return value("backups.hosts", kHostFlags) != 0 ? text + " backup" : text;
+}
+
+std::string worker_processes(const ExportedCall& call) {
+  const std::int64_t count = call.kind == "ambassador" ? call.own->integer("processes") : 1;
+  return count > 1 ? fmt::format("worker_processes {};\n", count) : "";
+}
+
 // What the file is made of: declarations, and what one server does with requests.
 struct Configuration {
   std::string declarations, locations;
@@ -41,13 +74,14 @@ struct Configuration {
   // nginx does not start where it cannot find the name of a server. By default it leaves one out for ten seconds after
   // one failure, of a copy too.
   void add_upstream(const std::string& name, const std::vector<std::string>& instances,
-                    const ParameterValues& policies) {
+                    const ParameterValues& policies, SettingsNotes& notes) {
     std::string check = fmt::format("max_fails={}", policies.integer("max_fails"));
     if (policies.has("fail_timeout"))
       check += fmt::format(" fail_timeout={}s", policies.duration("fail_timeout") / Duration::seconds(1));
-    declarations += fmt::format("  upstream {} {{\n", name);
-    for (const std::string& instance : instances)
-      declarations += fmt::format("    server 127.0.0.1:{} {};  # {}\n", port++, check, instance);
+    declarations += fmt::format("  upstream {} {{\n{}", name, balancing_method(policies, notes));
+    for (std::size_t position = 0; position < instances.size(); ++position)
+      declarations += fmt::format("    server 127.0.0.1:{} {}{};  # {}\n", port++, check,
+                                  server_parameters(policies, position), instances[position]);
     declarations += "  }\n";
   }
 };
@@ -77,13 +111,17 @@ std::string split(const std::string& old, const std::string& target, const std::
 }
 
 std::vector<MissingSetting> unexported(const ParameterValues& values) {
-  std::vector<MissingSetting> missing;
-  constexpr std::string_view kExported[] = {"timeout", "connect_timeout", "retry", "max_fails", "fail_timeout", "like"};
+  std::vector<MissingSetting> missing{{"backups.mode", "nginx uses all backups whenever no primary is available"},
+                                      {"host_limit.queue_timeout", "only NGINX Plus has a queue"},
+                                      {"host_limit.requeue_every", "only NGINX Plus has a queue"},
+                                      {"slow_start", "only NGINX Plus has a slow start"}};
+  constexpr std::string_view kExported[] = {"timeout", "connect_timeout", "retry", "max_fails", "fail_timeout", "like",
+                                            "balance", "weights", "backups", "host_limit", "processes"};
   for (const Parameter& row : values.declared())
     if (row.path.starts_with("idempotent"))
       missing.push_back({row.path, "nginx treats requests with the methods POST, LOCK and PATCH as not idempotent"});
-    else if (std::ranges::count(kExported, row.path.substr(0, row.path.find('.'))) == 0)
-      missing.push_back({row.path, "this file covers only timeouts, retries, traffic splitting and mirroring"});
+    else if (std::ranges::count(kExported, row.path.substr(0, row.path.find('.'))) == 0 && row.path != "slow_start")
+      missing.push_back({row.path, "this file covers only timeouts, retries, balancing, splitting and mirroring"});
   return missing;
 }
 
@@ -115,8 +153,11 @@ std::string retrying(const ParameterValues& policies, SettingsNotes& notes) {
   notes.add_missing(policies, std::array{MissingSetting{"retry.reconnect_delay", "nginx retries at once"}});
   if (policies.word("retry.previous_hosts") != "exclude")
     notes.add("retry.previous_hosts is omitted: nginx tries each server at most once for a request");
-  return fmt::format("      proxy_next_upstream{};\n      proxy_next_upstream_tries {};\n", conditions,
-                     policies.integer("retry.max_attempts"));
+  std::string text = fmt::format("      proxy_next_upstream{};\n      proxy_next_upstream_tries {};\n", conditions,
+                                 policies.integer("retry.max_attempts"));
+  if (!policies.has("retry.within")) return text;
+  const Duration within = notes.milliseconds("proxy_next_upstream_timeout", policies.duration("retry.within"), 1);
+  return text + fmt::format("      proxy_next_upstream_timeout {}ms;\n", within / Duration::milliseconds(1));
 }
 
 std::string proxying(const std::string& upstream, const ParameterValues& policies, SettingsNotes& notes) {
@@ -150,7 +191,7 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
                     "the percentage moves no user back",
                     first.own->integer("users.together") > 1 ? "the user's group" : "the user"));
     if (first.steps.empty()) notes.add("no migration defines a first step, so 5% of users is assumed");
-    written.add_upstream(old, first.old_endpoints, first.own->calls().front().policies);
+    written.add_upstream(old, first.old_endpoints, first.own->calls().front().policies, notes);
   }
   notes.add("nginx limits the wait for each read, whereas the scenario limits the whole request");
   notes.add("replace 127.0.0.1 with the addresses of your servers");
@@ -161,7 +202,7 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
     notes.add_missing(*call.policies, unexported(*call.policies));
     const std::string& target = call.target;
     if (is_split) written.declarations += split(old, target, steps, *call.own);
-    written.add_upstream(target, call.endpoints, *call.policies);
+    written.add_upstream(target, call.endpoints, *call.policies, notes);
     const std::string to_new = proxying(target, *call.policies, notes);
     if (!is_split) {
       written.locations += fmt::format("    location /{}/ {{\n{}    }}\n", target, to_new);
@@ -184,9 +225,10 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
   named.target = fmt::format("{}", fmt::join(targets, ", "));
   return notes.above(
       named, fmt::format(
-                 "events {{}}\nhttp {{\n{}  proxy_next_upstream off;  # one attempt, unless a location says otherwise\n"
+                 "{}events {{}}\nhttp {{\n{}"
+                 "  proxy_next_upstream off;  # one attempt, unless a location says otherwise\n"
                  "  server {{\n    listen 127.0.0.1:8000;\n{}  }}\n}}\n",
-                 written.declarations, written.locations));
+                 worker_processes(first), written.declarations, written.locations));
 }
 
 std::string nginx_settings(const ExportedCall& call) { return nginx_routes({call}); }

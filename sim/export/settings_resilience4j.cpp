@@ -187,6 +187,10 @@ constexpr MissingSetting kMissingOfCall[] = {
     {"hedge", "resilience4j's Spring Boot configuration has no hedged requests"},
     {"balance", kNoHosts},
     {"weights", kNoHosts},
+    {"backups", kNoHosts},
+    {"host_limit", kNoHosts},
+    {"slow_start", kNoHosts},
+    {"retry.within", "resilience4j limits retries only by their number"},
     {"retry.previous_hosts", kNoHosts},
     {"panic_threshold", kNoHosts},
     {"outlier_detection", kNoHosts},
@@ -196,6 +200,7 @@ constexpr MissingSetting kMissingOfCall[] = {
 };
 constexpr MissingSetting kMissingOfProxy[] = {
     {"connection_pool", kOfHttpStack},
+    {"processes", kOfHttpStack},
     {"on_client_timeout", kOfHttpStack},
     {"status", kOfHttpStack},
     {"tls", kOfHttpStack},

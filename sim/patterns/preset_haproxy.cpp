@@ -5,8 +5,43 @@
 
 namespace orrery::products {
 
+namespace {
+
+bool has_maxconn(Product product) { return !server_values(product, "maxconn").empty(); }
+bool has_backup(Product product) { return !server_values(product, "backup").empty(); }
+
+// Among equal servers without limits, both kinds of round robin are a plain rotation.
+std::string haproxy_balance(Product product) {
+  if (product.word("balance") == "random") return "ring-random";
+  if (product.word("balance") == "leastconn") return "least-connections like=haproxy";
+  const bool is_plain = !product.has("weight") && !has_maxconn(product) && !has_backup(product) &&
+                        product.duration("slowstart") == Duration();
+  return is_plain ? "weighted-round-robin" : "spaced-round-robin";
+}
+
+// A negative interval counts back from the last retry.
+std::string redispatch_interval(Product product) {
+  if (!has_maxconn(product) || !product.has("option redispatch")) return {};
+  const std::int64_t interval = product.integer("option redispatch");
+  return std::to_string(interval >= 0 ? interval : std::abs(product.integer("retries") + 1 + interval));
+}
+
+std::string haproxy_queue_timeout(Product product) {
+  return has_maxconn(product)
+             ? std::string(product.text(product.has("timeout queue") ? "timeout queue" : "timeout connect"))
+             : "";
+}
+
+std::string haproxy_backup_mode(Product product) {
+  if (!has_backup(product)) return {};
+  return product.boolean("option allbackups") ? "all" : "first";
+}
+
+}  // namespace
+
 // HAProxy 2.6.12: defaults.h, back_handle_st_cer in backend.c, do_l7_retry in http_ana.c, check.c and lb_fwrr.c. By
-// stream_choose_redispatch in stream.h, the interval of `option redispatch` matters only with persistence, even if 0.
+// stream_choose_redispatch in stream.h, the interval of `option redispatch` matters only with persistence or one
+// server.
 Preset haproxy() {
   static constexpr std::string_view kConditions =
       "conn-failure=connect-failure empty-response=broken-connection response-timeout=timeout 500=500 502=502 503=503 "
@@ -24,7 +59,13 @@ Preset haproxy() {
         {"retry-on", "conn-failure"},
         {"option redispatch", "none", "", "", integer, "-2147483647..2147483647 true=-1 false=none"},
         {"option abortonclose", "false", "", "", boolean},
-        {"balance", "roundrobin", "", "", choice, "roundrobin|random"},
+        {"balance", "roundrobin", "", "", choice, "roundrobin|random|leastconn"},
+        {"weight", "none"},
+        {"backup", "none"},
+        {"option allbackups", "false", "", "", boolean},
+        {"maxconn", "none", "", "", text, "0=none"},
+        {"timeout queue", "none", "ms", "", duration, "1us..2147483647ms 0=none"},
+        {"slowstart", "0s", "ms", "call.slow_start", duration, "0ms..2147483647ms"},
         {"check", "false", "", "", boolean},
         {"option httpchk", "false", "", "", boolean},
         {"inter", "2s", "ms", "health_check.interval"},
@@ -42,10 +83,13 @@ Preset haproxy() {
            return duration_text(std::min(product.duration("timeout connect"), Duration::seconds(1)));
          }},
         {"call.retry.non_idempotent", "always"},
-        {"call.balance", "balance",
-         [](Product product) -> std::string {
-           return product.word("balance") == "random" ? "ring-random" : "weighted-round-robin";
-         }},
+        {"call.balance", "balance", haproxy_balance},
+        {"call.weights", "weight", [](Product product) { return server_values(product, "weight"); }},
+        {"call.backups.hosts", "backup", [](Product product) { return server_values(product, "backup"); }},
+        {"call.host_limit.requests", "maxconn", [](Product product) { return server_values(product, "maxconn"); }},
+        {"call.host_limit.queue_timeout", "timeout queue", haproxy_queue_timeout},
+        {"call.host_limit.requeue_every", "", redispatch_interval},
+        {"call.backups.mode", "option allbackups", haproxy_backup_mode},
         {"on_client_timeout", "option abortonclose",
          [](Product product) -> std::string { return product.boolean("option abortonclose") ? "cancel" : "continue"; }},
         {"health_check", "", [](Product product) -> std::string { return checks(product) ? "{}" : ""; }},
@@ -59,9 +103,12 @@ Preset haproxy() {
          return {
              warning_if(lists(product, "retry-on", "none") && listed(product.word("retry-on")).size() > 1, "retry-on",
                         "HAProxy requires 'none' to stand alone in retry-on; the other conditions apply here"),
-             unknown_word(product, "retry-on", kConditions)};
+             wrong_server_values(product, "weight", {1, 256, 1}), wrong_server_values(product, "backup", kHostFlags),
+             wrong_server_values(product, "maxconn", kHostLimits), unknown_word(product, "retry-on", kConditions)};
        },
        {{"inter,fall,rise,option httpchk", "'check'", checks},
+        {"timeout queue", "'maxconn'", has_maxconn},
+        {"option allbackups", "'backup'", has_backup},
         {"retries,option redispatch", "a condition in 'retry-on'",
          [](Product product) { return !failures(product).empty(); }}},
        {},

@@ -1,7 +1,26 @@
 // The preset of nginx. tests/differential compares it with the real program.
 #include "patterns/preset_proxies.h"
+#include "services/calls/policies/host_set.h"
 
 namespace orrery::products {
+
+namespace {
+
+// 0 if the value is invalid. With `auto`, a caveat states the assumed number.
+std::int64_t nginx_workers(Product product) {
+  const std::string& text = product.word("worker_processes");
+  const auto count = read_integer(text == "auto" ? "4" : text);
+  return count && *count >= 1 && *count <= 1024 ? *count : 0;
+}
+
+bool has_shared_zone(Product product) { return product.has("zone") && product.word("zone") != "off"; }
+
+std::string nginx_balance(Product product) {
+  if (product.boolean("least_conn")) return "least-connections";
+  return product.boolean("ip_hash") ? "client-hash" : "weighted-round-robin";
+}
+
+}  // namespace
 
 // nginx 1.22.1: ngx_http_proxy_module.c, ngx_http_upstream_next in ngx_http_upstream.c, ngx_http_upstream_round_robin.c
 // and ngx_parse.c.
@@ -18,11 +37,19 @@ Preset nginx() {
       {"nginx",
        "ambassador",
        "",
-       "nginx 1.22 as an HTTP proxy with one worker",
+       "nginx 1.22 as an HTTP proxy",
        {{"proxy_read_timeout", "60s", "s", "call.timeout", duration, "0ms.."},
         {"proxy_connect_timeout", "60s", "s", "call.connect_timeout", duration, "0ms.."},
         {"proxy_next_upstream", "error timeout"},
         {"proxy_next_upstream_tries", "0", "", "", integer, "0.."},
+        {"proxy_next_upstream_timeout", "none", "s", "call.retry.within", duration, "1ms.. 0=none"},
+        {"worker_processes", "1"},
+        {"zone", "none"},
+        {"least_conn", "false", "", "", boolean},
+        {"ip_hash", "false", "", "", boolean},
+        {"weight", "none"},
+        {"backup", "none"},
+        {"max_conns", "none", "", "", text, "0=none"},
         {"proxy_ignore_client_abort", "false", "", "", boolean},
         {"max_fails", "1", "", "call.max_fails", integer, "0.."},
         {"fail_timeout", "none", "s", "call.fail_timeout"}},
@@ -44,16 +71,33 @@ Preset nginx() {
         {"status.unreachable", "502"},
         {"status.connect_timeout", "504"},
         {"call.retry.previous_hosts", "exclude"},
-        {"call.balance", "weighted-round-robin"}},
+        {"call.weights", "weight", [](Product product) { return server_values(product, "weight"); }},
+        {"call.backups.hosts", "backup", [](Product product) { return server_values(product, "backup"); }},
+        {"call.host_limit.requests", "max_conns", [](Product product) { return server_values(product, "max_conns"); }},
+        {"processes", "worker_processes,zone",
+         [](Product product) { return std::to_string(has_shared_zone(product) ? 1 : nginx_workers(product)); }},
+        {"call.balance", "least_conn,ip_hash", nginx_balance}},
        [](Product product) -> Objections {
          return {warning_if(product.has("fail_timeout") &&
                                 product.duration("fail_timeout") % Duration::seconds(1) != Duration(),
                             "fail_timeout", "nginx requires fail_timeout to be a whole number of seconds"),
+                 error_if(nginx_workers(product) == 0, "worker_processes",
+                          "worker_processes: expected auto or a whole number from 1 to 1024"),
+                 error_if(product.boolean("least_conn") && product.boolean("ip_hash"), "ip_hash",
+                          "ip_hash and least_conn each set the balancing method; remove one of the two"),
+                 warning_if(product.boolean("ip_hash") && !server_values(product, "backup").empty(), "backup",
+                            "nginx does not support backup servers with ip_hash"),
+                 wrong_server_values(product, "weight", {1, kWeightMax, 1}),
+                 wrong_server_values(product, "backup", kHostFlags),
+                 wrong_server_values(product, "max_conns", kHostLimits),
                  unknown_word(product, "proxy_next_upstream", kConditions)};
        },
        {{"fail_timeout", "'max_fails' above 0", ejects},
-        {"proxy_next_upstream_tries", "a condition in 'proxy_next_upstream'", retries}},
-       {},
+        {"proxy_next_upstream_tries,proxy_next_upstream_timeout", "a condition in 'proxy_next_upstream'", retries}},
+       {{"the number of cores for `worker_processes: auto` (here there are 4 workers)", "",
+         [](Product product) { return product.word("worker_processes") == "auto" && !has_shared_zone(product); }},
+        {"the addresses that `ip_hash` hashes (here each calling node is one /24 network)", "",
+         [](Product product) { return product.boolean("ip_hash"); }}},
        {"m=1min d=24h w=168h M=720h y=8760h", true}});
 }
 

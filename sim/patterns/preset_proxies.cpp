@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 namespace orrery::products {
 
 Preset plain_proxy(Preset preset) {
@@ -13,10 +16,11 @@ Preset plain_proxy(Preset preset) {
                                              {"limits.connections", "1000000"},
                                              {"limits.requests", "1000000"},
                                              {"limits.retries", "1000000"}});
-  preset.unmodelled = {
-      {"a timeout that begins again with each part of a slow response", "call.bandwidth call.link_saturated"},
-      {"the round trip that opens a connection, unless connection_pool is set", "call.delay"},
-      {"retries of responses with a 4xx status", "call.request_denied"}};
+  preset.unmodelled.insert(
+      preset.unmodelled.begin(),
+      {{"a timeout that begins again with each part of a slow response", "call.bandwidth call.link_saturated"},
+       {"the round trip that opens a connection, unless connection_pool is set", "call.delay"},
+       {"retries of responses with a 4xx status", "call.request_denied"}});
   return preset;
 }
 
@@ -27,6 +31,17 @@ bool lists(Product product, std::string_view name, std::string_view word) {
 std::string retried(Product product, std::string_view name, std::string_view conditions) {
   const std::string failures = translated(product.word(name), conditions);
   return listed(failures).empty() ? "" : failures;
+}
+
+std::string server_values(Product product, std::string_view name) {
+  if (!product.has(name) || product.word(name) == "off") return {};
+  return fmt::format("{}", fmt::join(listed(product.word(name)), " "));
+}
+
+Objection wrong_server_values(Product product, std::string_view name, const HostValueSyntax& syntax) {
+  const std::string values = server_values(product, name);
+  const std::string error = values.empty() ? "" : host_values_error(values, syntax);
+  return error_if(!error.empty(), name, fmt::format("{}: {}", name, error));
 }
 
 }  // namespace orrery::products

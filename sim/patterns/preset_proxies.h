@@ -2,6 +2,7 @@
 #pragma once
 
 #include "patterns/preset_table.h"
+#include "services/calls/policies/host_values.h"
 
 namespace orrery::products {
 
@@ -13,5 +14,9 @@ bool lists(Product product, std::string_view name, std::string_view word);
 
 // The failures that the directive `name` retries. Empty if it names nothing that a simulated server does.
 std::string retried(Product product, std::string_view name, std::string_view conditions);
+
+// The directive `name`, which has a value for each server, in the syntax of host_values.h. Empty if it is off.
+std::string server_values(Product product, std::string_view name);
+Objection wrong_server_values(Product product, std::string_view name, const HostValueSyntax& syntax);
 
 }  // namespace orrery::products

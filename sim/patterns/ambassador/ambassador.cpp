@@ -24,6 +24,10 @@ constexpr Parameter kRows[] = {
     {"work", ParameterType::number, "0", "0..1000000",
      "CPU work per request, in millions of floating-point operations (Mflop); the proxy shares the processor with all "
      "other work on its host"},
+    {"processes", ParameterType::integer, "1", "1..1024",
+     "Number of worker processes, which take turns at accepting 16 client connections. Each has its own limits.retries "
+     "and its own state of every call policy, such as the counts of host_limit and max_fails. They share health checks "
+     "and the other limits (nginx: worker_processes without a zone)"},
     {"limits.connections", ParameterType::integer, "1024", "1..1000000",
      "Maximum number of connections to the backends. A connection carries one request at a time, and further requests "
      "wait for a free connection. A backend without a connection gets one even above the limit (Envoy: "
@@ -114,6 +118,8 @@ std::string Ambassador::contradiction(const ParameterValues& values) {
         calls.empty() ? "none" : fmt::format("{}", calls.size()));
   if (calls.front().policies.integer("times") != 1)
     return "an ambassador makes one call for each request: remove 'times'";
+  if (values.integer("processes") > 1 && calls.front().policies.has("breaker"))
+    return "a breaker requires one worker process: remove the breaker, or use one process";
   return {};
 }
 
@@ -134,7 +140,7 @@ Ambassador::Ambassador(const ParameterValues& values)
       route_(
           values_.calls().front(),
           {values.integer("limits.connections"), values.integer("limits.pending"), values.integer("limits.requests")},
-          values.integer("limits.retries"), *this, endpoints_) {}
+          values.integer("limits.retries"), *this, endpoints_, static_cast<std::size_t>(values.integer("processes"))) {}
 
 void Ambassador::on_start(Context& ctx) {
   security_.start(ctx);
@@ -275,8 +281,8 @@ void Ambassador::forward(Context& ctx, std::uint32_t slot) {
   route_.call(ctx,
               {request.origin, request.idempotency_key, request.operation, request.size,
                time_until(request.deadline, ctx.clock()), time_until(request.travelling, ctx.clock()), false,
-               request.is_cancelled_when_late},
-              slot);
+               request.is_cancelled_when_late, request.from},
+              slot, connections_accepted_++);
 }
 
 void Ambassador::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& call) {

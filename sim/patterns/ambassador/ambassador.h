@@ -111,6 +111,7 @@ class Ambassador : public Node, private CallOwner {
   ambassador::HealthChecker checker_;
   ambassador::Route route_;
   ambassador::AccessLog log_;
+  std::uint64_t connections_accepted_ = 0;
   Slab<Request, 8> requests_;
   FlatTable<std::uint32_t> timers_;  // the request that each is of
   FlatTable<std::uint32_t> works_;

@@ -7,8 +7,8 @@ namespace orrery {
 using namespace ambassador;
 using namespace calls;
 
-EligibleEndpoints::EligibleEndpoints(std::vector<NodeId> proxies, bool retries_stay)
-    : proxies_(std::move(proxies)), state_(proxies_.size()), retries_stay_(retries_stay) {}
+EligibleEndpoints::EligibleEndpoints(std::vector<NodeId> proxies, bool retries_stay, std::size_t processes)
+    : proxies_(std::move(proxies)), state_(proxies_.size()), retries_stay_(retries_stay), processes_(processes) {}
 
 std::string EligibleEndpoints::claim() const {
   return "An ambassador never calls a backend that was removed from its load balancer. It calls a backend marked as "
@@ -28,17 +28,18 @@ void EligibleEndpoints::read(const Record& record, std::size_t position) {
   if (RequestAges::is_change(record)) {
     proxy.is_reconfigured = true;
     proxy.ejected.clear();
-    proxy.is_in_panic = false;
+    proxy.processes_in_panic = 0;
   }
   if (record.name == kAttempted.id() || record.name == kHedged.id()) return send(record, position);
   if (record.name == kCheckFailed.id()) proxy.down.insert(record.peer);
   if (record.name == kCheckPassed.id() || record.name == kEndpointAdded.id()) proxy.down.erase(record.peer);
   if (record.name == kHostEjected.id()) proxy.ejected.insert(record.peer);
-  if (record.name == kHostRestored.id() || record.name == kEndpointAdded.id()) proxy.ejected.erase(record.peer);
+  if (record.name == kHostRestored.id()) proxy.ejected.extract(record.peer);
+  if (record.name == kEndpointAdded.id()) proxy.ejected.erase(record.peer);
   if (record.name == kEndpointRemoved.id()) proxy.removed.insert(record.peer);
   if (record.name == kEndpointAdded.id()) proxy.removed.erase(record.peer);
-  if (record.name == kPanicBegan.id()) proxy.is_in_panic = true;
-  if (record.name == kPanicEnded.id()) proxy.is_in_panic = false;
+  if (record.name == kPanicBegan.id()) ++proxy.processes_in_panic;
+  if (record.name == kPanicEnded.id()) --proxy.processes_in_panic;
 }
 
 void EligibleEndpoints::send(const Record& record, std::size_t position) {
@@ -50,9 +51,9 @@ void EligibleEndpoints::send(const Record& record, std::size_t position) {
   const bool may_stay = record.b > 1 && (retries_stay_ || proxy.is_reconfigured);
   if (proxy.removed.contains(record.peer)) {
     violate(record, what + ", which was removed");
-  } else if (proxy.down.contains(record.peer) && !may_stay && !proxy.is_in_panic) {
+  } else if (proxy.down.contains(record.peer) && !may_stay && proxy.processes_in_panic == 0) {
     violate(record, what + ", which is marked unhealthy, outside panic mode");
-  } else if (proxy.ejected.contains(record.peer) && !proxy.is_in_panic) {
+  } else if (proxy.ejected.count(record.peer) >= processes_ && proxy.processes_in_panic == 0) {
     violate(record, what + ", which is ejected, outside panic mode");
   }
 }

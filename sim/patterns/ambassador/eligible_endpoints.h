@@ -19,7 +19,8 @@ namespace orrery {
 class EligibleEndpoints final : public Checker {
  public:
   // `retries_stay`: retry.previous_hosts is `same`, so a retry ignores health checks.
-  explicit EligibleEndpoints(std::vector<NodeId> proxies, bool retries_stay = false);
+  // Each of the `processes` ejects endpoints by itself, so an endpoint is out of use only when all have done so.
+  explicit EligibleEndpoints(std::vector<NodeId> proxies, bool retries_stay = false, std::size_t processes = 1);
 
   std::string name() const override { return "eligible-endpoints"; }
   std::string claim() const override;
@@ -29,8 +30,9 @@ class EligibleEndpoints final : public Checker {
 
  private:
   struct Proxy {
-    std::set<NodeId> down, ejected, removed;
-    bool is_in_panic = false;
+    std::set<NodeId> down, removed;
+    std::multiset<NodeId> ejected;  // once for each process
+    int processes_in_panic = 0;
     bool is_reconfigured = false;
   };
   void read(const Record& record, std::size_t position);
@@ -40,6 +42,7 @@ class EligibleEndpoints final : public Checker {
   RequestAges ages_;
   std::vector<Proxy> state_;
   bool retries_stay_;
+  std::size_t processes_;
 };
 
 }  // namespace orrery

@@ -25,14 +25,15 @@ namespace {
 
 // A budget of tokens does not limit concurrent retries: there is nothing to check.
 std::optional<CheckedBudget> checked_budget(const ParameterValues& ambassador, const ParameterValues& policies) {
-  CheckedBudget budget{ambassador.integer("limits.retries")};
+  const std::int64_t processes = ambassador.integer("processes");
+  CheckedBudget budget{ambassador.integer("limits.retries") * processes};
   if (policies.has("hedge")) budget.tries_each += policies.integer("hedge.max");
   if (!policies.has("retry_budget")) return budget;
   const FormValue& given = policies.form("retry_budget");
   if (given.name == "tokens") return std::nullopt;
   const bool is_share = given.name == "share";
-  budget.most = given.arguments->integer(is_share ? "at_least" : "max");
-  if (is_share) budget.share = given.arguments->number("of");
+  budget.most = given.arguments->integer(is_share ? "at_least" : "max") * processes;
+  if (is_share) budget.share = given.arguments->number("of") * static_cast<double>(processes);
   return budget;
 }
 
@@ -47,7 +48,8 @@ std::vector<std::unique_ptr<Checker>> ambassador_checkers(const CheckedGroup& gr
   if (budget) checkers.push_back(std::make_unique<ConcurrentRetries>(group.nodes, *budget));
   checkers.push_back(std::make_unique<OneResponse>(group.nodes, group.clients));
   checkers.push_back(std::make_unique<EligibleEndpoints>(
-      group.nodes, !calls.empty() && calls.front().policies.word("retry.previous_hosts") == "same"));
+      group.nodes, !calls.empty() && calls.front().policies.word("retry.previous_hosts") == "same",
+      static_cast<std::size_t>(group.values->integer("processes"))));
   checkers.push_back(std::make_unique<AccessLogTotals>(group.nodes));
   if (group.values->word("peer_authentication") == "strict" || group.values->has("authorization"))
     checkers.push_back(std::make_unique<AuthorizedCallers>(group.nodes, ambassador::authorized_nodes(*group.values)));

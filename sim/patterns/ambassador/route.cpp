@@ -7,8 +7,8 @@
 namespace orrery::ambassador {
 
 Route::Route(const Call& call, const UpstreamThresholds& thresholds, std::int64_t retries_max, CallOwner& owner,
-             const Endpoints& endpoints)
-    : CallerSet({&call, 1}, owner),
+             const Endpoints& endpoints, std::size_t processes)
+    : CallerSet(std::vector<Call>(processes, call), owner),
       target_(call.target),
       endpoints_(endpoints),
       retries_max_(retries_max),
@@ -19,8 +19,15 @@ void Route::start(Context& ctx) {
   record_policies(ctx, 0, 0);
 }
 
-void Route::call(Context& ctx, const CallRequest& request, std::uint64_t ticket) {
-  (*this)[0].call(ctx, request, ticket);
+// nginx 1.22.1, ngx_reorder_accept_events. Linux wakes the first idle worker. That worker moves to the end of the line
+// after its first connection, and then after every 16.
+std::size_t Route::process_of(std::uint64_t connection) const {
+  constexpr std::uint64_t kAcceptsInTurn = 16;
+  return static_cast<std::size_t>(connection < size() ? connection : (connection - size()) / kAcceptsInTurn % size());
+}
+
+void Route::call(Context& ctx, const CallRequest& request, std::uint64_t ticket, std::uint64_t connection) {
+  (*this)[process_of(connection)].call(ctx, request, ticket);
   settle(ctx);
 }
 

@@ -1,5 +1,5 @@
-// How an ambassador calls its endpoints: a CallerSet of one call, whose callers share the proxy's limits and follow its
-// endpoints.
+// How an ambassador calls its endpoints: a CallerSet with one call for each worker process. The callers share the
+// proxy's limits and follow its endpoints.
 #pragma once
 
 #include <optional>
@@ -17,11 +17,11 @@ class Route final : private CallerSet {
   // The owner, to whom every call's end is told, and the endpoints outlive the route. `retries_max` are under way at
   // once where the policies have no retry budget (Envoy's threshold max_retries).
   Route(const Call& call, const UpstreamThresholds& thresholds, std::int64_t retries_max, CallOwner& owner,
-        const Endpoints& endpoints);
+        const Endpoints& endpoints, std::size_t processes);
 
   void start(Context& ctx);
-  // As Caller::call, under the policies in force.
-  void call(Context& ctx, const CallRequest& request, std::uint64_t ticket);
+  // As Caller::call, under the policies in force. `connection` numbers the accepted client connections from 0.
+  void call(Context& ctx, const CallRequest& request, std::uint64_t ticket, std::uint64_t connection);
   void on_message(Context& ctx, const Envelope& envelope);
   void on_timer(Context& ctx, TimerId timer);
   void on_reset(Context& ctx, NodeId peer);
@@ -40,6 +40,7 @@ class Route final : private CallerSet {
   std::unique_ptr<Caller> start_caller(Context& ctx, std::uint32_t number, const Call& call) override;
   // At the end of each handler: gives the places that are free to those that wait.
   void settle(Context& ctx);
+  std::size_t process_of(std::uint64_t connection) const;
 
   const std::string target_;
   const Endpoints& endpoints_;

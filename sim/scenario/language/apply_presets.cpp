@@ -256,6 +256,11 @@ class PresetWriter {
       for (const YamlNode& item : node.items) node.text += item.text + " ";
       node.kind = YamlNode::Kind::text;
     }
+    if (parameter.type == ParameterType::text && !node.entries.empty() &&
+        std::ranges::all_of(node.entries, &YamlNode::is_text, &YamlEntry::value)) {
+      for (const YamlEntry& entry : node.entries) node.text += fmt::format("{}={} ", entry.key, entry.value.text);
+      node.kind = YamlNode::Kind::text;
+    }
     if (node.is_none()) node = text_node("none", node.place);
     if (node.kind == YamlNode::Kind::nothing) node.place = given->second.key_place;
     mark_given(setting, given->second);

@@ -9,6 +9,7 @@
 #include "core/value_text.h"
 #include "patterns/registry.h"
 #include "scenario/system/derived_settings.h"
+#include "scenario/system/host_settings.h"
 #include "scenario/system/system.h"
 #include "services/calls/policies.h"
 
@@ -206,6 +207,7 @@ void check_own(LoadContext& load, const std::vector<const YamlEntry*>& groups, c
     const YamlEntry* calls = group->value.find("calls");
     if (calls == nullptr || !calls->value.is_map()) continue;
     for (const YamlEntry& call : calls->value.entries) {
+      if (const auto count = count_of(call.key)) check_host_settings(load, call, static_cast<std::size_t>(*count));
       const YamlEntry* balance = call.value.find("balance");
       if (balance == nullptr || !balance->value.is_text() || balance->value.text != "own") continue;
       const auto callers = count_of(group->key), targets = count_of(call.key);

@@ -21,6 +21,7 @@ void add_derived_calls(LoadContext& load, const YamlEntry& entry, const std::vec
 void check_circles(LoadContext& load, const std::vector<const YamlEntry*>& groups);
 
 // Reports each call whose balance is `own` where the two groups have different numbers of instances.
+// Also checks the policies that name instances (host_settings.h).
 void check_own(LoadContext& load, const std::vector<const YamlEntry*>& groups, const std::vector<KnownGroup>& known);
 
 }  // namespace orrery
