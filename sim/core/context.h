@@ -39,6 +39,14 @@ struct ConnectReply {
   bool is_refused = false;
 };
 
+// Why a node has lost its stream to a peer.
+enum class ResetCause : std::uint8_t {
+  closed,   // the peer's process has ended
+  refusal,  // the peer's machine has no such process
+  reboot,   // the peer's machine has restarted after a crash
+  timeout,  // nothing got through for too long
+};
+
 class Context {
  public:
   virtual ~Context() = default;
@@ -108,8 +116,10 @@ class Context {
 
   // Whether a graceful shutdown is in progress.
   virtual bool is_stopping() const { return false; }
+  // Valid in Node::on_reset.
+  virtual ResetCause reset_cause() const { return ResetCause::closed; }
   // In Node::on_reset: the peer refused the connection, so none of the lost messages reached it.
-  virtual bool was_refused() const { return false; }
+  bool was_refused() const { return reset_cause() == ResetCause::refusal; }
   // In Node::on_order: the admin command cannot take effect. The story reports the reason: "it is not the leader".
   virtual void reject_order(std::string_view /*reason*/) {}
 

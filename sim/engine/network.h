@@ -68,8 +68,8 @@ class NetworkClient {
 
 class Network final : SendQueues::Owner {
  public:
-  // Of a connection. The last two are broken: the addressee has given it up, and the sender does not know yet.
-  enum class State : std::uint8_t { closed, open, reset, refused };
+  // Of a connection. The last three are broken: the addressee has given it up, and the sender does not know yet.
+  enum class State : std::uint8_t { closed, open, reset, refused, forgotten };  // forgotten: in a reboot
   // However near the peer is, so that a node that reconnects at once cannot stop the clock.
   static constexpr Duration kLeastRefusalTime = Duration::milliseconds(1);
 
@@ -206,7 +206,7 @@ class Network final : SendQueues::Owner {
   // Its sender has lost power since. What is on the wire can still arrive, but nobody retransmits it.
   bool is_orphan(const Letter& letter) const { return letter.sender_epoch != senders_[index(letter.from)].epoch; }
   void drop_orphans_from(std::uint32_t slot);
-  void break_inbound(NodeId node);
+  void break_inbound(NodeId node, State broken);
   // Sends the notice about a connection, if it is broken and none is on its way.
   void notify(std::uint32_t connection);
   Connection& subject_of(const Letter& notice);

@@ -22,7 +22,7 @@ void Network::on_end(NodeId node, life_cycle::End end) {
   if (end == life_cycle::End::crash)
     silence(node);
   else
-    break_inbound(node);
+    break_inbound(node, State::reset);
 }
 
 // The kernel has kept sending for a process that ended earlier, so that stops here too.
@@ -93,13 +93,14 @@ void Network::close_outbound(std::uint32_t connection, bool keeps_sending) {
 
 void Network::on_start(NodeId node) {
   // A machine that stayed up has reset the old connections already.
-  if (std::exchange(presence_[index(node)], Presence::running) == Presence::silent) break_inbound(node);
+  if (std::exchange(presence_[index(node)], Presence::running) == Presence::silent)
+    break_inbound(node, State::forgotten);
 }
 
-void Network::break_inbound(NodeId node) {
+void Network::break_inbound(NodeId node, State broken) {
   for (std::uint32_t connection = senders_[index(node)].first_inbound; connection != Letter::kNone;
        connection = connections_[connection].next_inbound) {
-    if (connections_[connection].state == State::open) connections_[connection].state = State::reset;
+    if (connections_[connection].state == State::open) connections_[connection].state = broken;
     notify(connection);
   }
 }

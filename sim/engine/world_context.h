@@ -36,7 +36,7 @@ class WorldContext final : public ContextWithHolds, public ExternalService {
   ConnectReply try_connect(NodeId peer) override;
   double load() const override { return slot().extras == nullptr ? 1 : slot().extras->load; }
   bool is_stopping() const override { return slot().extras != nullptr && slot().extras->is_stopping; }
-  bool was_refused() const override { return world_.is_refusal_; }
+  ResetCause reset_cause() const override { return world_.reset_cause_; }
   void reject_order(std::string_view reason) override {
     world_.report_command(self_, life_cycle::kCommandRejected, world_.extras(self_).command, reason);
   }

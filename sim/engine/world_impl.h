@@ -211,7 +211,7 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
   // Hands over the lagging messages that are due, and waits for the next.
   void release_lagging(NodeId node);
   void hand_over(Letter& letter);
-  void handle_reset(NodeId node, NodeId peer, RecordId cause, bool is_refusal);
+  void handle_reset(NodeId node, NodeId peer, RecordId cause, ResetCause why);
   void handle_letter(const Letter& letter);
   void handle_timer(const Timers::Due& due);
   void handle_sync(NodeId node, const Disk::Sync& sync);
@@ -249,7 +249,7 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
   Witness* witness_ = nullptr;
   Journal* journal_ = nullptr;
   bool is_over_ = false;     // nodes that recover for the audit reach neither the network nor SimGrid
-  bool is_refusal_ = false;  // of the reset that a node is handling
+  ResetCause reset_cause_ = ResetCause::closed;  // of the reset that a node is handling
 };
 
 }  // namespace orrery

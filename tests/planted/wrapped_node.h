@@ -59,7 +59,7 @@ class WrappedNode : public Node, protected Context, protected Storage {
   double outage() const override { return ctx_->outage(); }
   double load() const override { return ctx_->load(); }
   bool is_stopping() const override { return ctx_->is_stopping(); }
-  bool was_refused() const override { return ctx_->was_refused(); }
+  ResetCause reset_cause() const override { return ctx_->reset_cause(); }
   void reject_order(std::string_view reason) override { ctx_->reject_order(reason); }
   void exit_with_error(Duration restart_after) override { ctx_->exit_with_error(restart_after); }
   void expose(const Field& field, std::int64_t value) override { ctx_->expose(field, value); }

@@ -149,7 +149,7 @@ class FakeContext final : public Context {
   double outage() const override { return outage_share; }
   double service_slowness() const override { return slowness; }
   bool is_stopping() const override { return is_shutting_down; }
-  bool was_refused() const override { return is_refusal; }
+  ResetCause reset_cause() const override { return is_refusal ? ResetCause::refusal : ResetCause::closed; }
 
   using Context::expose;
   void expose(const Field& field, std::int64_t value) override {
