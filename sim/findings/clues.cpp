@@ -44,6 +44,7 @@ std::vector<Clue> service_clues() {
 
       {kNoMajority, origin, kStalls, "{group} had no majority of its {b} nodes"},
       {life_cycle::kLinkSaturated, origin, kStalls | kStale, "the link {link} was saturated"},
+      {calls::kThreadBlocked, origin, kStalls | kSurvival, "the threads of {group} stayed blocked after their timeouts"},
       {kLogPositionGone, origin, kLoss | kStale | kBacklog, "{group} lost its position in the log of {target}"},
       {database::kRewound, origin, kLoss, "{node} discarded changes that the new primary never received", has_amount},
       {database::kLogDiskChanged, origin, kStalls, "the log filled the disk of {node}", has_amount},
@@ -57,6 +58,7 @@ std::vector<Clue> service_clues() {
       {service::kCodelDropped, refusal, kStalls, "{nodes} shed requests that had queued too long"},
       {calls::kBreakerRefused, refusal, kStalls | kLoss | kSurvival,
        "the breaker of {group} rejected calls[ to {target}]"},
+      {kRemovedByChecks, refusal, kFailures, "the health checks of {group} had removed all of its servers"},
       {calls::kNoHost, refusal, kFailures, "{group} considered none of its hosts healthy"},
       {calls::kBulkheadRefused, refusal, kFailures, "the bulkhead of {group} was full"},
       {calls::kRateLimitRefused, refusal, kFailures, "the rate limit of {group} rejected calls"},
@@ -108,7 +110,8 @@ const Clue* clue_named(Name event) {
 }
 
 bool reacts_to_failures(const Clue& clue) {
-  return clue.event == calls::kBreakerRefused || clue.event == calls::kThrottleRefused || clue.event == calls::kNoHost;
+  return clue.event == calls::kBreakerRefused || clue.event == calls::kThrottleRefused ||
+         clue.event == calls::kNoHost || clue.event == kRemovedByChecks;
 }
 
 void Sighting::add(const Sighting& other) {

@@ -15,7 +15,8 @@ inline constexpr Name kCalledDown{"called-down"}, kCalledPaused{"called-paused"}
     kCallTimedOut{"call-timed-out"}, kCallReset{"call-reset"}, kCallRefused{"call-refused"}, kWaited{"waited"},
     kSlowWork{"slow-work"}, kSlowLink{"slow-link"}, kConfiguredError{"configured-error"}, kDeclined{"declined"},
     kWorkersHeld{"workers-held"}, kHeldUp{"held-up"}, kOutrun{"outrun"}, kOutlasted{"outlasted"}, kResent{"resent"},
-    kLagged{"lagged"}, kRetryLoad{"retry-load"}, kNodeBack{"node-back"}, kNoMajority{"no-majority"};
+    kLagged{"lagged"}, kRetryLoad{"retry-load"}, kNodeBack{"node-back"}, kNoMajority{"no-majority"},
+    kRemovedByChecks{"removed-by-checks"};
 
 // nullptr if the event or field is no clue. The addresses of clues are in the order of their declaration.
 const Clue* find_clue(NameId event);

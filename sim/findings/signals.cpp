@@ -7,6 +7,7 @@
 #include "services/calls/connect_timer.h"
 #include "services/clients/client_events.h"
 #include "services/protocol/service_call.h"
+#include "services/protocol/health_probe.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::findings {
@@ -108,6 +109,7 @@ void Signals::follow_stop(const Record& record) {
   if (record.kind == RecordKind::crashed) {
     nodes_[index(record.node)].queue = {};
     nodes_[index(record.node)].holder.reset();
+    nodes_[index(record.node)].unhealthy.clear();
     abandon_requests(record.node, record.time);
   }
   const GroupSpec& group = *system_.group_of(record.node);
@@ -137,6 +139,10 @@ void Signals::follow_event(const Record& record) {
     if (record.peer != kNoNode) remember_failure(record.a, failure);
     return add_step(record.a, failure);
   }
+  if (name == kCheckFailed.id()) nodes_[index(record.node)].unhealthy.insert(record.peer);
+  if (name == kCheckPassed.id()) nodes_[index(record.node)].unhealthy.erase(record.peer);
+  if (name == calls::kThreadUnblocked.id()) nodes_[index(record.node)].unblocked = record;
+  if (name == calls::kThreadBlocked.id()) remember_failure(record.a, failure_before(record));
   if (name == calls::kBreakerClosed.id()) last_failures_.erase({record.node, system_.group_of(record.peer)});
   if (name == calls::kFellBack.id()) add_step(record.a, {Step::Type::fallback, record.node, kNoNode, record.time});
   if (name == calls::kPartAnswered.id())
@@ -165,6 +171,9 @@ void Signals::follow_clue(const Record& record, const Clue* clue) {
   const NodeState& state = nodes_[index(record.node)];
   if (record.name == service::kErrorAnswered.id() && record.b == 0 && state.has_error_rate)
     clue = clue_named(kConfiguredError);
+  if (record.name == calls::kNoHost.id() && !state.unhealthy.empty() &&
+      state.unhealthy.size() == system_.group_of(*state.unhealthy.begin())->nodes.size())
+    clue = clue_named(kRemovedByChecks);
   clues_.add({clue, record.node, record.peer, record.time, record.a, record.b});
   if (clue->stage != Clue::refusal) return;
   Step refusal{Step::Type::refusal, record.node, record.peer, record.time, clue, record.b};
@@ -212,7 +221,11 @@ Step Signals::failure_before(const Record& next) const {
   const Record* cause = info_.recent->find(next.cause);
   if (cause != nullptr && cause->name == calls::kPause.id()) cause = info_.recent->find(cause->cause);
   if (cause == nullptr) return failure;
-  if (cause->kind == RecordKind::reset || cause->name == calls::kConnectTimer.id()) {
+  if (const Record& unblocked = nodes_[index(next.node)].unblocked;
+      unblocked.cause == cause->id && unblocked.a == next.a) {
+    failure.clue = clue_named(kCallTimedOut);
+    failure.detail = unblocked.b;
+  } else if (cause->kind == RecordKind::reset || cause->name == calls::kConnectTimer.id()) {
     failure.clue = clue_named(kCallReset);
   } else if (cause->kind == RecordKind::timer_fired && next.b > 0 && cause->name == calls::kTimeout.id()) {
     failure.clue = clue_named(kCallTimedOut);

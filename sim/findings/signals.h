@@ -3,6 +3,7 @@
 
 #include <deque>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "core/sink.h"
@@ -45,6 +46,8 @@ class Signals final : public Sink {
     bool has_error_rate = false;
     Queue queue = {};
     Trigger holder = {};  // its latest call that timed out, while it has a queue
+    std::set<NodeId> unhealthy = {};  // by its health checks
+    Record unblocked = {};            // its latest calls::kThreadUnblocked
   };
 
   void follow_fault(const Record& record, const RecordBatch& batch);

@@ -52,6 +52,7 @@ Preset envoy() {
             }},
            {"on_client_timeout", "cancel"},
            {"health_check.fail_fast", "true"},
+           {"health_check.queued", "true"},
            {"health_check.ends_ejection", "true"},
            {"call.propagate_deadline", "false"},
            {"call.retry.on", "retry_on",

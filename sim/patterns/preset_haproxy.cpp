@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "patterns/preset_proxies.h"
+#include "text/words.h"
 
 namespace orrery::products {
 
@@ -37,6 +38,31 @@ std::string haproxy_backup_mode(Product product) {
   return product.boolean("option allbackups") ? "all" : "first";
 }
 
+bool has_http_checks(Product product) { return product.boolean("check") && product.word("option httpchk") != "false"; }
+
+// tcpcheck.c, proxy_parse_httpchk_req: the arguments are URI, or METHOD URI [VERSION]. Empty if there is no valid URI.
+std::string httpchk_uri(Product product) {
+  const std::vector<std::string_view> arguments = words(product.word("option httpchk"));
+  const std::string_view uri = arguments.empty() ? "" : arguments[arguments.size() > 1 ? 1 : 0];
+  return uri == "*" || uri.find('/') != std::string_view::npos ? std::string(uri) : "";
+}
+
+Objection wrong_httpchk(Product product) {
+  const std::string& text = product.word("option httpchk");
+  return error_if(text != "true" && text != "false" && httpchk_uri(product).empty(), "option httpchk",
+                  "option httpchk: " + unexpected("true, false, or a request such as GET /health", text).text);
+}
+
+// tcpcheck.c, tcpcheck_eval_connect: `inter` limits a whole check. With `timeout check`, it limits only connecting.
+std::string check_timeout(Product product) {
+  return std::string(product.text(product.has("timeout check") ? "timeout check" : "inter"));
+}
+
+std::string check_connect_timeout(Product product) {
+  if (!product.has("timeout check")) return {};
+  return duration_text(std::min(product.duration("inter"), product.duration("timeout connect")));
+}
+
 }  // namespace
 
 // HAProxy 2.6.12: defaults.h, back_handle_st_cer in backend.c, do_l7_retry in http_ana.c, check.c and lb_fwrr.c. By
@@ -67,7 +93,10 @@ Preset haproxy() {
         {"timeout queue", "none", "ms", "", duration, "1us..2147483647ms 0=none"},
         {"slowstart", "0s", "ms", "call.slow_start", duration, "0ms..2147483647ms"},
         {"check", "false", "", "", boolean},
-        {"option httpchk", "false", "", "", boolean},
+        {"option httpchk", "false", "", "", text, "True=true TRUE=true yes=true on=true FALSE=false no=false off=false"},
+        {"timeout check", "none", "ms", "", duration, "1us..2147483647ms 0=none"},
+        {"fastinter", "none", "ms", "health_check.transition_interval"},
+        {"downinter", "none", "ms", "health_check.unhealthy_interval"},
         {"inter", "2s", "ms", "health_check.interval"},
         {"fall", "3", "", "health_check.unhealthy", integer, "1.."},
         {"rise", "2", "", "health_check.healthy", integer, "1.."}},
@@ -95,18 +124,21 @@ Preset haproxy() {
         {"health_check", "", [](Product product) -> std::string { return checks(product) ? "{}" : ""; }},
         {"health_check.type", "option httpchk",
          [](Product product) -> std::string {
-           return checks(product) && !product.boolean("option httpchk") ? "tcp" : "http";
+           return checks(product) && !has_http_checks(product) ? "tcp" : "http";
          }},
         {"health_check.stagger", "true"},
-        {"health_check.timeout", "", [](Product product) { return std::string(product.text("inter")); }}},
+        {"health_check.queued", "true"},
+        {"health_check.path", "option httpchk", httpchk_uri},
+        {"health_check.connect_timeout", "", check_connect_timeout},
+        {"health_check.timeout", "timeout check", check_timeout}},
        [](Product product) -> Objections {
          return {
              warning_if(lists(product, "retry-on", "none") && listed(product.word("retry-on")).size() > 1, "retry-on",
                         "HAProxy requires 'none' to stand alone in retry-on; the other conditions apply here"),
              wrong_server_values(product, "weight", {1, 256, 1}), wrong_server_values(product, "backup", kHostFlags),
-             wrong_server_values(product, "maxconn", kHostLimits), unknown_word(product, "retry-on", kConditions)};
+             wrong_server_values(product, "maxconn", kHostLimits), unknown_word(product, "retry-on", kConditions), wrong_httpchk(product)};
        },
-       {{"inter,fall,rise,option httpchk", "'check'", checks},
+       {{"inter,fastinter,downinter,fall,rise,option httpchk,timeout check", "'check'", checks},
         {"timeout queue", "'maxconn'", has_maxconn},
         {"option allbackups", "'backup'", has_backup},
         {"retries,option redispatch", "a condition in 'retry-on'",

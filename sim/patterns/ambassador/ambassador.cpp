@@ -7,6 +7,7 @@
 
 #include "patterns/ambassador/ambassador_events.h"
 #include "services/calls/call_events.h"
+#include "services/calls/policies/isolation.h"
 #include "services/data/journal.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/stretched.h"
@@ -116,6 +117,8 @@ std::string Ambassador::contradiction(const ParameterValues& values) {
     return fmt::format(
         "an ambassador must call exactly one group, found {}: specify it with calls: {{ GROUP: {{ timeout: ... }} }}",
         calls.empty() ? "none" : fmt::format("{}", calls.size()));
+  if (outlives_timeout(calls.front().policies))
+    return "an ambassador blocks no thread during a call: remove 'execution'";
   if (calls.front().policies.integer("times") != 1)
     return "an ambassador makes one call for each request: remove 'times'";
   if (values.integer("processes") > 1 && calls.front().policies.has("breaker"))

@@ -8,6 +8,7 @@
 #include "core/context.h"
 #include "faults/fault_effects.h"
 #include "services/calls/call_events.h"
+#include "services/protocol/health_probe.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::ambassador {
@@ -61,10 +62,8 @@ using calls::kPoliciesSet;
 using orrery::kUpdatesRejected;
 
 // Endpoints, in peer. They begin as members in good health.
-// so many in a row that it is believed to be down
-inline constexpr DomainEvent kCheckFailed{"health_check_failed", Tone::down, Weight::story, "marks {peer} unhealthy"};
-// so many in a row that it is believed to be up
-inline constexpr DomainEvent kCheckPassed{"health_check_passed", Tone::serving, Weight::story, "marks {peer} healthy"};
+using orrery::kCheckFailed;
+using orrery::kCheckPassed;
 inline constexpr DomainEvent kEndpointAdded{"endpoint_added", Tone::serving, Weight::story,
                                             "adds {peer} back to its endpoints"};
 inline constexpr DomainEvent kEndpointRemoved{"endpoint_removed", Tone::plain, Weight::story,

@@ -4,10 +4,36 @@
 
 #include "patterns/ambassador/ambassador_events.h"
 #include "services/protocol/timer_key.h"
+#include "services/server/probe_handlers.h"
 
 namespace orrery::ambassador {
 
-HealthChecker::HealthChecker(const ParameterValues& values) {
+namespace {
+
+const GroupSpec& checked_group(const ParameterValues& values) {
+  return *system_of(values).find(values.calls().front().target);
+}
+
+bool is_word_set(const ParameterValues& values, std::string_view path) {
+  return values.has(path) && values.word(path) != "none";
+}
+
+Name operation_of_checks(const ParameterValues& values) {
+  if (is_word_set(values, "health_check.operation")) return Name(values.word("health_check.operation"));
+  if (!is_word_set(values, "health_check.path")) return {};
+  return handler_of_path(checked_group(values), values.word("health_check.path"));
+}
+
+}  // namespace
+
+std::string misfit_of_checks(const GroupSpec& proxies) {
+  const Name operation = operation_of_checks(proxies.values);
+  if (operation == Name()) return {};
+  const std::string error = probe_operation_error(checked_group(proxies.values), operation);
+  return error.empty() ? error : "health_check: " + error;
+}
+
+HealthChecker::HealthChecker(const ParameterValues& values) : operation_(operation_of_checks(values)) {
   if (values.has("health_check")) settings_.emplace(values);
 }
 
@@ -19,7 +45,7 @@ void HealthChecker::start(Context& ctx, const Endpoints& endpoints) {
   for (std::size_t position = 0; position < checked_.size(); ++position) {
     if (settings_->is_staggered)
       set_timer(ctx, position, kCheckDue,
-                settings_->interval * static_cast<std::int64_t>(position) / std::ssize(checked_));
+                checked_[position].check.interval() * static_cast<std::int64_t>(position) / std::ssize(checked_));
     else
       ask(ctx, position, endpoints);
   }
@@ -33,13 +59,16 @@ void HealthChecker::ask(Context& ctx, std::size_t position, const Endpoints& end
     return set_timer(ctx, position, kCheckDue, settings_->interval);
   }
   checked.asked = ++last_number_;
+  const Duration connect_timeout = settings_->connect_timeout.value_or(settings_->timeout);
   if (settings_->is_tcp) {
     const ConnectReply reply = ctx.try_connect(checked.node);
-    checked.is_accepted = !reply.is_refused && reply.round_trip < settings_->timeout;
-    return set_timer(ctx, position, kCheckTimeout, std::min(reply.round_trip, settings_->timeout));
+    checked.is_accepted = !reply.is_refused && reply.round_trip < connect_timeout;
+    return set_timer(ctx, position, kCheckTimeout, std::min(reply.round_trip, connect_timeout));
   }
-  ctx.send(checked.node, HealthProbe{checked.asked});
-  set_timer(ctx, position, kCheckTimeout, settings_->timeout);
+  const bool is_silent = settings_->connect_timeout && ctx.try_connect(checked.node).round_trip >= connect_timeout;
+  const Duration timeout = is_silent ? connect_timeout : settings_->timeout;
+  ctx.send(checked.node, HealthProbe{checked.asked, settings_->is_queued || operation_ != Name(), operation_, timeout});
+  set_timer(ctx, position, kCheckTimeout, timeout);
 }
 
 void HealthChecker::on_report(Context& ctx, NodeId from, const HealthReport& report, Endpoints& endpoints) {
@@ -79,7 +108,7 @@ void HealthChecker::on_result(Context& ctx, std::size_t position, bool is_well, 
   endpoints.set_health(ctx, checked.node, checked.check.state() == HealthCheck::State::healthy);
   // Envoy, outlier_detection_impl.cc at commit 00c7146d (initialize).
   if (is_well && settings_->ends_ejection) endpoints.confirm_health(ctx, checked.node);
-  set_timer(ctx, position, kCheckDue, settings_->interval);
+  set_timer(ctx, position, kCheckDue, checked.check.interval());
 }
 
 void HealthChecker::set_timer(Context& ctx, std::size_t position, Name what, Duration after) {

@@ -5,16 +5,21 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "core/context.h"
 #include "core/flat_table.h"
 #include "core/parameters.h"
+#include "kit/system_graph.h"
 #include "patterns/ambassador/endpoints.h"
 #include "services/calls/policies/health_check.h"
 #include "services/protocol/health_probe.h"
 
 namespace orrery::ambassador {
+
+// Empty if the called group can serve the checks of these proxies.
+std::string misfit_of_checks(const GroupSpec& proxies);
 
 class HealthChecker {
  public:
@@ -41,6 +46,7 @@ class HealthChecker {
   void set_timer(Context& ctx, std::size_t position, Name what, Duration after);
 
   std::optional<HealthCheckSettings> settings_;
+  Name operation_;  // as in HealthProbe
   std::vector<Checked> checked_;
   FlatTable<std::size_t> timers_;  // the position that each is for
   std::int64_t last_number_ = 0;

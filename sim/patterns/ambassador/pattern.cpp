@@ -61,6 +61,12 @@ FaultUndo strike_rotate_certificate(FaultEffects& effects, const FaultHit& hit, 
   return {};
 }
 
+std::string misfit_of_ambassador(const GroupSpec& proxies) {
+  for (const auto misfit : {ambassador::misfit_of_security, ambassador::misfit_of_checks})
+    if (std::string text = misfit(proxies); !text.empty()) return text;
+  return {};
+}
+
 const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "ambassador",
@@ -75,7 +81,7 @@ const std::vector<NodeKind>& kinds() {
        .make = Ambassador::make,
        .make_checkers = ambassador_checkers,
        .contradiction = Ambassador::contradiction,
-       .misfit = ambassador::misfit_of_security,
+       .misfit = misfit_of_ambassador,
        .server = ServerRole{.is_proxy = true},
        .caller = CallerRole{},
        .orders = Ambassador::orders,
@@ -83,7 +89,8 @@ const std::vector<NodeKind>& kinds() {
                          "connection_pool", "tls"},
        .follows = {&kEnvoy, 1},
        .count = against(harms::kStalls, "<count*2>"),
-       .conditions = {{"health_check.fail_fast", "health_check.type: http"}}}};
+       .conditions = {{"health_check.fail_fast health_check.queued health_check.operation health_check.path",
+                       "health_check.type: http"}}}};
   return kinds;
 }
 

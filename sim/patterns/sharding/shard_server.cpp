@@ -79,6 +79,7 @@ void ShardServer::on_restart(Context& ctx) {
 
 void ShardServer::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
+  if (pool_.on_probe(ctx, envelope)) return take_up(ctx);
   const bool is_call = server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, from, call); });
   if (!is_call) {
     match(

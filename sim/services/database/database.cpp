@@ -136,6 +136,7 @@ bool Database::has_drained() const {
 void Database::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
   const bool is_handled =
+      pool_.on_probe(ctx, envelope) ||
       server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, from, call); }) ||
       (replica_->store && replica_->store->on_message(ctx, envelope)) ||
       match(

@@ -1,9 +1,9 @@
-// How a caller asks an endpoint whether it is well, and what it is told: messages of their own, so that a check neither
-// waits behind requests nor counts as one. A service that is slow but runs says that it is well.
+// A health check and its response. They are messages of their own, so that no metric counts a check as a request.
 #pragma once
 
 #include <cstdint>
 
+#include "core/context.h"
 #include "core/message.h"
 
 namespace orrery {
@@ -12,8 +12,14 @@ struct HealthProbe {
   static constexpr Name name{"HealthProbe"};
   static constexpr MessageLook look = MessageLook::keep_alive;
   std::int64_t number = 0;  // of the one who asks; no number comes twice from one node, not even after a crash
+  bool is_queued = false;   // it waits for a worker, if the server has workers
+  Name operation = {};      // that a service handles for a queued probe; empty: none
+  Duration timeout = Duration::max();
 
-  void describe(Description& out) const { out.add("number", number); }
+  void describe(Description& out) const {
+    out.add("number", number);
+    if (operation != Name()) out.add("operation", operation.text());
+  }
 };
 
 struct HealthReport {
@@ -27,5 +33,9 @@ struct HealthReport {
     out.add("well", is_well);
   }
 };
+
+// Enough consecutive checks of the peer have failed, or have passed.
+inline constexpr DomainEvent kCheckFailed{"health_check_failed", Tone::down, Weight::story, "marks {peer} unhealthy"};
+inline constexpr DomainEvent kCheckPassed{"health_check_passed", Tone::serving, Weight::story, "marks {peer} healthy"};
 
 }  // namespace orrery

@@ -1,8 +1,8 @@
 #include "services/server/server.h"
 
 #include "services/protocol/handshake.h"
-#include "services/protocol/health_probe.h"
 #include "services/protocol/service_events.h"
+#include "services/server/probes.h"
 
 namespace orrery {
 
@@ -35,8 +35,7 @@ bool Server::on_probe(Context& ctx, const Envelope& envelope) {
   }
   const auto* probe = envelope.as<HealthProbe>();
   if (probe == nullptr) return false;
-  const bool fails = ctx.random(service::kHealthDraws).chance(ctx.outage());
-  ctx.send(envelope.from(), HealthReport{probe->number, !fails && !ctx.is_stopping()});
+  ReceivedProbe{envelope.from(), *probe}.report(ctx, admits_probe(ctx));
   return true;
 }
 

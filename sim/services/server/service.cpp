@@ -173,6 +173,10 @@ void Service::on_start(Context& ctx) {
 }
 
 void Service::on_message(Context& ctx, const Envelope& envelope) {
+  if (pool_.on_probe(ctx, envelope)) {
+    take_up(ctx);
+    return end_handler(ctx);
+  }
   const bool is_handled =
       server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); }) ||
       steps_.callers().on_message(ctx, envelope);
@@ -203,6 +207,11 @@ void Service::on_reset(Context& ctx, NodeId peer) {
 
 void Service::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   if (pool_.rejects(ctx, from, call)) return server_.respond(ctx, from, {call.from, AnswerStatus::rejected});
+  pool_.push(ctx, add_request(from, call), call.from.awaited_until);
+  take_up(ctx);
+}
+
+std::uint32_t Service::add_request(NodeId from, const ServiceCall& call) {
   const std::uint32_t slot = requests_.acquire();
   Request& request = requests_[slot];
   renew(request);
@@ -215,8 +224,17 @@ void Service::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   request.handler = steps::find_handler(handlers_, call.operation.what);
   request.has_failed = request.handler == nullptr && !handlers_.empty() && !store_;
   if (request.handler == nullptr) request.handler = &short_form_;
-  pool_.push(ctx, slot, call.from.awaited_until);
-  take_up(ctx);
+  return slot;
+}
+
+void Service::serve_probe(Context& ctx, const ReceivedProbe& received) {
+  const HealthProbe& probe = received.probe;
+  if (probe.operation == Name()) return received.report(ctx, true);
+  const Origin origin = received.origin();
+  const std::uint32_t slot =
+      add_request(received.from, {{probe.number}, origin, idempotency_key(origin), {probe.operation}});
+  requests_[slot].is_probe = true;
+  begin(ctx, slot);
 }
 
 void Service::take_up(Context& ctx) {
@@ -224,7 +242,8 @@ void Service::take_up(Context& ctx) {
     tell(ctx, dropped.event, requests_[dropped.job], dropped.waited.nanoseconds());
     answer(ctx, dropped.job, dropped.status);
   };
-  while (const auto slot = pool_.next(ctx, drop)) begin(ctx, *slot);
+  const auto probe = [&](const ReceivedProbe& received) { serve_probe(ctx, received); };
+  while (const auto slot = pool_.next(ctx, drop, probe)) begin(ctx, *slot);
 }
 
 void Service::begin(Context& ctx, std::uint32_t slot) {
@@ -237,13 +256,13 @@ void Service::begin(Context& ctx, std::uint32_t slot) {
   }
   request.has_worker = true;
   ++in_flight_;
-  if (locks_.acquire(ctx, slot, request.operation.key, request.origin)) return work(ctx, slot);
+  if (request.is_probe || locks_.acquire(ctx, slot, request.operation.key, request.origin)) return work(ctx, slot);
   pool_.hold();
 }
 
 void Service::work(Context& ctx, std::uint32_t slot) {
   Request& request = requests_[slot];
-  request.has_lock = true;
+  request.has_lock = !request.is_probe;
   if (store_ && !store_->machine().is_read(request.operation.what)) request.position = store_->begin(ctx);
   const std::optional<Distribution>& own = request.handler->service_time;
   pool_.start(ctx, slot, own ? own->sample_duration(ctx.random(kServiceTimeDraws)) : pool_.draw_time(ctx));
@@ -260,7 +279,7 @@ void Service::on_served(Context& ctx, std::uint32_t slot) {
   if (handler.before_commit.steps.empty() && handler.after_commit.steps.empty()) return finish(ctx, slot);
   if (handlers_.empty() && handler.has_data_call) will_publish(ctx, request, handler.after_commit);
   if (!holds_worker_) free_worker(request);
-  request.announced = StepRunner::announce(ctx, job_of(slot), request.operation.what);
+  if (!is_for_probe(request.origin)) request.announced = StepRunner::announce(ctx, job_of(slot), request.operation.what);
   steps_.run(ctx, job_of(slot), handler.before_commit);
   if (!holds_worker_) take_up(ctx);
 }
@@ -369,7 +388,7 @@ void Service::on_steps_end(Context& ctx, std::uint64_t ticket, CallsOutcome outc
 
 void Service::finish(Context& ctx, std::uint32_t slot) {
   Request& request = requests_[slot];
-  if (!request.has_failed && has_effects_) apply_effect(ctx, request);
+  if (!request.has_failed && has_effects_ && !is_for_probe(request.origin)) apply_effect(ctx, request);
   if (request.has_worker) free_worker(request);
   --in_flight_;
   if (!request.has_failed) {
@@ -448,7 +467,10 @@ void Service::answer(Context& ctx, std::uint32_t slot, AnswerStatus status) {
   request.result.status = status;
   if (request.announced != kNoHandler)
     journal(ctx).handler_ended(ctx.self(), std::exchange(request.announced, kNoHandler), status == AnswerStatus::ok);
-  server_.respond(ctx, request.from, {request.to, request.result, request.is_full, request.has_effect});
+  if (request.is_probe)
+    ReceivedProbe{request.from, {request.to.number}}.report(ctx, status == AnswerStatus::ok);
+  else
+    server_.respond(ctx, request.from, {request.to, request.result, request.is_full, request.has_effect});
   requests_.release(slot);
   if (!request.has_lock || !locks_.is_used()) return;
   locks_.release(request.operation.key);
@@ -464,7 +486,7 @@ void Service::free_worker(Request& request) {
 }
 
 void Service::tell(Context& ctx, Name event, const Request& request, std::int64_t b) {
-  ctx.record(event, request.from, request.origin.operation, b, index(request.origin.client));
+  if (!request.is_probe) ctx.record(event, request.from, request.origin.operation, b, index(request.origin.client));
 }
 
 // What changes and changes back within a handler is no change.

@@ -81,6 +81,7 @@ class Service : public Node, private StepOwner {
     Instant deadline = Instant::max();  // that travels on to its calls
     const steps::Handler* handler = nullptr;
     HandlerId announced = kNoHandler;
+    bool is_probe = false;  // `to` then has the number of the HealthProbe
     bool has_lock = false;
     bool has_failed = false;
     bool is_committed = false;  // it makes the calls after the commit
@@ -112,6 +113,8 @@ class Service : public Node, private StepOwner {
   };
 
   void on_call(Context& ctx, NodeId from, const ServiceCall& call);
+  std::uint32_t add_request(NodeId from, const ServiceCall& call);
+  void serve_probe(Context& ctx, const ReceivedProbe& received);
   bool prepare_call(Context& ctx, std::uint64_t ticket, const steps::Step& step, CallRequest& made) override;
   void on_step_end(Context& ctx, std::uint64_t ticket, const steps::Step& step, const CallEnd& end) override;
   void on_steps_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) override;

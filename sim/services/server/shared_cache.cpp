@@ -117,6 +117,7 @@ void SharedCache::on_start(Context& ctx) {
 
 void SharedCache::on_message(Context& ctx, const Envelope& envelope) {
   if (callers_.on_message(ctx, envelope)) return;
+  if (pool_.on_probe(ctx, envelope)) return take_up(ctx);
   server_.on_message(ctx, envelope,
                      [&](const ServiceCall& call) { pool_.push(ctx, requests_.add({envelope.from(), call})); });
   take_up(ctx);

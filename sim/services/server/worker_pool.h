@@ -9,14 +9,17 @@
 #include <optional>
 #include <utility>
 
+#include "core/check.h"
 #include "core/context.h"
 #include "core/distribution.h"
 #include "core/flat_table.h"
 #include "core/parameters.h"
+#include "core/slab.h"
 #include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/stretched.h"
 #include "services/protocol/timer_key.h"
+#include "services/server/probes.h"
 #include "services/server/request_queue.h"
 
 namespace orrery {
@@ -42,39 +45,64 @@ class WorkerPool {
         queue_(values) {}
 
   std::int64_t busy() const { return busy_; }
-  std::int64_t waiting() const { return static_cast<std::int64_t>(queue_.size()); }
+  std::int64_t waiting() const { return static_cast<std::int64_t>(queue_.size()) - probes_waiting_; }
   bool is_idle() const { return busy_ == 0 && queue_.size() == 0; }
 
   // If the queue is full, records service::kQueueFull and returns true. The owner then responds `rejected`.
   bool rejects(Context& ctx, NodeId caller, const ServiceCall& call) const {
-    if (busy_ < workers_ || !queue_.is_full()) return false;
+    if (has_room()) return false;
     ctx.record(service::kQueueFull, caller, call.origin.operation, waiting(), index(call.origin.client));
     return true;
   }
   void push(const Context& ctx, Job job, Instant deadline = Instant::max()) { queue_.push(job, ctx.clock(), deadline); }
 
+  // Queues a health probe that has to wait for a worker. False for any other message. The owner then calls next().
+  bool on_probe(Context& ctx, const Envelope& envelope) {
+    const auto* probe = envelope.as<HealthProbe>();
+    if (probe == nullptr || !probe->is_queued) return false;
+    const ReceivedProbe received{envelope.from(), *probe};
+    if (admits_probe(ctx) && has_room()) {
+      ++probes_waiting_;
+      push(ctx, kFirstProbe + probes_.add(received), limit_after(ctx.clock(), probe->timeout));
+    } else {
+      received.report(ctx, false);
+    }
+    return true;
+  }
+
   // Dequeues the next job if a worker is free. Calls `drop(const Dropped&)` for each job that it discards on the way.
-  template <class Drop>
-  std::optional<Job> next(const Context& ctx, const Drop& drop) {
+  // When it is a probe's turn, `serve(const ReceivedProbe&)` responds to it or starts a job for it.
+  template <class Drop, class Serve>
+  std::optional<Job> next(Context& ctx, const Drop& drop, const Serve& serve) {
     while (busy_ < workers_) {
       const Instant now = ctx.clock();
       const auto taken = queue_.take(now);
       if (!taken) break;
       const auto& [job, since, deadline] = taken->waiting;
-      if (taken->is_dropped)
+      const bool has_expired = drops_expired_ && now >= deadline;
+      if (job >= kFirstProbe && (taken->is_dropped || has_expired))
+        take_probe(job).report(ctx, false);
+      else if (job >= kFirstProbe)
+        serve(take_probe(job));
+      else if (taken->is_dropped)
         drop(Dropped{job, service::kCodelDropped, AnswerStatus::rejected, now - since});
-      else if (drops_expired_ && now >= deadline)
+      else if (has_expired)
         drop(Dropped{job, service::kRequestExpired, AnswerStatus::expired, now - since});
       else
         return job;
     }
     return std::nullopt;
   }
-  // For a kind whose queue never discards a job.
-  std::optional<Job> next(const Context& ctx) {
-    return next_if(ctx, [](Job) { return true; });
+  // For a kind whose probes pass without any service time.
+  template <class Drop>
+  std::optional<Job> next(Context& ctx, const Drop& drop) {
+    return next(ctx, drop, [&](const ReceivedProbe& probe) { probe.report(ctx, true); });
   }
-  // The oldest job for which `may_start(job)` is true, for example to keep per-key order.
+  // The same if its queue never discards a job.
+  std::optional<Job> next(Context& ctx) {
+    return next(ctx, [](const Dropped&) { check_failed("a queue that discards nothing", __FILE__, __LINE__); });
+  }
+  // The oldest job for which `may_start(job)` is true, for example to keep per-key order. The queue must have no probes.
   template <class Predicate>
   std::optional<Job> next_if(const Context&, const Predicate& may_start) {
     return busy_ < workers_ ? queue_.take_first(may_start) : std::nullopt;
@@ -109,6 +137,14 @@ class WorkerPool {
   }
 
  private:
+  static constexpr Job kFirstProbe = Job{1} << 31;  // in the queue; the owner's jobs are below it
+
+  bool has_room() const { return busy_ < workers_ || !queue_.is_full(); }
+  ReceivedProbe take_probe(Job job) {
+    --probes_waiting_;
+    return probes_.take(job - kFirstProbe);
+  }
+
   std::int64_t workers_;
   Distribution service_time_;
   bool drops_expired_;
@@ -116,6 +152,8 @@ class WorkerPool {
   RequestQueue queue_;
   FlatTable<Job> running_;  // by timer
   std::int64_t busy_ = 0;
+  Slab<ReceivedProbe, 4> probes_;
+  std::int64_t probes_waiting_ = 0;
   std::pair<std::int64_t, std::int64_t> reported_{-1, -1};
 };
 

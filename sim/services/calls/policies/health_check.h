@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "services/calls/policies/rows.h"
 
@@ -16,9 +17,10 @@ extern const PolicyRows health_check_rows;
 struct HealthCheckSettings {
   Duration interval = Duration::seconds(5);  // from the end of one check to the next
   Duration timeout = Duration::seconds(1);   // a check that is not answered by then has failed
+  std::optional<Duration> transition_interval, unhealthy_interval, connect_timeout;
   std::int64_t unhealthy_threshold = 3;
   std::int64_t healthy_threshold = 2;
-  bool is_tcp = false, is_staggered = false, fails_fast = false, ends_ejection = false;
+  bool is_tcp = false, is_staggered = false, fails_fast = false, ends_ejection = false, is_queued = false;
 
   HealthCheckSettings() = default;
   explicit HealthCheckSettings(const ParameterValues& policies);  // has health_check_rows
@@ -38,6 +40,7 @@ class HealthCheck {
   }
 
   State state() const { return state_; }
+  Duration interval() const;  // until the next check
 
  private:
   bool on_result(State says, std::int64_t needed);

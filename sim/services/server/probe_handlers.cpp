@@ -1,0 +1,67 @@
+#include "services/server/probe_handlers.h"
+
+#include <algorithm>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "core/value_text.h"
+#include "kit/node_kind.h"
+#include "kit/store_operations.h"
+#include "kit/system_graph.h"
+
+namespace orrery {
+
+namespace {
+
+std::string probe_request_error(const GroupSpec& target, Name sent) {
+  const std::string arrival = fmt::format("{} reaches '{}'", in_quotes(sent.text()), target.name);
+  const steps::Handler* handler = steps::find_handler(target.handlers, sent);
+  if (handler != nullptr && handler->is_saga) return arrival + " and starts a saga, but a check may only read";
+  if (executes_operations(target) || is_broker(*target.kind)) {
+    const bool is_read = is_query(sent) && std::ranges::count(target.operations, sent) > 0;
+    return is_read ? "" : arrival + ", but a check may only read data, for example with get";
+  }
+  if (handler != nullptr || target.handlers.empty()) return {};
+  std::vector<std::string_view> names;
+  names.reserve(target.handlers.size());
+  for (const steps::Handler& known : target.handlers) names.push_back(known.name.text());
+  return fmt::format("{}, which handles {}", arrival, fmt::join(names, ", "));
+}
+
+// Without `handles`, a server makes all its calls, including those that send an operation of their own.
+std::string probe_path_error(const GroupSpec& server, Name operation) {
+  std::string error;
+  for_each_request(server, operation, [&](const GroupSpec& target, Name sent, bool) {
+    if (error.empty()) error = probe_request_error(target, sent);
+    if (!target.handlers.empty()) return;
+    for (const Link& link : target.links) {
+      if (!error.empty() || link.call == nullptr || (is_query(sent) && is_after_commit(*link.call))) continue;
+      if (const std::string_view named = operation_of(*link.call); !named.empty())
+        error = probe_path_error(*link.to, Name(named));
+      else if (leads_to_brokers(*link.to) && !is_query(sent))
+        error = probe_path_error(*link.to, store_operations::kPublish);
+    }
+  });
+  return error;
+}
+
+}  // namespace
+
+Name handler_of_path(const GroupSpec& server, std::string_view path) {
+  path = path.substr(0, path.find('?'));
+  while (path.ends_with('/')) path.remove_suffix(1);
+  const std::string_view segment = path.substr(path.rfind('/') + 1);
+  for (const steps::Handler& handler : server.handlers)
+    if (handler.name.text() == segment) return handler.name;
+  return {};
+}
+
+std::string probe_operation_error(const GroupSpec& server, Name operation) {
+  if (has_steps(*server.kind)) return probe_path_error(server, operation);
+  return fmt::format("only a service runs a handler for a check, but the kind of '{}' is {}", server.name,
+                     server.kind->name);
+}
+
+}  // namespace orrery

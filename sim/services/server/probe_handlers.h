@@ -1,0 +1,19 @@
+// Which handler a health probe runs, and which ones it may run.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/name.h"
+
+namespace orrery {
+
+struct GroupSpec;
+
+// The handler that is named like the last segment of the URL path; empty if the group has none.
+Name handler_of_path(const GroupSpec& server, std::string_view path);
+
+// Why a probe of the group cannot run the operation; empty if it can. A probe is in no history, so it must not write.
+std::string probe_operation_error(const GroupSpec& server, Name operation);
+
+}  // namespace orrery
