@@ -162,8 +162,17 @@ Json health_check(const ParameterValues& own, SettingsNotes& notes) {
 // The connection pool and TLS of a proxy. Other callers do not declare these settings, and so have none of them.
 void connections(const ParameterValues& own, Json& cluster, SettingsNotes& notes) {
   if (!own.has("connection_pool") && !own.has("tls")) return;
-  cluster["connect_timeout"] =
-      envoy_duration("connect_timeout", own.duration("connection_pool.connect_timeout"), notes);
+  if (own.has("connection_pool.connect_timeout"))
+    cluster["connect_timeout"] =
+        envoy_duration("connect_timeout", own.duration("connection_pool.connect_timeout"), notes);
+  else
+    cluster["connect_timeout"] = "5s";
+  constexpr std::string_view kFixed = "Envoy's connection pool has no such setting";
+  constexpr MissingSetting kOfOtherPools[] = {
+      {"connection_pool.max_idle", kFixed}, {"connection_pool.order", kFixed},
+      {"connection_pool.sharing", kFixed},  {"connection_pool.purge_interval", kFixed},
+      {"connection_pool.wait_for", kFixed}, {"connection_pool.extra_attempt", kFixed}};
+  notes.add_missing(own, kOfOtherPools);
   Json common{{"idle_timeout", envoy_duration("idle_timeout", own.duration("connection_pool.idle_timeout"), notes)}};
   if (const std::int64_t most = own.integer("connection_pool.max_requests_per_connection"); most > 0)
     common["max_requests_per_connection"] = most;

@@ -55,6 +55,7 @@ constexpr Parameter kRows[] = {
      "and "
      "upstream_failed. The metrics endpoint_error_rate and endpoint_latency need it (Envoy: upstream_log)"},
     kAnswerSizeParameter,
+    kIdleTimeoutParameter,
 };
 constexpr double kFlopInMflop = 1e6;
 
@@ -105,7 +106,7 @@ const std::vector<DomainEvent> Ambassador::events =
                         kEndpointAdded,      kEndpointRemoved,   kEndpointWeighed, service::kErrorAnswered,
                         kConnectionOpened,   kConnectionClosed,  kConnectFailed,   kCertificateIssued,
                         kCertificateExpired, kPeerAuthenticated, kRequestDenied,   kUpstreamSucceeded,
-                        kUpstreamFailed});
+                        kUpstreamFailed,     kStaleConnection,   kAttemptGranted});
 const std::vector<std::string_view> Ambassador::orders =
     calls::orders_with({kAddEndpoint, kRemoveEndpoint, kWeighEndpoint, kRotateCertificate});
 
@@ -146,6 +147,7 @@ Ambassador::Ambassador(const ParameterValues& values)
           values.integer("limits.retries"), *this, endpoints_, static_cast<std::size_t>(values.integer("processes"))) {}
 
 void Ambassador::on_start(Context& ctx) {
+  if (values_.has("idle_timeout")) server_.keep_alive().set_timeout(values_.duration("idle_timeout"));
   security_.start(ctx);
   endpoints_.start(ctx, route_.target());
   route_.start(ctx);
@@ -165,19 +167,25 @@ void Ambassador::on_message(Context& ctx, const Envelope& envelope) {
         envelope,
         [&](const ServiceAnswer& answer) {
           if (pool_) pool_->release(ctx, answer.to);
+          pass_pool_results(ctx);
           route_.on_message(ctx, envelope);
         },
-        [&](const HandshakeReply& reply) { route_.on_connect_failure(ctx, pool_->on_reply(ctx, reply)); },
+        [&](const HandshakeReply& reply) { pool_->on_reply(ctx, reply); },
+        [&](const ConnectionClose& close) {
+          if (pool_) pool_->on_close(ctx, envelope.from(), close);
+        },
         [&](const HealthReport& report) { checker_.on_report(ctx, envelope.from(), report, endpoints_); });
+  pass_pool_results(ctx);
   log_.show(ctx);
 }
 
 void Ambassador::on_timer(Context& ctx, TimerId timer) {
   if (const auto slot = timers_.take(table_key(timer))) {
     on_wait_over(ctx, *slot);
-  } else if (const auto unsent = pool_ ? pool_->on_timer(ctx, timer) : std::nullopt) {
-    route_.on_connect_failure(ctx, *unsent);
-  } else if (!security_.on_timer(ctx, timer) && !checker_.on_timer(ctx, timer, endpoints_)) {
+  } else if (pool_ && pool_->on_timer(ctx, timer)) {
+    pass_pool_results(ctx);
+  } else if (!server_.keep_alive().on_timer(ctx, timer) && !security_.on_timer(ctx, timer) &&
+             !checker_.on_timer(ctx, timer, endpoints_)) {
     route_.on_timer(ctx, timer);
   }
   log_.show(ctx);
@@ -186,6 +194,7 @@ void Ambassador::on_timer(Context& ctx, TimerId timer) {
 void Ambassador::on_reset(Context& ctx, NodeId peer) {
   if (pool_) pool_->on_reset(ctx, peer);
   checker_.on_reset(ctx, peer, endpoints_);
+  pass_pool_results(ctx);
   route_.on_reset(ctx, peer);
   log_.show(ctx);
 }
@@ -229,6 +238,7 @@ void Ambassador::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   request.deadline = deadline_of(ctx, call);
   request.is_cancelled_when_late = cancels_ && call.left < route_.timeout().value_or(Duration::max());
   if (!ignores_client_) request.travelling = limit_after(ctx.clock(), call.deadline);
+  if (pool_) request.session = pool_->begin_request(ctx, from);
   log_arrival(ctx, from, call);
   if (const auto denial = deny(ctx, from, call)) return end(ctx, slot, RequestEnd::failed, {.result = *denial});
   spend_overhead(ctx, slot);
@@ -285,16 +295,19 @@ void Ambassador::forward(Context& ctx, std::uint32_t slot) {
               {request.origin, request.idempotency_key, request.operation, request.size,
                time_until(request.deadline, ctx.clock()), time_until(request.travelling, ctx.clock()), false,
                request.is_cancelled_when_late, request.from},
-              slot, connections_accepted_++);
+              slot, pool_ ? static_cast<std::uint64_t>(request.session.id) : connections_accepted_++);
 }
 
 void Ambassador::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& call) {
   end(ctx, static_cast<std::uint32_t>(ticket), end_of(call), call);
 }
 
-void Ambassador::send_upstream(Context& ctx, NodeId instance, const ServiceCall& call) {
-  if (pool_) return pool_->send(ctx, instance, call);
-  ctx.send(instance, call);
+bool Ambassador::acquire_connection(Context& ctx, const ConnectionRequest& request) {
+  return pool_->acquire(ctx, request, requests_[static_cast<std::uint32_t>(request.ticket)].session);
+}
+
+void Ambassador::pass_pool_results(Context& ctx) {
+  while (const auto result = pool_ ? pool_->next_result() : std::nullopt) route_.on_connection(ctx, *result);
 }
 
 void Ambassador::on_upstream_end(Context& ctx, const TryEnd& end) {
@@ -320,6 +333,7 @@ void Ambassador::end(Context& ctx, std::uint32_t slot, RequestEnd how, const Cal
   if (response.result.status == AnswerStatus::failed)
     response.http_status = static_cast<int>(status_of(how, call.failure, values_));
   answer(ctx, request, response);
+  if (pool_) pool_->end_request(ctx, request.from, request.session, ctx.clock() < request.to.awaited_until);
   requests_.release(slot);
 }
 

@@ -68,6 +68,7 @@ class Ambassador : public Node, private CallOwner {
     TimerId timer;  // the end of the overhead, or the route's timeout while it waits
     WorkId work{};  // 0: none
     bool is_cancelled_when_late = false;
+    ambassador::ClientSession session;
   };
 
   // The rules that a proxy could get wrong.
@@ -85,7 +86,10 @@ class Ambassador : public Node, private CallOwner {
   void on_call(Context& ctx, NodeId from, const ServiceCall& call);
   void log_arrival(Context& ctx, NodeId from, const ServiceCall& call);
   void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
-  void send_upstream(Context& ctx, NodeId instance, const ServiceCall& call) override;
+  bool has_pool() const override { return pool_ != nullptr; }
+  bool acquire_connection(Context& ctx, const ConnectionRequest& request) override;
+  void send_pooled(Context& ctx, const ServiceCall& call) override { pool_->send(ctx, call); }
+  void pass_pool_results(Context& ctx);
   std::int64_t awaiting_connection(NodeId instance) const override { return pool_ ? pool_->pending(instance) : 0; }
   void on_upstream_end(Context& ctx, const TryEnd& end) override;
 

@@ -3,184 +3,177 @@
 #include <algorithm>
 #include <utility>
 
-#include "services/protocol/stretched.h"
-#include "services/protocol/timer_key.h"
-
 namespace orrery::ambassador {
 
-namespace {
-
-constexpr Name kConnectTimeout{"connect-timeout"}, kIdleTimeout{"idle-timeout"};
-constexpr Name kHandshakeComputed{"tls-handshake"};
-
-void record_closed(Context& ctx, NodeId endpoint, CloseReason reason) {
-  ctx.record(kConnectionClosed, endpoint, 0, static_cast<std::int64_t>(reason));
+Duration pool_connect_timeout(const ParameterValues& values, std::optional<Duration> of_call) {
+  if (!values.has("connection_pool.connect_timeout")) return of_call.value_or(Duration::seconds(5));
+  return std::min(values.duration("connection_pool.connect_timeout"), of_call.value_or(Duration::max()));
 }
 
-// Round trips of a full handshake (RFC 5246, section 7.3; RFC 8446, section 2).
-std::int64_t tls_round_trips(const ParameterValues& values) {
-  if (!values.has("tls")) return 0;
-  return values.word("tls.version") == "1.2" ? 2 : 1;
+ConnectionPool::Sharing ConnectionPool::sharing_named(std::string_view word) {
+  if (word == "always") return Sharing::always;
+  if (word == "aggressive") return Sharing::aggressive;
+  return word == "safe" ? Sharing::safe : Sharing::never;
 }
-
-}  // namespace
 
 ConnectionPool::ConnectionPool(const ParameterValues& values, const Certificate& certificate)
-    : security_(!values.has("tls")                    ? Security::plain
-                : values.word("tls.mode") == "mutual" ? Security::mutual_tls
-                                                      : Security::tls),
-      last_round_(tls_round_trips(values)),
-      handshake_time_(values.distribution("tls.handshake_time")),
-      connect_timeout_(values.duration("connection_pool.connect_timeout")),
-      idle_timeout_(values.duration("connection_pool.idle_timeout")),
+    : values_(values),
       requests_max_(values.integer("connection_pool.max_requests_per_connection")),
-      certificate_(certificate) {}
+      processes_(values.integer("processes")),
+      sharing_(sharing_named(values.word("connection_pool.sharing"))),
+      has_shared_queue_(values.word("connection_pool.wait_for") == "any"),
+      grants_attempt_(values.boolean("connection_pool.extra_attempt")),
+      session_timeout_(values.has("idle_timeout") ? values.duration("idle_timeout") : Duration::max()),
+      connector_(values, certificate, *this),
+      idle_(values) {}
 
-void ConnectionPool::send(Context& ctx, NodeId endpoint, const ServiceCall& call) {
-  Host& host = hosts_[endpoint];
-  if (!host.idle.empty()) {
-    use(ctx, host.idle.back(), call);
-    return host.idle.pop_back();
-  }
-  host.pending.push_back({call, ctx.clock()});
-  if (host.connecting < host.pending.size()) connect(ctx, endpoint);
+ClientSession ConnectionPool::begin_request(Context& ctx, NodeId client) {
+  expire_sessions(ctx, client, session_timeout_);
+  return sessions_.take(client);
 }
 
-void ConnectionPool::use(Context& ctx, Connection connection, const ServiceCall& call) {
+void ConnectionPool::end_request(Context& ctx, NodeId client, ClientSession session, bool is_awaited) {
+  if (is_awaited) return sessions_.put(client, session, ctx.clock());
+  if (sharing_ == Sharing::never) idle_.close_owned(ctx, session.id);
+}
+
+void ConnectionPool::expire_sessions(Context& ctx, NodeId client, Duration timeout) {
+  for (const std::int64_t session : sessions_.expire(client, timeout, ctx.clock()))
+    if (sharing_ == Sharing::never) idle_.close_owned(ctx, session);
+}
+
+bool ConnectionPool::acquire(Context& ctx, const ConnectionRequest& request, ClientSession session) {
+  const std::int64_t worker = request.address.caller % processes_;
+  User user{request.address, request.operation, sharing_ == Sharing::never ? session.id : worker, session.is_new};
+  if (const auto idle = idle_.take(request.instance, [&](const PooledConnection& one) { return may_use(user, one); })) {
+    assign(user, *idle);
+    return true;
+  }
+  Host& host = hosts_[request.instance];
+  if (host.connecting <= host.pending.size()) {
+    ++host.connecting;
+    user.opening = connector_.connect(ctx, request.instance, pool_connect_timeout(values_, request.timeout));
+  }
+  host.pending.push_back(user);
+  return false;
+}
+
+bool ConnectionPool::may_use(const User& user, const PooledConnection& connection) const {
+  if (connection.requests == 0) return true;
+  if (connection.owner != user.owner) return false;
+  if (user.is_first && sharing_ == Sharing::aggressive) return connection.is_proven();
+  return !user.is_first || sharing_ != Sharing::safe;
+}
+
+void ConnectionPool::assign(const User& user, PooledConnection connection) {
   ++connection.requests;
-  busy_[id_of(call.from)] = connection;
+  connection.owner = user.owner;
+  busy_[id_of(user.address)] = {user, connection};
+  idle_.add_demand(connection.endpoint, 1);
+}
+
+std::optional<ConnectionPool::Busy> ConnectionPool::take_busy(const ReturnAddress& request) {
+  const auto busy = busy_.extract(id_of(request));
+  if (busy.empty()) return std::nullopt;
+  idle_.add_demand(busy.mapped().connection.endpoint, -1);
+  return busy.mapped();
+}
+
+void ConnectionPool::send(Context& ctx, ServiceCall call) {
+  const PooledConnection& connection = busy_.at(id_of(call.from)).connection;
+  call.from.connection = connection.id;
+  if (connection.requests > 1) call.connection_use = ConnectionUse::reused;
+  if (connection.is_half_open) call.connection_use = ConnectionUse::half_open;
   ctx.send(connection.endpoint, call);
 }
 
 void ConnectionPool::release(Context& ctx, const ReturnAddress& request) {
-  const auto busy = busy_.extract(id_of(request));
-  if (busy.empty()) return;
-  if (busy.mapped().requests == requests_max_)
-    return record_closed(ctx, busy.mapped().endpoint, CloseReason::request_limit);
-  offer(ctx, busy.mapped());
+  const std::optional<Busy> busy = take_busy(request);
+  if (!busy) return;
+  if (busy->connection.requests == requests_max_)
+    return record_closed(ctx, busy->connection.endpoint, CloseReason::request_limit);
+  offer(ctx, busy->connection);
 }
 
 void ConnectionPool::cancel(Context& ctx, NodeId endpoint, const ReturnAddress& request) {
-  if (busy_.erase(id_of(request)) > 0) return record_closed(ctx, endpoint, CloseReason::abandoned);
-  std::erase_if(hosts_[endpoint].pending, [&](const Pending& one) { return id_of(one.call.from) == id_of(request); });
-}
-
-void ConnectionPool::offer(Context& ctx, Connection connection) {
-  Host& host = hosts_[connection.endpoint];
-  if (host.pending.empty()) {
-    connection.idle_since = ctx.clock();
-    host.idle.push_back(connection);
-    if (host.idle_timer == TimerId{})
-      host.idle_timer = set_timer(ctx, kIdleTimeout, idle_timeout_, {connection.endpoint});
-    return;
-  }
-  auto& [call, since] = host.pending.front();
-  for (Duration* left : {&call.left, &call.deadline})
-    *left = std::max(Duration(), time_until(limit_after(since, *left), ctx.clock()));
-  use(ctx, connection, call);
-  host.pending.pop_front();
-}
-
-// One timer per endpoint, so that reusing a connection sets none.
-void ConnectionPool::close_idle(Context& ctx, NodeId endpoint) {
+  if (take_busy(request)) return record_closed(ctx, endpoint, CloseReason::abandoned);
   Host& host = hosts_[endpoint];
-  host.idle_timer = {};
-  for (; !host.idle.empty(); host.idle.pop_front()) {
-    if (const Duration left = host.idle.front().idle_since + idle_timeout_ - ctx.clock(); left > Duration()) {
-      host.idle_timer = set_timer(ctx, kIdleTimeout, left, {endpoint});
-      return;
-    }
-    record_closed(ctx, endpoint, CloseReason::idle);
+  const auto user = std::ranges::find(host.pending, id_of(request), [](const User& one) { return id_of(one.address); });
+  if (user == host.pending.end()) return;
+  if (!has_shared_queue_) {
+    connector_.abort(ctx, user->opening);
+    --host.connecting;
   }
+  host.pending.erase(user);
 }
 
-// Ids follow the clock, so that a reply from before a restart matches no connection.
-void ConnectionPool::connect(Context& ctx, NodeId endpoint) {
-  last_id_ = std::max(last_id_ + 1, ctx.clock().nanoseconds());
-  ++hosts_[endpoint].connecting;
-  const TimerId timeout = set_timer(ctx, kConnectTimeout, connect_timeout_, {endpoint, last_id_});
-  connecting_[last_id_] = {.endpoint = endpoint, .began = ctx.clock(), .timeout = timeout};
-  send_round(ctx, last_id_);
+void ConnectionPool::offer(Context& ctx, const PooledConnection& connection) {
+  std::deque<User>& pending = hosts_[connection.endpoint].pending;
+  const auto user = std::ranges::find_if(pending, [&](const User& one) {
+    return has_shared_queue_ ? may_use(one, connection) : one.opening == connection.id;
+  });
+  if (user == pending.end()) return idle_.put(ctx, connection);
+  assign(*user, connection);
+  results_.push_back({user->address});
+  pending.erase(user);
 }
 
-void ConnectionPool::send_round(Context& ctx, std::int64_t id) {
-  const Connecting& connecting = connecting_.at(id);
-  Handshake handshake{id, connecting.round};
-  if (security_ == Security::mutual_tls && connecting.round == last_round_) handshake.certificate = certificate_;
-  ctx.send(connecting.endpoint, handshake);
+void ConnectionPool::on_open(Context& ctx, NodeId endpoint, std::int64_t id) {
+  --hosts_[endpoint].connecting;
+  offer(ctx, {id, endpoint});
 }
 
-ConnectionPool::Unsent ConnectionPool::on_reply(Context& ctx, const HandshakeReply& reply) {
-  const auto found = connecting_.find(reply.connection);
-  if (found == connecting_.end()) return {};
-  auto& [id, connecting] = *found;
-  if (connecting.round > 0 && !reply.certificate.is_valid_at(ctx.clock()))
-    return fail(ctx, id, ConnectError::server_certificate);
-  if (!reply.is_accepted) return fail(ctx, id, ConnectError::client_certificate);
-  if (connecting.round++ < last_round_) {
-    send_round(ctx, id);
-  } else if (security_ == Security::plain) {
-    open(ctx, id);
-  } else {
-    const Duration time = handshake_time_.sample_duration(ctx.random(kHandshakeComputed));
-    connecting.computation =
-        set_timer(ctx, kHandshakeComputed, stretched(time, ctx.service_slowness()), {connecting.endpoint, id});
-  }
-  return {};
+// In Envoy, one failed connection fails all requests that wait for that endpoint (purgePendingStreams).
+void ConnectionPool::on_connect_error(NodeId endpoint, std::int64_t id, ConnectError error) {
+  Host& host = hosts_[endpoint];
+  --host.connecting;
+  const Failure failure = error == ConnectError::timeout ? Failure::connect_timeout : Failure::connect_failure;
+  const auto fails = [&](const User& user) { return has_shared_queue_ || user.opening == id; };
+  for (const User& user : host.pending)
+    if (fails(user)) results_.push_back({user.address, failure});
+  std::erase_if(host.pending, fails);
 }
 
-ConnectionPool::Connecting ConnectionPool::end_handshake(Context& ctx, std::int64_t id) {
-  const Connecting ended = connecting_.extract(id).mapped();
-  for (const TimerId timer : {ended.timeout, ended.computation})
-    if (timers_.erase(table_key(timer)) > 0) ctx.cancel_timer(timer);
-  --hosts_[ended.endpoint].connecting;
-  return ended;
+void ConnectionPool::on_close(Context& ctx, NodeId peer, const ConnectionClose& close) {
+  const auto is_closed = [&](const PooledConnection& one) { return one.id == close.connection; };
+  idle_.close(ctx, peer, CloseReason::by_server, is_closed);
+  break_busy(ctx, CloseReason::by_server, is_closed);
 }
 
-void ConnectionPool::open(Context& ctx, std::int64_t id) {
-  const Connecting ended = end_handshake(ctx, id);
-  ctx.record(kConnectionOpened, ended.endpoint, (ctx.clock() - ended.began).nanoseconds(),
-             static_cast<std::int64_t>(security_));
-  offer(ctx, {ended.endpoint});
-}
-
-// As in Envoy, one failed connection fails all requests that wait for that endpoint.
-ConnectionPool::Unsent ConnectionPool::fail(Context& ctx, std::int64_t id, ConnectError error) {
-  const NodeId endpoint = end_handshake(ctx, id).endpoint;
-  ctx.record(kConnectFailed, endpoint, 0, static_cast<std::int64_t>(error));
-  const std::deque<Pending> pending = std::exchange(hosts_[endpoint].pending, {});
-  Unsent unsent(pending.size());
-  std::ranges::transform(pending, unsent.begin(), [](const Pending& one) { return one.call.from; });
-  return unsent;
-}
-
-std::optional<ConnectionPool::Unsent> ConnectionPool::on_timer(Context& ctx, TimerId timer) {
-  const auto due = timers_.extract(table_key(timer));
-  if (due.empty()) return std::nullopt;
-  const std::optional<std::int64_t> id = due.mapped().connection;
-  if (!id)
-    close_idle(ctx, due.mapped().endpoint);
-  else if (timer == connecting_.at(*id).timeout)
-    return fail(ctx, *id, ConnectError::timeout);
-  else
-    open(ctx, *id);
-  return Unsent();
-}
-
+// An idle connection sends nothing. So it cannot time out in a partition, and it does not notice a reboot.
 void ConnectionPool::on_reset(Context& ctx, NodeId peer) {
-  const auto host = hosts_.find(peer);
-  if (host == hosts_.end()) return;
-  for (auto next = connecting_.begin(); next != connecting_.end();)
-    if (const auto& [id, connecting] = *next++; connecting.endpoint == peer) fail(ctx, id, ConnectError::reset);
-  const std::size_t busy = std::erase_if(busy_, [&](const auto& one) { return one.second.endpoint == peer; });
-  for (std::size_t n = 0; n < busy + host->second.idle.size(); ++n) record_closed(ctx, peer, CloseReason::reset);
-  host->second.idle.clear();
+  expire_sessions(ctx, peer, Duration());
+  if (!hosts_.contains(peer)) return;
+  const auto is_to_peer = [&](const PooledConnection& one) { return one.endpoint == peer; };
+  connector_.on_reset(ctx, peer);
+  break_busy(ctx, CloseReason::reset, is_to_peer);
+  if (ctx.reset_cause() == ResetCause::reboot)
+    idle_.mark_half_open(peer);
+  else if (ctx.reset_cause() != ResetCause::timeout)
+    idle_.close(ctx, peer, CloseReason::reset, is_to_peer);
 }
 
-TimerId ConnectionPool::set_timer(Context& ctx, Name what, Duration after, Timer meaning) {
-  const TimerId timer = ctx.set_timer(what, after);
-  timers_[table_key(timer)] = meaning;
-  return timer;
+// nginx 1.22.1, ngx_http_upstream_next: an error on a cached connection gives the request one more try.
+void ConnectionPool::break_busy(Context& ctx, CloseReason reason, const IdleConnections::Filter& matches) {
+  for (auto next = busy_.begin(); next != busy_.end();) {
+    const auto [user, connection] = next++->second;
+    if (!matches(connection)) continue;
+    take_busy(user.address);
+    record_closed(ctx, connection.endpoint, reason);
+    if (reason == CloseReason::by_server)
+      ctx.record(kStaleConnection, connection.endpoint, user.operation, connection.is_half_open ? 1 : 0);
+    const bool is_reused = connection.requests > 1, grants_attempt = is_reused && grants_attempt_;
+    if (grants_attempt) ctx.record(kAttemptGranted, connection.endpoint, user.operation);
+    const Failure failure = ctx.was_refused() && !is_reused ? Failure::connect_failure : Failure::reset;
+    results_.push_back({user.address, failure, grants_attempt});
+  }
+}
+
+std::optional<ConnectionResult> ConnectionPool::next_result() {
+  if (results_.empty()) return std::nullopt;
+  const ConnectionResult result = results_.front();
+  results_.pop_front();
+  return result;
 }
 
 }  // namespace orrery::ambassador

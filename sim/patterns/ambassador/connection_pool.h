@@ -1,37 +1,43 @@
-// A proxy's connections to its endpoints, after Envoy's HTTP/1.1 connection pool. A connection carries one request at a
-// time. A request takes the most recently used idle connection; if there is none, the pool opens one, and the request
-// waits for the first that becomes free.
+// A proxy's connections to its endpoints, by default after Envoy's HTTP/1.1 connection pool. A connection carries one
+// request at a time. A request takes an idle connection, or waits while the pool opens one.
 //
-//   connecting --TCP and TLS round trips--> busy <--> idle --idle timeout--> closed
+//   connecting (connector.h) --> busy <--> idle (idle_connections.h) --> closed
 //
 // A connection is also closed when its request is cancelled, and after its last permitted request.
 //
-// Deviations: the per-try timeout includes the wait for a connection, and idle connections do not count towards
-// `limits.connections`.
+// Deviation: idle connections do not count towards `limits.connections`.
 #pragma once
 
 #include <deque>
 #include <map>
 #include <optional>
-#include <vector>
 
 #include "core/context.h"
 #include "core/parameters.h"
-#include "patterns/ambassador/connection_events.h"
-#include "services/protocol/handshake.h"
-#include "services/protocol/service_call.h"
+#include "patterns/ambassador/client_sessions.h"
+#include "patterns/ambassador/connector.h"
+#include "patterns/ambassador/idle_connections.h"
+#include "services/calls/caller.h"
+#include "services/protocol/connection_close.h"
 
 namespace orrery::ambassador {
 
-class ConnectionPool {
- public:
-  // Requests that were never sent, because a connection to their endpoint failed.
-  using Unsent = std::vector<ReturnAddress>;
+// The time limit for opening a connection, given the proxy's settings and the `connect_timeout` of its call.
+Duration pool_connect_timeout(const ParameterValues& values, std::optional<Duration> of_call);
 
-  // `certificate` is the proxy's current one, and outlives the pool.
+class ConnectionPool final : private Connector::Owner {
+ public:
+  // `certificate` is the proxy's current one. It and the values outlive the pool.
   ConnectionPool(const ParameterValues& values, const Certificate& certificate);
 
-  void send(Context& ctx, NodeId endpoint, const ServiceCall& call);
+  // A client's request arrives, and ends. `is_awaited`: the client has not timed out.
+  ClientSession begin_request(Context& ctx, NodeId client);
+  void end_request(Context& ctx, NodeId client, ClientSession session, bool is_awaited);
+
+  // Returns true if the try gets an idle connection. Otherwise a result follows.
+  bool acquire(Context& ctx, const ConnectionRequest& request, ClientSession session);
+  // The try must have a connection.
+  void send(Context& ctx, ServiceCall call);
   // The response has arrived: the connection can be reused.
   void release(Context& ctx, const ReturnAddress& request);
   // The proxy no longer waits for the response. Does nothing for a request that was released.
@@ -42,64 +48,57 @@ class ConnectionPool {
     return host == hosts_.end() ? 0 : std::ssize(host->second.pending);
   }
 
-  Unsent on_reply(Context& ctx, const HandshakeReply& reply);
-  // Nothing if the timer is not the pool's.
-  std::optional<Unsent> on_timer(Context& ctx, TimerId timer);
-  // Drops all connections to the peer, and the requests that wait for one. Their callers see the same reset.
+  // After each of these and after `release`, the owner must pass all results on to the callers.
+  void on_reply(Context& ctx, const HandshakeReply& reply) { connector_.on_reply(ctx, reply); }
+  void on_close(Context& ctx, NodeId peer, const ConnectionClose& close);
   void on_reset(Context& ctx, NodeId peer);
+  // Returns false if the timer is not the pool's.
+  bool on_timer(Context& ctx, TimerId timer) { return connector_.on_timer(ctx, timer) || idle_.on_timer(ctx, timer); }
+  std::optional<ConnectionResult> next_result();
 
  private:
-  enum class Security : std::uint8_t { plain, tls, mutual_tls };
-  struct Connection {
-    NodeId endpoint = kNoNode;
-    std::int64_t requests = 0;
-    Instant idle_since = {};
+  enum class Sharing : std::uint8_t { always, aggressive, safe, never };
+  struct User {
+    ReturnAddress address;
+    OperationNumber operation = 0;
+    std::int64_t owner = 0;    // PooledConnection::owner
+    bool is_first = false;     // of its client's session
+    std::int64_t opening = 0;  // the connection that was begun for it
   };
-  struct Connecting {
-    NodeId endpoint = kNoNode;
-    Instant began = {};
-    std::int64_t round = 0;
-    TimerId timeout = {}, computation = {};
-  };
-  struct Pending {
-    ServiceCall call;
-    Instant since;
+  struct Busy {
+    User user;
+    PooledConnection connection;
   };
   struct Host {
-    std::deque<Connection> idle;  // oldest first
-    std::deque<Pending> pending;
+    std::deque<User> pending;
     std::size_t connecting = 0;  // at least one for each pending request
-    TimerId idle_timer;
-  };
-  struct Timer {
-    NodeId endpoint = kNoNode;
-    std::optional<std::int64_t> connection = {};  // nothing: the endpoint's idle timer
   };
   using RequestId = std::pair<std::uint32_t, std::int64_t>;
   static RequestId id_of(const ReturnAddress& request) { return {request.caller, request.number}; }
+  static Sharing sharing_named(std::string_view word);
 
-  void connect(Context& ctx, NodeId endpoint);
-  void send_round(Context& ctx, std::int64_t id);
-  Connecting end_handshake(Context& ctx, std::int64_t id);
-  void open(Context& ctx, std::int64_t id);
-  Unsent fail(Context& ctx, std::int64_t id, ConnectError error);
-  void use(Context& ctx, Connection connection, const ServiceCall& call);
-  void offer(Context& ctx, Connection connection);
-  void close_idle(Context& ctx, NodeId endpoint);
-  TimerId set_timer(Context& ctx, Name what, Duration after, Timer meaning);
+  void on_open(Context& ctx, NodeId endpoint, std::int64_t id) override;
+  void on_connect_error(NodeId endpoint, std::int64_t id, ConnectError error) override;
+  bool may_use(const User& user, const PooledConnection& connection) const;
+  void assign(const User& user, PooledConnection connection);
+  std::optional<Busy> take_busy(const ReturnAddress& request);
+  void offer(Context& ctx, const PooledConnection& connection);
+  void break_busy(Context& ctx, CloseReason reason, const IdleConnections::Filter& matches);
+  void expire_sessions(Context& ctx, NodeId client, Duration timeout);
 
-  const Security security_;
-  const std::int64_t last_round_;
-  const Distribution handshake_time_;
-  const Duration connect_timeout_, idle_timeout_;
+  const ParameterValues& values_;
   const std::int64_t requests_max_;  // per connection; 0: no limit
-  const Certificate& certificate_;
+  const std::int64_t processes_;     // they share no connections
+  const Sharing sharing_;
+  const bool has_shared_queue_, grants_attempt_;
+  const Duration session_timeout_;
 
+  Connector connector_;
+  IdleConnections idle_;
+  ClientSessions sessions_;
   std::map<NodeId, Host> hosts_;
-  std::map<std::int64_t, Connecting> connecting_;
-  std::map<RequestId, Connection> busy_;
-  std::map<std::uint64_t, Timer> timers_;
-  std::int64_t last_id_ = 0;
+  std::map<RequestId, Busy> busy_;
+  std::deque<ConnectionResult> results_;
 };
 
 }  // namespace orrery::ambassador

@@ -19,14 +19,35 @@ constexpr Parameter kConnectionRows[] = {
     {"connection_pool", ParameterType::section, "none", "",
      "Connection pool: the proxy opens connections to its backends on demand and reuses them. A new connection costs "
      "one round trip, plus the TLS handshake. If neither this nor `tls` is set, connections cost nothing"},
-    {"connection_pool.connect_timeout", ParameterType::duration, "5s", "1us..24h",
-     "Time limit for opening a connection, including the TLS handshake (Envoy: connect_timeout)"},
+    {"connection_pool.connect_timeout", ParameterType::duration, "none", "1us..24h",
+     "Time limit for opening a connection, including the TLS handshake. The call's connect_timeout limits it too. If "
+     "neither is set, the limit is 5s (Envoy: connect_timeout)"},
     {"connection_pool.idle_timeout", ParameterType::duration, "1h", "1us..24h",
      "Time without a request after which the proxy closes a connection (Envoy: idle_timeout)"},
     {"connection_pool.max_requests_per_connection", ParameterType::integer, "0", "0..1000000000",
      "Number of requests after which the proxy closes a connection. 1 disables reuse, and 0 means no limit (Envoy: "
      "max_requests_per_connection)",
      described_as("1: opens a connection for each request")},
+    {"connection_pool.max_idle", ParameterType::integer, "none", "1..1000000",
+     "Maximum number of idle connections to all backends together; the proxy closes the least recently used one. "
+     "It applies to each process, or with `sharing: never` to each client connection (nginx: keepalive)"},
+    {"connection_pool.order", ParameterType::choice, "lifo", "lifo|fifo",
+     "Idle connection that a request takes: lifo is the most recently used; fifo is the least recently used, as in "
+     "HAProxy"},
+    {"connection_pool.purge_interval", ParameterType::duration, "none", "1ms..24h",
+     "Interval at which the proxy closes about half of the connections that exceed its recent peak demand (HAProxy: "
+     "pool-purge-delay)"},
+    {"connection_pool.sharing", ParameterType::choice, "always", "always|aggressive|safe|never",
+     "Which requests may reuse a connection. With safe, the first request of a client connection may not. With "
+     "aggressive, it may take one that has been reused before. With never, each client connection has its own "
+     "connections to the backends (HAProxy: http-reuse)"},
+    {"connection_pool.wait_for", ParameterType::choice, "any", "any|own",
+     "What a request waits for if no connection is idle. With any, it takes the first that becomes free, and one "
+     "failed connection fails all waiting requests, as in Envoy. With own, it waits for the connection that it "
+     "opens, as in nginx and HAProxy"},
+    {"connection_pool.extra_attempt", ParameterType::boolean, "false", "",
+     "Whether an attempt whose reused connection breaks is left out of retry.max_attempts, as in nginx. retry.on and "
+     "retry.non_idempotent still apply"},
     {"tls", ParameterType::section, "none", "",
      "TLS on the connections to the backends. Round trips, delays and certificate checks are modelled; cryptography "
      "is not"},

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "patterns/ambassador/connection_events.h"
+
 namespace orrery {
 
 using namespace ambassador;
@@ -35,6 +37,9 @@ void RetryLimit::read(const Record& record, std::size_t position) {
     ++open.requests;
     open.allowed += proxy.attempts_max;
     open.most = std::max(open.most, proxy.attempts_max);
+  } else if (record.name == kAttemptGranted.id()) {
+    ++proxy.open[record.a].allowed;
+    ++proxy.open[record.a].most;
   } else if (record.name == kAttempted.id()) {
     attempt(record, position);
   } else if (end_of(record)) {

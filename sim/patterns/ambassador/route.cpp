@@ -46,8 +46,8 @@ void Route::on_reset(Context& ctx, NodeId peer) {
   settle(ctx);
 }
 
-void Route::on_connect_failure(Context& ctx, std::span<const ReturnAddress> unsent) {
-  for (const ReturnAddress& address : unsent) callers()[address.caller]->on_connect_failure(ctx, address);
+void Route::on_connection(Context& ctx, const ConnectionResult& result) {
+  if (const auto& caller = callers()[result.address.caller]) caller->on_connection(ctx, result);
   settle(ctx);
 }
 

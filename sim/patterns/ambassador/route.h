@@ -25,7 +25,7 @@ class Route final : private CallerSet {
   void on_message(Context& ctx, const Envelope& envelope);
   void on_timer(Context& ctx, TimerId timer);
   void on_reset(Context& ctx, NodeId peer);
-  void on_connect_failure(Context& ctx, std::span<const ReturnAddress> unsent);
+  void on_connection(Context& ctx, const ConnectionResult& result);
   using CallerSet::configure;
   using CallerSet::on_order;
 

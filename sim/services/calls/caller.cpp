@@ -343,10 +343,11 @@ void Caller::on_reset(Context& ctx, NodeId peer) {
 }
 
 void Caller::reset_tries(Context& ctx, std::uint32_t slot, NodeId peer, std::int64_t sent_before) {
+  if (has_pool_) return;  // the pool reports each broken connection
   const bool is_refused = ctx.was_refused();
   for (std::size_t n = open_[slot].tries.size(); n-- > 0;) {
     const Try sent = open_[slot].tries[n];
-    if (sent.number > sent_before || sent.connects > 0 || node_of(sent.host) != peer) continue;
+    if (sent.number > sent_before || sent.is_connecting || node_of(sent.host) != peer) continue;
     open_[slot].answered_by = kNoNode;
     // An earlier try of a hedged attempt may have arrived elsewhere.
     const bool never_left = is_refused && (open_[slot].tries_made == 1 || !open_[slot].may_have_effect);
@@ -401,8 +402,8 @@ bool Caller::may_retry(Context& ctx, const Open& call) const {
   const bool is_safe = stack_->is_idempotent || (stack_->has_idempotent_reads && is_query(call.request.operation.what));
   const bool has_tried_all =
       stack_->previous_hosts == PreviousHosts::exclude && call.tried_count >= hosts_->members().size();
-  return call.attempt < stack_->retry.attempts_max && stack_->retry_classes.covers(call.failure, is_safe) &&
-         !has_tried_all;
+  return call.attempt < stack_->retry.attempts_max + call.granted_attempts &&
+         stack_->retry_classes.covers(call.failure, is_safe) && !has_tried_all;
 }
 
 // A pause that would last to the deadline is not begun: no attempt could follow. A cancellation is not known in

@@ -35,6 +35,7 @@
 #include "core/slab.h"
 #include "services/calls/breaker/breaker_board.h"
 #include "services/calls/call_stack.h"
+#include "services/calls/tcp_connect.h"
 #include "services/calls/upstream_limits.h"
 #include "services/protocol/service_call.h"
 
@@ -92,6 +93,21 @@ struct TryEnd {
   Duration took;
 };
 
+// A try asks its proxy's pool for a connection.
+struct ConnectionRequest {
+  NodeId instance = kNoNode;
+  ReturnAddress address;
+  std::uint64_t ticket = 0;
+  OperationNumber operation = 0;
+  std::optional<Duration> timeout;  // the call's connect_timeout
+};
+// The try has got its connection, cannot get one, or has lost it.
+struct ConnectionResult {
+  ReturnAddress address;
+  std::optional<Failure> failure = {};
+  bool grants_attempt = false;  // the failure does not count towards retry.max_attempts
+};
+
 // The node that holds callers. All breakers of its calls are here.
 class CallOwner {
  public:
@@ -114,8 +130,11 @@ class CallOwner {
   // earlier attempt then ends the call, and calls that one reset interrupts are retried in their original order.
   virtual bool has_session() const { return false; }
 
-  // Only for a proxy (Caller::act_as_proxy), which may first need a connection.
-  virtual void send_upstream(Context& ctx, NodeId instance, const ServiceCall& call) { ctx.send(instance, call); }
+  // Only for a proxy (Caller::act_as_proxy). With a pool, each try acquires a connection before it is sent. If none is
+  // ready, acquire_connection returns false, and Caller::on_connection follows.
+  virtual bool has_pool() const { return false; }
+  virtual bool acquire_connection(Context&, const ConnectionRequest&) { return true; }
+  virtual void send_pooled(Context&, const ServiceCall&) {}
   virtual void on_upstream_end(Context&, const TryEnd&) {}
   virtual std::int64_t awaiting_connection(NodeId /*instance*/) const { return 0; }  // the number of tries
 
@@ -151,8 +170,8 @@ class Caller {
   // False where the timer is none of its own, nor of its node's breakers.
   bool on_timer(Context& ctx, TimerId timer);
   void on_reset(Context& ctx, NodeId peer);
-  // The owner could not send the try. Does nothing if the try has ended.
-  void on_connect_failure(Context& ctx, const ReturnAddress& address);
+  // Does nothing if the try has ended.
+  void on_connection(Context& ctx, const ConnectionResult& result);
   // An operator's order to the breakers of the calls to its peer's group, where that is the target.
   void on_order(Context& ctx, const Order& order);
   // Somebody who checks knows how an instance is: calls keep away from it while it is not healthy.
@@ -175,10 +194,10 @@ class Caller {
     std::int64_t number = 0;
     HostId host{};
     Instant since;  // sent, or let through by the endpoint's own breaker
-    bool is_asking = false;     // ServiceCall::is_asking
-    std::uint8_t connects = 0;  // unanswered connection requests; 0 once it is sent
-    TimerId connect_timer = {};
-    Instant connect_until = {};
+    bool is_asking = false;  // ServiceCall::is_asking
+    bool is_connecting = false;
+    TimerId connect_timer = {};  // this and `tcp` are unused with a pool
+    TcpConnect tcp = {};
   };
   static constexpr std::size_t kTriedMax = 8;
   enum class Stage : std::uint8_t { at_gates, queued, rationed, awaiting_host, pending, attempting, blocked, pausing };
@@ -196,6 +215,7 @@ class Caller {
     bool keeps_host = false;     // the latest retry counted as load of its host during the pause
     std::uint8_t gates_passed = 0;
     std::int32_t attempt = 0;
+    std::int32_t granted_attempts = 0;  // beyond retry.max_attempts
     std::int64_t first_try = 0;  // its number; 0 before it is sent and after the call has ended
     std::size_t tries_made = 0;  // by the attempt at hand
     std::size_t redirects = 0;   // that it has followed
@@ -280,9 +300,6 @@ class Caller {
   // Sets Open::host; an endpoint's own breaker has let it through. Nothing where there is no such host.
   void choose_host(Context& ctx, Open& call);
   void send_try(Context& ctx, std::uint32_t slot, HostId host, Instant since, const Redirect* redirect = nullptr);
-  // Sends the try if its host's machine replies in time. Otherwise it waits, and asks again.
-  void connect(Context& ctx, std::uint32_t slot, Try& one);
-  void on_connect_timer(Context& ctx, std::uint32_t slot, TimerId timer);
   void transmit(Context& ctx, std::uint32_t slot, const Try& one);
   // Another is to be asked in place of the n-th try, within the attempt.
   void follow_redirect(Context& ctx, std::uint32_t slot, std::size_t n, const Redirect& redirect);
@@ -302,6 +319,15 @@ class Caller {
   // caller_isolation.cpp: attempts that keep a thread after their timeout.
   bool block_thread(Context& ctx, std::uint32_t slot);     // true if the call now waits for that thread
   bool unblock_thread(Context& ctx, std::int64_t number);  // false if no thread is blocked on this try
+
+  // caller_connect.cpp: how a try gets its connection.
+  void connect(Context& ctx, std::uint32_t slot, Try& one);
+  void send_syn(Context& ctx, std::uint32_t slot, Try& one);
+  void on_connect_timer(Context& ctx, std::uint32_t slot, TimerId timer);
+  // Postpones the attempt's timeout by the time that connecting may still take.
+  void await_connection(Context& ctx, std::uint32_t slot, Try& one, Duration left);
+  void on_connected(Context& ctx, std::uint32_t slot, Try& one);
+  void fail_connection(Context& ctx, std::uint32_t slot, const Try& one, Failure failure);
 
   // caller.cpp: the life of a call.
   void begin_call(Context& ctx, const CallRequest& request, std::uint64_t ticket);
@@ -339,6 +365,7 @@ class Caller {
   CallOwner& owner_;
   const bool has_session_;
   UpstreamLimits* limits_ = nullptr;  // a proxy's
+  bool has_pool_ = false;
 
   // Of each policy that the call has, what it keeps; nothing of the others.
   const std::shared_ptr<const CallStack> stack_;

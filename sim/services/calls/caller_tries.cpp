@@ -5,7 +5,6 @@
 #include "core/check.h"
 #include "services/calls/call_events.h"
 #include "services/calls/caller.h"
-#include "services/calls/connect_timer.h"
 #include "services/calls/policies/host_admission.h"
 #include "services/calls/policies/isolation.h"
 
@@ -14,11 +13,6 @@ namespace orrery {
 using namespace calls;
 
 namespace {
-
-// Linux 6.5 repeats a connection request each second at first, then doubles the wait, and finally gives up
-// (ip-sysctl.rst: tcp_syn_linear_timeouts and tcp_syn_retries).
-constexpr int kLinearConnects = 4;
-constexpr Duration kLongestConnect = Duration::seconds(131);
 
 Balancer::Connection connection_after(std::optional<AttemptOutcome> outcome) {
   if (!outcome) return Balancer::Connection::unknown;
@@ -64,6 +58,7 @@ void Caller::make_hosts(Context& ctx) {
 
 void Caller::act_as_proxy(UpstreamLimits& limits) {
   limits_ = &limits;
+  has_pool_ = owner_.has_pool();
   hosts_->set_unconnected([this](HostId host) { return owner_.awaiting_connection(node_of(host)); });
 }
 
@@ -122,8 +117,7 @@ void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant sin
   note_if_retired(ctx, call);
   owner_.on_try(ctx, event, request, node, call.attempt);
   if (limits_ != nullptr) limits_->on_try_begin(node);
-  if (stack_->connect_timeout) {
-    call.tries.back().connect_until = ctx.clock() + std::min(*stack_->connect_timeout, kLongestConnect);
+  if (stack_->connect_timeout || has_pool_) {
     connect(ctx, slot, call.tries.back());
   } else {
     transmit(ctx, slot, call.tries.back());
@@ -131,35 +125,6 @@ void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant sin
   if (const auto change = max_fails_ ? max_fails_->on_sent(*hosts_, host, ctx.clock()) : std::nullopt)
     tell_outlier(ctx, *change);
   plan_hedge(ctx, slot);
-}
-
-// The round trip itself costs nothing here; an ambassador's connection_pool models that.
-void Caller::connect(Context& ctx, std::uint32_t slot, Try& one) {
-  Open& call = open_[slot];
-  const Duration left = one.connect_until - ctx.clock();
-  const bool is_silent = ctx.try_connect(node_of(one.host)).round_trip >= left;
-  if (call.is_connecting || (is_silent && call.tries.size() == 1)) {
-    call.is_connecting = is_silent;
-    cancel_timer(ctx, call.timer);
-    await_answer(ctx, slot, timeout_for(one.host) + (is_silent ? left : Duration()));
-  }
-  if (!is_silent) {
-    one.connects = 0;
-    return transmit(ctx, slot, one);
-  }
-  const Duration wait = Duration::seconds(1 << std::max(0, one.connects++ - kLinearConnects));
-  one.connect_timer = set_timer(ctx, calls::kConnectTimer, std::min(wait, left), {slot, Wakes::connect});
-}
-
-void Caller::on_connect_timer(Context& ctx, std::uint32_t slot, TimerId timer) {
-  Open& call = open_[slot];
-  const auto one = std::ranges::find(call.tries, timer, &Try::connect_timer);
-  one->connect_timer = {};
-  if (is_too_late(ctx, call)) return on_attempt_timer(ctx, slot);
-  if (ctx.clock() < one->connect_until) return connect(ctx, slot, *one);
-  call.answered_by = kNoNode;
-  fail_try(ctx, slot, static_cast<std::size_t>(one - call.tries.begin()), AttemptOutcome::timed_out,
-           Failure::connect_timeout, false);
 }
 
 void Caller::transmit(Context& ctx, std::uint32_t slot, const Try& one) {
@@ -184,8 +149,8 @@ void Caller::transmit(Context& ctx, std::uint32_t slot, const Try& one) {
   if (stack_->propagates_deadline == false) message.left = message.deadline = Duration::max();
   if (!stack_->is_idempotent)
     message.operation.salt = Digest().add(index(ctx.self())).add(number_).add(one.number).value();
-  if (limits_ != nullptr) {
-    owner_.send_upstream(ctx, node, message);
+  if (has_pool_) {
+    owner_.send_pooled(ctx, message);
   } else {
     ctx.send(node, std::move(message));
   }
@@ -233,7 +198,7 @@ bool Caller::hedge(Context& ctx, std::uint32_t slot) {
 }
 
 void Caller::drop_try(Context& ctx, Open& call, std::size_t n, std::optional<AttemptOutcome> outcome) {
-  if (call.tries[n].connects > 0) cancel_timer(ctx, call.tries[n].connect_timer);
+  if (call.tries[n].is_connecting) cancel_timer(ctx, call.tries[n].connect_timer);
   const Try over = call.tries[n];
   call.tries[n] = call.tries.back();
   call.tries.pop_back();
@@ -263,16 +228,6 @@ void Caller::fail_try(Context& ctx, std::uint32_t slot, std::size_t n, AttemptOu
   drop_try(ctx, call, n, outcome);
   if (!call.tries.empty()) return;
   fail_attempt(ctx, slot, outcome, failure);
-}
-
-void Caller::on_connect_failure(Context& ctx, const ReturnAddress& address) {
-  Open& call = open_[address.slot];
-  const auto failed = std::ranges::find(call.tries, address.number, &Try::number);
-  if (failed == call.tries.end()) return;
-  call.answered_by = kNoNode;
-  fail_try(ctx, address.slot, static_cast<std::size_t>(failed - call.tries.begin()), AttemptOutcome::reset,
-           Failure::connect_failure, false);
-  let_ready_go_on(ctx);
 }
 
 void Caller::on_host_result(Context& ctx, const Open& call, HostId host, AttemptOutcome outcome) {

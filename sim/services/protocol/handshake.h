@@ -1,4 +1,4 @@
-// Connection setup between a proxy and an endpoint: the round trips of TCP and TLS. There is no cryptography; a
+// The TLS handshake between a proxy and an endpoint, after TCP has connected. There is no cryptography; a
 // certificate is a principal and an expiry time.
 #pragma once
 
@@ -16,7 +16,7 @@ struct Certificate {
   bool is_valid_at(Instant now) const { return now < not_after; }
 };
 
-// One round trip. Round 0 is TCP's; the others belong to TLS.
+// One round trip. The rounds count from 1.
 struct Handshake {
   static constexpr Name name{"Handshake"};
   std::int64_t connection = 0;  // unique for the sender, also across restarts

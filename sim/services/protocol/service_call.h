@@ -42,7 +42,11 @@ struct ReturnAddress {
   std::uint32_t caller = 0;  // of the node's callers
   // By the clock of the server, which sets them.
   Instant arrived = {}, awaited_until = Instant::max();
+  std::int64_t connection = 0;  // of the caller's pool; 0 without a pool
 };
+
+// `half_open`: the connection is from before a reboot of the server's machine, which therefore does not know it.
+enum class ConnectionUse : std::uint8_t { first, reused, half_open };
 
 // Convert between a time left and an instant. The maximum means no limit.
 constexpr Instant limit_after(Instant now, Duration left) {
@@ -67,6 +71,7 @@ struct ServiceCall {
   Consistency consistency = Consistency::unset;
   // The time limit that travels on: it also ends the calls that are made for this one.
   Duration deadline = Duration::max();
+  ConnectionUse connection_use = ConnectionUse::first;
 
   // At the server that has received it.
   Duration deadline_left(Instant now) const { return time_until(limit_after(from.arrived, deadline), now); }

@@ -61,6 +61,7 @@ void Server::respond(Context& ctx, NodeId caller, const ServiceAnswer& answer) {
   ServiceAnswer sized = answer;
   sized.size = answer_size_.next(ctx, kAnswerSizes);
   ctx.send(caller, sized, transport_);
+  if (answer.to.connection != 0) keep_alive_.on_response(ctx, caller, answer.to.connection);
 }
 
 void Server::respond(Context& ctx, NodeId caller, ReturnAddress to, const Operation& operation, const CallEnd& end) {

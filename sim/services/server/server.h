@@ -6,6 +6,7 @@
 #include "core/message_size.h"
 #include "services/calls/caller.h"
 #include "services/protocol/service_call.h"
+#include "services/server/keep_alive.h"
 
 namespace orrery {
 
@@ -22,6 +23,10 @@ inline Result forwarded_result(const CallEnd& end) {
 
 inline constexpr Parameter kAnswerSizeParameter{"answer_size", ParameterType::size_distribution, "128B", "1B..1GiB",
                                                 "Size of a response on the network, including headers"};
+inline constexpr Parameter kIdleTimeoutParameter{
+    "idle_timeout", ParameterType::duration, "none", "1us..24h",
+    "Time after a response at which the server closes an idle connection of a caller's `connection_pool`. A request "
+    "that is already on its way then fails with a broken connection. If unset, connections stay open"};
 inline constexpr Parameter kDeduplicateParameter{
     "deduplicate",
     ParameterType::boolean,
@@ -57,6 +62,8 @@ class Server {
   explicit Server(MessageSize answer_size = MessageSize(), Transport transport = Transport::stream)
       : answer_size_(std::move(answer_size)), transport_(transport) {}
   void set_key_rules(const KeyRules& rules) { rules_ = rules; }
+  // A kind that sets a timeout must also pass its timers on.
+  KeepAlive& keep_alive() { return keep_alive_; }
 
   // Calls `handle(const ServiceCall&)` for an admitted request. False if the message is neither request nor probe.
   template <class Handler>
@@ -68,7 +75,9 @@ class Server {
   bool on_message(Context& ctx, const Envelope& envelope, const Handler& handle, const Refused& refused) {
     const auto* sent = envelope.as<ServiceCall>();
     if (sent == nullptr) return on_probe(ctx, envelope);
+    if (sent->connection_use != ConnectionUse::first && !keep_alive_.resume(ctx, envelope.from(), *sent)) return true;
     ServiceCall call = *sent;
+    call.connection_use = ConnectionUse::first;  // the kind may forward the request
     receive(ctx, envelope.from(), call);
     if (const AnswerStatus status = admission(ctx, envelope.from(), call); status == AnswerStatus::ok) {
       handle(call);
@@ -100,6 +109,7 @@ class Server {
   MessageSize answer_size_;
   Transport transport_;  // of responses
   KeyRules rules_;
+  KeepAlive keep_alive_;
   std::int64_t open_ = 0;
 };
 

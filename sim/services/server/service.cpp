@@ -66,6 +66,7 @@ const Parameters Service::parameters{
     kLockPerParameter,
     kLockHoldersParameter,
     kAnswerSizeParameter,
+    kIdleTimeoutParameter,
     as_link(LinkType::publishes, {"publishes_to", ParameterType::group_name, "none", "",
                                   "Broker, written GROUP or GROUP/TOPIC, to which the service publishes each "
                                   "successful write before it responds. "
@@ -156,6 +157,7 @@ Service::Service(const ParameterValues& values)
       steps_(values_, *this) {
   const bool has_data = values_.has("data") && values_.word("data") != "none";
   server_.set_key_rules(KeyRules(values, has_data));
+  if (values.has("idle_timeout")) server_.keep_alive().set_timeout(values.duration("idle_timeout"));
   if (!has_data) return;
   store_ = std::make_unique<Store>(make_machine(values_, kBytesPerKey),
                                    Store::FeedRules{values_.word("feed.numbers") == "at-begin",
@@ -191,7 +193,8 @@ void Service::on_message(Context& ctx, const Envelope& envelope) {
 void Service::on_timer(Context& ctx, TimerId timer) {
   if (const auto slot = pool_.on_timer(timer)) {
     on_served(ctx, *slot);
-  } else if (!(store_ && (store_->on_timer(ctx, timer) || copy_->on_timer(ctx, timer)))) {
+  } else if (!server_.keep_alive().on_timer(ctx, timer) &&
+             !(store_ && (store_->on_timer(ctx, timer) || copy_->on_timer(ctx, timer)))) {
     steps_.on_timer(ctx, timer);
   }
   end_handler(ctx);

@@ -1,0 +1,89 @@
+// How a try gets its connection: from its proxy's pool, or else by opening one that it uses once. With
+// `connect_timeout`, the attempt's timeout begins when the try has its connection.
+#include <algorithm>
+#include <utility>
+
+#include "services/calls/caller.h"
+#include "services/calls/connect_timer.h"
+
+namespace orrery {
+
+void Caller::connect(Context& ctx, std::uint32_t slot, Try& one) {
+  const Open& call = open_[slot];
+  const std::optional<Duration> timeout = stack_->connect_timeout;
+  if (has_pool_) {
+    const ConnectionRequest request{
+        node_of(one.host), {one.number, slot, number_}, call.ticket, call.request.origin.operation, timeout};
+    if (owner_.acquire_connection(ctx, request)) return on_connected(ctx, slot, one);
+    if (timeout) await_connection(ctx, slot, one, *timeout);
+  } else if (timeout) {
+    one.tcp = TcpConnect(ctx.clock(), *timeout);
+    send_syn(ctx, slot, one);
+  }
+}
+
+// Without a pool the round trip costs nothing. The request leaves at once, and the network reports a refusal.
+void Caller::send_syn(Context& ctx, std::uint32_t slot, Try& one) {
+  const auto [reply, wait] = one.tcp.send(ctx, node_of(one.host));
+  if (reply != TcpConnect::Reply::none) return on_connected(ctx, slot, one);
+  await_connection(ctx, slot, one, one.tcp.time_left(ctx.clock()));
+  one.connect_timer = set_timer(ctx, calls::kConnectTimer, wait, {slot, Wakes::connect});
+}
+
+void Caller::on_connect_timer(Context& ctx, std::uint32_t slot, TimerId timer) {
+  Open& call = open_[slot];
+  Try& one = *std::ranges::find(call.tries, timer, &Try::connect_timer);
+  one.connect_timer = {};
+  if (is_too_late(ctx, call)) return on_attempt_timer(ctx, slot);
+  if (one.tcp.has_timed_out(ctx.clock())) return fail_connection(ctx, slot, one, Failure::connect_timeout);
+  send_syn(ctx, slot, one);
+}
+
+void Caller::on_connection(Context& ctx, const ConnectionResult& result) {
+  const std::uint32_t slot = result.address.slot;
+  Open& call = open_[slot];
+  const auto one = std::ranges::find(call.tries, result.address.number, &Try::number);
+  if (one == call.tries.end()) return;
+  if (result.grants_attempt) {
+    ++call.granted_attempts;
+    // nginx 1.22.1, ngx_http_upstream_get_round_robin_peer: a single server is never excluded.
+    if (stack_->previous_hosts == PreviousHosts::exclude && hosts_->members().size() == 1) call.tried_count = 0;
+  }
+  // After a pause of this node, the timer that ends the attempt may already be due.
+  const bool is_overdue = (call.is_connecting ? call.deadline : call.attempt_until) <= ctx.clock();
+  if (result.failure)
+    fail_connection(ctx, slot, *one, *result.failure);
+  else if (!is_overdue)
+    on_connected(ctx, slot, *one);
+  let_ready_go_on(ctx);
+}
+
+// A hedge does not postpone the timeout of a try that has been sent.
+void Caller::await_connection(Context& ctx, std::uint32_t slot, Try& one, Duration left) {
+  Open& call = open_[slot];
+  one.is_connecting = true;
+  if (!call.is_connecting && call.tries.size() > 1) return;
+  call.is_connecting = true;
+  cancel_timer(ctx, call.timer);
+  await_answer(ctx, slot, timeout_for(one.host) + left);
+}
+
+void Caller::on_connected(Context& ctx, std::uint32_t slot, Try& one) {
+  Open& call = open_[slot];
+  one.is_connecting = false;
+  if (std::exchange(call.is_connecting, false)) {
+    cancel_timer(ctx, call.timer);
+    await_answer(ctx, slot, timeout_for(one.host));
+  }
+  transmit(ctx, slot, one);
+}
+
+void Caller::fail_connection(Context& ctx, std::uint32_t slot, const Try& one, Failure failure) {
+  Open& call = open_[slot];
+  call.answered_by = kNoNode;
+  const AttemptOutcome outcome =
+      failure == Failure::connect_timeout ? AttemptOutcome::timed_out : AttemptOutcome::reset;
+  fail_try(ctx, slot, static_cast<std::size_t>(&one - call.tries.data()), outcome, failure, failure == Failure::reset);
+}
+
+}  // namespace orrery
