@@ -382,6 +382,7 @@ constexpr MissingSetting kMissing[] = {
 constexpr MissingSetting kMissingAtListener[] = {
     {"tls.handshake_time", "it is a cost, not a setting"},
     {"processes", "Envoy is one process; --concurrency sets its threads"},
+    {"idle_timeout", "set it in the common_http_protocol_options of the listener"},
     {"on_client_timeout", "Envoy always cancels the request"},
     {"status", "use Envoy's local_reply_config"},
     {"certificate", "the issuer of a certificate sets its lifetime"},

@@ -199,6 +199,7 @@ constexpr MissingSetting kMissingOfCall[] = {
     {"order", "the order is application-wide: see retryAspectOrder and related properties"},
 };
 constexpr MissingSetting kMissingOfProxy[] = {
+    {"idle_timeout", kOfHttpStack},
     {"connection_pool", kOfHttpStack},
     {"processes", kOfHttpStack},
     {"on_client_timeout", kOfHttpStack},

@@ -12,6 +12,10 @@ bool meets_need(const GroupSpec& group, std::string_view need) {
   if (need == "calls") return !group.values.calls().empty();
   if (need == "instances") return group.nodes.size() > 1;
   if (need == "replicas") return group.values.integer("replication_factor") > 1;
+  if (constexpr std::string_view kOfCaller = "a caller with "; need.starts_with(kOfCaller))
+    return std::ranges::any_of(system_of(group.values).linked_to(group, LinkType::calls), [&](const GroupSpec* caller) {
+      return meets_need(*caller, need.substr(kOfCaller.size()));
+    });
   if (need.starts_with("a "))
     return std::ranges::any_of(system_of(group.values).linked_to(group, LinkType::uses),
                                [&](const GroupSpec* user) { return user->kind->name == need.substr(2); });

@@ -11,7 +11,7 @@ struct SettingCondition {
   std::string_view settings;  // separated by spaces; a section stands for everything in it
   // Alternatives, separated by " or ": `PATH: A|B`; `PATH` if it must be set, and be neither none, false nor 0;
   // `calls`; `instances` or `replicas` if there must be several; `kind: KIND`; `a KIND` if such a group must use this
-  // one. Empty if the kind never uses the setting.
+  // one; `a caller with PATH`. Empty if the kind never uses the setting.
   std::string_view needs;
 };
 

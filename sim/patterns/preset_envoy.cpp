@@ -97,7 +97,7 @@ Preset envoy() {
               return !product.has("per_try_timeout") || !product.has("timeout") ||
                      product.duration("per_try_timeout") <= product.duration("timeout");
             }}},
-          {{"requests on idle connections to a silent machine, which outlast connect_timeout",
+          {{"requests on idle connections to a silent machine, unless connection_pool is set",
             "call.crash call.isolate call.partition"},
            {"no_traffic_interval, which delays the second health check after a start by 60s", "health_check_failed"},
            {"the health check that Envoy starts at once for a new endpoint", "endpoint_added"}}};

@@ -63,6 +63,24 @@ std::string check_connect_timeout(Product product) {
   return duration_text(std::min(product.duration("inter"), product.duration("timeout connect")));
 }
 
+std::string with_reuse(Product product, std::string_view value) {
+  return product.word("http-reuse") == "none" ? "" : std::string(value);
+}
+
+// backend.c, connect_server: a first request may reuse any connection if every failure of that is retried.
+std::string haproxy_sharing(Product product) {
+  const auto retries = [&](std::string_view condition) { return lists(product, "retry-on", condition); };
+  const bool retries_all = retries("all-retryable-errors") ||
+                           (retries("conn-failure") && retries("empty-response") && retries("response-timeout"));
+  const std::string& mode = product.word("http-reuse");
+  return with_reuse(product, retries_all && mode != "never" ? "always" : mode);
+}
+
+// The purge leaves out the connections that belong to one client.
+std::string haproxy_purge(Product product) {
+  return with_reuse(product, product.word("http-reuse") == "never" ? "" : "5s");
+}
+
 }  // namespace
 
 // HAProxy 2.6.12: defaults.h, back_handle_st_cer in backend.c, do_l7_retry in http_ana.c, check.c and lb_fwrr.c. By
@@ -78,9 +96,11 @@ Preset haproxy() {
       {"haproxy",
        "ambassador",
        "",
-       "HAProxy 2.6 in HTTP mode, with a new connection for each request",
+       "HAProxy 2.6 in HTTP mode. Without http-reuse, it opens a connection for each request",
        {{"timeout server", "24h", "ms", "call.timeout", duration, "1us..2147483647ms 0=unlimited"},
         {"timeout connect", "24h", "ms", "call.connect_timeout", duration, "1us..2147483647ms 0=unlimited"},
+        {"timeout client", "none", "ms", "idle_timeout", duration, "1us..2147483647ms 0=none"},
+        {"http-reuse", "none", "", "", choice, "none|never|safe|aggressive|always"},
         {"retries", "3", "", "", integer, "0..2147483647"},
         {"retry-on", "conn-failure"},
         {"option redispatch", "none", "", "", integer, "-2147483647..2147483647 true=-1 false=none"},
@@ -93,7 +113,8 @@ Preset haproxy() {
         {"timeout queue", "none", "ms", "", duration, "1us..2147483647ms 0=none"},
         {"slowstart", "0s", "ms", "call.slow_start", duration, "0ms..2147483647ms"},
         {"check", "false", "", "", boolean},
-        {"option httpchk", "false", "", "", text, "True=true TRUE=true yes=true on=true FALSE=false no=false off=false"},
+        {"option httpchk", "false", "", "", text,
+         "True=true TRUE=true yes=true on=true FALSE=false no=false off=false"},
         {"timeout check", "none", "ms", "", duration, "1us..2147483647ms 0=none"},
         {"fastinter", "none", "ms", "health_check.transition_interval"},
         {"downinter", "none", "ms", "health_check.unhealthy_interval"},
@@ -112,6 +133,9 @@ Preset haproxy() {
            return duration_text(std::min(product.duration("timeout connect"), Duration::seconds(1)));
          }},
         {"call.retry.non_idempotent", "always"},
+        {"connection_pool.sharing", "http-reuse", haproxy_sharing},
+        {"connection_pool.order", "", [](Product product) { return with_reuse(product, "fifo"); }},
+        {"connection_pool.purge_interval", "", haproxy_purge},
         {"call.balance", "balance", haproxy_balance},
         {"call.weights", "weight", [](Product product) { return server_values(product, "weight"); }},
         {"call.backups.hosts", "backup", [](Product product) { return server_values(product, "backup"); }},
@@ -123,9 +147,7 @@ Preset haproxy() {
          [](Product product) -> std::string { return product.boolean("option abortonclose") ? "cancel" : "continue"; }},
         {"health_check", "", [](Product product) -> std::string { return checks(product) ? "{}" : ""; }},
         {"health_check.type", "option httpchk",
-         [](Product product) -> std::string {
-           return checks(product) && !has_http_checks(product) ? "tcp" : "http";
-         }},
+         [](Product product) -> std::string { return checks(product) && !has_http_checks(product) ? "tcp" : "http"; }},
         {"health_check.stagger", "true"},
         {"health_check.queued", "true"},
         {"health_check.path", "option httpchk", httpchk_uri},
@@ -135,15 +157,19 @@ Preset haproxy() {
          return {
              warning_if(lists(product, "retry-on", "none") && listed(product.word("retry-on")).size() > 1, "retry-on",
                         "HAProxy requires 'none' to stand alone in retry-on; the other conditions apply here"),
-             wrong_server_values(product, "weight", {1, 256, 1}), wrong_server_values(product, "backup", kHostFlags),
-             wrong_server_values(product, "maxconn", kHostLimits), unknown_word(product, "retry-on", kConditions), wrong_httpchk(product)};
+             wrong_server_values(product, "weight", {1, 256, 1}),
+             wrong_server_values(product, "backup", kHostFlags),
+             wrong_server_values(product, "maxconn", kHostLimits),
+             unknown_word(product, "retry-on", kConditions),
+             wrong_httpchk(product)};
        },
        {{"inter,fastinter,downinter,fall,rise,option httpchk,timeout check", "'check'", checks},
         {"timeout queue", "'maxconn'", has_maxconn},
         {"option allbackups", "'backup'", has_backup},
         {"retries,option redispatch", "a condition in 'retry-on'",
          [](Product product) { return !failures(product).empty(); }}},
-       {},
+       {{"`timeout client` during a slow transfer (here it only closes idle connections)", "",
+         [](Product product) { return product.has("timeout client"); }}},
        {"m=1min d=24h"}});
 }
 

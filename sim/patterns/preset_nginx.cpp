@@ -20,6 +20,12 @@ std::string nginx_balance(Product product) {
   return product.boolean("ip_hash") ? "client-hash" : "weighted-round-robin";
 }
 
+bool has_keepalive(Product product) { return product.has("keepalive"); }
+
+std::string with_keepalive(Product product, std::string_view name) {
+  return has_keepalive(product) ? std::string(product.text(name)) : "";
+}
+
 }  // namespace
 
 // nginx 1.22.1: ngx_http_proxy_module.c, ngx_http_upstream_next in ngx_http_upstream.c, ngx_http_upstream_round_robin.c
@@ -40,6 +46,10 @@ Preset nginx() {
        "nginx 1.22 as an HTTP proxy",
        {{"proxy_read_timeout", "60s", "s", "call.timeout", duration, "0ms.."},
         {"proxy_connect_timeout", "60s", "s", "call.connect_timeout", duration, "0ms.."},
+        {"proxy_send_timeout", "60s", "s", "", duration, "0ms.."},
+        {"keepalive", "none", "", "connection_pool.max_idle", integer, "1.."},
+        {"keepalive_timeout", "60s", "s", "", duration, "0ms.."},
+        {"keepalive_requests", "1000", "", "", integer, "1.. 0=1"},
         {"proxy_next_upstream", "error timeout"},
         {"proxy_next_upstream_tries", "0", "", "", integer, "0.."},
         {"proxy_next_upstream_timeout", "none", "s", "call.retry.within", duration, "1ms.. 0=none"},
@@ -68,6 +78,12 @@ Preset nginx() {
          [](Product product) -> std::string {
            return product.boolean("proxy_ignore_client_abort") ? "continue" : "cancel";
          }},
+        {"connection_pool.idle_timeout", "keepalive_timeout",
+         [](Product product) { return with_keepalive(product, "keepalive_timeout"); }},
+        {"connection_pool.max_requests_per_connection", "keepalive_requests",
+         [](Product product) { return with_keepalive(product, "keepalive_requests"); }},
+        {"connection_pool.extra_attempt", "",
+         [](Product product) -> std::string { return retries(product) ? "true" : ""; }},
         {"status.unreachable", "502"},
         {"status.connect_timeout", "504"},
         {"call.retry.previous_hosts", "exclude"},
@@ -93,9 +109,12 @@ Preset nginx() {
                  unknown_word(product, "proxy_next_upstream", kConditions)};
        },
        {{"fail_timeout", "'max_fails' above 0", ejects},
+        {"keepalive_timeout,keepalive_requests", "'keepalive'", has_keepalive},
         {"proxy_next_upstream_tries,proxy_next_upstream_timeout", "a condition in 'proxy_next_upstream'", retries}},
        {{"the number of cores for `worker_processes: auto` (here there are 4 workers)", "",
          [](Product product) { return product.word("worker_processes") == "auto" && !has_shared_zone(product); }},
+        {"`proxy_send_timeout`, which matters only if a request exceeds the socket buffers", "",
+         [](Product product) { return product.is_given("proxy_send_timeout"); }},
         {"the addresses that `ip_hash` hashes (here each calling node is one /24 network)", "",
          [](Product product) { return product.boolean("ip_hash"); }}},
        {"m=1min d=24h w=168h M=720h y=8760h", true}});

@@ -13,13 +13,16 @@ Preset plain_proxy(Preset preset) {
                                              {"call.retry.backoff", "0ms..0ms"},
                                              {"call.panic_threshold", "0%"},
                                              {"status.broken_connection", "502"},
+                                             {"connection_pool.wait_for", "own"},
                                              {"limits.connections", "1000000"},
                                              {"limits.requests", "1000000"},
                                              {"limits.retries", "1000000"}});
   preset.unmodelled.insert(
       preset.unmodelled.begin(),
       {{"a timeout that begins again with each part of a slow response", "call.bandwidth call.link_saturated"},
-       {"the round trip that opens a connection, unless connection_pool is set", "call.delay"},
+       {"the round trip that opens a connection, unless there is a connection pool", "call.delay"},
+       {"Linux's 15 minutes of retransmissions (here a connection breaks after `reset_after`)",
+        "call.isolate call.partition"},
        {"retries of responses with a 4xx status", "call.request_denied"}});
   return preset;
 }

@@ -102,6 +102,7 @@ const std::vector<NodeKind>& kinds() {
        .count = against(harms::kStalls, "<count*2>"),
        .conditions = {{"queue.target queue.interval", "queue.discipline: codel"},
                       {"calling hold_worker", "calls"},
+                      {"idle_timeout", "a caller with connection_pool or a caller with tls"},
                       {"idempotency_ttl", "idempotent"},
                       {"data_size deduplicate feed", "data"},
                       {"remembers_undo", "data or effects or calls"},
