@@ -84,26 +84,41 @@ Preset zookeeper_server() {
 }
 
 // repl_set_config.idl at commit 09ecabb7, and the server parameter replElectionTimeoutOffsetLimitFraction.
+// oplog_fetcher.cpp: a fetch waits for half an election timeout, at most 30s, and its one retry for 2s. The socket
+// allows each 5s more. sync_source_feedback.cpp: a report follows after half an election timeout, and waits for 30s.
 Preset mongodb() {
-  return {"mongodb",
-          "raft replica-shard",
-          "",
-          "The elections of a MongoDB replica set, with majority writes. Priorities, arbiters, chained replication and "
-          "weaker write concerns are not modelled, and the first election waits for a timeout. `activation_time` "
-          "depends on the machine",
-          {{"electionTimeoutMillis", "10s", "ms", "", duration, "1ms.."},
-           {"heartbeatIntervalMillis", "2s", "ms", "heartbeat"}},
-          {{"election_timeout", "electionTimeoutMillis",
-            [](Product product) {
-              const Duration timeout = product.duration("electionTimeoutMillis");
-              return range_text(timeout, timeout + timeout * 15 / 100);
-            }},
-           {"pre_vote", "true"},
-           {"check_quorum", "true"},
-           {"activation_time", "uniform 400ms..1200ms"}},
-          [](Product product) { return Objections{warning_below_millisecond(product, "heartbeatIntervalMillis")}; },
-          {},
-          {{"the further 10s until writes resume if the primary falls silent", "pause crash isolate partition"}}};
+  return {
+      "mongodb",
+      "raft replica-shard",
+      "",
+      "The elections of a MongoDB replica set, with majority writes. Priorities, arbiters, chained replication and "
+      "weaker write concerns are not modelled, and the first election waits for a timeout. `activation_time` "
+      "depends on the machine",
+      {{"electionTimeoutMillis", "10s", "ms", "", duration, "1ms.."},
+       {"heartbeatIntervalMillis", "2s", "ms", "heartbeat"}},
+      {{"election_timeout", "electionTimeoutMillis",
+        [](Product product) {
+          const Duration timeout = product.duration("electionTimeoutMillis");
+          return range_text(timeout, timeout + timeout * 15 / 100);
+        }},
+       {"pre_vote", "true"},
+       {"check_quorum", "true"},
+       {"activation_time", "uniform 400ms..1200ms"},
+       {"member_timeout", "10s"},
+       {"sync_source.fetch_timeout", "electionTimeoutMillis",
+        [](Product product) {
+          constexpr Duration kRetry = Duration::seconds(2), kSocketMargin = Duration::seconds(5);
+          const Duration first = std::min(product.duration("electionTimeoutMillis") / 2, Duration::seconds(30));
+          return duration_text(first + kSocketMargin + kRetry + kSocketMargin);
+        }},
+       {"sync_source.report_timeout", "electionTimeoutMillis",
+        [](Product product) {
+          return duration_text(product.duration("electionTimeoutMillis") / 2 + Duration::seconds(30));
+        }}},
+      [](Product product) { return Objections{warning_below_millisecond(product, "heartbeatIntervalMillis")}; },
+      {},
+      {{"a secondary that replicates from another secondary, which can shorten the outage after a primary falls silent",
+        "pause crash isolate partition"}}};
 }
 
 // Redis 7.0.15: config.c and cluster.c.

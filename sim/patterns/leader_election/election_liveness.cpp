@@ -22,7 +22,8 @@ Duration election_liveness_bound(const ParameterValues& servers) {
   constexpr double kLongActivation = 10;  // times its mean
   return bound == Duration::max()
              ? bound
-             : bound + Duration::from_seconds(kLongActivation * servers.distribution("activation_time").mean());
+             : bound + Duration::from_seconds(kLongActivation * servers.distribution("activation_time").mean()) +
+                   std::max(servers.duration("member_timeout"), servers.duration("sync_source.fetch_timeout"));
 }
 
 ElectionLiveness::ElectionLiveness(std::vector<NodeId> nodes, Duration bound)
@@ -33,7 +34,8 @@ std::string ElectionLiveness::claim() const {
     return "Not checked: a fixed election timeout gives no bound on the time to elect a leader";
   return "If a majority of servers are healthy and connected, they elect a leader within " + to_text(bound_) +
          ". This limit is 5 x high x (1 + low / (high - low)), where low and high are the shortest and longest "
-         "election timeouts, plus allowances for ranked_election and activation_time. A partition suspends the check "
+         "election timeouts, plus allowances for ranked_election, activation_time and the waits for a silent server. "
+         "A partition suspends the check "
          "only if it leaves no connected majority; other network, "
          "disk and clock faults always do";
 }

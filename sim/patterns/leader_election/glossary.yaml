@@ -96,6 +96,15 @@
   synonyms: [leader transfer, switchover]
   related: [TimeoutNow, move-leader]
   see: [transfer]
+- term: sync source
+  definition: >-
+    The server from which a MongoDB secondary pulls the log, and to which it reports its position. An election does not
+    change it, so a silent sync source delays a failover.
+  related: [SyncSourceProbe, oplog fetcher]
+  see: [raft.sync_source.fetch_timeout, raft.sync_source.report_timeout]
+- term: primary catch-up
+  definition: "The phase in which a new MongoDB primary asks every member for later entries before it accepts writes."
+  see: [raft.member_timeout]
 - term: membership change
   definition: >-
     Adding a server to a running cluster, or removing one. Changing one server at a time keeps the old and new

@@ -74,7 +74,8 @@ const std::vector<NodeKind>& kinds() {
         .events = Raft::events,
         .messages = message_types<raft::RequestVote, raft::RequestVoteReply, raft::PreVote, raft::PreVoteReply,
                                   raft::AppendEntries, raft::AppendEntriesReply, raft::InstallSnapshot,
-                                  raft::InstallSnapshotReply, raft::TimeoutNow, ServiceAnswer, HealthReport, Fetched>(),
+                                  raft::InstallSnapshotReply, raft::TimeoutNow, ServiceAnswer, HealthReport, Fetched,
+                                  raft::SyncSourceProbe>(),
         .make = Raft::make,
         .make_checkers = raft_checkers,
         .contradiction = Raft::contradiction,
@@ -184,6 +185,8 @@ std::vector<Clue> leader_election_clues() {
   using namespace harms;
   return {{raft::kQuorumLost, Clue::origin, kStalls, "the leader {node} lost its quorum at {time}"},
           {raft::kCampaignTimedOut, Clue::origin, kStalls, "an election in {group} found no majority"},
+          {raft::kSyncSourceSilent, Clue::reaction, kStalls, "{nodes} kept waiting for the old leader {peer} as sync source"},
+          {raft::kMemberAwaited, Clue::reaction, kStalls, "the new leader {node} waited for the silent {peer}"},
           {election::kLeaseEnded, Clue::failure, kStalls | kWrong,
            "{peer} held its lease until it expired at {time}",
            [](const Record& ended) { return ended.b == 1 && ended.peer != kNoNode; }},

@@ -20,7 +20,8 @@ const std::vector<DomainEvent> Raft::events{
     kCaughtUp,       kChangeAborted,    kChangeCommitted,  kOrderRefused,          kSnapshotSent,
     kEntryAppended,  kLogTruncated,     kLogRecalled,      kEntryRecalled,         kEntriesCommitted,
     kEntryApplied,   kDuplicateSkipped, kSnapshotTaken,    kSnapshotInstalled,     kConfigurationAdopted,
-    kEntryKeyed,     kEntryRefused,     store::kCommitted, service::kErrorAnswered};
+    kEntryKeyed,     kEntryRefused,     store::kCommitted, service::kErrorAnswered,
+    kMemberAwaited,  kSyncSourceSilent, kSyncSourceTimedOut};
 const std::vector<std::string_view> Raft::orders{kTransferLeadership.text(), kAddServer.text(), kRemoveServer.text(),
                                                  kPromoteLearner.text()};
 
@@ -36,6 +37,9 @@ Raft::Raft(const ParameterValues& values, std::unique_ptr<StateMachine> machine,
       records_keys_(records_keys),
       data_(std::move(machine)) {
   server_.set_key_rules(KeyRules(values, true));
+  if (settings_.fetch_timeout > Duration() || settings_.report_timeout > Duration())
+    sync_source_ = std::make_unique<SyncSource>(settings_);
+  if (settings_.member_timeout > Duration()) member_wait_ = std::make_unique<MemberWait>(settings_);
 }
 
 void Raft::on_start(Context& ctx) {
@@ -98,6 +102,11 @@ void Raft::on_message(Context& ctx, const Envelope& envelope) {
       [&](const TimeoutNow& request) {
         adopt_later_term(ctx, from, request.term);
         on_timeout_now(ctx, request);
+      },
+      [&](const SyncSourceProbe& probe) {
+        if (!sync_source_) return;
+        sync_source_->on_probe(ctx, from, probe);
+        accept_deferred_entries(ctx);
       });
   if (const auto* answer = forwarder_ ? envelope.as<ServiceAnswer>() : nullptr)
     forwarder_->on_answer(ctx, from, *answer);
@@ -115,6 +124,11 @@ void Raft::on_timer(Context& ctx, TimerId timer) {
     activation_timer_ = {};
     advance_commitment(ctx);
   }
+  if (member_wait_ && member_wait_->on_timer(timer) && role_ == Role::leader) advance_commitment(ctx);
+  if (sync_source_) {
+    sync_source_->on_timer(ctx, timer);
+    accept_deferred_entries(ctx);
+  }
   if (changes_) changes_->feed().on_timer(ctx, timer);
   sync(ctx);
 }
@@ -131,6 +145,12 @@ void Raft::on_reset(Context& ctx, NodeId peer) {
   if (settings_.finalize_wait && role_ == Role::follower && peer == leader_) on_leader_disconnected(ctx);
   if (role_ == Role::leader && std::find(group_.begin(), group_.end(), peer) != group_.end())
     progress_of(peer).on_reset();
+  if (member_wait_ && member_wait_->on_answer_or_reset(peer) && role_ == Role::leader) advance_commitment(ctx);
+  if (sync_source_) {
+    sync_source_->on_reset(ctx, peer);
+    accept_deferred_entries(ctx);
+  }
+  if (member_wait_ || sync_source_) sync(ctx);
 }
 
 void Raft::on_stop(Context& ctx) {
@@ -200,6 +220,8 @@ void Raft::become_leader(Context& ctx) {
   progress_.assign(group_.size(), Progress(log_.last_index() + 1));
   has_asked_for_election_ = false;
   notifications_ = 0;
+  if (sync_source_) sync_source_->on_elected(ctx);
+  if (member_wait_) member_wait_->on_elected(ctx, configuration().members());
   if (const Duration time = settings_.activation_time.sample_duration(ctx.random(kActivation)); time > Duration())
     activation_timer_ = ctx.set_timer(kActivation, time);
   begin_lease_round(ctx);

@@ -16,6 +16,7 @@
 // (5.3, 5.4.2), raft_requests.cpp (8, 6.3), raft_reads.cpp (6.4), raft_snapshot.cpp (7), raft_membership.cpp (4),
 // raft_transfer.cpp (3.10), raft_quorum_check.cpp (6.2), and here the roles (5.1) and the disk (figure 2).
 // raft_ranking.cpp has the timing of ZooKeeper's election.
+// raft_sync_source.h and raft_member_wait.h have the waits of MongoDB's failover.
 //
 // Choices that the paper leaves open or makes otherwise:
 // - A candidate asks each server once in a term, as etcd does; the next election timeout makes good a lost request.
@@ -41,12 +42,14 @@
 #include "core/ring.h"
 #include "patterns/leader_election/raft_forwarder.h"
 #include "patterns/leader_election/raft_log.h"
+#include "patterns/leader_election/raft_member_wait.h"
 #include "patterns/leader_election/raft_messages.h"
 #include "patterns/leader_election/raft_progress.h"
 #include "patterns/leader_election/raft_rounds.h"
 #include "patterns/leader_election/raft_shortfall.h"
 #include "patterns/leader_election/raft_settings.h"
 #include "patterns/leader_election/raft_state.h"
+#include "patterns/leader_election/raft_sync_source.h"
 #include "patterns/leader_election/raft_tally.h"
 #include "services/data/change_log.h"
 #include "services/data/synced_disk.h"
@@ -217,6 +220,8 @@ class Raft : public Node {
   void send_heartbeats(Context& ctx);
   bool is_blocked_by_sync(Context& ctx) const;
   void on_append_entries(Context& ctx, NodeId leader, const raft::AppendEntries& request);
+  void accept_entries(Context& ctx, NodeId leader, const raft::AppendEntries& request);
+  void accept_deferred_entries(Context& ctx);
   void take_entries(Context& ctx, raft::LogPosition previous, const raft::Batch& batch);
   void on_append_entries_reply(Context& ctx, NodeId follower, const raft::AppendEntriesReply& reply);
   void on_progress(Context& ctx, NodeId follower, raft::Progress& progress);
@@ -298,6 +303,10 @@ class Raft : public Node {
   void fulfil(Context& ctx, const Promise& promise);
   void fulfil(Context& ctx, const AskForVotes& promise);
   void fulfil(Context& ctx, const Answer<raft::RequestVoteReply>& promise);
+  void fulfil(Context& ctx, const Answer<raft::AppendEntriesReply>& promise) {
+    if (sync_source_) return sync_source_->reply(ctx, promise.to, promise.reply);
+    send(ctx, promise.to, promise.reply);
+  }
   template <Message Reply>
   void fulfil(Context& ctx, const Answer<Reply>& promise) {
     send(ctx, promise.to, promise.reply);
@@ -330,6 +339,8 @@ class Raft : public Node {
   const SystemGraph& system_;
   Server server_;
   std::unique_ptr<raft::Forwarder> forwarder_;  // nullptr: a follower redirects
+  std::unique_ptr<raft::SyncSource> sync_source_;  // nullptr: a follower changes its leader at once
+  std::unique_ptr<raft::MemberWait> member_wait_;  // nullptr: a new leader waits only for a majority
   bool records_keys_ = false;      // for the exactly-once checker, which applies to a plain store
   std::span<const NodeId> group_;  // all that are or may become members
 

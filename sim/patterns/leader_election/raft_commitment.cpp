@@ -16,6 +16,7 @@ void Raft::advance_commitment(Context& ctx) {
   const LogIndex stored = configuration().reached_by_majority(
       [&](NodeId member) { return member == ctx.self() ? durable_index() : progress_of(member).match(); });
   if (stored <= commit_ || !may_commit(stored) || activation_timer_ != TimerId{}) return;
+  if (member_wait_ && member_wait_->delays_commit(ctx)) return;
   commit_to(ctx, stored);
 }
 

@@ -50,6 +50,14 @@ inline constexpr DomainEvent kOrderRefused{"order_refused", Tone::plain, Weight:
 inline constexpr DomainEvent kSnapshotSent{"snapshot_sent", Tone::plain, Weight::story,
                                            "sends {peer} a snapshot up to entry {b}: {c} bytes"};
 
+// MongoDB's waits for a silent server, which is the peer. These events have no term.
+inline constexpr DomainEvent kMemberAwaited{"member_awaited", Tone::plain, Weight::story,
+                                            "commits nothing until {peer} answers or counts as down"};
+inline constexpr DomainEvent kSyncSourceSilent{"sync_source_silent", Tone::plain, Weight::story,
+                                               "knows the new leader, but still waits for its sync source {peer}"};
+inline constexpr DomainEvent kSyncSourceTimedOut{"sync_source_timed_out", Tone::plain, Weight::story,
+                                                 "gives up fetching from {peer}, and replicates from the new leader"};
+
 inline constexpr Name kElectionTimeout{"election-timeout"};  // a timer, and the random stream of its lengths
 inline constexpr Name kHeartbeat{"heartbeat"};               // a timer
 inline constexpr Name kQuorumCheck{"quorum-check"};          // a timer
@@ -57,6 +65,9 @@ inline constexpr Name kTransferTimeout{"transfer-timeout"};  // a timer
 inline constexpr Name kFinalizeWait{"finalize-wait"};        // a timer
 inline constexpr Name kActivation{"activation"};             // a timer, and the random stream of its lengths
 inline constexpr Name kCampaignSync{"campaign-sync"};        // a timer, and the random stream of its lengths
+inline constexpr Name kFetchTimeout{"fetch-timeout"};        // a timer
+inline constexpr Name kPositionReport{"position-report"};    // a timer
+inline constexpr Name kMemberWait{"member-wait"};            // a timer, and the random stream of its lengths
 
 // Orders.
 inline constexpr Name kTransferLeadership{"transfer-leadership"};  // peer: to whom; kNoNode: whoever is furthest

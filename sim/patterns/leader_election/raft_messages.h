@@ -154,4 +154,13 @@ struct TimeoutNow {
   Bytes wire_size() const { return kMessageOverhead + kFieldSize; }
 };
 
+// Stands for a follower's open requests to its former leader, which that server answers as soon as it can.
+struct SyncSourceProbe {
+  static constexpr Name name{"SyncSourceProbe"};
+  bool is_reply = false;
+
+  void describe(Description& out) const { out.add("is_reply", is_reply); }
+  Bytes wire_size() const { return kMessageOverhead + kFieldSize; }
+};
+
 }  // namespace orrery::raft

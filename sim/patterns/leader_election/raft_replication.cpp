@@ -88,6 +88,17 @@ void Raft::on_append_entries(Context& ctx, NodeId leader, const AppendEntries& r
   leader_ = leader;
   heard_leader_ = ctx.clock();
   restart_election_timer(ctx);
+  if (member_wait_) member_wait_->on_leader_heard(ctx, leader);
+  if (!sync_source_ || sync_source_->admits(ctx, leader, request)) accept_entries(ctx, leader, request);
+}
+
+void Raft::accept_deferred_entries(Context& ctx) {
+  const auto deferred = sync_source_->take_deferred();
+  if (deferred && deferred->request.term == term()) accept_entries(ctx, deferred->leader, deferred->request);
+}
+
+void Raft::accept_entries(Context& ctx, NodeId leader, const AppendEntries& request) {
+  const LogPosition previous = request.previous;
   SyncedDisk::Write promised = save_state(ctx);
   if (!is_consistent(previous)) {
     const LogPosition hint = log_.last_no_later_than(previous.index, previous.term);
@@ -140,6 +151,7 @@ void Raft::on_append_entries_reply(Context& ctx, NodeId follower, const AppendEn
     progress.on_refused(reply.index, log_.last_no_later_than(reply.hint.index, reply.hint.term).index + 1);
   }
   hear(ctx, progress, reply.round);
+  if (member_wait_ && member_wait_->on_answer_or_reset(follower) && role_ == Role::leader) advance_commitment(ctx);
   if (role_ == Role::leader) on_progress(ctx, follower, progress);
 }
 

@@ -85,6 +85,15 @@ const Parameters Raft::parameters{
     {"catch_up_rounds", ParameterType::integer, "10", "1..1000",
      "Maximum number of rounds in which the leader sends a joining server its missing log entries. If the server has "
      "still not caught up, it is not added to the cluster (Raft dissertation 4.2.1)"},
+    {"member_timeout", ParameterType::duration, "0s", "0s..1h",
+     "If above 0, a new leader commits nothing until every member has answered or counts as down, as in MongoDB's "
+     "primary catch-up. The value is the timeout of a heartbeat. The wait also ends after an election timeout"},
+    {"sync_source.fetch_timeout", ParameterType::duration, "0s", "0s..1h",
+     "Time for which a follower keeps waiting for entries from a silent leader, counted from its last message. The "
+     "follower takes no entries from a new leader meanwhile, as in MongoDB"},
+    {"sync_source.report_timeout", ParameterType::duration, "0s", "0s..1h",
+     "Time for which a follower keeps reporting its position to a silent leader, counted from its last message. A new "
+     "leader learns the position only once per heartbeat meanwhile, so writes are slow, as in MongoDB"},
 };
 
 const Parameters& Raft::store_parameters() {
@@ -132,6 +141,9 @@ Settings::Settings(const ParameterValues& values)
       heartbeat(values.duration("heartbeat")),
       counts_ticks(values.boolean("ticks")),
       activation_time(values.distribution("activation_time")),
+      member_timeout(values.duration("member_timeout")),
+      fetch_timeout(values.duration("sync_source.fetch_timeout")),
+      report_timeout(values.duration("sync_source.report_timeout")),
       transport(values.word("transport") == "datagram" ? Transport::datagram : Transport::stream),
       pre_vote(values.boolean("pre_vote")),
       check_quorum(values.boolean("check_quorum")),

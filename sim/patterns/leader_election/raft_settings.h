@@ -23,6 +23,7 @@ struct Settings {
   bool counts_ticks;
   std::optional<Duration> finalize_wait;  // of a ranked election
   Distribution activation_time;
+  Duration member_timeout, fetch_timeout, report_timeout;  // 0: no such wait
   Transport transport;
   bool pre_vote;
   bool check_quorum;

@@ -90,7 +90,7 @@ const std::vector<Field> ShardDirectory::fields{kMapEpoch};
 const std::vector<DomainEvent> ShardDirectory::events{kPlaced,       kMoveOrdered,   kReshardingBegan, kReshardingEnded,
                                                       kShardAdded,   kShardDrained,  kShardRemoved,    kShardGivenUp,
                                                       kOrderRefused, kMoveCancelled, kMoveRefused,     kRangeSplit,
-                                                      kSplitRefused, kJumboFound,    kRangeRecovered};
+                                                      kSplitRefused, kJumboFound,    kRangeRecovered,  kMoveFailed};
 
 std::unique_ptr<Node> ShardDirectory::make(const ParameterValues& values) {
   return std::make_unique<ShardDirectory>(values);
@@ -201,6 +201,7 @@ void ShardDirectory::on_message(Context& ctx, const Envelope& envelope) {
   match(
       envelope, [&](const AskMap& asked) { on_asked(ctx, from, asked); },
       [&](const SizesTold& told) { on_sizes(ctx, told); }, [&](const CommitMove& move) { on_commit(ctx, from, move); },
+      [&](const AbortMove& move) { on_abort(ctx, move); },
       [&](const AskSplit& asked) { on_split(ctx, asked); },
       [&](const AskBalance&) { ctx.send(from, BalanceTold{keyspace_.range_max, moves_at_once(), weigh()}); },
       [&](const AskMove& asked) { on_move_asked(ctx, from, asked); },
@@ -290,6 +291,21 @@ void ShardDirectory::on_commit(Context& ctx, NodeId from, const CommitMove& move
   ++kept_.moved;
   is_list_old_ = is_list_old_ || known.next != wanted(keyspace_.piece_of(known.range.from));
   change(known.range, move.entry.next, kNoNode);
+  plan_after_pause(ctx);
+}
+
+// The balancer does not remember the failure, so it can choose the same move again.
+void ShardDirectory::on_abort(Context& ctx, const AbortMove& move) {
+  const Entry& entry = move.entry;
+  if (kept_.map.at(entry.range.from) != entry) return;
+  ctx.record(kMoveFailed, entry.next, entry.range.from, entry.range.to);
+  ctx.record(kMoveCancelled, entry.next, entry.range.from, entry.range.to);
+  change(entry.range, entry.owner, kNoNode);
+  is_list_old_ = true;
+  plan_after_pause(ctx);
+}
+
+void ShardDirectory::plan_after_pause(Context& ctx) {
   if (pause_ == Duration()) return plan(ctx);
   if (pause_timer_ == TimerId{}) pause_timer_ = ctx.set_timer(kPauseOver, pause_);
 }

@@ -100,6 +100,8 @@ class ShardDirectory final : public Node {
   void on_split_order(Context& ctx, const sharding::ShardOrder& order);
   static void refuse(Context& ctx, const sharding::ShardOrder& order, sharding::Refused why);
   void on_commit(Context& ctx, NodeId from, const sharding::CommitMove& move);
+  void on_abort(Context& ctx, const sharding::AbortMove& move);
+  void plan_after_pause(Context& ctx);
   void on_asked(Context& ctx, NodeId from, const sharding::AskMap& asked);
   void tell_map(Context& ctx);
   void tell_range(Context& ctx, const Entry& entry, NodeId shard) const;

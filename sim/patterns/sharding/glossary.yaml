@@ -172,8 +172,8 @@
 - term: orphaned document
   definition: "A copy of a record on a shard that does not own it, left by a migration."
   synonyms: [orphan, orphaned record]
-  related: [range deletion]
-  see: [shard.delete_after, shard.counts]
+  related: [range deletion, AbortMove]
+  see: [shard.delete_after, shard.orphan_wait, shard.counts]
 - term: MOVED redirect
   definition: "Redis Cluster's response that another master owns a slot. The client updates its slot map."
   synonyms: [MOVED]
@@ -236,8 +236,11 @@
 - term: gossip protocol
   definition: "Spreading state through exchanges with random peers, as Cassandra does with heartbeats and membership."
   synonyms: [gossip, epidemic protocol]
-  related: [SWIM]
+  related: [SWIM, GossipEcho]
   see: [cluster bus, quorum-store.phi_convict_threshold]
+- term: node bootstrap
+  definition: "Streaming the existing rows to a new Cassandra node before it serves reads."
+  see: [quorum-store.auto_bootstrap, quorum-store.ring_delay]
 - term: read repair
   definition: "Updating the stale replicas that a read discovers. A blocking one finishes before the read responds."
   see: [quorum-store.read_repair, monotonic-quorum-reads]
@@ -371,6 +374,10 @@
   type: product-setting
   definition: "MongoDB: delay before a migrated chunk is deleted from its old shard."
   see: [shard.delete_after]
+- term: receiveChunkWaitForRangeDeleterTimeoutMS
+  type: product-setting
+  definition: "MongoDB: time for which a migration waits until the receiving shard has deleted its orphans."
+  see: [shard.orphan_wait]
 - term: numInitialChunks
   type: product-setting
   definition: "MongoDB: number of chunks created for a new hashed collection."

@@ -15,7 +15,7 @@ using namespace sharding;
 
 namespace {
 
-constexpr Name kCommitAgain{"commit_again"}, kDelete{"delete_what_moved"};
+constexpr Name kCommitAgain{"commit_again"}, kDelete{"delete_what_moved"}, kOrphanWait{"orphan_wait"};
 constexpr Name kTaken{"copies_taken"}, kBatchHeader{"batch_header"}, kToDelete{"ranges_to_delete"};
 constexpr Bytes kCellSize = 64;
 
@@ -73,7 +73,10 @@ const Parameters Shard::parameters{
      "serves no requests during that time. If unset, this work takes no time"},
     {"delete_after", ParameterType::duration, "15min", "0ns..8760h",
      "Delay before a shard deletes its leftover copy of data that has moved to another shard (MongoDB's "
-     "orphanCleanupDelaySecs). Redis deletes each key as it moves"},
+     "orphanCleanupDelaySecs). Until then, that data cannot move back. Redis deletes each key as it moves"},
+    {"orphan_wait", ParameterType::duration, "10s", "1ms..8760h",
+     "Time for which a migration waits for the receiving shard to delete its leftover copy of the same keys. The "
+     "migration then fails (MongoDB's receiveChunkWaitForRangeDeleterTimeoutMS)"},
     {"counts", ParameterType::choice, "owned", "owned|held",
      "Which records a shard includes when a client asks for the number of records. owned: only those that the shard "
      "owns; held: all that it stores, including copies of records that have moved away or are still arriving",
@@ -149,6 +152,7 @@ Shard::Shard(const ParameterValues& values)
       copy_rules_{
           .batch = values.size("copy.batch"), .pause = values.duration("copy.pause"), .patience = Duration::seconds(5)},
       delete_after_(values.duration("delete_after")),
+      orphan_wait_(values.duration("orphan_wait")),
       has_increments_(values.word("data") != "key-value"),
       migrator_(copy_rules_, *this) {}
 
@@ -188,6 +192,9 @@ void Shard::on_timer(Context& ctx, TimerId timer) {
     on_copied(ctx);
   } else if (timer == delete_timer_) {
     delete_old(ctx);
+    resume_blocked_move(ctx);
+  } else if (timer == blocked_timer_) {
+    abort_blocked_move(ctx);
   } else if (!migrator_.on_timer(ctx, timer)) {
     return ShardServer::on_timer(ctx, timer);
   }
@@ -296,6 +303,7 @@ void Shard::take_batch(Context& ctx, NodeId source, const CopyBatch& batch) {
   const BatchTiming timing = timing_of(batch, map_);
   if (timing == BatchTiming::early) early_ = EarlyBatch{source, batch};
   if (timing != BatchTiming::due) return;
+  if (overlaps_orphans(batch.range)) return wait_for_deletion(ctx, source, batch);
   const auto verdict = taken_.judge(source, batch);
   if (verdict == CopiesTaken::Verdict::first || verdict == CopiesTaken::Verdict::next) {
     const bool is_first = verdict == CopiesTaken::Verdict::first;
@@ -318,6 +326,31 @@ void Shard::take_batch(Context& ctx, NodeId source, const CopyBatch& batch) {
   acknowledge_durable(ctx);
 }
 
+bool Shard::overlaps_orphans(Range range) const {
+  return std::ranges::any_of(deletions_, [&](const Deletion& deletion) {
+    return deletion.range.from < range.to && range.from < deletion.range.to;
+  });
+}
+
+// The source repeats an unanswered batch, which must not extend the wait.
+void Shard::wait_for_deletion(Context& ctx, NodeId source, const CopyBatch& batch) {
+  if (!blocked_ || blocked_->batch.copy != batch.copy) ctx.reset_timer(blocked_timer_, kOrphanWait, orphan_wait_);
+  blocked_ = EarlyBatch{source, batch};
+}
+
+void Shard::resume_blocked_move(Context& ctx) {
+  if (!blocked_ || overlaps_orphans(blocked_->batch.range)) return;
+  ctx.cancel_timer(std::exchange(blocked_timer_, TimerId{}));
+  const EarlyBatch first = *std::exchange(blocked_, std::nullopt);
+  take_batch(ctx, first.source, first.batch);
+}
+
+// If the message is lost, the source's next repetition starts another wait.
+void Shard::abort_blocked_move(Context& ctx) {
+  const CopyBatch batch = std::exchange(blocked_, std::nullopt)->batch;
+  if (timing_of(batch, map_) == BatchTiming::due) ctx.send(directory_, AbortMove{map_.at(batch.range.from)});
+}
+
 void Shard::acknowledge_durable(Context& ctx) {
   for (; !acknowledgements_.empty() && disk_.is_durable(acknowledgements_.front().write); acknowledgements_.pop_front())
     ctx.send(acknowledgements_.front().source, acknowledgements_.front().taken);
@@ -329,11 +362,11 @@ void Shard::delete_later(Context& ctx, Range range) {
   keep_deletions(ctx);
 }
 
-// A range that was handed over may have been split since, and parts may have come back or be on their way.
+// A range that was handed over may have been split since, and parts come back if their owner is abandoned.
 std::vector<Shard::Range> Shard::orphans_in(Range range) const {
   std::vector<Range> orphans;
   for (std::int64_t at = range.from; at < range.to; at = map_.at(at).range.to)
-    if (const ShardMap::Entry& entry = map_.at(at); entry.owner != self_ && entry.next != self_)
+    if (const ShardMap::Entry& entry = map_.at(at); entry.owner != self_)
       orphans.push_back({at, std::min(entry.range.to, range.to)});
   return orphans;
 }

@@ -7,6 +7,7 @@
 // What it owns the directory says: after a crash it serves nothing until it has heard the map. What it was copying then
 // begins anew. What is written is on the disk before it is answered, and so is what it has taken of a copy. Calls for a
 // range that is about to change hands wait, at either end. What was handed over is deleted after a while.
+// Until then the shard takes no range that overlaps those orphans.
 #pragma once
 
 #include <deque>
@@ -70,6 +71,10 @@ class Shard : public ShardServer, private CopyOwner {
   bool on_pause(Context& ctx) override;
   void on_copied(Context& ctx) override;
   void take_batch(Context& ctx, NodeId source, const CopyBatch& batch);
+  bool overlaps_orphans(Range range) const;
+  void wait_for_deletion(Context& ctx, NodeId source, const CopyBatch& batch);
+  void resume_blocked_move(Context& ctx);
+  void abort_blocked_move(Context& ctx);
   void acknowledge_durable(Context& ctx);
   void delete_later(Context& ctx, Range range);
   std::vector<Range> orphans_in(Range range) const;
@@ -77,7 +82,7 @@ class Shard : public ShardServer, private CopyOwner {
   void keep_deletions(Context& ctx);
 
   const CopyRules copy_rules_;
-  const Duration delete_after_;
+  const Duration delete_after_, orphan_wait_;
   const bool has_increments_;  // its events are not idempotent, unlike those that hold a whole value
 
   std::deque<Acknowledgement> acknowledgements_;
@@ -95,6 +100,8 @@ class Shard : public ShardServer, private CopyOwner {
   std::optional<Range> ready_;   // all of it is here, and the directory has not said yet whose it is
   std::deque<Deletion> deletions_;
   TimerId delete_timer_;
+  std::optional<sharding::EarlyBatch> blocked_;  // the first batch of a range that overlaps orphans
+  TimerId blocked_timer_;
 };
 
 }  // namespace orrery

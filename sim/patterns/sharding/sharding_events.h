@@ -20,6 +20,9 @@ inline constexpr Field kMoving{"hand_over", ValueType::name, kMovingWords, Shown
 // The directory, beside the events of services/data/shard_map.h: peer: a shard, c: the epoch from which it holds.
 inline constexpr DomainEvent kMoveCancelled{"move_cancelled", Tone::plain, Weight::detail,
                                             "cancels the migration of range {a}..{b} to {peer}"};
+inline constexpr DomainEvent kMoveFailed{
+    "move_failed", Tone::failing, Weight::story,
+    "fails to migrate range {a}..{b}: {peer} keeps an orphaned copy until delete_after has passed"};
 // peer: the balancer that asked for it.
 inline constexpr DomainEvent kMoveRefused{
     "move_refused", Tone::undecided, Weight::detail,

@@ -35,7 +35,7 @@ void CassandraNode::start(Context& ctx, bool is_restart) {
   replica_.start(ctx);
   gossiper_.start(ctx, is_restart);
   hints_.start(ctx);
-  coordinator_.start(ctx);
+  coordinator_.start(ctx, is_restart);
   gossip_timer_ = ctx.set_timer(kGossipTimer, Gossiper::kInterval);
   sync_timer_ = ctx.set_timer(kCommitLogTimer, sync_period_);
   hint_timer_ = ctx.set_timer(kHintTimer, HintedHandoff::kDispatchInterval);
@@ -57,6 +57,10 @@ void CassandraNode::on_message(Context& ctx, const Envelope& envelope) {
         sender_.send(ctx, from, row_time_, QuorumRow{0, read.number, row.value, row.version, row.is_deletion});
       },
       [&](const Gossip& gossip) { gossiper_.on_gossip(ctx, from, gossip); },
+      [&](const GossipEcho& echo) {
+        gossiper_.on_echo(ctx, from, echo);
+        coordinator_.retry_held(ctx);
+      },
       [&](const HintBatch& batch) { on_hints(ctx, from, batch); },
       [&](const HintsApplied& applied) { hints_.on_applied(ctx, from, applied); },
       [&](const QuorumRows& rows) { replica_.apply(ctx, from, *rows.rows); });
@@ -79,6 +83,7 @@ void CassandraNode::on_timer(Context& ctx, TimerId timer) {
   if (timer == gossip_timer_) {
     gossip_timer_ = ctx.set_timer(kGossipTimer, Gossiper::kInterval);
     movement_.on_round(ctx, gossiper_.on_round(ctx));
+    coordinator_.on_gossip_round(ctx);
   } else if (timer == sync_timer_) {
     sync_timer_ = ctx.set_timer(kCommitLogTimer, sync_period_);
     replica_.sync(ctx);
@@ -109,7 +114,7 @@ void CassandraNode::repair(Context& ctx) {
 }
 
 bool CassandraNode::audit(Context& ctx, Audit& audit) {
-  replica_.audit(audit);
+  replica_.audit(audit, [&](std::int64_t key) { return movement_.is_stranded(ctx, key); });
   hints_.audit(ctx, audit);
   coordinator_.audit(audit);
   return true;

@@ -23,6 +23,21 @@ Coordinator::Coordinator(const ParameterValues& values, const Gossiper& gossiper
       hints_(hints),
       sender_(sender) {}
 
+void Coordinator::start(const Context& ctx, bool is_restart) {
+  last_number_ = ctx.clock().nanoseconds();  // above those from before a crash
+  is_settling_ = is_restart;
+  speculation_.start(ctx.clock(), read_timeout_, is_restart);
+}
+
+void Coordinator::retry_held(Context& ctx) {
+  for (const auto& [caller, call] : std::exchange(held_, {})) on_call(ctx, caller, call);
+}
+
+void Coordinator::on_gossip_round(Context& ctx) {
+  is_settling_ = false;
+  retry_held(ctx);
+}
+
 bool Coordinator::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
   if (server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, from, call); })) return true;
@@ -48,6 +63,10 @@ void Coordinator::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
            std::ranges::none_of(demand, [&](const Need& need) { return replication_.counts(need, node); });
   });
   if (!replication_.is_met(demand, usable)) {
+    if (is_settling_) {
+      held_.emplace_back(from, call);
+      return;
+    }
     ctx.record(quorum::kUnavailable, call.origin.client, call.origin.operation,
                static_cast<std::int64_t>(call.consistency));
     return server_.respond(ctx, from, {call.from, AnswerStatus::rejected});
@@ -80,8 +99,9 @@ void Coordinator::read(Context& ctx, std::int64_t number, Request& request, std:
     sender_.send(ctx, node, read_time_, QuorumRead{0, number, request.call.operation.key});
   // Cassandra 4.1.7, AbstractReadExecutor.getReadExecutor.
   if (request.call.consistency == Consistency::each_quorum) return;
-  if (request.spare == kNoNode || speculation_.delay() >= read_timeout_) return;
-  request.spare_timer = ctx.set_timer(kSpeculation, speculation_.delay());
+  const Duration delay = speculation_.delay(ctx.clock());
+  if (request.spare == kNoNode || delay >= read_timeout_) return;
+  request.spare_timer = ctx.set_timer(kSpeculation, delay);
   timeouts_[table_key(request.spare_timer)] = number;
 }
 
@@ -149,7 +169,7 @@ void Coordinator::advance(Context& ctx, std::int64_t number) {
   if (!request.has_response || !request.awaited.empty()) return;
   for (const TimerId timer : {request.timer, request.spare_timer})
     if (timeouts_.erase(table_key(timer)) > 0) ctx.cancel_timer(timer);
-  if (!request.is_write) speculation_.on_read(ctx.clock() - request.began);
+  if (!request.is_write) speculation_.on_read(ctx.clock(), ctx.clock() - request.began);
   requests_.erase(number);
 }
 

@@ -22,12 +22,16 @@ class Coordinator {
  public:
   Coordinator(const ParameterValues& values, const Gossiper& gossiper, HintedHandoff& hints, DelayedSender& sender);
 
-  void start(const Context& ctx) { last_number_ = ctx.clock().nanoseconds(); }  // above those from before a crash
+  void start(const Context& ctx, bool is_restart);
+  // Cassandra accepts no clients until gossip has settled. So until its first gossip round, a restarted node holds the
+  // requests for which too few replicas are up.
+  void retry_held(Context& ctx);
+  void on_gossip_round(Context& ctx);
   // These return false for a message or timer of another component.
   bool on_message(Context& ctx, const Envelope& envelope);
   bool on_timer(Context& ctx, TimerId timer);
   void audit(Audit& audit) const;
-  bool is_idle() const { return requests_.empty(); }
+  bool is_idle() const { return requests_.empty() && held_.empty(); }
 
  private:
   using Row = RowTable::Row;
@@ -67,6 +71,8 @@ class Coordinator {
   DelayedSender& sender_;
 
   Server server_;
+  bool is_settling_ = false;
+  std::vector<std::pair<NodeId, ServiceCall>> held_;
   std::map<std::int64_t, Request> requests_;        // by number
   std::map<std::uint64_t, std::int64_t> timeouts_;  // numbers by timer
   std::int64_t last_number_ = 0, last_timestamp_ = 0;

@@ -38,7 +38,11 @@ void Gossiper::start(Context& ctx, bool is_restart) {
   peers_.assign(nodes_.size(), {.heard = ctx.clock()});
   last_round_ = ctx.clock();
   rebuild_rings(ctx);
-  if (is_restart) broadcast(ctx, true);
+  if (!is_restart) return;
+  // Gossiper.addSavedEndpoint: stored peers begin as dead.
+  for (const NodeId node : nodes_)
+    if (node != ctx.self()) peers_[position(node)].down_since = ctx.clock();
+  broadcast(ctx, true);
 }
 
 void Gossiper::stop(Context& ctx) {
@@ -96,16 +100,26 @@ void Gossiper::on_gossip(Context& ctx, NodeId from, const Gossip& gossip) {
       has_ring_changed = true;
     }
     if (i == ctx.position() || news.heartbeat <= known.heartbeat) continue;
+    const bool has_restarted = known.generation > 0 && news.generation > known.generation;
     known = {news.generation, news.heartbeat, news.is_stopped, known.status, known.status_version};
     peers_[i].heard = ctx.clock();
     if (std::exchange(peers_[i].is_dropped, false)) has_ring_changed = true;
-    mark(ctx, nodes_[i], !news.is_stopped);
+    // Gossiper.markAlive: a peer that returns or restarts counts as dead until it answers.
+    if (news.is_stopped || has_restarted) mark(ctx, nodes_[i], false);
+    if (!news.is_stopped && !is_up(nodes_[i])) ctx.send(nodes_[i], GossipEcho{});
   }
   if (has_ring_changed) {
     persist(ctx);
     rebuild_rings(ctx);
   }
   if (gossip.wants_reply) ctx.send(from, next_gossip(ctx, false));
+}
+
+void Gossiper::on_echo(Context& ctx, NodeId from, const GossipEcho& echo) {
+  if (!echo.is_reply) return ctx.send(from, GossipEcho{.is_reply = true});
+  if (state(from).is_stopped) return;
+  peers_[position(from)].heard = ctx.clock();
+  mark(ctx, from, true);
 }
 
 void Gossiper::set_status(Context& ctx, RingStatus status) {

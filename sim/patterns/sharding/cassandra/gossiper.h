@@ -1,5 +1,5 @@
 // One node's view of the cluster: who is up, who is in the ring, and who is joining or leaving it. Views spread by
-// gossip once a second, so two nodes can disagree for a while.
+// gossip once a second, so two nodes can disagree for a while. A peer is marked up only when it answers an echo.
 //
 // Differences from Cassandra: a node sends a change of its own state to all nodes at once, and the failure detector
 // assumes one heartbeat a second instead of measuring their intervals.
@@ -27,6 +27,7 @@ class Gossiper {
   // Every kInterval. False if the node itself was silent for so long that the others would have dropped its join.
   bool on_round(Context& ctx);
   void on_gossip(Context& ctx, NodeId from, const Gossip& gossip);
+  void on_echo(Context& ctx, NodeId from, const GossipEcho& echo);
   void set_status(Context& ctx, RingStatus status);
 
   bool is_up(NodeId node) const { return !peer(node).down_since; }

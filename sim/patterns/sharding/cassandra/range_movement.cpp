@@ -28,6 +28,7 @@ RangeMovement::RangeMovement(const ParameterValues& values, Gossiper& gossiper, 
     : ring_delay_(values.duration("ring_delay")),
       stream_timeout_(values.duration("streaming_keep_alive_period") * 2),
       is_strict_(values.boolean("consistent_range_movement")),
+      bootstraps_(values.boolean("auto_bootstrap")),
       gossiper_(gossiper),
       replica_(replica) {}
 
@@ -75,8 +76,25 @@ void RangeMovement::on_command(Context& ctx, bool joins) {
   abort(ctx, Setback::cancelled, kNoNode);
 }
 
+// StorageService.shouldBootstrap: the wait for ring_delay and the check for other changes are part of the bootstrap.
+void RangeMovement::join_without_bootstrap(Context& ctx) {
+  const TokenRing before = gossiper_.ring();
+  gossiper_.set_status(ctx, RingStatus::normal);
+  arcs_ = before.changing_arcs(gossiper_.ring(), ctx.self());
+  ctx.record(quorum::kBootstrapSkipped, kNoNode);
+  record_change(ctx);
+}
+
+bool RangeMovement::is_stranded(const Context& ctx, std::int64_t key) const {
+  if (bootstraps_) return false;
+  const std::uint64_t hash = TokenRing::hash_of(key);
+  return std::ranges::count(gossiper_.replicas(hash), ctx.self()) == 0 &&
+         std::ranges::count(gossiper_.pending_replicas(hash), ctx.self()) == 0;
+}
+
 void RangeMovement::announce(Context& ctx, bool joins) {
   joins_ = joins;
+  if (joins && !bootstraps_) return join_without_bootstrap(ctx);
   if (const NodeId other = other_change(ctx, kNoNode); other != kNoNode)
     return abort(ctx, Setback::other_change, other);
   if (!joins && leaves_too_few(ctx)) return abort(ctx, Setback::too_few_nodes, kNoNode);
@@ -231,6 +249,10 @@ void RangeMovement::on_round(Context& ctx, bool was_heard) {
 void RangeMovement::finish(Context& ctx) {
   phase_ = Phase::idle;
   gossiper_.set_status(ctx, joins_ ? RingStatus::normal : RingStatus::outside);
+  record_change(ctx);
+}
+
+void RangeMovement::record_change(Context& ctx) {
   record_arcs(ctx, sharding::kPlaced);
   arcs_.clear();
   ctx.record(quorum::kChanged, kNoNode, std::ssize(gossiper_.ring().tokens()) / TokenRing::kTokens, joins_ ? 1 : 0);

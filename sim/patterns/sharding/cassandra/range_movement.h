@@ -1,6 +1,7 @@
 // A node's own join (bootstrap) or leave (decommission), and its part in the streams of other nodes.
 //
 //   outside --add-shard--> joining --ring_delay--> streams in  --all complete--> normal
+//   outside --add-shard, with auto_bootstrap: false--> normal
 //   normal --remove-shard--> leaving --ring_delay--> streams out --all complete--> outside
 //
 // The node returns to its former status if a node that it needs is down, if a stream breaks or stays silent, or on the
@@ -28,6 +29,8 @@ class RangeMovement {
   bool on_message(Context& ctx, const Envelope& envelope);
   bool on_timer(Context& ctx, TimerId timer);
   void on_reset(Context& ctx, NodeId peer);
+  // Whether this node has lost the key to nodes that joined without streaming it.
+  bool is_stranded(const Context& ctx, std::int64_t key) const;
 
  private:
   enum class Phase : std::uint8_t { idle, announced, streaming };
@@ -42,6 +45,7 @@ class RangeMovement {
   using Plan = std::map<NodeId, HashRanges>;
 
   void on_command(Context& ctx, bool joins);
+  void join_without_bootstrap(Context& ctx);
   void announce(Context& ctx, bool joins);
   NodeId other_change(const Context& ctx, NodeId before) const;
   bool leaves_too_few(const Context& ctx) const;
@@ -52,11 +56,12 @@ class RangeMovement {
   void send_batch(Context& ctx, NodeId to, const StreamPosition& position);
   bool goes_on(Context& ctx, NodeId peer, const StreamPosition& position);
   void finish(Context& ctx);
+  void record_change(Context& ctx);
   void abort(Context& ctx, quorum::Setback why, NodeId culprit);
   void record_arcs(Context& ctx, const DomainEvent& event) const;
 
   const Duration ring_delay_, stream_timeout_;
-  const bool is_strict_;
+  const bool is_strict_, bootstraps_;
   Gossiper& gossiper_;
   Replica& replica_;
 

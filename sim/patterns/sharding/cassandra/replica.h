@@ -37,7 +37,9 @@ class Replica {
     rows_.purge(ctx.wall_clock());
     return rows_;
   }
-  void audit(Audit& audit) const { rows_.audit(audit); }
+  void audit(Audit& audit, const std::function<bool(std::int64_t)>& is_stranded) const {
+    rows_.audit(audit, is_stranded);
+  }
   Bytes size_of(std::size_t rows) const { return value_size_ * static_cast<Bytes>(rows); }
 
   void apply(Context& ctx, NodeId from, std::span<const QuorumWrite> writes) {

@@ -1,6 +1,7 @@
 #include "patterns/sharding/cassandra/speculation.h"
 
 #include <cmath>
+#include <utility>
 
 #include "core/value_text.h"
 #include "text/ascii.h"
@@ -36,12 +37,32 @@ std::optional<Speculation> Speculation::read(std::string_view setting) {
   return speculation;
 }
 
-void Speculation::on_read(Duration latency) {
-  constexpr std::uint64_t kReadsPerUpdate = 100;
+void Speculation::start(Instant now, Duration read_timeout, bool is_restart) {
+  period_ = read_timeout;
+  updated_ = now;
+  adopts_first_read_ = !is_restart;
+  if (quantile_) delay_ = read_timeout / 2;
+}
+
+Duration Speculation::delay(Instant now) {
+  update_if_due(now);
+  return std::clamp(delay_, shortest_, longest_);
+}
+
+void Speculation::on_read(Instant now, Duration latency) {
   if (!quantile_) return;
-  latencies_.add(latency.nanoseconds());
-  if (latencies_.count() < kReadsPerUpdate || latencies_.count() % kReadsPerUpdate == 0)
-    delay_ = Duration::nanoseconds(latencies_.quantile(*quantile_));
+  update_if_due(now);
+  latencies_.add(latency);
+  if (std::exchange(adopts_first_read_, false)) delay_ = latencies_.quantile(*quantile_).value_or(delay_);
+}
+
+// CassandraDaemon.SPECULATION_THRESHOLD_UPDATER. It needs no timer here, since it runs before each use of the samples.
+void Speculation::update_if_due(Instant now) {
+  if (!quantile_ || now - updated_ < period_) return;
+  const Duration elapsed = period_ * ((now - updated_) / period_);
+  updated_ = updated_ + elapsed;
+  delay_ = latencies_.quantile(*quantile_).value_or(delay_);
+  latencies_.decay(elapsed);
 }
 
 }  // namespace orrery::cassandra

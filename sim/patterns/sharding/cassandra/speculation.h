@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "core/time.h"
-#include "kit/histogram.h"
+#include "patterns/sharding/cassandra/decaying_histogram.h"
 
 namespace orrery::cassandra {
 
@@ -16,15 +16,23 @@ class Speculation {
   static std::optional<Speculation> read(std::string_view setting);
 
   bool asks_all() const { return asks_all_; }
-  // Duration::max(): never. Cassandra's percentile is of recent reads; this one is of all since the node started.
-  Duration delay() const { return std::clamp(delay_, shortest_, longest_); }
-  void on_read(Duration latency);
+  // A percentile's threshold begins at half the read timeout, and is updated once per read timeout. A node that is up
+  // when the run begins stands for one with a history, so its first read already sets the threshold.
+  void start(Instant now, Duration read_timeout, bool is_restart);
+  // Duration::max(): never.
+  Duration delay(Instant now);
+  void on_read(Instant now, Duration latency);
 
  private:
+  void update_if_due(Instant now);
+
   bool asks_all_ = false;
   Duration delay_ = Duration::max(), shortest_, longest_ = Duration::max();
   std::optional<Quantile> quantile_;
-  Histogram latencies_;
+  DecayingHistogram latencies_;
+  Duration period_;
+  Instant updated_;
+  bool adopts_first_read_ = false;
 };
 
 }  // namespace orrery::cassandra

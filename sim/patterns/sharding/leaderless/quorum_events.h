@@ -46,6 +46,8 @@ inline constexpr DomainEvent kHintsDelivered{"hints_delivered", Tone::serving, W
 inline constexpr DomainEvent kChangeAnnounced{
     "ring_change_announced", Tone::undecided, Weight::story,
     "announces that it will {a|leave|join} the ring, and waits for ring_delay before streaming"};
+inline constexpr DomainEvent kBootstrapSkipped{"bootstrap_skipped", Tone::failing, Weight::story,
+                                               "takes over its ranges without their rows: auto_bootstrap is false"};
 
 // Why a join or leave ends early; a of the events below. peer: the node that caused it, if any.
 enum class Setback : std::uint8_t { peer_down, other_change, stream_broken, too_few_nodes, timed_out, cancelled };

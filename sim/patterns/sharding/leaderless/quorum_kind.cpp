@@ -66,7 +66,8 @@ const Parameters QuorumStore::parameters{
     {"speculative_retry", ParameterType::text, "all", "",
      "Which replicas a read asks. With `all`, every live one. Otherwise it asks as many as its level needs, and one "
      "more: NEVER, ALWAYS, after a time such as 50ms, or after a percentile of the node's read latencies, such as 99p. "
-     "MIN(99p,50ms) and MAX(99p,50ms) combine the two. Requires `like: cassandra`"},
+     "The percentile is updated once per read timeout. MIN(99p,50ms) and MAX(99p,50ms) combine the two. Requires "
+     "`like: cassandra`"},
     {"hinted_handoff_enabled", ParameterType::boolean, "true", "",
      "Whether a coordinator stores the writes that a replica misses (hints), and tries to deliver them every 10s. "
      "Requires `like: cassandra`",
@@ -85,6 +86,10 @@ const Parameters QuorumStore::parameters{
     {"ring_delay", ParameterType::duration, "30s", "1ms..1h",
      "Time between announcing a join or leave and streaming rows. Writes that began before the announcement should end "
      "within it. Requires `like: cassandra`"},
+    {"auto_bootstrap", ParameterType::boolean, "true", "",
+     "Whether a joining node streams the rows of its ranges before it serves them. If false, it joins at once and "
+     "empty, so reads can miss existing rows. Requires `like: cassandra`",
+     against(harms::kStale | harms::kLoss, "true")},
     {"consistent_range_movement", ParameterType::boolean, "true", "",
      "Whether a joining node streams each range from the replica that gives it up, and fails if that replica is down "
      "or another node is joining or leaving. If false, any live replica is used, which may be stale. Requires "
@@ -106,6 +111,7 @@ constexpr std::string_view kCassandraSettings[] = {"replication",
                                                    "commitlog_sync_period",
                                                    "phi_convict_threshold",
                                                    "ring_delay",
+                                                   "auto_bootstrap",
                                                    "consistent_range_movement",
                                                    "streaming_keep_alive_period"};
 
@@ -249,10 +255,11 @@ NodeKind quorum_store_kind() {
                      kJoinCancelled,
                      kLeaveFailed,
                      kJoinerDropped,
-                     kCommandUndelivered},
+                     kCommandUndelivered,
+                     kBootstrapSkipped},
           .messages = message_types<QuorumWrite, QuorumWritten, QuorumRead, QuorumRow, RingTold, RingHeard, AskChange,
                                     ChangeTaken, AskRows, QuorumRows, RowsTaken, HealthReport, ServiceAnswer, Gossip,
-                                    HintBatch, HintsApplied, StreamRequest, StreamBatch>(),
+                                    HintBatch, HintsApplied, StreamRequest, StreamBatch, GossipEcho>(),
           .make = [](const ParameterValues& values) -> std::unique_ptr<Node> {
             if (is_like_cassandra(values)) return std::make_unique<CassandraNode>(values);
             return std::make_unique<QuorumStore>(values);
@@ -274,7 +281,9 @@ NodeKind quorum_store_kind() {
           .main_settings = {"like", "replication_factor", "reads", "writes", "grace", "repair"},
           .follows = kQuorumProducts,
           .count = against(harms::kStalls | harms::kLoss, "<count+2>"),
-          .risks = {{LossCause::erased, 60, "deleted_rows_returned", "grace", "", "undone",
+          .risks = {{LossCause::erased, 55, "bootstrap_skipped", "auto_bootstrap", "false", "made unreachable",
+                     "lets nodes join without their rows[, which stay on former replicas that no read asks]"},
+                    {LossCause::erased, 60, "deleted_rows_returned", "grace", "", "undone",
                      "purges a tombstone that a replica has missed"},
                     {LossCause::erased, 120, "ring_changed", "grace", "", "undone after a change of the ring",
                      "purges a tombstone while a former owner still has the row", false, Risk::When::around},

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <tuple>
@@ -64,8 +65,10 @@ class RowTable {
   }
 
   // Writes that are on their way count too.
-  void audit(Audit& audit) const {
-    for (const auto& [key, row] : rows_) audit.holds_timestamp(key, row.version, row.is_deletion ? 0 : row.value);
+  // A stranded key is stored here, but no read or repair will ever ask this node for it.
+  void audit(Audit& audit, const std::function<bool(std::int64_t)>& is_stranded = nullptr) const {
+    for (const auto& [key, row] : rows_)
+      if (!is_stranded || !is_stranded(key)) audit.holds_timestamp(key, row.version, row.is_deletion ? 0 : row.value);
     for (const Envelope& envelope : audit.inbound())
       if (const auto* write = envelope.as<QuorumWrite>())
         audit.holds_timestamp(write->key, write->version, std::nullopt);
