@@ -5,6 +5,8 @@
 #include "findings/incident.h"
 #include "findings/thresholds.h"
 #include "services/clients/client_events.h"
+#include "services/database/database_events.h"
+#include "services/protocol/bulk_rows.h"
 #include "services/protocol/service_events.h"
 #include "services/server/shared_cache.h"
 
@@ -33,7 +35,8 @@ class CircumstanceSearch {
     if (is_absorbed(finding_)) return add_protections();
     add_impact();
     if (overloaded_ != nullptr) add_loads();
-    add_first_of(Clue::origin);
+    if (!add_backfill_lag()) add_first_of(Clue::origin);
+    add_backfill_load();
     add_first([&](const ClueLog::Track& track) {
       return track.clue->event == kResent && !is_of_data(finding_.kind) && is_in_area(track);
     });
@@ -130,6 +133,35 @@ class CircumstanceSearch {
     return add_first([&](const ClueLog::Track& track) {
       return track.clue->stage == stage && (track.clue->explains & harms::of(finding_.kind)) != 0 &&
              is_in_area(track) && (stage == Clue::origin || (is_frequent(track) && can_precede(track)));
+    });
+  }
+
+  // A backfill explains stale reads if it accounts for at least half of the standbys' highest lag.
+  bool add_backfill_lag() {
+    if (finding_.kind != Harm::stale_reads) return false;
+    std::optional<Sighting> of_backfill;
+    std::int64_t highest = 0;
+    for (const ClueLog::Track& track : run_.clues.tracks()) {
+      if (!is_in_area(track)) continue;
+      if (track.clue->event == database::kBackfillLagMeasured) of_backfill = unusual(track);
+      if (track.clue->event != database::kLagMeasured) continue;
+      for (const Sighting& one : track.during(begin_, end_)) highest = std::max(highest, one.a);
+    }
+    if (!of_backfill || 2 * of_backfill->a < highest) return false;
+    std::erase_if(incident_.circumstances, [&](const Sighting& one) {
+      return one.clue->event == kLagged && run_.system.group_of(one.node) == run_.system.group_of(of_backfill->node);
+    });
+    incident_.circumstances.push_back(*of_backfill);
+    return true;
+  }
+
+  // Without a fault, a backfill on the path is a suspect if it ran during the harm.
+  void add_backfill_load() {
+    const Episode* main = finding_.largest_episode();
+    if (strike_ != nullptr || main == nullptr || !finding_.counts_requests()) return;
+    add_first([&](const ClueLog::Track& track) {
+      return track.clue->event == kBatchBackfilled && area_.contains(track.target) &&
+             !track.during(main->begin, main->last).empty();
     });
   }
 

@@ -74,6 +74,8 @@ void attribute_later_losses(Incident& loss, const std::map<Instant, std::int64_t
 
 // Whether the ledger counts the same harm. The metric then only shows it over time.
 bool is_in_ledger(const Metric& metric, const GroupSpec& group);
+// A consumer's lag has no fixed limit, so it is judged against its usual level.
+bool is_lag(const Metric& metric);
 // Continues a lag after Series::measured_until, with estimates from its group's backlog.
 void estimate_later_lags(Series& series, std::span<const Backlog> steps);
 // `incidents` must have those of the ledger and of growing queues.

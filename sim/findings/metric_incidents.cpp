@@ -14,8 +14,6 @@ namespace {
 
 using Polled = std::span<const Series::Sample>;
 
-bool is_lag(const Metric& metric) { return metric.harm == Harm::backlog && metric.unit == MetricUnit::duration; }
-
 Polled samples_before(Polled samples, Instant time) {
   return {samples.begin(), std::ranges::upper_bound(samples, time, {}, &Series::Sample::time)};
 }
@@ -220,6 +218,10 @@ const Strike* cause_of_whole(const Series& series, Polled calm, const RunFacts& 
 }
 
 }  // namespace
+
+bool is_lag(const Metric& metric) {
+  return metric.harm == Harm::backlog && metric.unit == MetricUnit::duration && metric.harmless == 0;
+}
 
 bool is_in_ledger(const Metric& metric, const GroupSpec& group) {
   return (metric.harm == Harm::lost_data || metric.harm == Harm::repeated_data) && data_metrics.concerns(*group.kind);

@@ -18,9 +18,7 @@ std::vector<const Metric*> harms_of(const GroupSpec& group) {
   return metrics;
 }
 
-bool is_backlog_in(const Metric* metric, MetricUnit unit) {
-  return metric->harm == Harm::backlog && metric->unit == unit;
-}
+bool is_queue(const Metric& metric) { return metric.harm == Harm::backlog && metric.unit == MetricUnit::count; }
 
 }  // namespace
 
@@ -28,13 +26,12 @@ HarmQueries harm_queries(const SystemGraph& system, bool is_sampled) {
   HarmQueries queries;
   for (const GroupSpec& group : system.groups()) {
     const std::vector<const Metric*> metrics = harms_of(group);
-    const bool has_lag =
-        std::ranges::any_of(metrics, [](const Metric* one) { return is_backlog_in(one, MetricUnit::duration); });
+    const bool has_lag = std::ranges::any_of(metrics, [](const Metric* one) { return findings::is_lag(*one); });
     // A long queue shows better as late requests or as a lag. But a sampled run estimates the lag from the queue.
     const bool needs_queue = has_lag ? is_sampled : !group.kind->server;
     for (const Metric* metric : metrics) {
       const bool is_in_ledger = findings::is_in_ledger(*metric, group);
-      if ((is_backlog_in(metric, MetricUnit::count) && !needs_queue) || (is_in_ledger && is_sampled)) continue;
+      if ((is_queue(*metric) && !needs_queue) || (is_in_ledger && is_sampled)) continue;
       const bool is_polled = has_time_series(*metric) && !metric->is_final && metric->harm != Harm::mechanism &&
                              !(is_in_ledger && metric->counts.is_empty());
       std::vector<MetricQuery>& list = !is_polled                                        ? queries.whole

@@ -1,7 +1,6 @@
 #include "patterns/strangler_fig/change_capture.h"
 
 #include <algorithm>
-#include <limits>
 
 #include "kit/node_kind.h"
 #include "patterns/strangler_fig/strangler_events.h"
@@ -28,7 +27,6 @@ constexpr Duration kWait = Duration::seconds(1);
 constexpr Duration kAskAgain = Duration::seconds(1);
 constexpr Duration kRetryPause = Duration::milliseconds(100);
 constexpr Duration kReplayRetryTime = Duration::seconds(1);
-constexpr std::int64_t kBatchTicket = std::numeric_limits<std::int64_t>::min();  // neither a key nor a fence
 
 // The idempotency key that a write had at the facade, before so many services derived their own from it. A derivation
 // cannot be reversed, so this repeats it from the client's key.
@@ -66,6 +64,13 @@ const Parameters ChangeCapture::parameters{
     {"backfill.pause", ParameterType::duration, "0ns", "0ns..24h",
      "Pause between batches while existing legacy data is copied to a new service (the backfill). Pausing leaves "
      "capacity for user requests"},
+    {"backfill.max_lag", ParameterType::duration, "none", "10ms..24h",
+     "The backfill waits while a standby of the new database lags by more than this, does not respond, or has an "
+     "unknown lag. If unset, it ignores the standbys (gh-ost: --max-lag-millis)"},
+    {"backfill.throttle", ParameterType::choice, "adaptive", "adaptive|threshold",
+     "How the backfill keeps to backfill.max_lag. adaptive: it also limits its rate and its batches to what the "
+     "standbys replay in that time; threshold: it runs at full speed below the limit, as gh-ost does, so the lag "
+     "overshoots"},
     {"on_lost_position", ParameterType::choice, "snapshot", "fail|slot|snapshot",
      "What the capture does if a database has lost its replication slot, for example in a failover. fail: it copies "
      "nothing more from there; slot: it continues at a new slot, which can lose changes; snapshot: it reads the "
@@ -76,7 +81,8 @@ const Parameters ChangeCapture::parameters{
 const std::vector<Field> ChangeCapture::fields{kChangesOpen, calls::kBreaker, calls::kProbesPermitted,
                                                calls::kProbesDone, calls::kProbesFailed};
 const std::vector<DomainEvent> ChangeCapture::events = calls::events_with(
-    {kChangeCopied, kChangeSkipped, kChangeForced, kBackfilled, kAlike, kLogPositionGone, kLogPositionReset});
+    {kChangeCopied, kChangeSkipped, kChangeForced, kBackfilled, kAlike, kLogPositionGone, kLogPositionReset,
+     kBatchBackfilled, kBackfillThrottled});
 const std::vector<std::string_view> ChangeCapture::orders = calls::orders_with({});
 
 std::unique_ptr<Node> ChangeCapture::make(const ParameterValues& values) {
@@ -130,9 +136,8 @@ void ChangeCapture::make_sources(Context& ctx) {
                                                    .stops_at_deleted = !source.replicas.empty()},
                                                   *this);
     source.services = systems[number].services;
-    if (number == 0 && store->values.has("data_size"))
-      route_size_ = std::max<Bytes>(1, store->values.size("data_size") / static_cast<Bytes>(services()));
   }
+  probe_ = std::make_unique<FeedEndProbe>(*systems[0].stores.front());
 }
 
 // The numbers of its operations begin at its clock: a store remembers those from before a crash.
@@ -157,10 +162,17 @@ void ChangeCapture::start_reading(Context& ctx, std::size_t source) {
 }
 
 void ChangeCapture::on_message(Context& ctx, const Envelope& envelope) {
-  const bool is_handled = callers_.on_message(ctx, envelope) ||
+  const bool is_handled = callers_.on_message(ctx, envelope) || probe_->on_message(ctx, envelope) ||
                           match(
                               envelope, [&](const Drain& drain) { on_drain(ctx, envelope.from(), drain); },
                               [&](const KeysCopied& copied) { on_copied(ctx, copied); },
+                              [&](const database::LagReport& report) {
+                                if (copier_) copier_->on_lag(ctx, envelope.from(), report);
+                              },
+                              [&](const BacklogQuery& query) {
+                                controller_ = envelope.from();
+                                probe_->ask(ctx, query);
+                              },
                               [&](const RouteNews& news) { on_news(ctx, envelope.from(), news); });
   for (reading_ = 0; !is_handled && reading_ < sources_.size(); ++reading_)
     if (!is_retired(reading_) && sources_[reading_].reader->on_message(ctx, envelope)) break;
@@ -174,7 +186,8 @@ void ChangeCapture::on_timer(Context& ctx, TimerId timer) {
     confirm_positions(ctx);
   } else if (const auto key = timers_.take(table_key(timer))) {
     is_fence(*key) ? raise_fence(ctx, *key) : write_next(ctx, *key);
-  } else if (!callers_.on_timer(ctx, timer)) {
+  } else if (!callers_.on_timer(ctx, timer) && !probe_->on_timer(timer) &&
+             !(copier_ && copier_->on_timer(ctx, timer))) {
     for (reading_ = 0; reading_ < sources_.size(); ++reading_)
       if (sources_[reading_].reader->on_timer(ctx, timer)) break;
   }
@@ -244,25 +257,16 @@ void ChangeCapture::confirm_positions(Context& ctx) {
       send_to_replicas(ctx, source.replicas, ConfirmRead{source.partitions.front().done_to()});
 }
 
-// Data from before the run has a size but no content. Through calls, each of its batches is a request of that size.
 void ChangeCapture::backfill(Context& ctx) {
   if (backfilled_ == services()) return;
   const auto route = static_cast<std::int64_t>(backfilled_);
   if (is_through_calls_) {
-    if (sent_ >= route_size_) return;
-    const Origin origin{ctx.self(), ++written_};
-    const Bytes size = std::clamp(route_size_ - sent_, kDefaultWireSize, backfill_batch_);
-    return callers_[backfilled_ + 1].call(ctx, {origin, idempotency_key(origin), {KeyValueStore::kGet, route}, size},
-                                          static_cast<std::uint64_t>(kBatchTicket));
+    copier_ = std::make_unique<BatchCopier>(values_, backfilled_, callers_, written_);
+    return copier_->start(ctx);
   }
   ctx.send(sources_[0].node, CopyKeys{sources_[backfilled_ + 1].node, route, static_cast<std::int64_t>(services()),
                                       backfill_batch_, backfill_pause_});
   ctx.reset_timer(ask_again_, kBackfill, kAskAgain);
-}
-
-void ChangeCapture::on_batch_end(Context& ctx, const CallEnd& end) {
-  if (end.is_ok) sent_ += backfill_batch_;
-  if (sent_ < route_size_) ctx.reset_timer(ask_again_, kBackfill, end.is_ok ? backfill_pause_ : kRetryPause);
 }
 
 bool ChangeCapture::has_copied_history() const {
@@ -272,11 +276,13 @@ bool ChangeCapture::has_copied_history() const {
   });
 }
 
-Backfilled ChangeCapture::progress() const {
-  std::int64_t backlog = -std::ssize(held_);
-  for (const Partition& partition : sources_[0].partitions)
-    backlog += std::ssize(partition.open) + std::max<std::int64_t>(0, partition.first_end.value_or(0) - partition.next);
-  return {ready_, backlog};
+std::int64_t ChangeCapture::backlog(const FeedEndProbe::Answer& feed) const {
+  const std::vector<Partition>& partitions = sources_[0].partitions;
+  std::int64_t changes = -std::ssize(held_);
+  for (const Partition& partition : partitions) changes += std::ssize(partition.open);
+  for (const auto& [number, end] : feed.ends)
+    changes += std::max<std::int64_t>(0, end - (number < partitions.size() ? partitions[number].next : 0));
+  return changes;
 }
 
 void ChangeCapture::on_copied(Context& ctx, const KeysCopied& copied) {
@@ -292,7 +298,7 @@ void ChangeCapture::end_backfill(Context& ctx, std::int64_t position) {
   }
   keep_positions(ctx);
   ready_kept_ = ctx.storage().sync();
-  sent_ = 0;
+  copier_.reset();
   backfill(ctx);
 }
 
@@ -301,12 +307,12 @@ void ChangeCapture::on_synced(Context& ctx, SyncId sync) {
   if (sync == stop_sync_) stop_sync_.reset();
   if (sync != ready_kept_) return;
   ready_ = backfilled_;
-  if (controller_ != kNoNode) ctx.send(controller_, progress());
+  if (controller_ != kNoNode) ctx.send(controller_, Backfilled{ready_});
 }
 
 void ChangeCapture::on_news(Context& ctx, NodeId controller, const RouteNews& news) {
   controller_ = controller;
-  ctx.send(controller, progress());
+  ctx.send(controller, Backfilled{ready_});
   // What was put off is not waited for any longer.
   std::erase_if(draining_, [&](const Draining& draining) {
     return draining.asked.route < news.routes->size() &&
@@ -359,7 +365,7 @@ void ChangeCapture::write_next(Context& ctx, std::int64_t key) {
 
 void ChangeCapture::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
   const auto key = static_cast<std::int64_t>(ticket);
-  if (key == kBatchTicket) return on_batch_end(ctx, end);
+  if (key == BatchCopier::kTicket) return copier_->on_call_end(ctx, end);
   if (is_fence(key)) return on_fence_end(ctx, key, end);
   Change& change = changes_.at(key).front();
   Source& other = sources_[target_of(change)];
@@ -471,8 +477,10 @@ void ChangeCapture::end_drains(Context& ctx) {
 }
 
 void ChangeCapture::end_handler(Context& ctx) {
-  if (is_through_calls_ && sent_ >= route_size_ && has_copied_history()) end_backfill(ctx, 0);
+  if (copier_ && copier_->is_done() && has_copied_history()) end_backfill(ctx, 0);
   end_drains(ctx);
+  for (const FeedEndProbe::Answer& feed : probe_->take_answers())
+    ctx.send(controller_, BacklogReport{feed.query.asked, backlog(feed)});
   ctx.expose(kChangesOpen, static_cast<std::int64_t>(changes_.size()));
 }
 

@@ -19,7 +19,7 @@
 // when it comes.
 //
 // Unless all systems are directly called services (systems.h), there is no bulk copy: the backfill is the old system's
-// feed from its start, written through ordinary calls.
+// feed from its start, written through ordinary calls, and the batches of batch_copier.h.
 //
 // Of a route whose old system is retired the changes stay in the new one's feed, until the old one stands by again.
 //
@@ -39,6 +39,8 @@
 #include "core/flat_table.h"
 #include "core/node.h"
 #include "core/parameters.h"
+#include "patterns/strangler_fig/batch_copier.h"
+#include "patterns/strangler_fig/feed_end_probe.h"
 #include "patterns/strangler_fig/strangler_messages.h"
 #include "services/calls/caller_set.h"
 #include "services/data/store_copy.h"
@@ -131,9 +133,8 @@ class ChangeCapture : public Node, private CallOwner, private EventSink {
   // Asks the old system for a copy of the next route, again and again until there is one.
   void backfill(Context& ctx);
   void on_copied(Context& ctx, const KeysCopied& copied);
-  void on_batch_end(Context& ctx, const CallEnd& end);
   bool has_copied_history() const;
-  Backfilled progress() const;
+  std::int64_t backlog(const FeedEndProbe::Answer& feed) const;
   void end_backfill(Context& ctx, std::int64_t position);
   void on_news(Context& ctx, NodeId controller, const RouteNews& news);
   void on_drain(Context& ctx, NodeId controller, const Drain& drain);
@@ -177,8 +178,8 @@ class ChangeCapture : public Node, private CallOwner, private EventSink {
   TimerId confirm_due_;
 
   bool is_through_calls_ = false;
-  Bytes route_size_ = 1;                                             // of a route's data from before the run
-  Bytes sent_ = 0;                                                   // of the route that is being backfilled
+  std::unique_ptr<BatchCopier> copier_;  // of the route that is being backfilled through calls
+  std::unique_ptr<FeedEndProbe> probe_;
 };
 
 }  // namespace orrery::strangler

@@ -1,5 +1,6 @@
-// The move that keeps a backfill from starving the requests.
+// The moves that keep a backfill from starving the requests and the standbys.
 #include "moves/draft.h"
+#include "patterns/strangler_fig/systems.h"
 
 namespace orrery::moves {
 
@@ -20,6 +21,16 @@ std::vector<Change> backfill_throttling_changes(const Site& site) {
   return draft.offer("a throttled backfill");
 }
 
+std::vector<Change> backfill_pacing_changes(const Site& site) {
+  const ParameterValues& values = site.group.values;
+  if (!values.has("backfill.batch") || values.has("backfill.max_lag")) return {};
+  if (!strangler::pacing_misfit(strangler::systems_behind(values)).empty()) return {};
+  Draft draft(site);
+  draft.set(site.group, "backfill.max_lag", "100ms");
+  draft.mention("a lag of at most 100 ms");
+  return draft.offer("a backfill paced by the standbys");
+}
+
 }  // namespace
 
 std::vector<Move> backfill_moves() {
@@ -31,7 +42,16 @@ std::vector<Move> backfill_moves() {
            .needs = "a change capture that copies in large batches or without pauses",
            .drawback = "the cutover comes later",
            .lesson = "lessons/strangler-fig",
-           .changes = backfill_throttling_changes}};
+           .changes = backfill_throttling_changes},
+          {.id = "backfill-pacing",
+           .name = "Paced backfill",
+           .purpose = "Let the standbys keep up",
+           .place = Move::Place::group,
+           .signs = {Sign::moving},
+           .needs = "a change capture that copies a data_size into a database with standbys",
+           .drawback = "the cutover comes later, and waits for every standby",
+           .lesson = "lessons/strangler-fig",
+           .changes = backfill_pacing_changes}};
 }
 
 }  // namespace orrery::moves

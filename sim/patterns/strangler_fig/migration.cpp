@@ -141,10 +141,8 @@ void Migration::on_start(Context& ctx) {
 void Migration::on_message(Context& ctx, const Envelope& envelope) {
   match(
       envelope, [&](const RouteReport& report) { on_report(ctx, envelope.from(), report); },
-      [&](const Backfilled& backfilled) {
-        backfilled_ = std::max(backfilled_, backfilled.routes);
-        is_copy_current_ = backfilled.backlog <= backlog_max_.value_or(0);
-      },
+      [&](const Backfilled& backfilled) { backfilled_ = std::max(backfilled_, backfilled.routes); },
+      [&](const BacklogReport& report) { on_backlog(ctx, report); },
       [&](const Drained& drained) {
         // A response to the process before a crash. The drain is repeated once the facades have reported.
         if (!is_informed(ctx)) return;
@@ -164,6 +162,7 @@ void Migration::on_timer(Context& ctx, TimerId timer) {
   for (Moving& moving : routes_) {
     // A facade that has not reported may already have the next epoch, with another route.
     if (!is_informed(ctx) || moving.route.next != moving.route.step) continue;
+    if (moving.proposed) await_copy(ctx, moving);
     if (const auto again = std::exchange(moving.put_off, {}))
       set(ctx, moving, *again, moving.reason, true);
     else if (moving.route.is_held && moving.reason != Reason::by_hand && retry_after_ &&
@@ -173,10 +172,10 @@ void Migration::on_timer(Context& ctx, TimerId timer) {
   std::size_t under_way = 0;
   for (Moving& moving : routes_) {
     if (!is_informed(ctx) || moving.route.is_held || is_finished(moving)) continue;
+    moving.proposed.reset();  // this check decides anew
     if (under_way == 0) check_metrics(ctx);
     if (under_way++ < at_once_) look_at(ctx, moving);
   }
-  is_copy_current_ = false;
   tell_facades(ctx);
   interval_over_ = ctx.set_timer(kInterval, interval_);
   show(ctx);
@@ -278,19 +277,36 @@ void Migration::move_on(Context& ctx, Moving& moving) {
 void Migration::set(Context& ctx, Moving& moving, const Step& step, Reason reason, bool is_held) {
   moving.reason = reason;
   moving.put_off.reset();
+  moving.proposed.reset();
   moving.route.is_held = is_held;
   if (capture_ == kNoNode || step.share == moving.route.step.share) return end_handover(ctx, moving, step);
   const auto route = static_cast<std::size_t>(&moving - routes_.data());
   const bool begins_cutover = step > moving.route.step && moving.route.next == moving.route.step;
-  if (backlog_max_ && begins_cutover && (route >= backfilled_ || !is_copy_current_)) {
-    if (!std::exchange(moving.awaits_copy, true)) ctx.record(kCutoverWaits, moving.service);
-    if (reason != Reason::none) moving.put_off = step;  // a step of the plan needs another passed check instead
-    return;
-  }
+  if (!backlog_max_ || !begins_cutover) return begin_handover(ctx, moving, step);
+  if (reason != Reason::none) moving.put_off = step;  // a step of the plan needs another passed check instead
+  if (route >= backfilled_) return await_copy(ctx, moving);
+  moving.proposed = step;
+  ctx.send(capture_, BacklogQuery{ctx.clock(), patience_});
+}
+
+// If the report took longer than cutover_timeout, it is outdated, and a cutover would not finish in time either.
+void Migration::on_backlog(Context& ctx, const BacklogReport& report) {
+  if (ctx.clock() - report.asked > patience_) return;
+  for (Moving& moving : routes_)
+    if (const auto step = std::exchange(moving.proposed, {}))
+      report.backlog <= backlog_max_ ? begin_handover(ctx, moving, *step) : await_copy(ctx, moving);
+}
+
+void Migration::await_copy(Context& ctx, Moving& moving) {
+  if (!std::exchange(moving.awaits_copy, true)) ctx.record(kCutoverWaits, moving.service);
+}
+
+void Migration::begin_handover(Context& ctx, Moving& moving, Step step) {
+  moving.put_off.reset();
   moving.route.next = step;
   ++moving.route.epoch;
   tell_facades(ctx);
-  drain(ctx, route);
+  drain(ctx, static_cast<std::size_t>(&moving - routes_.data()));
 }
 
 void Migration::drain(Context& ctx, std::size_t route) {

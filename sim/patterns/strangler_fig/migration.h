@@ -56,6 +56,7 @@ class Migration : public Node, public MetricGuardUser {
     std::optional<Step> put_off;   // a way back, or an operator's order, that is to be tried again
     Instant since;                 // it stands where it does
     TimerId handover;              // when it takes too long
+    std::optional<Step> proposed;  // a cutover that waits for a report of the backlog
     bool awaits_copy = false;
   };
 
@@ -67,6 +68,9 @@ class Migration : public Node, public MetricGuardUser {
   void move_on(Context& ctx, Moving& moving);
   void set(Context& ctx, Moving& moving, const Step& step, Reason reason, bool is_held);
   bool is_finished(const Moving& moving) const { return !next_step(plan_, moving.route.step); }
+  void on_backlog(Context& ctx, const BacklogReport& report);
+  static void await_copy(Context& ctx, Moving& moving);
+  void begin_handover(Context& ctx, Moving& moving, Step step);
   void drain(Context& ctx, std::size_t route);
   void end_handover(Context& ctx, Moving& moving, const Step& step);
   void on_handover_late(Context& ctx, Moving& moving);
@@ -92,7 +96,6 @@ class Migration : public Node, public MetricGuardUser {
   std::set<NodeId> heard_;      // facades
   NodeId capture_ = kNoNode;
   std::size_t backfilled_ = 0;  // routes, in their order
-  bool is_copy_current_ = false;  // the capture has reported at most backlog_max_ in this interval
   TimerId interval_over_;
 };
 

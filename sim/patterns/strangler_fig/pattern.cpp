@@ -95,7 +95,7 @@ const std::vector<NodeKind>& kinds() {
        .parameters = &Migration::parameters,
        .fields = Migration::fields,
        .events = Migration::events,
-       .messages = message_types<RouteNews, Drain>(),
+       .messages = message_types<RouteNews, Drain, BacklogQuery>(),
        .make = Migration::make,
        .contradiction = Migration::contradiction,
        .misfit = migration_misfit,
@@ -113,7 +113,8 @@ const std::vector<NodeKind>& kinds() {
        .uses = {.disk = true},
        .fields = ChangeCapture::fields,
        .events = ChangeCapture::events,
-       .messages = message_types<ServiceCall, Fetch, ConfirmRead, BeginSnapshot, CopyKeys, Backfilled, Drained>(),
+       .messages = message_types<ServiceCall, Fetch, ConfirmRead, BeginSnapshot, CopyKeys, Backfilled, Drained,
+                                 BacklogReport, database::LagQuery>(),
        .make = ChangeCapture::make,
        .contradiction = ChangeCapture::contradiction,
        .misfit = capture_misfit,
@@ -121,7 +122,8 @@ const std::vector<NodeKind>& kinds() {
        .consumer = ConsumerRole{.effect = ConsumerRole::Effect::relay},
        .orders = ChangeCapture::orders,
        .is_single = true,
-       .main_settings = {"lag", "reverse", "backfill.batch", "backfill.pause"},
+       .main_settings = {"lag", "reverse", "backfill.batch", "backfill.pause", "backfill.max_lag"},
+       .conditions = {{"backfill.throttle", "backfill.max_lag"}},
        .risks = {{LossCause::left_behind, 30, "", "reverse", "false", "left in a store that no longer serves the key",
                   "does not copy changes back to the legacy system"}}},
       {.name = "reconciler",
@@ -189,6 +191,7 @@ std::vector<Clue> strangler_fig_clues() {
   using namespace harms;
   return {{kHalfWritten, Clue::origin, kLoss, "dual writes of {group} reached only one of the two systems"},
           {kCopied, Clue::origin, harms::of(Harm::mechanism), "{target} got shadow requests, whose answers no user sees"},
+          {kBatchBackfilled, Clue::origin, 0, "{group} was backfilling {target}"},
           {kRolledBack, Clue::recovery, kRequests | harms::kWrong,
            "{group} rolled {target} back[ for its {b||errors|latency|differing responses}] at {time}"}};
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/observed.h"
+#include "services/protocol/bulk_rows.h"
 
 namespace orrery::strangler {
 
@@ -60,6 +61,12 @@ inline constexpr DomainEvent kChangeForced{
 // What the old system held of a route is in the new one; changes follow from here on. a: the position in the old
 // system's feed of the first change that is not in the copy.
 inline constexpr DomainEvent kBackfilled{"backfilled", Tone::serving, Weight::story, "finishes the backfill of {peer}"};
+// The backfill waits for another reason than before. peer: a standby or none, a: ThrottleReason, c: the route's number.
+enum class ThrottleReason : std::uint8_t { lag, silent, unknown };
+inline constexpr DomainEvent kBackfillThrottled{
+    "backfill_throttled", Tone::slow, Weight::story,
+    "{a|paces the backfill by the standbys' lag|suspends the backfill: a standby does not respond|"
+    "suspends the backfill: no primary reports the lag}"};
 // Both sides have what the users have written who are about to change them. a, b: the new system's share before and
 // after, in hundredths of a percent, c: the epoch; what bears an earlier one is refused on both sides.
 inline constexpr DomainEvent kAlike{"sides_alike", Tone::plain, Weight::detail,

@@ -45,8 +45,22 @@ struct Backfilled {
   static constexpr Name name{"Backfilled"};
   static constexpr MessageLook look = MessageLook::reply;
   std::size_t routes = 0;
-  std::int64_t backlog = 0;  // the legacy system's changes to those routes that are not copied yet
   void describe(Description& out) const { out.add("routes", static_cast<std::int64_t>(routes)); }
+};
+
+// Before a cutover, the controller asks the capture for its backlog.
+struct BacklogQuery {
+  static constexpr Name name{"BacklogQuery"};
+  Instant asked;      // by the controller's clock
+  Duration patience;  // a later report is ignored
+  void describe(Description&) const {}
+};
+struct BacklogReport {
+  static constexpr Name name{"BacklogReport"};
+  static constexpr MessageLook look = MessageLook::reply;
+  Instant asked;
+  std::int64_t backlog = 0;  // the legacy system's changes that are unread, or are being copied
+  void describe(Description& out) const { out.add("backlog", backlog); }
 };
 
 // The users between both shares are about to change sides: nothing older than the epoch may be done any more, and their

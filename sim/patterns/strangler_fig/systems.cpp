@@ -74,6 +74,8 @@ std::string stores_misfit(const GroupSpec& group, const std::vector<SystemBehind
 
 }  // namespace
 
+bool has_standbys(const GroupSpec& store) { return has_replication_slots(store) && store.nodes.size() > 1; }
+
 std::vector<SystemBehind> systems_behind(const ParameterValues& caller) {
   std::vector<SystemBehind> systems;
   for (const Link& link : spec_of(caller).links)
@@ -129,6 +131,15 @@ bool migrates_through_calls(const GroupSpec* capture) {
   return calls_others(capture) || std::ranges::any_of(facades_of(*capture), calls_others);
 }
 
+std::string pacing_misfit(const std::vector<SystemBehind>& systems) {
+  if (std::none_of(systems.begin() + 1, systems.end(),
+                   [](const SystemBehind& one) { return has_standbys(*one.stores[0]); }))
+    return "backfill.max_lag: no new system is a database with standbys; use backfill.pause instead";
+  if (const GroupSpec& legacy = *systems[0].stores[0]; !legacy.values.has("data_size"))
+    return fmt::format("backfill.max_lag: there are no batches to pace, because '{}' has no data_size", legacy.name);
+  return {};
+}
+
 std::string facade_misfit(const GroupSpec& facade) {
   const std::vector<SystemBehind> routed = systems_behind(facade.values);
   if (facade.values.word("dual_writes") != "none")
@@ -163,7 +174,8 @@ std::string capture_misfit(const GroupSpec& capture) {
   const auto has_slots = [](const SystemBehind& system) { return has_replication_slots(*system.stores[0]); };
   if (capture.values.word("on_lost_position") != "snapshot" && std::ranges::none_of(systems, has_slots))
     return "on_lost_position: only a group of kind database can lose the position; remove the setting";
-  return {};
+  if (capture.values.has("backfill.max_lag")) return pacing_misfit(systems);
+  return capture.values.word("backfill.throttle") == "adaptive" ? "" : "backfill.throttle: requires backfill.max_lag";
 }
 
 std::string migration_misfit(const GroupSpec& migration) {

@@ -36,6 +36,11 @@ SystemGraph::Groups facades_of(const GroupSpec& capture);
 // Otherwise the data moves through ordinary calls.
 bool migrates_through_calls(const GroupSpec* capture);
 
+// Whether the store is a database with standbys.
+bool has_standbys(const GroupSpec& store);
+// Why a backfill between these systems cannot be paced by the lag; empty if it can.
+std::string pacing_misfit(const std::vector<SystemBehind>& systems);
+
 // As NodeKind::misfit.
 std::string facade_misfit(const GroupSpec& facade);
 std::string capture_misfit(const GroupSpec& capture);

@@ -108,6 +108,8 @@ std::string timer(std::string_view name) {
       {"arrival", "next request"},
       {"autosave-due", "next autosave"},
       {"backfill", "next backfill step"},
+      {"lag-poll-due", "next lag check"},
+      {"feed-end-late", "backlog check timeout"},
       {"balancer_round", "next balancer round"},
       {"breaker-due", "breaker's next change of state"},
       {"bully-answer-due", "election answer timeout"},

@@ -13,10 +13,11 @@
 #include "services/data/accounts.h"
 #include "services/data/journal.h"
 #include "services/data/orders.h"
+#include "services/protocol/bulk_rows.h"
 #include "services/protocol/fence.h"
 #include "services/protocol/handshake.h"
-#include "services/protocol/timer_key.h"
 #include "services/protocol/renew.h"
+#include "services/protocol/timer_key.h"
 
 namespace orrery {
 
@@ -44,8 +45,8 @@ bool is_write(Name operation) {
   if (operation == client_history::kGet) return false;
   return operation == client_history::kPut || operation == client_history::kAdd ||
          operation == client_history::kCreate || operation == store_operations::kDelete ||
-         operation == store_operations::kPublish || operation == kRaise || is_in(accounts::kOperations) ||
-         is_in(orders::kOperations);
+         operation == store_operations::kPublish || operation == kRaise || operation == kBulkInsert ||
+         is_in(accounts::kOperations) || is_in(orders::kOperations);
 }
 
 Failure failure_of(AttemptOutcome outcome) {

@@ -11,7 +11,7 @@ namespace orrery::election {
 
 namespace {
 
-constexpr Name kRenewDeadline{"renew-deadline"};
+constexpr Name kRenewDeadline{"renew-deadline"}, kLeaseExpiry{"lease-expiry"};
 
 coordination::Client::Settings client_settings(const Settings& settings) {
   coordination::Client::Settings client{
@@ -35,8 +35,12 @@ void Candidate::start(Context& ctx) {
 }
 
 bool Candidate::on_timer(Context& ctx, TimerId timer) {
-  if (timer != deadline_timer_) return client_.on_timer(ctx, timer);
-  step_down(ctx, StepDownReason::renewal_failed);
+  if (timer == deadline_timer_)
+    step_down(ctx, StepDownReason::renewal_failed);
+  else if (timer == expiry_timer_)
+    ctx.record(kLeaseOutlived, kNoNode);
+  else
+    return client_.on_timer(ctx, timer);
   return true;
 }
 
@@ -64,8 +68,16 @@ void Candidate::rejoin(Context& ctx) {
 void Candidate::extend(Context& ctx, Instant sent) {
   deadline_ = sent + settings_.renew_deadline;
   if (deadline_ <= ctx.clock()) return;
-  if (token_ != 0) ctx.reset_timer(deadline_timer_, kRenewDeadline, deadline_ - ctx.clock());
+  if (token_ != 0) set_timers(ctx);
   record_lease(ctx);
+}
+
+// A lease of the kubernetes recipe has no expiry of its own: each other candidate decides when it is over.
+void Candidate::set_timers(Context& ctx) {
+  const Duration left = deadline_ - ctx.clock(), excess = settings_.renew_deadline - settings_.lease_duration;
+  ctx.reset_timer(deadline_timer_, kRenewDeadline, left);
+  if (excess > Duration() && settings_.recipe != Recipe::kubernetes)
+    ctx.reset_timer(expiry_timer_, kLeaseExpiry, std::max(Duration(), left - excess));
 }
 
 void Candidate::record_lease(Context& ctx) {
@@ -77,7 +89,7 @@ void Candidate::record_lease(Context& ctx) {
 void Candidate::become_leader(Context& ctx, std::int64_t token) {
   if (token_ != 0 || has_resigned_ || deadline_ <= ctx.clock()) return;
   token_ = token;
-  deadline_timer_ = ctx.set_timer(kRenewDeadline, deadline_ - ctx.clock());
+  set_timers(ctx);
   ctx.expose(kFencingToken, token);
   ctx.expose(kCandidateRole, kLeader);
   ctx.record(kLeadershipAcquired, kNoNode, token);
@@ -87,6 +99,7 @@ void Candidate::step_down(Context& ctx, StepDownReason reason) {
   if (token_ == 0) return;
   ctx.record(kLeadershipLost, kNoNode, std::exchange(token_, 0), static_cast<std::int64_t>(reason));
   ctx.cancel_timer(deadline_timer_);
+  ctx.cancel_timer(expiry_timer_);
   has_unsaved_ = false;
   ctx.expose(kCandidateRole, kFollower);
   ctx.expose(kFencingToken, token_);

@@ -78,6 +78,7 @@ class Candidate : protected coordination::ClientOwner {
   std::string checkpoint_key() const { return name_ + ".checkpoint"; }
   void flush(Context& ctx);
   void record_lease(Context& ctx);
+  void set_timers(Context& ctx);
 
   const ParameterValues values_;  // keeps the system graph alive
   const Settings settings_;
@@ -85,7 +86,7 @@ class Candidate : protected coordination::ClientOwner {
   std::string name_;
   std::int64_t token_ = 0;
   Instant deadline_;  // the renew deadline
-  TimerId deadline_timer_;
+  TimerId deadline_timer_, expiry_timer_;
   Checkpoint checkpoint_;
   bool is_saving_ = false;
   bool has_unsaved_ = false;

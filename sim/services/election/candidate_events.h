@@ -32,6 +32,9 @@ inline constexpr DomainEvent kLeadershipAcquired{"leadership_acquired", Tone::in
 // The coordinator confirmed a renewal; also recorded with the first grant. By the node's clock, in nanoseconds from
 // now: a: until the lease can expire, b: until the node gives it up. c: the fencing token, 0 unless it leads.
 inline constexpr DomainEvent kLeaseRenewed{"lease_renewed", Tone::plain, Weight::detail, "renews its lease"};
+// Only with a renew_deadline above the lease duration.
+inline constexpr DomainEvent kLeaseOutlived{"lease_outlived", Tone::failing, Weight::story,
+                                            "keeps leading, although its lease may have expired"};
 // a: the fencing token that it had, b: a StepDownReason.
 enum class StepDownReason : std::uint8_t { renewal_failed, lease_lost, fenced, shutdown };
 inline constexpr DomainEvent kLeadershipLost{

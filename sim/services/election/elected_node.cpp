@@ -127,7 +127,7 @@ NodeKind with_election(NodeKind kind) {
   };
   kind.fields.insert(kind.fields.end(), {kCandidateRole, kFencingToken});
   kind.events.insert(kind.events.end(), {kCandidateQueued, kCandidateWoken, kTakeoverStarted, kLeadershipAcquired,
-                                         kLeaseRenewed, kLeadershipLost});
+                                         kLeaseRenewed, kLeadershipLost, kLeaseOutlived});
   if (kind.caller) kind.events.insert(kind.events.end(), {kLeaderWrote, kLateWriteAccepted, kWriteFenced});
   kind.messages.push_back(&message_type<coordination::Request>);
   return kind;

@@ -21,7 +21,9 @@ constexpr Parameter kElectionRows[] = {
      against(harms::kStalls, "<election.lease_duration/3>|<election.lease_duration*5>")},
     {"election.renew_deadline", ParameterType::duration, "none", "1ms..24h",
      "Time after its last successful renewal at which a leader steps down. If unset, the lease duration with the etcd "
-     "recipe, otherwise two thirds of it (Kubernetes: --leader-elect-renew-deadline)"},
+     "recipe, otherwise two thirds of it (Kubernetes: --leader-elect-renew-deadline). Above the lease duration, two "
+     "instances can lead at once; the kubernetes recipe refuses that",
+     against(harms::kWrong | harms::kRepeats, "none")},
     {"election.retry_period", ParameterType::duration, "none", "1ms..24h",
      "Interval at which the leader renews the lease; other candidates poll it with up to 120% jitter. Only for the "
      "kubernetes recipe. If unset, 2/15 of the lease duration (--leader-elect-retry-period)"},
@@ -73,9 +75,8 @@ std::string session_misfit(const Settings& settings) {
       return fmt::format("lease_duration: '{}' grants sessions of {} to {}; change lease_duration or its tick_time",
                          server.name, to_text(2 * tick), to_text(20 * tick));
   }
-  if (settings.renew_deadline <= lease / 3 || settings.renew_deadline > lease)
-    return fmt::format("renew_deadline: expected more than the renewal interval ({}) and at most lease_duration ({})",
-                       to_text(lease / 3), to_text(lease));
+  if (settings.renew_deadline <= lease / 3)
+    return fmt::format("renew_deadline: expected more than the renewal interval ({})", to_text(lease / 3));
   return {};
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/message.h"
+#include "core/observed.h"
 #include "services/protocol/operation.h"
 
 namespace orrery {
@@ -11,6 +12,10 @@ namespace orrery {
 inline constexpr Name kBulkInsert{"bulk-insert"};
 // 0 for any other operation.
 inline Bytes inserted_bytes(const Operation& operation) { return operation.what == kBulkInsert ? operation.value : 0; }
+
+// peer: the first node of the new store, a: the bytes that it has, b: those that it needs, c: the route's number.
+inline constexpr DomainEvent kBatchBackfilled{"batch_backfilled", Tone::plain, Weight::detail,
+                                              "has backfilled {a} of {b} bytes"};
 
 // The body of a `get` whose response carries rows.
 struct BulkRead {

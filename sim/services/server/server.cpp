@@ -1,5 +1,6 @@
 #include "services/server/server.h"
 
+#include "services/protocol/bulk_rows.h"
 #include "services/protocol/handshake.h"
 #include "services/protocol/service_events.h"
 #include "services/server/probes.h"
@@ -59,7 +60,7 @@ void Server::respond(Context& ctx, NodeId caller, const ServiceAnswer& answer) {
                                     : LoadSample::Kind::failed;
   ctx.report_load({kind, --open_, (now - answer.to.arrived).nanoseconds(), now >= answer.to.awaited_until ? 1 : 0});
   ServiceAnswer sized = answer;
-  sized.size = answer_size_.next(ctx, kAnswerSizes);
+  if (answer.size == kDefaultWireSize) sized.size = answer_size_.next(ctx, kAnswerSizes);
   ctx.send(caller, sized, transport_);
   if (answer.to.connection != 0) keep_alive_.on_response(ctx, caller, answer.to.connection);
 }
@@ -69,7 +70,8 @@ void Server::respond(Context& ctx, NodeId caller, ReturnAddress to, const Operat
           {.to = to,
            .result = forwarded_result(end),
            .is_full = end.is_full || !end.is_ok,
-           .has_effect = end.may_have_effect || (end.is_ok && is_write(operation.what))});
+           .has_effect = end.may_have_effect || (end.is_ok && is_write(operation.what)),
+           .size = response_size(operation, end.is_ok ? AnswerStatus::ok : AnswerStatus::failed)});
 }
 
 }  // namespace orrery

@@ -11,6 +11,7 @@
 #include "services/data/change_log.h"
 #include "services/data/journal.h"
 #include "services/data/machines.h"
+#include "services/protocol/bulk_rows.h"
 #include "services/protocol/fence.h"
 #include "services/protocol/renew.h"
 #include "services/protocol/service_events.h"
@@ -165,7 +166,7 @@ Service::Service(const ParameterValues& values)
   store_->enable_compaction(make_machine(values_, kBytesPerKey), followers_of(system_of(values), &spec_of(values)));
   copy_ = std::make_unique<StoreCopy>(*store_, values_.has("data_size") ? values_.size("data_size") : 0);
   operations_ = answers(values_);
-  if (values_.word("data") == "key-value") operations_.push_back(kRaise);
+  if (values_.word("data") == "key-value") operations_.insert(operations_.end(), {kRaise, kBulkInsert});
 }
 
 void Service::on_start(Context& ctx) {
@@ -224,7 +225,8 @@ std::uint32_t Service::add_request(NodeId from, const ServiceCall& call) {
   request.idempotency_key = call.idempotency_key;
   request.operation = call.operation;
   request.deadline = limit_after(call.from.arrived, call.deadline);
-  request.handler = steps::find_handler(handlers_, call.operation.what);
+  const Name handled = call.operation.what == kBulkInsert ? client_history::kPut : call.operation.what;
+  request.handler = steps::find_handler(handlers_, handled);
   request.has_failed = request.handler == nullptr && !handlers_.empty() && !store_;
   if (request.handler == nullptr) request.handler = &short_form_;
   return slot;
@@ -282,7 +284,8 @@ void Service::on_served(Context& ctx, std::uint32_t slot) {
   if (handler.before_commit.steps.empty() && handler.after_commit.steps.empty()) return finish(ctx, slot);
   if (handlers_.empty() && handler.has_data_call) will_publish(ctx, request, handler.after_commit);
   if (!holds_worker_) free_worker(request);
-  if (!is_for_probe(request.origin)) request.announced = StepRunner::announce(ctx, job_of(slot), request.operation.what);
+  if (!is_for_probe(request.origin))
+    request.announced = StepRunner::announce(ctx, job_of(slot), request.operation.what);
   steps_.run(ctx, job_of(slot), handler.before_commit);
   if (!holds_worker_) take_up(ctx);
 }
@@ -310,6 +313,12 @@ bool Service::prepare_call(Context& ctx, std::uint64_t ticket, const steps::Step
   const std::int64_t key = made.operation.key;
   Operation& operation = made.operation = request.operation;
   made.deadline = time_until(request.deadline, ctx.clock());
+  // A bulk insert takes the path of a write to the store, without that write's other calls.
+  if (operation.what == kBulkInsert) {
+    made.size += inserted_bytes(operation);
+    return !store_ && !step.publishes && !is_query(step.operation) &&
+           (step.holds_data || !request.handler->has_data_call);
+  }
   // A body that came with the request, such as a fencing token, is meant for the store.
   if (step.publishes || store_) operation.body = step.publishes ? request.event : StoredValue();
   // A version condition refers to the data, and no longer holds after the commit.
@@ -473,7 +482,9 @@ void Service::answer(Context& ctx, std::uint32_t slot, AnswerStatus status) {
   if (request.is_probe)
     ReceivedProbe{request.from, {request.to.number}}.report(ctx, status == AnswerStatus::ok);
   else
-    server_.respond(ctx, request.from, {request.to, request.result, request.is_full, request.has_effect});
+    server_.respond(
+        ctx, request.from,
+        {request.to, request.result, request.is_full, request.has_effect, response_size(request.operation, status)});
   requests_.release(slot);
   if (!request.has_lock || !locks_.is_used()) return;
   locks_.release(request.operation.key);

@@ -99,6 +99,7 @@ class FacadeCards {
     show_facades(routes, frame, content);
     show_legacy(routes, frame, content);
     show_waiting_users(activity, frame, content);
+    show_throttle(routes, frame, content);
     // Only one route has its check and its progress shown, preferably one that is in trouble.
     for (const RouteView& route : routes)
       if (route.is_troubled() || std::ranges::none_of(routes, &RouteView::is_troubled))
@@ -197,6 +198,27 @@ class FacadeCards {
       put_after_warnings(card, {.label = {fmt::format("users wait {} for copies", wait), Ink::slow}});
     });
     say(content, Condition::Rank::fault, fmt::format("Users wait {} for the shadow copies", wait));
+  }
+
+  void show_throttle(const std::vector<RouteView>& routes, const run_file::Frame& frame, Content& content) const {
+    // By strangler::ThrottleReason.
+    constexpr std::pair<std::string_view, std::string_view> kReasons[] = {
+        {"paced by lag", "The backfill is throttled, so that the standbys keep up"},
+        {"waits for a standby", "The backfill is suspended, because a standby does not respond"},
+        {"lag unknown", "The backfill is suspended, because no primary reports the lag"}};
+    const GroupSpec* capture = facade_.linked(LinkType::synced_by);
+    if (capture == nullptr || !capture->values.has("backfill.max_lag") || !any_runs(frame, capture->nodes)) return;
+    for (const auto& event : input_.file.latest_of(RecordKind::event, strangler::kBackfillThrottled.id(),
+                                                   capture->nodes[0], frame.event, 1)) {
+      const auto route = static_cast<std::size_t>(event.record.c);
+      if (route >= routes.size() || routes[route].data.copied == 1) continue;
+      const auto& reason = kReasons[std::clamp<std::int64_t>(event.record.a, 0, 2)];
+      for_each_card(*capture, frame, content, [&](Card& card, auto) {
+        card.state = {"throttled", Ink::slow};
+        put_after_warnings(card, {.label = {std::string(reason.first), Ink::slow}});
+      });
+      say(content, Condition::Rank::transition, std::string(reason.second));
+    }
   }
 
   static void show_service(const RouteView& route, const run_file::Frame& frame, Content& content) {

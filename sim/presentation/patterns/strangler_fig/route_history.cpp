@@ -14,7 +14,8 @@ using namespace strangler;
 
 constexpr Name kRead[] = {kRouteSet,          kToOld,         kToNew,        kCompared,      kNoiseCompared,
                           kWronglyAnswered,   calls::kGaveUp, kChangeCopied, kChangeSkipped, kBackfilled,
-                          store::kPartCopied, kRolledBack,    kJudged,       kHalfWritten,   kTooLargeToCopy};
+                          store::kPartCopied, kRolledBack,    kJudged,       kHalfWritten,   kTooLargeToCopy,
+                          kBatchBackfilled};
 // By strangler::Reason.
 constexpr std::string_view kRollbackReasons[] = {"",
                                                  "too many errors",
@@ -180,7 +181,8 @@ std::optional<std::size_t> RouteHistory::routeOfData(const Record& record) const
     return stores.route_of(write->entity);
   if ((record.name == kChangeCopied.id() || record.name == kChangeSkipped.id()) && record.a >= 0)
     return stores.route_of(record.a);
-  if (record.name == store::kPartCopied.id()) return static_cast<std::size_t>(record.c);
+  if (record.name == store::kPartCopied.id() || record.name == kBatchBackfilled.id())
+    return static_cast<std::size_t>(record.c);
   if (record.name == kBackfilled.id() || record.name == kRouteSet.id()) return stores.route_to(record.peer);
   return std::nullopt;
 }
@@ -197,7 +199,7 @@ void RouteHistory::followData(const Record& record) {
   Data& data = data_[*route];
   if (const auto write = reported_write(record)) compare(write->entity);
   if (record.name == kChangeCopied.id() || record.name == kChangeSkipped.id()) compare(record.a);
-  if (record.name == store::kPartCopied.id())
+  if (record.name == store::kPartCopied.id() || record.name == kBatchBackfilled.id())
     data.copied = static_cast<double>(record.a) / static_cast<double>(record.b);
   if (record.name == kRouteSet.id()) data.isRetired = record.a == static_cast<std::int64_t>(Stage::retired);
   if (record.name == kBackfilled.id()) {

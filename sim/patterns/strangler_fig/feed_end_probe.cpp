@@ -1,0 +1,52 @@
+#include "patterns/strangler_fig/feed_end_probe.h"
+
+#include <algorithm>
+
+#include "kit/node_kind.h"
+
+namespace orrery::strangler {
+
+namespace {
+constexpr Name kFeedEndLate{"feed-end-late"};
+}  // namespace
+
+FeedEndProbe::FeedEndProbe(const GroupSpec& store)
+    : store_(store),
+      is_sharded_(replication_of(*store.kind) == StoreRole::Replication::sets),
+      replicas_(is_sharded_ ? static_cast<std::size_t>(store.values.integer("replication_factor"))
+                            : store.nodes.size()) {}
+
+// The other half of the query's time is for the messages between the controller and the capture.
+void FeedEndProbe::ask(Context& ctx, const BacklogQuery& query) {
+  rounds_.emplace(--latest_, Round{{query}, ctx.set_timer(kFeedEndLate, query.patience / 2)});
+  for (const NodeId node : store_.nodes)
+    ctx.send(node, Fetch{.from = kFeedEnd, .max = 1, .wait = {}, .reader = latest_});
+}
+
+bool FeedEndProbe::on_message(Context& ctx, const Envelope& envelope) {
+  const auto* fetched = envelope.as<Fetched>();
+  if (fetched == nullptr || fetched->reader >= 0) return false;
+  const auto round = rounds_.find(fetched->reader);
+  // A follower may be behind. Services and plain shards name no leader.
+  const bool is_current =
+      fetched->leader == kNoNode ? is_sharded_ || replicas_ == 1 : fetched->leader == envelope.from();
+  if (round == rounds_.end() || !is_current) return true;
+  Answer& answer = round->second.answer;
+  std::int64_t& end = answer.ends[(index(envelope.from()) - index(store_.nodes.front())) / replicas_];
+  end = std::max(end, fetched->end);
+  if (answer.ends.size() * replicas_ < store_.nodes.size()) return true;
+  ctx.cancel_timer(round->second.timeout);
+  answers_.push_back(std::move(answer));
+  rounds_.erase(round);
+  return true;
+}
+
+bool FeedEndProbe::on_timer(TimerId timer) {
+  const auto round = std::ranges::find_if(rounds_, [&](const auto& one) { return one.second.timeout == timer; });
+  if (round == rounds_.end()) return false;
+  if (!round->second.answer.ends.empty()) answers_.push_back(std::move(round->second.answer));
+  rounds_.erase(round);
+  return true;
+}
+
+}  // namespace orrery::strangler
