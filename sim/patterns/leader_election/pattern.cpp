@@ -187,6 +187,8 @@ std::vector<Clue> leader_election_clues() {
           {raft::kCampaignTimedOut, Clue::origin, kStalls, "an election in {group} found no majority"},
           {raft::kSyncSourceSilent, Clue::reaction, kStalls, "{nodes} kept waiting for the old leader {peer} as sync source"},
           {raft::kMemberAwaited, Clue::reaction, kStalls, "the new leader {node} waited for the silent {peer}"},
+          {election::kLeaseOutlived, Clue::origin, kStalls | kWrong | kRepeats,
+           "{node} kept leading after its lease[ ({=election.renew_deadline})]"},
           {election::kLeaseEnded, Clue::failure, kStalls | kWrong,
            "{peer} held its lease until it expired at {time}",
            [](const Record& ended) { return ended.b == 1 && ended.peer != kNoNode; }},
