@@ -54,7 +54,15 @@ def failover(case):
             members = client.admin.command("replSetGetStatus")["members"]
             followers = [member for member in members if member["stateStr"] == "SECONDARY" and member["syncSourceHost"]]
             if members[i]["stateStr"] == "PRIMARY" and len(followers) == 2:
-                return i
+                return i if case["chaining"] or sync_from(i, followers) else None
+
+    def sync_from(source: int, followers: list[dict]) -> bool:
+        """Redirects the followers that replicate from another secondary. True if there are none."""
+        address = f"{HOST}:{numbers[source]}"
+        chained = [member for member in followers if member["syncSourceHost"] != address]
+        for member in chained:
+            clients[member["_id"]].admin.command("replSetSyncFrom", address)
+        return not chained
 
     nodes = [launch(i) for i in range(3)]
     clients = [pymongo.MongoClient(HOST, port, directConnection=True, serverSelectionTimeoutMS=1000)

@@ -9,7 +9,8 @@ import sys
 ETCD = dict(recorder="etcd_cluster.failover", servers=3, settings={}, think=20, backoff=20, timeout=200, trials=50)
 LEASE = dict(ETCD, recorder="etcd_cluster.lease", ttl=5)
 WRITER = dict(think=50, backoff=50, timeout=200)
-MONGODB = dict(WRITER, recorder="mongodb.failover", election=10000, heartbeat=2000, trials=30)
+MONGODB = dict(WRITER, recorder="mongodb.failover", election=10000, heartbeat=2000, chaining=True, trials=30)
+MONGODB_HANG = dict(MONGODB, fault="pause", chaining=False, trials=15)
 REDIS = dict(WRITER, recorder="redis_cluster.failover", masters=3, replicas=1,
              settings={"cluster-node-timeout": 2000}, trials=50)
 ZOOKEEPER = dict(WRITER, recorder="zookeeper.failover", tick=500)
@@ -33,6 +34,9 @@ CASES = {
     "haproxy-storm-4-per-s": dict(STORM, rate=4),
     "haproxy-storm-6-per-s": dict(STORM, rate=6),
     "mongodb-kill-10s": dict(MONGODB, fault="kill"),
+    "mongodb-pause-10s": MONGODB_HANG,
+    "mongodb-pause-16s": dict(MONGODB_HANG, election=16000, heartbeat=3000),
+    "mongodb-pause-3s": dict(MONGODB_HANG, election=3000, heartbeat=700),
     "mongodb-pause-4s": dict(MONGODB, fault="pause", election=4000, heartbeat=1000),
     "mongodb-stop-10s": dict(MONGODB, fault="stop"),
     "mosquitto-will-10s": dict(recorder="mosquitto.will", keep_alive=10, trials=100),

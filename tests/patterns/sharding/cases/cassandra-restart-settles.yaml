@@ -4,7 +4,7 @@ run_for: 5s
 system:
   user: { kind: client, on: [us-east], arrivals: constant rate=100/s, mix: { get: 100% }, calls: { store: { timeout: 2s, consistency: ALL, balance: own } } }
   store: { kind: quorum-store, like: cassandra-4.1, count: 3, on: [us-east, eu-west] }
-network: regions
+network: { preset: wan, regions: [us-east, eu-west] }
 faults:
   - { during: 1s..2s, kill: store-1 }
 expect:
