@@ -8,7 +8,7 @@ story: >
   is 200 times slower. With only a timeout, waiting calls fill the thread pool of the home service, and most pages
   fail. A bulkhead allows only ten concurrent calls, so the other threads stay free, and the fallback fills in a
   default list. The circuit breaker then opens and stops calling the slow service, except for one probe every five
-  seconds. All limits are Hystrix's defaults.
+  seconds. All limits are Hystrix's defaults. Calls run on separate threads, which a timeout interrupts.
 result: >
   While recommendations were slow, {timeout-only: success_rate of viewer during slow-service} of the pages loaded with
   only a timeout, and {hystrix: success_rate of viewer during slow-service} of them with Hystrix. From 11 s to 20 s,
@@ -32,7 +32,7 @@ system:
     calls:
       recommendations:
         timeout: 1s                    # execution.isolation.thread.timeoutInMilliseconds
-        bulkhead: { max_concurrent: 10, max_pending: 0 }   # execution.isolation.semaphore.maxConcurrentRequests
+        bulkhead: { max_concurrent: 10, max_pending: 0 }   # the thread pool: coreSize 10, and no queue
         breaker: { like: hystrix }     # opens at 50% errors among at least 20 calls in 10 s; sleeps for 5 s
         fallback: { answer: static }   # getFallback()
   recommendations:
@@ -56,6 +56,7 @@ variants:
 knobs:
   - { path: system.home.calls.recommendations.bulkhead.max_concurrent, label: Bulkhead size, values: [10, 30, 40] }
   - { path: system.home.calls.recommendations.breaker.wait_open, label: Sleep window, values: [1s, 5s, 15s] }
+  - { path: system.home.calls.recommendations.execution.isolation.strategy, label: Isolation, values: [THREAD, SEMAPHORE] }
 
 expect:
   - { invariants: all }

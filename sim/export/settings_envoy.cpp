@@ -150,11 +150,21 @@ Json health_check(const ParameterValues& own, SettingsNotes& notes) {
              {"unhealthy_threshold", own.integer("health_check.unhealthy")},
              {"healthy_threshold", own.integer("health_check.healthy")}};
   if (own.boolean("health_check.stagger")) check["initial_jitter"] = interval;
+  for (const auto& [field, path] : {std::pair("unhealthy_interval", "health_check.unhealthy_interval"),
+                                    std::pair("unhealthy_edge_interval", "health_check.transition_interval"),
+                                    std::pair("healthy_edge_interval", "health_check.transition_interval")})
+    if (own.has(path)) check[field] = envoy_duration(field, own.duration(path), notes);
+  constexpr MissingSetting kMissingOfChecks[] = {
+      {"health_check.connect_timeout", "Envoy has one timeout for the whole check"},
+      {"health_check.queued", "it depends on how the target serves the path"},
+      {"health_check.operation", "set the path at which the target serves it"}};
+  notes.add_missing(own, kMissingOfChecks);
   if (own.word("health_check.type") == "tcp") {
     check["tcp_health_check"] = Json::object();
     return check;
   }
-  check["http_health_check"]["path"] = "/";
+  const std::string& path = own.word("health_check.path");
+  check["http_health_check"]["path"] = path == "none" ? "/" : path;
   if (!own.boolean("health_check.fail_fast")) check["http_health_check"]["retriable_statuses"] = Json::array({errors});
   return check;
 }

@@ -74,7 +74,7 @@
   definition: >-
     A limit on concurrent calls to one dependency, so that a slow dependency cannot occupy all of the caller's workers.
   synonyms: [bulkhead pattern]
-  related: [concurrency limit, semaphore isolation, semaphore]
+  related: [concurrency limit, semaphore]
   see: [call.bulkhead, shed_by_bulkhead]
 - term: rate limiting
   definition: >-

@@ -33,6 +33,8 @@ const std::map<std::string, PathsAndTexts, std::less<>> kContext{
 const std::map<std::string, std::string, std::less<>> kTexts{
     {"operation", "put"},
     {"topic", "orders"},
+    {"health_check.operation", "ready"},
+    {"health_check.path", "/ready"},
     {"retry.on", "reset"},
     {"breaker.on", "4xx"},
     {"weights", "3 1"},

@@ -8,6 +8,8 @@ add_test(NAME "services: the same bits without fused multiply-add" COMMAND servi
 set_tests_properties("services: the same bits without fused multiply-add" PROPERTIES
   ENVIRONMENT "GLIBC_TUNABLES=glibc.cpu.hwcaps=-FMA,-FMA4,-AVX2,-AVX2_Usable,-FMA_Usable,-FMA4_Usable")
 orrery_python_test("services: handles, locks and caches" handles_test.py)
+orrery_python_test("services: health checks as requests" health_checks_test.py)
+orrery_python_test("services: isolation of blocking calls" isolation_test.py)
 orrery_python_test("services: log compaction" compaction_test.py)
 orrery_python_test("services: default call policies" call_defaults_test.py)
 orrery_python_test("services: full caches and stores, and cold starts" starting_state_test.py)

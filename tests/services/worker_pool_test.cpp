@@ -59,6 +59,32 @@ struct PoolFixture : ComponentFixture {
   std::vector<WorkerPool::Dropped> dropped;
 };
 
+TEST_CASE("a queued probe takes a place in the queue, but no worker, and does not count as waiting") {
+  PoolFixture node({{"queue.limit", "1"}});
+  node.arrive(1);
+  CHECK_FALSE(node.pool.on_probe(node.ctx, envelope_of(kProxy, HealthProbe{6})));
+  CHECK(node.pool.on_probe(node.ctx, envelope_of(kProxy, HealthProbe{7, true})));
+  CHECK(node.take_sent<HealthReport>().empty());
+  CHECK(node.pool.waiting() == 0);
+  CHECK_FALSE(node.arrive(2));
+  node.pool.on_probe(node.ctx, envelope_of(kProxy, HealthProbe{8, true}));
+  CHECK_FALSE(node.take_one<HealthReport>().message.is_well);
+  node.finish_next();
+  const HealthReport report = node.take_one<HealthReport>().message;
+  CHECK(report.number == 7);
+  CHECK(report.is_well);
+  CHECK(node.pool.is_idle());
+}
+
+TEST_CASE("a pool that drops expired requests fails an expired probe") {
+  PoolFixture node({{"queue.drop_expired", "true"}});
+  node.arrive(1);
+  node.pool.on_probe(node.ctx, envelope_of(kProxy, HealthProbe{7, true, {}, Duration::milliseconds(1)}));
+  node.finish_next();
+  CHECK_FALSE(node.take_one<HealthReport>().message.is_well);
+  CHECK(node.dropped.empty());
+}
+
 TEST_CASE("a pool runs as many jobs as it has workers, and starts the others in order of arrival") {
   PoolFixture node({{"workers", "2"}, {"service_time", "10ms"}});
   CHECK(node.pool.is_idle());

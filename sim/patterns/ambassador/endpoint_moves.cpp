@@ -5,6 +5,7 @@
 
 #include "core/value_text.h"
 #include "moves/instances.h"
+#include "services/calls/policies/isolation.h"
 
 namespace orrery::moves {
 
@@ -75,7 +76,8 @@ std::vector<Change> outlier_changes(const Site& site) {
 std::vector<Change> hedging_changes(const Site& site) {
   const Link& call = *site.call;
   const ParameterValues& policies = call.call->policies;
-  if (!has_equal_endpoints(call) || policies.has("hedge") || !policies.boolean("idempotent") || may_write(call))
+  if (!has_equal_endpoints(call) || policies.has("hedge") || outlives_timeout(policies)) return {};
+  if (!policies.boolean("idempotent") || may_write(call))
     return {};
   // The p99 may be the very tail that hedging is to cut.
   const Duration delay = rounded_up(2 * figures_at(site, *call.to).p90);

@@ -96,6 +96,10 @@
   synonyms: [active health check, healthcheck, health probe]
   related: [health checking, readiness probe, health endpoint monitoring, liveness probe, TCP check, HTTP check]
   see: [ambassador.health_check, ambassador.health_check.type]
+- term: deep health check
+  definition: >-
+    A health check that calls the server's dependencies. If they share one that fails, all servers are removed at once.
+  see: [ambassador.health_check.operation, ambassador.health_check.queued]
 - term: outlier detection
   definition: Temporarily ejecting an endpoint from the load balancer because too many of its real requests fail.
   synonyms: [passive health check, outlier ejection]

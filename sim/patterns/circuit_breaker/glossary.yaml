@@ -270,12 +270,15 @@
   related: [recordExceptions, ignoreExceptions]
   see: [call.breaker.on]
 - term: thread pool isolation
-  type: not-modelled
   definition: >-
-    Running calls to each dependency on a dedicated thread pool, as Hystrix does. Orrery's bulkhead limits concurrent
-    calls without separate threads.
-  related: [ThreadPoolBulkhead]
-  see: [call.bulkhead]
+    Running the calls to each dependency on a pool of their own, so that the caller can continue at a timeout. A call
+    that ignores interrupts keeps its thread until it returns.
+  related: [ThreadPoolBulkhead, coreSize]
+  see: [call.bulkhead, call.execution.isolation.thread.interrupt_on_timeout, thread_blocked]
+- term: semaphore isolation
+  definition: >-
+    Limiting concurrent calls with a counter, while each runs on its caller's thread. A timeout cannot free that thread.
+  see: [call.execution.isolation.strategy, call.socket_timeout, thread_unblocked]
 - term: BulkheadFullException
   type: product-setting
   definition: >-
