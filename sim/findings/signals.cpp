@@ -6,8 +6,9 @@
 #include "patterns/registry.h"
 #include "services/calls/connect_timer.h"
 #include "services/clients/client_events.h"
-#include "services/protocol/service_call.h"
+#include "services/protocol/connection_close.h"
 #include "services/protocol/health_probe.h"
+#include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::findings {
@@ -225,7 +226,8 @@ Step Signals::failure_before(const Record& next) const {
       unblocked.cause == cause->id && unblocked.a == next.a) {
     failure.clue = clue_named(kCallTimedOut);
     failure.detail = unblocked.b;
-  } else if (cause->kind == RecordKind::reset || cause->name == calls::kConnectTimer.id()) {
+  } else if (cause->kind == RecordKind::reset || cause->name == calls::kConnectTimer.id() ||
+             cause->name == ConnectionClose::name.id()) {
     failure.clue = clue_named(kCallReset);
   } else if (cause->kind == RecordKind::timer_fired && next.b > 0 && cause->name == calls::kTimeout.id()) {
     failure.clue = clue_named(kCallTimedOut);

@@ -168,7 +168,8 @@ Preset haproxy() {
         {"option allbackups", "'backup'", has_backup},
         {"retries,option redispatch", "a condition in 'retry-on'",
          [](Product product) { return !failures(product).empty(); }}},
-       {{"`timeout client` during a slow transfer (here it only closes idle connections)", "",
+       {long_partition([](Product product) { return product.duration("timeout server") > kDefaultResetAfter; }),
+        {"`timeout client` during a slow transfer (here it only closes idle connections)", "",
          [](Product product) { return product.has("timeout client"); }}},
        {"m=1min d=24h"}});
 }

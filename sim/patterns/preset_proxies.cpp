@@ -21,10 +21,13 @@ Preset plain_proxy(Preset preset) {
       preset.unmodelled.begin(),
       {{"a timeout that begins again with each part of a slow response", "call.bandwidth call.link_saturated"},
        {"the round trip that opens a connection, unless there is a connection pool", "call.delay"},
-       {"Linux's 15 minutes of retransmissions (here a connection breaks after `reset_after`)",
-        "call.isolate call.partition"},
        {"retries of responses with a 4xx status", "call.request_denied"}});
   return preset;
+}
+
+Unmodelled long_partition(bool (*waits_long)(Product)) {
+  return {"Linux's 15 minutes of retransmissions (here a connection breaks after the network's `reset_after`)",
+          "call.isolate call.partition", waits_long};
 }
 
 bool lists(Product product, std::string_view name, std::string_view word) {

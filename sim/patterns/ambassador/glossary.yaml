@@ -147,11 +147,17 @@
   see: [access-log-totals, ambassador.upstream_log, endpoint_error_rate]
 - term: connection pool
   definition: A set of open connections that requests reuse, so that few of them pay for a handshake.
-  related: [connection reuse, connection pooling]
+  related: [connection reuse, connection pooling, HTTP keep-alive]
   see: [ambassador.connection_pool, connections_opened]
 - term: idle timeout
-  definition: The time after which a connection pool closes a connection that no request has used.
-  see: [ambassador.connection_pool.idle_timeout]
+  definition: The time after which a connection pool or a server closes a connection that no request has used.
+  see: [ambassador.connection_pool.idle_timeout, service.idle_timeout]
+- term: stale connection
+  definition: >-
+    A pooled connection that the server has closed, or has lost in a reboot, before the caller knows it. A request on it
+    fails.
+  related: [half-open connection, keep-alive race, ConnectionClose]
+  see: [service.idle_timeout, ambassador.connection_pool.extra_attempt]
 - term: handshake
   definition: The round trips that open a connection before it can carry a request, one for TCP and one or two for TLS.
   related: [TLS handshake]

@@ -90,7 +90,9 @@ const std::vector<NodeKind>& kinds() {
                          "connection_pool", "tls"},
        .follows = {&kEnvoy, 1},
        .count = against(harms::kStalls, "<count*2>"),
-       .conditions = {{"health_check.fail_fast health_check.queued health_check.operation health_check.path",
+       .conditions = {{"idle_timeout",
+                       "a caller with connection_pool or a caller with tls or connection_pool or like: haproxy"},
+                      {"health_check.fail_fast health_check.queued health_check.operation health_check.path",
                        "health_check.type: http"}}}};
   return kinds;
 }

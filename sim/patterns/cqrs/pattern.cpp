@@ -89,6 +89,7 @@ const std::vector<NodeKind>& kinds() {
        .count = against(harms::kStalls, "<count*2>"),
        .conditions = {{"queue.target queue.interval", "queue.discipline: codel"},
                       {"calling hold_worker", "calls"},
+                      {"idle_timeout", "a caller with connection_pool or a caller with tls"},
                       {"idempotency_ttl", "idempotent"},
                       {"lock.max_holders", "lock.per: key"},
                       {"projection.gap_timeout", "projection.gaps: wait|remember"},

@@ -7,6 +7,7 @@
 #include "run_file/json_text.h"
 #include "services/calls/connect_timer.h"
 #include "services/clients/client_events.h"
+#include "services/protocol/connection_close.h"
 #include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 
@@ -16,7 +17,7 @@ namespace {
 
 using Observed = Observation::Type;
 
-constexpr Name kConnectFailure{"connect_failed"};  // of any caller with a connection pool
+using calls::kConnectFailure;
 
 bool is_event_among(const Record& record, std::initializer_list<NameId> names) {
   return record.kind == RecordKind::event && std::find(names.begin(), names.end(), record.name) != names.end();
@@ -135,6 +136,8 @@ void ObservationReader::decode(Step step, std::int64_t cancelled_timeouts, std::
       case RecordKind::delivered:
       case RecordKind::dropped:
         decode_message(step[i], cancelled_timeouts > 0 || std::ranges::any_of(step, redirects), out);
+        if (record.name == ConnectionClose::name.id() && cancelled_timeouts > 0)
+          add(Observed::call_ended, record.peer, 0, Ending::disconnected);
         break;
       case RecordKind::timer_fired:
         if (record.name == calls::kTimeout.id())

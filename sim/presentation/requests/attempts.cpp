@@ -4,7 +4,9 @@
 
 #include "run_file/json_text.h"
 #include "run_file/looks.h"
+#include "services/calls/connect_timer.h"
 #include "services/clients/client_events.h"
+#include "services/protocol/connection_close.h"
 #include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 
@@ -192,7 +194,8 @@ class AttemptReader {
     attempt.end = excerpt_.end_of_timer(*timer);
     // The caller renews the timeout when it has connected, or when it hedges instead of giving up.
     while (attempt.announcement != nullptr && attempt.end != nullptr &&
-           attempt.end->record.kind == RecordKind::timer_fired) {
+           (attempt.end->record.kind == RecordKind::timer_fired ||
+            (attempt.call != nullptr && attempt.call->record.cause == attempt.end->record.id))) {
       const auto renewed = excerpt_.timers_set_by(attempt.end->record.id, calls::kTimeout);
       const auto begins_call = [](const Event* event) {
         return sets_timeout(event) || event->record.kind == RecordKind::invoked;
@@ -240,10 +243,17 @@ class AttemptReader {
       attempt.outcome = answered;
       return;
     }
-    attempt.outcome = kind == RecordKind::timer_fired ? timed_out
-                      : kind == RecordKind::reset     ? reset
-                      : kind == RecordKind::crashed   ? crashed
-                                                      : abandoned;
+    attempt.outcome = breaks_connection(attempt.end->record) ? reset
+                      : kind == RecordKind::timer_fired      ? timed_out
+                      : kind == RecordKind::crashed          ? crashed
+                                                             : abandoned;
+  }
+
+  bool breaks_connection(const Record& handler) const {
+    if (handler.kind == RecordKind::reset || handler.name == ConnectionClose::name.id()) return true;
+    return std::ranges::any_of(excerpt_.recorded_by(handler.id), [](const Event* event) {
+      return event->record.name == calls::kConnectFailure.id() && event->record.b != 0;
+    });
   }
 
   static bool is_served_by(const Attempt& attempt, RecordId handler) {

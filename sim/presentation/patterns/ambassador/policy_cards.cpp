@@ -36,6 +36,7 @@ constexpr RateSign kRateSigns[] = {
     {calls::kHedged, Ink::undecided, "hedges {}",
      "{0} hedges {1} of its calls with a second request, for {1} more load"},
     {ambassador::kConnectFailed, Ink::refusing, "cannot connect, {}"},
+    {ambassador::kStaleConnection, Ink::refusing, "stale connections, {}"},
     {ambassador::kConnectionOpened, Ink::slow, "handshakes {}", "{} pays a handshake for each new connection"},
     {service::kLockAwaited, Ink::slow, "{} wait for a lock"},
     {strangler::kHalfWritten, Ink::refusing, "half-written {}"},
