@@ -166,6 +166,8 @@ class CircumstanceSearch {
   }
 
   void add_protections() {
+    add_first(
+        [&](const ClueLog::Track& track) { return track.clue->event == calls::kThreadBlocked && is_in_area(track); });
     if (!incident_.reasons.empty()) return;  // they say why the fallback was needed
     add_first_of(Clue::refusal);
     add_first_of(Clue::reaction);

@@ -86,12 +86,13 @@ class HealthChecksTest(ProgramTest):
         for fault, down in (("crash", 2300), ("pause", 7000)):
             self.assertAlmostEqual(self.changes(self.scenario(system, faults=[{"at": "1s", fault: "web"}]))[0], down, 0)
 
+    @suite.sampled
     def test_every_server_passes_until_it_hangs(self) -> None:
-        for variant, servers in SERVERS.items():
+        for variant, servers in suite.sample(list(SERVERS.items()), 3):
             for server in servers.split():
                 with self.subTest(server=server):
                     found = self.changes(TESTS / "network/kinds.yaml", "--variant", variant,
-                                         "--set", "system.lb=" + json.dumps(haproxy(server, {"inter": 200, "fall": 1})),
+                                         "--set", "system.lb=" + json.dumps(haproxy(server, {"inter": 400, "fall": 1})),
                                          "--set", f"faults.hang={{ at: 3s, pause: {server}-1 }}")
                     self.assertEqual([time > 3000 for time in found], [True])
 

@@ -77,8 +77,7 @@ std::vector<Change> hedging_changes(const Site& site) {
   const Link& call = *site.call;
   const ParameterValues& policies = call.call->policies;
   if (!has_equal_endpoints(call) || policies.has("hedge") || outlives_timeout(policies)) return {};
-  if (!policies.boolean("idempotent") || may_write(call))
-    return {};
+  if (!policies.boolean("idempotent") || may_write(call)) return {};
   // The p99 may be the very tail that hedging is to cut.
   const Duration delay = rounded_up(2 * figures_at(site, *call.to).p90);
   if (2 * delay > policies.duration("timeout")) return {};

@@ -88,18 +88,17 @@ std::vector<StackEntry> effective_stack(const ParameterValues& policies) {
   order.insert(order.end(), {"retry", "retry_budget"});
   for (std::size_t i = gates.outside_retry; i < gates.count; ++i) order.push_back(name_of(gates.gates[i]));
   order.insert(order.end(),
-               {"connect_timeout", "timeout", "hedge", "socket_timeout",
+               {"connect_timeout", "timeout", "execution", "socket_timeout", "hedge",
                 "balance", "weights", "panic_threshold", "outlier_detection"});
   if (policies.integer("max_fails") > 0) order.insert(order.end(), {"max_fails", "fail_timeout"});
   order.insert(order.end(), {"backups", "host_limit"});
   if (policies.duration("slow_start") > Duration()) order.push_back("slow_start");
   std::vector<StackEntry> entries;
   for (const std::string_view policy : order) {
-    if (policy == "hedge" && outlives_timeout(policies))
-      entries.push_back({"execution.isolation", settings_text(policies, "execution.isolation")});
+    const bool is_set = policy == "execution" ? outlives_timeout(policies) : policies.has(policy);
     const bool is_default_weight = policy == "weights" && policies.word("weights") == "equal";
     const bool is_idle = policy == "panic_threshold" && !policies.has("outlier_detection");
-    if (!policies.has(policy) || is_default_weight || is_idle) continue;
+    if (!is_set || is_default_weight || is_idle) continue;
     entries.push_back({std::string(policy), settings_text(policies, policy)});
   }
   return entries;
