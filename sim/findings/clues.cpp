@@ -65,6 +65,7 @@ std::vector<Clue> service_clues() {
       {calls::kBulkheadRefused, refusal, kFailures, "the bulkhead of {group} was full"},
       {calls::kRateLimitRefused, refusal, kFailures, "the rate limit of {group} rejected calls"},
       {calls::kThrottleRefused, refusal, kFailures, "{group} throttled its own calls"},
+      {calls::kAwaitingHost, refusal, kStalls, "requests queued at {group} because of its limit per host"},
       {calls::kLimitRefused, refusal, kFailures, "{group} reached its limit of connections or requests"},
       {kCallTimedOut, failure, kDelays | kBacklog | kLoss | kRepeats,
        "calls from {group} to {target}[ with {level}] timed out[ after {duration}]"},

@@ -62,8 +62,21 @@
 - term: least request
   definition: Load balancing that prefers the endpoint with the fewest requests in flight.
   synonyms: [least outstanding requests]
-  related: [least connections, least loaded, least_conn]
+  related: [least loaded]
   see: [call.balance]
+- term: least connections
+  definition: >-
+    Load balancing that compares all endpoints and picks the one with the fewest requests in flight for its weight.
+  synonyms: [least_conn, leastconn]
+  see: [call.balance]
+- term: backup server
+  definition: An endpoint that gets requests only when the primary endpoints cannot take them.
+  see: [call.backups]
+- term: limit per host
+  definition: >-
+    The most requests that a caller has in flight to one endpoint. Further requests go elsewhere, wait or fail.
+  related: [maxconn, max_conns]
+  see: [call.host_limit, awaiting_host]
 - term: power of two choices
   definition: >-
     Load balancing that samples two endpoints at random and uses the less loaded one. Queues are much shorter than
@@ -331,13 +344,13 @@
 - term: max_fails
   type: product-setting
   definition: >-
-    nginx: failed attempts within fail_timeout that mark a server as unavailable. Orrery counts consecutive failures.
-  see: [call.outlier_detection.consecutive]
+    nginx: failed attempts within fail_timeout that mark a server as unavailable.
+  see: [call.max_fails]
 - term: fail_timeout
   type: product-setting
   definition: >-
     nginx: the period in which failures are counted, and for which a server is then unavailable.
-  see: [call.outlier_detection.ejection]
+  see: [call.fail_timeout]
 - term: proxy_next_upstream
   type: product-setting
   definition: >-
@@ -362,10 +375,9 @@
   synonyms: [zone-aware routing]
   see: [call.weights]
 - term: slow start
-  type: not-modelled
   definition: >-
-    Gradually increasing the traffic to a new endpoint. Admin commands can raise its weight in steps instead.
-  see: [weigh-endpoint]
+    In load balancing, gradually increasing the traffic to an endpoint that is new or has recovered.
+  see: [call.slow_start, weigh-endpoint]
 - term: peak EWMA
   definition: >-
     Load balancing by each endpoint's requests in flight and a moving average of its latency that follows a peak at

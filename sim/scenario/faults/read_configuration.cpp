@@ -10,6 +10,7 @@
 #include "kit/system_graph.h"
 #include "scenario/checks/check_links.h"
 #include "scenario/language/setting_aliases.h"
+#include "scenario/system/host_settings.h"
 #include "services/calls/policies.h"
 
 namespace orrery {
@@ -105,6 +106,7 @@ class ConfigurationReader {
     if (const GroupSpec* target = system_of(group_.values).find(call.target))
       if (const std::string error = consistency_error(*group_.kind, call, *target); !error.empty())
         return load_.reporter.error(entry.key_place, "set: " + error);
+    if (called != nullptr) check_host_setting(load_, policy, entry.value, call.target, called->nodes.size());
     changes_.push_back({path, *text});
   }
 

@@ -356,7 +356,7 @@ void add_product_settings(Json& group, const Preset& preset) {
     for (const ProductSetting& setting : preset.settings) {
       const std::string name(setting.name);
       if (name.empty() || (properties != holders.back() && call_policies.find(name) != nullptr)) continue;
-      Json schema = {{"type", {"string", "number", "boolean", "array"}},
+      Json schema = {{"type", {"string", "number", "boolean", "array", "object"}},
                      {"description", fmt::format("Alias of a setting, with `like: {}`", preset.name)}};
       // The kind's setting of the same name also takes the product's spelling of its values.
       if (properties->contains(name)) {

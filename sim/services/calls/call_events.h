@@ -53,6 +53,9 @@ inline constexpr DomainEvent kNoHost{"no_host", Tone::failing, Weight::detail,
 // attempt it is.
 inline constexpr DomainEvent kQueued{"queued", Tone::plain, Weight::detail,
                                      "queues attempt {b} of operation {op} at a rate or concurrency limit"};
+// The attempt joins the queue of host_limit. b: the length of that queue, including the attempt.
+inline constexpr DomainEvent kAwaitingHost{"awaiting_host", Tone::undecided, Weight::detail,
+                                           "holds operation {op} until a host has room: it is number {b} in the queue"};
 // A retry that all else allows is within the retry budget: it counts as under way from now on. Or it is beyond. peer:
 // who was asked last, b: attempts made.
 inline constexpr DomainEvent kRetryAdmitted{"retry_admitted", Tone::plain, Weight::detail,
@@ -127,6 +130,7 @@ inline constexpr DomainEvent kEvents[] = {kAttempted,       kHedged,
                                           kHostRestored,    kPanicBegan,
                                           kPanicEnded,      kPoliciesSet,
                                           kPoliciesRefused, kOldPoliciesUsed,
+                                          kAwaitingHost,
                                           kThreadBlocked,   kThreadUnblocked};
 // Those events and the events of the node's own.
 inline std::vector<DomainEvent> events_with(std::initializer_list<DomainEvent> own) {

@@ -56,6 +56,8 @@ void Caller::await_host(Context& ctx, std::uint32_t slot) {
   if (timeout == Duration()) return refuse(ctx, slot, calls::kLimitRefused, Failure::no_host);
   begin_wait(ctx, call, Stage::awaiting_host);
   admission_->enqueue(slot);
+  const Origin& origin = call.request.origin;
+  ctx.record(calls::kAwaitingHost, kNoNode, origin.operation, admission_->queued(), index(origin.client));
   const Duration wait = std::min(timeout, time_until(call.deadline, ctx.clock()));
   call.timer = set_timer(ctx, calls::kTurn, wait, {slot, Wakes::call});
 }

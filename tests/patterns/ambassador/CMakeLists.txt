@@ -1,1 +1,2 @@
 orrery_pattern_tests()
+orrery_python_test("ambassador: directives of nginx and HAProxy" proxy_directives_test.py)
