@@ -45,8 +45,7 @@ std::vector<Clue> service_clues() {
 
       {kNoMajority, origin, kStalls, "{group} had no majority of its {b} nodes"},
       {life_cycle::kLinkSaturated, origin, kStalls | kStale, "the link {link} was saturated"},
-      {calls::kThreadBlocked, origin, kStalls | kSurvival,
-       "the threads of {group} stayed blocked after their timeouts"},
+      {calls::kThreadBlocked, origin, kStalls, "the threads of {group} stayed blocked after their timeouts"},
       {kLogPositionGone, origin, kLoss | kStale | kBacklog, "{group} lost its position in the log of {target}"},
       {database::kRewound, origin, kLoss, "{node} discarded changes that the new primary never received", has_amount},
       {database::kLogDiskChanged, origin, kStalls, "the log filled the disk of {node}", has_amount},
