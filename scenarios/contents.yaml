@@ -161,6 +161,7 @@ strangler-fig/large-requests: Which bugs does shadow traffic miss?
 strangler-fig/hardly-used: How much traffic does a canary need?
 strangler-fig/half-written: ["Why do two databases drift apart?", old new match differ]
 strangler-fig/backfill-skips: ["Why are rows still stale after a backfill?", copy existing historical data]
+strangler-fig/backfill-lag: ["Why does a backfill make the replicas lag?", throttle gh-ost]
 strangler-fig/ids-begin-again: ["Why does the new database reuse ids?", duplicate key unique constraint]
 strangler-fig/way-back: ["Can you roll back and keep the latest writes?", revert abort migration]
 strangler-fig/old-map: What if one proxy misses the cutover?

@@ -125,6 +125,12 @@
   synonyms: [backfilling, initial load]
   related: [initial snapshot]
   see: [change-capture.backfill.batch, reconciler.repair]
+- term: backfill throttling
+  definition: >-
+    Slowing a backfill down while the standbys lag, so that they keep serving current data.
+  synonyms: [paced backfill]
+  related: [gh-ost, max-lag-millis, bulk insert]
+  see: [change-capture.backfill.max_lag, change-capture.backfill.throttle, backfill_lag]
 - term: data drift
   definition: >-
     A lasting difference between two stores that should hold the same data.

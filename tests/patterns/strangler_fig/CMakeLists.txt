@@ -1,1 +1,2 @@
 orrery_pattern_tests()
+orrery_python_test("patterns/strangler_fig: the load of a migration" migration_load_test.py)

@@ -132,6 +132,24 @@ TEST_CASE("users change sides when their data are alike") {
   CHECK(told(node).epoch > pausing.epoch);
 }
 
+TEST_CASE("a cutover needs a timely report of a small backlog") {
+  FakeRun run = nodes();
+  FakeNode node(run, kController, maker<Migration>({{"plan", "10%"}, {"cutover_max_backlog", "5"}}));
+  know_groups(node);
+  node.start();
+  for (const NodeId facade : {kOne, kOther}) node.receive(facade, report({}, kCapture));
+  node.receive(kCapture, Backfilled{1});
+  const auto cuts_over = [&](std::int64_t backlog, Duration age) {
+    node.fire(kInterval);
+    CHECK(node.sent<Drain>().empty());
+    node.receive(kCapture, BacklogReport{node.sent<BacklogQuery>().at(0).second.asked - age, backlog});
+    return !node.sent<Drain>().empty();
+  };
+  CHECK_FALSE(cuts_over(6, {}));
+  CHECK_FALSE(cuts_over(0, Duration::seconds(2)));
+  CHECK(cuts_over(5, {}));
+}
+
 TEST_CASE("a step is put off where the data are not alike in time, and a way back is tried again") {
   FakeRun run = nodes();
   FakeNode node(run, kController, maker<Migration>({{"plan", "10%, retired"}}));
