@@ -330,8 +330,7 @@ Result ShardServer::write(Context& ctx, const Request& request) {
   }
   if (!written.events.empty())
     ctx.record(service::kEffectApplied, request.from, call.origin.operation, call.idempotency_key, client);
-  if (result.status == AnswerStatus::ok) written.inserted = inserted_bytes(call.operation);
-  keep(ctx, written, kShardRowSize + written.inserted);
+  keep(ctx, written, kShardRowSize + inserted_bytes(call.operation));
   return result;
 }
 

@@ -12,9 +12,9 @@ constexpr Name kFeedEndLate{"feed-end-late"};
 
 FeedEndProbe::FeedEndProbe(const GroupSpec& store)
     : store_(store),
-      is_sharded_(replication_of(*store.kind) == StoreRole::Replication::sets),
-      replicas_(is_sharded_ ? static_cast<std::size_t>(store.values.integer("replication_factor"))
-                            : store.nodes.size()) {}
+      replicas_(replication_of(*store.kind) == StoreRole::Replication::sets
+                    ? static_cast<std::size_t>(store.values.integer("replication_factor"))
+                    : store.nodes.size()) {}
 
 // The other half of the query's time is for the messages between the controller and the capture.
 void FeedEndProbe::ask(Context& ctx, const BacklogQuery& query) {
@@ -28,8 +28,7 @@ bool FeedEndProbe::on_message(Context& ctx, const Envelope& envelope) {
   if (fetched == nullptr || fetched->reader >= 0) return false;
   const auto round = rounds_.find(fetched->reader);
   // A follower may be behind. Services and plain shards name no leader.
-  const bool is_current =
-      fetched->leader == kNoNode ? is_sharded_ || replicas_ == 1 : fetched->leader == envelope.from();
+  const bool is_current = fetched->leader == kNoNode ? replicas_ == 1 : fetched->leader == envelope.from();
   if (round == rounds_.end() || !is_current) return true;
   Answer& answer = round->second.answer;
   std::int64_t& end = answer.ends[(index(envelope.from()) - index(store_.nodes.front())) / replicas_];

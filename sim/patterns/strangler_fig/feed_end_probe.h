@@ -36,7 +36,6 @@ class FeedEndProbe {
   };
 
   const GroupSpec& store_;
-  const bool is_sharded_;
   const std::size_t replicas_;            // of one partition
   std::map<std::int32_t, Round> rounds_;  // by Fetch::reader, which is negative, unlike that of the capture's readers
   std::int32_t latest_ = 0;

@@ -88,7 +88,6 @@ void Data::take_in(const Change& change) {
   if (change.gone) drop(change.gone);
   if (change.part) join(*change.part);
   for (const StoredEvent& event : change.events) evolve(event);
-  inserted_ += change.inserted;
   if (change.handover) raise_fences(change.handover->fences);
 }
 

@@ -27,7 +27,6 @@ class Data {
     std::vector<StoredEvent> events = {};
     std::shared_ptr<const Handover> handover = {};
     bool is_local = false;  // the events originate in this store, and so belong in its change feed
-    Bytes inserted = 0;     // by a bulk insert
   };
   // Asks a replicated store to take a Change in: the body.
   static constexpr Name kTakeIn{"take-in"};

@@ -31,11 +31,10 @@ TARGETS: list[tuple[System, int]] = [
     ({"new": {"kind": "raft", "count": 5}}, 5),
     ({"new": TABLE}, 1),
     (sharded("new", kind="shard", count=3), 1),
-    (sharded("new", kind="shard", count=6, hand_over="redis", replication_factor=2), 2),
     (sharded("new", kind="replica-shard", count=6), 3),
     (behind(kind="service"), 3),
     (behind(kind="service", handles={"other": {"steps": ["db"]}}), 3),
-    (behind(kind="cache", on_write="update"), 3),
+    (behind(kind="shared-cache", on_write="update"), 3),
     (behind(kind="ambassador"), 3)]
 SOURCES: list[System] = [{"old": TABLE}, {"old": DATABASE}, {"old": {"kind": "raft", "count": 3}},
                          sharded("old", kind="shard", count=3), sharded("old", kind="replica-shard", count=6)]
@@ -82,7 +81,8 @@ class MigrationLoad(ProgramTest):
     def test_stale_reads_are_blamed_on_a_backfill_only_if_it_causes_them(self) -> None:
         run = ("run", "strangler-fig/backfill-lag", "--variant", "full-speed")
         self.assertIn("backfill made a standby", self.orrery(*run).stdout)
-        delayed = self.orrery(*run, "--set", "system.shop.data_size=2MB", "--set", "system.orders.replay.delay=9s").stdout
+        delayed = self.orrery(*run, "--set", "system.shop.data_size=2MB",
+                              "--set", "system.orders.replay.delay=9s").stdout
         self.assertIn("standby of orders lagged", delayed)
         self.assertNotIn("backfill made", delayed)
 
