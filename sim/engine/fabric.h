@@ -12,7 +12,7 @@
 namespace orrery {
 
 // What an event is. Shares Event::tag with a version, by which its owner knows an event that has become stale.
-enum class EventType : std::uint32_t { control, message, timer, disk, stream, queue, links };
+enum class EventType : std::uint32_t { control, message, timer, disk, stream, queue, links, retransmission };
 inline constexpr std::uint32_t kTypeBits = 3;
 inline constexpr std::uint32_t kVersionMask = 0xffffffffu >> kTypeBits;
 

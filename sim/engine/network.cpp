@@ -15,13 +15,14 @@ Network::Network(NetworkClient& client, Platform& platform, Fabric& fabric, Reco
       fabric_(fabric),
       stream_(config.stream),
       largest_without_flow_(config.flow_messages ? 0 : kBulkThreshold),
+      largest_plain_(std::min(largest_without_flow_, kInitialWindowBytes)),
       seed_(config.seed),
       conditions_(config.nodes.size()),
       senders_(config.nodes.size()),
       crashes_(config.nodes.size()),
       presence_(config.nodes.size()),
       links_(platform, fabric, log),
-      queues_(*this, links_, platform, fabric, config.platform.buffer, largest_without_flow_) {
+      queues_(*this, links_, platform, fabric, stream_, config.platform.buffer, largest_without_flow_) {
   for (std::uint32_t node = 0; node < senders_.size(); ++node) {
     senders_[node].name_hash = hash64(client.name_of(NodeId{node}));
     senders_[node].host = client.host_of(NodeId{node});
@@ -184,6 +185,7 @@ void Network::on_stream_event(const Event& event) {
       !conditions_.is_cut(stream.from, stream.to) && platform_.route_is_on(host_of(stream.from), host_of(stream.to));
   if (passable) {
     stream.stalled = false;
+    collapse_window(stream.from, stream.to, Transport::stream);
     send_held(connection);
   } else if (fabric_.now() - stream.stalled_since >= stream_.reset_after) {
     reset_connection(connection);

@@ -20,6 +20,7 @@
 #include "engine/platform.h"
 #include "engine/saturation.h"
 #include "engine/send_queues.h"
+#include "engine/stream_caveats.h"
 #include "engine/world.h"
 
 namespace orrery {
@@ -40,7 +41,8 @@ struct Letter {
   std::uint32_t connection = 0;       // of a stream
   std::uint32_t generation = 0;       // of that connection when the message was sent
   std::uint32_t next = kNone;         // the open letter that was sent over that connection after this one
-  std::uint32_t round = 0;            // transmissions in which a part of it got through
+  std::uint32_t round = 0;            // rises when a part of it gets through, or it is resent before a timeout
+  std::uint32_t timer = 0;            // the version of its pending retransmission event, or 0
   Transport transport = Transport::stream;
   // The others are notices without payload: the addressee's connection to the sender is broken (network_resets.cpp).
   enum class Kind : std::uint8_t { message, reset, refusal } kind = Kind::message;
@@ -93,6 +95,9 @@ class Network final : SendQueues::Owner {
   Letter& letter(std::uint32_t slot) { return letters_[slot]; }
   const Slab<Letter>& letters() const { return letters_; }
   void on_stream_event(const Event& event);
+  // False if the retransmission event is outdated. Otherwise its letter is due for arrival().
+  bool expire_timer(const Event& event);
+  const StreamCaveats& caveats() const { return caveats_; }
   void watch_links();
   SendQueues& queues() { return queues_; }
   const Links& links() const { return links_; }
@@ -160,6 +165,13 @@ class Network final : SendQueues::Owner {
     std::uint32_t timeouts;
     Duration next;
   };
+  // The segments that one transmission has lost.
+  struct Losses {
+    double count = 0;
+    double followers = 0;     // segments that were sent after the last lost one
+    bool has_last = false;    // the last segment is among them
+    bool is_blocked = false;  // the route loses everything
+  };
   enum class Lane : std::uint8_t;
   enum class Presence : std::uint8_t { running, silent, refusing };
 
@@ -175,19 +187,37 @@ class Network final : SendQueues::Owner {
 
   // transmit() on the quiet network: the path of almost every message.
   [[gnu::always_inline]] void send_quietly(std::uint32_t slot, const Letter& letter, Duration travel) {
-    if (letter.size <= largest_without_flow_ && links_.try_spare(host_of(letter.from), host_of(letter.to),
-                                                                 static_cast<double>(std::max<Bytes>(1, letter.size))))
+    if (letter.size <= largest_plain_ && links_.try_spare(host_of(letter.from), host_of(letter.to),
+                                                          static_cast<double>(std::max<Bytes>(1, letter.size))))
       fabric_.schedule(fabric_.now() + travel, EventType::message, slot);
-    else if (admit(slot, false))
-      arrive_at(slot, fabric_.now() + travel);
+    else if (admit(slot, false, 0))
+      depart_quietly(slot, travel);
   }
   void transmit(std::uint32_t slot);
   // True if the letter is sent at once. Otherwise it is queued.
-  bool admit(std::uint32_t slot, bool is_limited);
+  bool admit(std::uint32_t slot, bool is_limited, double loss);
+  void depart_quietly(std::uint32_t slot, Duration travel);
   void depart(const Departure& departure) override;
-  double lost_segments(const Letter& letter, std::uint32_t attempt, double segments, double loss) const;
+  Instant arrival_time(const Departure& departure, double bandwidth_limit) const;
+  Losses lost_segments(const Letter& letter, Lane lane, std::uint32_t attempt, double segments, double loss) const;
+  Losses losses_of(const Departure& departure, std::uint32_t attempt, bool is_last_lost) const;
+  double lose_from_piece(SendQueue& queue, std::uint32_t slot, double bytes, double loss) override;
   Backoff backoff_after(Duration lost_time) const;
   void arrive_at(std::uint32_t slot, Instant when);
+
+  Duration round_trip(NodeId from, NodeId to) const override;
+  void on_paused(SendQueue& queue, double length) override;
+  // Tells the sender the fate of bytes that it has just sent.
+  void acknowledge(SendQueue& queue, double delivered, double lost);
+  // Schedules the retransmission of what the letter is missing.
+  void recover(std::uint32_t slot, const Losses& losses, bool has_progressed);
+  // More than one segment is in flight, so a fast retransmit or a probe can precede the timeout.
+  void hasten(SendQueue& queue, SendQueue::TailLoss& loss);
+  Duration begin_timeout(Letter& letter) const;
+  // Replaces the letter's pending retransmission event, if it has one.
+  void set_timer(std::uint32_t slot, Duration wait);
+  void collapse_window(NodeId from, NodeId to, Transport transport);
+  void give_up(std::uint32_t slot) override;
 
   std::uint32_t connection_between(NodeId from, NodeId to);
   void stall(std::uint32_t connection);
@@ -220,6 +250,7 @@ class Network final : SendQueues::Owner {
   Fabric& fabric_;
   const StreamSpec stream_;
   const Bytes largest_without_flow_;
+  const Bytes largest_plain_;  // needs neither a flow nor, without loss, a congestion window
   const std::uint64_t seed_;
   Conditions conditions_;
   std::vector<Sender> senders_;
@@ -233,6 +264,8 @@ class Network final : SendQueues::Owner {
   bool is_watching_ = false;
   std::uint64_t number_ = 0;
   bool any_slow_ = false;
+  std::uint32_t last_timer_ = 0;
+  StreamCaveats caveats_;
 };
 
 }  // namespace orrery

@@ -92,6 +92,10 @@ void Network::close_outbound(std::uint32_t connection, bool keeps_sending) {
 }
 
 void Network::on_start(NodeId node) {
+  // After a drain, the old process's connections were never cleared.
+  if (crashes_[index(node)] > 0)
+    for (SendQueue& queue : queues_.all())
+      if (queue.from == node && queue.entries.empty()) queues_.reset_window(queue);
   // A machine that stayed up has reset the old connections already.
   if (std::exchange(presence_[index(node)], Presence::running) == Presence::silent)
     break_inbound(node, State::forgotten);

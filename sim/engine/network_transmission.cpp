@@ -18,7 +18,9 @@ enum class Network::Lane : std::uint8_t {
   reordering,
   reordering_delay,
   delay,
-  segments
+  segments,
+  pieces,
+  coalescing
 };
 
 // Network draws go by (source, destination, count) and what they are for; no state is kept per pair.
@@ -106,21 +108,31 @@ void Network::transmit(std::uint32_t slot) {
     letter.lost_time = Duration();
   const Passage way = passage(letter.from, letter.to);
   if (way.is_blocked) return depart({slot, std::nullopt, 1, 0});
-  if (letter.missing == 0 || admit(slot, !way.limits.empty())) depart({slot, std::nullopt, 0, way.loss});
+  if (letter.missing == 0 || admit(slot, !way.limits.empty(), way.loss)) depart({slot, std::nullopt, 0, way.loss});
 }
 
-bool Network::admit(std::uint32_t slot, bool is_limited) {
+bool Network::admit(std::uint32_t slot, bool is_limited, double loss) {
   Letter& letter = letters_[slot];
   // A slowdown by less than 1 cannot widen the links, so the message takes less of them.
   const double bytes =
       std::max(1.0, static_cast<double>(letter.missing) * std::min(1.0, slowness(letter.from, letter.to)));
-  const Links::Admission admission = links_.admit(letter.from, host_of(letter.from), host_of(letter.to), bytes,
-                                                  !is_limited && letter.missing <= largest_without_flow_);
-  if (admission.is_sent) return true;
+  const bool is_resent = letter.round > 0 || letter.lost_time > Duration();
+  bool may_pass = !is_limited && letter.missing <= largest_without_flow_;
+  SendQueue* windowed = nullptr;
+  if (may_pass && has_window(letter.transport, bytes, loss)) {
+    windowed = &queues_.open(letter.from, letter.to, letter.transport);
+    may_pass = windowed->entries.empty() && queues_.allowance(*windowed, bytes, is_resent) == bytes;
+  }
+  const Links::Admission admission =
+      links_.admit(letter.from, host_of(letter.from), host_of(letter.to), bytes, may_pass);
+  if (admission.is_sent) {
+    if (windowed != nullptr) windowed->window.charge(links_.now(), bytes);
+    return true;
+  }
   letter.queued = fabric_.now();
   letter.grace = is_limited ? Duration() : admission.grace;
   SendQueue& queue = queues_.open(letter.from, letter.to, letter.transport);
-  if (!queues_.add(queue, slot, letter.number, bytes, letter.transport == Transport::datagram)) {
+  if (!queues_.add(queue, slot, letter.number, bytes, is_resent)) {
     letter.doom = &drop_reason::buffer_full;
     arrive_at(slot, fabric_.now());
   }
@@ -128,32 +140,59 @@ bool Network::admit(std::uint32_t slot, bool is_limited) {
   return false;
 }
 
+void Network::depart_quietly(std::uint32_t slot, Duration travel) {
+  const Letter& letter = letters_[slot];
+  if (const auto bytes = static_cast<double>(letter.size); has_window(letter.transport, bytes, 0))
+    acknowledge(queues_.open(letter.from, letter.to, letter.transport), bytes, 0);
+  arrive_at(slot, fabric_.now() + travel);
+}
+
 // The gaps between lost segments are geometric. A part of a segment counts in proportion, so nothing jumps with size.
-double Network::lost_segments(const Letter& letter, std::uint32_t attempt, double segments, double loss) const {
+Network::Losses Network::lost_segments(const Letter& letter, Lane lane, std::uint32_t attempt, double segments,
+                                       double loss) const {
   constexpr double kMostDraws = 1000;
-  if (segments <= 0 || 1 - loss == 1) return 0;
-  if (segments * loss > kMostDraws) return std::floor(segments * loss);
-  RandomStream random = draws(letter, 0, Lane::segments, attempt);
+  if (segments <= 0 || 1 - loss == 1) return {};
+  if (segments * loss > kMostDraws) return {std::floor(segments * loss)};
+  RandomStream random = draws(letter, 0, lane, attempt);
   const auto gap = [&] {
     return Sleef_cinz_logd1_u10purec(random.uniform_positive()) / Sleef_cinz_logd1_u10purec(1 - loss);
   };
-  double lost = 0, next = gap();
+  Losses losses;
+  double next = gap();
   while (next < segments) {
-    ++lost;
+    ++losses.count;
+    losses.followers = segments - std::floor(next);
     next = std::floor(next) + 1 + gap();
   }
+  return losses;
+}
+
+double Network::lose_from_piece(SendQueue& queue, std::uint32_t slot, double bytes, double loss) {
+  const Losses losses = lost_segments(letters_[slot], Lane::pieces, queue.pieces++, bytes / kSegmentBytes, loss);
+  const double lost = std::min(bytes, losses.count * kSegmentBytes);
+  acknowledge(queue, bytes - lost, lost);
   return lost;
 }
 
-// A message meets the conditions of the time at which it leaves, so a fault also acts on what was queued before it.
-void Network::depart(const Departure& departure) {
-  const std::uint32_t slot = departure.letter;
-  Letter& letter = letters_[slot];
-  const Backoff backoff = backoff_after(letter.lost_time);
-  const std::uint32_t attempt = backoff.timeouts + (letter.round << 16);
-  const Treatment treatment = treat(letter, attempt);
+Network::Losses Network::losses_of(const Departure& departure, std::uint32_t attempt, bool is_last_lost) const {
+  const Letter& letter = letters_[departure.letter];
+  const double segments =
+      static_cast<double>(letter.missing) * (1 - departure.unsent - departure.settled) / kSegmentBytes;
+  Losses losses = lost_segments(letter, Lane::segments, attempt, segments - 1, departure.loss);
+  losses.is_blocked = departure.unsent > 0;
+  // Messages that share a segment share its risk.
+  losses.has_last =
+      is_last_lost && (!departure.is_coalesced || draws(letter, 0, Lane::coalescing, attempt).chance(segments));
+  if (losses.has_last) {
+    ++losses.count;
+    losses.followers = 0;
+  }
+  return losses;
+}
 
-  const Duration travel = travel_time(letter, letter.missing, treatment.bandwidth);
+Instant Network::arrival_time(const Departure& departure, double bandwidth_limit) const {
+  const Letter& letter = letters_[departure.letter];
+  const Duration travel = travel_time(letter, letter.missing, bandwidth_limit);
   Instant arrival =
       fabric_.now() + std::max(travel, letter.kind == Letter::Kind::refusal ? kLeastRefusalTime : Duration());
   if (departure.sent) {
@@ -164,17 +203,29 @@ void Network::depart(const Departure& departure) {
       arrival = std::max(fabric_.now(),
                          arrival - unhindered <= letter.grace + kRounding ? unhindered : arrival - letter.grace);
   }
+  return arrival;
+}
 
-  // `treatment.lost` is about the last segment.
+// A message meets the conditions of the time at which it leaves, so a fault also acts on what was queued before it.
+void Network::depart(const Departure& departure) {
+  const std::uint32_t slot = departure.letter;
+  Letter& letter = letters_[slot];
+  const std::uint32_t attempt = backoff_after(letter.lost_time).timeouts + (letter.round << 16);
+  const Treatment treatment = treat(letter, attempt);
+  const Instant arrival = arrival_time(departure, treatment.bandwidth);
+
   const auto bytes = static_cast<double>(letter.missing);
-  const double earlier = bytes * (1 - departure.unsent) / kSegmentBytes - 1;
-  const double lost = lost_segments(letter, attempt, earlier, departure.loss) + (treatment.lost ? 1 : 0);
+  const Losses losses = losses_of(departure, attempt, treatment.lost);
+  const double lost = losses.count * kSegmentBytes, unsettled = bytes * (1 - departure.settled);
+  if (!losses.is_blocked && has_window(letter.transport, bytes, departure.loss))
+    acknowledge(queues_.open(letter.from, letter.to, letter.transport), std::max(0.0, std::round(unsettled) - lost),
+                std::min(lost, std::round(unsettled)));
   if (lost == 0 && !treatment.cut) {
     arrive_at(slot, arrival + treatment.extra);
     if (treatment.duplicated) arrive_at(letters_.add(letter), arrival + treatment.duplicate_extra);
     return;
   }
-  const auto missing = static_cast<Bytes>(std::min(bytes, std::ceil(lost * kSegmentBytes + bytes * departure.unsent)));
+  const auto missing = static_cast<Bytes>(std::min(bytes, std::ceil(lost + bytes * departure.unsent)));
   const bool has_progressed = std::exchange(letter.missing, missing) > missing;
   const bool has_begun = letter.transport == Transport::transfer && missing < letter.size && !treatment.cut;
   if (letter.transport != Transport::stream && !has_begun) {
@@ -187,18 +238,7 @@ void Network::depart(const Departure& departure) {
     letter.stage = Letter::Stage::held;
     return stall(letter.connection);
   }
-  letter.doom = &drop_reason::loss;
-  if (has_progressed) {
-    letter.lost_time = Duration();
-    // The segments behind a gap reveal it within a round trip, once (fast retransmit, RFC 5681).
-    if (letter.round++ == 0 && !treatment.lost)
-      return arrive_at(slot, arrival + treatment.extra + travel_time(letter, 0));
-  }
-  const Duration timeout =
-      std::min(has_progressed ? stream_.retransmit_after : backoff.next, stream_.reset_after - letter.lost_time);
-  letter.lost_time += timeout;
-  if (letter.lost_time == stream_.reset_after) letter.doom = &drop_reason::reset;
-  arrive_at(slot, fabric_.now() + timeout);
+  recover(slot, losses, has_progressed);
 }
 
 // Each timeout in a row is twice as long as the one before (RFC 6298, section 5.5).

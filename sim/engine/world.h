@@ -73,6 +73,8 @@ class World : public ProgramWorld {
   virtual void for_each_message(const std::function<void(NodeId to, const Envelope&)>& visit) const = 0;
   // Runs to the end: events at the instant `run_for` are included. Call once.
   virtual RunEnd run() = 0;
+  // The limits of the network model that the run has depended on.
+  virtual std::vector<std::string> caveats() const = 0;
 };
 
 }  // namespace orrery

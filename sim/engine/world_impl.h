@@ -44,6 +44,7 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
   void for_each_message(const std::function<void(NodeId to, const Envelope&)>& visit) const override;
   void for_each_undelivered(const std::function<void(NodeId to, const Envelope&)>& visit) const override;
   RunEnd run() override;
+  std::vector<std::string> caveats() const override { return network_.caveats().texts(); }
   void stop() override {
     fabric_.stop();
     platform_->stop();

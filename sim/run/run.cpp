@@ -423,6 +423,7 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   result.records = records.count();
   result.fingerprint = fingerprint.text();
   result.unmodelled = unmodelled.texts(result.end);
+  for (std::string& caveat : world.caveats()) result.unmodelled.push_back(std::move(caveat));
   if (ledger) result.data = ledger->report();
   if (judgement) judgement->report(result);
   if (scenario.nemesis && !nemesis.has_struck() && result.end >= result.planned_end)

@@ -14,6 +14,12 @@ constexpr Key kStream[] = {
           "Maximum retransmission timeout; a stream can stay silent this long after a long partition heals"),
     value("reset_after", duration, "15s", "1ms..24h",
           "Time without a successful delivery after which a stream is reset"),
+    value("parallel_connections", integer, "1", "1..1000000",
+          "Number of congestion windows that concurrent messages from one node to another can use; raise it for a "
+          "connection pool, or for a client that stands for many users"),
+    value("tcp_friendliness", boolean, "true", "",
+          "After a loss, the congestion window grows at least as fast as Reno's, as in Linux; false gives only "
+          "CUBIC's curve, as in ns-3 3.37"),
 };
 
 constexpr Key kCondition[] = {

@@ -254,6 +254,8 @@ class NetworkReader {
     out_.stream.retransmit_after = fields.value<Duration>("retransmit_after").value_or(Duration());
     out_.stream.retransmit_limit = fields.value<Duration>("retransmit_limit").value_or(Duration::max());
     out_.stream.reset_after = fields.value<Duration>("reset_after").value_or(Duration());
+    out_.stream.parallel_connections = fields.value<std::int64_t>("parallel_connections").value_or(1);
+    out_.stream.tcp_friendliness = fields.value<bool>("tcp_friendliness").value_or(true);
     if (out_.stream.retransmit_limit < out_.stream.retransmit_after)
       load_.reporter.error(fields.place_of("retransmit_limit"),
                            "stream: retransmit_limit must be at least retransmit_after");
