@@ -6,7 +6,7 @@
 namespace orrery::products {
 
 // The configuration reference of Kafka 4.1. In the source of 4.0, LogConfig.java has the ranges, and Partition.scala
-// limits min.insync.replicas to the number of replicas.
+// limits min.insync.replicas to the number of replicas. GroupCoordinatorConfig.java has the retention of offsets.
 Preset kafka_broker() {
   return {
       "kafka",
@@ -18,6 +18,8 @@ Preset kafka_broker() {
        {"min.insync.replicas", "1", "", "min_in_sync", integer, "1.."},
        {"unclean.leader.election.enable", "false", "", "unclean_election"},
        {"retention.ms", "168h", "ms", "retention", duration, "0ms.. -1=unlimited"},
+       {"offsets.retention.minutes", "168h", "min", "offsets_retention", duration, "1min.."},
+       {"offsets.retention.check.interval.ms", "10min", "ms", "offsets_retention_check"},
        {"auto.leader.rebalance.enable", "true", "", "auto_leader_rebalance"},
        {"leader.imbalance.check.interval.seconds", "300s", "s", "leader_imbalance_check"},
        {"controlled.shutdown.enable", "true", "", "controlled_shutdown"},

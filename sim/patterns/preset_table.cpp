@@ -145,6 +145,7 @@ std::span<const Preset> presets() {
                                          kafka_broker(),
                                          kafka_producer(),
                                          kafka_consumer(),
+                                         cloud_pubsub(),
                                          mosquitto(),
                                          debezium(),
                                          nginx(),

@@ -26,6 +26,7 @@ Preset patroni();
 Preset kafka_broker();
 Preset kafka_producer();
 Preset kafka_consumer();
+Preset cloud_pubsub();
 Preset debezium();
 Preset nginx();
 Preset haproxy();

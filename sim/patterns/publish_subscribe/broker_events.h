@@ -80,6 +80,9 @@ inline constexpr DomainEvent kCommitRefused{"commit_refused", Tone::failing, Wei
 // peer: the member, a: generation, b: the place from which the group goes on, c: the first node of the group.
 inline constexpr DomainEvent kOffsetCommitted{"offset_committed", Tone::plain, Weight::detail,
                                               "commits {peer}'s offset"};
+// The group has had no members for `offsets_retention`. peer: its first node, a: the number of offsets.
+inline constexpr DomainEvent kOffsetsExpired{"offsets_expired", Tone::failing, Weight::story,
+                                             "deletes {a} expired offset{s}: the group of {peer} stayed empty"};
 
 // A leader has the first message of a producer's transaction. peer: the producer, a: partition, b: its place.
 inline constexpr DomainEvent kTransactionReached{"transaction_reached", Tone::undecided, Weight::detail,
@@ -118,6 +121,10 @@ inline constexpr DomainEvent kPartitionGivenUp{"partition_given_up", Tone::undec
 // goes on.
 inline constexpr DomainEvent kPositionDeleted{"position_deleted", Tone::failing, Weight::story,
                                               "skips {b} message{s} of partition {a}: its offset is past retention"};
+// Precedes partition_taken. peer: the coordinator, a: partition, b: 1 for `start_from: latest`, c: the expired offset.
+inline constexpr DomainEvent kOffsetReset{
+    "offset_reset", Tone::failing, Weight::story,
+    "{b|returns to the start|skips to the end} of partition {a}: its offset {c} has expired"};
 // Its work on a message begins. peer: who published it, a: the client's operation, b: its place, c: the client.
 inline constexpr DomainEvent kMessageBegun{"message_begun", Tone::plain, Weight::detail,
                                            "starts processing {peer}'s message {op}"};

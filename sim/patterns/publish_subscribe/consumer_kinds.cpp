@@ -83,6 +83,8 @@ NodeKind consumer_kind() {
           .count = against(harms::kBacklog, "<count*2>"),
           .conditions = {{"commit_every checkpoint_on_stop", "commit: after"}},
           .risks = {
+              {LossCause::passed, 5, "offset_reset", "start_from", "latest", "skipped",
+               "resumes at the newest message[ after its offsets have expired]"},
               {LossCause::passed, 10, "", "commit", "before", "skipped", "commits its offset before processing", true},
               {LossCause::passed, 80, "", "start_from", "latest", "skipped",
                "continues with the newest message when it has no valid position"}}};

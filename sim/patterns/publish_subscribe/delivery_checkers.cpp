@@ -92,6 +92,7 @@ void PartitionOrder::on_batch(const RecordBatch& batch) {
     is_disk_lost_ = is_disk_lost_ || (has_new_disk(record) && !consumers_.position(record.node));
     if (record.kind != RecordKind::event || !consumers_.position(record.node)) continue;
     if (record.name == kMessageBegun.id()) on_begun(record);
+    if (record.name == kOffsetReset.id()) partitions_[static_cast<std::int32_t>(record.a)].begun.clear();
     if (record.name != kPartitionTaken.id()) continue;
     const auto number = static_cast<std::int32_t>(record.a);
     Partition& partition = partitions_[number];

@@ -8,7 +8,7 @@ namespace orrery::pubsub {
 inline constexpr FollowedProduct kBrokerFollows[] = {
     {.product = "Apache Kafka 4.1",
      .checked = "recorded traces of 4.1.2 for partition assignment and for idempotent and transactional appends; "
-                "documentation and source for replication, shutdown and the defaults",
+                "documentation and source for replication, shutdown, the expiry of offsets and the defaults",
      .not_modelled =
          "settings for individual topics; compaction; size-based retention; replica reassignment; compression; quotas; "
          "the KIP-848 group protocol. One partition holds all offsets and transactions, and consumers rejoin their "
@@ -50,8 +50,9 @@ inline constexpr FollowedProduct kTopicFollows[] = {
 inline constexpr FollowedProduct kSubscriberFollows[] = {
     {.product = "Google Cloud Pub/Sub API v1 with the Python client library 2",
      .checked = "documentation, and the library's source for leases; not run",
-     .not_modelled = "flow control by bytes; unary pull; export subscriptions. Two defaults differ: for Pub/Sub's "
-                     "behaviour, set `extension: learned` and `retain_acked: false`"}};
+     .not_modelled = "flow control by bytes; unary pull; export subscriptions. The defaults of `workers`, "
+                     "`ack_deadline`, `extension`, `retain_acked` and `create_subscription` differ from the product's "
+                     "unless you set `like: pubsub`"}};
 
 inline constexpr FollowedProduct kMqttBrokerFollows[] = {
     {.product = "Eclipse Mosquitto 2.0 (MQTT 5)",

@@ -26,10 +26,11 @@ inline constexpr DomainEvent kAcknowledged{"acknowledged", Tone::serving, Weight
 // With exactly-once delivery: the acknowledgement is on the disk, and outlasts a crash.
 inline constexpr DomainEvent kAcknowledgementKept{"acknowledgement_kept", Tone::plain, Weight::detail,
                                                   "persists {peer}'s acknowledgement of message {op}"};
-// The subscriber sends it back, or is silent until its deadline: it will be handed out again. b: 1 where it was silent.
+// The subscriber sends it back, or is silent until its deadline: it will be handed out again. b: a TakeBack.
+enum class TakeBack : std::uint8_t { nack, lease_ended, connection_failed };
 inline constexpr DomainEvent kTakenBack{
     "taken_back", Tone::undecided, Weight::detail,
-    "requeues message {op} from {peer}[: {b|negative acknowledgement|lease ended}]"};
+    "requeues message {op} from {peer}[: {b|negative acknowledgement|lease ended|connection failed}]"};
 // It has failed too often. b: attempts; 0 behind a sequenced dead letter.
 inline constexpr DomainEvent kDeadLettered{
     "dead_lettered", Tone::failing, Weight::story,

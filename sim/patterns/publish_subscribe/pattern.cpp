@@ -109,7 +109,9 @@ const std::vector<NodeKind>& kinds() {
        .orders = Broker::orders,
        .main_settings = {"topics", "partitions", "replication_factor", "min_in_sync", "unclean_election", "retention"},
        .follows = kBrokerFollows,
-       .conditions = {{"leader_imbalance_check", "auto_leader_rebalance"}, {"unclean_election lag_max", "instances"}},
+       .conditions = {{"leader_imbalance_check", "auto_leader_rebalance"},
+                      {"offsets_retention_check", "offsets_retention"},
+                      {"unclean_election lag_max", "instances"}},
        .risks = {{LossCause::passed, 60, "log_cut", "", "", "skipped after a truncation",
                   "reuses offsets that the consumer has passed", false, Risk::When::around},
                  {LossCause::passed, 110, Risk::kCrash, "flush", "", "skipped after a crash",
@@ -269,6 +271,8 @@ class FinalCommits final : public PatternNarrator {
 std::vector<Clue> publish_subscribe_clues() {
   using namespace harms;
   return {{kPositionDeleted, Clue::origin, kLoss, "retention deleted messages before {group} read them"},
+          {kOffsetReset, Clue::origin, kLoss | kRepeats,
+           "the offsets of {group} expired[ ({>offsets_retention})]{b|, so it read the topic again|}"},
           {pubsub::kExpired, Clue::origin, kLoss, "messages expired at {group} before they were acknowledged"},
           {kNotQueued, Clue::origin, kLoss, "{group} dropped messages because its queue for {peer} was full"},
           {kLogCut, Clue::origin, kLoss, "{node} truncated its log to match a new leader"},
@@ -286,6 +290,7 @@ std::vector<Clue> publish_subscribe_clues() {
           {kCoordinates, Clue::origin, harms::kBacklog, "{node} took over as group coordinator at {time}",
            [](const Record& moved) { return moved.a > 1; }},
           {kConnectionLost, Clue::origin, kStalls | kLoss | kRepeats, "{group} lost its connection to {peers}"},
+          {kPushPaused, Clue::reaction, harms::kBacklog, "{group} backed off after failed pushes to {peers}"},
           {kWorkFailed, Clue::reaction, harms::kBacklog,
            "{nodes} retried failing messages[ without limit ({=max_attempts=0})]",
            [](const Record& failure) { return failure.b > 3; }},

@@ -11,7 +11,8 @@ namespace orrery::pubsub {
 
 struct SubscriptionFilter;
 
-// Opens or renews the stream of one subscriber; the first such message of a group creates the subscription.
+// Opens or renews the stream of one subscriber; it creates the subscription if that does not exist. With push delivery
+// there is no stream, and it only says whether the instance is serving: `outstanding_max` is above 0.
 struct Subscribe {
   static constexpr Name name{"Subscribe"};
   static constexpr MessageLook look = MessageLook::keep_alive;

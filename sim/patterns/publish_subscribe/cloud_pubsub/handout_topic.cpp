@@ -6,6 +6,7 @@
 #include "core/log_compaction.h"
 #include "kit/node_kind.h"
 #include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/publishing.h"
@@ -72,7 +73,23 @@ HandoutTopic::HandoutTopic(const ParameterValues& values)
       saves_on_stop_(values.boolean(kCheckpointOnStop.path)),
       readers_(system_of(values).linked_to(spec_of(values), LinkType::reads)) {}
 
-void HandoutTopic::on_start(Context& ctx) { end_handler(ctx); }
+void HandoutTopic::on_start(Context& ctx) {
+  provision(ctx);
+  end_handler(ctx);
+}
+
+void HandoutTopic::provision(Context& ctx) {
+  for (const GroupSpec* reader : readers_) {
+    if (reader->kind->name != "subscriber") continue;
+    for (const NodeId node : reader->nodes) {
+      const NodeId group = shares_work(*reader->kind, reader->values) ? reader->nodes.front() : node;
+      if (node == group && reader->values.word("create_subscription") == "at-start")
+        find_or_create(ctx, Subscriber::subscription_of(ctx, reader->values, group));
+      if (subscriptions_.contains(group) && subscriptions_.at(group).settings.is_pushed)
+        set_serving(subscriptions_.at(group), node, false);
+    }
+  }
+}
 
 // Each subscription resumes at its saved offset and skips durable acknowledgements. Subscribers renew their streams.
 void HandoutTopic::on_restart(Context& ctx) {
@@ -102,6 +119,7 @@ void HandoutTopic::on_restart(Context& ctx) {
   if (const auto* letters = ctx.storage().read<KeptDeadLetters>(kDeadLetters))
     for (const auto& [topic, messages] : *letters)
       dead_letters_.try_emplace(topic, topic).first->second.start(ctx, messages);
+  provision(ctx);
   end_handler(ctx);
 }
 
@@ -159,7 +177,7 @@ void HandoutTopic::on_timer(Context& ctx, TimerId timer) {
     const NodeId group = due->second;
     Subscription& subscription = subscriptions_.at(group);
     for (const Delivery::Unanswered& one : subscription.delivery.expire(ctx.clock()))
-      settle(ctx, subscription, one.handout, one.fate, true);
+      settle(ctx, subscription, one.handout, one.fate, TakeBack::lease_ended);
     drop_old(ctx, group, subscription);
     touch(group);
   }
@@ -167,10 +185,20 @@ void HandoutTopic::on_timer(Context& ctx, TimerId timer) {
 }
 
 // A disconnected subscriber receives nothing until it renews its stream. Its leases last until their deadlines.
+// A push is a request, so it fails with its connection.
 void HandoutTopic::on_reset(Context& ctx, NodeId peer) {
   for (auto& [topic, letters] : dead_letters_) letters.on_reset(ctx, peer);
-  for (auto& [group, subscription] : subscriptions_)
-    if (subscription.capacities.contains(peer)) subscription.delivery.join(index(peer), 0);
+  for (auto& [group, subscription] : subscriptions_) {
+    if (!subscription.capacities.contains(peer)) continue;
+    if (subscription.settings.is_pushed) {
+      take_back(ctx, subscription, peer, TakeBack::connection_failed);
+      set_serving(subscription, peer, false);
+      touch(group);
+    } else {
+      subscription.delivery.join(index(peer), 0);
+    }
+  }
+  if (!touched_.empty()) end_handler(ctx);
 }
 
 void HandoutTopic::on_produce(Context& ctx, NodeId publisher, const Produce& produce) {
@@ -285,7 +313,7 @@ bool HandoutTopic::filters_out(Context& ctx, NodeId group, Subscription& subscri
 }
 
 // A new subscription receives the messages published from now on.
-void HandoutTopic::on_subscribe(Context& ctx, NodeId subscriber, const Subscribe& subscribe) {
+HandoutTopic::Subscription& HandoutTopic::find_or_create(Context& ctx, const Subscribe& subscribe) {
   const Settings settings{subscribe.rules,           subscribe.retention, subscribe.retains_acked,
                           subscribe.dead_letters_to, subscribe.is_pushed, subscribe.filter};
   const auto [found, is_first] = subscriptions_.try_emplace(subscribe.group, settings, synced_end(), ctx.clock());
@@ -303,16 +331,41 @@ void HandoutTopic::on_subscribe(Context& ctx, NodeId subscriber, const Subscribe
                          kSubscriptionSize);
   }
   touch(subscribe.group);
+  return subscription;
+}
+
+void HandoutTopic::on_subscribe(Context& ctx, NodeId subscriber, const Subscribe& subscribe) {
+  Subscription& subscription = find_or_create(ctx, subscribe);
+  if (subscribe.is_pushed) {
+    if (subscribe.is_new && subscribe.is_closed) take_back(ctx, subscription, subscriber, TakeBack::connection_failed);
+    return set_serving(subscription, subscriber, subscribe.outstanding_max > 0);
+  }
   if (subscribe.is_new && subscribe.rules.is_exactly_once && !subscribe.is_closed) {
     if (const std::int64_t leased = subscription.delivery.detach(index(subscriber)); leased > 0)
       ctx.record(kLeasesDetached, subscriber, leased);
   } else if (subscribe.is_new) {
-    for (const Delivery::Unanswered& one : subscription.delivery.leave(index(subscriber), ctx.clock()))
-      settle(ctx, subscription, one.handout, one.fate, true);
+    take_back(ctx, subscription, subscriber, TakeBack::lease_ended);
   }
-  const std::int64_t capacity = subscribe.is_pushed ? subscription.windows[subscriber].size() : capacity_of(subscribe);
+  const std::int64_t capacity = capacity_of(subscribe);
   subscription.capacities[subscriber] = capacity;
   subscription.delivery.join(index(subscriber), capacity);
+}
+
+void HandoutTopic::take_back(Context& ctx, Subscription& subscription, NodeId subscriber, TakeBack reason) {
+  for (const Delivery::Unanswered& one : subscription.delivery.leave(index(subscriber), ctx.clock()))
+    settle(ctx, subscription, one.handout, one.fate, reason);
+}
+
+void HandoutTopic::set_serving(Subscription& subscription, NodeId instance, bool is_serving) {
+  const auto update = [&](NodeId node) {
+    subscription.capacities[node] = subscription.endpoint.capacity(node);
+    subscription.delivery.join(index(node), subscription.capacities[node]);
+  };
+  const bool was_down = subscription.endpoint.is_down();
+  subscription.endpoint.set_serving(instance, is_serving);
+  update(instance);
+  if (subscription.endpoint.is_down() == was_down) return;
+  for (const auto& [node, capacity] : subscription.capacities) update(node);
 }
 
 void HandoutTopic::on_acknowledge(Context& ctx, NodeId subscriber, const Acknowledge& acknowledge) {
@@ -333,7 +386,7 @@ void HandoutTopic::on_acknowledge(Context& ctx, NodeId subscriber, const Acknowl
                             acknowledge.verdict == Verdict::reject ? Delivery::Refusal::park : Delivery::Refusal::retry,
                             ctx.clock());
   settle(ctx, subscription, {acknowledge.receipt, index(subscriber), acknowledge.offset, 0, acknowledge.attempt}, fate,
-         false);
+         TakeBack::nack);
   if (!subscription.settings.rules.is_exactly_once || acknowledge.verdict != Verdict::ack) return;
   if (fate == Delivery::Fate::late) return ctx.send(subscriber, Confirmed{acknowledge.receipt, false});
   ctx.storage().append(kAcknowledgements, KeptAcknowledgement{acknowledge.group, acknowledge.offset}, kAckSize);
@@ -357,7 +410,7 @@ void HandoutTopic::on_seek(Context& ctx, NodeId subscriber, const Seek& seek) {
   }
   for (const auto& [node, capacity] : subscription.capacities)
     for (const Delivery::Unanswered& one : subscription.delivery.leave(index(node), ctx.clock()))
-      tell(ctx, one.handout, Delivery::Fate::again, true);
+      tell(ctx, one.handout, Delivery::Fate::again, TakeBack::lease_ended);
   subscription.delivery = Delivery(subscription.settings.rules, ctx.clock().nanoseconds());
   subscription.begin = first;
   while (deleted.contains(subscription.begin)) ++subscription.begin;
@@ -375,8 +428,8 @@ void HandoutTopic::on_seek(Context& ctx, NodeId subscriber, const Seek& seek) {
 }
 
 void HandoutTopic::settle(Context& ctx, Subscription& subscription, const Delivery::Handout& handout,
-                          Delivery::Fate fate, bool was_silent) {
-  tell(ctx, handout, fate, was_silent);
+                          Delivery::Fate fate, TakeBack reason) {
+  tell(ctx, handout, fate, reason);
   if (fate == Delivery::Fate::parked) {
     const StoredEvent& message = message_at(handout.position).event;
     const NodeId subscriber{static_cast<std::uint32_t>(handout.consumer)};
@@ -396,10 +449,9 @@ void HandoutTopic::settle(Context& ctx, Subscription& subscription, const Delive
 
 void HandoutTopic::pace_pushes(Context& ctx, Subscription& subscription, NodeId subscriber, bool has_failed) {
   std::int64_t& capacity = subscription.capacities[subscriber];
-  if (capacity == 0) return;  // the endpoint is shutting down
-  PushWindow& window = subscription.windows[subscriber];
-  window.on_outcome(has_failed);
-  capacity = window.size();
+  if (capacity == 0) return;  // other instances serve in its place
+  subscription.endpoint.on_outcome(subscriber, has_failed);
+  capacity = subscription.endpoint.capacity(subscriber);
   subscription.delivery.join(index(subscriber), capacity);
   if (const auto pause = subscription.backoff.on_outcome(has_failed, ctx.clock()))
     ctx.record(kPushPaused, subscriber, pause->nanoseconds() / Duration::milliseconds(1).nanoseconds());
@@ -407,10 +459,10 @@ void HandoutTopic::pace_pushes(Context& ctx, Subscription& subscription, NodeId 
 
 void HandoutTopic::tell_acknowledged(Context& ctx, NodeId subscriber, const Acknowledge& acknowledge) const {
   tell(ctx, {acknowledge.receipt, index(subscriber), acknowledge.offset, 0, acknowledge.attempt}, Delivery::Fate::done,
-       false);
+       TakeBack::nack);
 }
 
-void HandoutTopic::tell(Context& ctx, const Delivery::Handout& handout, Delivery::Fate fate, bool was_silent) const {
+void HandoutTopic::tell(Context& ctx, const Delivery::Handout& handout, Delivery::Fate fate, TakeBack reason) const {
   if (fate == Delivery::Fate::late) return;
   const Origin& origin = message_at(handout.position).event.origin;
   const NodeId subscriber{static_cast<std::uint32_t>(handout.consumer)};
@@ -418,7 +470,7 @@ void HandoutTopic::tell(Context& ctx, const Delivery::Handout& handout, Delivery
     ctx.record(event, subscriber, origin.operation, b, handout.position);
   };
   if (fate == Delivery::Fate::done) return record(kAcknowledged, handout.attempt);
-  if (handout.attempt > 0) record(kTakenBack, was_silent ? 1 : 0);
+  if (handout.attempt > 0) record(kTakenBack, static_cast<std::int64_t>(reason));
   if (fate == Delivery::Fate::parked) record(kDeadLettered, handout.attempt);
 }
 
@@ -430,7 +482,7 @@ void HandoutTopic::hand_out(Context& ctx, Subscription& subscription) {
         first != subscription.first_parked.end() && first->second <= handout->position) {
       const Delivery::Fate fate = subscription.delivery.refuse(handout->receipt, Delivery::Refusal::park, ctx.clock());
       handout->attempt = 0;
-      settle(ctx, subscription, *handout, fate, false);
+      settle(ctx, subscription, *handout, fate, TakeBack::nack);
       continue;
     }
     const NodeId subscriber{static_cast<std::uint32_t>(handout->consumer)};

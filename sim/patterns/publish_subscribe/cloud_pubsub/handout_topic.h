@@ -27,7 +27,8 @@
 #include "kit/system_graph.h"
 #include "patterns/publish_subscribe/cloud_pubsub/dead_letters.h"
 #include "patterns/publish_subscribe/cloud_pubsub/handout_messages.h"
-#include "patterns/publish_subscribe/cloud_pubsub/push_limits.h"
+#include "patterns/publish_subscribe/cloud_pubsub/push_endpoint.h"
+#include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/kafka/broker_messages.h"
 #include "patterns/publish_subscribe/kafka/partition_log.h"
 #include "services/server/server.h"
@@ -85,7 +86,7 @@ class HandoutTopic : public Node {
     pubsub::Offset filtered_to = 0;             // after the last message that did not match the filter
     std::map<NodeId, std::int64_t> capacities;  // of its subscribers
     pubsub::Offset expired_to = 0;              // after the last message whose retention has ended
-    std::map<NodeId, pubsub::PushWindow> windows;
+    pubsub::PushEndpoint endpoint;
     pubsub::PushBackoff backoff;
     std::optional<std::size_t> seek_entry;  // as in Kept
     std::map<std::int64_t, pubsub::Offset> first_parked;
@@ -130,12 +131,18 @@ class HandoutTopic : public Node {
   void on_produce(Context& ctx, NodeId publisher, const pubsub::Produce& produce);
   void on_request(Context& ctx, NodeId caller, const ServiceCall& call);
   pubsub::PartitionLog::Appended append(Context& ctx, const pubsub::MessageBatch& batch);
+  // Sets up what does not wait for a subscriber: subscriptions that exist from the start, and push endpoints.
+  void provision(Context& ctx);
+  Subscription& find_or_create(Context& ctx, const pubsub::Subscribe& subscribe);
   void on_subscribe(Context& ctx, NodeId subscriber, const pubsub::Subscribe& subscribe);
   void on_acknowledge(Context& ctx, NodeId subscriber, const pubsub::Acknowledge& acknowledge);
   void on_seek(Context& ctx, NodeId subscriber, const pubsub::Seek& seek);
   // Records the outcome of a delivery, and forwards a dead letter.
   void settle(Context& ctx, Subscription& subscription, const Delivery::Handout& handout, Delivery::Fate fate,
-              bool was_silent);
+              pubsub::TakeBack reason);
+  // Fails every delivery that the subscriber has not answered.
+  void take_back(Context& ctx, Subscription& subscription, NodeId subscriber, pubsub::TakeBack reason);
+  static void set_serving(Subscription& subscription, NodeId instance, bool is_serving);
   static void pace_pushes(Context& ctx, Subscription& subscription, NodeId subscriber, bool has_failed);
   void offer(Context& ctx, NodeId group, Subscription& subscription, pubsub::Offset from,
              const std::set<pubsub::Offset>& acknowledged = {});
@@ -146,7 +153,7 @@ class HandoutTopic : public Node {
   // The offset of the first message published at or after `time`.
   pubsub::Offset first_since(Instant time) const;
   Instant due_of(Context& ctx, const Subscription& subscription) const;
-  void tell(Context& ctx, const Delivery::Handout& handout, Delivery::Fate fate, bool was_silent) const;
+  void tell(Context& ctx, const Delivery::Handout& handout, Delivery::Fate fate, pubsub::TakeBack reason) const;
   const Message& message_at(pubsub::Offset offset) const {
     return messages_.at(static_cast<std::size_t>(offset - log_.compacted_to()));
   }

@@ -31,6 +31,10 @@ DurationRange extension_range(const ParameterValues& values) {
   return {std::min(max, Duration::seconds(values.boolean("exactly_once") ? 60 : 10)), max};
 }
 
+NodeId linked_node(const Context& ctx, const ParameterValues& values, std::string_view link) {
+  return values.has(link) ? ctx.group(values.word(link)).front() : kNoNode;
+}
+
 }  // namespace
 
 const Parameters Subscriber::parameters{
@@ -39,6 +43,11 @@ const Parameters Subscriber::parameters{
     {"subscription", ParameterType::choice, "shared", "shared|own",
      "How the subscriber's instances divide the messages. shared: each message goes to one instance; own: each has its "
      "own subscription and receives every message"},
+    {"create_subscription", ParameterType::choice, "on-connect", "on-connect|at-start",
+     "When the subscription is created; it never receives earlier messages. on-connect: when its first subscriber "
+     "connects; at-start: before the first message, so a subscriber that starts late misses nothing (Cloud Pub/Sub: a "
+     "subscription is a separate resource, which usually exists before its subscribers)",
+     described_as("on-connect: creates its subscription when it connects|at-start: has a subscription from the start")},
     {"filter", ParameterType::text, "none", "",
      "Condition on message attributes, such as attributes.type = \"order\" AND NOT attributes:test. The topic delivers "
      "only matching messages; the others are not lost messages. Also !=, OR and hasPrefix(attributes.NAME, \"TEXT\") "
@@ -54,7 +63,7 @@ const Parameters Subscriber::parameters{
     {"service_time", ParameterType::distribution, "1ms", "0ms..24h",
      "Time to process one message, excluding calls to other services"},
     {"workers", ParameterType::integer, "1", "1..100000",
-     "Number of messages that each instance processes concurrently"},
+     "Number of messages that each instance processes concurrently (Cloud Pub/Sub's Python library: 10 threads)"},
     {"max_outstanding", ParameterType::integer, "1000", "1..1000000000",
      "Maximum number of unacknowledged messages that each subscriber instance holds (flow control); used only with "
      "`delivery: pull` (Cloud Pub/Sub client libraries: 1000; RabbitMQ: prefetch count)",
@@ -172,34 +181,37 @@ Subscriber::Subscriber(const ParameterValues& values)
       workers_(values, kMessageWorked),
       calls_(values, *this) {}
 
-SubscriptionClient::Settings Subscriber::settings(Context& ctx) const {
-  const auto node_of = [&](std::string_view link) {
-    return values_.has(link) ? ctx.group(values_.word(link)).front() : kNoNode;
-  };
-  const bool is_pushed = values_.word("delivery") == "push";
-  const bool is_sequenced = values_.boolean("sequenced_dead_letters");
-  const DeliveryRules rules{.deadline = values_.duration("ack_deadline"),
-                            .pause = failure_policy_.backoff,
-                            .failures_max = failure_policy_.keeps_event() ? 0 : failure_policy_.attempts_max,
-                            .keeps_order = keeps_order_,
-                            .is_exactly_once = values_.boolean("exactly_once"),
+Subscribe Subscriber::subscription_of(const Context& ctx, const ParameterValues& values, NodeId group) {
+  const FailurePolicy policy = FailurePolicy::of(values);
+  const bool is_pushed = values.word("delivery") == "push";
+  const bool is_sequenced = values.boolean("sequenced_dead_letters");
+  const DeliveryRules rules{.deadline = values.duration("ack_deadline"),
+                            .pause = policy.backoff,
+                            .failures_max = policy.keeps_event() ? 0 : policy.attempts_max,
+                            .keeps_order = values.boolean("ordering"),
+                            .is_exactly_once = values.boolean("exactly_once"),
                             .has_one_per_key = is_pushed || is_sequenced,
                             .retries_last = is_pushed,
-                            .accepts_late_acks = values_.word("late_acks") == "accepted",
+                            .accepts_late_acks = values.word("late_acks") == "accepted",
                             .parks_key = is_sequenced};
-  const bool learns = values_.word("extension") == "learned";
   std::shared_ptr<const SubscriptionFilter> filter;
-  if (const std::string& text = values_.word("filter"); text != "none")
+  if (const std::string& text = values.word("filter"); text != "none")
     filter = std::make_shared<const SubscriptionFilter>(SubscriptionFilter::read(text).value());
-  return {.topic = node_of("subscribes_to"),
-          .subscription = {.group = values_.word("subscription") == "own" ? ctx.self() : ctx.peers().front(),
-                           .rules = rules,
-                           .outstanding_max = values_.integer("max_outstanding"),
-                           .retention = values_.duration("retention"),
-                           .retains_acked = values_.boolean("retain_acked"),
-                           .dead_letters_to = node_of("dead_letters_to"),
-                           .is_pushed = is_pushed,
-                           .filter = filter},
+  return {.group = group,
+          .rules = rules,
+          .outstanding_max = values.integer("max_outstanding"),
+          .retention = values.duration("retention"),
+          .retains_acked = values.boolean("retain_acked"),
+          .dead_letters_to = linked_node(ctx, values, "dead_letters_to"),
+          .is_pushed = is_pushed,
+          .filter = filter};
+}
+
+SubscriptionClient::Settings Subscriber::settings(Context& ctx) const {
+  const bool learns = values_.word("extension") == "learned";
+  const NodeId group = values_.word("subscription") == "own" ? ctx.self() : ctx.peers().front();
+  return {.topic = linked_node(ctx, values_, "subscribes_to"),
+          .subscription = subscription_of(ctx, values_, group),
           .lease_max = values_.duration("max_lease"),
           .learned_extension = learns ? std::optional(extension_range(values_)) : std::nullopt,
           .shares_connection = values_.has("connection_of")};
@@ -217,12 +229,18 @@ void Subscriber::on_message(Context& ctx, const Envelope& envelope) {
   if (!calls_.callers().on_message(ctx, envelope))
     match(
         envelope,  //
-        [&](const Deliver& delivered) {
-          workers_.push(ctx, client_.hold(ctx, delivered));
-          if (keeps_order_) ++waiting_by_key_[delivered.event.key];
-        },
+        [&](const Deliver& delivered) { on_delivered(ctx, delivered); },
         [&](const Confirmed& confirmed) { client_.on_confirmed(confirmed); });
   settle(ctx);
+}
+
+// A push endpoint that takes no more work responds with an error.
+void Subscriber::on_delivered(Context& ctx, const Deliver& delivered) {
+  const Slot slot = client_.hold(ctx, delivered);
+  if ((ctx.is_stopping() || is_blocked_) && values_.word("delivery") == "push")
+    return client_.release(ctx, slot, Verdict::nack);
+  workers_.push(ctx, slot);
+  if (keeps_order_) ++waiting_by_key_[delivered.event.key];
 }
 
 void Subscriber::on_timer(Context& ctx, TimerId timer) {

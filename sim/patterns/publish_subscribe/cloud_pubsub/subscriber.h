@@ -37,6 +37,8 @@ class Subscriber final : public Node, private EventCallsOwner {
   static std::unique_ptr<Node> make(const ParameterValues& values);
   // Empty where the values agree; otherwise what must hold between which.
   static std::string contradiction(const ParameterValues& values);
+  // The subscription with these settings. `group` is the first of the nodes that share it.
+  static pubsub::Subscribe subscription_of(const Context& ctx, const ParameterValues& values, NodeId group);
 
   explicit Subscriber(const ParameterValues& values);
 
@@ -63,6 +65,7 @@ class Subscriber final : public Node, private EventCallsOwner {
   };
 
   pubsub::SubscriptionClient::Settings settings(Context& ctx) const;
+  void on_delivered(Context& ctx, const pubsub::Deliver& delivered);
   void settle(Context& ctx);  // at the end of each handler
   void begin_waiting(Context& ctx);
   void drain(Context& ctx);

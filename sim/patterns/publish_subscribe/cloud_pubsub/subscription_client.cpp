@@ -22,9 +22,7 @@ void SubscriptionClient::start(Context& ctx, const Settings& settings) {
   if (settings_.lease_max > Duration() && !settings_.subscription.is_pushed) renew_leases(ctx);
 }
 
-// A pull stream without capacity, because the topic chooses the capacity of a push endpoint.
 void SubscriptionClient::pause(Context& ctx) {
-  settings_.subscription.is_pushed = false;
   settings_.subscription.outstanding_max = 0;
   if (!is_reconnecting_) subscribe(ctx, false);
 }

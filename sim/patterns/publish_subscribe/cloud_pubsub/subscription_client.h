@@ -30,7 +30,7 @@ class SubscriptionClient {
   };
 
   void start(Context& ctx, const Settings& settings);
-  // Asks the topic to deliver nothing more to this node.
+  // Asks the topic to deliver nothing more to this node. The last instance of a push endpoint still gets pushes.
   void pause(Context& ctx);
   // Ends the stream after pause(). The topic takes back every message that this node has not acknowledged.
   void close(Context& ctx);

@@ -97,6 +97,14 @@ const Parameters Broker::parameters{
      "Age at which messages are deleted, whether consumed or not; checked at each flush. If unset, messages are kept "
      "forever (Kafka's retention.ms: 168h, 7 days)",
      against(harms::kLoss, "none", "deletes messages after {0}")},
+    {"offsets_retention", ParameterType::duration, "none", "1ms..8760h",
+     "Time for which a consumer group without members keeps its committed offsets. After that, its consumers begin at "
+     "their `start_from`, and so repeat or skip messages. If unset, offsets are kept forever (Kafka's "
+     "offsets.retention.minutes: 168h, 7 days)",
+     against(harms::kLoss | harms::kRepeats, "none", "deletes the offsets of an empty group after {0}")},
+    {"offsets_retention_check", ParameterType::duration, "10min", "1ms..8760h",
+     "Interval at which the group coordinator deletes expired offsets; used only with `offsets_retention` (Kafka's "
+     "offsets.retention.check.interval.ms: 10min)"},
     {"flush", ParameterType::duration, "1s", "1ms..1h",
      "Interval at which a broker's writes reach the disk; a crash can lose later writes. The default is not Kafka's: "
      "its flush.ms and flush.messages are unlimited, which leaves flushing to the operating system. For Linux's "
@@ -111,7 +119,8 @@ const std::vector<DomainEvent> Broker::events =
                         kMemberEvicted,        kCommitRefused,      kOffsetCommitted,
                         kTransactionReached,   kTransactionMarked,  kProducerBegan,
                         kTransactionCommitted, kTransactionAborted, kMessageReceived,
-                        kMessageConfirmed,     kLeadersUnchanged,   service::kErrorAnswered});
+                        kMessageConfirmed,     kLeadersUnchanged,   service::kErrorAnswered,
+                        kOffsetsExpired});
 const std::vector<std::string_view> Broker::orders{kAddPartitions.text(), kElectPreferredLeaders.text()};
 
 std::unique_ptr<Node> Broker::make(const ParameterValues& values) { return std::make_unique<Broker>(values); }
@@ -163,7 +172,9 @@ Broker::Broker(const ParameterValues& values)
       initial_delay_(values.duration("initial_delay")),
       has_controlled_shutdown_(!values.calls().empty() && values.boolean("controlled_shutdown")),
       values_(values),
-      controller_(values_.calls(), *this) {}
+      controller_(values_.calls(), *this),
+      offset_retention_(values.has("offsets_retention") ? values.duration("offsets_retention") : Duration::max(),
+                        values.duration("offsets_retention_check")) {}
 
 void Broker::on_start(Context& ctx) {
   brokers_ = ctx.peers();
@@ -289,6 +300,8 @@ void Broker::on_timer(Context& ctx, TimerId timer) {
     on_heartbeat(ctx);
   } else if (timer == flush_timer_) {
     delete_old(ctx);
+    log_abandoned_groups(ctx);
+    await_expiry(ctx);
     ctx.storage().sync();
     flush_timer_ = ctx.set_timer(kFlush, flush_);
     for (std::int32_t n = kCoordination; n < partitions(); ++n) compact(ctx, n);
@@ -299,6 +312,9 @@ void Broker::on_timer(Context& ctx, TimerId timer) {
   } else if (timer == groups_timer_) {
     groups_timer_ = {};
     settle_groups(ctx);
+  } else if (timer == expiry_timer_) {
+    expiry_timer_ = {};
+    expire_offsets(ctx);
   } else if (timer == reconnect_timer_) {
     reconnect_timer_ = {};
     for (const NodeId peer : std::exchange(refusing_, {})) reconnect(ctx, peer);

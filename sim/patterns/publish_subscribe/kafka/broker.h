@@ -30,6 +30,7 @@
 #include "kit/system_graph.h"
 #include "patterns/publish_subscribe/kafka/broker_messages.h"
 #include "patterns/publish_subscribe/kafka/cluster.h"
+#include "patterns/publish_subscribe/kafka/offset_retention.h"
 #include "patterns/publish_subscribe/kafka/replica.h"
 #include "patterns/publish_subscribe/kafka/topic_view.h"
 #include "patterns/publish_subscribe/kafka/transactions.h"
@@ -107,7 +108,8 @@ class Broker : public Node, private CallOwner {
   // The latest entries of the coordination partition, as Kafka's log compaction leaves them.
   struct Coordination {
     void replay(const std::vector<pubsub::BatchPtr>& batches);
-    GroupPositions positions;
+    GroupPositions positions, expired_positions;
+    pubsub::OffsetRetention::Groups presences;
     std::map<NodeId, std::set<std::int64_t>> parked_keys;
     std::map<NodeId, std::int32_t> generations;
     std::map<std::int64_t, pubsub::Transaction> transactions;  // by producer
@@ -177,6 +179,10 @@ class Broker : public Node, private CallOwner {
             std::optional<pubsub::MemberId> only);
   void settle_groups(Context& ctx);
   void note_gathering(Context& ctx, NodeId id, Group& group, bool was_gathering);
+  void log_generation(Context& ctx, NodeId id, const pubsub::GroupPresence& presence);
+  void log_abandoned_groups(Context& ctx);
+  void await_expiry(Context& ctx);
+  void expire_offsets(Context& ctx);
 
   // Transactions: broker_transactions.cpp.
   void on_transaction_request(Context& ctx, NodeId node, const pubsub::TransactionRequest& request);
@@ -220,6 +226,8 @@ class Broker : public Node, private CallOwner {
   std::map<NodeId, std::int32_t> generations_;
   std::map<NodeId, std::set<std::int64_t>> parked_keys_;
   Coordination compacted_coordination_;
+  pubsub::OffsetRetention offset_retention_;
+  GroupPositions expired_positions_;  // only to report the cause of a reset
 
   struct Marker {  // that is on its way
     pubsub::ProducerId producer;
@@ -234,7 +242,7 @@ class Broker : public Node, private CallOwner {
   std::map<std::string, pubsub::TopicView> views_;  // of the topics that transactions reach
 
   TimerId heartbeat_timer_, flush_timer_, readers_timer_, groups_timer_, transactions_timer_, markers_timer_,
-      reconnect_timer_;
+      reconnect_timer_, expiry_timer_;
 };
 
 }  // namespace orrery

@@ -15,6 +15,13 @@ namespace {
 // A group subscribes to one topic. Its coordinator sees only that topic, with partitions numbered from 0.
 constexpr TopicId kTopic = 0;
 constexpr std::int64_t kParkedKeyEntry = kGenerationKey - 1;  // its value is one of CommitOffsets::parked_keys
+constexpr std::int64_t kExpiryEntry = kGenerationKey - 2;     // a tombstone for all offsets of the group
+
+OffsetRetention::Now clocks_of(const Context& ctx) { return {ctx.clock(), ctx.wall_clock()}; }
+
+void move_offsets(std::map<std::int32_t, Offset>& from, std::map<std::int32_t, Offset>& to) {
+  for (const auto& [partition, offset] : std::exchange(from, {})) to[partition] = offset;
+}
 
 GroupMember within_topic(const GroupMember& member, std::int32_t topics) {
   GroupMember local{{kTopic}, member.instance, member.generation};
@@ -24,10 +31,11 @@ GroupMember within_topic(const GroupMember& member, std::int32_t topics) {
 
 GroupStatus status_of(GroupCoordinator::Answer answer) { return static_cast<GroupStatus>(answer); }
 
-MessageBatch about_group(NodeId group, std::vector<std::pair<std::int64_t, std::int64_t>> entries) {
+MessageBatch about_group(NodeId group, std::vector<std::pair<std::int64_t, std::int64_t>> entries,
+                         const StoredValue& body = {}) {
   std::vector<StoredEvent> messages;
   for (const auto& [key, value] : entries)
-    messages.push_back({.what = {}, .key = key, .value = value, .origin = {.client = group}});
+    messages.push_back({.what = {}, .key = key, .value = value, .origin = {.client = group}, .body = body});
   MessageBatch batch;
   batch.count = static_cast<std::int32_t>(messages.size());
   batch.messages = std::make_shared<const std::vector<StoredEvent>>(std::move(messages));
@@ -44,8 +52,11 @@ void Broker::Coordination::replay(const std::vector<BatchPtr>& batches) {
       if (entry.what == kTransactionEntry) {
         const Transaction& transaction = transactions[entry.key] = *entry.body.as<Transaction>();
         if (transaction.state == Transaction::State::committing) take_positions(transaction, positions);
-      } else if (entry.key == kGenerationKey)
+      } else if (entry.key == kGenerationKey) {
         generations[entry.origin.client] = static_cast<std::int32_t>(entry.value);
+        presences[entry.origin.client] = *entry.body.as<GroupPresence>();
+      } else if (entry.key == kExpiryEntry)
+        move_offsets(positions[entry.origin.client], expired_positions[entry.origin.client]);
       else if (entry.key == kParkedKeyEntry)
         parked_keys[entry.origin.client].insert(entry.value);
       else
@@ -60,6 +71,9 @@ void Broker::recall_coordination(Context& ctx) {
   positions_ = std::move(known.positions);
   parked_keys_ = std::move(known.parked_keys);
   generations_ = std::move(known.generations);
+  expired_positions_ = std::move(known.expired_positions);
+  offset_retention_.load(known.presences, clocks_of(ctx));
+  await_expiry(ctx);
   transactions_.clear();
   for (const auto& [producer, transaction] : known.transactions) transactions_.recall(transaction, ctx.clock());
   const Offset end = partition(kCoordination).replica.log().end();
@@ -96,6 +110,7 @@ void Broker::on_join(Context& ctx, NodeId node, const JoinGroup& join) {
   if (!join.subscription.owned.empty() && !group.coordinator.has(join.member))
     return ctx.send(node, GroupAnswer{join.member, GroupStatus::unknown_member});
   const bool was_gathering = group.coordinator.is_gathering();
+  offset_retention_.on_joined(join.group);
   group.nodes[join.member] = node;
   group.partitions = std::max(group.partitions, join.partitions);
   group.topic = *join.subscription.topics.begin();
@@ -189,10 +204,44 @@ void Broker::settle_groups(Context& ctx) {
 
 void Broker::begin_generation(Context& ctx, NodeId id, Group& group, const GroupCoordinator::Generation& generation) {
   generations_[id] = generation.number;
-  append(ctx, kCoordination, about_group(id, {{kGenerationKey, generation.number}}));
+  GroupPresence presence{.session = group.coordinator.session()};
+  if (generation.assignment.empty()) {
+    presence.empty_since = ctx.wall_clock();
+    offset_retention_.on_emptied(id, clocks_of(ctx));
+    await_expiry(ctx);
+  }
+  log_generation(ctx, id, presence);
   ctx.record(kRebalanceEnded, id, generation.number, static_cast<std::int64_t>(generation.assignment.size()),
              (ctx.clock() - group.gathering_since).nanoseconds());
   tell(ctx, id, generation, std::nullopt);
+}
+
+void Broker::log_generation(Context& ctx, NodeId id, const GroupPresence& presence) {
+  append(ctx, kCoordination, about_group(id, {{kGenerationKey, generations_[id]}}, StoredValue::of(presence)));
+}
+
+void Broker::log_abandoned_groups(Context& ctx) {
+  if (!leads(kCoordination)) return;
+  for (const auto& [id, presence] : offset_retention_.take_abandoned(clocks_of(ctx))) log_generation(ctx, id, presence);
+}
+
+// Each flush calls this again, which follows a jump of the wall clock. So a later expiry needs no timer yet.
+void Broker::await_expiry(Context& ctx) {
+  if (!leads(kCoordination)) return;
+  if (const Duration wait = offset_retention_.until_expiry(clocks_of(ctx)); wait <= flush_)
+    ctx.reset_timer(expiry_timer_, kOffsetsDue, wait);
+}
+
+void Broker::expire_offsets(Context& ctx) {
+  for (const NodeId id : offset_retention_.take_expired(clocks_of(ctx))) {
+    if (positions_[id].empty()) continue;
+    ctx.record(kOffsetsExpired, id, std::ssize(positions_[id]));
+    const auto appended = append(ctx, kCoordination, about_group(id, {{kExpiryEntry, 0}}));
+    await(ctx, kCoordination, appended.last + 1, [this, id](Context&, bool is_committed) {
+      if (is_committed) move_offsets(positions_[id], expired_positions_[id]);
+    });
+  }
+  await_expiry(ctx);
 }
 
 // Members hear of a generation when it is committed, and so are all positions that were taken before it.
@@ -211,6 +260,8 @@ void Broker::tell(Context& ctx, NodeId id, const GroupCoordinator::Generation& g
         const std::int32_t n = one.partition * cluster_.topics + group->second.topic;
         const auto position = committed.find(n);
         joined.partitions.push_back({n, position == committed.end() ? FetchMessages::kLatest : position->second});
+        if (position == committed.end() && expired_positions_[id].contains(n))
+          joined.partitions.back().expired = expired_positions_[id].at(n);
       }
       later.send(node->second, std::move(joined));
     }

@@ -168,6 +168,7 @@ void Broker::end_leadership(Context& ctx, std::int32_t n) {
                 [&](const auto& copier) { return copier.second.epoch < here.replica.leadership().epoch; });
   if (n == kCoordination) {
     groups_.clear();
+    ctx.cancel_timer(std::exchange(expiry_timer_, {}));
     transactions_.clear();
     decided_.clear();
     markers_.clear();

@@ -170,6 +170,7 @@ struct JoinedGroup {
   struct Owned {
     std::int32_t partition = 0;
     Offset committed = FetchMessages::kLatest;  // by the group; kLatest: never
+    std::optional<Offset> expired = {};         // the offset that the group has lost; only for reporting
   };
   MemberId member = 0;
   std::int32_t generation = 0;

@@ -15,6 +15,7 @@ inline constexpr Name kTransactionsDue{"transactions-due"};  // one has been ope
 
 inline constexpr Name kMarkersDue{"markers-due"};  // the end of a transaction has not reached all of its partitions
 inline constexpr Name kReconnect{"reconnect"};     // the backoff after a refused connection is over
+inline constexpr Name kOffsetsDue{"offsets-due"};  // a check at which committed offsets expire
 
 Name log_name(std::int32_t partition);  // "partition-7", "coordination"
 // The cell with the offset before which retention has deleted the log.

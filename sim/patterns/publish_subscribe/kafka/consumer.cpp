@@ -116,7 +116,7 @@ const std::vector<Field> Consumer::fields{
 const std::vector<DomainEvent> Consumer::events = calls::events_with(
     {kPartitionTaken, kPartitionGivenUp, kMessageBegun, kMessageDone, kResultPublished, kStayedTooLong,
      kPositionDeleted, kWorkFailed, kDeadLettered, kConsumerBlocked, service::kEffectApplied, calls::kPartAnswered,
-     client::kRetried, client::kGaveUp, kMessageConfirmed});
+     client::kRetried, client::kGaveUp, kMessageConfirmed, kOffsetReset});
 const std::vector<std::string_view> Consumer::orders = calls::orders_with({});
 
 std::unique_ptr<Node> Consumer::make(const ParameterValues& values) { return std::make_unique<Consumer>(values); }
@@ -261,7 +261,8 @@ void Consumer::on_fetched(Context& ctx, const FetchedMessages& fetched) {
   Offset next = fetched.next;
   if (fetched.status == BrokerStatus::offset_out_of_range && owned.fetched < fetched.begin) {
     if (values_.word("start_from") == "latest") next = fetched.end;
-    ctx.record(kPositionDeleted, kNoNode, fetched.partition, next - owned.fetched, next);
+    if (owned.expired == 0 || next > owned.expired)
+      ctx.record(kPositionDeleted, kNoNode, fetched.partition, next - std::max(owned.fetched, owned.expired), next);
   }
   // A partition that was added later has no messages from before the group subscribed.
   if (owned.position == FetchMessages::kLatest && is_initial(fetched.partition))

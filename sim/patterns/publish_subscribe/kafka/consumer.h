@@ -77,6 +77,7 @@ class Consumer : public Node, private EventCallsOwner, private WriterOwner, priv
     std::int64_t question = 0;                              // of the fetch that is under way; 0: none
     Instant asked;
     NodeId leader = kNoNode;  // to which that fetch went
+    Offset expired = 0;       // the committed offset that expired: the group has read everything before it
   };
   struct Work {
     std::int32_t partition = 0;

@@ -106,6 +106,8 @@ void Consumer::on_joined(Context& ctx, NodeId coordinator, const JoinedGroup& jo
     } else {
       const bool begins_at_start = one.committed == FetchMessages::kLatest && values_.word("start_from") == "earliest";
       owned.position = owned.fetched = begins_at_start ? 0 : one.committed;
+      owned.expired = one.expired.value_or(0);
+      if (one.expired) ctx.record(kOffsetReset, coordinator, one.partition, begins_at_start ? 0 : 1, *one.expired);
     }
     // What it keeps it may be working on: it goes on from the first message that is not done.
     Offset from = owned.position;

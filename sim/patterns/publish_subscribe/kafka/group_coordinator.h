@@ -60,6 +60,7 @@ class GroupCoordinator {
   bool has(MemberId id) const { return members_.contains(id) && assignment_.contains(id); }
   bool is_gathering() const { return gathers_until_.has_value(); }
   std::int32_t generation() const { return generation_; }
+  Duration session() const { return settings_.session; }
   const Assignment& assignment() const { return assignment_; }
 
  private:
