@@ -12,6 +12,9 @@ namespace orrery {
 
 struct Trace;
 
+// RecognisedInput::unit of a column whose values name their own units, such as 12ms.
+inline constexpr const char* kUnitInEachValue = "as in each value";
+
 struct InputReport {
   RecognisedInput input;
   std::vector<std::string> warnings;

@@ -133,7 +133,7 @@ Read<std::vector<double>> read_samples_column(LogTable& log, std::optional<TimeU
   if (!unit) return tl::unexpected(unit.error());
   log.report.input.column = log.table.headings()[*position].text;
   log.report.input.unit =
-      std::ranges::any_of(column.cells, is_plain_number) ? time_unit_text(*unit) : "as in each value";
+      std::ranges::any_of(column.cells, is_plain_number) ? time_unit_text(*unit) : kUnitInEachValue;
 
   std::vector<double> samples;
   samples.reserve(column.cells.size());

@@ -61,7 +61,7 @@ Read<std::vector<double>> read_sizes_column(LogTable& log, std::string_view give
   TableColumn& column = columns->front();
   if (const auto done = normalize_numbers(log.table, std::array{&column}); !done) return tl::unexpected(done.error());
   log.report.input.column = heading.text;
-  log.report.input.unit = std::ranges::any_of(column.cells, is_plain_number) ? *unit : "as in each value";
+  log.report.input.unit = std::ranges::any_of(column.cells, is_plain_number) ? *unit : kUnitInEachValue;
 
   std::vector<double> sizes;
   for (std::size_t i = 0; i < column.cells.size(); ++i) {

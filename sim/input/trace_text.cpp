@@ -241,7 +241,7 @@ class TraceReader {
   std::string unit_text(const std::string& cell, std::optional<TimeUnit> unit) const {
     if (kind_ == LogTime::Kind::time_of_day) return "time of day";
     if (looks_like_timestamp(cell)) return kind_ == LogTime::Kind::local ? "local date and time" : "date and time";
-    if (!is_plain_number(cell)) return "as in each value";
+    if (!is_plain_number(cell)) return kUnitInEachValue;
     if (kind_ == LogTime::Kind::elapsed) return std::string(time_unit_text(unit.value_or(TimeUnit())));
     const int exponent = unix_exponent(read_seconds(cell, {}).value_or(0)).value_or(0);
     return fmt::format("Unix time in {}", time_unit_text({exponent, 1}));

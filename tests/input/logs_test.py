@@ -286,6 +286,8 @@ class Messages(LogCase):
             (self.arrivals, HISTORY + "1700000001,1,,Aggregated,1,1,1,900,1\n1700000002,1,,Aggregated,1,1,1,905,1\n",
              "", "left out the 900 requests before its first row"),
             (self.samples, "latency\n120\n130\n", "", "the median sample, 120 s, is not shorter than run_for"),
+            (self.samples, "latency\n120s\n3min\n", "", "each value names its own unit; check those units"),
+            (self.arrivals, "time\n100us\n200us\n", "", "check the units of its values"),
             (self.samples, jmeter, "unit=s", "unit=s is used, but the unit of this format (JMeter CSV) is ms"),
             (self.samples, COMBINED.format(0, " urt=0.100") + COMBINED.format(1, " urt=-"), "",
              "skipped 1 row without a duration"),

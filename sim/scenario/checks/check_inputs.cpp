@@ -32,7 +32,9 @@ InputMisfit arrivals_misfit(const RecognisedInput& input, const Trace& trace, Du
             "increase run_for to replay them all"};
   if (input.count > 1 && input.high.seconds() < run_for.seconds() / 100)
     return {fmt::format("all arrivals are in the first {} of {}", rounded_text(input.high), run),
-            fmt::format("a trace is replayed once; check its unit ({}), or reduce run_for", input.unit)};
+            input.unit == kUnitInEachValue
+                ? "a trace is replayed once; check the units of its values, or reduce run_for"
+                : fmt::format("a trace is replayed once; check its unit ({}), or reduce run_for", input.unit)};
   return {};
 }
 
@@ -40,7 +42,10 @@ InputMisfit samples_misfit(const InputReport& report, Duration run_for) {
   if (report.median < run_for) return {};
   return {fmt::format("the median sample, {}, is not shorter than run_for ({})", rounded_text(report.median),
                       rounded_text(run_for)),
-          fmt::format("its numbers were read in {}; for another unit, add unit=ms or the like", report.input.unit)};
+          report.input.unit == kUnitInEachValue
+              ? "each value names its own unit; check those units, or increase run_for"
+              : fmt::format("its numbers were read in {}; for another unit, add unit=ms or the like",
+                            report.input.unit)};
 }
 
 }  // namespace
