@@ -198,7 +198,12 @@
   definition: >-
     The choice between the earliest and the latest offset when a consumer group has no valid committed offset.
   synonyms: [offset reset policy]
-  see: [consumer.start_from, position_deleted]
+  see: [consumer.start_from, position_deleted, offset_reset]
+- term: offset expiry
+  definition: >-
+    The deletion of a consumer group's committed offsets after the group has had no members for a set time.
+  synonyms: [offset retention, offset expiration]
+  see: [broker.offsets_retention, offsets_expired]
 - term: consumer group
   definition: "A set of consumers that divide a topic's partitions among themselves and share committed offsets."
   see: [consumer, partition-owner]

@@ -153,6 +153,8 @@ struct ConsumerCards {
       return subscription.counts(group.nodes, call_cards::first_crash(out.run, crashed, now)).repeated == 0;
     };
     if (count(pubsub::kSought, group.nodes) > 0) return ", after a seek to an earlier time";
+    if (const Record* reset = latest(pubsub::kOffsetReset, group.nodes); reset != nullptr && reset->b == 0)
+      return ", after its committed offsets expired";
     if (const SystemGraph::Groups senders = out.run.system.publishers_to(model.broker(), model.topic());
         2 * counts.reread < counts.repeated)
       return senders.size() != 1 ? fmt::format(", because {} received them twice", broker)
@@ -190,6 +192,9 @@ struct ConsumerCards {
       out.say(Rank::loss, group,
               fmt::format("{} has lost {}, because the backlog expires after {}", group.name, lost_text(),
                           phrase::duration(group.values.duration("retention"))));
+    else if (const Record* reset = latest(pubsub::kOffsetReset, group.nodes); lost > 0 && reset && reset->b == 1)
+      out.say(Rank::loss, group,
+              fmt::format("{} has lost {}, after its committed offsets expired", group.name, lost_text()));
     else if (lost > 0)
       out.say(Rank::loss, group, fmt::format("{} has lost {}", group.name, lost_text()));
     const auto is_stuck = [&](const NodeId& node) { return poison({&node, 1}) != nullptr; };

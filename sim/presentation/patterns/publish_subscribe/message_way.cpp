@@ -168,6 +168,7 @@ class WayTracer {
   }
 
   void onVerdict(const Record& record) {
+    static constexpr const char* kTakeBacks[] = {"nacked", "ack deadline expired", "connection failed"};
     std::vector<Attempt>& all = attempts_[record.peer];
     if (all.empty()) return;
     // An acknowledgement is of work that was done, also where that attempt had run out.
@@ -176,7 +177,7 @@ class WayTracer {
     if (record.name == kAcknowledged.id())
       end((done == all.rend() ? all.back() : *done).leg, record, Standing::serving, "acknowledged");
     else
-      end(all.back().leg, record, Standing::refusing, record.b == 1 ? "ack deadline expired" : "nacked");
+      end(all.back().leg, record, Standing::refusing, kTakeBacks[record.b]);
     all.back().isAwaited = false;
   }
 

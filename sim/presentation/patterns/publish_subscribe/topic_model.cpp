@@ -28,6 +28,7 @@ std::span<const Name> topic_incidents() {
                                     kRebalanceBegan,
                                     kRebalanceEnded,
                                     kCommitRefused,
+                                    kOffsetReset,
                                     kTransactionAborted,
                                     kTakenBack,
                                     kWorkFailed,
