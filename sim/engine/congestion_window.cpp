@@ -44,7 +44,9 @@ void Cubic::on_acknowledged(double acknowledged, double now, double round_trip, 
   const double goal = std::max(target(now, round_trip), is_reno_friendly_ ? std::floor(reno_segments_) : 0);
   while (segments_ < limit) {
     // In one round trip, the window grows by at most a half, and at least by a hundredth of a segment.
-    const double cost = goal > segments_ ? std::max(2.0, std::floor(segments_ / (goal - segments_))) : 100 * segments_;
+    double cost = goal > segments_ ? std::max(2.0, std::floor(segments_ / (goal - segments_))) : 100 * segments_;
+    // Without a known plateau, Linux grows it by at least 5%.
+    if (plateau_ == 0) cost = std::min(cost, 20.0);
     if (credit_ < cost) return;
     credit_ -= cost;
     ++segments_;
@@ -53,8 +55,8 @@ void Cubic::on_acknowledged(double acknowledged, double now, double round_trip, 
 }
 
 void Cubic::on_loss() {
-  // Fast convergence (section 4.7).
-  plateau_ = segments_ < plateau_ ? std::floor(segments_ * (1 + kCubicDecrease) / 2) : segments_;
+  // Links are shared fairly anyway, so there is no fast convergence (section 4.7).
+  plateau_ = segments_;
   plateau_at_.reset();
   reno_segments_ = std::max(kLeastThreshold, segments_ * kCubicDecrease);
   segments_ = threshold_ = std::floor(reno_segments_);
@@ -90,16 +92,17 @@ double CongestionWindow::available(double now, const Path& path, std::size_t mes
     }
   }
   path_ = path;
-  const auto waiting = static_cast<double>(messages);
-  connections_ = std::clamp(waiting, 1.0, static_cast<double>(stream_->parallel_connections));
+  const double concurrent = std::max(1.0, static_cast<double>(messages)) + total(&Flight::messages);
+  connections_ = std::min(concurrent, static_cast<double>(stream_->parallel_connections));
   return std::max(0.0, size() - total(&Flight::bytes));
 }
 
-void CongestionWindow::charge(double now, double bytes) {
+void CongestionWindow::charge(double now, double bytes, bool ends_message) {
   if (bytes == 0) return;
   if (flights_.empty() || now > flights_.back().start + path_.round_trip / kFlightsPerRoundTrip)
     flights_.push_back({.start = now});
   flights_.back().bytes += bytes;
+  flights_.back().messages += ends_message ? 1 : 0;
   flights_.back().connections = connections_;
 }
 
@@ -139,10 +142,12 @@ double CongestionWindow::opens_at() const {
 bool CongestionWindow::has_given_up() const { return silence_ >= nanoseconds_in(stream_->reset_after); }
 
 void CongestionWindow::end_silence(double now) {
-  const double length = opens_at() - flights_.front().start;
+  const double end = opens_at();
   backoff_ = timeout();
   silence_ == 0 && cubic_.segments() > 1 ? cubic_.on_loss() : cubic_.on_timeout();
-  silence_ += length;
+  silence_ += end - flights_.front().start;
+  // If nothing waited for the window, the timers of the lost messages have done the counting.
+  if (now > end) silence_ = backoff_ = 0;
   reduced_at_ = now;
   flights_.clear();
 }

@@ -50,10 +50,10 @@ class CongestionWindow {
   explicit CongestionWindow(const StreamSpec& stream) : stream_(&stream), cubic_(stream.tcp_friendliness) {}
 
   double size() const;
-  // Handles the acknowledgements that are due, and returns what may be sent now. Each of the `messages` that wait has a
-  // connection of its own, up to StreamSpec::parallel_connections.
+  // Handles the acknowledgements that are due, and returns what may be sent now. Each of the `messages` that wait, and
+  // each in flight, has a connection of its own, up to StreamSpec::parallel_connections.
   double available(double now, const Path& path, std::size_t messages);
-  void charge(double now, double bytes);
+  void charge(double now, double bytes, bool ends_message);
   // Returns bytes that were not sent after all.
   void refund(double bytes);
   // The fate of the latest bytes.
@@ -68,6 +68,7 @@ class CongestionWindow {
  private:
   struct Flight {
     double start = 0, connections = 1;
+    double messages = 0;  // whose last bytes it carries
     double bytes = 0, delivered = 0, lost = 0;
   };
 

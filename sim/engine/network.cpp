@@ -185,7 +185,8 @@ void Network::on_stream_event(const Event& event) {
       !conditions_.is_cut(stream.from, stream.to) && platform_.route_is_on(host_of(stream.from), host_of(stream.to));
   if (passable) {
     stream.stalled = false;
-    collapse_window(stream.from, stream.to, Transport::stream);
+    if (SendQueue* const queue = queues_.find(stream.from, stream.to, Transport::stream))
+      queue->window.on_timeout(links_.now());
     send_held(connection);
   } else if (fabric_.now() - stream.stalled_since >= stream_.reset_after) {
     reset_connection(connection);

@@ -213,10 +213,10 @@ class Network final : SendQueues::Owner {
   void recover(std::uint32_t slot, const Losses& losses, bool has_progressed);
   // More than one segment is in flight, so a fast retransmit or a probe can precede the timeout.
   void hasten(SendQueue& queue, SendQueue::TailLoss& loss);
+  void await_repair(std::uint32_t slot, Instant when);
   Duration begin_timeout(Letter& letter) const;
   // Replaces the letter's pending retransmission event, if it has one.
   void set_timer(std::uint32_t slot, Duration wait);
-  void collapse_window(NodeId from, NodeId to, Transport transport);
   void give_up(std::uint32_t slot) override;
 
   std::uint32_t connection_between(NodeId from, NodeId to);

@@ -70,17 +70,29 @@ void Network::recover(std::uint32_t slot, const Losses& losses, bool has_progres
     letter.lost_time = Duration();
     ++letter.round;
   }
-  if (!is_first_loss || losses.is_blocked) return set_timer(slot, begin_timeout(letter));
+  if (losses.is_blocked) return set_timer(slot, begin_timeout(letter));
 
   SendQueue& queue = queues_.open(letter.from, letter.to, letter.transport);
   const Duration round = Duration::from_seconds(queues_.repair_time(queue, 0) / 1e9), timeout = begin_timeout(letter);
   // An acknowledgement restarts the timer, which is never shorter than a round trip (RFC 6298).
   const Duration wait = has_progressed ? round + timeout : std::max(round, timeout);
   set_timer(slot, wait);
+  if (!is_first_loss) return;
   // With one segment in flight, a probe allows for a delayed acknowledgement, and comes no earlier than the timeout.
   const bool is_alone = losses.count == 1 && losses.followers == 0 && queue.tail_losses.empty();
   queue.tail_losses.push_back({slot, letter.timer, fabric_.now() + wait, losses.followers});
   if (!is_alone) hasten(queue, queue.tail_losses.back());
+}
+
+// The last piece has carried the bytes that an earlier one lost, but the sender cannot know of that loss yet. One byte
+// stands for the retransmission.
+void Network::await_repair(std::uint32_t slot, Instant when) {
+  Letter& letter = letters_[slot];
+  letter.missing = 1;
+  letter.doom = &drop_reason::loss;
+  letter.lost_time = Duration();
+  ++letter.round;
+  set_timer(slot, when - fabric_.now());
 }
 
 Duration Network::begin_timeout(Letter& letter) const {
@@ -99,13 +111,12 @@ bool Network::expire_timer(const Event& event) {
   Letter& letter = letters_[event.slot];
   if (letter.timer != event_version(event)) return false;
   letter.timer = 0;
-  // The first expiry sends a probe, which reduces the window like any other loss.
-  if (letter.lost_time > stream_.retransmit_after) collapse_window(letter.from, letter.to, letter.transport);
+  SendQueue* const queue = queues_.find(letter.from, letter.to, letter.transport);
+  if (queue == nullptr || letter.lost_time == Duration()) return true;
+  // The first expiry after a tail loss sends a probe, which leaves the window open.
+  const bool is_probe = std::ranges::count(queue->tail_losses, event_version(event), &SendQueue::TailLoss::timer) > 0;
+  if (!is_probe) queue->window.on_timeout(links_.now());
   return true;
-}
-
-void Network::collapse_window(NodeId from, NodeId to, Transport transport) {
-  if (SendQueue* const queue = queues_.find(from, to, transport)) queue->window.on_timeout(links_.now());
 }
 
 void Network::give_up(std::uint32_t slot) {

@@ -126,13 +126,18 @@ bool Network::admit(std::uint32_t slot, bool is_limited, double loss) {
   const Links::Admission admission =
       links_.admit(letter.from, host_of(letter.from), host_of(letter.to), bytes, may_pass);
   if (admission.is_sent) {
-    if (windowed != nullptr) windowed->window.charge(links_.now(), bytes);
+    if (windowed != nullptr) windowed->window.charge(links_.now(), bytes, true);
     return true;
   }
   letter.queued = fabric_.now();
   letter.grace = is_limited ? Duration() : admission.grace;
   SendQueue& queue = queues_.open(letter.from, letter.to, letter.transport);
-  if (!queues_.add(queue, slot, letter.number, bytes, is_resent)) {
+  // A lossy stream's queue includes the headers, since recovery is sensitive to the spare capacity.
+  constexpr double kHeaderBytes = 52;  // IP and TCP with timestamps
+  const double segments =
+      queue.method == SendQueue::Method::paused ? bytes / kSegmentBytes : std::ceil(bytes / kSegmentBytes);
+  const double headers = loss > 0 && letter.transport != Transport::datagram ? std::floor(kHeaderBytes * segments) : 0;
+  if (!queues_.add(queue, slot, letter.number, bytes + headers, is_resent)) {
     letter.doom = &drop_reason::buffer_full;
     arrive_at(slot, fabric_.now());
   }
@@ -171,6 +176,9 @@ double Network::lose_from_piece(SendQueue& queue, std::uint32_t slot, double byt
   const Losses losses = lost_segments(letters_[slot], Lane::pieces, queue.pieces++, bytes / kSegmentBytes, loss);
   const double lost = std::min(bytes, losses.count * kSegmentBytes);
   acknowledge(queue, bytes - lost, lost);
+  if (lost > 0)
+    queue.entries.front().repair_at =
+        fabric_.now() + Duration::from_seconds(queues_.repair_time(queue, std::max(0.0, losses.followers - 1)) / 1e9);
   return lost;
 }
 
@@ -221,6 +229,7 @@ void Network::depart(const Departure& departure) {
     acknowledge(queues_.open(letter.from, letter.to, letter.transport), std::max(0.0, std::round(unsettled) - lost),
                 std::min(lost, std::round(unsettled)));
   if (lost == 0 && !treatment.cut) {
+    if (departure.repair_at > fabric_.now()) return await_repair(slot, departure.repair_at);
     arrive_at(slot, arrival + treatment.extra);
     if (treatment.duplicated) arrive_at(letters_.add(letter), arrival + treatment.duplicate_extra);
     return;

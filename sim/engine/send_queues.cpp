@@ -318,7 +318,7 @@ void SendQueues::finish_first(SendQueue& queue, double time) {
   for (const LinkIndex link : queue.links)
     links_.count_message(link, queue.from, link == queue.bottleneck ? waited : 0);
   owner_.depart({entry.letter, instant_of(queue.last_sent), 0, entry.lost / std::max(1.0, entry.bytes - entry.settled),
-                 entry.settled / entry.bytes, paused > 0 && !entry.is_resent});
+                 entry.settled / entry.bytes, paused > 0 && !entry.is_resent, entry.repair_at});
 }
 
 SendQueue::Entry SendQueues::take_first(SendQueue& queue) {

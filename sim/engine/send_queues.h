@@ -41,6 +41,7 @@ struct Departure {
   double loss = 0;              // of a segment, on average over what was sent
   double settled = 0;           // the share of it that earlier pieces have delivered
   bool is_coalesced = false;    // it has waited for the window, and so shares segments with its neighbours
+  Instant repair_at = {};       // of the last loss in an earlier piece
 };
 
 struct SendQueue {
@@ -60,6 +61,7 @@ struct SendQueue {
     double settled = 0;                   // the bytes that earlier pieces have delivered
     double lost = 0;                      // the bytes that are expected to be
     double since = 0, paused_before = 0;  // when it was added, and the queue's `paused_time` then
+    Instant repair_at = {};               // as in Departure
     bool is_resent = false, is_split = false;
     std::optional<LinkIndex> buffer = {};     // where it takes up room
     double reserved = 0, reserved_until = 0;  // the bytes of it that the current turn sends, and by when

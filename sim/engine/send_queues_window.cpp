@@ -46,7 +46,7 @@ bool SendQueues::release(SendQueue& queue, SendQueue::Entry& entry) {
   entry.left = entry.held;
   if (has_window(queue.transport, entry.bytes, queue.passage.loss)) {
     entry.left = allowance(queue, entry.held, entry.is_resent && entry.settled == 0 && !entry.is_split);
-    queue.window.charge(links_.now(), entry.left);
+    queue.window.charge(links_.now(), entry.left, entry.left == entry.held);
   }
   if (entry.left == 0) return false;
   entry.held -= entry.left;
