@@ -208,7 +208,7 @@ class Network final : SendQueues::Owner {
   Duration round_trip(NodeId from, NodeId to) const override;
   void on_paused(SendQueue& queue, double length) override;
   // Tells the sender the fate of bytes that it has just sent.
-  void acknowledge(SendQueue& queue, double delivered, double lost);
+  void acknowledge(SendQueue& queue, double delivered, double lost, bool is_in_window);
   // Schedules the retransmission of what the letter is missing.
   void recover(std::uint32_t slot, const Losses& losses, bool has_progressed);
   // More than one segment is in flight, so a fast retransmit or a probe can precede the timeout.
@@ -250,7 +250,9 @@ class Network final : SendQueues::Owner {
   Fabric& fabric_;
   const StreamSpec stream_;
   const Bytes largest_without_flow_;
-  const Bytes largest_plain_;  // needs neither a flow nor, without loss, a congestion window
+  // Up to this size, a message on the quiet network needs neither a flow nor a congestion window. It is negative while
+  // a retransmission is pending, because any later message can hasten that.
+  Bytes largest_plain_;
   const std::uint64_t seed_;
   Conditions conditions_;
   std::vector<Sender> senders_;
@@ -264,7 +266,7 @@ class Network final : SendQueues::Owner {
   bool is_watching_ = false;
   std::uint64_t number_ = 0;
   bool any_slow_ = false;
-  std::uint32_t last_timer_ = 0;
+  std::uint32_t last_timer_ = 0, pending_timers_ = 0;
   StreamCaveats caveats_;
 };
 

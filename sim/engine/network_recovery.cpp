@@ -34,9 +34,9 @@ void Network::on_paused(SendQueue& queue, double length) {
     caveats_.on_shared_wait(queue.shared_wait += length, round);
 }
 
-void Network::acknowledge(SendQueue& queue, double delivered, double lost) {
-  queue.window.on_sent(delivered, lost);
-  if (lost > 0) caveats_.on_delay(queues_.round_trip(queue), queue.passage.loss);
+void Network::acknowledge(SendQueue& queue, double delivered, double lost, bool is_in_window) {
+  if (is_in_window) queue.window.on_sent(delivered, lost);
+  if (is_in_window && lost > 0) caveats_.on_delay(queues_.round_trip(queue), queue.passage.loss);
   std::erase_if(queue.tail_losses, [&](const SendQueue::TailLoss& loss) {
     const Letter& letter = letters_[loss.letter];
     return letter.timer != loss.timer || letter.doom != &drop_reason::loss || loss.followers >= kDuplicateAcks;
@@ -103,6 +103,8 @@ Duration Network::begin_timeout(Letter& letter) const {
 }
 
 void Network::set_timer(std::uint32_t slot, Duration wait) {
+  if (letters_[slot].timer == 0) ++pending_timers_;
+  largest_plain_ = -1;
   letters_[slot].timer = last_timer_ = last_timer_ % kVersionMask + 1;
   fabric_.schedule(fabric_.now() + wait, EventType::retransmission, slot, last_timer_);
 }
@@ -111,6 +113,7 @@ bool Network::expire_timer(const Event& event) {
   Letter& letter = letters_[event.slot];
   if (letter.timer != event_version(event)) return false;
   letter.timer = 0;
+  if (--pending_timers_ == 0) largest_plain_ = std::min(largest_without_flow_, kInitialWindowBytes);
   SendQueue* const queue = queues_.find(letter.from, letter.to, letter.transport);
   if (queue == nullptr || letter.lost_time == Duration()) return true;
   // The first expiry after a tail loss sends a probe, which leaves the window open.

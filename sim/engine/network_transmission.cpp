@@ -147,8 +147,9 @@ bool Network::admit(std::uint32_t slot, bool is_limited, double loss) {
 
 void Network::depart_quietly(std::uint32_t slot, Duration travel) {
   const Letter& letter = letters_[slot];
-  if (const auto bytes = static_cast<double>(letter.size); has_window(letter.transport, bytes, 0))
-    acknowledge(queues_.open(letter.from, letter.to, letter.transport), bytes, 0);
+  if (SendQueue* const queue = queues_.find(letter.from, letter.to, letter.transport))
+    acknowledge(*queue, static_cast<double>(letter.size), 0,
+                has_window(letter.transport, static_cast<double>(letter.size), 0));
   arrive_at(slot, fabric_.now() + travel);
 }
 
@@ -175,7 +176,7 @@ Network::Losses Network::lost_segments(const Letter& letter, Lane lane, std::uin
 double Network::lose_from_piece(SendQueue& queue, std::uint32_t slot, double bytes, double loss) {
   const Losses losses = lost_segments(letters_[slot], Lane::pieces, queue.pieces++, bytes / kSegmentBytes, loss);
   const double lost = std::min(bytes, losses.count * kSegmentBytes);
-  acknowledge(queue, bytes - lost, lost);
+  acknowledge(queue, bytes - lost, lost, true);
   if (lost > 0)
     queue.entries.front().repair_at =
         fabric_.now() + Duration::from_seconds(queues_.repair_time(queue, std::max(0.0, losses.followers - 1)) / 1e9);
@@ -224,10 +225,10 @@ void Network::depart(const Departure& departure) {
 
   const auto bytes = static_cast<double>(letter.missing);
   const Losses losses = losses_of(departure, attempt, treatment.lost);
-  const double lost = losses.count * kSegmentBytes, unsettled = bytes * (1 - departure.settled);
-  if (!losses.is_blocked && has_window(letter.transport, bytes, departure.loss))
-    acknowledge(queues_.open(letter.from, letter.to, letter.transport), std::max(0.0, std::round(unsettled) - lost),
-                std::min(lost, std::round(unsettled)));
+  const double lost = losses.count * kSegmentBytes, unsettled = std::round(bytes * (1 - departure.settled));
+  if (SendQueue* const queue = queues_.find(letter.from, letter.to, letter.transport); queue && !losses.is_blocked)
+    acknowledge(*queue, std::max(0.0, unsettled - lost), std::min(lost, unsettled),
+                has_window(letter.transport, bytes, departure.loss));
   if (lost == 0 && !treatment.cut) {
     if (departure.repair_at > fabric_.now()) return await_repair(slot, departure.repair_at);
     arrive_at(slot, arrival + treatment.extra);

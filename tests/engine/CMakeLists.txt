@@ -1,5 +1,6 @@
 orrery_tests(engine
-  SOURCES bulk_activities_test.cpp disk_test.cpp event_queue_test.cpp life_cycle_test.cpp link_sharing_test.cpp
+  SOURCES bulk_activities_test.cpp congestion_window_test.cpp disk_test.cpp event_queue_test.cpp fair_shares_test.cpp
+          life_cycle_test.cpp link_sharing_test.cpp
           network_test.cpp node_clock_test.cpp peer_table_test.cpp platform_agreement_test.cpp platform_files_test.cpp platform_specs_test.cpp
           simgrid_loop_test.cpp timers_test.cpp world_on_simgrid_test.cpp world_test.cpp
   LINKS orrery_engine)

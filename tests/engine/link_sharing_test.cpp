@@ -160,7 +160,7 @@ TEST_CASE("under random faults each message ends once, and a stream keeps its or
       LinkCondition cut;
       cut.cut = true;
       const std::vector<LinkCondition> conditions{cut, losing(1), losing(0.05), limited_to(1e5),
-                                                  limited_to(2e5, "uplink")};
+                                                  limited_to(2e5, "uplink"), losing(0.6)};
       const bool has_crashes = seed % 2 == 0;
       for (int fault = 0; fault < 8; ++fault) {
         const Duration begin = Duration::from_seconds(3 * random.uniform());
@@ -214,7 +214,8 @@ TEST_CASE("a transfer continues where a partition stopped it") {
     cut.cut = true;
     senders.disturb(1_s, 1500_ms, {kA}, cut);
     senders.world.run(10_s);
-    REQUIRE(senders.arrivals.at(0) == Approx(2 + 0.2 + 0.4 + kLatency));
+    // Slow start adds a few round trips.
+    REQUIRE(senders.arrivals.at(0) == Approx(2 + 0.2 + 0.4 + kLatency + 0.01).margin(0.009));
   });
 }
 
