@@ -35,7 +35,10 @@ double SendQueues::allowance(SendQueue& queue, double bytes, bool is_resent) {
   const double available =
       queue.window.available(links_.now(), {round, in_flight + kWindowHeadroom}, queue.entries.size());
   const bool fills_route = queue.window.size() >= in_flight || queue.links.empty();
-  if (queue.passage.loss == 0 && fills_route) return bytes;
+  // Within a data centre, slow start would delay a message below the bulk threshold only slightly, and only once.
+  constexpr double kLocalRoundTrip = 1e6;
+  const bool is_negligible = round_trip(queue) <= kLocalRoundTrip && bytes <= kBulkThreshold;
+  if (queue.passage.loss == 0 && (fills_route || is_negligible)) return bytes;
   // A retransmission takes the place of what was lost, so it does not wait for room.
   const double allowed = is_resent ? queue.window.size() : available;
   return bytes <= allowed ? bytes : std::min(bytes, std::round(allowed / kSegmentBytes) * kSegmentBytes);
