@@ -758,6 +758,11 @@
     A message is held up while the network delays it. A stream retransmits at growing intervals, so the delay can outlast
     the partition that caused it.
   see: [network partition]
+- term: congestion window
+  definition: >-
+    The data that a TCP sender may have in flight. It starts small, grows in each round trip and shrinks after a loss, so
+    it limits the rate on long or lossy routes.
+  related: [CUBIC, fast retransmit, tail loss probe]
 - term: level
   definition: One design that a batch compares, with one value for each varied setting. The baseline is the level of reference.
   related: [baseline]
