@@ -19,8 +19,8 @@ variants:
 expect:
   - { invariants: all }
   - { event: route_switched, of: migration, is: 1 }
-  - { metric: replication_lag, statistic: max, of: new, at_most: 220ms, variant: adaptive }
-  - { metric: replication_lag, statistic: max, of: new, at_least: 1s, variant: threshold }
+  - { metric: replication_lag, stat: max, of: new, at_most: 220ms, variant: adaptive }
+  - { metric: replication_lag, stat: max, of: new, at_least: 1s, variant: threshold }
   - { event: batch_backfilled, of: capture, during: 1500ms..5s, is: 0, variant: standby-down }
   - { event: batch_backfilled, of: capture, during: 1500ms..5s, is: 0, variant: lag-unknown }
   - { event: batch_backfilled, of: capture, during: 1500ms..5s, is: 0, variant: source-down }
