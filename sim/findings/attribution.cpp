@@ -9,6 +9,7 @@
 #include "findings/bursts.h"
 #include "findings/pressure.h"
 #include "findings/thresholds.h"
+#include "services/calls/connect_timer.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::findings {
@@ -41,6 +42,18 @@ NodeId site_of(const Evidence& evidence) { return evidence.is_refusal() ? eviden
 // A breaker's refusal stands for the failure that opened it.
 Evidence root_of(const Evidence& evidence) {
   return evidence.trigger && evidence.queue.clue == nullptr ? *evidence.trigger : evidence;
+}
+
+// The latest fault that ended the node's process; nullptr if there is none.
+const Strike* last_stop(const FaultLog& faults, NodeId node, Instant before) {
+  const Strike* last = nullptr;
+  for (const Strike& strike : faults.strikes()) {
+    if (strike.begin > before || !strike.hits(node)) continue;
+    const Instant during = strike.begin + Duration::nanoseconds(1);
+    if (const Absence* absence = faults.absence(node, during, during); absence != nullptr && !absence->is_pause)
+      last = absence->strike;
+  }
+  return last;
 }
 
 }  // namespace
@@ -131,6 +144,10 @@ Blame Attribution::conclusive(const Evidence& evidence) const {
     found.reason.clue = clue_named(clue);
     return Blame{strike, strike != nullptr, false, found.reason};
   };
+  // A connection stays stale for any time after the reboot.
+  if (evidence.clue->event == calls::kStaleReuse && evidence.detail == 1)
+    if (const Strike* crash = last_stop(faults_, evidence.peer, evidence.from))
+      return {crash, true, false, found.reason};
   const bool is_call = !evidence.is_refusal() && evidence.peer != kNoNode;
   // A fault near the end of a wait did not cause that wait, but it can reset a connection.
   const Instant decided =

@@ -20,7 +20,8 @@ Preset plain_proxy(Preset preset) {
   preset.unmodelled.insert(
       preset.unmodelled.begin(),
       {{"a timeout that begins again with each part of a slow response", "call.bandwidth call.link_saturated"},
-       {"the round trip that opens a connection, unless there is a connection pool", "call.delay"},
+       {"the round trip that opens a connection, unless connection_pool is set", "call.delay",
+        [](Product product) { return !product.is_given("keepalive") && !product.is_given("http-reuse"); }},
        {"retries of responses with a 4xx status", "call.request_denied"}});
   return preset;
 }

@@ -160,7 +160,7 @@ std::vector<Clue> ambassador_clues() {
   return {{ambassador::kConnectFailed, Clue::origin, kStalls,
            "{group} could not connect to {target}, because {b|||its own|the server's} certificate had expired",
            [](const Record& failure) { return failure.b == 2 || failure.b == 3; }},
-          {ambassador::kStaleConnection, Clue::origin, kFailures,
+          {ambassador::kStaleConnection, Clue::refusal, kFailures,
            "{group} reused a connection that {target} had {b|closed as idle|lost in a reboot}"},
           {ambassador::kRequestDenied, Clue::refusal, kFailures,
            "{group} denied {target} for lack of {b|mutual TLS|authorization}"},
