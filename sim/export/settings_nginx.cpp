@@ -51,7 +51,8 @@ std::string balancing_method(const ParameterValues& policies, SettingsNotes& not
 
 std::string server_parameters(const ParameterValues& policies, std::size_t position) {
   const auto value = [&](std::string_view path, const HostValueSyntax& syntax) {
-    return policies.has(path) ? host_value_at(host_values(policies.word(path), syntax), position) : 0;
+    if (!policies.has(path) || policies.word(path) == "none") return std::int64_t{0};
+    return host_value_at(host_values(policies.word(path), syntax), position);
   };
   std::string text;
   if (const auto weight = host_value_at(weights_of(policies), position); weight > 1)

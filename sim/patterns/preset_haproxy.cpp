@@ -15,7 +15,7 @@ bool has_backup(Product product) { return !server_values(product, "backup").empt
 std::string haproxy_balance(Product product) {
   if (product.word("balance") == "random") return "ring-random";
   if (product.word("balance") == "leastconn") return "least-connections like=haproxy";
-  const bool is_plain = !product.has("weight") && !has_maxconn(product) && !has_backup(product) &&
+  const bool is_plain = server_values(product, "weight").empty() && !has_maxconn(product) && !has_backup(product) &&
                         product.duration("slowstart") == Duration();
   return is_plain ? "weighted-round-robin" : "spaced-round-robin";
 }

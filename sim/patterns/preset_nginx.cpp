@@ -13,7 +13,7 @@ std::int64_t nginx_workers(Product product) {
   return count && *count >= 1 && *count <= 1024 ? *count : 0;
 }
 
-bool has_shared_zone(Product product) { return product.has("zone") && product.word("zone") != "off"; }
+bool has_shared_zone(Product product) { return product.word("zone") != "none" && product.word("zone") != "off"; }
 
 std::string nginx_balance(Product product) {
   if (product.boolean("least_conn")) return "least-connections";

@@ -41,7 +41,7 @@ std::string retried(Product product, std::string_view name, std::string_view con
 }
 
 std::string server_values(Product product, std::string_view name) {
-  if (!product.has(name) || product.word(name) == "off") return {};
+  if (product.word(name) == "none" || product.word(name) == "off") return {};
   return fmt::format("{}", fmt::join(listed(product.word(name)), " "));
 }
 

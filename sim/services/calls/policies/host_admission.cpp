@@ -40,7 +40,7 @@ constexpr Parameter kHostAdmissionRows[] = {
 };
 
 std::string contradiction_of_backups(const ParameterValues& policies) {
-  if (!policies.has("backups.hosts")) return "backups requires hosts, such as hosts: backend-3";
+  if (policies.word("backups.hosts") == "none") return "backups requires hosts, such as hosts: backend-3";
   if (const std::string error = host_values_error(policies.word("backups.hosts"), kHostFlags); !error.empty())
     return "backups.hosts: " + error;
   const bool sets_panic =
