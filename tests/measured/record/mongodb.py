@@ -3,6 +3,7 @@ import random
 import signal
 import struct
 import time
+import uuid
 
 import bson
 import pymongo
@@ -18,18 +19,22 @@ class Writer:
     It speaks the wire protocol itself, because the driver ignores a member for 500 ms after an error.
     """
 
-    def __init__(self, numbers, first, timeout):
+    def __init__(self, numbers, first, timeout, retryable):
         self.numbers, self.at, self.timeout, self.link = numbers, first, timeout, None
+        self.session = {"id": bson.Binary.from_uuid(uuid.uuid4())} if retryable else None
+        self.write_number = 1
 
     def attempt(self):
+        identity = {"lsid": self.session, "txnNumber": bson.Int64(self.write_number)} if self.session else {}
         command = bson.encode({"update": "t", "updates": [{"q": {"_id": 1}, "u": {"$inc": {"v": 1}}, "upsert": True}],
-                               "writeConcern": {"w": "majority"}, "$db": "test"})
+                               "writeConcern": {"w": "majority"}, "$db": "test", **identity})
         try:
             self.link = self.link or connect(self.numbers[self.at], self.timeout)
             self.link.sendall(struct.pack("<iiiiIB", 21 + len(command), 1, 0, OP_MSG, 0, 0) + command)
             with self.link.makefile("rb") as file:
                 reply = bson.decode(file.read(struct.unpack("<i", file.read(4))[0] - 4)[17:])
             if reply["ok"] and "writeErrors" not in reply and "writeConcernError" not in reply:
+                self.write_number += 1
                 return True
         except (OSError, struct.error):
             pass
@@ -75,7 +80,7 @@ def failover(case):
         until(primary, 180, 1)
         time.sleep(random.uniform(2, 4))
         victim = until(primary, 180, 1)
-        writer = Writer(numbers, victim, case["timeout"] / 1000)
+        writer = Writer(numbers, victim, case["timeout"] / 1000, case["retryable"])
         row = longest_write(writer.attempt, lambda: nodes[victim].send_signal(SIGNALS[case["fault"]]), case, tail=2)
         table.add(trial=trial, **row)
         if case["fault"] == "pause":

@@ -9,8 +9,9 @@ import sys
 ETCD = dict(recorder="etcd_cluster.failover", servers=3, settings={}, think=20, backoff=20, timeout=200, trials=50)
 LEASE = dict(ETCD, recorder="etcd_cluster.lease", ttl=5)
 WRITER = dict(think=50, backoff=50, timeout=200)
-MONGODB = dict(WRITER, recorder="mongodb.failover", election=10000, heartbeat=2000, chaining=True, trials=30)
-MONGODB_HANG = dict(MONGODB, fault="pause", chaining=False, trials=15)
+MONGODB = dict(WRITER, recorder="mongodb.failover", election=10000, heartbeat=2000, chaining=True, retryable=False,
+               trials=30)
+MONGODB_HANG = dict(MONGODB, fault="pause", chaining=False, retryable=True, trials=15)
 REDIS = dict(WRITER, recorder="redis_cluster.failover", masters=3, replicas=1,
              settings={"cluster-node-timeout": 2000}, trials=50)
 ZOOKEEPER = dict(WRITER, recorder="zookeeper.failover", tick=500)

@@ -2,10 +2,9 @@ orrery: 1
 title: "A MongoDB replica set of three: the primary gets SIGSTOP"
 # Predicted before the recording, without activation_time or any wait for the silent primary:
 # median 4253 ms, p10 4004 ms, p90 4504 ms.
-# The recorder does not use retryable writes, so each attempt is a new write.
 run_for: 50s
 system:
-  server: { kind: raft, count: 3, like: mongodb, electionTimeoutMillis: 4000, heartbeatIntervalMillis: 1000, deduplicate: false }
+  server: { kind: raft, count: 3, like: mongodb, electionTimeoutMillis: 4000, heartbeatIntervalMillis: 1000 }
   writer:
     kind: client
     arrivals: closed think=50ms

@@ -13,7 +13,7 @@ faults:
   - { at: 30s, pause: leader of server }
 variants:
   - { id: defaults }
-  - { id: catch-up-only, set: { system.server.electionTimeoutMillis: 4000, system.server.sync_source.fetch_timeout: 0s, system.server.sync_source.report_timeout: 0s } }
+  - { id: catch-up-only, set: { system.server.election_timeout: 4s..4.6s, system.server.sync_source.fetch_timeout: 0s, system.server.sync_source.report_timeout: 0s } }
 expect:
   - { invariants: all }
   - { event: sync_source_timed_out, of: server, during: 46.7s..47s, is: 1, variant: defaults }
