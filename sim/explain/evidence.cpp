@@ -6,6 +6,7 @@
 #include "findings/thresholds.h"
 #include "patterns/registry.h"
 #include "run/expectation_text.h"
+#include "services/database/database_events.h"
 
 namespace orrery::explain {
 
@@ -67,6 +68,19 @@ findings::GroupSet groups_overloaded(const RunFinding& finding, const RunResult&
   return groups;
 }
 
+// The change captures whose backfill has made a standby lag.
+findings::GroupSet groups_backfilling(const RunFinding& finding, const SystemGraph& system) {
+  findings::GroupSet captures;
+  for (const Reason& reason : finding.mechanism) {
+    if (reason.clue != database::kBackfillLagMeasured.text()) continue;
+    for (const GroupSpec& group : system.groups())
+      if (const GroupSpec* capture = group.linked(LinkType::synced_by);
+          capture != nullptr && findings::dependencies_of(*capture).contains(system.find(reason.group)))
+        captures.insert(capture);
+  }
+  return captures;
+}
+
 }  // namespace
 
 const Expectation* expectation_of(const RunFinding& finding, const Scenario& scenario) {
@@ -99,6 +113,7 @@ Evidence::Evidence(const RunFinding& finding, const Scenario& scenario, const Ru
     if (std::ranges::none_of(group->reach, is_behind)) origins_.insert(group);
   }
   if (origins_.empty()) origins_ = suspects_.empty() ? path_ : suspects_;
+  origins_.merge(groups_backfilling(finding, system));
 }
 
 bool Evidence::leads_to_origin(const GroupSpec& group) const {

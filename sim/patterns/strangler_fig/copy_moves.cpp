@@ -27,7 +27,7 @@ std::vector<Change> backfill_pacing_changes(const Site& site) {
   if (!strangler::pacing_misfit(strangler::systems_behind(values)).empty()) return {};
   Draft draft(site);
   draft.set(site.group, "backfill.max_lag", "100ms");
-  draft.mention("a lag of at most 100 ms");
+  draft.mention("a lag limit of 100 ms");
   return draft.offer("a backfill paced by the standbys");
 }
 

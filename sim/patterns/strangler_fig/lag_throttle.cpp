@@ -12,7 +12,8 @@ void LagThrottle::on_written(Instant acknowledged, Bytes size) {
   unreplayed_.push_back({acknowledged, size, backlog_});
 }
 
-// Whatever is older than the lag has been replayed. A batch's backlog divided by its delay is at most the replay rate.
+// Whatever is older than the lag has been replayed. A batch's backlog divided by its delay estimates the replay rate.
+// The oldest of the window's four batches may have been nearly replayed, so the estimate is up to a third too high.
 void LagThrottle::on_lag(Instant asked, Duration lag) {
   lag_ = lag;
   for (; !unreplayed_.empty() && asked - unreplayed_.front().acknowledged >= lag; unreplayed_.pop_front()) {

@@ -128,8 +128,8 @@ class MigrationLoad(ProgramTest):
                 self.assertAlmostEqual(self.lag() / (work - writing), 1, delta=0.03)
                 system["capture"]["backfill"]["max_lag"] = f"{limit}s"
                 self.simulate(system, 14)
-                self.assertLess(self.lag(), 1.15 * limit)
-                self.assertTrue(work - 1.15 * limit < self.time_of("backfilled") < 1.15 * work + 1)
+                self.assertLess(self.lag(), 4 / 3 * limit)
+                self.assertTrue(work - 4 / 3 * limit < self.time_of("backfilled") < 1.15 * work + 1)
 
     @suite.swept
     def test_the_true_backlog_is_small_at_each_cutover(self) -> None:

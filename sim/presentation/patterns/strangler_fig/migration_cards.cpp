@@ -215,6 +215,8 @@ class FacadeCards {
       const auto& reason = kReasons[std::clamp<std::int64_t>(event.record.a, 0, 2)];
       for_each_card(*capture, frame, content, [&](Card& card, auto) {
         card.state = {"throttled", Ink::slow};
+        const double copied = routes[route].data.copied;
+        put_after_warnings(card, {Part::Type::gauge, {phrase::percent(copied) + " backfilled"}, copied});
         put_after_warnings(card, {.label = {std::string(reason.first), Ink::slow}});
       });
       say(content, Condition::Rank::transition, std::string(reason.second));
