@@ -286,7 +286,7 @@ std::vector<Clue> sharding_clues() {
        "coordinators of {group} could not reach some replicas in time"},
       {sharding::kClusterDown, Clue::origin, kFailures,
        "{nodes} declared the cluster down, and rejected requests for every slot"},
-      {quorum::kBootstrapSkipped, Clue::origin, kLoss | harms::kStale | harms::kWrong,
+      {quorum::kBootstrapSkipped, Clue::origin, harms::kStale | harms::kWrong,
        "{nodes} joined the ring without streaming any rows[ ({=auto_bootstrap})]"},
       {kKeyHot, Clue::origin, kRequests, "{node} had a hot key"},
       {kLargeKeyMoves, Clue::origin, kRequests, "{node} blocked while it migrated a key of {a} MB"},

@@ -13,7 +13,9 @@ variants:
   - { id: later-of-both, set: { system.store.speculative_retry: "max(50ms, 99percentile)" } }
   - { id: each-quorum, set: { system.app.calls.store.consistency: EACH_QUORUM } }
 expect:
-  - { metric: latency, stat: p90, of: app, during: 10s..25s, at_least: 50ms, at_most: 52ms, variant: later-of-both }
+  - { metric: latency, stat: p90, of: app, during: 10s..15s, at_least: 50ms, at_most: 52ms, variant: later-of-both }
+  # The delayed reads raise the percentile by one bucket of its histogram every 5 s.
+  - { metric: latency, stat: p90, of: app, during: 21s..25s, at_least: 61ms, at_most: 63ms, variant: later-of-both }
   - { metric: success_rate, of: app, during: 16s..25s, at_least: 25%, at_most: 75%, variant: each-quorum }
   - { metric: success_rate, of: app, during: 16s..25s, at_least: 25%, at_most: 75%, variant: never }
   - { metric: success_rate, of: app, is: 100%, variant: fixed }
