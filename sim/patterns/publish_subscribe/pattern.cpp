@@ -272,7 +272,7 @@ std::vector<Clue> publish_subscribe_clues() {
   using namespace harms;
   return {{kPositionDeleted, Clue::origin, kLoss, "retention deleted messages before {group} read them"},
           {kOffsetReset, Clue::origin, kLoss | kRepeats,
-           "the offsets of {group} expired[ ({>offsets_retention})]{b|, so it read the topic again|}"},
+           "the offsets of {group} expired[ ({>offsets_retention})][, so it {b|read the topic again}]"},
           {pubsub::kExpired, Clue::origin, kLoss, "messages expired at {group} before they were acknowledged"},
           {kNotQueued, Clue::origin, kLoss, "{group} dropped messages because its queue for {peer} was full"},
           {kLogCut, Clue::origin, kLoss, "{node} truncated its log to match a new leader"},
@@ -299,7 +299,8 @@ std::vector<Clue> publish_subscribe_clues() {
            has_amount},
           {kDeadLettered, Clue::reaction, harms::kBacklog | kLoss, "{group} gave up on messages after {b} attempt{s}",
            [](const Record& letter) { return letter.b > 0; }},
-          {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}"},
+          {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}",
+           [](const Record& ended) { return ended.b > 0; }},
           {kClientConnected, Clue::recovery, kStalls | kLoss, "{peer} reconnected at {time}"},
           {kPartitionLed, Clue::recovery, kStalls, "{node} took over partitions at {time}[ ({~session})]",
            [](const Record& led) { return led.b > 1; }}};
