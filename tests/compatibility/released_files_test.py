@@ -21,9 +21,6 @@ EXIT_CODES = {
     ("b23dc4a", "circuit-breaker/hung-probes"): 1,
     ("f0f4e28", "circuit-breaker/hung-probes"): 1,
     ("f0f4e28", "publish-subscribe/last-will"): 1,
-    ("f0f4e28", "strangler-fig/hostile"): 1,
-    ("8cae1942", "strangler-fig/hostile"): 1,
-    ("574100d4", "strangler-fig/hostile"): 1,
 }
 
 
