@@ -37,7 +37,7 @@ expect:
   - { event: route_switched, of: migration, is: 1 }
   - { metric: replication_lag, stat: max, of: orders, at_least: 8s, variant: full-speed }
   - { metric: stale_reads, of: browser, at_least: 5%, variant: full-speed }
-  - { metric: replication_lag, stat: max, of: orders, at_most: 550ms, variant: paced }
+  - { metric: replication_lag, stat: max, of: orders, at_most: 650ms, variant: paced }
   - { metric: stale_reads, of: browser, at_most: 1%, variant: paced }
 
 show: { claim: stale_reads of browser }

@@ -13,14 +13,15 @@ void LagThrottle::on_written(Instant acknowledged, Bytes size) {
 }
 
 // Whatever is older than the lag has been replayed. A batch's backlog divided by its delay estimates the replay rate.
-// The oldest of the window's four batches may have been nearly replayed, so the estimate is up to a third too high.
+// Part of that backlog may already have been replayed, so the window grows only halfway to the estimate.
 void LagThrottle::on_lag(Instant asked, Duration lag) {
   lag_ = lag;
   for (; !unreplayed_.empty() && asked - unreplayed_.front().acknowledged >= lag; unreplayed_.pop_front()) {
     const Batch& batch = unreplayed_.front();
     const Duration delay = std::max(asked - batch.acknowledged, lag_max_ / kGrowthMax);
     const auto fitting = static_cast<Bytes>(static_cast<double>(batch.backlog) * lag_max_.seconds() / delay.seconds());
-    window_ = delay > lag_max_ ? std::clamp(fitting, kWindowMin, window_) : std::max(window_, fitting);
+    window_ =
+        delay > lag_max_ ? std::clamp(fitting, kWindowMin, window_) : std::max(window_, (batch.backlog + fitting) / 2);
     backlog_ -= batch.size;
   }
 }

@@ -29,7 +29,7 @@ class LagThrottle {
     Bytes size;
     Bytes backlog;  // unreplayed at that time, including this batch
   };
-  static constexpr Bytes kWindowMin = 4096, kBatchesInWindow = 4, kGrowthMax = 8;
+  static constexpr Bytes kWindowMin = 4096, kBatchesInWindow = 4, kGrowthMax = 16;
 
   const Duration lag_max_;
   const Bytes batch_max_;

@@ -23,7 +23,7 @@ constexpr Parameter kElectionRows[] = {
      "Time after its last successful renewal at which a leader steps down. If unset, the lease duration with the etcd "
      "recipe, otherwise two thirds of it (Kubernetes: --leader-elect-renew-deadline). Above the lease duration, two "
      "instances can lead at once; the kubernetes recipe refuses that",
-     against(harms::kWrong | harms::kRepeats, "none")},
+     against(harms::kWrong | harms::kRepeats, "<election.lease_duration/2>")},
     {"election.retry_period", ParameterType::duration, "none", "1ms..24h",
      "Interval at which the leader renews the lease; other candidates poll it with up to 120% jitter. Only for the "
      "kubernetes recipe. If unset, 2/15 of the lease duration (--leader-elect-retry-period)"},

@@ -42,7 +42,7 @@ TEST_CASE("an adaptive throttle follows the replay rate") {
   throttle.on_written(at(0), 40'000);
   CHECK(throttle.allowance() == 0);
   throttle.on_lag(at(1), {});
-  CHECK(throttle.allowance() == 20'000);
+  CHECK(throttle.allowance() == 15'000);
   throttle.on_written(at(1), 40'000);
   throttle.on_lag(at(5), {});
   CHECK(throttle.allowance() == 5000);
