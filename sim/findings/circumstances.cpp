@@ -181,6 +181,8 @@ class CircumstanceSearch {
   // How the fault reached the site of the harm, if it struck elsewhere.
   void add_impact() {
     if (strike_ == nullptr || site_ == nullptr || (harms::of(finding_.kind) & harms::kStalls) == 0) return;
+    // A proxy without servers waits for nothing.
+    if (!incident_.reasons.empty() && incident_.reasons[0].clue->event == kRemovedByChecks) return;
     const FaultImpact impact = strike_->verb->impact;
     if (impact == FaultImpact::loads && finding_.kind == Harm::backlog && site_->kind->consumer)
       return incident_.circumstances.push_back({clue_named(kOutrun), site_->nodes[0]});

@@ -47,8 +47,8 @@ class IsolationTest(ProgramTest):
             "orrery": 1, "title": "Test", "run_for": "45s", "network": {"latency": "0ns"}, "system": system,
             "faults": faults, "result": "{full_answer_rate of app} {p99 latency of app} {max latency of app}"}))
 
-    def figures(self, file: str, seed: int = 1) -> list[float]:
-        return [told["figure"] for told in self.json("run", file, "--seed", seed, codes=(0,))["runs"][0]["told"]]
+    def longest(self, file: str) -> float:
+        return self.json("run", file, codes=(0,))["runs"][0]["told"][2]["figure"] / 1e9
 
     def test_predictions_agree_with_hystrix(self) -> None:
         for fault, isolation, full, p99 in MEASURED:
@@ -75,17 +75,17 @@ class IsolationTest(ProgramTest):
                 self.assertLess(max(abs(took - own) for (_, took), own in zip(rows, expected)), 1e-4)
 
     def test_a_broken_connection_or_the_deadline_frees_the_caller(self) -> None:
-        self.assertAlmostEqual(self.figures(self.scenario(SEMAPHORE, HANG, {"at": "17s", "kill": "dep"}))[2], 5, 0)
-        self.assertAlmostEqual(self.figures(self.scenario(SEMAPHORE, HANG, deadline="3s"))[2], 3, 2)
+        self.assertAlmostEqual(self.longest(self.scenario(SEMAPHORE, HANG, {"at": "17s", "kill": "dep"})), 5, 0)
+        self.assertAlmostEqual(self.longest(self.scenario(SEMAPHORE, HANG, deadline="3s")), 3, 2)
 
     def test_a_retry_begins_when_the_blocked_call_returns(self) -> None:
         file = self.scenario(SEMAPHORE, HANG, work="100ms", retry={"max_attempts": 2, "backoff": "0ms..0ms"},
                              breaker="none")
-        self.assertAlmostEqual(self.figures(file)[2], 20.1, 2)
+        self.assertAlmostEqual(self.longest(file), 20.1, 2)
 
     def test_a_blocked_thread_admits_no_queued_call(self) -> None:
         file = self.scenario(UNINTERRUPTED, HANG, work="100ms", breaker="none", bulkhead={"max_concurrent": 10})
-        self.assertGreater(self.figures(file)[2], 19)
+        self.assertGreater(self.longest(file), 19)
 
     def test_the_finding_names_the_blocked_threads(self) -> None:
         for isolation in (SEMAPHORE, UNINTERRUPTED):
