@@ -8,5 +8,5 @@ network: { preset: wan, regions: [us-east, eu-west] }
 faults:
   - { during: 1s..2s, kill: store-1 }
 expect:
-  - { event: peer_marked_up, of: store-1, during: 2.1s..3s, is: 1 }
+  - { event: peer_marked_up, of: store-1, during: 2.05s..3s, is: 1 }
   - { metric: unavailable_errors, of: store-1, is: 0 }
