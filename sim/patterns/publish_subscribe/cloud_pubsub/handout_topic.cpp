@@ -337,7 +337,7 @@ HandoutTopic::Subscription& HandoutTopic::find_or_create(Context& ctx, const Sub
 void HandoutTopic::on_subscribe(Context& ctx, NodeId subscriber, const Subscribe& subscribe) {
   Subscription& subscription = find_or_create(ctx, subscribe);
   if (subscribe.is_pushed) {
-    if (subscribe.is_new && subscribe.is_closed) take_back(ctx, subscription, subscriber, TakeBack::connection_failed);
+    if (subscribe.is_new && subscribe.is_closed) take_back(ctx, subscription, subscriber, TakeBack::lease_ended);
     return set_serving(subscription, subscriber, subscribe.outstanding_max > 0);
   }
   if (subscribe.is_new && subscribe.rules.is_exactly_once && !subscribe.is_closed) {
