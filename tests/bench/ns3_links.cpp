@@ -4,6 +4,7 @@
 //
 // Standard input has the fields of Setup, then "SENDER TIME BYTES" for each message in order of time. Standard output
 // has each message's delay, or -1 if it did not arrive. The units are seconds, bytes and bytes per second.
+// The option --reno-friendly selects RenoFriendlyCubic.
 #include <algorithm>
 #include <cstdint>
 #include <deque>
@@ -17,6 +18,7 @@
 #include <ns3/ipv4-global-routing-helper.h>
 #include <ns3/network-module.h>
 #include <ns3/point-to-point-helper.h>
+#include <ns3/tcp-cubic.h>
 #include <ns3/traffic-control-helper.h>
 
 namespace {
@@ -95,9 +97,40 @@ class Connection {
   std::deque<Message*> messages_;
 };
 
-// CUBIC with Linux's timers, without Nagle's algorithm and without limits from socket buffers.
-void configure_tcp() {
-  Config::SetDefault("ns3::TcpL4Protocol::SocketType", StringValue("ns3::TcpCubic"));
+// The CUBIC of ns-3 3.37 lacks the Reno-friendly region (RFC 9438, section 4.3). On a short lossy route, its window
+// therefore falls to a few segments. This class adds the region.
+class RenoFriendlyCubic final : public TcpCubic {
+ public:
+  static TypeId GetTypeId() {
+    static const TypeId id = TypeId("RenoFriendlyCubic").SetParent<TcpCubic>().AddConstructor<RenoFriendlyCubic>();
+    return id;
+  }
+
+  Ptr<TcpCongestionOps> Fork() override { return CopyObject<RenoFriendlyCubic>(this); }
+
+  std::uint32_t GetSsThresh(Ptr<const TcpSocketState> state, std::uint32_t in_flight) override {
+    reno_segments_ = 0;
+    return TcpCubic::GetSsThresh(state, in_flight);
+  }
+
+  void IncreaseWindow(Ptr<TcpSocketState> state, std::uint32_t acknowledged) override {
+    constexpr double kAlpha = 3 * (1 - 0.7) / (1 + 0.7);
+    if (state->m_cWnd >= state->m_ssThresh) {
+      if (reno_segments_ == 0) reno_segments_ = state->GetCwndInSegments();
+      reno_segments_ += kAlpha * acknowledged / state->GetCwndInSegments();
+    }
+    TcpCubic::IncreaseWindow(state, acknowledged);
+    state->m_cWnd = std::max(state->m_cWnd.Get(), static_cast<std::uint32_t>(reno_segments_) * kSegmentBytes);
+  }
+
+ private:
+  double reno_segments_ = 0;
+};
+
+// CUBIC with Linux's minimum timers, without Nagle's algorithm and without limits from socket buffers.
+void configure_tcp(bool is_reno_friendly) {
+  Config::SetDefault("ns3::TcpL4Protocol::SocketType",
+                     TypeIdValue(is_reno_friendly ? RenoFriendlyCubic::GetTypeId() : TcpCubic::GetTypeId()));
   Config::SetDefault("ns3::TcpSocket::SegmentSize", UintegerValue(kSegmentBytes));
   Config::SetDefault("ns3::TcpSocket::SndBufSize", UintegerValue(kUnlimitedBytes));
   Config::SetDefault("ns3::TcpSocket::RcvBufSize", UintegerValue(kUnlimitedBytes));
@@ -131,7 +164,6 @@ TrafficControlHelper make_queue(const std::string& discipline, std::uint32_t byt
 
 void replay(const Setup& setup, std::vector<Message>& messages) {
   RngSeedManager::SetRun(setup.seed);
-  configure_tcp();
   const NodeContainer senders(setup.senders), switches(2), receiver(1);
   InternetStackHelper().InstallAll();
   Ipv4AddressHelper addresses("10.0.0.0", "255.255.255.0");
@@ -168,7 +200,8 @@ void replay(const Setup& setup, std::vector<Message>& messages) {
 
 }  // namespace
 
-int main() {
+int main(int argc, char** argv) {
+  configure_tcp(argc > 1 && std::string(argv[1]) == "--reno-friendly");
   Setup setup;
   std::cin >> setup.transport >> setup.queue >> setup.senders >> setup.buffer >> setup.seed >> setup.uplink_bandwidth >>
       setup.uplink_latency >> setup.bandwidth >> setup.latency >> setup.loss >> setup.duration;

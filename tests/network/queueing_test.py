@@ -10,7 +10,7 @@ from harness import ProgramTest
 from traffic import (FLOW_THRESHOLD, SEGMENT, TRANSPORTS, Message, delays, duration, generator, log_uniform,
                      poisson_messages, scenario_text, two_zones)
 
-LATENCY = 0.002
+LATENCY = 5e-6  # so short that the initial congestion window fills every link
 OMITTED_WAIT = 101e-6  # on a link with spare capacity
 LOADS = (0.5, 0.8, 0.95)
 NETWORKS = ("link", "uplink", "platform", "flow", "limit")

@@ -112,10 +112,11 @@ def fault_on(source, destination, fault, start, length=None):
     return {**times, **{key: value.format(**names) for key, value in fault.items()}}
 
 
-def deliveries(messages, network, transport="stream", faults=(), until=3000):
+def deliveries(messages, network, transport="stream", faults=(), until=3000, seed=1):
     """For each message, the delay of each copy that arrives."""
     system, files, options = (stream_system if transport == "stream" else datagram_system)(sorted(messages))
-    rows, errors = record(scenario_text(system, network, until, faults=faults), *options, files=files.items())
+    rows, errors = record(scenario_text(system, network, until, faults=faults), "--seed", str(seed), *options,
+                          files=files.items())
     assert rows is not None, errors
     found = {(ends(one, transport)[0], round(one.time * 1e6), one.size): [] for one in messages}
     sources = {source for source, _, _ in found}
