@@ -88,14 +88,13 @@ class Congestion(ProgramTest):
 
     def test_a_caveat_appears_only_where_the_result_depends_on_it(self) -> None:
         for network, size, rate, expected in (
-                (lossy(0.1, 0.03), 500, 5, []), (lossy(0.3, 0), 500, 5, []),
-                (lossy(0.15, 0), 100_000, 1, ["above 200 ms"]), (lossy(0.001, 0.05), 500, 5, ["above 3%"]),
-                (lossy(0.05, 0.01), 100_000, 10, ["parallel_connections"]),
-                (lossy(0.05, 0.01, stream={"parallel_connections": 100}), 100_000, 10, [])):
+                (lossy(0.1, 0.03), 500, 5, ""), (lossy(0.3, 0), 500, 5, ""),
+                (lossy(0.15, 0), 100_000, 1, "above 200 ms"), (lossy(0.001, 0.05), 500, 5, "above 3%"),
+                (lossy(0.05, 0.01), 100_000, 10, "parallel_connections"),
+                (lossy(0.05, 0.01, stream={"parallel_connections": 100}), 100_000, 10, "")):
             caveats = self.run_client(network, size, rate).get("unmodelled", [])
-            self.assertEqual(len(caveats), len(expected), (network, caveats))
-            for part, caveat in zip(expected, caveats):
-                self.assertIn(part, caveat)
+            self.assertEqual(len(caveats), 1 if expected else 0, (network, caveats))
+            self.assertIn(expected, "".join(caveats))
 
     def test_hundreds_of_concurrent_transfers_end_as_in_an_ideal_fair_queue(self) -> None:
         draw, bandwidth = generator("crowd"), 10**6
