@@ -3,6 +3,7 @@ import math
 import random
 import re
 import unittest
+from pathlib import Path
 from typing import Any
 
 from harness import ProgramTest
@@ -54,6 +55,11 @@ class Connections(ProgramTest):
         """A + for each request that succeeded and a - for each other, in the order of their start."""
         rows = self.sql("run.db", "SELECT kind FROM log WHERE kind IN ('ok', 'failed', 'info') ORDER BY a")
         return "".join("+" if kind == "ok" else "-" for kind, in rows)
+
+    def test_a_hung_server_fails_as_many_requests_as_behind_the_real_nginx(self) -> None:
+        case = Path(__file__).resolve().with_name("cases") / "keep-alive-hung-server.yaml"
+        self.orrery("run", case, "--variant", "pool", "--trace", "run.db")
+        self.assertAlmostEqual(self.outcomes().count("+") / len(self.outcomes()), 0.793, delta=0.03)
 
     def test_a_pool_that_never_reuses_predicts_what_no_pool_predicts(self) -> None:
         for seed in range(12):

@@ -23,7 +23,8 @@ variants:
   - { id: tls, set: { system.proxy.keepalive: 32, system.proxy.tls.mode: simple } }
 expect:
   - { invariants: all }
-  - { metric: success_rate, of: app, at_least: 76%, at_most: 83%, variant: pool }
-  - { metric: success_rate, of: app, at_least: 76%, at_most: 83%, variant: keepalive }
+  # The lower bounds must also hold if the requests that still wait at the end fail. That takes off 5 points.
+  - { metric: success_rate, of: app, at_least: 72%, at_most: 83%, variant: pool }
+  - { metric: success_rate, of: app, at_least: 72%, at_most: 83%, variant: keepalive }
   - { metric: connect_failures, of: proxy, is: 0, variant: keepalive }
   - { metric: success_rate, of: app, at_least: 98%, variant: tls }
