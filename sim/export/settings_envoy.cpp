@@ -378,6 +378,7 @@ constexpr MissingSetting kMissing[] = {
     {"idempotent", kByFailure},
     {"retry.non_idempotent", kByFailure},
     {"idempotent_reads", kByFailure},
+    {"retry.keeps_place", "Envoy counts every attempt"},
     {"retry.within", "Envoy limits retries only by their number and the route's timeout"},
     {"backups", "give these endpoints a lower priority in Envoy"},
     {"host_limit", "Envoy's per_host_thresholds do not make the load balancer skip a full host"},

@@ -115,6 +115,7 @@ std::vector<MissingSetting> unexported(const ParameterValues& values) {
   std::vector<MissingSetting> missing{{"backups.mode", "nginx uses all backups whenever no primary is available"},
                                       {"host_limit.queue_timeout", "only NGINX Plus has a queue"},
                                       {"host_limit.requeue_every", "only NGINX Plus has a queue"},
+                                      {"retry.keeps_place", "nginx counts every attempt"},
                                       {"slow_start", "only NGINX Plus has a slow start"}};
   constexpr std::string_view kExported[] = {"timeout", "connect_timeout", "retry", "max_fails", "fail_timeout", "like",
                                             "balance", "weights", "backups", "host_limit", "processes"};

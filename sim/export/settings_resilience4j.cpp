@@ -190,6 +190,7 @@ constexpr MissingSetting kMissingOfCall[] = {
     {"backups", kNoHosts},
     {"host_limit", kNoHosts},
     {"slow_start", kNoHosts},
+    {"retry.keeps_place", kNoHosts},
     {"retry.within", "resilience4j limits retries only by their number"},
     {"retry.previous_hosts", kNoHosts},
     {"panic_threshold", kNoHosts},

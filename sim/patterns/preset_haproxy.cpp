@@ -27,6 +27,16 @@ std::string redispatch_interval(Product product) {
   return std::to_string(interval >= 0 ? interval : std::abs(product.integer("retries") + 1 + interval));
 }
 
+// It is set only where it can matter: such retries occur, and the balancer or a limit counts requests.
+std::string haproxy_keeps_place(Product product) {
+  const bool retries_after_close = lists(product, "retry-on", "response-timeout") ||
+                                   lists(product, "retry-on", "empty-response") ||
+                                   lists(product, "retry-on", "all-retryable-errors");
+  const bool counts =
+      has_maxconn(product) || (product.word("balance") != "roundrobin" && !product.has("option redispatch"));
+  return retries_after_close && counts ? "false" : "";
+}
+
 std::string haproxy_queue_timeout(Product product) {
   return has_maxconn(product)
              ? std::string(product.text(product.has("timeout queue") ? "timeout queue" : "timeout connect"))
@@ -142,6 +152,7 @@ Preset haproxy() {
         {"call.host_limit.requests", "maxconn", [](Product product) { return server_values(product, "maxconn"); }},
         {"call.host_limit.queue_timeout", "timeout queue", haproxy_queue_timeout},
         {"call.host_limit.requeue_every", "", redispatch_interval},
+        {"call.retry.keeps_place", "", haproxy_keeps_place},
         {"call.backups.mode", "option allbackups", haproxy_backup_mode},
         {"on_client_timeout", "option abortonclose",
          [](Product product) -> std::string { return product.boolean("option abortonclose") ? "cancel" : "continue"; }},

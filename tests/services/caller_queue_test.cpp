@@ -92,6 +92,39 @@ TEST_CASE("a retry on the same host keeps its place, but a redispatched one join
   }
 }
 
+TEST_CASE("without keeps_place, a retry after a timeout exceeds the limit of its host") {
+  QueueFixture caller({{"timeout", "1s"},
+                       {"retry.previous_hosts", "same"},
+                       {"retry.keeps_place", "false"},
+                       {"host_limit.requests", "1"}});
+  const std::string hosts = caller.open_calls(3);
+  caller.node.fire(kTimeout);
+  caller.node.fire(kPause);
+  CHECK(caller.sent().first == caller.open[0].first);
+  CHECK(caller.open_calls(2) == hosts.substr(0, 1) + "-");
+}
+
+TEST_CASE("with HAProxy's round robin, a backup gets nothing until the queue has emptied") {
+  QueueFixture caller({{"timeout", "9s"},
+                       {"balance", "spaced-round-robin"},
+                       {"host_limit.requests", "1"},
+                       {"host_limit.queue_timeout", "1s"},
+                       {"backups.hosts", "target-2 target-3"},
+                       {"backups.mode", "first"}});
+  CHECK(caller.open_calls(2) == "1-");
+  caller.set_health(kT1, false);
+  CHECK(caller.open_calls(1) == "-");
+  caller.node.fire(kTurn);
+  caller.node.fire(kTurn);
+  CHECK(caller.open_calls(2) == "2-");
+  // The last attempt waits for the backup, even when the primary is back.
+  caller.set_health(kT1, true);
+  caller.answer(caller.open[0], AnswerStatus::ok);
+  CHECK(caller.node.sent<ServiceCall>().empty());
+  caller.answer(caller.open[1], AnswerStatus::ok);
+  CHECK(caller.sent().first == kT2);
+}
+
 TEST_CASE("ring-random queues an attempt for a full host although others have room") {
   QueueFixture caller({{"timeout", "9s"},
                        {"balance", "ring-random"},

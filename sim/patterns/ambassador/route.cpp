@@ -3,8 +3,17 @@
 #include <fmt/format.h>
 
 #include "core/check.h"
+#include "services/calls/call_events.h"
 
 namespace orrery::ambassador {
+
+namespace {
+
+// nginx 1.22.1, ngx_reorder_accept_events. Linux wakes the first idle worker, which moves to the end of the line after
+// this many connections.
+constexpr std::uint64_t kAcceptsInTurn = 16;
+
+}  // namespace
 
 Route::Route(const Call& call, const UpstreamThresholds& thresholds, std::int64_t retries_max, CallOwner& owner,
              const Endpoints& endpoints, std::size_t processes)
@@ -16,14 +25,12 @@ Route::Route(const Call& call, const UpstreamThresholds& thresholds, std::int64_
 
 void Route::start(Context& ctx) {
   CallerSet::start(ctx);
+  if (size() > 1) earlier_accepts_ = ctx.random(calls::kBalanceDraws).below(kAcceptsInTurn);
   record_policies(ctx, 0, 0);
 }
 
-// nginx 1.22.1, ngx_reorder_accept_events. Linux wakes the first idle worker. That worker moves to the end of the line
-// after its first connection, and then after every 16.
 std::size_t Route::process_of(std::uint64_t connection) const {
-  constexpr std::uint64_t kAcceptsInTurn = 16;
-  return static_cast<std::size_t>(connection < size() ? connection : (connection - size()) / kAcceptsInTurn % size());
+  return static_cast<std::size_t>((earlier_accepts_ + connection) / kAcceptsInTurn % size());
 }
 
 void Route::call(Context& ctx, const CallRequest& request, std::uint64_t ticket, std::uint64_t connection) {

@@ -46,6 +46,7 @@ class Route final : private CallerSet {
   const Endpoints& endpoints_;
   const std::int64_t retries_max_;
   UpstreamLimits limits_;
+  std::uint64_t earlier_accepts_ = 0;  // the run begins at a random point of a worker's turn
 };
 
 }  // namespace orrery::ambassador

@@ -320,7 +320,7 @@ void Caller::cancel_attempt(Context& ctx, std::uint32_t slot) {
 
 void Caller::on_pause_over(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
-  if (call.keeps_host) release_host(call.last_host());
+  if (call.keeps_host && (!admission_ || admission_->is_tracked(call.first_try))) release_host(call.last_host());
   if (is_too_late(ctx, call)) {
     call.answered_by = kNoNode;
     return after_failure(ctx, slot, Failure::deadline);
@@ -434,7 +434,11 @@ void Caller::after_failure(Context& ctx, std::uint32_t slot, Failure failure) {
   }
   // HAProxy 2.6.12, stream_choose_redispatch: a request that waits to retry its host still counts as that host's load.
   call.keeps_host = keeps_host(call);
-  if (call.keeps_host) hosts_->on_call_begin(call.last_host());
+  // HAProxy 2.6.12 releases the place when the connection closes (process_stream), and do_l7_retry takes no new one.
+  if (admission_ && call.keeps_host && (failure == Failure::timeout || failure == Failure::reset))
+    admission_->set_tracked(call.first_try, false);
+  if (call.keeps_host && (!admission_ || admission_->is_tracked(call.first_try)))
+    hosts_->on_call_begin(call.last_host());
   call.stage = Stage::pausing;
   call.timer = set_timer(ctx, kPause, pause, {slot, Wakes::call});
 }
@@ -472,6 +476,7 @@ void Caller::end(Context& ctx, std::uint32_t slot, CallEnd&& end) {
   end_retry(call);
   const std::uint64_t ticket = call.ticket;
   end.key = call.request.operation.key;
+  if (admission_) admission_->set_tracked(call.first_try, true);
   call.first_try = 0;
   open_.release(slot);
   --in_flight_;

@@ -22,6 +22,7 @@ std::optional<HostId> Caller::pick_admitted_host(Context& ctx, const Open& call)
     // A retry that has waited at a gate has lost its place.
     const bool has_place = call.keeps_host && call.tries.empty() && (!call.has_waited || admission_->has_room(last));
     if (has_place && (hosts_->is_eligible(last) || ignores_health)) return last;
+    if (call.tries.empty()) admission_->set_tracked(call.first_try, true);
     if (stack_->previous_hosts == PreviousHosts::avoid) retry.avoided = call.tried_hosts();
     if (stack_->previous_hosts == PreviousHosts::avoid_last) retry.avoided = {&last, 1};
   }
@@ -45,12 +46,13 @@ bool Caller::has_room(HostId host) const { return !admission_ || admission_->has
 
 void Caller::release_host(HostId host) {
   hosts_->on_call_end(host);
-  if (admission_) admission_->offer_queue_to(host);
+  if (admission_) admission_->on_release(host);
 }
 
 void Caller::await_host(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
-  if (std::ranges::all_of(hosts_->eligible_except(excluded_hosts(call)), [&](HostId host) { return has_room(host); }))
+  const auto is_worth_waiting = [&](HostId host) { return !has_room(host) || admission_->must_queue(); };
+  if (std::ranges::none_of(hosts_->eligible_except(excluded_hosts(call)), is_worth_waiting))
     return refuse(ctx, slot, calls::kNoHost, Failure::no_host);
   const Duration timeout = stack_->host_admission->queue_timeout;
   if (timeout == Duration()) return refuse(ctx, slot, calls::kLimitRefused, Failure::no_host);

@@ -106,7 +106,10 @@ void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant sin
   Open& call = open_[slot];
   CallRequest& request = call.request;
   const NodeId node = node_of(host);
-  hosts_->on_call_begin(host);
+  if (!admission_ || admission_->is_tracked(call.first_try))
+    hosts_->on_call_begin(host);
+  else
+    admission_->on_untracked_begin(host);
   ++tries_under_way_;
   call.tries.push_back({++last_number_, host, since, redirect != nullptr && !redirect->is_lasting});
   if (call.first_try == 0) call.first_try = last_number_;
@@ -202,7 +205,11 @@ void Caller::drop_try(Context& ctx, Open& call, std::size_t n, std::optional<Att
   const Try over = call.tries[n];
   call.tries[n] = call.tries.back();
   call.tries.pop_back();
-  release_host(over.host);
+  const bool is_tracked = !admission_ || admission_->is_tracked(call.first_try);
+  if (is_tracked)
+    release_host(over.host);
+  else
+    admission_->on_untracked_end(over.host);
   --tries_under_way_;
   if (limits_ != nullptr) {
     limits_->on_try_end(node_of(over.host));
@@ -212,7 +219,7 @@ void Caller::drop_try(Context& ctx, Open& call, std::size_t n, std::optional<Att
                                  outcome,
                                  ctx.clock() - over.since});
   }
-  balancer_->on_try_end(over.host, connection_after(outcome), over.since, ctx.clock());
+  if (is_tracked) balancer_->on_try_end(over.host, connection_after(outcome), over.since, ctx.clock());
   if (has_own_breakers()) end_at_host(ctx, call, over.host, outcome, ctx.clock() - over.since);
   if ((outliers_ || max_fails_) && outcome) on_host_result(ctx, call, over.host, *outcome);
   if (outcome && *outcome != AttemptOutcome::ok) owner_.on_failed_try(ctx, call.request, node_of(over.host));

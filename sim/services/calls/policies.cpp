@@ -93,6 +93,9 @@ constexpr Parameter kRetryRows[] = {
      "Time from the first attempt after which a failure is no longer retried. Unlike a deadline, it does not end an "
      "attempt (nginx: proxy_next_upstream_timeout)",
      against(harms::kFailures, "none")},
+    {"retry.keeps_place", ParameterType::boolean, "true", "",
+     "Whether a retry that stays with its instance still counts as load there after a timeout or a broken connection. "
+     "If false, the load balancer and host_limit overlook it, as in HAProxy 2.6"},
     {"retry.reconnect_delay", ParameterType::duration, "0s", "0s..24h",
      "Least wait before a refused connection is tried again, if the retry cannot go to another instance"},
 };

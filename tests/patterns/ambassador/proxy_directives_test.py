@@ -33,7 +33,7 @@ class Directives(ProgramTest):
         return self.write("proxy.yaml", SCENARIO.format(settings=settings))
 
     def result(self, settings: str) -> Any:
-        return json.loads(self.orrery("run", self.scenario(settings), "--json").stdout)
+        return json.loads(self.orrery("run", self.scenario(settings), "--json").stdout)["runs"][0]
 
     def test_each_changes_the_requests_or_adds_a_caveat(self) -> None:
         for base, directives in DIRECTIVES.items():

@@ -148,7 +148,8 @@ const Forms balance_forms{
         {"round-robin", "Use each host in turn, starting at a random host", {}},
         {"weighted-round-robin", "Use each host in turn, in proportion to its weight", {}},
         {"spaced-round-robin",
-         "Like weighted-round-robin, but a host that is skipped loses its turn (HAProxy: balance roundrobin)",
+         "Like weighted-round-robin, but a host that is skipped loses its turn, and no attempt overtakes the queue of "
+         "host_limit (HAProxy: balance roundrobin)",
          {}},
         {"least-connections",
          "Compare all hosts, and pick the one with the fewest requests in flight for its weight (nginx: least_conn; "

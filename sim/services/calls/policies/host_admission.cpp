@@ -74,7 +74,9 @@ std::string contradiction_of_host_admission(const ParameterValues& policies) {
 
 std::shared_ptr<const HostAdmissionSettings> HostAdmissionSettings::of(const ParameterValues& policies) {
   const Duration slow_start = policies.duration("slow_start"), step = HostAdmission::kSlowStartStep;
-  if (!policies.has("backups") && !policies.has("host_limit") && slow_start == Duration()) return nullptr;
+  const bool tracks_all_retries = !policies.has("retry") || policies.boolean("retry.keeps_place");
+  if (!policies.has("backups") && !policies.has("host_limit") && slow_start == Duration() && tracks_all_retries)
+    return nullptr;
   auto settings = std::make_shared<HostAdmissionSettings>();
   settings->slow_start_steps = (slow_start + step - Duration::nanoseconds(1)) / step;
   if (policies.has("backups")) {
@@ -87,6 +89,10 @@ std::shared_ptr<const HostAdmissionSettings> HostAdmissionSettings::of(const Par
     settings->queue_timeout = policies.duration("host_limit.queue_timeout");
     settings->requeue_every = policies.integer("host_limit.requeue_every");
   }
+  const std::string_view balance = policies.form("balance").name;
+  settings->queues_in_order = balance == "spaced-round-robin" && policies.word("retry.previous_hosts") != "exclude";
+  settings->queues_at_backup = settings->backup_mode == BackupMode::first && balance != "ring-random";
+  settings->tracks_all_retries = tracks_all_retries;
   return settings;
 }
 
@@ -109,7 +115,7 @@ void HostAdmission::update(Instant now) {
     const bool was_healthy = std::exchange(state.is_healthy, hosts_.health(host) == HostHealth::healthy);
     const bool was_eligible = std::exchange(state.is_eligible, hosts_.is_eligible(host));
     if (state.is_healthy && !was_healthy && settings_.slow_start_steps > 0) state.slow_start_began = now;
-    if (state.is_eligible && (!was_eligible || is_starting(host))) offer_queue_to(host);
+    if (state.is_eligible && ((!was_eligible && !was_healthy) || is_starting(host))) offer_queue_to(host);
     if (state.slow_start_began) advance_slow_start(host, *state.slow_start_began, now);
   }
   version_ = hosts_.version();
@@ -138,13 +144,15 @@ void HostAdmission::advance_slow_start(HostId host, Instant began, Instant now) 
     next_step_ = std::min(next_step_, began + kSlowStartStep * (done + 1));
 }
 
-bool HostAdmission::is_full(HostId host) const {
+bool HostAdmission::is_full(HostId host, std::int64_t extra_requests) const {
   const State& state = states_[index(host)];
-  return state.limit > 0 && hosts_.assigned(host) >= std::max<std::int64_t>(1, state.limit * state.limit_percent / 100);
+  return state.limit > 0 &&
+         hosts_.assigned(host) + extra_requests >= std::max<std::int64_t>(1, state.limit * state.limit_percent / 100);
 }
 
 std::optional<HostId> HostAdmission::pick(Balancer& balancer, std::uint64_t key, RandomStream& random,
                                           const Retry& retry) const {
+  if (must_queue()) return {};
   std::vector<HostId> candidates = hosts_.eligible_except(retry.excluded);
   if (balancer.skips_full_hosts()) std::erase_if(candidates, [&](HostId host) { return !has_room(host); });
   const auto backup = [&](HostId host) { return is_backup(host); };
@@ -158,9 +166,42 @@ std::optional<HostId> HostAdmission::pick(Balancer& balancer, std::uint64_t key,
   return has_room(host) ? std::optional(host) : std::nullopt;
 }
 
+void HostAdmission::set_tracked(std::int64_t call, bool is_tracked) {
+  if (is_tracked)
+    untracked_.erase(call);
+  else if (!settings_.tracks_all_retries)
+    untracked_.insert(call);
+}
+
+void HostAdmission::on_untracked_end(HostId host) {
+  ORRERY_CHECK(states_[index(host)].untracked > 0, "an untracked try that ends to have begun");
+  --states_[index(host)].untracked;
+  on_release(host);
+}
+
+// HAProxy's may_dequeue_tasks counts connections, so this is the one place where untracked tries matter.
+void HostAdmission::on_release(HostId host) {
+  if (!is_full(host, states_[index(host)].untracked)) offer_queue_to(host);
+}
+
+void HostAdmission::enqueue(std::uint32_t slot) {
+  const HostList eligible = hosts_.eligible();
+  const bool waits_for_backup =
+      settings_.queues_at_backup && !must_queue() && !eligible.empty() && is_backup(eligible[0]);
+  queue_.push_back({slot, waits_for_backup ? std::optional(eligible[0]) : std::nullopt});
+  if (!waits_for_backup) ++waiting_for_any_;
+}
+
+bool HostAdmission::can_take(HostId host, const Waiter& waiter) const {
+  if (waiter.backup && hosts_.is_member(*waiter.backup) && hosts_.health(*waiter.backup) == HostHealth::healthy)
+    return host == waiter.backup;
+  return hosts_.is_eligible(host);
+}
+
 void HostAdmission::remove_queued(std::uint32_t slot) {
-  const auto found = std::ranges::find(queue_, slot);
+  const auto found = std::ranges::find(queue_, slot, &Waiter::slot);
   ORRERY_CHECK(found != queue_.end(), "an attempt that leaves the queue to be in it");
+  if (!found->backup) --waiting_for_any_;
   queue_.erase(found);
 }
 
@@ -171,11 +212,12 @@ void HostAdmission::offer_queue_to(HostId host) {
 std::optional<HostAdmission::Assignment> HostAdmission::dequeue(const std::function<bool(Assignment)>& is_allowed) {
   for (; !taking_.empty(); taking_.erase(taking_.begin())) {
     const HostId host = *taking_.begin();
-    if (!hosts_.is_eligible(host) || is_full(host)) continue;
-    const auto oldest = std::ranges::find_if(queue_, [&](std::uint32_t slot) { return is_allowed({slot, host}); });
+    if (is_full(host)) continue;
+    const auto oldest = std::ranges::find_if(
+        queue_, [&](const Waiter& waiter) { return can_take(host, waiter) && is_allowed({waiter.slot, host}); });
     if (oldest == queue_.end()) continue;
-    const Assignment assignment{*oldest, host};
-    queue_.erase(oldest);
+    const Assignment assignment{oldest->slot, host};
+    remove_queued(assignment.slot);
     return assignment;
   }
   return {};

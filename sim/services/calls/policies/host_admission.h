@@ -2,14 +2,15 @@
 // of them, and slow start. After nginx 1.22.1 (ngx_http_upstream_round_robin.c) and HAProxy 2.6.12 (queue.c, and
 // server_recalc_eweight in server.c).
 //
-// The balancer does not see queued attempts. A host takes the oldest ones when it ends a request, becomes eligible or
-// raises its limit.
+// The balancer does not see queued attempts. A host takes the oldest ones when it ends a request, recovers or raises
+// its limit. A backup that takes over does none of these, so it leaves the queue alone.
 //
-// Deviation: HAProxy queues attempts for its first backup at that server, so a primary that returns does not take them.
+// Deviation: if the first backup fails, any host may take the attempts that wait for it.
 #pragma once
 
 #include <deque>
 #include <functional>
+#include <set>
 
 #include "services/calls/policies/balancer.h"
 
@@ -29,6 +30,9 @@ struct HostAdmissionSettings {
   Duration queue_timeout;  // 0: there is no queue
   std::int64_t requeue_every = 1;
   std::int64_t slow_start_steps = 0;
+  bool queues_in_order = false;   // while attempts wait, a new one joins them even if a host has room
+  bool queues_at_backup = false;  // attempts that find the first backup full wait for that host alone
+  bool tracks_all_retries = true;
 };
 
 class HostAdmission {
@@ -54,16 +58,24 @@ class HostAdmission {
   bool has_room(HostId host) const { return !is_full(host) && !taking_.contains(host); }
   bool is_starting(HostId host) const { return states_[index(host)].slow_start_began.has_value(); }
 
-  void enqueue(std::uint32_t slot) { queue_.push_back(slot); }
+  // The tries of an untracked call do not count in the set. A call is identified by the number of its first try.
+  // Its tracking may change only while it has no try in flight.
+  void set_tracked(std::int64_t call, bool is_tracked);
+  bool is_tracked(std::int64_t call) const { return !untracked_.contains(call); }
+  void on_untracked_begin(HostId host) { ++states_[index(host)].untracked; }
+  void on_untracked_end(HostId host);
+  // After the set has counted the end of a request.
+  void on_release(HostId host);
+
+  bool must_queue() const { return settings_.queues_in_order && waiting_for_any_ > 0; }
+  void enqueue(std::uint32_t slot);
   void remove_queued(std::uint32_t slot);
   std::int64_t queued() const { return static_cast<std::int64_t>(queue_.size()); }
-  // Lets the host take queued attempts, if it has room.
-  void offer_queue_to(HostId host);
   struct Assignment {
     std::uint32_t slot;
     HostId host;
   };
-  // Removes the oldest attempt that such a host can take. Call it until it returns nothing.
+  // Removes the oldest attempt that a host takes. Call it until it returns nothing.
   std::optional<Assignment> dequeue(const std::function<bool(Assignment)>& is_allowed);
 
  private:
@@ -73,8 +85,15 @@ class HostAdmission {
     bool is_healthy = true, is_eligible = true;  // at the latest update
     std::optional<Instant> slow_start_began = {};
     std::int64_t limit_percent = 100;
+    std::int64_t untracked = 0;  // tries in flight
   };
-  bool is_full(HostId host) const;
+  struct Waiter {
+    std::uint32_t slot;
+    std::optional<HostId> backup;  // the only host that it waits for
+  };
+  bool is_full(HostId host, std::int64_t extra_requests = 0) const;
+  void offer_queue_to(HostId host);
+  bool can_take(HostId host, const Waiter& waiter) const;
   bool is_backup(HostId host) const { return states_[index(host)].is_backup; }
   HostIds idle_backups() const;
   void advance_slow_start(HostId host, Instant began, Instant now);
@@ -84,7 +103,9 @@ class HostAdmission {
   std::vector<State> states_;  // by HostId
   std::uint64_t version_ = 0;  // of the set, at the latest update
   Instant next_step_ = Instant::max();
-  std::deque<std::uint32_t> queue_;
+  std::deque<Waiter> queue_;
+  std::int64_t waiting_for_any_ = 0;  // the waiters without a backup
+  std::set<std::int64_t> untracked_;
   HostIds taking_;  // hosts that were offered the queue
 };
 
