@@ -129,6 +129,15 @@ TEST_CASE("the waits and outcomes of attempts agree with a separate simulation o
   CHECK(outcomes[Attempt::Outcome::timed_out] > 100);
 }
 
+TEST_CASE("a request shows its time in the queue of a proxy") {
+  ChartedRun run(charted_system(R"(
+  web: { kind: client, arrivals: poisson rate=30/s, calls: { proxy: { timeout: 2s } } }
+  proxy: { kind: ambassador, like: haproxy, maxconn: 1, timeout queue: 300ms, calls: { api: {} } }
+  api: { kind: service, service_time: 200ms })"));
+  run.open_finding(Harm::failed_requests);
+  CHECK_THAT(run.text(), Contains("waits for a host with room, 300 ms"));
+}
+
 TEST_CASE("a finding opens at a request that waits and times out, and steps through exactly its failures") {
   ChartedRun run(charted_system(R"(
   web: { kind: client, arrivals: poisson rate=30/s, calls: { api: { timeout: 150ms } } }

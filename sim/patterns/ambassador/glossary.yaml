@@ -75,7 +75,7 @@
 - term: limit per host
   definition: >-
     The most requests that a caller has in flight to one endpoint. Further requests go elsewhere, wait or fail.
-  related: [maxconn, max_conns]
+  synonyms: [maxconn, max_conns]
   see: [call.host_limit, awaiting_host]
 - term: power of two choices
   definition: >-

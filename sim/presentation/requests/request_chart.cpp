@@ -24,6 +24,7 @@ using picture::Ink;
 // Short texts for common events. An empty text: the bars already show it. Other events appear if they have a tone.
 constexpr std::pair<Name, std::string_view> kEventLabels[] = {{calls::kHedged, ""},
                                                               {calls::kGaveUp, ""},
+                                                              {calls::kAwaitingHost, ""},
                                                               {calls::kPartAnswered, ""},
                                                               {client::kRetried, ""},
                                                               {service::kLockAwaited, ""},
@@ -242,6 +243,10 @@ class RequestCharter {
       if (end.kind == RecordKind::crashed)
         return add(row, {reached, reached, "crashes", Ink::refusing, end.id, {}, true}, kMajor);
     }
+    for (const Bar& wait : waits_for_hosts(attempt)) {
+      add_own(wait);
+      reached = std::max(reached, wait.to);
+    }
     for (const Bar& wait : waits_for_calls(attempt)) {
       add(row, wait, 0);
       reached = std::max(reached, wait.to);
@@ -252,6 +257,30 @@ class RequestCharter {
     if (attempt.answer == nullptr) return;
     const RecordId handler = attempt.answer->record.cause;
     add_own(timed_bar(reached, start_of(*attempt.answer), awaited_text(handler), Ink::serving, handler));
+  }
+
+  // The time that the server's own calls spend in the queue of host_limit.
+  std::vector<Bar> waits_for_hosts(const Attempt& served) const {
+    std::vector<Bar> waits;
+    for (const Event* event : excerpt_.about(request_.invoked.a)) {
+      const Record& joined = event->record;
+      if (is_a(event, RecordKind::event, calls::kAwaitingHost) && joined.c == index(request_.invoked.node) &&
+          served_attempt(excerpt_, attempts_, joined.node, joined.cause) == &served - attempts_.data())
+        waits.push_back(timed_bar(joined.time, time_of(end_of_queueing(joined)), "waits for a host with room",
+                                  Ink::down, joined.id));
+    }
+    return waits;
+  }
+
+  const Event* end_of_queueing(const Record& joined) const {
+    const Event* crash = excerpt_.crash_after(joined.node, joined.id);
+    for (const Event* event : excerpt_.about(joined.a)) {
+      if (crash != nullptr && crash < event) break;
+      if (event->record.id <= joined.id || event->record.node != joined.node) continue;
+      if (is_a(event, RecordKind::event, calls::kAttempted) || is_a(event, RecordKind::event, calls::kLimitRefused))
+        return event;
+    }
+    return crash;
   }
 
   // Calls that overlap are one wait, for the server that takes longest. Nobody waits for a call that ends after the
