@@ -31,7 +31,7 @@ SETS = Path(__file__).with_name("sets")
 FIRST_PORTS = {"proxies": 20000, "clusters": 26000}
 PORTS_PER_LANE = 200
 MAX_RECORDINGS = 3
-MAX_ROUNDS = 4
+MAX_ROUNDS = 8
 ONE_ROUND_DEVIATION = 0.025  # of success between seeds; four trials then have a standard error of 1.25 points
 lane_port = None  # the first port of a process that records
 sys.path.append(str(ROOT / "tests/measured/record"))

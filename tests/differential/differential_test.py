@@ -45,20 +45,32 @@ class Generator(unittest.TestCase):
             text = subprocess.check_output([os.environ["ORRERY_PROGRAM"], "describe", f"preset:{product}"], text=True)
             section = text.split("The product's settings\n")[1].split("\n\n")[0]
             accepted = dict(re.findall(r"^  (\S.*?)  +(.*)", re.sub(r"\n {3,}", " ", section), re.MULTILINE))
-            drawn = {pair for case in cases if case["product"] == product for pair in case["settings"].items()}
-            self.assertEqual({name for name, _ in drawn}, set(accepted))
+            drawn = {(name, str(value)) for case in cases if case["product"] == product
+                     for name, value in case["settings"].items()}
+            # A trial's only client address would send all requests to one server under ip_hash.
+            self.assertEqual({name for name, _ in drawn}, set(accepted) - {"ip_hash"})
             for name, description in accepted.items():
                 for choices in re.findall(r"one of ([\w|-]+)", description):
-                    self.assertLessEqual({(name, choice) for choice in choices.split("|")}, drawn)
+                    self.assertLessEqual({(name, choice) for choice in choices.split("|") if choice != "none"}, drawn)
 
     def test_both_files_have_each_setting(self):
         for case in map(proxies.draw, range(1, 41)):
+            text = proxies.product_file(case)
             for name, value in case["settings"].items():
                 self.assertIn(f" {name}: ", proxies.scenario(case))
                 if isinstance(value, bool):
-                    self.assertEqual(f" {name}" in proxies.product_file(case), value)
+                    self.assertEqual(bool(re.search(rf"(?<!timeout) {name}\b", text)), value)
+                elif name == "weight":
+                    self.assertEqual(list(map(int, re.findall(r" weight[ =](\d+)", text))), value)
+                elif name == "backup":
+                    self.assertEqual([f"backend-{n}" for n in re.findall(r":2000(\d) backup\b", text)], value)
                 else:
-                    self.assertRegex(proxies.product_file(case), rf" {name}[ =]{value}\b")
+                    self.assertRegex(text, rf"\s{name}[ =]{value}\b")
+
+    def test_about_a_quarter_of_the_cases_are_overloaded(self):
+        loads = [case["rate"] * case["service_time"] / 1000 / case["servers"] / case["workers"]
+                 for case in map(proxies.draw, range(1, 401))]
+        self.assertAlmostEqual(sum(load > 1 for load in loads), 100, delta=25)
 
 
 class Rule(unittest.TestCase):
@@ -85,7 +97,7 @@ class Steps(unittest.TestCase):
 
     def test_a_noisy_case_gets_more_rounds(self):
         self.assertEqual([differential.rounds_needed({"success": [0.5 - spread, 0.5, 0.5 + spread]})
-                          for spread in (0, 0.02, 0.03, 0.2)], [1, 1, 2, 4])
+                          for spread in (0, 0.02, 0.03, 0.2)], [1, 1, 2, 8])
 
     def test_a_prediction_after_the_recording_is_not_blind(self):
         with tempfile.TemporaryDirectory() as folder, mock.patch("differential.SETS", Path(folder)), \

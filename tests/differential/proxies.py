@@ -58,6 +58,7 @@ SETTINGS = {
         "max_fails": one_of(0, 1, 2, 3, 5, 10),
         "fail_timeout": one_of(0, 1, "1s", 2, "3s", "5s", "15s", "1m"),
         "proxy_ignore_client_abort": one_of("on", "off"),
+        "keepalive": one_of(1, 2, 8, 16, 32, 64),
     },
     "haproxy": {
         "timeout server": haproxy_time(0, "1s", "5s", "1m"),
@@ -66,16 +67,43 @@ SETTINGS = {
         "retry-on": conditions("none", "conn-failure empty-response response-timeout 500 502 503 504",
                                "all-retryable-errors junk-response 0rtt-rejected 401 403 404 408 425 501"),
         "option redispatch": one_of(False, False, True, True, 0, 1, -1, 2, 3),
-        "balance": one_of("roundrobin", "random"),
+        "balance": one_of("roundrobin", "random", "leastconn"),
         "check": one_of(True, True, True, False),
         "inter": haproxy_time("1s", "5s"),
         "fall": one_of(1, 2, 3, 5),
         "rise": one_of(1, 2, 3, 5),
         "option httpchk": one_of(True, True, False),
         "option abortonclose": one_of(True, False),
+        "http-reuse": one_of("never", "safe", "safe", "aggressive", "always"),
     },
 }
-SERVER_OPTIONS = {"max_fails", "fail_timeout", "check", "inter", "fall", "rise"}
+# Fewer configurations have these settings.
+RARER_SETTINGS = {
+    "nginx": {
+        "least_conn": one_of(True),
+        "max_conns": one_of(0, 2, 4, 8, 16),
+        "worker_processes": one_of(1, 2, 4),
+        "zone": one_of("backend 64k"),
+        "keepalive_timeout": nginx_time,
+        "keepalive_requests": one_of(1, 5, 100),
+        "proxy_next_upstream_timeout": nginx_time,
+        "proxy_send_timeout": nginx_time,
+    },
+    "haproxy": {
+        "maxconn": one_of(2, 4, 8, 16),
+        "timeout queue": haproxy_time("1s", "5s", "1m"),
+        "timeout check": haproxy_time("1s", "5s"),
+        "timeout client": one_of("2s", "10s", "1m"),
+        "option allbackups": one_of(True),
+        "slowstart": one_of("2s", "5s", "20s"),
+        "fastinter": haproxy_time("500ms", "1s"),
+        "downinter": haproxy_time("1s", "5s"),
+    },
+}
+SERVER_OPTIONS = {"max_fails", "fail_timeout", "max_conns", "check", "inter", "fastinter", "downinter", "fall", "rise",
+                  "maxconn", "slowstart", "weight", "backup"}
+# nginx needs the balancing method before `keepalive`.
+UPSTREAM_DIRECTIVES = ("least_conn", "zone", "keepalive", "keepalive_timeout", "keepalive_requests")
 
 
 def draw_fault(rng, server):
@@ -90,44 +118,78 @@ def draw_fault(rng, server):
     return fault
 
 
+def draw_settings(rng, product, servers):
+    settings = {name: value(rng) for table, chance in ((SETTINGS, 0.8), (RARER_SETTINGS, 0.4))
+                for name, value in table[product].items() if rng.random() < chance}
+    if rng.random() < 0.25:
+        settings["weight"] = [rng.randint(1, 5) for _ in range(servers)]
+    if servers > 1 and rng.random() < 0.2:
+        settings["backup"] = [f"backend-{number}" for number in range(rng.randint(2, servers), servers + 1)]
+    return settings
+
+
+def draw_capacity(rng, rate):
+    """The workers and the service time of a server that gets `rate` requests a second. One in four is overloaded."""
+    service_time = log_uniform(rng, 40, 250)
+    busy_workers = rate * service_time / 1000
+    if rng.random() < 0.25:
+        workers = math.ceil(busy_workers)
+        return {"workers": workers, "service_time": round(rng.uniform(1.1, 2) * 1000 * workers / rate)}
+    return {"workers": rng.choice([1000, math.ceil(busy_workers / rng.uniform(0.1, 0.7))]),
+            "service_time": service_time}
+
+
 def draw(seed):
     rng = random.Random(seed)
     product = "nginx" if seed % 2 else "haproxy"
-    settings = {name: value(rng) for name, value in SETTINGS[product].items() if rng.random() < 0.8}
-    servers, rate, service_time = rng.randint(1, 5), rng.randint(15, 40), log_uniform(rng, 40, 250)
+    servers, rate = rng.randint(1, 5), rng.randint(15, 40)
     faulty = rng.sample(range(1, servers + 1), min(servers, rng.choice([0, 1, 1, 1, 1, 2, 2, 2, 3, 5])))
-    busy_workers = rate * service_time / 1000 / servers
-    return {"product": product, "settings": settings, "length": LENGTH_MS, "servers": servers, "rate": rate,
-            "write_percent": rng.choice([0, 20, 50, 100]), "client_timeout": log_uniform(rng, 200, 8000),
-            "distribution": rng.choice(list(proxy_trial.DISTRIBUTIONS)), "service_time": service_time,
-            "workers": rng.choice([1000, math.ceil(busy_workers / rng.uniform(0.1, 0.7))]),
-            "faults": [draw_fault(rng, server) for server in sorted(faulty)]}
+    return {"product": product, "settings": draw_settings(rng, product, servers), "length": LENGTH_MS,
+            "servers": servers, "rate": rate, "write_percent": rng.choice([0, 20, 50, 100]),
+            "client_timeout": log_uniform(rng, 200, 8000), "distribution": rng.choice(list(proxy_trial.DISTRIBUTIONS)),
+            **draw_capacity(rng, rate / servers), "idle_timeout": rng.choice([None, log_uniform(rng, 200, 5000)]),
+            "checks_wait": True, "faults": [draw_fault(rng, server) for server in sorted(faulty)]}
+
+
+def spelled(settings, names, separator=" "):
+    """The named settings as the product writes them. A flag has no value, and is absent if it is off."""
+    return [name if settings[name] is True else f"{name}{separator}{settings[name]}"
+            for name in names if settings.get(name, False) is not False]
+
+
+def server_options(settings, number, separator):
+    own = {**settings, "backup": f"backend-{number}" in settings.get("backup", ())}
+    if "weight" in own:
+        own["weight"] = own["weight"][number - 1]
+    return "".join(f" {option}" for option in spelled(own, sorted(SERVER_OPTIONS), separator))
 
 
 def nginx_file(settings, front, servers):
-    options = "".join(f" {name}={value}" for name, value in settings.items() if name in SERVER_OPTIONS)
-    # The access log would omit the attempts of unfinished requests. The debug log has each as it begins.
-    return ["daemon off; master_process off; pid nginx.pid; error_log nginx.log debug_event;",
+    of_http = [name for name in settings if name not in {*SERVER_OPTIONS, *UPSTREAM_DIRECTIVES, "worker_processes"}]
+    keep_alive = ["proxy_http_version 1.1", 'proxy_set_header Connection ""'] if "keepalive" in settings else []
+    return ["daemon off; pid nginx.pid; error_log nginx.log; worker_shutdown_timeout 1ms;",
+            f"worker_processes {settings.get('worker_processes', 1)};",
             "events { worker_connections 4096; }",
             "http {",
-            "  access_log off;",
+            "  log_format attempts $upstream_addr; access_log access.log attempts;",
             *(f"  {name}_temp_path temp;" for name in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")),
-            *(f"  {name} {value};" for name, value in settings.items() if name not in SERVER_OPTIONS),
+            *(f"  {directive};" for directive in spelled(settings, of_http) + keep_alive),
             "  upstream backend {",
-            *(f"    server {address}{options};" for address in servers),
+            *(f"    {directive};" for directive in spelled(settings, UPSTREAM_DIRECTIVES)),
+            *(f"    server {address}{server_options(settings, number, '=')};"
+              for number, address in enumerate(servers, 1)),
             "  }",
             f"  server {{ listen {front}; location / {{ proxy_pass http://backend; }} }}",
             "}"]
 
 
 def haproxy_file(settings, front, servers):
-    words = {name: name if value is True else f"{name} {value}"
-             for name, value in settings.items() if value is not False}
-    options = "".join(f" {text}" for name, text in words.items() if name in SERVER_OPTIONS)
+    of_proxy = [name for name in settings if name not in SERVER_OPTIONS]
     return ["global", "  nbthread 1", "  maxconn 2500", "  stats socket unix@stats",
-            "listen backend", "  mode http", f"  bind {front}", "  timeout client 1m",
-            *(f"  {text}" for name, text in words.items() if name not in SERVER_OPTIONS),
-            *(f"  server backend-{number} {address}{options}" for number, address in enumerate(servers, 1))]
+            "listen backend", "  mode http", f"  bind {front}",
+            *(f"  {directive}" for directive in spelled(settings, of_proxy)),
+            *(f"  server backend-{number} {address}{server_options(settings, number, ' ')}"
+              for number, address in enumerate(servers, 1))]
 
 
 def product_file(case, port=20000):
@@ -146,6 +208,8 @@ def scenario(case):
     shares = {"get": 100 - case["write_percent"], "put": case["write_percent"]}
     mix = ", ".join(f"{operation}: {share}%" for operation, share in shares.items() if share)
     service_time = proxy_trial.DISTRIBUTIONS[case["distribution"]].yaml(case["service_time"])
+    has_http_checks = case["settings"].get("check") and case["settings"].get("option httpchk")
+    closes_idle = proxy_trial.keeps_alive(case) and case["idle_timeout"]
     return "\n".join([
         "orrery: 1",
         f"title: A random configuration of {case['product']}",
@@ -161,6 +225,7 @@ def scenario(case):
         f"    like: {case['product']}",
         *(f"    {name}: {value if isinstance(value, str) else json.dumps(value)}"
           for name, value in case["settings"].items()),
+        *(["    health_check: { queued: false }"] if has_http_checks and not case.get("checks_wait") else []),
         "    upstream_log: true",
         "    calls: { backend: { idempotent: false, idempotent_reads: true } }",
         "  backend:",
@@ -168,6 +233,7 @@ def scenario(case):
         f"    count: {case['servers']}",
         f"    workers: {case['workers']}",
         f"    service_time: {service_time}",
+        *([f"    idle_timeout: {case['idle_timeout']}ms"] if closes_idle else []),
         *(["faults:", *map(fault_yaml, case["faults"])] if case["faults"] else [])]) + "\n"
 
 

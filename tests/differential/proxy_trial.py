@@ -14,9 +14,11 @@ import random
 import resource
 import select
 import selectors
+import signal
 import socket
 import struct
 import time
+from pathlib import Path
 
 HOST = "127.0.0.1"
 GET = b"GET / HTTP/1.1\r\nHost: app\r\n\r\n"
@@ -50,6 +52,17 @@ def receive(link):
         return b""
 
 
+def is_open(idle_link):
+    """An idle connection becomes readable only when its peer closes it."""
+    poll = select.poll()
+    poll.register(idle_link, select.POLLIN)
+    return not poll.poll(0)
+
+
+def keeps_alive(case):
+    return bool({"keepalive", "http-reuse"} & set(case["settings"]))
+
+
 def percentile(values, share):
     return sorted(values)[math.ceil(share * len(values)) - 1] if values else None
 
@@ -64,12 +77,14 @@ class PreciseSelector(selectors.EpollSelector):
 class Server:
     """Workers behind an unbounded FIFO queue. It finishes a request even if the proxy has closed the connection.
 
-    A health check needs no worker. Each connection carries one request.
+    An HTTP health check waits for a worker, and then takes no time. A connection carries one request, unless the case
+    has keep-alive.
     """
 
     def __init__(self, loop, case, port):
         self.loop, self.case, self.port = loop, case, port
-        self.fault, self.links = {}, set()
+        self.fault, self.links, self.idle_timers = {}, set(), {}
+        self.forgotten = set()  # idle connections from before a crash, which the next request finds reset
         self.deferred = []  # the steps that became due during a pause
         self.start()
 
@@ -98,10 +113,11 @@ class Server:
             self.reset(self.listener)
         if verb in ("kill", "crash"):
             self.start()
+            self.forgotten, self.links = self.links & set(self.idle_timers), self.links - set(self.idle_timers)
             self.reset(*self.links)
         deferred, self.deferred = self.deferred, []
         for step, link in deferred:
-            step(link, self.loop.time())
+            self.dispatch(step, link, self.loop.time())
 
     def dispatch(self, step, link, due):
         if self.fault.get("verb") == "pause":
@@ -116,23 +132,31 @@ class Server:
 
     def on_readable(self, link):
         self.loop.remove_reader(link.fileno())
-        self.dispatch(self.read, link, self.loop.time())
+        if timer := self.idle_timers.pop(link, None):
+            timer.cancel()
+        if link in self.forgotten:
+            self.reset(link)
+        else:
+            self.dispatch(self.read, link, self.loop.time())
 
     def read(self, link, due):
         request = receive(link)
-        if random.uniform(0, 100) < self.fault.get("percent", 0):
+        if not request:
+            self.close(link, due)
+        elif random.uniform(0, 100) < self.fault.get("percent", 0):
             self.respond(link, self.fault["status"])
-        elif request.startswith((b"GET", b"POST")):
-            self.queue.append((link, due))
-            self.serve(due)
         else:
-            self.respond(link, 200)
+            self.queue.append((link, due, request.startswith(b"OPTIONS")))
+            self.serve(due)
 
     def serve(self, due):
         """Work begins when it was due, so that late timers do not lower the server's capacity."""
-        if self.idle and self.queue:
+        while self.idle and self.queue:
+            link, arrived, is_check = self.queue.popleft()
+            if is_check:
+                self.respond(link, 200)
+                continue
             self.idle -= 1
-            link, arrived = self.queue.popleft()
             scale = self.case["service_time"] / 1000 * self.fault.get("factor", 1)
             end = max(due, arrived) + scale * DISTRIBUTIONS[self.case["distribution"]].sample()
             self.loop.call_at(end, self.dispatch, self.finish, link, end)
@@ -143,47 +167,79 @@ class Server:
         self.serve(due)
 
     def respond(self, link, status):
+        header = b"" if keeps_alive(self.case) else b"Connection: close\r\n"
+        with contextlib.suppress(ConnectionError):
+            link.send(b"HTTP/1.1 %d Status\r\nContent-Length: 0\r\n%s\r\n" % (status, header))
+        if not keeps_alive(self.case):
+            self.close(link, None)
+            return
+        self.loop.add_reader(link.fileno(), self.on_readable, link)
+        timeout = self.case["idle_timeout"] or 2 * self.case["length"]
+        self.idle_timers[link] = self.loop.call_later(timeout / 1000, self.dispatch, self.close, link, None)
+
+    def close(self, link, _due):
         self.links.remove(link)
-        with link, contextlib.suppress(ConnectionError):
-            link.send(b"HTTP/1.1 %d Status\r\nContent-Length: 0\r\nConnection: close\r\n\r\n" % status)
+        self.loop.remove_reader(link.fileno())
+        link.close()
 
 
 class Client:
-    """Opens a connection for each request, closes it at its timeout, and never retries."""
+    """Closes a request's connection at its timeout, and never retries.
+
+    With keep-alive it takes the most recently used idle connection. Otherwise it opens one for each request.
+    """
 
     def __init__(self, loop, case, port):
         self.loop, self.case, self.port = loop, case, port
         self.completed, self.latencies_ms, self.lateness_ms = 0, [], []
+        self.idle = []
         self.schedule(loop.time())
 
     def schedule(self, previous):
         due = previous + random.expovariate(self.case["rate"])
         self.loop.call_at(due, self.send, due)
 
-    def send(self, due):
-        sent, link = self.loop.time(), socket.socket()
-        self.lateness_ms.append((sent - due) * 1000)
+    def connection(self):
+        while self.idle:
+            link = self.idle.pop()
+            if is_open(link):
+                return link
+            link.close()
+        link = socket.socket()
         link.connect((HOST, self.port))
+        return link
+
+    def send(self, due):
+        sent = self.loop.time()
+        self.lateness_ms.append((sent - due) * 1000)
+        link = self.connection()
         link.send(POST if random.uniform(0, 100) < self.case["write_percent"] else GET)
-        timer = self.loop.call_at(sent + self.case["client_timeout"] / 1000, self.close, link)
+        timer = self.loop.call_at(sent + self.case["client_timeout"] / 1000, self.complete, link, False)
         self.loop.add_reader(link.fileno(), self.read, link, sent, timer)
         self.schedule(due)
 
     def read(self, link, sent, timer):
-        if receive(link).startswith(b"HTTP/1.1 200"):
+        response = receive(link).lower()
+        if response.startswith(b"http/1.1 200"):
             self.latencies_ms.append((self.loop.time() - sent) * 1000)
         timer.cancel()
-        self.close(link)
+        self.complete(link, keeps_alive(self.case) and b"connection: close" not in response)
 
-    def close(self, link):
+    def complete(self, link, is_reusable):
         self.completed += 1
         self.loop.remove_reader(link.fileno())
-        link.close()
+        if is_reusable:
+            self.idle.append(link)
+        else:
+            link.close()
 
 
-def nginx_attempts(folder, servers):
-    log = (folder / "nginx.log").read_bytes()
-    return [log.count(f"connect to {HOST}:{server.port},".encode()) for server in servers]
+def nginx_attempts(proxy, folder, servers):
+    """Stops nginx, which then logs the unfinished requests too."""
+    proxy.send_signal(signal.SIGQUIT)
+    proxy.wait(10)
+    log = (folder / "access.log").read_text()
+    return [log.count(f"{HOST}:{server.port}") for server in servers]
 
 
 def ask(path, request):
@@ -197,6 +253,19 @@ def ask(path, request):
 def haproxy_attempts(folder):
     rows = csv.DictReader(ask(folder / "stats", b"show stat\n"))
     return [int(row["connect"]) + int(row["reuse"]) for row in rows if row["svname"].startswith("backend-")]
+
+
+def skip_turns(port):
+    """nginx's workers take turns of 16 connections. A trial begins at a random point of a turn, as in a long run."""
+    time.sleep(0.2)  # until all workers listen
+    for _ in range(random.randint(64, 79)):
+        socket.create_connection((HOST, port)).close()
+        time.sleep(0.005)
+
+
+def workers_of(proxy):
+    children = Path(f"/proc/{proxy.pid}/task/{proxy.pid}/children")
+    return [int(child) for child in children.read_text().split()] if children.exists() else []
 
 
 def set_priority(level, *processes):
@@ -229,10 +298,12 @@ def run(case, configuration, folder, port):
         common.until(lambda: proxy.poll() is not None or common.connect(port, 1).close() is None, 10, 0.005)
         if is_random:
             ask(folder / "skip", b"")
-        set_priority(2, 0, proxy.pid)
+        if case["settings"].get("worker_processes", 1) > 1:
+            skip_turns(port)
         # Time 0 is a whole second for nginx, which counts those, and the start for HAProxy, whose checks begin then.
         if case["product"] == "nginx":
             time.sleep(-time.time() % 1)
+        set_priority(2, 0, proxy.pid, *workers_of(proxy))
         for fault in case["faults"]:
             if fault["begin"]:
                 loop.call_later(fault["begin"] / 1000, servers[fault["server"] - 1].begin_fault, fault)
@@ -241,10 +312,10 @@ def run(case, configuration, folder, port):
         client = Client(loop, case, port)
         if proxy.poll() is None:
             loop.run_until_complete(asyncio.sleep(case["length"] / 1000))
-        set_priority(1, 0, proxy.pid)
+        set_priority(1, 0, proxy.pid, *workers_of(proxy))
         if errors or proxy.poll() is not None:
             raise RuntimeError(f"the trial failed: {errors[:1]}\n{(folder / 'proxy.log').read_text()}")
-        attempts = nginx_attempts(folder, servers) if case["product"] == "nginx" else haproxy_attempts(folder)
+        attempts = nginx_attempts(proxy, folder, servers) if case["product"] == "nginx" else haproxy_attempts(folder)
     finally:
         set_priority(0, 0, proxy.pid)
         common.end(proxy)
