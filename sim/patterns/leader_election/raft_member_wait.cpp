@@ -31,7 +31,11 @@ void MemberWait::on_elected(Context& ctx, std::span<const NodeId> members) {
     if (member == ctx.self() || ctx.try_connect(member).is_refused) continue;
     const Duration elapsed =
         member == last_leader_ ? ctx.clock() - heard_ - up_to(interval) : up_to(timeout + interval);
-    deadlines_[member] = ctx.clock() + std::min(longest, next_heartbeat_failure(elapsed, interval, timeout));
+    const Instant down = ctx.clock() + std::min(longest, next_heartbeat_failure(elapsed, interval, timeout));
+    // MongoDB writes its first entry only then, and restarts its heartbeats. While the followers still report to the
+    // old leader, only the next heartbeat can confirm that entry.
+    const Instant reports_resume = member == last_leader_ ? heard_ + settings_.report_timeout : down;
+    deadlines_[member] = std::clamp(reports_resume, down, down + interval);
   }
 }
 
