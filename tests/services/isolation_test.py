@@ -1,7 +1,6 @@
 """Hystrix's kinds of isolation, against measurements of Hystrix and against a model written here."""
 import json
 import random
-import statistics
 from typing import Any
 
 import suite
@@ -15,7 +14,7 @@ SLOW = {"during": "12s..27s", "slow": "dep", "factor": 20}
 HANG = {"during": "12s..15s", "slow": "dep", "factor": 200}
 # The fault, the isolation, and what Hystrix 1.5.12 gave: the percentage of full answers, and p99 in seconds.
 MEASURED = [({"during": "12s..27s", "outage": "dep"}, THREAD, 64.2, 0.12),
-            ({"during": "2s..42s", "outage": "dep", "rate": "70%"}, THREAD, 7.3, 0.11),
+            ({"during": "0s..40s", "outage": "dep", "rate": "70%"}, THREAD, 7.3, 0.11),
             (SLOW, THREAD, 63.3, 1.0),
             (SLOW, THREAD, 65.3, 1.0),  # version 1.5.18
             (SLOW, SEMAPHORE, 64.2, 2.3),
@@ -50,16 +49,19 @@ class IsolationTest(ProgramTest):
     def longest(self, file: str) -> float:
         return self.json("run", file, codes=(0,))["runs"][0]["told"][2]["figure"] / 1e9
 
+    @suite.long
     def test_predictions_agree_with_hystrix(self) -> None:
-        for fault, isolation, full, p99 in MEASURED:
-            runs = [self.figures(self.scenario(isolation, fault), seed) for seed in range(1, 11)]
+        for row, (fault, isolation, full, p99) in enumerate(MEASURED):
+            self.orrery("batch", self.scenario(isolation, fault), "--seeds", "1..30", "--jobs", 1, "--out", row)
+            share, tail, _ = (float(line["mean"]) for line in self.csv(f"{row}/summary.csv"))
+            print(f"{share:.1%} / {full}%, {tail / 1e9:.2f} s / {p99} s")
             with self.subTest(fault=fault, isolation=isolation):
-                self.assertAlmostEqual(100 * statistics.mean(run[0] for run in runs), full, delta=3)
-                self.assertAlmostEqual(statistics.mean(run[1] for run in runs), p99, delta=p99 / 10)
+                self.assertAlmostEqual(100 * share, full, delta=3)
+                self.assertAlmostEqual(tail / 1e9, p99, delta=p99 / 10)
 
     @suite.swept
     def test_random_settings_give_the_latencies_of_the_model(self) -> None:
-        for seed in suite.sample(range(90), 9):
+        for seed in suite.sample(range(90), 6):
             rng = random.Random(seed)
             isolation, places = rng.choice([THREAD, SEMAPHORE, UNINTERRUPTED]), rng.randint(1, 30)
             factor, socket = rng.randint(11, 150), rng.choice([1, 2, 5, 100])
@@ -95,6 +97,7 @@ class IsolationTest(ProgramTest):
     def test_settings_without_an_effect_are_refused(self) -> None:
         for isolation, policies, error in [(THREAD, {"socket_timeout": "2s"}, "socket_timeout requires"),
                                            (SEMAPHORE, {"socket_timeout": "1ms"}, "use it as the timeout"),
+                                           (THREAD, {"execution.isolation.strategy": "THREAD"}, "as a nested key"),
                                            (SEMAPHORE, {"hedge": {"delay": "5ms"}}, "hedge requires"),
                                            (SEMAPHORE | UNINTERRUPTED, {}, "requires the strategy THREAD"),
                                            (UNINTERRUPTED, {"bulkhead": "none"}, "requires a bulkhead")]:

@@ -86,6 +86,8 @@ std::string known_keys_note(std::string_view key, const std::vector<std::string_
   if (kind != nullptr && has_all_policies(*kind))
     if (const std::string hint = policy_hint(key); !hint.empty()) return hint;
   if (const std::string nearest = did_you_mean(key, known); !nearest.empty()) return nearest;
+  if (const std::string_view head = key.substr(0, key.find('.')); std::ranges::count(known, head) > 0)
+    return fmt::format("write each part of a dotted name as a nested key, as in `{}: {{ ... }}`", head);
   const std::string owner = kind != nullptr ? owner_hint(key) : "";
   return fmt::format("{}{}expected {}; `orrery describe {}` explains them", owner, owner.empty() ? "" : "; ",
                      one_of(known, known.size()), described);
