@@ -16,7 +16,7 @@ bool is_set_to(const Group& group, std::string_view path, std::string_view text)
 
 // A change feed and its readers use the wall clock only to time gaps.
 bool reads_wall_clock(const Group& group) {
-  if (is_set_to(group, "election.clock", "wall")) return true;
+  if (is_set_to(group, "election.clock", "wall") || has_setting(group, "offsets_retention")) return true;
   return group.kind->uses.wall_clock && !is_set_to(group, "feed.numbers", "at-commit") &&
          !is_set_to(group, "projection.gap_clock", "reader");
 }

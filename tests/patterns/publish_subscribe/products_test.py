@@ -98,6 +98,13 @@ class KafkaOffsets(BrokerTest):
             self.assert_times("offsets_expired", [expiry_time(list(zip(edges, edges[1:])), 10.5, 0, retention, check)])
             self.assertEqual(account["duplicated"], 10, self.text)
 
+    def test_a_jump_of_the_wall_clock_expires_offsets_early(self) -> None:
+        self.simulate(40, {"bus": {"kind": "broker", "offsets_retention": "1h", "offsets_retention_check": "10s"},
+                           "reader": {"kind": "consumer", "subscribes_to": "bus"}},
+                      [fault("stop", "reader", 10, 35), fault("skew", "bus", 15, 35) | {"by": "2h"}])
+        self.assert_times("offsets_expired", [20])
+        self.assertEqual(self.orrery("validate", "test.yaml").stderr, "")
+
     def test_only_the_preset_has_a_default_of_seven_days(self) -> None:
         for like, hours, repeated in ("kafka", 167, 0), ("kafka", 169, 2), ("none", 169, 0):
             account = self.simulate((hours + 3) * 3600, {
