@@ -69,7 +69,9 @@ std::string check_timeout(Product product) {
 }
 
 std::string check_connect_timeout(Product product) {
-  if (!product.has("timeout check")) return {};
+  if (!has_http_checks(product) && !product.has("timeout check")) return {};
+  if (product.is_given("health_check.timeout")) return std::string(product.text("health_check.timeout"));
+  if (!product.has("timeout check")) return std::string(product.text("inter"));
   return duration_text(std::min(product.duration("inter"), product.duration("timeout connect")));
 }
 
@@ -126,6 +128,7 @@ Preset haproxy() {
         {"option httpchk", "false", "", "", text,
          "True=true TRUE=true yes=true on=true FALSE=false no=false off=false"},
         {"timeout check", "none", "ms", "", duration, "1us..2147483647ms 0=none"},
+        {"", "2s", "", "health_check.timeout"},
         {"fastinter", "none", "ms", "health_check.transition_interval"},
         {"downinter", "none", "ms", "health_check.unhealthy_interval"},
         {"inter", "2s", "ms", "health_check.interval"},

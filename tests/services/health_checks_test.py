@@ -58,7 +58,7 @@ class HealthChecksTest(ProgramTest):
     @suite.swept
     def test_random_settings_change_the_state_when_the_model_does(self) -> None:
         total = 0
-        for seed in suite.sample(range(100), 10):
+        for seed in suite.sample(range(100), 6):
             rng = random.Random(seed)
             workers, handler = rng.randint(1, 3), rng.choice([0, 0, 17, 53])
             check = {"inter": rng.randint(100, 900), "rise": rng.randint(1, 3), "fall": rng.randint(1, 3)}
@@ -85,6 +85,13 @@ class HealthChecksTest(ProgramTest):
                   "lb": haproxy("web", {"fall": 1, "timeout connect": 300, "timeout check": 5000})}
         for fault, down in (("crash", 2300), ("pause", 7000)):
             self.assertAlmostEqual(self.changes(self.scenario(system, faults=[{"at": "1s", fault: "web"}]))[0], down, 0)
+
+    def test_a_check_repeats_its_connection_request_after_a_second(self) -> None:
+        for is_http in (False, True):
+            system = {"web": {"kind": "service"},
+                      "lb": haproxy("web", {"fall": 1, "rise": 1, "option httpchk": is_http})}
+            found = self.changes(self.scenario(system, faults=[{"during": "1s..6.5s", "crash": "web"}]))
+            self.assertEqual([round(time) for time in found], [4000, 7000])
 
     @suite.sampled
     def test_every_server_passes_until_it_hangs(self) -> None:

@@ -59,16 +59,26 @@ void HealthChecker::ask(Context& ctx, std::size_t position, const Endpoints& end
     return set_timer(ctx, position, kCheckDue, settings_->interval);
   }
   checked.asked = ++last_number_;
-  const Duration connect_timeout = settings_->connect_timeout.value_or(settings_->timeout);
-  if (settings_->is_tcp) {
-    const ConnectReply reply = ctx.try_connect(checked.node);
-    checked.is_accepted = !reply.is_refused && reply.round_trip < connect_timeout;
-    return set_timer(ctx, position, kCheckTimeout, std::min(reply.round_trip, connect_timeout));
-  }
-  const bool is_silent = settings_->connect_timeout && ctx.try_connect(checked.node).round_trip >= connect_timeout;
-  const Duration timeout = is_silent ? connect_timeout : settings_->timeout;
-  ctx.send(checked.node, HealthProbe{checked.asked, settings_->is_queued || operation_ != Name(), operation_, timeout});
-  set_timer(ctx, position, kCheckTimeout, timeout);
+  if (!settings_->is_tcp && !settings_->connect_timeout) return send_probe(ctx, position);
+  checked.connecting.emplace(ctx.clock(), settings_->connect_timeout.value_or(settings_->timeout));
+  send_syn(ctx, position);
+}
+
+// As for a call without a pool, an HTTP request leaves at once, and the network reports a refusal.
+void HealthChecker::send_syn(Context& ctx, std::size_t position) {
+  Checked& checked = checked_[position];
+  const auto [reply, wait] = checked.connecting->send(ctx, checked.node);
+  if (reply != TcpConnect::Reply::none) checked.connecting.reset();
+  if (!checked.connecting && !settings_->is_tcp) return send_probe(ctx, position);
+  checked.is_accepted = reply == TcpConnect::Reply::accepted;
+  set_timer(ctx, position, kCheckTimeout, wait);
+}
+
+void HealthChecker::send_probe(Context& ctx, std::size_t position) {
+  const Checked& checked = checked_[position];
+  const bool is_queued = settings_->is_queued || operation_ != Name();
+  ctx.send(checked.node, HealthProbe{checked.asked, is_queued, operation_, settings_->timeout});
+  set_timer(ctx, position, kCheckTimeout, settings_->timeout);
 }
 
 void HealthChecker::on_report(Context& ctx, NodeId from, const HealthReport& report, Endpoints& endpoints) {
@@ -80,7 +90,7 @@ void HealthChecker::on_report(Context& ctx, NodeId from, const HealthReport& rep
 // A probe whose connection is reset or refused fails at once, as in Envoy.
 void HealthChecker::on_reset(Context& ctx, NodeId peer, Endpoints& endpoints) {
   const auto checked = std::ranges::find(checked_, peer, &Checked::node);
-  if (checked != checked_.end() && checked->asked != 0 && !settings_->is_tcp)
+  if (checked != checked_.end() && checked->asked != 0 && !checked->connecting && !settings_->is_tcp)
     on_result(ctx, static_cast<std::size_t>(checked - checked_.begin()), false, false, endpoints);
 }
 
@@ -89,6 +99,8 @@ bool HealthChecker::on_timer(Context& ctx, TimerId timer, Endpoints& endpoints) 
   if (!position) return false;
   if (checked_[*position].asked == 0) {
     ask(ctx, *position, endpoints);
+  } else if (const auto& tcp = checked_[*position].connecting; tcp && !tcp->has_timed_out(ctx.clock())) {
+    send_syn(ctx, *position);
   } else {
     on_result(ctx, *position, checked_[*position].is_accepted, false, endpoints);
   }
@@ -100,6 +112,7 @@ void HealthChecker::on_result(Context& ctx, std::size_t position, bool is_well, 
   Checked& checked = checked_[position];
   if (timers_.take(table_key(checked.timer))) ctx.cancel_timer(checked.timer);
   checked.asked = 0;
+  checked.connecting.reset();
   if (is_well) {
     checked.check.on_passed();
   } else {

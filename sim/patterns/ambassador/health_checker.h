@@ -14,6 +14,7 @@
 #include "kit/system_graph.h"
 #include "patterns/ambassador/endpoints.h"
 #include "services/calls/policies/health_check.h"
+#include "services/calls/tcp_connect.h"
 #include "services/protocol/health_probe.h"
 
 namespace orrery::ambassador {
@@ -40,8 +41,11 @@ class HealthChecker {
     std::int64_t asked = 0;  // the probe that is not answered yet; 0: none
     TimerId timer;           // when it is asked next, or given up
     bool is_accepted = false;  // the result of a TCP check, which arrives with the timer
+    std::optional<TcpConnect> connecting = {};  // while the host's machine has not replied
   };
   void ask(Context& ctx, std::size_t position, const Endpoints& endpoints);
+  void send_syn(Context& ctx, std::size_t position);
+  void send_probe(Context& ctx, std::size_t position);
   void on_result(Context& ctx, std::size_t position, bool is_well, bool is_response, Endpoints& endpoints);
   void set_timer(Context& ctx, std::size_t position, Name what, Duration after);
 

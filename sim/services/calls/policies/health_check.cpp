@@ -35,7 +35,8 @@ constexpr Parameter kHealthCheckRows[] = {
      "Interval while a host is unhealthy and fails its checks. If unset, health_check.interval applies (HAProxy: "
      "downinter)"},
     {"health_check.connect_timeout", ParameterType::duration, "none", "1us..24h",
-     "Time after which a check fails if the host's machine is silent. If unset, health_check.timeout applies"},
+     "Time to wait for the host's machine to accept a check's connection; health_check.timeout begins after that. If "
+     "unset, health_check.timeout covers both"},
     {"health_check.timeout", ParameterType::duration, "1s", "1us..24h",
      "Time to wait for a health check response before counting the check as failed"},
     {"health_check.unhealthy", ParameterType::integer, "3", "1..1000",
