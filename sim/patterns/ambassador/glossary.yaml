@@ -75,7 +75,7 @@
 - term: limit per host
   definition: >-
     The most requests that a caller has in flight to one endpoint. Further requests go elsewhere, wait or fail.
-  synonyms: [maxconn, max_conns]
+  synonyms: [max_conns]
   see: [call.host_limit, awaiting_host]
 - term: power of two choices
   definition: >-
@@ -408,8 +408,7 @@
     An RPC library with client-side load balancing and retry budgets. Orrery's call policies provide similar mechanisms.
   see: [call.balance, call.retry_budget]
 - term: maxconn
-  type: not-modelled
+  type: product-setting
   definition: >-
-    HAProxy: the limit on concurrent connections to one server, beyond which requests queue. The preset does not have
-    it; the nearest settings limit the calls to a whole group.
-  see: [ambassador.limits.requests, call.bulkhead]
+    HAProxy: the most requests in flight to one server. The limits of a frontend and of the process are not modelled.
+  see: [call.host_limit]
