@@ -228,7 +228,7 @@ void Network::depart(const Departure& departure) {
   const double lost = losses.count * kSegmentBytes, unsettled = std::round(bytes * (1 - departure.settled));
   if (SendQueue* const queue = queues_.find(letter.from, letter.to, letter.transport); queue && !losses.is_blocked)
     acknowledge(*queue, std::max(0.0, unsettled - lost), std::min(lost, unsettled),
-                has_window(letter.transport, bytes, departure.loss));
+                departure.is_coalesced || has_window(letter.transport, bytes, departure.loss));
   if (lost == 0 && !treatment.cut) {
     if (departure.repair_at > fabric_.now()) return await_repair(slot, departure.repair_at);
     arrive_at(slot, arrival + treatment.extra);

@@ -7,6 +7,15 @@
 #include "engine/send_queues.h"
 
 namespace orrery {
+namespace {
+
+// Once the window has caused a backlog, the small messages in it need room like any other bytes.
+bool uses_window(const SendQueue& queue, const SendQueue::Entry& entry) {
+  const bool is_in_backlog = queue.paused_time > entry.paused_before && !entry.is_resent;
+  return is_in_backlog || has_window(queue.transport, entry.bytes, queue.passage.loss);
+}
+
+}  // namespace
 
 double SendQueues::round_trip(SendQueue& queue) {
   if (!queue.is_routed) route(queue);
@@ -47,7 +56,7 @@ double SendQueues::allowance(SendQueue& queue, double bytes, bool is_resent) {
 bool SendQueues::release(SendQueue& queue, SendQueue::Entry& entry) {
   if (entry.left > 0 || entry.held == 0) return true;
   entry.left = entry.held;
-  if (has_window(queue.transport, entry.bytes, queue.passage.loss)) {
+  if (uses_window(queue, entry)) {
     entry.left = allowance(queue, entry.held, entry.is_resent && entry.settled == 0 && !entry.is_split);
     queue.window.charge(links_.now(), entry.left, entry.left == entry.held);
   }
@@ -60,7 +69,7 @@ bool SendQueues::release(SendQueue& queue, SendQueue::Entry& entry) {
 
 void SendQueues::take_back_releases(SendQueue& queue) {
   for (SendQueue::Entry& entry : queue.entries) {
-    if (has_window(queue.transport, entry.bytes, queue.passage.loss)) queue.window.refund(entry.left);
+    if (uses_window(queue, entry)) queue.window.refund(entry.left);
     entry.held += std::exchange(entry.left, 0);
   }
   // What was sent without loss so far has opened the window.
