@@ -191,9 +191,10 @@ void HandoutTopic::on_reset(Context& ctx, NodeId peer) {
   for (auto& [group, subscription] : subscriptions_) {
     if (!subscription.capacities.contains(peer)) continue;
     if (subscription.settings.is_pushed) {
+      const std::int64_t outstanding = subscription.delivery.outstanding();
       take_back(ctx, subscription, peer, TakeBack::connection_failed);
       set_serving(subscription, peer, false);
-      touch(group);
+      if (subscription.endpoint.is_down() || subscription.delivery.outstanding() < outstanding) touch(group);
     } else {
       subscription.delivery.join(index(peer), 0);
     }
