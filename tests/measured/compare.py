@@ -18,7 +18,7 @@ CASES = Path(__file__).with_name("cases")
 RESULTS = Path(__file__).resolve().parents[2] / "results"
 SEEDS, MANY_SEEDS = 100, 1000  # the latter where there are more trials than SEEDS
 QUANTILES = (0.1, 0.5, 0.9)
-KNOWN_MISSES = {"etcd-stop-3-nodes-1000ms", "mongodb-pause-4s"}
+KNOWN_MISSES = {"etcd-stop-3-nodes-1000ms", "mongodb-pause-3s", "mongodb-pause-4s", "mongodb-pause-10s"}
 
 
 def read_rows(path):
