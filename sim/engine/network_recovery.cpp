@@ -51,8 +51,10 @@ void Network::acknowledge(SendQueue& queue, double delivered, double lost, bool 
 void Network::hasten(SendQueue& queue, SendQueue::TailLoss& loss) {
   const double probe_wait = loss.followers >= kDuplicateAcks ? 0 : queues_.round_trip(queue);
   const Duration wait = Duration::from_seconds((queues_.repair_time(queue, loss.followers) + probe_wait) / 1e9);
-  if (fabric_.now() + wait >= loss.due) return;
   Letter& letter = letters_[loss.letter];
+  // A real timeout has a margin above the round trip, so it does not precede a fast retransmit on a long route.
+  const bool replaces_timeout = loss.followers >= kDuplicateAcks && letter.lost_time > Duration();
+  if (fabric_.now() + wait >= loss.due && !replaces_timeout) return;
   letter.doom = &drop_reason::loss;
   letter.lost_time = Duration();
   ++letter.round;
