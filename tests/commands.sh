@@ -242,7 +242,7 @@ bench_command() {
     fi
     build orrery_ns3_links "${sources[@]}" tests/bench
     ORRERY_PROGRAM=$program PYTHONPATH=$root/tests/network \
-      exec python3 -B "$root/tests/bench/links.py" "$directory/tests/bench/orrery_ns3_links"
+      exec python3 -B "$root/tests/bench/links.py" "$directory"/tests/bench/orrery_{ns3,linux}_links
   fi
   build orrery_benchmarks "${sources[@]}" gui tests/bench
   "$program" bench "$@"

@@ -23,6 +23,10 @@ if(ns3_core AND ns3_headers)
   # In ns-3 3.37, singleton.h is not valid C++20.
   set_target_properties(orrery_ns3_links PROPERTIES CXX_STANDARD 17)
   add_dependencies(orrery_ns3_links orrery)
+  if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+    add_executable(orrery_linux_links linux_links.cpp)
+    add_dependencies(orrery_ns3_links orrery_linux_links)
+  endif()
 else()
   add_custom_target(orrery_ns3_links COMMAND ${CMAKE_COMMAND} -E echo "error: this comparison needs ns-3"
                                      COMMAND ${CMAKE_COMMAND} -E false)

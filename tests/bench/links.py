@@ -1,15 +1,18 @@
-"""Sends the same random traffic through Orrery and ns-3, and prints how much their delays and losses differ.
+"""Sends the same random traffic through Orrery, ns-3 and Linux, and prints how much their delays and losses differ.
 
-Usage: links.py NS3_LINKS, with ORRERY_PROGRAM set and tests/network in PYTHONPATH.
+Usage: links.py NS3_LINKS LINUX_LINKS, with ORRERY_PROGRAM set and tests/network in PYTHONPATH.
+Linux takes part only with ORRERY_REAL_TCP=1, which needs root.
 """
 import collections
+import json
 import math
 import os
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from statistics import fmean, median
 
-from mixes import (BUFFER, UPLINK_BANDWIDTH, UPLINK_LATENCY, VARIANTS, Mix, agrees, draw_sizes, orrery_delays,
+from mixes import (BUFFER, SERIES, UPLINK_BANDWIDTH, UPLINK_LATENCY, Mix, agrees, draw_sizes, orrery_delays,
                    orrery_mean, seeds_of, wide_mix)
 from traffic import TRANSPORTS, generator, log_uniform, poisson_messages
 
@@ -29,10 +32,9 @@ def draw_mix(number):
                poisson_messages(draw, sizes, senders, load * bandwidth))
 
 
-def ns3_delays(program, mix, transport, queue, seed, is_friendly=True):
+def replay(command, mix, transport, queue, seed):
     words = [transport, queue, mix.senders, BUFFER, seed, UPLINK_BANDWIDTH, UPLINK_LATENCY, mix.bandwidth,
              mix.latency, mix.loss, mix.until, *(f"{one.sender} {one.time} {one.size}" for one in mix.messages)]
-    command = [program, "--reno-friendly"] if is_friendly else [program]
     output = subprocess.check_output(command, input="\n".join(map(str, words)), text=True)
     return [delay if delay >= 0 else math.inf for delay in map(float, output.split())]
 
@@ -50,22 +52,31 @@ def spread(errors):
     return f"{round(median(percents)):+} ({min(percents):+} to {max(percents):+})"
 
 
-def compare_wide_mixes(program: str) -> None:
-    series = os.environ.get("ORRERY_NETWORK_SEED", "held-out")
-    agreed: collections.Counter[str] = collections.Counter()
-    print("\nLong and lossy routes: the mean delay of streams in seconds, for each variant of CUBIC")
+def reference_mean(command: list[str], mix: Mix) -> float:
+    def mean(seed: int) -> float:
+        return fmean(replay(command, mix, "stream", "fair", 100 * mix.number + seed))
+
+    with ThreadPoolExecutor() as pool:
+        return float(f"{fmean(pool.map(mean, seeds_of(mix))):.5g}")
+
+
+def compare_wide_mixes(ns3: str, linux: str) -> None:
+    references = {"ns-3": [ns3], "ns-3 like Linux": [ns3, "--like-linux"]}
+    if os.environ.get("ORRERY_REAL_TCP") == "1":
+        references["Linux"] = [linux]
+    ratios = collections.defaultdict(list)
+    print("\nLong and lossy routes: the mean delay of streams in seconds")
     for number in range(1, WIDE_MIXES + 1):
-        mix = wide_mix(series, number)
-        print(mix, flush=True)
-        ours = {variant: orrery_mean(mix, is_friendly) for variant, is_friendly in VARIANTS.items()}
-        for variant, is_friendly in VARIANTS.items():
-            theirs = fmean(fmean(ns3_delays(program, mix, "stream", "fair", 100 * number + seed, is_friendly))
-                           for seed in seeds_of(mix))
-            print(f"  {variant:8} Orrery {ours[variant]:.5g}, ns-3 {theirs:.5g}")
-            for own, mean in ours.items():
-                agreed[f"Orrery {own}, ns-3 {variant}"] += agrees(mean / theirs)
-    for pair, count in agreed.items():
-        print(f"{pair}: {count} of {WIDE_MIXES} within a factor of 1.5")
+        mix = wide_mix(os.environ.get("ORRERY_NETWORK_SEED", SERIES), number)
+        ours = orrery_mean(mix)
+        print(f"{mix}; Orrery {ours:.5g}", flush=True)
+        means = {name: reference_mean(command, mix) for name, command in references.items()}
+        for name, mean in means.items():
+            ratios[name].append(ours / mean)
+        misses = [name for name in means if not agrees(ratios[name][-1])]
+        print(json.dumps({"mix": number, "means": means, "known_misses": misses}))
+    for name, found in ratios.items():
+        print(f"{name}: {sum(map(agrees, found))} of {WIDE_MIXES} within a factor of 1.5, median {median(found):.2f}")
 
 
 def compare_queues(program):
@@ -75,7 +86,7 @@ def compare_queues(program):
         print(mix, flush=True)
         for transport in TRANSPORTS:
             ours = figures(orrery_delays(mix, transport))
-            theirs = [figures(ns3_delays(program, mix, transport, queue, mix.number)) for queue in QUEUES]
+            theirs = [figures(replay([program, "--like-linux"], mix, transport, queue, mix.number)) for queue in QUEUES]
             print(f"  {transport:8}", " | ".join(f"{mean * 1e3:7.1f} ms {p95 * 1e3:7.1f} ms {share:6.1%}"
                                                  for mean, p95, share in (ours, *theirs)))
             for queue, (mean, p95, share) in zip(QUEUES, theirs):
@@ -88,4 +99,4 @@ def compare_queues(program):
 
 if __name__ == "__main__":
     compare_queues(sys.argv[1])
-    compare_wide_mixes(sys.argv[1])
+    compare_wide_mixes(sys.argv[1], sys.argv[2])

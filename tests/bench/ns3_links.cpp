@@ -4,7 +4,7 @@
 //
 // Standard input has the fields of Setup, then "SENDER TIME BYTES" for each message in order of time. Standard output
 // has each message's delay, or -1 if it did not arrive. The units are seconds, bytes and bytes per second.
-// The option --reno-friendly selects RenoFriendlyCubic.
+// The option --like-linux selects RenoFriendlyCubic and Linux's retransmission timeout.
 #include <algorithm>
 #include <cstdint>
 #include <deque>
@@ -128,15 +128,17 @@ class RenoFriendlyCubic final : public TcpCubic {
 };
 
 // CUBIC with Linux's minimum timers, without Nagle's algorithm and without limits from socket buffers.
-void configure_tcp(bool is_reno_friendly) {
+void configure_tcp(bool is_like_linux) {
   Config::SetDefault("ns3::TcpL4Protocol::SocketType",
-                     TypeIdValue(is_reno_friendly ? RenoFriendlyCubic::GetTypeId() : TcpCubic::GetTypeId()));
+                     TypeIdValue(is_like_linux ? RenoFriendlyCubic::GetTypeId() : TcpCubic::GetTypeId()));
   Config::SetDefault("ns3::TcpSocket::SegmentSize", UintegerValue(kSegmentBytes));
   Config::SetDefault("ns3::TcpSocket::SndBufSize", UintegerValue(kUnlimitedBytes));
   Config::SetDefault("ns3::TcpSocket::RcvBufSize", UintegerValue(kUnlimitedBytes));
   Config::SetDefault("ns3::TcpSocket::TcpNoDelay", BooleanValue(true));
   Config::SetDefault("ns3::TcpSocket::DelAckTimeout", TimeValue(MilliSeconds(40)));
   Config::SetDefault("ns3::TcpSocketBase::MinRto", TimeValue(MilliSeconds(200)));
+  // Linux adds at least 200 ms to the round trip. In ns-3, that lower bound is the clock's granularity.
+  if (is_like_linux) Config::SetDefault("ns3::TcpSocketBase::ClockGranularity", TimeValue(MilliSeconds(200)));
 }
 
 NetDeviceContainer join(Ptr<Node> from, Ptr<Node> to, double bandwidth, double latency, TrafficControlHelper queue) {
@@ -201,7 +203,7 @@ void replay(const Setup& setup, std::vector<Message>& messages) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  configure_tcp(argc > 1 && std::string(argv[1]) == "--reno-friendly");
+  configure_tcp(argc > 1 && std::string(argv[1]) == "--like-linux");
   Setup setup;
   std::cin >> setup.transport >> setup.queue >> setup.senders >> setup.buffer >> setup.seed >> setup.uplink_bandwidth >>
       setup.uplink_latency >> setup.bandwidth >> setup.latency >> setup.loss >> setup.duration;

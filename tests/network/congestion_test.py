@@ -1,11 +1,11 @@
-"""The congestion window and the recovery from loss, against closed forms and stored figures of ns-3."""
+"""The congestion window and the recovery from loss, against closed forms and stored figures of ns-3 and Linux."""
 import json
 import math
 from typing import Any
 
 import suite
 from harness import ProgramTest
-from mixes import NS3_MEANS, VARIANTS, agrees, orrery_mean, wide_mix
+from mixes import REFERENCE_MEANS, SERIES, agrees, orrery_mean, wide_mix
 from queueing_test import PLATFORM, fair_queue
 from traffic import (SEGMENT, Message, delays, fault_on, generator, log_uniform, poisson_messages, scenario_text,
                      two_zones)
@@ -41,9 +41,14 @@ class Congestion(ProgramTest):
                 rounds = math.ceil(math.log2(message.size / INITIAL_WINDOW + 1)) if message.time < 20 else 1
                 self.assertAlmostEqual(delay, 0.1 * (rounds - 0.5), delta=0.003, msg=message)
 
-    def test_small_messages_without_loss_never_wait_for_the_window(self) -> None:
+    def test_small_messages_alone_and_without_loss_never_wait_for_the_window(self) -> None:
         messages = [Message(1 + i / 10_000, INITIAL_WINDOW) for i in range(500)]
         self.assertLess(max(delays(messages, two_zones(FAST, 0.1))), 0.1001)
+
+    def test_small_messages_in_a_backlog_take_part_in_slow_start(self) -> None:
+        messages = [Message(1, 2 * INITIAL_WINDOW), *(Message(1 + i / 1e6, SEGMENT) for i in range(1, 201))]
+        # The 220 segments need windows of 10, 20, 40, 80 and 160.
+        self.assertAlmostEqual(delays(messages, two_zones(10**7, 0.05))[-1], 0.45, delta=0.02)
 
     def test_a_long_transfer_follows_the_formula_of_mathis(self) -> None:
         draw = generator("Mathis")
@@ -60,6 +65,12 @@ class Congestion(ProgramTest):
             with self.subTest(size=size, followers=followers):
                 found = delays(messages, two_zones(FAST, 0.005), faults=[loss_fault(0.5, 0.5005)])
                 self.assertAlmostEqual(found[0], wait + 0.005, delta=0.0002)
+
+    def test_one_loss_on_a_long_busy_route_does_not_collapse_the_window(self) -> None:
+        messages = [*(Message(1 + i / 1000, 500) for i in range(5)), Message(2, 14 * SEGMENT)]
+        found = delays(messages, two_zones(FAST, 0.1), faults=[loss_fault(0.5, 0.5005)])
+        # The last message needs two windows from 7 segments, but four from the single segment after a timeout.
+        self.assertAlmostEqual(found[-1], 0.3, delta=0.003)
 
     def test_a_transfer_that_loses_whole_windows_backs_off_and_is_reset(self) -> None:
         def delay(**stream: str) -> float:
@@ -105,14 +116,12 @@ class Congestion(ProgramTest):
                 self.assertAlmostEqual(delay - 0.001, ideal, delta=0.001)
 
     @suite.swept
-    def test_mean_delays_agree_with_ns3_except_in_the_known_mixes(self) -> None:
-        rows = [json.loads(line) for line in NS3_MEANS.read_text().splitlines()]
+    def test_mean_delays_agree_with_ns3_and_linux_except_in_the_known_mixes(self) -> None:
+        rows = [json.loads(line) for line in REFERENCE_MEANS.read_text().splitlines()]
         for row in suite.sample(rows, len(rows)):
-            for variant, is_friendly in VARIANTS.items():
-                if variant in row["known_misses"]:
-                    continue
-                ratio = orrery_mean(wide_mix("held-out", row["mix"]), is_friendly) / row[variant]
-                self.assertTrue(agrees(ratio), (row, variant, ratio))
+            ours = orrery_mean(wide_mix(SERIES, row["mix"]))
+            misses = {name for name, mean in row["means"].items() if not agrees(ours / mean)}
+            self.assertLessEqual(misses, set(row["known_misses"]), (row, ours))
 
 
 if __name__ == "__main__":

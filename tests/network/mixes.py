@@ -1,4 +1,4 @@
-"""Random traffic over one link, for the comparisons with ns-3."""
+"""Random traffic over one link, for the comparisons with ns-3 and Linux."""
 import math
 from pathlib import Path
 from random import Random
@@ -12,10 +12,9 @@ BUFFER = 256 * 1024
 UPLINK_BANDWIDTH, UPLINK_LATENCY = 125_000_000, 50e-6
 # Each simulator draws its own losses, so the mean delay of a lossy mix is an average over these seeds.
 SEEDS = tuple(range(1, 9))
-# Whether each variant of CUBIC has the Reno-friendly region.
-VARIANTS = {"friendly": True, "plain": False}
-# The mean delays of the series "held-out" in ns-3 3.37, as `./orrery bench links` prints them.
-NS3_MEANS = Path(__file__).with_name("ns3_means.jsonl")
+SERIES = "second"
+# The mean delays of that series in ns-3 3.37 and Linux 7.3, as `./orrery bench links` prints them.
+REFERENCE_MEANS = Path(__file__).with_name("reference_means.jsonl")
 
 
 class Mix(NamedTuple):
@@ -63,17 +62,16 @@ def seeds_of(mix: Mix) -> tuple[int, ...]:
     return SEEDS if mix.loss else SEEDS[:1]
 
 
-def orrery_delays(mix: Mix, transport: str, seed: int = 1, is_friendly: bool = True) -> list[float]:
+def orrery_delays(mix: Mix, transport: str, seed: int = 1) -> list[float]:
     pairs = sorted({ends(one, transport) for one in mix.messages})
     network = two_zones(mix.bandwidth, mix.latency) | {
         "bandwidth": f"{UPLINK_BANDWIDTH}B/s", "latency": f"{UPLINK_LATENCY}s", "buffer": f"{BUFFER}B",
-        "stream": {} if is_friendly else {"tcp_friendliness": False},
         "conditions": [{"link": " -> ".join(pair), "loss": f"{mix.loss:.4%}"} for pair in pairs if mix.loss]}
     return list(delays(mix.messages, network, transport, until=mix.until, seed=seed))
 
 
-def orrery_mean(mix: Mix, is_friendly: bool) -> float:
-    return fmean(fmean(orrery_delays(mix, "stream", seed, is_friendly)) for seed in seeds_of(mix))
+def orrery_mean(mix: Mix) -> float:
+    return fmean(fmean(orrery_delays(mix, "stream", seed)) for seed in seeds_of(mix))
 
 
 def agrees(ratio: float) -> bool:
