@@ -51,7 +51,8 @@ std::string balancing_method(const ParameterValues& policies, SettingsNotes& not
 
 std::string server_parameters(const ParameterValues& policies, std::size_t position) {
   const auto value = [&](std::string_view path, const HostValueSyntax& syntax) {
-    if (!policies.has(path) || policies.word(path) == "none") return std::int64_t{0};
+    const std::string_view section = path.substr(0, path.find('.'));
+    if (!policies.has(section) || policies.word(path) == "none") return std::int64_t{0};
     return host_value_at(host_values(policies.word(path), syntax), position);
   };
   std::string text;
