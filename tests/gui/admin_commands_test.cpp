@@ -68,7 +68,7 @@ run_for: 12s
 system:
   user: { kind: client, arrivals: constant rate=2/s, mix: { get: 50%, put: 50% }, calls: { router: { timeout: 1s, breaker: {} } } }
   router: { kind: shard-router, directory: map, calls: { shard: { timeout: 1s } } }
-  shard: { kind: shard, count: 2, directory: map }
+  shard: { kind: shard, count: 2, directory: map, delete_after: 1s }
   map: { kind: shard-directory, shards: shard, chunks: 12, items: 12 }
 faults:
   - { id: break-1, every: 4s, for: 3s, delay: user <-> router, by: 10ms }
