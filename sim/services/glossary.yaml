@@ -763,6 +763,7 @@
     The data that a TCP sender may have in flight. It starts small, grows in each round trip and shrinks after a loss, so
     it limits the rate on long or lossy routes.
   related: [CUBIC, fast retransmit, tail loss probe]
+  see: [held up]
 - term: level
   definition: One design that a batch compares, with one value for each varied setting. The baseline is the level of reference.
   related: [baseline]

@@ -232,15 +232,12 @@
   definition: "Streaming existing rows to a node that joins the ring before it serves reads."
   synonyms: [ring join]
   related: [range streaming]
-  see: [joins_ring, sharding/leaderless-ring]
+  see: [joins_ring, quorum-store.auto_bootstrap, quorum-store.ring_delay, sharding/leaderless-ring]
 - term: gossip protocol
   definition: "Spreading state through exchanges with random peers, as Cassandra does with heartbeats and membership."
   synonyms: [gossip, epidemic protocol]
   related: [SWIM, GossipEcho]
   see: [cluster bus, quorum-store.phi_convict_threshold]
-- term: node bootstrap
-  definition: "Streaming the existing rows to a new Cassandra node before it serves reads."
-  see: [quorum-store.auto_bootstrap, quorum-store.ring_delay]
 - term: read repair
   definition: "Updating the stale replicas that a read discovers. A blocking one finishes before the read responds."
   see: [quorum-store.read_repair, monotonic-quorum-reads]
