@@ -34,6 +34,7 @@ system:
     directory: directory
     workers: 2
     copy: { batch: 4MiB, speed: 8MiB/s }
+    delete_after: 0s  # so that a chunk can move back at once
   directory:
     kind: shard-directory
     shards: shard
