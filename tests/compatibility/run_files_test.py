@@ -8,6 +8,8 @@ RECORDS = {"first-election.v1.orrery": 130, "first-trip.v1.orrery": 819, "first-
            "wrong-balance.v2.orrery": 1047, "first-rebalance.8cae1942.orrery": 462,
            "first-migration.574100d4.orrery": 1646, "first-stale-read.9165588a.orrery": 501,
            "first-stale-read.packed.9165588a.orrery": 501}
+# Slow start delays the chunks that this run copies; see docs/reference/upgrading.md.
+CORRECTED = {"first-rebalance.8cae1942.orrery"}
 SAMPLE = dict(suite.sample(RECORDS.items(), 5))
 
 
@@ -61,7 +63,10 @@ class RunFiles(ProgramTest):
                 variant = ["--variant", meta["variant"]] if meta["variant"] else []
                 self.json("run", self.write("s.yaml", meta["source"]), *variant, f"--until={meta['end']}ns",
                           "--trace", "new.orrery")
-                self.orrery("diff", file, "new.orrery")
+                self.orrery("diff", file, "new.orrery", codes=(1 if file in CORRECTED else 0,))
+                if file in CORRECTED:
+                    events = "SELECT node, name, peer FROM log WHERE kind = 'event' ORDER BY id"
+                    self.assertEqual(self.sql("new.orrery", events), self.sql(file, events))
                 self.assertIn(("version", self.version()), self.sql("new.orrery", "SELECT key, value FROM meta"))
 
     @suite.sampled
