@@ -33,11 +33,11 @@ def separate_routes(bandwidth, **settings):
 
 
 class Faults(ProgramTest):
-    def check_smooth(self, curve, noise):
-        """The delay neither falls nor grows faster than the size."""
+    def check_smooth(self, curve, noise, power=1):
+        """The delay neither falls nor grows faster than that power of the size."""
         for (size, delay), (next_size, next_delay) in zip(curve, curve[1:]):
             self.assertGreater(next_delay / delay, 1 - noise, f"after {size} B in {curve}")
-            self.assertLess(next_delay / delay, next_size / size * (1 + noise), f"after {size} B in {curve}")
+            self.assertLess(next_delay / delay, (next_size / size)**power * (1 + noise), f"after {size} B in {curve}")
 
     @suite.sampled
     def test_a_fault_begins_or_ends_during_a_transfer(self):
@@ -73,7 +73,9 @@ class Faults(ProgramTest):
     def test_a_batch_over_sizes_has_a_smooth_curve_under_each_fault(self):
         for name, fault in suite.sample(CURVE_FAULTS.items(), len(CURVE_FAULTS)):
             draw = generator(f"curve {name}")
-            sizes, bandwidth = curve_sizes(draw, 100, 10**7), log_uniform(draw, 5e6, 1e8)
+            # At 5% loss, the congestion window passes too little for 10 MB to arrive within the timeout.
+            largest = 10**6 if name == "loss" else 10**7
+            sizes, bandwidth = curve_sizes(draw, 100, largest), log_uniform(draw, 5e6, 1e8)
             requests, noise = (1000, 0.1) if name == "loss" else (1, 0.001)
             system = {"user": {"kind": "client", "on": ["near"], "arrivals": "constant rate=0.05/s",
                                "calls": {"api": {"timeout": "19s"}}},
@@ -86,7 +88,8 @@ class Faults(ProgramTest):
             curve = [(size, float(row["mean"]) / 1e9) for size, row in zip(sizes, self.csv(f"{name}/summary.csv"))]
             with self.subTest(fault=name):
                 self.assertEqual(len(curve), len(sizes))
-                self.check_smooth(curve, noise)
+                # A loss slows only the data that follows it, so a long message pays more for each byte.
+                self.check_smooth(curve, noise, 1.2 if name == "loss" else 1)
                 costs = [latency - 2 * LATENCY - (size + 128) / bandwidth for size, latency in curve]
                 self.assertGreater(min(costs), 1e-5)
                 if name == "loss":
