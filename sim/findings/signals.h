@@ -45,7 +45,7 @@ class Signals final : public Sink {
     NodeId only_target = kNoNode;  // if its group has one link, to a single node
     bool has_error_rate = false;
     Queue queue = {};
-    Trigger holder = {};  // its latest call that timed out, while it has a queue
+    Trigger holder = {};              // its latest call that timed out, while it has a queue
     std::set<NodeId> unhealthy = {};  // by its health checks
     Record unblocked = {};            // its latest calls::kThreadUnblocked
   };

@@ -132,8 +132,7 @@ Read<std::vector<double>> read_samples_column(LogTable& log, std::optional<TimeU
   const auto unit = find_samples_unit(log, *position, column, given_unit);
   if (!unit) return tl::unexpected(unit.error());
   log.report.input.column = log.table.headings()[*position].text;
-  log.report.input.unit =
-      std::ranges::any_of(column.cells, is_plain_number) ? time_unit_text(*unit) : kUnitInEachValue;
+  log.report.input.unit = std::ranges::any_of(column.cells, is_plain_number) ? time_unit_text(*unit) : kUnitInEachValue;
 
   std::vector<double> samples;
   samples.reserve(column.cells.size());

@@ -216,6 +216,7 @@ void replay(const Setup& setup, std::vector<Message>& messages) {
   const sched_param priority{1};
   require(sched_setscheduler(0, SCHED_FIFO, &priority) == 0, "get real-time priority");
   std::vector<Connection> connections;
+  connections.reserve(setup.senders);
   for (std::uint32_t i = 0; i < setup.senders; ++i) connections.emplace_back(kFirstPort + i);
   auto next = messages.begin();
   for (std::size_t arrived = 0; arrived < messages.size() && now() < setup.duration;) {

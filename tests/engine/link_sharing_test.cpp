@@ -159,8 +159,8 @@ TEST_CASE("under random faults each message ends once, and a stream keeps its or
       Senders senders(plan, seed);
       LinkCondition cut;
       cut.cut = true;
-      const std::vector<LinkCondition> conditions{cut, losing(1), losing(0.05), limited_to(1e5),
-                                                  limited_to(2e5, "uplink"), losing(0.6)};
+      const std::vector<LinkCondition> conditions{
+          cut, losing(1), losing(0.05), limited_to(1e5), limited_to(2e5, "uplink"), losing(0.6)};
       const bool has_crashes = seed % 2 == 0;
       for (int fault = 0; fault < 8; ++fault) {
         const Duration begin = Duration::from_seconds(3 * random.uniform());

@@ -118,7 +118,7 @@ void IdleConnections::purge(Context& ctx, NodeId endpoint) {
     host.idle.pop_front();
     record_closed(ctx, endpoint, CloseReason::surplus);
   }
-  if (!host.idle.empty()) host.purge_timer = set_timer(ctx, kPoolPurge, *purge_interval_, endpoint);
+  if (purge_interval_ && !host.idle.empty()) host.purge_timer = set_timer(ctx, kPoolPurge, *purge_interval_, endpoint);
 }
 
 TimerId IdleConnections::set_timer(Context& ctx, Name what, Duration after, NodeId endpoint) {

@@ -40,12 +40,12 @@ InputMisfit arrivals_misfit(const RecognisedInput& input, const Trace& trace, Du
 
 InputMisfit samples_misfit(const InputReport& report, Duration run_for) {
   if (report.median < run_for) return {};
-  return {fmt::format("the median sample, {}, is not shorter than run_for ({})", rounded_text(report.median),
-                      rounded_text(run_for)),
-          report.input.unit == kUnitInEachValue
-              ? "each value names its own unit; check those units, or increase run_for"
-              : fmt::format("its numbers were read in {}; for another unit, add unit=ms or the like",
-                            report.input.unit)};
+  return {
+      fmt::format("the median sample, {}, is not shorter than run_for ({})", rounded_text(report.median),
+                  rounded_text(run_for)),
+      report.input.unit == kUnitInEachValue
+          ? "each value names its own unit; check those units, or increase run_for"
+          : fmt::format("its numbers were read in {}; for another unit, add unit=ms or the like", report.input.unit)};
 }
 
 }  // namespace

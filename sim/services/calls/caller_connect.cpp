@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/check.h"
 #include "services/calls/caller.h"
 #include "services/calls/connect_timer.h"
 
@@ -45,6 +46,7 @@ void Caller::on_connection(Context& ctx, const ConnectionResult& result) {
   const auto one = std::ranges::find(call.tries, result.address.number, &Try::number);
   if (one == call.tries.end()) return;
   if (result.grants_attempt) {
+    ORRERY_CHECK(hosts_.has_value(), "a started caller");
     ++call.granted_attempts;
     // nginx 1.22.1, ngx_http_upstream_get_round_robin_peer: a single server is never excluded.
     if (stack_->previous_hosts == PreviousHosts::exclude && hosts_->members().size() == 1) call.tried_count = 0;

@@ -1,4 +1,5 @@
 // Attempts that keep a thread after their timeout (policies/isolation.h).
+#include "core/check.h"
 #include "services/calls/call_events.h"
 #include "services/calls/caller.h"
 #include "services/calls/policies/isolation.h"
@@ -16,6 +17,7 @@ bool Caller::block_thread(Context& ctx, std::uint32_t slot) {
   blocked_->add(ctx, sent.number, {peer, slot}, until);
   ctx.record(calls::kThreadBlocked, peer, origin.operation, call.attempt, index(origin.client));
   if (!blocked_->blocks_caller()) {
+    ORRERY_CHECK(bulkhead_.has_value(), "a bulkhead as the thread pool");
     bulkhead_->hold_place();
     ++in_flight_;
     return false;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/check.h"
 #include "services/calls/call_events.h"
 #include "services/calls/caller.h"
 #include "services/calls/policies/host_admission.h"
@@ -16,6 +17,7 @@ std::optional<HostId> Caller::pick_admitted_host(Context& ctx, const Open& call)
   admission_->update(ctx.clock());
   HostAdmission::Retry retry{excluded_hosts(call)};
   if (call.tried_count > 0) {
+    ORRERY_CHECK(hosts_.has_value(), "a started caller");
     const HostId& last = call.last_host();
     const bool ignores_health =
         stack_->previous_hosts == PreviousHosts::same && hosts_->is_member(last) && !hosts_->is_ejected(last);
@@ -38,6 +40,7 @@ bool Caller::keeps_host(const Open& call) const {
   if (!admission_ || stack_->previous_hosts == PreviousHosts::exclude) return false;
   const HostId last = call.last_host();
   const std::int64_t every = stack_->host_admission->requeue_every;
+  ORRERY_CHECK(hosts_.has_value(), "a started caller");
   const bool is_only_host = hosts_->eligible().size() == 1 && hosts_->is_eligible(last);
   return is_only_host && !admission_->is_starting(last) && (every == 0 || call.attempt % every != 0);
 }
@@ -45,6 +48,7 @@ bool Caller::keeps_host(const Open& call) const {
 bool Caller::has_room(HostId host) const { return !admission_ || admission_->has_room(host); }
 
 void Caller::release_host(HostId host) {
+  ORRERY_CHECK(hosts_.has_value(), "a started caller");
   hosts_->on_call_end(host);
   if (admission_) admission_->on_release(host);
 }
@@ -52,6 +56,7 @@ void Caller::release_host(HostId host) {
 void Caller::await_host(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
   const auto is_worth_waiting = [&](HostId host) { return !has_room(host) || admission_->must_queue(); };
+  ORRERY_CHECK(hosts_.has_value(), "a started caller");
   if (std::ranges::none_of(hosts_->eligible_except(excluded_hosts(call)), is_worth_waiting))
     return refuse(ctx, slot, calls::kNoHost, Failure::no_host);
   const Duration timeout = stack_->host_admission->queue_timeout;

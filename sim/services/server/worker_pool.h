@@ -102,7 +102,7 @@ class WorkerPool {
   std::optional<Job> next(Context& ctx) {
     return next(ctx, [](const Dropped&) { check_failed("a queue that discards nothing", __FILE__, __LINE__); });
   }
-  // The oldest job for which `may_start(job)` is true, for example to keep per-key order. The queue must have no probes.
+  // The oldest job for which `may_start(job)` is true, for example to keep per-key order. No probe may be queued.
   template <class Predicate>
   std::optional<Job> next_if(const Context&, const Predicate& may_start) {
     return busy_ < workers_ ? queue_.take_first(may_start) : std::nullopt;

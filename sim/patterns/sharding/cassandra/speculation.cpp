@@ -50,8 +50,8 @@ Duration Speculation::delay(Instant now) {
 }
 
 void Speculation::on_read(Instant now, Duration latency) {
-  if (!quantile_) return;
   update_if_due(now);
+  if (!quantile_) return;
   latencies_.add(latency);
   if (std::exchange(adopts_first_read_, false)) delay_ = latencies_.quantile(*quantile_).value_or(delay_);
 }
