@@ -4,12 +4,12 @@
 if(EMSCRIPTEN)
   # Every visitor downloads the code.
   set(warm_level -Os)
-  set(cold_level -Os)
+  set(cold_level -Oz)
 else()
   set(warm_level -O1)
   set(cold_level -O1)
 endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT EMSCRIPTEN)
   # The optimiser spends most of its time on inlined code. With these limits it inlines only the smallest functions.
   list(APPEND cold_level "SHELL:-mllvm -inline-threshold=25" "SHELL:-mllvm -inlinehint-threshold=25")
 endif()
