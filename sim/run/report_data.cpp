@@ -168,6 +168,13 @@ std::vector<Labelled> incidents_of(const DataReport& data, bool is_full) {
   return all;
 }
 
+// A store can also lack writes that another store acknowledged.
+std::int64_t lacked_by(const std::string& group, const DataReport& data) {
+  std::int64_t sum = 0;
+  for (const DataAccount& account : data.accounts) sum += account.lost_by(group);
+  return sum;
+}
+
 }  // namespace
 
 std::string data_text(std::span<const RunResult> results, DataDetail detail, const Page& page) {
@@ -241,7 +248,7 @@ std::string loss_clause(std::span<const RunResult> results) {
       };
       if (const auto own = std::ranges::find(account.losses, account.group, &DataIncident::place);
           own != account.losses.end())
-        parts.emplace(kLoss, fmt::format("{} lost at {}{}{}", writes_text(account.lost_by(account.loser(*own))),
+        parts.emplace(kLoss, fmt::format("{} lost at {}{}{}", writes_text(lacked_by(account.loser(*own), result.data)),
                                          account.loser(*own), variant,
                                          own->is_expected ? ", as expected"
                                          : own->is_chosen ? ", as at-most-once allows"

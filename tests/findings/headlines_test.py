@@ -28,7 +28,7 @@ FAULTS = "SELECT time FROM events e JOIN kinds k ON k.id = e.kind WHERE k.text =
 # The counts of harm that a headline can give, and the metrics of which one must agree.
 COUNTS = {
     rf"{COUNT} (acknowledged )?(write|commit)s? lost by {NAME}": ["data_lost"],
-    rf"{NAME}(?<!has) lost {COUNT} ": ["data_lost"],
+    rf"{NAME}(?<!has) lost {COUNT} ": ["writes_lacked"],
     rf"{NAME} (repeated {COUNT} side effects?)": ["data_duplicated"],
     rf"{COUNT} messages? for {NAME} lost": ["data_lost"],
     rf"{NAME} has (lost|missed) {COUNT} ": ["data_lost", "lost_messages"],
@@ -163,6 +163,10 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         figures = {(one.get("of"), one["name"]): one["figure"] for one in result["metrics"]}
         for account in result["data"]["accounts"]:
             figures[account["group"], "data_duplicated"] = account["duplicated"]
+            # The metric also counts the writes that this group acknowledged and another store lacks.
+            if (lost := figures.get((account["group"], "data_lost"))) is not None:
+                elsewhere = sum(loss["count"] for loss in account["losses"] if "involves" in loss)
+                figures[account["group"], "writes_lacked"] = lost - elsewhere
         for pattern, metrics in COUNTS.items():
             for match in re.finditer(pattern, headline):
                 known = [figures[match["group"], name] for name in metrics if (match["group"], name) in figures]
@@ -260,6 +264,20 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         for name, seed in (("stalled-start", 1077), ("bursts", 1236), ("drifting-rows", 1247)):
             with self.subTest(name):
                 self.check_system(HERE / "systems" / f"{name}.yaml", seed)
+
+    def test_each_lost_write_counts_for_the_store_that_lacks_it(self):
+        self.checked = Counter()
+        file = HERE / "systems" / "early-cutover.yaml"
+        result = self.record(file)
+        accounts = result["data"]["accounts"]
+        self.assertTrue(any("involves" in loss for account in accounts for loss in account["losses"]))
+        losses = [one for one in result["findings"] if one["kind"] == "lost_data"]
+        self.assertEqual(sum(one["amount"] for one in losses), sum(account["lost"] for account in accounts))
+        for one in losses:
+            self.check_counts(one["text"], result)
+        self.assertEqual(self.checked["counts of damage"], 2)
+        report = " ".join(self.orrery("run", file).stdout.split())
+        self.assertIn(f"with {losses[0]['amount']:.0f} writes lost at {losses[0]['subject']};", report)
 
     @suite.swept
     def test_random_systems(self):
