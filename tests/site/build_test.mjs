@@ -107,7 +107,7 @@ test("the keyboard adds a pattern and changes its settings, and typed parts are 
   await user.sees("#editor", /timeout: 321ms.*breaker:.*# mine/s);
   await user.page.focus("#editor .cm-content");
   await user.withControl("End");
-  await keyboard.sendCharacter("  typed: { kind: client }");
+  await keyboard.type("  typed: { kind: client }");
   await user.press("Build");
   await user.sees("#advice", /typed needs a connection/);
   await user.sees("#build-parts", /typed/);
