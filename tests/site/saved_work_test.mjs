@@ -19,7 +19,8 @@ test("a page that returns from the back-forward cache shows the newer homework, 
   await write("111 ");
   await user.sees("#work-saved", /Saved/);
   for (const selector of ["#result", "#shelf"]) {
-    await user.page.evaluate(() => void setTimeout(() => history.back()));
+    // WebKit can lose a command while a script navigates. In Firefox, goBack() hangs.
+    await (isWebKit ? user.page.goBack() : user.page.evaluate(() => void setTimeout(() => history.back())));
     await user.sees(selector, /\w/);
   }
   await user.press("Exercise");

@@ -47,6 +47,7 @@ function pageOf(send) {
     setViewport: size => send("/window/rect", size),
     goto: url => send("/url", { url }),
     reload: () => send("/refresh", {}),
+    goBack: () => send("/back", {}),
     focus: selector => $eval(selector, found => found.focus()),
     mouse: {
       click: (x, y) => act("pointer", { type: "pointerMove", x: Math.round(x), y: Math.round(y) },
