@@ -86,18 +86,31 @@ class ShardingMeasure final : public EventMeasure {
     if (event.name == kWriteStreamed.id()) {
       Master& master = masters_[event.node];
       if (master.is_replaced) return 1;
-      master.offsets.push_back(event.a);
+      master.add_write(event.a);
     } else if (event.name == kPromoted.id()) {
       masters_.erase(event.node);
       const Master former = std::exchange(masters_[event.peer], {.is_replaced = true});
-      return std::ranges::count_if(former.offsets, [&](std::int64_t offset) { return offset > event.b; });
+      return former.writes_after(event.b);
     }
     return 0;
   }
 
   struct Master {
-    std::vector<std::int64_t> offsets = {};  // of the writes of clients
+    // The offsets of clients' writes, as closed ranges. Most are consecutive, so a long run needs few ranges.
+    std::vector<std::pair<std::int64_t, std::int64_t>> offsets = {};
     bool is_replaced = false;
+
+    void add_write(std::int64_t offset) {
+      if (!offsets.empty() && offsets.back().second + 1 == offset)
+        offsets.back().second = offset;
+      else
+        offsets.emplace_back(offset, offset);
+    }
+    std::int64_t writes_after(std::int64_t offset) const {
+      std::int64_t count = 0;
+      for (const auto& [first, last] : offsets) count += last - std::clamp(offset, first - 1, last);
+      return count;
+    }
   };
   std::map<NodeId, Master> masters_;
   Count copied_{window()}, lost_{window()};
