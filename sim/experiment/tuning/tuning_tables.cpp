@@ -18,7 +18,7 @@ TuningRow finalist_row(const Experiment& experiment, const Finalist& finalist, s
   TuningRow row{{"rank", rank}, {"level", level.name}, {"result", result_text(finalist.result)}};
   for (std::size_t i = 0; i < finalist.objectives.size(); ++i) {
     const std::optional<Estimate>& estimate = finalist.objectives[i];
-    const std::optional<Interval> interval = estimate ? estimate->interval : std::nullopt;
+    const Interval* interval = estimate && estimate->interval ? &*estimate->interval : nullptr;
     row[fmt::format("value_{}", i + 1)] = estimate ? TuningRow(estimate->value) : TuningRow();
     row[fmt::format("low_{}", i + 1)] = interval ? TuningRow(interval->low) : TuningRow();
     row[fmt::format("high_{}", i + 1)] = interval ? TuningRow(interval->high) : TuningRow();
