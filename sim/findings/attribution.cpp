@@ -184,8 +184,10 @@ void Attribution::note_waits(std::span<const Case> cases) {
       if (slows(strike, call) && (call.clue->event == kCallTimedOut || ++waits[&strike] >= kFewCases))
         felt_.insert(&strike);
   };
-  for (const Case& one : cases)
+  for (const Case& one : cases) {
     for (const Evidence* call = &one.evidence; call != nullptr; call = call->trigger.get()) note(*call);
+    if (one.slow_work) note(*one.slow_work);
+  }
 }
 
 // Whether the fault holds the workers of the call's node, or adds to its queue.

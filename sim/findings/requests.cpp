@@ -29,6 +29,16 @@ void widen_sample(NameId name, ClientLog::Operation& operation, std::span<const 
   if (all.size() >= kMedianSamples && all.size() > 2 * operation.latencies.size()) operation.latencies = std::move(all);
 }
 
+// The steps after the longest wait show what the request did once it had a worker.
+std::shared_ptr<const Evidence> slow_work_of(std::span<const Step> steps, const Case& waited, const Pace& pace) {
+  if (waited.evidence.queue.clue == nullptr) return nullptr;
+  const auto served = std::ranges::find_if(
+      steps, [&](const Step& one) { return one.type == Step::Type::attempt && one.time >= waited.evidence.to; });
+  if (served == steps.end()) return nullptr;
+  const Evidence work = longest_wait({served, steps.end()}, waited.end);
+  return work.to - work.from > pace.slow ? std::make_shared<const Evidence>(work) : nullptr;
+}
+
 }  // namespace
 
 Pace pace_of(std::vector<Duration> latencies) {
@@ -115,8 +125,11 @@ void ClientLog::end(const Request& request, Request::Outcome outcome, Instant ti
   }
   if (operation.pace && wait <= operation.pace->slow) return;
 
-  const Case waited = case_of(longest_wait(request.steps, time), request.invoked.id);
-  if (operation.pace) return judge(waited, outcome, *operation.pace);
+  Case waited = case_of(longest_wait(request.steps, time), request.invoked.id);
+  if (operation.pace) {
+    waited.slow_work = slow_work_of(request.steps, waited, *operation.pace);
+    return judge(waited, outcome, *operation.pace);
+  }
   operation.unjudged.emplace_back(waited, outcome);
   if (outcome == Request::Outcome::succeeded && request.is_untroubled && !is_early)
     operation.latencies.push_back(wait - request.throttled);

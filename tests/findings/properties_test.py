@@ -190,9 +190,17 @@ class Properties(unittest.TestCase):
 
     def test_background_errors_change_no_incident_of_overlapping_faults(self) -> None:
         self.counts = Counter()
-        for scenario in map(systems.faulty_system, (5195, 5212, 9002, 9349)):
+        for scenario in map(systems.faulty_system, (5195, 5212, 9002, 9349, 30872)):
             self.compare_incidents(scenario, systems.with_errors(scenario))
         self.assertEqual(set(self.counts), {"same"})
+
+    def test_a_queue_does_not_hide_the_slowdown_that_sustains_it(self) -> None:
+        for scenario in map(systems.faulty_system, (30872, 40946, 41224)):
+            largest = max(incidents(scenario).values(), key=lambda one: one["amount"])
+            left = {fault["id"]: harm_during(largest, systems.without_fault(scenario, fault["id"]))
+                    for fault in scenario["faults"]}
+            with self.subTest(seed=scenario["seed"]):
+                self.assertEqual([left[fault] for fault in largest["faults"]], [min(left.values())])
 
     def test_a_missed_expectation_on_losses_is_no_loss_of_a_group(self):
         system = {"web": {"kind": "client", "arrivals": "constant rate=9/s", "mix": {"put": "100%"},

@@ -220,6 +220,18 @@ TEST_CASE("attribution: a mild slowdown takes no harm from a strong one") {
   CHECK(std::ranges::count(blames, strong, &Blame::strike) == 1500);
 }
 
+TEST_CASE("requests: a queued request keeps a later call only if that alone makes it slow") {
+  const int work = GENERATE(20, 21);
+  Request request{.steps = {attempt(kUser, kApi, 0), attempt(kApi, kDb, 500)}};
+  request.steps[0].queue = {clue_named(service::kQueueLength.name), 50};
+  ClientLog log(1_s);
+  log.operations[request.invoked.name].pace = Pace{10_ms, 20_ms, 100_ms};
+  log.end(request, Request::Outcome::succeeded, ms(500 + work));
+  const Case late = log.overdue.in_order().at(0);
+  CHECK(late.evidence.peer == kApi);
+  CHECK((late.slow_work ? late.slow_work->peer : kNoNode) == (work > 20 ? kDb : kNoNode));
+}
+
 TEST_CASE("pressure: a queue belongs to the fault with the most work left in it") {
   TwoTiers tiers;
   const std::vector feeders{tiers.strike("pause", kDb, 1000, 3000), tiers.strike("pause", kApi, 3000, 6000)};
