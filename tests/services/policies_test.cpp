@@ -36,12 +36,13 @@ TEST_CASE("a timeout above the deadline is refused, one as long as it is not") {
 }
 
 TEST_CASE("policies that contradict one another are refused, with the reason") {
-  const auto reason = [](Texts texts) {
+  using Settings = std::initializer_list<std::pair<std::string_view, std::string_view>>;
+  const auto reason = [](Settings texts) {
     ParameterValues policies(call_policies, {{"timeout", "1s"}});
     for (const auto& [path, text] : texts) REQUIRE(policies.set(path, text).has_value());
     return contradiction_of_policies(policies);
   };
-  const auto says = [&](Texts texts, std::string_view part) {
+  const auto says = [&](Settings texts, std::string_view part) {
     const std::string text = reason(texts);
     INFO(text);
     return text.find(part) != std::string::npos;

@@ -2,7 +2,7 @@
 
 #include <QCompleter>
 
-#include "views/common/look.h"
+#include "views/common/pill.h"
 
 namespace orrery::gui {
 

@@ -9,6 +9,7 @@
 #include "views/build/block_palette.h"
 #include "views/build/sketch_page.h"
 #include "views/build/stage_builder.h"
+#include "views/challenge/challenge_room.h"
 #include "views/common/failure_note.h"
 #include "views/common/later.h"
 #include "views/common/top_bar.h"
