@@ -54,6 +54,30 @@ test("the live run of a step has the step's picture, and no headline until its q
   assert.deepEqual(user.errors, []);
 });
 
+// Runs in the page: the start page gets only the first half of the simulator.
+function stallDownload() {
+  if (window.opener) return;
+  const download = window.fetch;
+  window.fetch = async address => {
+    const bytes = new Uint8Array(await (await download(address)).arrayBuffer());
+    return new Response(new ReadableStream({
+      start: stream => stream.enqueue(bytes.slice(0, bytes.length / 2)),
+      pull: stream => { window.stalled = stream; },
+    }, { highWaterMark: 0 }));
+  };
+}
+
+test("a start page that was left with half of the simulator does not block the next page", async t => {
+  const browser = await launch();
+  t.after(() => browser.close());
+  const { address } = await serve(ORRERY_SITE), user = await Visitor.open(browser, address, { prepare: stallDownload });
+  await user.page.waitForFunction(() => window.stalled);
+  // This tab shares the process of the first one.
+  await user.page.evaluate(() => { window.second = open("index.html#scenario=ambassador/all-slow"); });
+  await user.until("a run in the second tab", () => user.page.evaluate(() => window.second?.document.body?.dataset.state === "ready"));
+  assert.deepEqual(user.errors, []);
+});
+
 test("a student tries a fault and a value in a lecturer's lesson, returns to it, and reaches its exercise", async t => {
   orrery("export", `${COURSE}/course.yaml`, "--to", "site", "-o", join(scratch, "site"));
   const browser = await launch();

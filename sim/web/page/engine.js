@@ -13,11 +13,12 @@ const REQUESTS_THAT_RUN = ["run", "explain", "fuzz", "shrink", "weakPoints"];
 /** Fewer on a device with little memory, if the browser reports its gigabytes. */
 export const MOST_EVENTS = Math.min(10e6, 1.25e6 * (Reflect.get(navigator, "deviceMemory") ?? 8));
 
-// The module is compiled while it is downloaded and decompressed.
+// The module is compiled only when it is complete. In Firefox, a page that is left during a streaming compilation
+// can block the compilations of all later pages.
 async function compile() {
   const { dataset: { href }, textContent } = element("engine"), response = href ? await fetch(href) : new Response(fromBase64(textContent ?? ""));
   if (!response.ok) throw new Error(`${href}: status ${response.status}`);
-  return WebAssembly.compileStreaming(new Response(gunzipStream(response), { headers: { "Content-Type": "application/wasm" } }));
+  return WebAssembly.compile(await new Response(gunzipStream(response)).arrayBuffer());
 }
 
 const compiled = compile();
