@@ -127,7 +127,7 @@ export class Visitor {
   /** The first visible control whose label starts with this. */
   async press(label) {
     await this.pointAt(await this.until(`the control ${label}`, () => this.page.evaluate(async start => {
-      const control = [...(document.querySelector("dialog[open]") ?? document).querySelectorAll("a, button, summary")]
+      const control = [...(document.querySelector("dialog[open]") ?? document).querySelectorAll("a, button, summary, [role=option]")]
         .find(one => one.checkVisibility() && (one.ariaLabel ?? one.innerText).startsWith(start));
       control?.scrollIntoView({ block: "center" });
       for (let frame = 0; frame < 2; ++frame) await new Promise(requestAnimationFrame);

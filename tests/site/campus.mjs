@@ -43,6 +43,11 @@ export async function openCampus(t, options) {
       setTimeout(() => href ? location.assign(href) : location.reload());
     }, address);
     await user.until("a page", () => user.page.evaluate(() => !window.isLeaving && document.readyState === "complete"));
+    // Firefox drops a key that is pressed before the first frame.
+    await user.until("a frame", () => user.page.evaluate(async () => {
+      await new Promise(requestAnimationFrame);
+      return new Promise(requestAnimationFrame);
+    }));
   };
   return {
     reload: () => load(""),

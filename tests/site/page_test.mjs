@@ -191,7 +191,7 @@ test("the editor marks errors at their lines and completes keys, and a draft sur
   await user.withControl("End");
   await user.page.keyboard.type("see");
   await user.sees(".cm-tooltip-autocomplete", /seed:/);
-  await user.page.click(".cm-tooltip-autocomplete li");
+  await user.press("seed:");
   await user.page.keyboard.type("x");
   await user.sees("#problems", /Line 9: .*'x'/);
   assert.equal(await user.text(".cm-lintRange-error"), "x");
