@@ -71,3 +71,32 @@ test("the first challenge is solved by mouse, graded alike by the command, and r
   await other.sees("#design-price", /^2 of/);
   assert.deepEqual([...user.errors, ...other.errors], []);
 });
+
+test("a click and the focus survive a result that arrives between the press and the release", async t => {
+  const user = await visit(t, "#challenge=lunch-rush"), { mouse } = user.page;
+  await user.sees("#headline", /\w/);
+  await user.press("Circuit breaker");
+  await (await user.page.waitForSelector('.spot[data-spot="app -> ratings"]')).click();
+  await user.sees("#headline", /After your change/);
+  await user.sees("#design-price", /^2 of/);
+  const design = await user.download("design.yaml");
+
+  await user.page.hover("#design-stages button");
+  await mouse.down();
+  await user.withControl("Enter");
+  await user.sees("#design-points", /100 of 100/);
+  await user.page.hover("#design-stages button");
+  await mouse.up();
+  await user.sees("#design-stage", /^Stage 1/);
+  await user.sees("#design-stages", /(✓[^]*){3}/);
+  assert.equal(await user.page.evaluate(() => document.activeElement.ariaLabel), "Watch An ordinary lunch");
+
+  await user.page.hover('[aria-label^="Remove Circuit breaker"]');
+  await mouse.down();
+  await user.openFile("design.yaml", design + "# An edit\n");
+  await user.sees("#design-stale", /Check it again/);
+  await user.sees("#headline", /After your change/);
+  await mouse.up();
+  await user.sees("#design-used", /No parts yet/);
+  assert.deepEqual(user.errors, []);
+});

@@ -1,5 +1,6 @@
 // Beside a challenge's scene: the brief, the budget, the stages, the hints and the explanation.
 import { element, make, setText } from "../../export/player/support.js";
+import { replaceControls } from "./control_lists.js";
 import { button } from "./controls.js";
 import { challengeItems, store } from "./course.js";
 import { currentText } from "./editor.js";
@@ -46,10 +47,8 @@ function stageCard({ challenge, design, check, watch }, index) {
 /** @param {Screen} screen */
 function showStages(screen) {
   const list = element("design-stages"), common = commonGoals(screen.design);
-  const focused = Array.from(list.children).findIndex(card => card.contains(document.activeElement));
-  list.replaceChildren(...screen.challenge.stages.map((_, index) => stageCard(screen, index)));
+  replaceControls(list, screen.challenge.stages.map((_, index) => stageCard(screen, index)));
   list.classList.toggle("outdated", Boolean(screen.check.staleness()));
-  list.children[focused]?.querySelector("button")?.focus({ preventScroll: true });
   element("design-goals").replaceChildren(...common.length ? [make("b", "", "In every stage"), ...paragraphs(common)] : []);
 }
 

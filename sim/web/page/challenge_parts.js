@@ -1,5 +1,6 @@
 // Below a challenge's scene: the palette, the parts in use and the open settings.
 import { element, make, setText } from "../../export/player/support.js";
+import { replaceControls } from "./control_lists.js";
 import { button, complain, dialogOf, notify } from "./controls.js";
 import { currentText, replaceText } from "./editor.js";
 import { deskEngine } from "./engine.js";
@@ -112,7 +113,7 @@ function partChip(part) {
 export function showUsedParts(described) {
   design = described;
   const settings = design?.settings.length ?? 0, chips = design?.placed.map(partChip) ?? [];
-  element("design-used").replaceChildren(...chips.length ? chips : [make("li", "quiet", "No parts yet")]);
+  replaceControls(element("design-used"), chips.length ? chips : [make("li", "quiet", "No parts yet")]);
   element("design-settings").hidden = !settings;
   setText(element("design-settings"), `Settings (${settings})`);
   if (dialog.open) refreshForm();

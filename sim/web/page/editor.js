@@ -8,6 +8,7 @@ import { Decoration, EditorView } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
 import { clamp, element } from "../../export/player/support.js";
+import { replaceControls } from "./control_lists.js";
 import { button, inputOf } from "./controls.js";
 import { deskEngine } from "./engine.js";
 
@@ -95,7 +96,7 @@ export function showProblems(problems) {
     return { from: row.from + before, to: row.from + before + row.text.slice(before).search(/[\s:,}]|$/), severity, message };
   });
   editor.dispatch(setDiagnostics(editor.state, marks));
-  element("problems").replaceChildren(...problems.map(({ line, message, severity }, i) => button(line ? `Line ${line}: ${message}` : message, () => {
+  replaceControls(element("problems"), problems.map(({ line, message, severity }, i) => button(line ? `Line ${line}: ${message}` : message, () => {
     editor.dispatch({ selection: { anchor: Math.min(marks[i].from, editor.state.doc.length) }, scrollIntoView: true });
     editor.focus();
   }, severity === "error" ? "failing" : "undecided")));

@@ -2,11 +2,12 @@
 import { seek } from "../../export/player/playback.js";
 import { element, make } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
+import { replaceControls } from "./control_lists.js";
 import { button } from "./controls.js";
 import { followRequest } from "./request.js";
 
 export function showFindings() {
-  element("findings").replaceChildren(...view.run.findings.map(({ kind, subject, evidence, part, text, suspicion, begin, isNotable, hasRequests }) => {
+  replaceControls(element("findings"), view.run.findings.map(({ kind, subject, evidence, part, text, suspicion, begin, isNotable, hasRequests }) => {
     const title = make(isNotable ? "b" : "span", "", text);
     return make("li", "", begin === null ? title : Object.assign(make("button", "plain", title), { onclick: () => seek(begin) }),
       make("p", "quiet", suspicion),

@@ -1,6 +1,7 @@
 // The page of an exercise: Check, and the result of each stage.
 import { checksumOf } from "../../export/player/saved/entries.js";
 import { element, make, setText } from "../../export/player/support.js";
+import { replaceControls } from "./control_lists.js";
 import { button, messageOf, notify } from "./controls.js";
 import { course, courseItem, store } from "./course.js";
 import { deskEngine, preparePython, withEngine } from "./engine.js";
@@ -71,7 +72,7 @@ function showStatus() {
 
 function showCheck() {
   showStatus();
-  element("stages").replaceChildren(...exercise.stages.map(stageRow));
+  replaceControls(element("stages"), exercise.stages.map(stageRow));
 }
 
 async function runCheck() {

@@ -1,6 +1,7 @@
 // The scenario's knobs, its seed and the load slider.
 import { clamp, element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
+import { replaceControls } from "./control_lists.js";
 import { button, inputOf, textField } from "./controls.js";
 import { replaceText } from "./editor.js";
 import { deskEngine } from "./engine.js";
@@ -55,10 +56,7 @@ function showLoad({ load: amount, loadText, variant }) {
 
 /** @param {import("./types.js").Outline} outline of the current text */
 export function showKnobs(outline) {
-  const controls = () => Array.from(element("knobs").querySelectorAll("input, button"));
-  const focused = controls().findIndex(control => control === document.activeElement);
-  element("knobs").replaceChildren(...outline.knobs.map(knobRow));
-  /** @type {HTMLElement | undefined} */ (controls()[focused])?.focus();
+  replaceControls(element("knobs"), outline.knobs.map(knobRow));
   inputOf("seed").value = outline.seed;
   showLoad(outline);
 }

@@ -3,6 +3,7 @@ import { pause } from "../../export/player/playback.js";
 import { element, make, setText } from "../../export/player/support.js";
 import { view } from "../../export/player/view.js";
 import { compareWithRerun } from "./comparison.js";
+import { replaceControls } from "./control_lists.js";
 import { button, messageOf, notify, showTab } from "./controls.js";
 import { replaceText } from "./editor.js";
 import { withEngine } from "./engine.js";
@@ -102,7 +103,7 @@ function fillFold(id, title, items) {
   const [summary, list] = Array.from(element(id).children);
   element(id).hidden = !items.length;
   summary.textContent = title;
-  list.replaceChildren(...items);
+  replaceControls(list, items);
 }
 
 /** @param {Search} [search] */

@@ -1,5 +1,6 @@
 // The matrix of weak points. A cell opens its run as a copy, so the user's text stays as it is.
 import { element, make, setText } from "../../export/player/support.js";
+import { replaceControls } from "./control_lists.js";
 import { button, dialogOf, messageOf, notify } from "./controls.js";
 import { deskEngine, withEngine } from "./engine.js";
 import { fragmentOf } from "./link.js";
@@ -84,7 +85,7 @@ function showReport(report) {
   });
   const list = element("weak-list"), items = report.weak_points.map(({ cell, text }) =>
     make("li", "", button(report.cells[cell].title, () => openCell(cell), "plain"), make("p", "", text)));
-  if (items.map(item => item.textContent).join("") !== list.textContent) list.replaceChildren(...items);
+  if (items.map(item => item.textContent).join("") !== list.textContent) replaceControls(list, items);
   setText(element("weak-notes"), [report.legend, ...report.notes].join(" "));
   element("weak-progress").setAttribute("value", String(report.runs / report.planned));
 }
