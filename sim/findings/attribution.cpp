@@ -51,6 +51,17 @@ const Strike* last_stop(const FaultLog& faults, NodeId node, Instant before) {
   return last;
 }
 
+// A node that is already absent has no new absence when a wider fault takes its replicas too. That fault then leaves a
+// call nowhere to go, so it is the cause.
+const Strike* widest_stop(const FaultLog& faults, const Absence& absence, Instant from, Instant to) {
+  const Strike* widest = absence.strike;
+  if (widest == nullptr) return nullptr;
+  for (const Strike& strike : faults.strikes())
+    if (strike.begin >= absence.begin && strike.overlaps(from, to) && strike.covers(*widest) && !widest->covers(strike))
+      widest = &strike;
+  return widest;
+}
+
 }  // namespace
 
 const Attribution::Surroundings& Attribution::around(const GroupSpec& group) const {
@@ -148,7 +159,7 @@ Blame Attribution::conclusive(const Evidence& evidence) const {
   const Instant decided =
       evidence.clue->event == kCallReset ? evidence.to : evidence.from + (evidence.to - evidence.from) / 2;
   if (const Absence* absence = is_call ? faults_.absence(evidence.peer, evidence.from, decided) : nullptr)
-    return met(absence->strike, absence->is_pause ? kCalledPaused : kCalledDown);
+    return met(widest_stop(faults_, *absence, evidence.from, decided), absence->is_pause ? kCalledPaused : kCalledDown);
   const Strike* cut = nullptr;
   for (const Strike& strike : faults_.strikes()) {
     if (strike.verb->impact == FaultImpact::cuts && is_call &&

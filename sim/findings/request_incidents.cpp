@@ -92,7 +92,7 @@ bool harms_before(const Strike& earlier, const Strike& later, std::span<const Ca
 }
 
 // A fault that did hardly any harm until another one struck the same group has used up its redundancy. The two are one
-// cause.
+// cause, unless either of them stops all that the other hits.
 void merge_joint_causes(std::vector<Cause>& causes, std::span<const Case> cases, std::span<const Blame> blames) {
   std::map<std::string, std::size_t> first_cases;
   for (std::size_t i = 0; i < cases.size(); ++i)
@@ -101,7 +101,7 @@ void merge_joint_causes(std::vector<Cause>& causes, std::span<const Case> cases,
     for (const auto& [other_fault, other] : first_cases) {
       const Strike &earlier = *blames[own].strike, &later = *blames[other].strike;
       if (later.begin <= earlier.begin || later.begin >= earlier.end || later.groups != earlier.groups ||
-          harms_before(earlier, later, cases, blames))
+          earlier.covers(later) || later.covers(earlier) || harms_before(earlier, later, cases, blames))
         continue;
       std::ranges::replace(causes, Cause(causes[own]), Cause(causes[other]));
     }

@@ -12,6 +12,10 @@ bool Strike::hits_any(const GroupSet& others) const {
   return std::ranges::any_of(groups, [&](const GroupSpec* group) { return others.contains(group); });
 }
 
+bool Strike::covers(const Strike& other) const {
+  return verb->impact == FaultImpact::stops && std::ranges::includes(victims.nodes, other.victims.nodes);
+}
+
 bool Strike::separates(NodeId one, NodeId other) const {
   if (verb->target == FaultTarget::nodes) return hits(one) != hits(other);
   const auto crosses = [&](NodeId from, NodeId to) {

@@ -29,6 +29,8 @@ struct Strike {
 
   bool hits(NodeId node) const;
   bool hits_any(const GroupSet& others) const;
+  // It stops every node that the other hits, so the other can add nothing to it.
+  bool covers(const Strike& other) const;
   // It acts on the link between the two, or on just one of them.
   bool separates(NodeId one, NodeId other) const;
   bool overlaps(Instant from, Instant to) const { return begin <= to && from < end; }

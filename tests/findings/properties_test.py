@@ -190,7 +190,7 @@ class Properties(unittest.TestCase):
 
     def test_background_errors_change_no_incident_of_overlapping_faults(self) -> None:
         self.counts = Counter()
-        for scenario in map(systems.faulty_system, (5195, 5212, 9002, 9349, 30872)):
+        for scenario in map(systems.faulty_system, (5195, 5212, 9002, 9349, 20133, 30872, 31145, 53722)):
             self.compare_incidents(scenario, systems.with_errors(scenario))
         self.assertEqual(set(self.counts), {"same"})
 
@@ -201,6 +201,21 @@ class Properties(unittest.TestCase):
                     for fault in scenario["faults"]}
             with self.subTest(seed=scenario["seed"]):
                 self.assertEqual([left[fault] for fault in largest["faults"]], [min(left.values())])
+
+    def test_a_finding_names_two_kills_only_if_it_needs_both(self) -> None:
+        call = {"timeout": "1s", "retry": {"max_attempts": 3, "backoff": "1ms..1ms"}}
+        system = {"web": {"kind": "client", "arrivals": "constant rate=50/s", "calls": {"api": call}},
+                  "api": {"kind": "service", "count": 2, "service_time": "1ms"}}
+        for victim, needed in (("api-2", ("first", "second")), ("api", ("second",))):
+            scenario = {"orrery": 1, "title": "Two kills", "run_for": "8s", "system": system,
+                        "faults": [{"id": "first", "during": "2s..6s", "kill": "api-1"},
+                                   {"id": "second", "during": "4s..5s", "kill": victim}]}
+            with self.subTest(victim=victim):
+                self.assertEqual([key[2:] for key in incidents(scenario) if key[0] == "failed_requests"], [needed])
+
+    def test_two_surges_that_multiply_share_a_finding(self) -> None:
+        largest = max(incidents(systems.faulty_system(70990)).values(), key=lambda one: one["amount"])
+        self.assertEqual(len(largest["faults"]), 2)
 
     def test_a_missed_expectation_on_losses_is_no_loss_of_a_group(self):
         system = {"web": {"kind": "client", "arrivals": "constant rate=9/s", "mix": {"put": "100%"},
