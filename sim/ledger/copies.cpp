@@ -182,8 +182,9 @@ AccountSet Copies::sources_of(std::uint32_t account) const {
 bool Copies::is_meant_for(const Sharing& sharing, std::uint32_t account) const {
   auto always = always_shared_.find(sharing.sort);
   // If no flow of the sort has ever got through, a failed call on the way to the store shows that this one tried.
-  // A copy of an account or order needs all of its transitions.
+  // So does a loss that is counted for the store. A copy of an account or order needs all of its transitions.
   const auto is_attempt = [&](const Obstacle& one) {
+    if (one.anomaly == Anomaly::lost) return one.account == account;
     return (one.anomaly == Anomaly::refused || one.anomaly == Anomaly::ignored) &&
            topology_.feeds(one.account, account);
   };

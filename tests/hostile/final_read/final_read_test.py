@@ -54,6 +54,10 @@ class Slice(unittest.TestCase):
         report = final_read.Report(64475)
         self.assertEqual((report.has_wrong_values, report.failures()), (True, []))
 
+    def test_a_lost_write_is_compared_although_none_of_its_operation_has_ever_arrived(self):
+        report = final_read.Report(4164395)
+        self.assertEqual((report.has_wrong_values, report.failures()), (True, []))
+
     def test_the_slice_has_every_kind_of_store_broker_and_consumer(self):
         drawn = {group["kind"] for seed in SLICE for group in final_read.draw(seed).groups.values()}
         self.assertEqual(set(KINDS) - drawn, set())
