@@ -1,4 +1,6 @@
 // The values that moves choose, and the places where they are not offered.
+#include <algorithm>
+
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
@@ -127,6 +129,17 @@ TEST_CASE("a move changes a setting where the scenario gives it") {
   CHECK(first_offer("timeout", "api", defaults, {{"system.user.calls.api", "{}"}}) == "api.calls.back.timeout=150ms");
   CHECK(first_offer("circuit-breaker", "api", tiers("kind: service", "timeout: 150ms, retry: {}, order: retry"))
             .ends_with("order=retry breaker"));
+}
+
+TEST_CASE("a breaker for each instance is offered only if the call's other policies allow it") {
+  const auto breakers = [](std::string_view call) {
+    const Scenario scenario = system_with(tiers("kind: service", call, "kind: service, count: 2"));
+    return std::ranges::count_if(offers_for(scenario, {}), [](const Offer& offer) {
+      return offer.move->id == "circuit-breaker" && offer.group == "api";
+    });
+  };
+  CHECK(breakers("timeout: 2s") == 2);
+  CHECK(breakers("timeout: 2s, host_limit: { requests: 5 }") == 1);
 }
 
 TEST_CASE("instances are added only where they share the work") {
