@@ -5,7 +5,9 @@
 #include <fmt/ranges.h>
 
 #include "core/value_text.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
+#include "services/calls/policies.h"
 
 namespace orrery::moves {
 
@@ -17,6 +19,14 @@ bool has_value(const ParameterValues& values, std::string_view key, std::string_
 
 bool is_written(const YamlNode& root, const Link& call) {
   return node_at_keys(root, {"system", call.from->name, "calls", call.to->name}) != nullptr;
+}
+
+// Sets a policy, or each one in a section. False if a value is refused.
+bool set_policies(ParameterValues& policies, const std::string& path, const YamlNode& value) {
+  if (!value.is_map()) return policies.set(path, value.text).has_value();
+  return std::ranges::all_of(value.entries, [&](const YamlEntry& entry) {
+    return set_policies(policies, path + "." + entry.key, entry.value);
+  });
 }
 
 }  // namespace
@@ -39,6 +49,8 @@ void Draft::set(const Link& call, std::string_view policy, const std::string& va
   const ParameterValues& policies = call.call->policies;
   if (has_value(policies, policy, value) || !is_written(site_.root, call)) return;
   add(path_of({site_.root, *call.from, &call, site_.figures}, policy), value);
+  ParameterValues& changed = policies_.try_emplace(call.call, policies).first->second;
+  if (!set_policies(changed, std::string(policy), value_node(value))) is_in_range_ = false;
   // An explicit order must list each of these policies.
   const std::string& order = policies.word("order");
   if (order == "default" || policies.has(policy)) return;
@@ -68,6 +80,8 @@ std::vector<Change> Draft::offer(std::string_view what) const {
   if (is_empty() || !is_in_range_ || (site_.call != nullptr && !is_written(site_.root, *site_.call))) return {};
   for (const auto& [group, values] : values_)
     if (group->kind->contradiction && !group->kind->contradiction(values).empty()) return {};
+  for (const auto& [call, policies] : policies_)
+    if (!contradiction_of_policies(policies).empty()) return {};
   std::vector<std::string> parts = mentioned_;
   std::erase(parts, what);
   return {{overrides_, fmt::format("{} {}{}{}", what, place_text(site_), parts.empty() ? "" : ", with ",

@@ -18,7 +18,7 @@ class Draft {
   void mention(std::string part) { mentioned_.push_back(std::move(part)); }
 
   bool is_empty() const { return overrides_.empty(); }
-  // The change, whose detail is `what` at the site. There is none if it sets nothing, or if a kind refuses its values.
+  // The change, whose detail is `what` at the site. There is none if it sets nothing, or if its values are in conflict.
   std::vector<Change> offer(std::string_view what) const;
 
  private:
@@ -28,6 +28,7 @@ class Draft {
   Overrides overrides_;
   std::vector<std::string> mentioned_;
   std::map<const GroupSpec*, ParameterValues> values_;  // of the changed groups
+  std::map<const Call*, ParameterValues> policies_;     // of the changed calls
   bool is_in_range_ = true;
 };
 

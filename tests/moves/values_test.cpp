@@ -142,6 +142,11 @@ TEST_CASE("a breaker for each instance is offered only if the call's other polic
   CHECK(breakers("timeout: 2s, host_limit: { requests: 5 }") == 1);
 }
 
+TEST_CASE("a proxy is offered a breaker only if it has one process") {
+  CHECK_FALSE(first_offer("circuit-breaker", "api", tiers("kind: ambassador")).empty());
+  CHECK(first_offer("circuit-breaker", "api", tiers("kind: ambassador, processes: 2")).empty());
+}
+
 TEST_CASE("instances are added only where they share the work") {
   CHECK(first_offer("more-instances", "back", tiers()) == "back.count=2");
   CHECK(first_offer("more-instances", "back", tiers_to("kind: service, data: key-value")).empty());

@@ -6,7 +6,6 @@
 
 #include "core/value_text.h"
 #include "moves/instances.h"
-#include "services/calls/policies/host_admission.h"
 
 namespace orrery::moves {
 
@@ -33,15 +32,11 @@ std::vector<Change> with_breaker(const Site& site, bool is_per_endpoint) {
   return draft.offer(is_per_endpoint ? "a circuit breaker for each instance" : "a circuit breaker");
 }
 
-bool allows_breaker_per_endpoint(const Link& call) {
-  ParameterValues policies = call.call->policies;
-  return has_equal_endpoints(call) && policies.set("breaker.per", "endpoint").has_value() &&
-         contradiction_of_host_admission(policies).empty();
-}
-
 std::vector<Change> breaker_changes(const Site& site) {
   if (!takes_policies(*site.call) || site.call->call->policies.has("breaker")) return {};
-  if (!allows_breaker_per_endpoint(*site.call)) return with_breaker(site, false);
+  // The worker processes of a proxy cannot share a breaker.
+  if (site.group.values.has("processes") && site.group.values.integer("processes") > 1) return {};
+  if (!has_equal_endpoints(*site.call)) return with_breaker(site, false);
   return either(with_breaker(site, false), with_breaker(site, true));
 }
 
