@@ -5,6 +5,7 @@
 #include <span>
 #include <vector>
 
+#include "findings/encounters.h"
 #include "findings/requests.h"
 #include "findings/strikes.h"
 
@@ -19,22 +20,12 @@ struct Onset {
   bool is_wait = false;      // errors are then an unlikely cause
   bool may_be_late = false;  // it can follow a fault that has long been over
   bool is_backlog = false;
-};
-
-// What one case is attributed to.
-struct Blame {
-  const Strike* strike = nullptr;
-  bool is_met = false;  // the request met the fault itself
-  bool is_in_burst = false;
-  Sighting reason = {};
+  Duration usual = {};  // of a request, as in Case
 };
 
 class Attribution {
  public:
   Attribution(const SystemGraph& system, const FaultLog& faults) : system_(system), faults_(faults) {}
-
-  // Before blame(), for the harmed requests of all clients. A slowdown that few of them met may be mild.
-  void note_waits(std::span<const Case> cases);
 
   // For each case. Outside the bursts, which must be parts of `cases`, only conclusive evidence names a fault.
   std::vector<Blame> blame(std::span<const Case> cases, std::span<const std::span<const Case>> bursts, Harm harm) const;
@@ -60,18 +51,15 @@ class Attribution {
 
   const Surroundings& around(const GroupSpec& group) const;
   Nearness nearness(const Strike& strike, const Onset& onset) const;
-  Onset onset_of(const Evidence& evidence) const;
-  Blame conclusive(const Evidence& evidence) const;
-  bool feeds(const Strike& strike, const Evidence& evidence, const Onset& onset) const;
-  const Strike* feeder_of(const Evidence& evidence, const Onset& onset) const;
+  Onset onset_of(const Evidence& evidence, Duration usual) const;
+  const Strike* feeder_of(const Evidence& evidence, const Onset& onset, Instant time) const;
   void follow_unexplained(Site& site, const Case& one, const Onset& onset, const Strike* previous) const;
-  void follow_call(Site& site, const Evidence& evidence, const Onset& onset) const;
+  void follow_call(Site& site, const Evidence& call, const Onset& onset) const;
   void follow_queue(Site& site, const Queue& queue, const Onset& onset) const;
   void follow_burst(std::span<const Case> burst, std::span<Blame> blames, Harm harm) const;
 
   const SystemGraph& system_;
   const FaultLog& faults_;
-  std::set<const Strike*> felt_;  // the faults that made calls wait
   mutable std::map<const GroupSpec*, Surroundings> surroundings_;
 };
 

@@ -44,7 +44,7 @@ class Diagnosis {
     } else if (event == service::kErrorAnswered) {
       note_version(site);
     } else if (evidence.is_refusal() || !note_interruption(evidence)) {
-      const bool is_overloaded = evidence.queue.clue != nullptr || event == service::kQueueFull || lacks_cpu(site);
+      const bool is_overloaded = evidence.queue.is_long() || event == service::kQueueFull || lacks_cpu(site);
       const bool is_explained = is_overloaded && note_overload(*group);
       const GroupSpec& origin = is_overloaded ? bottleneck_behind(*group) : *group;
       note_slowness(&origin == group ? std::span(&site, 1) : std::span(origin.nodes), is_explained);

@@ -17,7 +17,17 @@ Evidence evidence_of(const Step& step, Instant to) {
           to,
           step.detail,
           step.queue,
-          step.trigger};
+          step.trigger,
+          step.rejecting};
+}
+
+// The nodes through which the request reached the last step, the nearest first.
+std::vector<NodeId> callers_of(std::span<const Step> steps) {
+  std::vector<NodeId> callers;
+  NodeId called = steps.back().node;
+  for (auto step = steps.rbegin() + 1; step != steps.rend(); ++step)
+    if (step->type == Step::Type::attempt && step->peer == called) callers.push_back(called = step->node);
+  return callers;
 }
 
 // The last attempt of the call whose failure is the last step, and all that was done for that attempt.
@@ -73,7 +83,7 @@ bool is_in_latest_fork(std::span<const Step> steps, const Step& attempt) {
 // An earlier attempt that met an obstacle, and that its caller has neither retried nor given up; or else nullptr.
 const Step* stuck_branch(std::span<const Step> steps) {
   const auto has_obstacle = [](const Step& one) { return one.obstacle != Step::Obstacle::none; };
-  if (steps.back().type != Step::Type::attempt || has_obstacle(steps.back()) || steps.back().queue.clue != nullptr)
+  if (steps.back().type != Step::Type::attempt || has_obstacle(steps.back()) || steps.back().queue.is_long())
     return nullptr;
   const auto stuck = std::find_if(steps.rbegin(), steps.rend(), has_obstacle);
   if (stuck == steps.rend()) return nullptr;
@@ -95,8 +105,8 @@ Evidence longest_wait(std::span<const Step> steps, Instant end) {
       longest = i;
   // While a retry queues, servers still work on the attempt before it. The time after that work is spent in the queue.
   const bool goes_on = longest + 1 < steps.size() && steps[longest + 1].node == steps[longest].node;
-  for (std::size_t i = longest; i-- > 0 && !goes_on && steps[longest].queue.clue == nullptr;)
-    if (steps[i].is_retry && steps[i].queue.clue != nullptr && steps[i].node != steps[longest].node)
+  for (std::size_t i = longest; i-- > 0 && !goes_on && !steps[longest].queue.is_long();)
+    if (steps[i].is_retry && steps[i].queue.is_long() && steps[i].node != steps[longest].node)
       return evidence_of(steps[i], end_of(longest));
   // A pause before a retry is due to the failure before it.
   if (steps[longest].type == Step::Type::failure) return cause_of_failure(steps.first(longest + 1));
@@ -107,6 +117,7 @@ Evidence longest_wait(std::span<const Step> steps, Instant end) {
   if (longest + 1 < steps.size() && !found.is_refusal())
     if (const Step& next = steps[longest + 1]; next.type == Step::Type::failure && next.node == found.node)
       return cause_of_failure(steps.first(longest + 2));
+  found.callers = callers_of(steps.first(longest + 1));
   return found;
 }
 

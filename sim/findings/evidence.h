@@ -5,16 +5,20 @@
 #include <memory>
 #include <optional>
 #include <span>
+#include <vector>
 
 #include "findings/clues.h"
+#include "findings/thresholds.h"
 
 namespace orrery::findings {
 
-// A node's queue, while it is at least kLongQueue long.
+// A node's queue.
 struct Queue {
-  const Clue* clue = nullptr;  // nullptr while it is shorter
+  const Clue* clue = nullptr;  // it is set if the length is positive
   std::int64_t length = 0;
-  Instant since = {};
+  Instant since = {};  // when it became long
+
+  bool is_long() const { return length >= kLongQueue; }
 };
 
 struct Evidence;
@@ -41,6 +45,7 @@ struct Step {
   // When the attempt began, its target was slowed, or else paused, down or cut off.
   enum class Obstacle : std::uint8_t { none, slowness, silence };
   Obstacle obstacle = Obstacle::none;
+  Instant rejecting = {};  // of a refusal with a trigger: when `node` began to reject these calls
 };
 
 // A refusal by `node`, or a call from `node` to `peer` that failed or took long.
@@ -51,14 +56,20 @@ struct Evidence {
   std::int64_t detail = 0;  // as in Step
   Queue queue = {};
   Trigger trigger = {};
+  Instant rejecting = {};            // as in Step
+  std::vector<NodeId> callers = {};  // that waited for `node`, the nearest first
 
   bool is_refusal() const { return clue->stage == Clue::refusal; }
+  // A refusal because of earlier failures, such as that of a breaker.
+  bool is_rejection() const { return trigger && reacts_to_failures(*clue); }
 };
 
 // A breaker's refusal stands for the failure that opened it.
 inline Evidence root_of(const Evidence& evidence) {
-  return evidence.trigger && evidence.queue.clue == nullptr ? *evidence.trigger : evidence;
+  return evidence.trigger && !evidence.queue.is_long() ? *evidence.trigger : evidence;
 }
+
+inline Instant middle_of(const Evidence& evidence) { return evidence.from + (evidence.to - evidence.from) / 2; }
 
 // Where the request spent most of its time until `end`. The steps must begin with an attempt.
 Evidence longest_wait(std::span<const Step> steps, Instant end);

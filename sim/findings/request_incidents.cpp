@@ -91,8 +91,14 @@ bool harms_before(const Strike& earlier, const Strike& later, std::span<const Ca
   return before >= kFewCases || static_cast<double>(before) >= kReasonShare * alone * static_cast<double>(both);
 }
 
-// A fault that did hardly any harm until another one struck the same group has used up its redundancy. The two are one
-// cause, unless either of them stops all that the other hits.
+// Two faults need each other if each takes other nodes of one group, or if both multiply the same load.
+bool can_combine(const Strike& earlier, const Strike& later) {
+  if (later.begin <= earlier.begin || later.begin >= earlier.end || later.groups != earlier.groups) return false;
+  const auto loads = [](const Strike& strike) { return strike.verb->impact == FaultImpact::loads; };
+  return (loads(earlier) && loads(later)) || (!earlier.hits_all(later) && !later.hits_all(earlier));
+}
+
+// A fault that did hardly any harm until another one joined it has used up a reserve. The two are one cause.
 void merge_joint_causes(std::vector<Cause>& causes, std::span<const Case> cases, std::span<const Blame> blames) {
   std::map<std::string, std::size_t> first_cases;
   for (std::size_t i = 0; i < cases.size(); ++i)
@@ -100,10 +106,8 @@ void merge_joint_causes(std::vector<Cause>& causes, std::span<const Case> cases,
   for (const auto& [fault, own] : first_cases)
     for (const auto& [other_fault, other] : first_cases) {
       const Strike &earlier = *blames[own].strike, &later = *blames[other].strike;
-      if (later.begin <= earlier.begin || later.begin >= earlier.end || later.groups != earlier.groups ||
-          earlier.covers(later) || later.covers(earlier) || harms_before(earlier, later, cases, blames))
-        continue;
-      std::ranges::replace(causes, Cause(causes[own]), Cause(causes[other]));
+      if (can_combine(earlier, later) && !harms_before(earlier, later, cases, blames))
+        std::ranges::replace(causes, Cause(causes[own]), Cause(causes[other]));
     }
 }
 

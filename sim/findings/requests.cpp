@@ -29,16 +29,6 @@ void widen_sample(NameId name, ClientLog::Operation& operation, std::span<const 
   if (all.size() >= kMedianSamples && all.size() > 2 * operation.latencies.size()) operation.latencies = std::move(all);
 }
 
-// The steps after the longest wait show what the request did once it had a worker.
-std::shared_ptr<const Evidence> slow_work_of(std::span<const Step> steps, const Case& waited, const Pace& pace) {
-  if (waited.evidence.queue.clue == nullptr) return nullptr;
-  const auto served = std::ranges::find_if(
-      steps, [&](const Step& one) { return one.type == Step::Type::attempt && one.time >= waited.evidence.to; });
-  if (served == steps.end()) return nullptr;
-  const Evidence work = longest_wait({served, steps.end()}, waited.end);
-  return work.to - work.from > pace.slow ? std::make_shared<const Evidence>(work) : nullptr;
-}
-
 }  // namespace
 
 Pace pace_of(std::vector<Duration> latencies) {
@@ -109,8 +99,16 @@ void ClientLog::end(const Request& request, Request::Outcome outcome, Instant ti
   const bool is_early = !operation.first_success || request.invoked.time < *operation.first_success;
   const bool has_failed = outcome == Request::Outcome::failed;
   const auto case_of = [&](const Evidence& evidence, RecordId first) {
-    return Case{request.number, request.number,       1,     has_failed ? 1 : 0, time,    time,
-                wait,           request.invoked.name, first, evidence,           is_early};
+    return Case{.first = request.number,
+                .failed = has_failed ? 1 : 0,
+                .begin = time,
+                .end = time,
+                .wait = wait,
+                .operation = request.invoked.name,
+                .record = first,
+                .evidence = evidence,
+                .is_early = is_early,
+                .usual = operation.pace ? operation.pace->usual : Duration()};
   };
   if (outcome != Request::Outcome::open) ++ended;
   if (outcome == Request::Outcome::succeeded) {
@@ -126,10 +124,7 @@ void ClientLog::end(const Request& request, Request::Outcome outcome, Instant ti
   if (operation.pace && wait <= operation.pace->slow) return;
 
   Case waited = case_of(longest_wait(request.steps, time), request.invoked.id);
-  if (operation.pace) {
-    waited.slow_work = slow_work_of(request.steps, waited, *operation.pace);
-    return judge(waited, outcome, *operation.pace);
-  }
+  if (operation.pace) return judge(waited, outcome, *operation.pace);
   operation.unjudged.emplace_back(waited, outcome);
   if (outcome == Request::Outcome::succeeded && request.is_untroubled && !is_early)
     operation.latencies.push_back(wait - request.throttled);
@@ -154,6 +149,7 @@ void ClientLog::settle(Operation& operation, Instant now) {
 
 void ClientLog::judge(Case waited, Request::Outcome outcome, const Pace& pace) {
   const Instant sent_at = waited.end - waited.wait;
+  waited.usual = pace.usual;
   if (waited.wait > pace.slow && outcome == Request::Outcome::succeeded) {
     waited.begin = sent_at + pace.slow;
     slow.add(waited);

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <map>
-#include <memory>
 #include <optional>
 #include <vector>
 
@@ -27,8 +26,7 @@ struct Case {
   RecordId record = {};
   Evidence evidence = {};
   bool is_early = false;  // it was sent before the operation's first success
-  // If it waited longest in a queue: a later call that would have made it slow without that queue.
-  std::shared_ptr<const Evidence> slow_work = {};
+  Duration usual = {};    // the operation's latency; 0 if it was not yet known
 };
 
 class CaseList {

@@ -19,6 +19,7 @@ namespace {
 void add_strength(Strike& strike, const Fault& fault) {
   strike.has_version = fault.version != nullptr;
   if (fault.options.has("factor")) strike.factor = fault.options.number("factor");
+  if (fault.verb->impact == FaultImpact::fails) strike.rate = fault.options.number("rate");
   if (const auto* link = std::get_if<LinkSelector>(&fault.target); link != nullptr && fault.options.has("by"))
     strike.delay = fault.options.distribution("by").mean() * (link->both_ways ? 2 : 1);
 }
@@ -161,12 +162,11 @@ void Signals::follow_return(const Record& record) {
 
 void Signals::follow_queue(const Record& record) {
   if (!callbacks_.is_empty()) callbacks_.follow_state(record);
-  if (std::max(record.a, record.b) < kLongQueue) return;
   const Clue* clue = find_clue(record.name);
   if (clue == nullptr || clue->stage != Clue::queue) return;
   Queue& queue = nodes_[index(record.node)].queue;
-  queue = record.a < kLongQueue ? Queue() : Queue{clue, record.a, queue.clue != nullptr ? queue.since : record.time};
-  if (queue.clue == nullptr) nodes_[index(record.node)].holder.reset();
+  queue = {clue, record.a, queue.is_long() ? queue.since : record.time};
+  if (!queue.is_long()) nodes_[index(record.node)].holder.reset();
 }
 
 void Signals::follow_event(const Record& record) {
@@ -183,7 +183,7 @@ void Signals::follow_event(const Record& record) {
     nodes_[index(record.node)].unhealthy.erase(record.peer);
   if (name == calls::kThreadUnblocked.id()) nodes_[index(record.node)].unblocked = record;
   if (name == calls::kThreadBlocked.id()) remember_failure(record.a, failure_before(record));
-  if (name == calls::kBreakerClosed.id()) last_failures_.erase({record.node, system_.group_of(record.peer)});
+  if (name == calls::kBreakerClosed.id()) distrust_.erase({record.node, system_.group_of(record.peer)});
   if (name == calls::kFellBack.id()) add_step(record.a, {Step::Type::fallback, record.node, kNoNode, record.time});
   if (name == calls::kPartAnswered.id())
     if (Request* request = find_request(record.a)) request->is_degraded = true;
@@ -258,7 +258,9 @@ void Signals::follow_clue(const Record& record, const Clue* clue) {
   Step refusal{Step::Type::refusal, record.node, record.peer, record.time, clue, record.b};
   if (reacts_to_failures(*clue)) {
     if (record.b > 1 && record.peer != kNoNode) remember_failure(record.a, failure_before(record));
-    refusal.trigger = last_failures_[{record.node, system_.group_of(record.peer)}];
+    Distrust& distrust = distrust_[{record.node, system_.group_of(record.peer)}];
+    refusal.trigger = distrust.failure;
+    refusal.rejecting = distrust.rejecting = std::min(distrust.rejecting, record.time);
   } else if (record.name != service::kErrorAnswered.id()) {
     refusal.queue = state.queue;
     refusal.trigger = state.holder;
@@ -288,10 +290,10 @@ void Signals::remember_failure(std::int64_t operation, Step failure) {
   // Neither says why a breaker opens in an outage.
   if (cause.clue->event == kConfiguredError || cause.clue->event == kCallRefused) return;
   const Trigger trigger =
-      cause.trigger && cause.queue.clue == nullptr ? cause.trigger : std::make_shared<const Evidence>(cause);
+      cause.trigger && !cause.queue.is_long() ? cause.trigger : std::make_shared<const Evidence>(cause);
   if (!reacts_to_failures(*trigger->clue))
-    last_failures_[{failure.node, target}] = last_failures_[{failure.node, nullptr}] = trigger;
-  if (NodeState& state = nodes_[index(failure.node)]; is_timeout && state.queue.clue != nullptr)
+    distrust_[{failure.node, target}].failure = distrust_[{failure.node, nullptr}].failure = trigger;
+  if (NodeState& state = nodes_[index(failure.node)]; is_timeout && state.queue.is_long())
     state.holder = trigger->trigger ? trigger->trigger : trigger;
 }
 
@@ -319,6 +321,11 @@ Request* Signals::find_request(std::int64_t operation) {
   return slot != nullptr ? &requests_[*slot] : nullptr;
 }
 
+void Signals::time_last_step(const Request& request, Instant now) {
+  const Step& last = request.steps.back();
+  if (last.obstacle != Step::Obstacle::none) faults_.time_call(last.node, last.peer, last.time, now);
+}
+
 void Signals::add_step(std::int64_t operation, const Step& step) {
   Request* request = find_request(operation);
   if (request == nullptr || background_.contains(step)) return;
@@ -327,6 +334,7 @@ void Signals::add_step(std::int64_t operation, const Step& step) {
     slots_.take(static_cast<std::uint64_t>(operation));
     return;
   }
+  time_last_step(*request, step.time);
   request->steps.push_back(step);
   request->is_untroubled &= step.type == Step::Type::attempt;
 }
@@ -350,6 +358,7 @@ void Signals::end_request(const Record& ended) {
   if (slot == nullptr || requests_[*slot].has_ended) return;
   Request& request = requests_[*slot];
   const bool is_success = ended.kind == RecordKind::ok;
+  time_last_step(request, ended.time);
   std::optional<Evidence> failure = undone_failures_.take(operation);
   if (!failure && !is_success) failure = failure_of(request, ended);
   if (ClientLog* client = nodes_[index(ended.node)].client) {
@@ -392,6 +401,7 @@ void Signals::abandon_requests(NodeId node, Instant time) {
   requests_.for_each_acquired([&](const Request& request) {
     if (request.has_ended || (node != kNoNode && request.invoked.node != node)) return;
     operations.push_back(static_cast<std::uint64_t>(request.invoked.a));
+    time_last_step(request, time);
     if (ClientLog* client = nodes_[index(request.invoked.node)].client)
       client->end(request, Request::Outcome::open, time);
   });

@@ -58,6 +58,12 @@ class Signals final : public Sink {
     Record unblocked = {};            // its latest calls::kThreadUnblocked
   };
 
+  // What a caller knows of a target, since its breaker last closed.
+  struct Distrust {
+    Trigger failure = {};                // the latest
+    Instant rejecting = Instant::max();  // when it began to reject calls
+  };
+
   void follow_fault(const Record& record, const RecordBatch& batch);
   void follow_held_message(const Record& delivered);
   void follow_stop(const Record& record);
@@ -72,6 +78,8 @@ class Signals final : public Sink {
   // How the attempt ended that `next` retries or gives up.
   Step failure_before(const Record& next) const;
   void remember_failure(std::int64_t operation, Step failure);
+  // Tells the faults how long the request has waited since its last step, if that met an obstacle.
+  void time_last_step(const Request& request, Instant now);
   void add_step(std::int64_t operation, const Step& step);
   Request* find_request(std::int64_t operation);
 
@@ -95,7 +103,7 @@ class Signals final : public Sink {
   Instant healed_;                        // when the latest fault of the network ended
   std::deque<Client> clients_;
   std::vector<NodeState> nodes_;
-  std::map<std::pair<NodeId, const GroupSpec*>, Trigger> last_failures_;  // by caller and target, or any
+  std::map<std::pair<NodeId, const GroupSpec*>, Distrust> distrust_;  // by caller and target, or any
   Slab<Request> requests_;                // a slot keeps the capacity of its steps, so a request allocates nothing
   FlatTable<std::uint32_t> slots_;        // by operation
   std::deque<std::uint32_t> stragglers_;  // the slots of ended requests whose calls may go on, the oldest first

@@ -12,9 +12,7 @@ bool Strike::hits_any(const GroupSet& others) const {
   return std::ranges::any_of(groups, [&](const GroupSpec* group) { return others.contains(group); });
 }
 
-bool Strike::covers(const Strike& other) const {
-  return verb->impact == FaultImpact::stops && std::ranges::includes(victims.nodes, other.victims.nodes);
-}
+bool Strike::hits_all(const Strike& other) const { return std::ranges::includes(victims.nodes, other.victims.nodes); }
 
 bool Strike::separates(NodeId one, NodeId other) const {
   if (verb->target == FaultTarget::nodes) return hits(one) != hits(other);
@@ -70,6 +68,16 @@ void FaultLog::release(NodeId sender, NodeId receiver, Instant sent, Instant del
     if (sent < strike.end && strike.end < delivered && strike.separates(sender, receiver) &&
         absence(receiver, strike.end, delivered) == nullptr)
       strike.released[std::minmax(sender, receiver)] = delivered;
+}
+
+void FaultLog::time_call(NodeId caller, NodeId called, Instant from, Instant to) {
+  ORRERY_CHECK(from <= to, "a call to begin before it ends");
+  for (Strike& strike : strikes_) {
+    if (!strike.overlaps(from, from) || !strike.hits(called)) continue;
+    if (strike.verb->target == FaultTarget::link && !strike.separates(caller, called)) continue;
+    ++strike.calls;
+    strike.waited += to - from;
+  }
 }
 
 const Absence* FaultLog::absence(NodeId node, Instant from, Instant to) const {

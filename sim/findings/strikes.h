@@ -26,11 +26,14 @@ struct Strike {
   // By pair of nodes, the lower first: when the last message arrived that it held back beyond its end.
   std::map<std::pair<NodeId, NodeId>, Instant> released = {};
   bool has_version = false;  // it rolls out changed settings, which stay after its end
+  double rate = 1;           // the share of its victims' requests that it acts on
+  // The calls that it stopped, cut off or slowed, and their total time until the next step of their requests.
+  std::int64_t calls = 0;
+  Duration waited = {};
 
   bool hits(NodeId node) const;
   bool hits_any(const GroupSet& others) const;
-  // It stops every node that the other hits, so the other can add nothing to it.
-  bool covers(const Strike& other) const;
+  bool hits_all(const Strike& other) const;  // of the other's victims
   // It acts on the link between the two, or on just one of them.
   bool separates(NodeId one, NodeId other) const;
   bool overlaps(Instant from, Instant to) const { return begin <= to && from < end; }
@@ -56,6 +59,8 @@ class FaultLog {
   bool resume(NodeId node, Instant time);
   // For a message that was on its way when a fault ended.
   void release(NodeId sender, NodeId receiver, Instant sent, Instant delivered);
+  // For a call that met an obstacle when it began at `from`. Its request had the next step at `to`.
+  void time_call(NodeId caller, NodeId called, Instant from, Instant to);
 
   const std::deque<Strike>& strikes() const { return strikes_; }
   // The first one that overlaps the period; nullptr if there is none.

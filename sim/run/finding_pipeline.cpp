@@ -83,17 +83,14 @@ FindingPipeline::FindingPipeline(const Scenario& scenario, bool is_sampled)
 std::vector<RunFinding> FindingPipeline::finish(const RunResult& result, const ledger::LossTimes& losses,
                                                 const Metrics& metrics, std::size_t first_query) const {
   const SystemGraph& system = signals_.system();
-  findings::RunFacts run{system,
-                         signals_.faults(),
-                         signals_.clues(),
-                         signals_.backlogs(),
-                         signals_.instances(),
-                         *signals_.info().names,
-                         result.end,
-                         findings::profile_step(scenario_.run_for)};
-  for (const findings::Signals::Client& client : signals_.clients())
-    for (const findings::CaseList* cases : {&client.log.failed, &client.log.overdue, &client.log.slow})
-      run.attribution.note_waits(cases->in_order());
+  const findings::RunFacts run{system,
+                               signals_.faults(),
+                               signals_.clues(),
+                               signals_.backlogs(),
+                               signals_.instances(),
+                               *signals_.info().names,
+                               result.end,
+                               findings::profile_step(scenario_.run_for)};
 
   std::vector<findings::Incident> incidents = incidents_in(result, system);
   for (findings::Incident& one : incidents) {

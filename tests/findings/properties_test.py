@@ -6,6 +6,7 @@ import subprocess
 import unittest
 from collections import Counter
 from functools import cache
+from pathlib import Path
 
 import random_systems as systems
 import raw_harm
@@ -190,7 +191,8 @@ class Properties(unittest.TestCase):
 
     def test_background_errors_change_no_incident_of_overlapping_faults(self) -> None:
         self.counts = Counter()
-        for scenario in map(systems.faulty_system, (5195, 5212, 9002, 9349, 20133, 30872, 31145, 53722)):
+        for scenario in map(systems.faulty_system, (5195, 5212, 9002, 9349, 20078, 20133, 30872, 31145, 31325, 31982,
+                                                    53722, 6246287, 6246485)):
             self.compare_incidents(scenario, systems.with_errors(scenario))
         self.assertEqual(set(self.counts), {"same"})
 
@@ -201,6 +203,20 @@ class Properties(unittest.TestCase):
                     for fault in scenario["faults"]}
             with self.subTest(seed=scenario["seed"]):
                 self.assertEqual([left[fault] for fault in largest["faults"]], [min(left.values())])
+
+    def test_a_late_answer_is_not_blamed_on_the_innermost_call(self) -> None:
+        system = {"web": {"kind": "client", "arrivals": "constant rate=50/s", "calls": {"api": {"timeout": "1s"}}},
+                  "api": {"kind": "service", "workers": 50, "calls": {"db": {"timeout": "1s"}}},
+                  "db": {"kind": "service", "workers": 50}}
+        finding = run({"orrery": 1, "title": "A slow way back", "run_for": "8s", "system": system,
+                       "faults": [{"during": "2s..6s", "delay": "web <-> api", "by": "200ms"}]})["findings"][0]
+        self.assertEqual((finding["basis"], reasons(finding)), ("evidence", {("slow-link", "web", "api")}))
+
+    def test_a_crash_that_was_survived_takes_no_errors_from_a_later_outage(self) -> None:
+        text = (Path(__file__).parents[2] / "scenarios/sharding/two-of-three-masters.yaml").read_text()
+        failures = [one for one in run_text(text)["findings"] if one["kind"] == "failed_requests" and one["faults"]]
+        first, second = sorted(map(period, failures))
+        self.assertLess(first[1], second[0])
 
     def test_a_finding_names_two_kills_only_if_it_needs_both(self) -> None:
         call = {"timeout": "1s", "retry": {"max_attempts": 3, "backoff": "1ms..1ms"}}

@@ -7,72 +7,14 @@
 #include "findings/bursts.h"
 #include "findings/deployment_clues.h"
 #include "findings/incident.h"
-#include "findings/pressure.h"
 #include "findings/thresholds.h"
-#include "patterns/registry.h"
-#include "scenario/loader.h"
 #include "services/calls/call_events.h"
 #include "services/deployment/deployment_events.h"
 #include "services/protocol/service_events.h"
+#include "two_tiers.h"
 
 namespace orrery::findings {
 namespace {
-
-using namespace literals;
-
-constexpr NodeId kUser{0}, kApi{1}, kDb{2}, kIdle{3};
-
-Instant ms(std::int64_t count) { return Instant::at(Duration::milliseconds(count)); }
-
-Step attempt(NodeId node, NodeId peer, int time) { return {.node = node, .peer = peer, .time = ms(time)}; }
-Step failure(NodeId node, NodeId peer, int time, Name how) {
-  return {Step::Type::failure, node, peer, ms(time), clue_named(how)};
-}
-
-// Request n is sent at n ms, and times out on db.
-std::vector<Case> cases_where(std::int64_t requests, const auto& is_harmed) {
-  std::vector<Case> cases;
-  for (std::int64_t n = 0; n < requests; ++n)
-    if (is_harmed(n))
-      cases.push_back(
-          {.first = n, .begin = ms(n), .end = ms(n), .evidence = {clue_named(kCallTimedOut), kApi, kDb, ms(n), ms(n)}});
-  return cases;
-}
-
-struct TwoTiers {
-  static Scenario load() {
-    ScenarioText text;
-    text.text = R"({ orrery: 1, title: Two tiers, run_for: 10s, system: {
-      user: { kind: client, calls: { api: { timeout: 1s } } }, api: { kind: service, calls: { db: { timeout: 1s } } },
-      db: { kind: service }, idle: { kind: service } } })";
-    return load_scenario_text(text, {}).value();
-  }
-  const Strike* strike(const char* verb, NodeId node, int begin, int end, std::optional<double> factor = {}) {
-    faults.begin({verb, find_fault_verb(verb), ms(begin), ms(end), {{node}, {}, {}}, {system.group_of(node)}, factor});
-    return &faults.strikes().back();
-  }
-  // Whether a fault is named for a metric of api. `value_at` takes the time in milliseconds.
-  bool blames_fault(const char* metric, const auto& value_at) const {
-    Series series{find_metric(metric), system.find("api"), 0, true, {}, 5000};
-    for (int time = 100; time <= 10'000; time += 100) {
-      series.samples.push_back({ms(time), value_at(time), 100_ms});
-      series.figure = std::max(series.figure, value_at(time));
-    }
-    std::vector<Incident> incidents;
-    add_metric_incidents(series, run, incidents);
-    REQUIRE(!incidents.empty());
-    return std::ranges::any_of(incidents, [](const Incident& one) { return !one.strikes.empty(); });
-  }
-
-  Scenario scenario = load();
-  const SystemGraph& system = system_of(scenario.groups[0].values);
-  FaultLog faults;
-  ClueLog clues{system};
-  BacklogLog backlogs{system, Polls(10_s)};
-  NameTable names;
-  InstanceLog instances{system};
-  RunFacts run{system, faults, clues, backlogs, instances, names, ms(10'000), 1_s};
-};
 
 Record at_api(RecordKind kind, Name name, int time, std::int64_t a = 0) {
   Record record{};
@@ -185,88 +127,6 @@ TEST_CASE("cases: merging bounds the memory, and keeps the count and the episode
   CHECK(count_of(kept) == std::ssize(cases));
   REQUIRE(episodes_of(kept).size() == 2);
   CHECK(episodes_of(kept)[1].begin == ms(30'700));
-}
-
-TEST_CASE("attribution: evidence outweighs a fault that is nearer in time, and the aftermath stays with it") {
-  TwoTiers tiers;
-  const Strike* crash = tiers.strike("crash", kDb, 1000, 3000);
-  tiers.faults.stop(kDb, ms(1000), false);
-  tiers.strike("overload", kUser, 1999, 9000);
-  tiers.faults.resume(kDb, ms(3000));
-  const auto cases = cases_where(3500, [](auto n) { return n >= 2000; });
-  const auto blames = tiers.run.attribution.blame(cases, find_bursts(cases, 0), Harm::failed_requests);
-  CHECK(std::ranges::count(blames, crash, &Blame::strike) == 1500);
-  CHECK(std::ranges::count(blames, true, &Blame::is_met) == 1000);
-  CHECK(blames[0].reason.clue == clue_named(kCalledDown));
-}
-
-TEST_CASE("attribution: a fault that is disconnected, later or long over is no suspect") {
-  TwoTiers tiers;
-  const Strike* past = tiers.strike("slow", kDb, 100, 200);
-  tiers.strike("pause", kIdle, 4000, 6000);
-  tiers.strike("crash", kDb, 5001, 6000);
-  Onset onset{.place = tiers.system.find("api"), .time = ms(5000)};
-  CHECK(tiers.run.attribution.suspect(onset) == nullptr);
-  onset.may_be_late = true;
-  CHECK(tiers.run.attribution.suspect(onset) == past);
-}
-
-TEST_CASE("attribution: a mild slowdown takes no harm from a strong one") {
-  TwoTiers tiers;
-  const Strike* strong = tiers.strike("slow", kDb, 1000, 3000, 40);
-  tiers.strike("slow", kDb, 1999, 9000, 1.2);
-  const auto cases = cases_where(3500, [](auto n) { return n >= 2000; });
-  const auto blames = tiers.run.attribution.blame(cases, find_bursts(cases, 0), Harm::failed_requests);
-  CHECK(std::ranges::count(blames, strong, &Blame::strike) == 1500);
-}
-
-TEST_CASE("requests: a queued request keeps a later call only if that alone makes it slow") {
-  const int work = GENERATE(20, 21);
-  Request request{.steps = {attempt(kUser, kApi, 0), attempt(kApi, kDb, 500)}};
-  request.steps[0].queue = {clue_named(service::kQueueLength.name), 50};
-  ClientLog log(1_s);
-  log.operations[request.invoked.name].pace = Pace{10_ms, 20_ms, 100_ms};
-  log.end(request, Request::Outcome::succeeded, ms(500 + work));
-  const Case late = log.overdue.in_order().at(0);
-  CHECK(late.evidence.peer == kApi);
-  CHECK((late.slow_work ? late.slow_work->peer : kNoNode) == (work > 20 ? kDb : kNoNode));
-}
-
-TEST_CASE("pressure: a queue belongs to the fault with the most work left in it") {
-  TwoTiers tiers;
-  const std::vector feeders{tiers.strike("pause", kDb, 1000, 3000), tiers.strike("pause", kApi, 3000, 6000)};
-  CHECK(heaviest_of(feeders, ms(1100), ms(3900)) == feeders[0]);
-  CHECK(heaviest_of(feeders, ms(1100), ms(4100)) == feeders[1]);
-  CHECK(heaviest_of(feeders, ms(1100), ms(60'000)) == feeders[1]);
-}
-
-TEST_CASE("pressure: a short surge outweighs a longer pause") {
-  TwoTiers tiers;
-  const std::vector feeders{tiers.strike("overload", kUser, 1000, 2000, 12), tiers.strike("pause", kDb, 3000, 6000)};
-  CHECK(pressure_of(*feeders[0]) == 11);
-  CHECK(heaviest_of(feeders, ms(1100), ms(9000)) == feeders[0]);
-}
-
-TEST_CASE("pressure: a fault gets no weight from the time in which the node kept up") {
-  TwoTiers tiers;
-  const std::vector feeders{tiers.strike("slow", kDb, 0, 9000, 2), tiers.strike("pause", kDb, 7000, 8000)};
-  CHECK(heaviest_of(feeders, ms(7100), ms(8000)) == feeders[1]);
-}
-
-TEST_CASE("pressure: a brief fault does not take over a queue that sustains itself") {
-  TwoTiers tiers;
-  const std::vector feeders{tiers.strike("pause", kDb, 1000, 2000), tiers.strike("pause", kDb, 7000, 9000)};
-  CHECK(heaviest_of(feeders, ms(1100), ms(9500)) == feeders[0]);
-  CHECK(heaviest_of(std::span(feeders).last(1), ms(1100), ms(9500)) == nullptr);
-}
-
-TEST_CASE("strikes: a cut holds a link until its last message arrives") {
-  TwoTiers tiers;
-  const Strike* cut = tiers.strike("isolate", kDb, 1000, 2000);
-  tiers.faults.release(kDb, kApi, ms(1500), ms(3000));
-  CHECK(cut->holds(kApi, kDb, ms(2500), ms(2600)));
-  CHECK(!cut->holds(kApi, kDb, ms(3000), ms(3100)));
-  CHECK(!cut->holds(kUser, kDb, ms(2500), ms(2600)));
 }
 
 TEST_CASE("backlogs: a fault is named only if the growth began with it, and a final check follows suit") {

@@ -1,0 +1,144 @@
+#include "findings/encounters.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "findings/pressure.h"
+#include "findings/thresholds.h"
+#include "services/calls/connect_timer.h"
+#include "services/protocol/service_events.h"
+
+namespace orrery::findings {
+
+namespace {
+
+// The latest fault that ended the node's process; nullptr if there is none.
+const Strike* last_stop(const FaultLog& faults, NodeId node, Instant before) {
+  const Strike* last = nullptr;
+  for (const Strike& strike : faults.strikes()) {
+    if (strike.begin > before || !strike.hits(node)) continue;
+    const Instant during = strike.begin + Duration::nanoseconds(1);
+    if (const Absence* absence = faults.absence(node, during, during); absence != nullptr && !absence->is_pause)
+      last = absence->strike;
+  }
+  return last;
+}
+
+// A node that is already absent has no new absence when a wider fault takes its replicas too. That fault then leaves a
+// call nowhere to go, so it is the cause.
+const Strike* widest_stop(const FaultLog& faults, const Absence& absence, Instant from, Instant to) {
+  const Strike* widest = absence.strike;
+  if (widest == nullptr) return nullptr;
+  for (const Strike& strike : faults.strikes())
+    if (strike.verb->impact == FaultImpact::stops && strike.begin >= absence.begin && strike.overlaps(from, to) &&
+        strike.hits_all(*widest) && !widest->hits_all(strike))
+      widest = &strike;
+  return widest;
+}
+
+// The fault that stopped or cut off the call's target; nullptr if there is none.
+const Strike* obstacle_of(Evidence call, const FaultLog& faults) {
+  call.trigger.reset();
+  const Blame blame = conclusive(call, faults);
+  return blame.is_met ? blame.strike : nullptr;
+}
+
+// The calls that waited for this one, in the same period. The nearest comes first.
+std::vector<Evidence> outer_calls(const Evidence& call) {
+  std::vector<Evidence> calls;
+  NodeId called = call.node;
+  calls.reserve(call.callers.size());
+  for (const NodeId caller : call.callers)
+    calls.push_back({call.clue, caller, std::exchange(called, caller), call.from, call.to});
+  return calls;
+}
+
+Sighting queue_reason(const Evidence& call) {
+  return {call.queue.clue, call.peer, kNoNode, call.from, call.queue.length, call.clue->event == kCallTimedOut ? 1 : 0};
+}
+
+}  // namespace
+
+Evidence encounter_of(const Evidence& evidence, const FaultLog& faults) {
+  Evidence inner = root_of(evidence);
+  if (inner.is_refusal() || inner.queue.is_long()) return inner;
+  const std::vector<Evidence> outer = outer_calls(inner);
+  const Evidence* met = &inner;
+  const Strike* first = obstacle_of(inner, faults);
+  for (const Evidence& call : outer)
+    if (const Strike* other = obstacle_of(call, faults);
+        other != nullptr && (first == nullptr || other->begin < first->begin)) {
+      first = other;
+      met = &call;
+    }
+  if (first != nullptr) return *met;
+  // A slow node does its work before it calls, but a slow link also delays the answer.
+  const auto is_slowed = [&](const Evidence& call) {
+    return std::ranges::any_of(faults.strikes(), [&](const Strike& strike) {
+      return (&call == &inner || strike.delay) && slows(strike, call);
+    });
+  };
+  const auto delayed = is_slowed(inner) ? outer.end() : std::ranges::find_if(outer, is_slowed);
+  return delayed != outer.end() ? *delayed : inner;
+}
+
+Blame conclusive(const Evidence& call, const FaultLog& faults) {
+  Blame found{.reason = {call.clue, call.node, call.peer, call.to, call.detail, call.detail}};
+  const auto met = [&](const Strike* strike, Name clue) {
+    found.reason.clue = clue_named(clue);
+    return Blame{strike, strike != nullptr, false, found.reason};
+  };
+  // A connection stays stale for any time after the reboot.
+  if (call.clue->event == calls::kStaleReuse && call.detail == 1)
+    if (const Strike* crash = last_stop(faults, call.peer, call.from)) return {crash, true, false, found.reason};
+  const bool is_sent = !call.is_refusal() && call.peer != kNoNode;
+  // A fault near the end of a wait did not cause that wait, but it can reset a connection.
+  const Instant decided = call.clue->event == kCallReset ? call.to : middle_of(call);
+  if (const Absence* absence = is_sent ? faults.absence(call.peer, call.from, decided) : nullptr)
+    return met(widest_stop(faults, *absence, call.from, decided), absence->is_pause ? kCalledPaused : kCalledDown);
+  const Strike* cut = nullptr;
+  for (const Strike& strike : faults.strikes()) {
+    if (strike.verb->impact == FaultImpact::cuts && is_sent && strike.holds(call.node, call.peer, call.from, decided) &&
+        (cut == nullptr || (cut->end <= call.from && cut->end < strike.end)))
+      cut = &strike;
+    if (strike.verb->impact == FaultImpact::fails && call.clue->event == service::kErrorAnswered &&
+        strike.overlaps(call.from, decided) && strike.hits(call.node))
+      return met(&strike, call.clue->event);
+  }
+  if (cut != nullptr) return met(cut, kCalledCutOff);
+  // A caller that stops while it waits loses the answer.
+  if (const Absence* own = faults.absence(call.node, call.from, decided)) found.strike = own->strike;
+  if (const Blame held = call.trigger ? conclusive(*call.trigger, faults) : Blame(); held.is_met) {
+    found.strike = held.strike;
+    found.is_met = true;
+  }
+  if (is_sent && call.queue.is_long()) found.reason = queue_reason(call);
+  return found;
+}
+
+double share_of_wait(const Strike& strike, const Evidence& call) {
+  if (strike.verb->impact != FaultImpact::slows || call.is_refusal() || call.clue->event == kCallRefused) return 0;
+  const bool is_on_link = strike.verb->target == FaultTarget::link;
+  const bool is_met = is_on_link && call.peer != kNoNode
+                          ? strike.holds(call.node, call.peer, call.from, call.to)
+                          : strike.overlaps(call.from, call.to) && strike.hits(is_on_link ? call.node : call.peer);
+  if (!is_met) return 0;
+  const double wait = (call.to - call.from).seconds();
+  if (strike.delay) return *strike.delay >= wait ? 1 : *strike.delay / wait;
+  return strike.factor ? share_of_factor(*strike.factor) : 0.5;
+}
+
+bool slows(const Strike& strike, const Evidence& call) { return share_of_wait(strike, call) >= kReasonShare; }
+
+void explain_wait(Blame& blame, const Evidence& call) {
+  const bool is_slowed = blame.strike != nullptr && slows(*blame.strike, call);
+  blame.is_met |= is_slowed;
+  if (blame.reason.clue->stage == Clue::queue) return;
+  if (is_slowed)
+    blame.reason.clue = clue_named(blame.strike->verb->target == FaultTarget::link ? kSlowLink : kSlowWork);
+  else if (blame.reason.clue->event == kWaited && call.queue.length > 0)
+    blame.reason = queue_reason(call);
+}
+
+}  // namespace orrery::findings

@@ -1,0 +1,31 @@
+// Matches the evidence of one request with the faults. It knows nothing of other requests.
+#pragma once
+
+#include "findings/evidence.h"
+#include "findings/strikes.h"
+
+namespace orrery::findings {
+
+// What one case is attributed to.
+struct Blame {
+  const Strike* strike = nullptr;
+  bool is_met = false;  // the request met the fault itself
+  bool is_in_burst = false;
+  Sighting reason = {};
+};
+
+// The call that the evidence stands for. An answer can be held up on its way back, so this is an outer call if that
+// one met a fault first. For a rejection, it is the failure behind it.
+Evidence encounter_of(const Evidence& evidence, const FaultLog& faults);
+
+// A node that was down, cut off or in an outage harms whatever request meets it. Other calls get only their reason.
+Blame conclusive(const Evidence& call, const FaultLog& faults);
+
+// The share of the call's wait that a slowdown can account for. One of unknown strength is taken to account for half.
+double share_of_wait(const Strike& strike, const Evidence& call);
+bool slows(const Strike& strike, const Evidence& call);
+
+// Once the fault is known, it gives a wait its reason: a long queue, that slowdown, or else a short queue.
+void explain_wait(Blame& blame, const Evidence& call);
+
+}  // namespace orrery::findings
