@@ -214,9 +214,9 @@ class Properties(unittest.TestCase):
 
     def test_a_crash_that_was_survived_takes_no_errors_from_a_later_outage(self) -> None:
         text = (Path(__file__).parents[2] / "scenarios/sharding/two-of-three-masters.yaml").read_text()
-        failures = [one for one in run_text(text)["findings"] if one["kind"] == "failed_requests" and one["faults"]]
-        first, second = sorted(map(period, failures))
-        self.assertLess(first[1], second[0])
+        periods = {tuple(one["faults"]): period(one) for one in run_text(text)["findings"]
+                   if one["kind"] == "failed_requests"}
+        self.assertLess(periods["first",][1], periods["both",][0])
 
     def test_a_finding_names_two_kills_only_if_it_needs_both(self) -> None:
         call = {"timeout": "1s", "retry": {"max_attempts": 3, "backoff": "1ms..1ms"}}
