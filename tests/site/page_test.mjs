@@ -189,9 +189,21 @@ test("the editor marks errors at their lines and completes keys, and a draft sur
   await user.press("Scenario");
   await user.page.focus("#editor .cm-content");
   await user.withControl("End");
-  await user.page.keyboard.type("see");
+  await user.page.keyboard.type("s");
   await user.sees(".cm-tooltip-autocomplete", /seed:/);
+  // The open list must work while the engine is too busy to answer.
+  await user.page.evaluate(() => {
+    const { postMessage } = Worker.prototype, held = [];
+    Worker.prototype.postMessage = function (...message) { held.push(() => postMessage.apply(this, message)); };
+    window.release = () => {
+      Worker.prototype.postMessage = postMessage;
+      for (const send of held) send();
+    };
+  });
+  await user.page.keyboard.type("ee");
   await user.press("seed:");
+  assert.match(await user.text("#editor .cm-content"), /\nseed:/);
+  await user.page.evaluate(() => window.release());
   await user.page.keyboard.type("x");
   await user.sees("#problems", /Line 9: .*'x'/);
   assert.equal(await user.text(".cm-lintRange-error"), "x");

@@ -19,10 +19,23 @@ export const currentText = () => editor.state.doc.toString();
 export const undoEdit = () => undo(editor);
 export const redoEdit = () => redo(editor);
 
+/**
+ * The options that continue the word at `from`. Further letters narrow them here, because a list that waits for the
+ * engine ignores clicks and Enter.
+ * @param {number} from @param {{label: string}[]} all @param {import("@codemirror/autocomplete").CompletionContext} context
+ * @returns {import("@codemirror/autocomplete").CompletionResult | null}
+ */
+function continuations(from, all, { state, pos }) {
+  const typed = state.sliceDoc(from, pos), options = all.filter(({ label }) => label.startsWith(typed) && label !== typed);
+  if (!options.length) return null;
+  return { from, options, update: (_shown, start, end, next) => /^[\w-]+$/.test(next.state.sliceDoc(start, end)) ? continuations(start, all, next) : null };
+}
+
 /** @param {import("@codemirror/autocomplete").CompletionContext} context */
-async function complete({ state, pos, explicit }) {
+async function complete(context) {
+  const { state, pos, explicit } = context;
   const { typed, options } = await deskEngine().ask("complete", { text: state.doc.toString(), before: state.sliceDoc(0, pos) });
-  return typed || explicit ? { from: pos - typed, options: options.filter(({ label }) => label.length > typed) } : null;
+  return typed || explicit ? continuations(pos - typed, options, context) : null;
 }
 
 // Marks what a control has just written.
