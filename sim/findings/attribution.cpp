@@ -156,11 +156,12 @@ void Attribution::follow_queue(Site& site, const Queue& queue, const Onset& onse
 }
 
 // Harm at a site stays with its fault, even after that has ended, until another fault takes over.
-void Attribution::follow_burst(std::span<const Case> burst, std::span<Blame> blames, Harm harm) const {
+void Attribution::follow_burst(std::span<const Case> burst, std::span<const Evidence> encounters,
+                               std::span<Blame> blames, Harm harm) const {
   const bool may_be_late = harm == Harm::failed_requests && count_of(burst) >= kFewCases;
   std::map<NodeId, Site> sites;
   for (std::size_t i = 0; i < burst.size(); ++i) {
-    const Evidence evidence = encounter_of(burst[i].evidence, faults_);
+    const Evidence& evidence = encounters[i];
     Blame& blame = blames[i];
     blame.is_in_burst = true;
     // An error is answered at once, so it leaves nothing behind at its site.
@@ -190,19 +191,24 @@ void Attribution::follow_burst(std::span<const Case> burst, std::span<Blame> bla
 
 std::vector<Blame> Attribution::blame(std::span<const Case> cases, std::span<const std::span<const Case>> bursts,
                                       Harm harm) const {
+  std::vector<Evidence> encounters;
   std::vector<Blame> blames;
-  for (const Case& one : cases) blames.push_back(conclusive(encounter_of(one.evidence, faults_), faults_));
-  const auto blames_of = [&](std::span<const Case> burst) {
+  for (const Case& one : cases) {
+    encounters.push_back(encounter_of(one.evidence, faults_));
+    blames.push_back(conclusive(encounters.back(), faults_));
+  }
+  const auto part_of = [&](auto& all, std::span<const Case> burst) {
     const auto first = static_cast<std::size_t>(burst.data() - cases.data());
     ORRERY_CHECK(first + burst.size() <= cases.size(), "a burst to be a part of the cases");
-    return std::span(blames).subspan(first, burst.size());
+    return std::span(all).subspan(first, burst.size());
   };
-  for (const std::span<const Case> burst : bursts) follow_burst(burst, blames_of(burst), harm);
+  for (const std::span<const Case> burst : bursts)
+    follow_burst(burst, part_of(encounters, burst), part_of(blames, burst), harm);
   for (std::size_t i = 0; i < cases.size(); ++i) {
-    explain_wait(blames[i], encounter_of(cases[i].evidence, faults_));
+    explain_wait(blames[i], encounters[i]);
     blames[i].reason.count = cases[i].count;
   }
-  for (const std::span<const Case> burst : bursts) assign_rejections(burst, blames_of(burst), system_);
+  for (const std::span<const Case> burst : bursts) assign_rejections(burst, part_of(blames, burst), system_);
   return blames;
 }
 

@@ -56,7 +56,8 @@ class Attribution {
   void follow_unexplained(Site& site, const Case& one, const Onset& onset, const Strike* previous) const;
   void follow_call(Site& site, const Evidence& call, const Onset& onset) const;
   void follow_queue(Site& site, const Queue& queue, const Onset& onset) const;
-  void follow_burst(std::span<const Case> burst, std::span<Blame> blames, Harm harm) const;
+  void follow_burst(std::span<const Case> burst, std::span<const Evidence> encounters, std::span<Blame> blames,
+                    Harm harm) const;
 
   const SystemGraph& system_;
   const FaultLog& faults_;

@@ -9,7 +9,6 @@
 #include "services/clients/client_events.h"
 #include "services/protocol/connection_close.h"
 #include "services/protocol/health_probe.h"
-#include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::findings {
@@ -48,13 +47,11 @@ Duration profile_step(Duration run_for) { return Duration::seconds(1 + run_for /
 Signals::Signals(const SystemGraph& system, std::span<const Fault> planned, Duration run_for)
     : system_(system), planned_(planned), clues_(system), backlogs_(system, Polls(run_for, planned)) {
   for (const GroupSpec& group : system.groups()) {
-    NodeState state{.has_error_rate = group.values.has("error_rate") && steps::has_error_rate(group)};
-    if (group.kind->has_operations)
-      state.client =
-          &clients_.emplace_back(Client{&group, component_of(group, system), ClientLog(profile_step(run_for))}).log;
-    if (group.links.size() == 1 && group.links[0].to->nodes.size() == 1)
-      state.only_target = group.links[0].to->nodes[0];
+    const NodeState state{.has_error_rate = group.values.has("error_rate") && steps::has_error_rate(group)};
     nodes_.insert(nodes_.end(), group.nodes.size(), state);
+    const bool is_client = group.kind->has_operations;
+    if (is_client) clients_.push_back({&group, component_of(group, system), ClientLog(profile_step(run_for))});
+    requests_.add_group(group, is_client ? &clients_.back().log : nullptr);
   }
 }
 
@@ -74,9 +71,9 @@ void Signals::on_batch(const RecordBatch& batch) {
     else if (record.kind == state)
       follow_queue(record);
     else if (record.kind == invoked)
-      begin_request(record);
+      requests_.begin(record);
     else if (ends_operation(record.kind))
-      end_request(record);
+      requests_.end(record);
     else if (record.kind == crashed || record.kind == paused)
       follow_stop(record);
     else if (record.kind == restarted || record.kind == resumed)
@@ -86,7 +83,7 @@ void Signals::on_batch(const RecordBatch& batch) {
 
 void Signals::on_finish(Instant end) {
   backlogs_.finish(end);
-  abandon_requests(kNoNode, end);
+  requests_.abandon(kNoNode, end);
   for (Client& client : clients_) client.log.finish(end);
 }
 
@@ -136,7 +133,7 @@ void Signals::follow_stop(const Record& record) {
     nodes_[index(record.node)].queue = {};
     nodes_[index(record.node)].holder.reset();
     nodes_[index(record.node)].unhealthy.clear();
-    abandon_requests(record.node, record.time);
+    requests_.abandon(record.node, record.time);
   }
   const GroupSpec& group = *system_.group_of(record.node);
   if (replication_of(*group.kind) != StoreRole::Replication::consensus) return;
@@ -155,8 +152,7 @@ void Signals::follow_return(const Record& record) {
   clues_.add({clue_named(kNodeBack), record.node, kNoNode, record.time});
   // A kill has no end of its own if a supervisor restarts its victims.
   const Strike* kill = absence != nullptr && instances_.node(record.node) != nullptr ? absence->strike : nullptr;
-  if (kill != nullptr && !kill->verb->needs_supervisor && kill->verb->name != kRollingRestartVerb &&
-      std::ranges::none_of(kill->victims.nodes, absence_of))
+  if (kill != nullptr && !kill->is_rolling() && std::ranges::none_of(kill->victims.nodes, absence_of))
     faults_.end(kill->id, record.time);
 }
 
@@ -176,17 +172,18 @@ void Signals::follow_event(const Record& record) {
   if (name == calls::kGaveUp.id()) {
     const Step failure = failure_before(record);
     if (record.peer != kNoNode) remember_failure(record.a, failure);
-    return add_step(record.a, failure);
+    return requests_.add_step(record.a, failure);
   }
   if (name == kCheckFailed.id()) nodes_[index(record.node)].unhealthy.insert(record.peer);
   if (name == kCheckPassed.id() || name == calls::kHostUnlisted.id())
     nodes_[index(record.node)].unhealthy.erase(record.peer);
   if (name == calls::kThreadUnblocked.id()) nodes_[index(record.node)].unblocked = record;
   if (name == calls::kThreadBlocked.id()) remember_failure(record.a, failure_before(record));
-  if (name == calls::kBreakerClosed.id()) distrust_.erase({record.node, system_.group_of(record.peer)});
-  if (name == calls::kFellBack.id()) add_step(record.a, {Step::Type::fallback, record.node, kNoNode, record.time});
+  if (name == calls::kBreakerClosed.id()) histories_.erase({record.node, system_.group_of(record.peer)});
+  if (name == calls::kFellBack.id())
+    requests_.add_step(record.a, {Step::Type::fallback, record.node, kNoNode, record.time});
   if (name == calls::kPartAnswered.id())
-    if (Request* request = find_request(record.a)) request->is_degraded = true;
+    if (Request* request = requests_.find(record.a)) request->is_degraded = true;
   if (const Clue* clue = find_clue(name)) follow_clue(record, clue);
 }
 
@@ -197,17 +194,17 @@ void Signals::follow_attempt(const Record& record) {
     remember_failure(record.a, failure_before(record));
     clues_.add({clue_named(client::kRetried), record.node, record.peer, record.time});
   }
-  if (const Request* request = callbacks_.is_empty() ? nullptr : find_request(record.a);
+  if (const Request* request = callbacks_.is_empty() ? nullptr : requests_.find(record.a);
       request != nullptr && callbacks_.is_starved(record, request->steps))
     clues_.add({clue_named(kCallbackStarved), record.node, record.peer, record.time});
   const NodeState& called = nodes_[index(record.peer)];
-  add_step(record.a, {.node = record.node,
-                      .peer = record.peer,
-                      .time = record.time,
-                      .queue = called.queue,
-                      .trigger = called.holder,
-                      .is_retry = is_retry,
-                      .obstacle = obstacle_of(record)});
+  requests_.add_step(record.a, {.node = record.node,
+                                .peer = record.peer,
+                                .time = record.time,
+                                .queue = called.queue,
+                                .trigger = called.holder,
+                                .is_retry = is_retry,
+                                .obstacle = obstacle_of(record)});
 }
 
 Step::Obstacle Signals::obstacle_of(const Record& attempt) {
@@ -258,14 +255,14 @@ void Signals::follow_clue(const Record& record, const Clue* clue) {
   Step refusal{Step::Type::refusal, record.node, record.peer, record.time, clue, record.b};
   if (reacts_to_failures(*clue)) {
     if (record.b > 1 && record.peer != kNoNode) remember_failure(record.a, failure_before(record));
-    Distrust& distrust = distrust_[{record.node, system_.group_of(record.peer)}];
-    refusal.trigger = distrust.failure;
-    refusal.rejecting = distrust.rejecting = std::min(distrust.rejecting, record.time);
+    CallHistory& history = histories_[{record.node, system_.group_of(record.peer)}];
+    refusal.trigger = history.failure;
+    refusal.rejecting = history.rejecting = std::min(history.rejecting, record.time);
   } else if (record.name != service::kErrorAnswered.id()) {
     refusal.queue = state.queue;
     refusal.trigger = state.holder;
   }
-  add_step(record.a, refusal);
+  requests_.add_step(record.a, refusal);
 }
 
 // `failure.peer` may be any node of the group that was called.
@@ -276,7 +273,7 @@ void Signals::remember_failure(std::int64_t operation, Step failure) {
   // If the request is no longer followed, only this call is known.
   Evidence cause{failure.clue, failure.node,  failure.peer, failure.time - Duration::nanoseconds(failure.detail),
                  failure.time, failure.detail};
-  if (Request* request = find_request(operation)) {
+  if (Request* request = requests_.find(operation)) {
     std::vector<Step>& steps = request->steps;
     const auto attempt = std::find_if(steps.rbegin(), steps.rend(), [&](const Step& one) {
       return one.type == Step::Type::attempt && one.node == failure.node && system_.group_of(one.peer) == target;
@@ -292,7 +289,7 @@ void Signals::remember_failure(std::int64_t operation, Step failure) {
   const Trigger trigger =
       cause.trigger && !cause.queue.is_long() ? cause.trigger : std::make_shared<const Evidence>(cause);
   if (!reacts_to_failures(*trigger->clue))
-    distrust_[{failure.node, target}].failure = distrust_[{failure.node, nullptr}].failure = trigger;
+    histories_[{failure.node, target}].failure = histories_[{failure.node, nullptr}].failure = trigger;
   if (NodeState& state = nodes_[index(failure.node)]; is_timeout && state.queue.is_long())
     state.holder = trigger->trigger ? trigger->trigger : trigger;
 }
@@ -314,101 +311,6 @@ Step Signals::failure_before(const Record& next) const {
     failure.detail = cause->time.nanoseconds() - cause->a;
   }
   return failure;
-}
-
-Request* Signals::find_request(std::int64_t operation) {
-  const std::uint32_t* slot = slots_.find(static_cast<std::uint64_t>(operation));
-  return slot != nullptr ? &requests_[*slot] : nullptr;
-}
-
-void Signals::time_last_step(const Request& request, Instant now) {
-  const Step& last = request.steps.back();
-  if (last.obstacle != Step::Obstacle::none) faults_.time_call(last.node, last.peer, last.time, now);
-}
-
-void Signals::add_step(std::int64_t operation, const Step& step) {
-  Request* request = find_request(operation);
-  if (request == nullptr || background_.contains(step)) return;
-  // A consumer can retry the event of an ended request for the rest of the run.
-  if (request->has_ended && request->steps.size() >= kStragglerSteps) {
-    slots_.take(static_cast<std::uint64_t>(operation));
-    return;
-  }
-  time_last_step(*request, step.time);
-  request->steps.push_back(step);
-  request->is_untroubled &= step.type == Step::Type::attempt;
-}
-
-void Signals::begin_request(const Record& invoked) {
-  const NodeState& state = nodes_[index(invoked.node)];
-  const auto operation = static_cast<std::uint64_t>(invoked.a);
-  const std::uint32_t slot = requests_.acquire();
-  slots_.set(operation, slot);
-  Request& request = requests_[slot];
-  request = {invoked, state.client != nullptr ? state.client->sent++ : 0, std::move(request.steps)};
-  // Not every client records its first attempt.
-  request.steps.assign(1, {.node = invoked.node, .peer = state.only_target, .time = invoked.time});
-  if (const auto undone = saga_failures_.find(invoked.cause); undone != saga_failures_.end())
-    undone_failures_.set(operation, undone->second);
-}
-
-void Signals::end_request(const Record& ended) {
-  const auto operation = static_cast<std::uint64_t>(ended.a);
-  const std::uint32_t* slot = slots_.find(operation);
-  if (slot == nullptr || requests_[*slot].has_ended) return;
-  Request& request = requests_[*slot];
-  const bool is_success = ended.kind == RecordKind::ok;
-  time_last_step(request, ended.time);
-  std::optional<Evidence> failure = undone_failures_.take(operation);
-  if (!failure && !is_success) failure = failure_of(request, ended);
-  if (ClientLog* client = nodes_[index(ended.node)].client) {
-    if (!instances_.is_empty()) request.throttled = instances_.throttled(request.steps, ended.time);
-    client->end(request, is_success ? Request::Outcome::succeeded : Request::Outcome::failed, ended.time, ended.id,
-                failure.value_or(Evidence()));
-  } else if (failure) {
-    while (!saga_failures_.empty() && info_.recent->find(saga_failures_.begin()->first) == nullptr)
-      saga_failures_.erase(saga_failures_.begin());
-    saga_failures_.emplace(ended.cause, *failure);
-  }
-  if (request.is_untroubled) return release(*slot);
-  // Calls that fail after their client has given up still open breakers and hold workers.
-  request.has_ended = true;
-  stragglers_.push_back(*slot);
-  if (stragglers_.size() <= kStragglersKept) return;
-  release(stragglers_.front());
-  stragglers_.pop_front();
-}
-
-void Signals::release(std::uint32_t slot) {
-  slots_.take(static_cast<std::uint64_t>(requests_[slot].invoked.a));
-  requests_.release(slot);
-}
-
-Evidence Signals::failure_of(const Request& request, const Record& ended) const {
-  const auto is_answer = [](const Record* one) { return one != nullptr && one->name == ServiceAnswer::name.id(); };
-  const std::optional<Evidence> own = last_failure(request.steps);
-  if (own && own->clue->event != kCallRefused) return *own;
-  for (const Record* answer = info_.recent->origin(ended); is_answer(answer); answer = info_.recent->origin(*answer))
-    if (const auto step = saga_failures_.find(answer->cause); step != saga_failures_.end()) return step->second;
-  if (own) return *own;
-  if (is_answer(info_.recent->find(ended.cause)))
-    return {clue_named(kDeclined), ended.node, kNoNode, ended.time, ended.time};
-  return longest_wait(request.steps, ended.time);
-}
-
-void Signals::abandon_requests(NodeId node, Instant time) {
-  std::vector<std::uint64_t> operations;
-  requests_.for_each_acquired([&](const Request& request) {
-    if (request.has_ended || (node != kNoNode && request.invoked.node != node)) return;
-    operations.push_back(static_cast<std::uint64_t>(request.invoked.a));
-    time_last_step(request, time);
-    if (ClientLog* client = nodes_[index(request.invoked.node)].client)
-      client->end(request, Request::Outcome::open, time);
-  });
-  for (const std::uint64_t operation : operations) {
-    if (const auto slot = slots_.take(operation)) requests_.release(*slot);
-    undone_failures_.take(operation);
-  }
 }
 
 }  // namespace orrery::findings

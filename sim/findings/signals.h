@@ -7,12 +7,10 @@
 #include <vector>
 
 #include "core/sink.h"
-#include "core/slab.h"
-#include "findings/background_calls.h"
 #include "findings/backlogs.h"
 #include "findings/callbacks.h"
 #include "findings/instances.h"
-#include "findings/requests.h"
+#include "findings/request_tracker.h"
 #include "findings/strikes.h"
 
 namespace orrery::findings {
@@ -48,8 +46,6 @@ class Signals final : public Sink {
 
  private:
   struct NodeState {
-    ClientLog* client = nullptr;
-    NodeId only_target = kNoNode;  // if its group has one link, to a single node
     bool has_error_rate = false;
     bool is_absent = false;
     Queue queue = {};
@@ -59,7 +55,7 @@ class Signals final : public Sink {
   };
 
   // What a caller knows of a target, since its breaker last closed.
-  struct Distrust {
+  struct CallHistory {
     Trigger failure = {};                // the latest
     Instant rejecting = Instant::max();  // when it began to reject calls
   };
@@ -78,17 +74,6 @@ class Signals final : public Sink {
   // How the attempt ended that `next` retries or gives up.
   Step failure_before(const Record& next) const;
   void remember_failure(std::int64_t operation, Step failure);
-  // Tells the faults how long the request has waited since its last step, if that met an obstacle.
-  void time_last_step(const Request& request, Instant now);
-  void add_step(std::int64_t operation, const Step& step);
-  Request* find_request(std::int64_t operation);
-
-  void begin_request(const Record& invoked);
-  void end_request(const Record& ended);
-  void release(std::uint32_t slot);
-  Evidence failure_of(const Request& request, const Record& ended) const;
-  // Ends the open requests of a node, or of all with kNoNode.
-  void abandon_requests(NodeId node, Instant time);
 
   const SystemGraph& system_;
   std::span<const Fault> planned_;
@@ -98,18 +83,12 @@ class Signals final : public Sink {
   BacklogLog backlogs_;
   InstanceLog instances_{system_};
   CallbackWatch callbacks_{system_};
-  BackgroundCalls background_{system_};
+  RequestTracker requests_{system_, info_, faults_, instances_};
   std::vector<const Strike*> obstacles_;  // those that cut or slow, until an attempt finds that they have ended
   Instant healed_;                        // when the latest fault of the network ended
   std::deque<Client> clients_;
   std::vector<NodeState> nodes_;
-  std::map<std::pair<NodeId, const GroupSpec*>, Distrust> distrust_;  // by caller and target, or any
-  Slab<Request> requests_;                // a slot keeps the capacity of its steps, so a request allocates nothing
-  FlatTable<std::uint32_t> slots_;        // by operation
-  std::deque<std::uint32_t> stragglers_;  // the slots of ended requests whose calls may go on, the oldest first
-  // The steps of a saga are operations of their own. The failure of one passes through its undos to the response.
-  std::map<RecordId, Evidence> saga_failures_;  // by the recent event whose handler ended the step
-  FlatTable<Evidence> undone_failures_;         // by the operation that this handler began
+  std::map<std::pair<NodeId, const GroupSpec*>, CallHistory> histories_;  // by caller and target, or any
 };
 
 }  // namespace orrery::findings

@@ -6,6 +6,8 @@
 
 namespace orrery::findings {
 
+bool Strike::is_rolling() const { return verb->needs_supervisor || verb->name == kRollingRestartVerb; }
+
 bool Strike::hits(NodeId node) const { return std::ranges::binary_search(victims.nodes, node); }
 
 bool Strike::hits_any(const GroupSet& others) const {
@@ -42,7 +44,19 @@ void FaultLog::begin(Strike strike) {
 void FaultLog::end(std::string_view id, Instant time) {
   const auto open =
       std::ranges::find_if(strikes_, [&](const Strike& one) { return one.end == Instant::max() && one.id == id; });
-  if (open != strikes_.end()) open->end = time;
+  if (open == strikes_.end()) return;
+  open->end = time;
+  for (const NodeId node : open->victims.nodes) {
+    const Absence* own = absence(node, time, time);
+    if (own == nullptr || own->strike != &*open) continue;
+    const auto other = std::ranges::find_if(strikes_, [&](const Strike& one) {
+      return one.verb->impact == FaultImpact::stops && !one.is_rolling() && one.overlaps(time, time) && one.hits(node);
+    });
+    if (other == strikes_.end()) continue;
+    const Absence rest{time, Instant::max(), own->is_pause, &*other};
+    resume(node, time);
+    absences_[node].push_back(rest);
+  }
 }
 
 void FaultLog::stop(NodeId node, Instant time, bool is_pause) {

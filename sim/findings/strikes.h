@@ -31,6 +31,8 @@ struct Strike {
   std::int64_t calls = 0;
   Duration waited = {};
 
+  // It stops its victims one after another, so it need not have stopped a given one.
+  bool is_rolling() const;
   bool hits(NodeId node) const;
   bool hits_any(const GroupSet& others) const;
   bool hits_all(const Strike& other) const;  // of the other's victims
@@ -43,7 +45,7 @@ struct Strike {
   bool holds(NodeId one, NodeId other, Instant from, Instant to) const;
 };
 
-// A period in which a node did not run.
+// A period in which one fault kept a node from running.
 struct Absence {
   Instant begin, end = Instant::max();
   bool is_pause = false;
@@ -53,6 +55,7 @@ struct Absence {
 class FaultLog {
  public:
   void begin(Strike strike);
+  // If a victim stays absent because another fault has struck it too, its absence counts for that fault from then on.
   void end(std::string_view id, Instant time);
   void stop(NodeId node, Instant time, bool is_pause);
   // Returns whether the node had been absent.

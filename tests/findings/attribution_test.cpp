@@ -200,6 +200,23 @@ TEST_CASE("attribution: a mild slowdown takes no harm from a strong one") {
   CHECK(std::ranges::count(blames, strong, &Blame::strike) == 1500);
 }
 
+TEST_CASE("strikes: an absence passes to the fault that prolongs it") {
+  TwoTiers tiers;
+  const auto strike = [&](const char* verb, NodeId node, int begin) {
+    tiers.faults.begin({verb, find_fault_verb(verb), ms(begin), Instant::max(), {{node}, {}, {}}});
+    return &tiers.faults.strikes().back();
+  };
+  const Strike* kill = strike("kill", kDb, 1000);
+  tiers.faults.stop(kDb, ms(1000), false);
+  const NodeId victim = GENERATE(kDb, kApi);
+  const Strike* crash = strike("crash", victim, 2000);
+  tiers.faults.end("kill", ms(3000));
+  tiers.faults.resume(kDb, ms(5000));
+  CHECK(tiers.faults.absence(kDb, ms(2500), ms(2500))->strike == kill);
+  CHECK(tiers.faults.absence(kDb, ms(4000), ms(4000))->strike == (victim == kDb ? crash : kill));
+  CHECK(kill->end == ms(victim == kDb ? 3000 : 5000));
+}
+
 TEST_CASE("strikes: a cut holds a link until its last message arrives") {
   TwoTiers tiers;
   const Strike* cut = tiers.strike("isolate", kDb, 1000, 2000);
