@@ -1,4 +1,4 @@
-"""Measures how often a finding names a cause that `explain` confirms, on random systems of all node kinds.
+"""Measures how often a finding names the main cause that `explain` finds, on random systems of all node kinds.
 
 Usage: all_kinds.py BUILD_FOLDER FIRST..LAST
 """
@@ -33,6 +33,13 @@ def with_few_faults(scenario: dict, seed: int) -> dict:
     return {**kept, "faults": faults, "run_for": "24s"}
 
 
+def main_causes(lines: list[dict], amount: float) -> set[str]:
+    """No fault is the main cause of a harm if more than half of it remains without any."""
+    if any(not line["faults"] and (line.get("amount") or 0) > amount / 2 for line in lines):
+        return set()
+    return {fault for line in lines for fault in line["faults"]}
+
+
 def verdicts(program: str, text: str, seed: int) -> Iterator[str]:
     def ask(*command: str) -> dict:
         done = subprocess.run([program, *command, "-", "--json", "--seed", str(seed)], input=text,
@@ -49,7 +56,7 @@ def verdicts(program: str, text: str, seed: int) -> Iterator[str]:
         lines = [line for line in explained["lines"] if line["type"] == "cause"]
         if finding["minor"] or finding["kind"] == "missed_expectation" or not lines:
             continue
-        named, causes = set(finding["faults"]), {fault for line in lines for fault in line["faults"]}
+        named, causes = set(finding["faults"]), main_causes(lines, explained["amount"])
         verdict = "right" if named & causes else VERDICTS[bool(named), bool(causes)]
         if verdict not in ("right", "neither"):
             print(verdict, seed, finding["text"], "Cause:", lines[0]["text"])
