@@ -1,5 +1,6 @@
 """Properties of findings on random systems. ORRERY_SYSTEMS=FIRST..LAST chooses their seeds."""
 import json
+import math
 import os
 import re
 import subprocess
@@ -17,6 +18,8 @@ FIRST, LAST = map(int, os.environ.get("ORRERY_SYSTEMS", "1..40").split(".."))
 SEEDS = suite.sample(range(FIRST, LAST + 1), 10)
 # Errors shift the random numbers of later requests, so only an incident of some size must persist.
 CLEAR = 30
+# For the same reason, a finding can change by chance. These seeds show whether it did.
+REPEATS = range(1, 41)
 
 
 @cache
@@ -60,6 +63,16 @@ def is_another_harm(before: Counter, after: Counter) -> bool:
     return ((before - after) + (after - before)).total() > max(before.total(), after.total()) / 4
 
 
+def is_systematic(key: tuple, finding: dict, scenario: dict, changed: dict, scale: int) -> bool:
+    """Whether other seeds lose the incident with the change more often than without it: a sign test at three sigma."""
+    def keeps(one: dict, seed: int, factor: int) -> bool:
+        return not disputed_periods(finding, incidents({**one, "seed": seed}).get(key), factor)
+
+    pairs = Counter((keeps(scenario, seed, 1), keeps(changed, seed, scale)) for seed in REPEATS)
+    lost, gained = pairs[True, False], pairs[False, True]
+    return lost - gained > 3 * math.sqrt(lost + gained)
+
+
 def account(scenario):
     return {key: (period(one), one["amount"], one["mechanism"], one["minor"])
             for key, one in incidents(scenario).items()}
@@ -73,7 +86,7 @@ def harm_during(finding, scenario):
 
 
 class Properties(unittest.TestCase):
-    def for_each_system(self, check):
+    def for_each_system(self, check, chance_share=0.0):
         self.counts = Counter()
         for seed in SEEDS:
             with self.subTest(seed=seed):
@@ -82,6 +95,7 @@ class Properties(unittest.TestCase):
             print(self.id(), dict(self.counts))
             self.assertGreater(self.counts["same"], 4 * self.counts["the run changed"])
             self.assertEqual(self.counts["only the finding changed"], 0)
+            self.assertLessEqual(self.counts["chance"], chance_share * self.counts.total())
 
     def compare_incidents(self, scenario, changed, scale=1):
         after = incidents(changed)
@@ -95,14 +109,16 @@ class Properties(unittest.TestCase):
             # A change can tip a breaker or a queue. The events of the two runs must then show that.
             harms = [(raw_harm.harmed(scenario, 1, *key[:2], span), raw_harm.harmed(changed, scale, *key[:2], span))
                      for span in disputed]
-            is_real = all(is_another_harm(*pair) for pair in harms)
-            verdict = "the run changed" if is_real else "only the finding changed"
+            if all(is_another_harm(*pair) for pair in harms):
+                verdict = "the run changed"
+            else:
+                verdict = "only the finding changed" if is_systematic(key, one, scenario, changed, scale) else "chance"
             self.counts[verdict] += 1
             print(scenario["seed"], verdict, one["text"], "became", after.get(key, {}).get("text"), harms)
 
     @suite.swept
     def test_background_errors_change_no_incident(self):
-        self.for_each_system(lambda one: self.compare_incidents(one, systems.with_errors(one)))
+        self.for_each_system(lambda one: self.compare_incidents(one, systems.with_errors(one)), chance_share=0.01)
 
     @suite.swept
     def test_ten_times_the_times_change_no_incident(self):
@@ -196,6 +212,17 @@ class Properties(unittest.TestCase):
             self.compare_incidents(scenario, systems.with_errors(scenario))
         self.assertEqual(set(self.counts), {"same"})
 
+    @suite.long
+    def test_a_finding_that_always_changes_is_not_excused_as_chance(self) -> None:
+        system = {"web": {"kind": "client", "arrivals": "poisson rate=50/s", "calls": {"api": {"timeout": "1s"}}},
+                  "api": {"kind": "service"}}
+        # The runs are the same, but their findings name different faults.
+        plain, planted = ({"orrery": 1, "title": "Kill", "seed": 1, "run_for": "4s", "system": system,
+                           "faults": [{"id": name, "during": "1s..3s", "kill": "api"}]} for name in ("one", "other"))
+        self.counts = Counter()
+        self.compare_incidents(plain, planted)
+        self.assertEqual(self.counts, {"only the finding changed": 1})
+
     def test_a_queue_does_not_hide_the_slowdown_that_sustains_it(self) -> None:
         for scenario in map(systems.faulty_system, (30872, 40946, 41224)):
             largest = max(incidents(scenario).values(), key=lambda one: one["amount"])
@@ -228,6 +255,18 @@ class Properties(unittest.TestCase):
                                    {"id": "second", "during": "4s..5s", "kill": victim}]}
             with self.subTest(victim=victim):
                 self.assertEqual([key[2:] for key in incidents(scenario) if key[0] == "failed_requests"], [needed])
+
+    def test_a_fault_that_prolongs_an_outage_is_named_for_the_rest_of_it(self) -> None:
+        system = {"web": {"kind": "client", "arrivals": "constant rate=50/s", "calls": {"api": {"timeout": "100ms"}}},
+                  "api": {"kind": "service", "service_time": "1ms"}}
+        for first, second in ("kill", "kill"), ("kill", "crash"), ("stop", "kill"), ("pause", "pause"):
+            scenario = {"orrery": 1, "title": "Two stops", "run_for": "9s", "system": system,
+                        "faults": [{"id": "first", "during": "2s..4s", first: "api"},
+                                   {"id": "second", "during": "3s..7s", second: "api"}]}
+            with self.subTest(first=first, second=second):
+                periods = {key[2:]: tuple(map(round, period(one))) for key, one in incidents(scenario).items()
+                           if key[0] == "failed_requests"}
+                self.assertEqual(periods, {("first",): (2, 4), ("second",): (4, 7)})
 
     def test_two_surges_that_multiply_share_a_finding(self) -> None:
         largest = max(incidents(systems.faulty_system(70990)).values(), key=lambda one: one["amount"])
