@@ -118,6 +118,7 @@ struct NodeState {
   std::int64_t kept = 0;     // settled entries whose event it has processed
   std::unique_ptr<Rereading> rereading = {};
   std::unique_ptr<Progress> progress = {};  // of a reader
+  Instant whole_until = Instant::start();   // of a view: when it last began to read again without lacking anything
   Instant disk_lost = Instant::start();     // the latest time
   Record crash = {};                        // the latest
 

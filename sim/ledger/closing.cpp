@@ -287,9 +287,11 @@ void count_unread(Book& book, const Findings& findings, std::uint32_t number) {
   std::int64_t lost = 0;
   std::int64_t lacking = 0;
   Write first = book.first_kept[number];
+  Instant whole_until = Instant::max();
   for (const NodeId node : view.group->nodes) {
     const NodeState& state = book.nodes[index(node)];
     if (!state.lacks_events()) continue;
+    whole_until = std::min(whole_until, state.whole_until);
     const NodeId reader = book.topology.reader_of(node);
     const auto is_coming = [&](OperationNumber operation) {
       const std::uint32_t* slot = book.slots.find(static_cast<std::uint64_t>(operation));
@@ -316,7 +318,8 @@ void count_unread(Book& book, const Findings& findings, std::uint32_t number) {
   lost = std::min(lost, kept);
   account.lost += lost;
   account.pending += std::min(lacking, kept) - lost;
-  if (lost > 0) book.losses.add(number, {LossCause::view_erased, number}, first, lost);
+  if (lost > 0)
+    book.losses.add(number, {.cause = LossCause::view_erased, .place = number, .earliest = whole_until}, first, lost);
 }
 
 }  // namespace

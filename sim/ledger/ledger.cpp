@@ -468,6 +468,7 @@ void Ledger::begin_rereading(NodeId view, bool is_served) {
     had += std::ranges::count_if(entry.obligations,
                                  [&](const Obligation& one) { return one.is_settled() && one.handler == view; });
   });
+  if (state.rereading == nullptr || state.rereading->left <= 0) state.whole_until = world_.now();
   state.rereading = std::make_unique<Rereading>(Rereading{had, is_served});
 }
 

@@ -130,10 +130,9 @@ std::vector<const GroupSpec*> Losses::suspects(const Loss& loss) const {
   return groups;
 }
 
-const Record* Losses::find_event(const Risk& risk, const GroupSpec& group, const Write& write, Duration delay) const {
+const Record* Losses::find_event(const Risk& risk, const GroupSpec& group, const Write& write, Instant from) const {
   const auto known = events_.find({topology_.index_of(group), name_id(risk.event)});
   if (known == events_.end()) return nullptr;
-  const Instant from = write.invoked + delay;
   const bool is_store = write.store != kNoNode && topology_.of(write.store).group == &group;
   const auto found = std::ranges::find_if(known->second, [&](const Record& event) {
     return event.time >= from && (!is_store || topology_.replica_set_of(event.node) == write.store);
@@ -143,16 +142,17 @@ const Record* Losses::find_event(const Risk& risk, const GroupSpec& group, const
 }
 
 std::optional<const Record*> Losses::evidence(const Risk& risk, const GroupSpec& group, const GroupSpec& source,
-                                              const Write& write) const {
+                                              const Write& write, Instant earliest) const {
   if (!setting_has_effect(group, risk.setting)) return std::nullopt;
   const ParameterValues& values = group.values;
   if (!risk.setting.empty() &&
       (!values.has(risk.setting) || (!risk.value.empty() && values.text(risk.setting) != risk.value)))
     return std::nullopt;
   const Duration delay = risk.when == Risk::When::expired ? values.duration(risk.setting) : Duration();
-  const Record* event = risk.event.empty() ? nullptr : find_event(risk, group, write, delay);
+  const Instant from = std::max(earliest, write.invoked + delay);
+  const Record* event = risk.event.empty() ? nullptr : find_event(risk, group, write, from);
   if (event == nullptr && !risk.event.empty() && risk.event != Risk::kCrash && risk.event != Risk::kDiskLost)
-    event = find_event(risk, source, write, delay);
+    event = find_event(risk, source, write, from);
   if (event == nullptr && !risk.event.empty()) return std::nullopt;
   if (!risk.needs.empty() && !meets_needs(source, risk.needs)) return std::nullopt;
   return event;
@@ -181,7 +181,8 @@ DataIncident Losses::explain(const Sort& sort, const RunInfo& info) const {
   const Record* act = sort.loss.act ? &*sort.loss.act : nullptr;
   const std::vector<const GroupSpec*> groups = suspects(sort.loss);
   const auto applies = [&](const Risk& risk, const GroupSpec& group) {
-    const auto event = risk.cause == sort.loss.cause ? evidence(risk, group, *groups.front(), write) : std::nullopt;
+    if (risk.cause != sort.loss.cause) return false;
+    const auto event = evidence(risk, group, *groups.front(), write, sort.loss.earliest);
     if (!event) return false;
     if (*event != nullptr) act = *event;
     happened = risk.happened;

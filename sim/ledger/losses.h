@@ -21,6 +21,7 @@ struct Loss {
   bool is_overtaken = false;
   Instant resting_since = {};
   std::optional<std::uint32_t> lacking = {};  // the store that serves the key, if `place` still holds the write
+  Instant earliest = {};                      // no event before this can have caused it
 };
 
 // The number of lost writes, by the group that lacks them and the time of their acknowledgement.
@@ -51,8 +52,8 @@ class Losses {
   // Nothing if the risk does not apply. Otherwise its event, which is nullptr if it needs none.
   // The event can also be one of `source`.
   std::optional<const Record*> evidence(const Risk& risk, const GroupSpec& group, const GroupSpec& source,
-                                        const Write& write) const;
-  const Record* find_event(const Risk& risk, const GroupSpec& group, const Write& write, Duration delay) const;
+                                        const Write& write, Instant earliest = {}) const;
+  const Record* find_event(const Risk& risk, const GroupSpec& group, const Write& write, Instant from) const;
 
   const Topology& topology_;
   LossTimes times_;
