@@ -92,10 +92,12 @@ RouteHistory::RouteHistory(const run_file::RunFile& file, std::size_t facade)
     NodeId& service = lanes_[route].service;
     service = std::min(service, NodeId{i});
   }
-  const bool backfills = !groupsRecording(file, kBackfilled.id()).empty();
+  const ParameterValues& values = std::ranges::find(scenario->groups, facades[facade].group, &Group::name)->values;
+  if (const GroupSpec* capture = system_of(values).find(facades[facade].group)->linked(LinkType::synced_by))
+    captures_.insert(capture->nodes.begin(), capture->nodes.end());
+  const bool backfills = !captures_.empty();
   if (!backfills && groupsRecording(file, kDriftFound.id()).empty()) return;
-  sides_ = std::make_unique<BothSides>(
-      RoutedStores(std::ranges::find(scenario->groups, facades[facade].group, &Group::name)->values));
+  sides_ = std::make_unique<BothSides>(RoutedStores(values));
   sides_->on_start(nodes);
   // Without a backfill, both systems begin alike.
   data_.resize(lanes_.size(), {backfills ? 0.0 : 1.0, false, {}});
@@ -188,6 +190,9 @@ std::optional<std::size_t> RouteHistory::routeOfData(const Record& record) const
 }
 
 void RouteHistory::followData(const Record& record) {
+  // Another facade has its own capture, and numbers its own routes.
+  if (!areFacades_[index(record.node)] && !captures_.contains(record.node) && !sides_->stores().place_of(record.node))
+    return;
   sides_->follow(record);
   if (record.kind == RecordKind::restarted && record.a == 0)
     for (std::size_t route = 0; route < data_.size(); ++route) {

@@ -53,7 +53,7 @@ struct RouteTotals {
 
 struct RouteData {
   Instant since = {};
-  double copied = 0;  // of what the old system had at first
+  double copied = 0;            // of what the old system had at first
   std::uint32_t differing = 0;  // entities
 };
 
@@ -125,6 +125,7 @@ class RouteHistory {
   std::vector<std::int64_t> epochs_;                // by route: the latest
   std::vector<std::optional<std::size_t>> laneOf_;  // by node: that of its service
   std::vector<bool> areFacades_;                    // by node
+  std::set<NodeId> captures_;                       // those that the facade names
   std::unique_ptr<strangler::BothSides> sides_;     // where data are kept alike
   std::vector<Data> data_;                          // by route
 };
