@@ -254,16 +254,26 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
             undecided = {one["group"] for one in until["data"]["accounts"] if one["pending"]}
             for one in result["findings"]:
                 if one["kind"] == "lost_data" and one["subject"] in undecided:
-                    known += "".join(re.findall(r" at [\d.]+ s", one["text"])[:1])
+                    known += "".join(re.findall(r" at [\d.]+ s", one["text"].partition(" lost ")[2])[:1])
             self.assertLessEqual(numbers(header["headline"]), numbers(known), (time, header["headline"], known))
             self.checked["headlines with numbers"] += 1
 
     @suite.long
     def test_a_headline_does_not_depend_on_when_the_recording_ends(self):
         self.checked = Counter()
-        for name, seed in (("stalled-start", 1077), ("bursts", 1236), ("drifting-rows", 1247)):
+        for name, seed in (("stalled-start", 1077), ("bursts", 1236), ("drifting-rows", 1247),
+                           ("two-migrations", 6246705), ("sampled-requests", 6246819), ("late-note", 6246845)):
             with self.subTest(name):
                 self.check_system(HERE / "systems" / f"{name}.yaml", seed)
+
+    def test_a_loss_is_dated_by_the_rebuild_that_caused_it(self) -> None:
+        # The first rebuild finds all events at its source. The second does not, because the source has crashed.
+        result = self.record(self.write("rebuilds.yaml", """{ orrery: 1, title: Two rebuilds, run_for: 9s, system: {
+            user: { kind: client, arrivals: constant rate=20/s, mix: { put: 100% }, calls: { db: { timeout: 1s } } },
+            db: { kind: service, data: key-value, feed: { outbox: false } }, view: { kind: read-model, follows: db } },
+            faults: [{ at: 2s, rebuild: view-1 }, { at: 4s, crash: db, for: 200ms }, { at: 6s, rebuild: view-1 }] }"""))
+        [loss] = [one for one in result["findings"] if one["kind"] == "lost_data"]
+        self.assertAlmostEqual(loss["episodes"][0]["begin_ns"] / SECOND, 6, delta=0.5)
 
     def test_each_lost_write_counts_for_the_store_that_lacks_it(self):
         self.checked = Counter()

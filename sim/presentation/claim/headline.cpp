@@ -43,6 +43,8 @@ class NarrationContributor final : public Contributor {
       --mark;
       if (mark->time < frame.time - recent || mark->time.since_start() < recent)
         break;  // stale, or part of the start-up
+      // A note about a period is stored with the last event before that period's end.
+      if (mark->time > frame.time) continue;
       if (mark->kind != gui::MarkKind::note || mark->node == kNoNode || mark->tone == Tone::down ||
           mark->tone == Tone::paused)
         continue;

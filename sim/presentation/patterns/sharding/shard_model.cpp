@@ -51,7 +51,8 @@ const GroupSpec* ShardModel::store_of(const GroupSpec& group) {
   return found != nullptr && !found->nodes.empty() ? found : nullptr;
 }
 
-ShardModel::ShardModel(const run_file::RunFile& file, const GroupSpec& placing, const GroupSpec& storing)
+ShardModel::ShardModel(const run_file::RunFile& file, const GroupSpec& placing, const GroupSpec& storing,
+                       Duration run_for)
     : placer(placing),
       store(storing),
       is_quorum(&placer == &store),
@@ -67,6 +68,7 @@ ShardModel::ShardModel(const run_file::RunFile& file, const GroupSpec& placing, 
                                                                                             : "chunk"),
       end(is_quorum ? TokenRing::kPositions : keyspace.end()),
       file_(file),
+      sample_period_(run_for / kSampleRequests),
       space_(file, placer.name),
       members_(shard_count()) {
   for (std::int64_t piece = 0; piece < keyspace.pieces; ++piece) cut(keyspace.piece(piece).from, {});
@@ -127,7 +129,7 @@ bool ShardModel::follow_request(const Record& record) {
   if (!is_write && record.b == 1 && diagrams::contains(store, record.peer))
     first_attempts_.set(record.id, {record.time, record.peer});
   if (is_write != is_salted || !diagrams::contains(store, is_write ? record.node : record.peer)) return false;
-  if (!request_.is_empty() && record.time - sampled_.time < file_.info().end.since_start() / kSampleRequests) {
+  if (!request_.is_empty() && record.time - sampled_.time < sample_period_) {
     if (!is_write && record.cause == sampled_.cause && record.a == sampled_.a)
       request_.change(record.id).asked.insert(record.peer);
     return false;

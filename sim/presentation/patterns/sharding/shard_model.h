@@ -60,7 +60,7 @@ class ShardModel {
 
   // The shards whose keys the group places: a directory's, or a quorum store itself. nullptr for other groups.
   static const GroupSpec* store_of(const GroupSpec& group);
-  ShardModel(const run_file::RunFile& file, const GroupSpec& placing, const GroupSpec& storing);
+  ShardModel(const run_file::RunFile& file, const GroupSpec& placing, const GroupSpec& storing, Duration run_for);
 
   static std::vector<Name> events();
   // Takes these events and invocations, in order. True if chunks, members, hot keys or the sample request change.
@@ -115,6 +115,7 @@ class ShardModel {
   void cut(std::int64_t position, RecordId since);
 
   const run_file::RunFile& file_;
+  Duration sample_period_;  // between two requests that are shown
   gui::KeySpace space_;
   std::map<std::int64_t, RecordId> cuts_;                // the first position of each chunk, and since when it is one
   std::vector<diagrams::Timeline<Membership>> members_;  // by shard
