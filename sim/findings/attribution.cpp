@@ -66,7 +66,7 @@ Attribution::Nearness Attribution::nearness(const Strike& strike, const Onset& o
 
 const Strike* Attribution::suspect(const Onset& onset) const {
   const Strike* best = nullptr;
-  std::tuple<bool, Nearness, Duration> least;
+  std::tuple<bool, Nearness, bool, Duration> least;
   for (const Strike& strike : faults_.strikes()) {
     // A stopped client only takes load away. It can cause a backlog once it is back.
     const bool acts_on_return = onset.is_backlog && stops_only_clients(strike);
@@ -75,9 +75,11 @@ const Strike* Attribution::suspect(const Onset& onset) const {
     if (is_past && !onset.may_be_late && !strike.has_version) continue;
     const Nearness near = nearness(strike, onset);
     const Duration delay = onset.time - (strike.end <= onset.time ? strike.end : strike.begin);
+    // No call shows how strong a slowdown is here, so a fault that stops or cuts is the likelier cause.
+    const bool is_weak = onset.caller == nullptr && strike.verb->impact == FaultImpact::slows;
     // Requests that a fault has held back can overload any group, so the latest past fault is the nearest.
     const std::tuple distance(is_past, is_past && onset.caller != nullptr ? Nearness::connected : near,
-                              std::max(delay, -delay));
+                              is_weak, std::max(delay, -delay));
     if (near == Nearness::apart || (best != nullptr && least <= distance)) continue;
     best = &strike;
     least = distance;

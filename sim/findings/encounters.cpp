@@ -73,10 +73,10 @@ Evidence encounter_of(const Evidence& evidence, const FaultLog& faults) {
       met = &call;
     }
   if (first != nullptr) return *met;
-  // A slow node does its work before it calls, but a slow link also delays the answer.
+  // A slow node does its work before it calls, but a slow or lossy link also delays the answer.
   const auto is_slowed = [&](const Evidence& call) {
     return std::ranges::any_of(faults.strikes(), [&](const Strike& strike) {
-      return (&call == &inner || strike.delay) && slows(strike, call);
+      return (&call == &inner || strike.verb->target == FaultTarget::link) && slows(strike, call);
     });
   };
   const auto delayed = is_slowed(inner) ? outer.end() : std::ranges::find_if(outer, is_slowed);

@@ -68,9 +68,9 @@ void acquit_usual_harm(std::span<const Case> cases, std::span<Blame> blames, std
     const auto& [strike, own] = charge;
     const auto count = static_cast<double>(count_of(own.cases));
     // Nothing ties such a harm to the fault, unless it stands out from all that came before.
-    if (std::ranges::none_of(own.blames, &Blame::is_met) && strike->is_long_over(own.cases.back().begin))
-      return count < kTailFactor * expected_cases(own.cases, calm, requests, true);
-    return count - expected_cases(own.cases, calm, requests, false) < kReasonShare * count;
+    const bool is_remote =
+        std::ranges::none_of(own.blames, &Blame::is_met) && strike->is_long_over(own.cases.back().begin);
+    return count < kTailFactor * expected_cases(own.cases, calm, requests, is_remote);
   });
   for (Blame& blame : blames)
     if (!charges.contains(blame.strike)) blame = {.is_in_burst = blame.is_in_burst, .reason = blame.reason};

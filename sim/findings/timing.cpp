@@ -51,9 +51,12 @@ const Incident* witness_of(const Incident& violation, std::span<const Incident> 
 }
 
 void attribute_undated(Incident& incident, std::span<const Incident> all, const RunFacts& run) {
-  const Incident* witness = incident.finding.kind == Harm::violation ? witness_of(incident, all, run.system) : nullptr;
-  for (const Strike* strike : witness != nullptr ? witness->strikes : run.attribution.suspects(incident.place))
-    incident.attribute_to(strike);
+  std::vector<const Strike*> causes;
+  if (incident.finding.kind != Harm::violation)
+    causes = run.attribution.suspects(incident.place);
+  else if (const Incident* witness = witness_of(incident, all, run.system))
+    causes = witness->strikes;
+  for (const Strike* strike : causes) incident.attribute_to(strike);
 }
 
 }  // namespace

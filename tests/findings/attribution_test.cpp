@@ -191,6 +191,29 @@ TEST_CASE("attribution: a fault that is disconnected, later or long over is no s
   CHECK(tiers.run.attribution.suspect(onset) == past);
 }
 
+TEST_CASE("attribution: without a call as evidence, a stop outweighs a slowdown that is nearer in time") {
+  TwoTiers tiers;
+  const Strike* earlier = tiers.strike("pause", kDb, 3000, 6000);
+  const bool only_slows = GENERATE(false, true);
+  const Strike* later = tiers.strike(only_slows ? "slow" : "crash", kDb, 4999, 6000);
+  const Onset onset{.place = tiers.system.find("db"), .time = ms(5000)};
+  CHECK(tiers.run.attribution.suspect(onset) == (only_slows ? earlier : later));
+}
+
+TEST_CASE("timing: a final check names only the fault behind damage that lasts") {
+  TwoTiers tiers;
+  const Strike* crash = tiers.strike("crash", kDb, 1000, 2000);
+  const GroupSpec* db = tiers.system.find("db");
+  Incident violation{
+      {.kind = Harm::violation, .source = RunFinding::Source::invariant, .episodes = {{tiers.run.end, tiers.run.end}}},
+      db};
+  std::vector<Incident> others;
+  if (GENERATE(false, true))
+    others.push_back({{.kind = Harm::lost_data, .source = RunFinding::Source::ledger}, db, {crash}});
+  attribute_by_timing(violation, others, tiers.run);
+  CHECK(violation.strikes.size() == others.size());
+}
+
 TEST_CASE("attribution: a mild slowdown takes no harm from a strong one") {
   TwoTiers tiers;
   const Strike* strong = tiers.strike("slow", kDb, 1000, 3000, 40);

@@ -235,9 +235,11 @@ class Properties(unittest.TestCase):
         system = {"web": {"kind": "client", "arrivals": "constant rate=50/s", "calls": {"api": {"timeout": "1s"}}},
                   "api": {"kind": "service", "workers": 50, "calls": {"db": {"timeout": "1s"}}},
                   "db": {"kind": "service", "workers": 50}}
-        finding = run({"orrery": 1, "title": "A slow way back", "run_for": "8s", "system": system,
-                       "faults": [{"during": "2s..6s", "delay": "web <-> api", "by": "200ms"}]})["findings"][0]
-        self.assertEqual((finding["basis"], reasons(finding)), ("evidence", {("slow-link", "web", "api")}))
+        for fault in {"delay": "web <-> api", "by": "200ms"}, {"loss": "api -> web", "probability": "100%"}:
+            finding = run({"orrery": 1, "title": "A slow way back", "run_for": "12s", "system": system,
+                           "faults": [{"during": "2s..6s", **fault}]})["findings"][0]
+            with self.subTest(fault):
+                self.assertEqual((finding["basis"], reasons(finding)), ("evidence", {("slow-link", "web", "api")}))
 
     def test_a_crash_that_was_survived_takes_no_errors_from_a_later_outage(self) -> None:
         text = (Path(__file__).parents[2] / "scenarios/sharding/two-of-three-masters.yaml").read_text()

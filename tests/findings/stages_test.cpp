@@ -212,19 +212,19 @@ TEST_CASE("losses: a fault is named if it multiplies those of the design") {
   CHECK(loss.strikes.empty() == (during == 1));
 }
 
-TEST_CASE("requests: a crash is not blamed for requests that fail anyway") {
+TEST_CASE("requests: a crash is not blamed for requests that mostly fail anyway") {
   TwoTiers tiers;
   tiers.strike("crash", kDb, 1000, 2000);
   tiers.faults.stop(kDb, ms(1000), false);
-  const int tenths = GENERATE(5, 9);
+  const int tenths = GENERATE(4, 6);
   ClientLog log(1_s);
   log.sent = log.ended = 2000;
   log.calm = 1000;
   log.operations[kNoName] = {};
   for (const Case& one : cases_where(2000, [&](auto n) { return n >= 1000 || n % 10 < tenths; })) log.failed.add(one);
   const auto incidents = request_incidents(*tiers.system.find("user"), log, tiers.run);
-  CHECK(incidents.at(0).strikes.empty() == (tenths == 9));
-  CHECK(incidents.at(0).finding.amount == (tenths == 9 ? 1900 : 1000));
+  CHECK(incidents.at(0).strikes.empty() == (tenths == 6));
+  CHECK(incidents.at(0).finding.amount == (tenths == 6 ? 1600 : 1000));
 }
 
 TEST_CASE("baseline: the worst stretch allows for clusters, and the mean does not") {
