@@ -78,8 +78,8 @@ const Strike* Attribution::suspect(const Onset& onset) const {
     // No call shows how strong a slowdown is here, so a fault that stops or cuts is the likelier cause.
     const bool is_weak = onset.caller == nullptr && strike.verb->impact == FaultImpact::slows;
     // Requests that a fault has held back can overload any group, so the latest past fault is the nearest.
-    const std::tuple distance(is_past, is_past && onset.caller != nullptr ? Nearness::connected : near,
-                              is_weak, std::max(delay, -delay));
+    const std::tuple distance(is_past, is_past && onset.caller != nullptr ? Nearness::connected : near, is_weak,
+                              std::max(delay, -delay));
     if (near == Nearness::apart || (best != nullptr && least <= distance)) continue;
     best = &strike;
     least = distance;

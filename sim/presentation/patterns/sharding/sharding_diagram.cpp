@@ -9,7 +9,6 @@
 #include "patterns/sharding/bucket_functions.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
 #include "presentation/patterns/sharding/key_map.h"
-#include "run_file/closing.h"
 
 namespace orrery::picture::diagrams {
 
@@ -25,8 +24,7 @@ class ShardingDiagram final : public RecordedDiagram {
  public:
   // `placer` is a shard directory, or a quorum store, which places its own keys.
   ShardingDiagram(const DiagramInput& input, const GroupSpec& placer, const GroupSpec& store)
-      : RecordedDiagram(input, ShardModel::events(), {RecordKind::invoked}),
-        model_(input.file, placer, store, run_file::scenario_of(input.file).value().run_for) {}
+      : RecordedDiagram(input, ShardModel::events(), {RecordKind::invoked}), model_(input.file, placer, store) {}
 
  private:
   using Request = ShardModel::Request;
