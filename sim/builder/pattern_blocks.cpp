@@ -39,7 +39,7 @@ constexpr std::pair<Sign, std::string_view> kProblems[] = {
     {Sign::lost_writes, "Writes are lost"},           {Sign::repeated_work, "Work is done twice"},
     {Sign::moving, "A migration does harm"},          {Sign::restarted, "Instances keep restarting"},
     {Sign::at_limit, "CPU or memory runs out"},       {Sign::misscaled, "Autoscaling goes wrong"},
-    {Sign::replaced, "A rollout does harm"}};
+    {Sign::replaced, "A rollout does harm"},          {Sign::deadlocked, "Callbacks cause a deadlock"}};
 
 PatternTile tileOf(const Block& pattern) {
   const auto* tile = std::ranges::find(kPatternTiles, pattern.source, &PatternTile::id);

@@ -122,6 +122,8 @@ Evidence::Evidence(const RunFinding& finding, const Scenario& scenario, const Ru
 
 void Evidence::add_diagnosis(const Reason& reason, const SystemGraph& system) {
   using enum findings::DeploymentClue::Topic;
+  if (reason.clue == findings::kCallbackStarved.text())
+    diagnosed_.emplace(moves::Sign::deadlocked, system.find(reason.target));
   const findings::DeploymentClue* clue = findings::find_deployment_clue(reason.clue);
   if (clue == nullptr || clue->topic == protection) return;
   const GroupSpec* group = system.find(reason.group);
@@ -154,6 +156,7 @@ bool Evidence::shows(moves::Sign sign, const GroupSpec& group) const {
     case moves::Sign::failing: return seeks(harms::kStalls | harms::kLoss) && leads_to_origin(group);
     case moves::Sign::instance_lost: return seeks(harms::kStalls | harms::kLoss) && hit_.contains(&group);
     case moves::Sign::overloaded: return seeks(harms::kStalls) && overloaded_.contains(&group);
+    case moves::Sign::deadlocked: return diagnoses(sign, group);
     case moves::Sign::behind: return seeks(harms::kBacklog | harms::kStale);
     case moves::Sign::lost_writes: return seeks(harms::kLoss);
     case moves::Sign::repeated_work: return seeks(harms::kRepeats);

@@ -17,6 +17,7 @@ enum class Sign : std::uint8_t {
   failing,        // it is slow, down or failing, itself or through what it calls, and so its callers wait or fail
   instance_lost,  // a fault hit some or all of its own instances
   overloaded,     // its workers are all busy, or its queue grows
+  deadlocked,     // its workers wait for callbacks that also need one of them
   behind,         // it lags behind the events or the data that it follows, or it serves stale reads
   lost_writes,    // data that passes through it is lost, or is left half written
   repeated_work,  // it repeats effects, or two of its instances act as the only one

@@ -171,6 +171,12 @@ class CallbacksTest(ProgramTest):
             self.assertIn("queued at shop", report)
             self.assertNotIn(STARVED, report)
 
+    def test_the_first_remedy_ends_a_deadlock(self) -> None:
+        self.write("shop.yaml", SHOP.replace("workers: 100", "workers: 2"))
+        self.orrery("explain", "shop.yaml", "--apply", 1, "-o", "repaired.yaml", "--jobs", 1, codes=VERDICTS)
+        self.assertIn("hold_worker: false", (self.folder / "repaired.yaml").read_text())
+        self.assertNotIn("Finding", self.orrery("run", "repaired.yaml", "--seed", 7).stdout)
+
     def test_explain_and_weak_points_work_on_a_cycle(self) -> None:
         self.write("shop.yaml", SHOP)
         explained = self.orrery("explain", "shop.yaml", "--set", "system.shop.workers=2", "--jobs", 1, codes=VERDICTS)

@@ -224,6 +224,19 @@ TEST_CASE("moves take their values from a deployment, and do not count its spare
   CHECK(first_offer("autoscale", "api", tiers()).empty());
 }
 
+TEST_CASE("calls become non-blocking only where a worker waits for them, and has no further work") {
+  const auto offer = [](const std::string& settings) {
+    return first_offer("non-blocking", "api", tiers("kind: service, " + settings));
+  };
+  CHECK(offer("workers: 4") == "api.hold_worker=false");
+  CHECK(offer("handles: { get: { steps: [back, { work: 1ms, wait: false }] } }") == "api.hold_worker=false");
+  CHECK(offer("handles: { get: { steps: [back, { work: 1ms }] } }").empty());
+  CHECK(offer("handles: { get: { steps: [{ call: back, on_failure: [{ work: 1ms }] }] } }").empty());
+  CHECK(offer("workers: unlimited").empty());
+  CHECK(offer("hold_worker: false").empty());
+  CHECK(first_offer("non-blocking", "back", tiers()).empty());
+}
+
 TEST_CASE("a change sets all that its pattern needs") {
   CHECK(first_offer("idempotency-keys", "back",
                     tiers("kind: service", "timeout: 1s, idempotent: false", "kind: service, effects: true")) ==

@@ -43,6 +43,25 @@ std::vector<Change> load_shedding_changes(const Site& site) {
   return draft.offer("serving the newest requests and dropping expired ones");
 }
 
+bool has_awaited_work(const steps::Step& step) {
+  if (!step.is_awaited) return false;
+  for (const auto* parts : {&step.steps, &step.on_failure.steps, &step.on_refusal.steps, &step.undo})
+    if (std::ranges::any_of(*parts, has_awaited_work)) return true;
+  return step.type == steps::Step::Type::work;
+}
+
+std::vector<Change> non_blocking_changes(const Site& site) {
+  const GroupSpec& group = site.group;
+  if (!is_on(group.values, "hold_worker") || !setting_has_effect(group, "hold_worker") || !has_worker_limit(group))
+    return {};
+  // A handler that has released its worker cannot do further work.
+  for (const steps::Handler& handler : group.handlers)
+    if (has_awaited_work(handler.before_commit) || has_awaited_work(handler.after_commit)) return {};
+  Draft draft(site);
+  draft.set(group, "hold_worker", "false");
+  return draft.offer("calls that hold no worker");
+}
+
 std::vector<Change> coalescing_changes(const Site& site) {
   Draft draft(site);
   if (is_off(site.group.values, "coalesce")) draft.set(site.group, "coalesce", "true");
@@ -94,6 +113,15 @@ std::vector<Move> server_moves() {
            .drawback = "the oldest requests starve during an overload",
            .lesson = "composed/metastable-failure",
            .changes = load_shedding_changes},
+          {.id = "non-blocking",
+           .name = "Non-blocking calls",
+           .purpose = "Free the waiting workers",
+           .place = Move::Place::group,
+           .signs = {deadlocked},
+           .needs = "a service whose limited workers wait for calls, and whose handlers have no `work` step",
+           .drawback = "the workers no longer limit the calls in flight",
+           .lesson = "circuit-breaker/cascade",
+           .changes = non_blocking_changes},
           {.id = "coalescing",
            .name = "Request coalescing",
            .purpose = "Fetch each key once",
