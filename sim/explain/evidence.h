@@ -21,7 +21,8 @@ class Evidence {
   unsigned sought() const { return sought_; }
   bool concerns(const GroupSpec& group) const { return path_.contains(&group); }
   bool shows(moves::Sign sign, const GroupSpec& group) const;
-  // The finding names the group's deadlock, or a mechanism of its supervisor. That is more specific than any other sign.
+  // The finding names the group's deadlock, or a mechanism of its supervisor. That is more specific than any other
+  // sign.
   bool diagnoses(moves::Sign sign, const GroupSpec& group) const { return diagnosed_.contains({sign, &group}); }
   // Of a group, or of its call to `target`.
   Nearness nearness(const GroupSpec& group, const GroupSpec* target) const;

@@ -237,6 +237,19 @@ TEST_CASE("calls become non-blocking only where a worker waits for them, and has
   CHECK(first_offer("non-blocking", "back", tiers()).empty());
 }
 
+TEST_CASE("a second offer makes a whole cycle non-blocking") {
+  const Scenario scenario = system_with(R"(
+  user: { kind: client, operation: order, calls: { gate: { timeout: 1s } } }
+  gate: { kind: service, calls: { shop: { timeout: 1s } } }
+  shop: { kind: service, calls: { bank: { timeout: 1s } }, handles: { order: { steps: [bank] }, paid: { steps: [] } } }
+  bank: { kind: service, calls: { shop: { timeout: 1s, operation: paid } } })");
+  std::vector<Overrides> offered;
+  for (const Offer& offer : offers_for(scenario, {}))
+    if (offer.move->id == "non-blocking" && offer.group == "shop") offered.push_back(offer.overrides);
+  const Overrides::value_type shop{"system.shop.hold_worker", "false"}, bank{"system.bank.hold_worker", "false"};
+  CHECK(offered == std::vector<Overrides>{{shop}, {shop, bank}});
+}
+
 TEST_CASE("a change sets all that its pattern needs") {
   CHECK(first_offer("idempotency-keys", "back",
                     tiers("kind: service", "timeout: 1s, idempotent: false", "kind: service, effects: true")) ==

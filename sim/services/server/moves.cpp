@@ -5,6 +5,7 @@
 
 #include "core/value_text.h"
 #include "moves/instances.h"
+#include "run/name_list.h"
 
 namespace orrery::moves {
 
@@ -50,16 +51,29 @@ bool has_awaited_work(const steps::Step& step) {
   return step.type == steps::Step::Type::work;
 }
 
-std::vector<Change> non_blocking_changes(const Site& site) {
-  const GroupSpec& group = site.group;
-  if (!is_on(group.values, "hold_worker") || !setting_has_effect(group, "hold_worker") || !has_worker_limit(group))
-    return {};
+bool can_release_workers(const GroupSpec& group) {
   // A handler that has released its worker cannot do further work.
   for (const steps::Handler& handler : group.handlers)
-    if (has_awaited_work(handler.before_commit) || has_awaited_work(handler.after_commit)) return {};
+    if (has_awaited_work(handler.before_commit) || has_awaited_work(handler.after_commit)) return false;
+  return is_on(group.values, "hold_worker") && setting_has_effect(group, "hold_worker") && has_worker_limit(group);
+}
+
+std::vector<Change> non_blocking_changes(const Site& site) {
+  if (!can_release_workers(site.group)) return {};
+  constexpr std::string_view kWhat = "calls that hold no worker";
   Draft draft(site);
-  draft.set(group, "hold_worker", "false");
-  return draft.offer("calls that hold no worker");
+  draft.set(site.group, "hold_worker", "false");
+  std::vector<Change> alone = draft.offer(kWhat);
+  // The deadlock can move to another pool of the same cycle.
+  std::vector<std::string> others;
+  for (const GroupSpec& other : system_of(site.group.values).groups()) {
+    if (&other == &site.group || !share_cycle(site.group, other) || !can_release_workers(other)) continue;
+    draft.set(other, "hold_worker", "false");
+    others.push_back(other.name);
+  }
+  if (others.empty()) return alone;
+  draft.mention("the same at " + name_list(others));
+  return either(std::move(alone), draft.offer(kWhat));
 }
 
 std::vector<Change> coalescing_changes(const Site& site) {
