@@ -28,20 +28,29 @@ Incident damage_incident(Harm kind, const DataAccount& account, std::string_view
   return incident;
 }
 
-// There is one for each group that lacks writes. Consumers downstream lose the same writes, and get none.
+// An undated loss may have happened as soon as its write was made.
+Instant earliest_time(const Incident& loss) {
+  return loss.finding.episodes.empty() ? loss.written.value_or(Instant::start()) : loss.finding.episodes.front().begin;
+}
+
+// There is one for each group that lacks writes, with the time and the cause of its earliest loss. Consumers downstream
+// lose the same writes, and get none.
 void add_losses(const DataAccount& account, std::vector<Incident>& incidents) {
-  std::set<std::string> losers;
+  std::set<std::string> counted;
   for (const DataIncident& loss : account.losses) {
-    if (loss.place != account.group || !losers.insert(account.loser(loss)).second) continue;
+    if (loss.place != account.group) continue;
+    const std::string& loser = account.loser(loss);
     Incident lost = damage_incident(Harm::lost_data, account, "data_lost", loss);
-    lost.finding.subject = account.loser(loss);
-    lost.finding.amount = static_cast<double>(account.lost_by(lost.finding.subject));
+    lost.finding.subject = loser;
+    lost.finding.amount = counted.insert(loser).second ? static_cast<double>(account.lost_by(loser)) : 0;
     const auto known =
         std::ranges::find_if(incidents, [&](const Incident& one) { return one.finding.is_same_harm(lost.finding); });
-    if (known == incidents.end())
+    if (known == incidents.end()) {
       incidents.push_back(std::move(lost));
-    else
-      known->finding.amount += lost.finding.amount;
+      continue;
+    }
+    if (earliest_time(lost) < earliest_time(*known)) std::swap(lost, *known);
+    known->finding.amount += lost.finding.amount;
   }
 }
 

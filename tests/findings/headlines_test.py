@@ -192,6 +192,13 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
             excess = float(figure["value"][:-1]) - 100 * statistics.mean(recent)
             self.assertLessEqual(excess if match[2] else abs(excess), 0.51, figure)
 
+    def check_loss_is_not_dated_later(self, group, loss, result):
+        for one in result["findings"]:
+            is_about_it = (one["evidence"], one["subject"]) == ("data_lost", loss.get("involves", group))
+            if is_about_it and loss["place"] == group and "first at" in one["text"]:
+                self.assertLessEqual(one["episodes"][0]["begin_ns"], loss["time_ns"], one["text"])
+                self.checked["dates of losses"] += 1
+
     def check_end(self, end, result, requests):
         self.check_counts(end["headline"], result)
         failed = [one for one in result["findings"] if one["evidence"] == "success_rate"]
@@ -208,6 +215,11 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
                 self.assertEqual((min(within), max(within)), (episode["begin_ns"], episode["last_ns"]))
                 (self.assertGreaterEqual if is_mixed else self.assertEqual)(len(within), episode["amount"])
                 self.checked["episodes"] += 1
+        for account in result["data"]["accounts"]:
+            for loss in account["losses"]:
+                self.check_loss_is_not_dated_later(account["group"], loss, result)
+        if self.sql("run.orrery", "SELECT time FROM violations"):
+            self.assertNotIn("no invariant is violated", " ".join(end["conditions"]))
         has_loss = any(account["lost"] for account in result["data"]["accounts"])
         told = " ".join(one["text"] for one in result["findings"])
         if has_loss:
@@ -239,12 +251,14 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
             # A frame includes the events of its instant, and a run excludes those of its end.
             until = self.record(file, "--seed", seed, "--until", f"{time * MS + 1}ns", trace="until.orrery")
             self.check_counts(header["headline"], until)
+            dated = (self.sql("until.orrery", "SELECT time, text FROM notes")[-20:] +
+                     self.sql("until.orrery", "SELECT time, text FROM violations"))
             known = " ".join(self.headers(time, trace="until.orrery")[0]["conditions"] +
                              [one["text"] for one in until["findings"]] +
                              [f"{(when + 50 * MS) // (100 * MS) / 10:g} {(when + 5 * MS) // (10 * MS) / 100:g} {text}"
                               # A live headline rounds down, so that it never names a time ahead of the clock.
                               + "".join(f" {when // (step * MS) * step / 1000:g}" for step in (1, 10, 100))
-                              for when, text in self.sql("until.orrery", "SELECT time, text FROM notes")[-20:]])
+                              for when, text in dated])
             # Lost messages are counted at intervals, and the headline then states a lower bound.
             for group, bound in re.findall(r"(\S+) has lost at least ([\d,]+)", header["headline"]):
                 exact = re.search(rf"{re.escape(group)} has lost ([\d,]+)", known)[1]
@@ -262,7 +276,8 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
     def test_a_headline_does_not_depend_on_when_the_recording_ends(self):
         self.checked = Counter()
         for name, seed in (("stalled-start", 1077), ("bursts", 1236), ("drifting-rows", 1247),
-                           ("two-migrations", 6246705), ("sampled-requests", 6246819), ("late-note", 6246845)):
+                           ("two-migrations", 6246705), ("sampled-requests", 6246819), ("late-note", 6246845),
+                           ("two-losses", 7100299)):
             with self.subTest(name):
                 self.check_system(HERE / "systems" / f"{name}.yaml", seed)
 

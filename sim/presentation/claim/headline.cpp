@@ -69,7 +69,9 @@ class NarrationContributor final : public Contributor {
         if (invariant.name == name && invariant.state() == InvariantFinding::State::held &&
             std::ranges::count(held, text) == 0)
           held.push_back(text);
-    if (held.empty()) return result.invariants.empty() ? "" : "no invariant is violated";
+    const bool may_be_violated = std::ranges::any_of(
+        result.invariants, [](const InvariantFinding& one) { return one.breach_count + one.doubt_count > 0; });
+    if (held.empty()) return result.invariants.empty() || may_be_violated ? "" : "no invariant is violated";
     return held.size() == 1 ? std::string(held[0]) : fmt::format("{} and {}", held.front(), held.back());
   }
 
