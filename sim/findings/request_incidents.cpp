@@ -34,10 +34,20 @@ bool is_intended(const Case& one) {
   return one.evidence.clue->event == kConfiguredError || one.evidence.clue->event == kDeclined;
 }
 
+// Whether the request was sent before the first success of its operation, and that success came before `calm_end`.
+bool precedes_start(const Case& one, const ClientLog& log, Instant calm_end) {
+  return one.is_early && log.operations.at(one.operation).first_success.value_or(calm_end) < calm_end;
+}
+
 // The first stretch of harm, if it began before the first success and ended by itself before `calm_end`.
 std::span<const Case> start_up_of(std::span<const Case> cases, const ClientLog& log, Instant calm_end) {
   if (cases.empty() || !cases[0].is_early) return {};
   const std::span<const Case> first = find_bursts(cases, 0).front();
+  // An early fault can continue that stretch, although the system had started and was healthy.
+  const auto later = std::ranges::find_if(first, [&](const Case& one) { return one.end >= calm_end; });
+  const auto started =
+      std::ranges::find_if_not(first, [&](const Case& one) { return precedes_start(one, log, calm_end); });
+  if (later != first.end() && later == started) return {first.begin(), later};
   const Instant end = std::ranges::max(first, {}, &Case::end).end;
   const bool has_ended =
       end < calm_end && !lasts_until(first, calm_end) && log.operations.at(first.back().operation).last_success >= end;
@@ -70,7 +80,7 @@ void acquit_usual_harm(std::span<const Case> cases, std::span<Blame> blames, std
     // Nothing ties such a harm to the fault, unless it stands out from all that came before.
     const bool is_remote =
         std::ranges::none_of(own.blames, &Blame::is_met) && strike->is_long_over(own.cases.back().begin);
-    return count < kTailFactor * expected_cases(own.cases, calm, requests, is_remote);
+    return expected_cases(own.cases, calm, requests, is_remote) > kBaselineShare * count;
   });
   for (Blame& blame : blames)
     if (!charges.contains(blame.strike)) blame = {.is_in_burst = blame.is_in_burst, .reason = blame.reason};
@@ -131,7 +141,9 @@ std::map<Cause, BlamedCases> group_by_cause(std::vector<Case> cases, Harm harm, 
   const std::size_t started = start_up_of(others, log, std::min(first_fault, run.end)).size();
   others = others.subspan(started);
   std::vector<Case> calm;
-  std::ranges::copy_if(others, std::back_inserter(calm), [&](const Case& one) { return one.end < first_fault; });
+  std::ranges::copy_if(others, std::back_inserter(calm), [&](const Case& one) {
+    return one.end < first_fault && !precedes_start(one, log, first_fault);
+  });
   std::vector<Blame> blames = run.attribution.blame(cases, find_bursts(others, normal_level(calm, log, harm)), harm);
   acquit_usual_harm(cases, blames, calm, log.calm.value_or(0));
   std::vector<Cause> causes;

@@ -29,6 +29,15 @@ void widen_sample(NameId name, ClientLog::Operation& operation, std::span<const 
   if (all.size() >= kMedianSamples && all.size() > 2 * operation.latencies.size()) operation.latencies = std::move(all);
 }
 
+// A background error takes time only through its retries. Without one, the answer was held up on its way back.
+Evidence cause_of_lateness(const Request& request, Instant end) {
+  Evidence found = longest_wait(request.steps, end);
+  if (found.clue->event != kConfiguredError || request.has_retried_error) return found;
+  std::vector<Step> attempts = request.steps;
+  std::erase_if(attempts, [](const Step& one) { return one.type != Step::Type::attempt; });
+  return longest_wait(attempts, end);
+}
+
 }  // namespace
 
 Pace pace_of(std::vector<Duration> latencies) {
@@ -123,7 +132,7 @@ void ClientLog::end(const Request& request, Request::Outcome outcome, Instant ti
   }
   if (operation.pace && wait <= operation.pace->slow) return;
 
-  Case waited = case_of(longest_wait(request.steps, time), request.invoked.id);
+  Case waited = case_of(cause_of_lateness(request, time), request.invoked.id);
   if (operation.pace) return judge(waited, outcome, *operation.pace);
   operation.unjudged.emplace_back(waited, outcome);
   if (outcome == Request::Outcome::succeeded && request.is_untroubled && !is_early)

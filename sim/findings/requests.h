@@ -49,10 +49,11 @@ struct Request {
   Record invoked = {};
   std::int64_t number = 0;  // as in Case
   std::vector<Step> steps = {};
-  bool is_untroubled = true;  // it has had no retry, refusal or failure
-  bool is_degraded = false;   // its answer includes a fallback
-  bool has_ended = false;     // for its client; servers may still work on it
-  Duration throttled = {};    // by CPU quotas; that time is no part of the usual latency
+  bool is_untroubled = true;       // it has had no retry, refusal or failure
+  bool is_degraded = false;        // its answer includes a fallback
+  bool has_ended = false;          // for its client; servers may still work on it
+  bool has_retried_error = false;  // a call was repeated after an answer, and not after a timeout or a reset
+  Duration throttled = {};         // by CPU quotas; that time is no part of the usual latency
 };
 
 class ClientLog {

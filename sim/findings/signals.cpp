@@ -191,7 +191,9 @@ void Signals::follow_attempt(const Record& record) {
   if (record.peer == kNoNode) return;
   const bool is_retry = record.b > 1 && record.name != calls::kRedirected.id();
   if (is_retry) {
-    remember_failure(record.a, failure_before(record));
+    const Step failure = failure_before(record);
+    remember_failure(record.a, failure);
+    if (Request* request = requests_.find(record.a)) request->has_retried_error |= failure.clue->event == kCallRefused;
     clues_.add({clue_named(client::kRetried), record.node, record.peer, record.time});
   }
   if (const Request* request = callbacks_.is_empty() ? nullptr : requests_.find(record.a);

@@ -45,6 +45,8 @@ inline constexpr double kThrottledShare = 0.01;
 // A few requests usually suffer before the first leader is elected. Below this share, they are minor.
 inline constexpr double kStartUpShare = 0.05;
 
+// A fault is not the main cause if more than this share of its cases would have occurred anyway.
+inline constexpr double kBaselineShare = 0.5;
 // A second reason is told if this share of an incident's requests met it.
 inline constexpr double kReasonShare = 0.2;
 // A recovery explains the end of an incident only if it comes this close to it, as a share of the incident's length.

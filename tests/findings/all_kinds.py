@@ -1,6 +1,8 @@
 """Measures how often a finding names the main cause that `explain` finds, on random systems of all node kinds.
 
-Usage: all_kinds.py BUILD_FOLDER FIRST..LAST
+Usage: all_kinds.py BUILD_FOLDER FIRST..LAST [EARLIEST..LATEST]
+
+The second range is the time at which the faults begin, in milliseconds. By default, that is the middle of the run.
 """
 import json
 import random
@@ -21,14 +23,14 @@ from runner import Runner, scenario_text  # noqa: E402
 VERDICTS = {(True, True): "other", (True, False): "needless", (False, True): "unnamed", (False, False): "neither"}
 
 
-def with_few_faults(scenario: dict, seed: int) -> dict:
-    """Keeps up to two faults, and moves them to the middle of the run."""
+def with_few_faults(scenario: dict, seed: int, begins: list[int]) -> dict:
+    """Keeps up to two faults, and draws their times."""
     draw = random.Random(seed)
     lasting = [one for one in scenario["faults"] if "every" not in one and ("for" in one or "during" in one)]
     faults = draw.sample(lasting, min(len(lasting), draw.choice([1, 2])))
     for fault in faults:
         fault.pop("during", None)
-        fault.update({"at": f"{draw.randint(7000, 12000)}ms", "for": f"{draw.randint(1000, 4000)}ms", "optional": True})
+        fault.update({"at": f"{draw.randint(*begins)}ms", "for": f"{draw.randint(1000, 4000)}ms", "optional": True})
     kept = {key: value for key, value in scenario.items() if key not in ("nemesis", "expect")}
     return {**kept, "faults": faults, "run_for": "24s"}
 
@@ -63,7 +65,8 @@ def verdicts(program: str, text: str, seed: int) -> Iterator[str]:
         yield verdict
 
 
-def main(build: str, seeds: str) -> None:
+def main(build: str, seeds: str, times: str = "7000..12000") -> None:
+    begins = [int(time) for time in times.split("..")]
     first, last = map(int, seeds.split(".."))
     program = f"{build}/sim/cli/orrery"
     counts: Counter[str] = Counter()
@@ -72,7 +75,7 @@ def main(build: str, seeds: str) -> None:
         for seed in range(first, last + 1):
             configuration = Configuration(registry, seed)
             configuration.settle(runner, run=False)
-            counts.update(verdicts(program, scenario_text(with_few_faults(configuration.scenario, seed)), seed))
+            counts.update(verdicts(program, scenario_text(with_few_faults(configuration.scenario, seed, begins)), seed))
     print(dict(counts))
     print(f"Agreement: {counts['right'] + counts['neither']} of {counts.total()}")
     print(f"True causes named: {counts['right']} of {counts['right'] + counts['other'] + counts['unnamed']}")

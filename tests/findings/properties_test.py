@@ -241,6 +241,21 @@ class Properties(unittest.TestCase):
             with self.subTest(fault):
                 self.assertEqual((finding["basis"], reasons(finding)), ("evidence", {("slow-link", "web", "api")}))
 
+    def test_a_wait_for_a_lost_error_is_due_to_the_link(self) -> None:
+        def waits(error_rate: str, policies: dict) -> list[tuple]:
+            system = {"web": {"kind": "client", "arrivals": "constant rate=50/s", "operation": "get",
+                              "calls": {"api": {"timeout": "1s", "fallback": {}, **policies}}},
+                      "api": {"kind": "service", "workers": 50, "calls": {"db": {"timeout": "1s"}}},
+                      "db": {"kind": "service", "workers": 50, "error_rate": error_rate}}
+            fault = {"id": "cut", "during": "2s..6s", "loss": "api -> web", "probability": "100%"}
+            found = incidents({"orrery": 1, "title": "Errors", "run_for": "12s", "system": system, "faults": [fault]})
+            return [(key, one["amount"]) for key, one in found.items() if one["kind"] == "overdue_requests"]
+        for policies in {}, {"retry": {"max_attempts": 2, "on": "timeout"}}:
+            [(key, amount)] = waits("0%", policies)
+            for error_rate in "50%", "100%":
+                with self.subTest(error_rate=error_rate, **policies):
+                    self.assertEqual(waits(error_rate, policies), [(key, amount)])
+
     def test_a_crash_that_was_survived_takes_no_errors_from_a_later_outage(self) -> None:
         text = (Path(__file__).parents[2] / "scenarios/sharding/two-of-three-masters.yaml").read_text()
         periods = {tuple(one["faults"]): period(one) for one in run_text(text)["findings"]

@@ -212,6 +212,28 @@ TEST_CASE("losses: a fault is named if it multiplies those of the design") {
   CHECK(loss.strikes.empty() == (during == 1));
 }
 
+TEST_CASE("losses: a finding counts all that a store lacks, and begins with the earliest") {
+  const DataIncident later{.place = "db", .count = 20, .time = ms(4000), .risk = "later", .is_dated = true};
+  DataIncident earlier{.place = "db", .count = 4, .time = ms(3000), .risk = "earlier", .is_dated = true};
+  DataReport data;
+  data.accounts.resize(2);
+  data.accounts[0].group = "db";
+  data.accounts[1].group = "legacy";
+  SECTION("in order") { data.accounts[0].losses = {earlier, later}; }
+  SECTION("the older write is lost later") { data.accounts[0].losses = {later, earlier}; }
+  SECTION("another store acknowledged the write") {
+    earlier.place = "legacy";
+    earlier.involves = "db";
+    data.accounts[0].losses = {later};
+    data.accounts[1].losses = {earlier};
+  }
+  const auto incidents = data_incidents(data);
+  REQUIRE(incidents.size() == 1);
+  CHECK(incidents[0].finding.amount == 24);
+  CHECK(incidents[0].finding.risk == "earlier");
+  CHECK(incidents[0].finding.episodes.at(0).begin == ms(3000));
+}
+
 TEST_CASE("requests: a crash is not blamed for requests that mostly fail anyway") {
   TwoTiers tiers;
   tiers.strike("crash", kDb, 1000, 2000);
@@ -225,6 +247,30 @@ TEST_CASE("requests: a crash is not blamed for requests that mostly fail anyway"
   const auto incidents = request_incidents(*tiers.system.find("user"), log, tiers.run);
   CHECK(incidents.at(0).strikes.empty() == (tenths == 6));
   CHECK(incidents.at(0).finding.amount == (tenths == 6 ? 1600 : 1000));
+}
+
+TEST_CASE("requests: the harm of the start-up does not excuse a fault that follows soon") {
+  TwoTiers tiers;
+  const int crash = GENERATE(21, 30);
+  // With 19, the harm outlasts the first success. It is then no start-up, but only one case is the baseline.
+  const int early = GENERATE(19, 20);
+  tiers.strike("crash", kDb, crash, 60);
+  tiers.faults.stop(kDb, ms(crash), false);
+  ClientLog log(1_s);
+  log.sent = log.ended = 2000;
+  log.calm = crash;
+  log.operations[kNoName].first_success = ms(20);
+  log.operations[kNoName].last_success = ms(2000);
+  for (Case one : cases_where(60, [](auto n) { return n < 20 || n >= 30; })) {
+    one.is_early = one.first < early;
+    log.failed.add(one);
+  }
+  const auto incidents = request_incidents(*tiers.system.find("user"), log, tiers.run);
+  REQUIRE(incidents.size() == 2);
+  CHECK(incidents[0].finding.faults == std::vector<std::string>{"crash"});
+  CHECK(incidents[0].finding.amount == 30);
+  CHECK((incidents[1].finding.basis == RunFinding::Basis::start_up) == (early == 20));
+  CHECK(incidents[1].finding.amount == 20);
 }
 
 TEST_CASE("baseline: the worst stretch allows for clusters, and the mean does not") {
