@@ -34,7 +34,7 @@ std::vector<Offered<DiagramSource>> diagrams_of(const run_file::RunFile& file) {
   if (!scenario || scenario->groups.empty() || scenario->placements.size() != file.info().nodes.size()) return {};
   // The values of any group own the graph.
   const auto owner = std::make_shared<const ParameterValues>(scenario->groups.front().values);
-  const diagrams::DiagramInput input{file, {owner, &system_of(*owner)}};
+  const diagrams::DiagramInput input{file, {owner, &system_of(*owner)}, scenario->run_for};
 
   std::vector<Offered<DiagramSource>> offered;
   for (const DiagramKind& kind : kDiagramKinds) {

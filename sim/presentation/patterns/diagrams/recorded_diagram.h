@@ -19,6 +19,7 @@ namespace orrery::picture::diagrams {
 struct DiagramInput {
   const run_file::RunFile& file;
   std::shared_ptr<const SystemGraph> system;
+  Duration run_for;  // the scenario's length; the recording can end earlier
 };
 
 // One diagram of a pattern, and the name that distinguishes it from the pattern's others.

@@ -242,7 +242,7 @@ class ShardCards final : public GroupCards {
  public:
   ShardCards(const RunInput& input, const GroupSpec& placer, const GroupSpec& store)
       : GroupCards(input, store, shard_card_events(), {RecordKind::invoked}),
-        model_(input.file, placer, store),
+        model_(input.file, placer, store, input.scenario.run_for),
         routers_(input.system.linked_to(store, LinkType::calls)),
 
         claimed_(claimed_figure(input.scenario).subject) {

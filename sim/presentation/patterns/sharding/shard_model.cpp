@@ -10,7 +10,6 @@
 #include "patterns/sharding/shard_zones.h"
 #include "patterns/sharding/sharding_events.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "run_file/closing.h"
 #include "services/calls/call_events.h"
 
 namespace orrery::picture {
@@ -18,12 +17,6 @@ namespace orrery::picture {
 namespace {
 
 constexpr std::int64_t kSampleRequests = 40;  // in a run, so that each stays long enough to be read
-
-// The scenario's length gives the same samples wherever the recording ends.
-Duration sample_period_of(const run_file::RunFile& file) {
-  const std::optional<Scenario> scenario = run_file::scenario_of(file);
-  return (scenario ? scenario->run_for : file.info().end.since_start()) / kSampleRequests;
-}
 
 // As the directory divides its keys. The salt of `hash: seeded` is not recorded.
 sharding::Keyspace keyspace_of(const ParameterValues& directory) {
@@ -58,7 +51,8 @@ const GroupSpec* ShardModel::store_of(const GroupSpec& group) {
   return found != nullptr && !found->nodes.empty() ? found : nullptr;
 }
 
-ShardModel::ShardModel(const run_file::RunFile& file, const GroupSpec& placing, const GroupSpec& storing)
+ShardModel::ShardModel(const run_file::RunFile& file, const GroupSpec& placing, const GroupSpec& storing,
+                       Duration run_for)
     : placer(placing),
       store(storing),
       is_quorum(&placer == &store),
@@ -74,7 +68,7 @@ ShardModel::ShardModel(const run_file::RunFile& file, const GroupSpec& placing, 
                                                                                             : "chunk"),
       end(is_quorum ? TokenRing::kPositions : keyspace.end()),
       file_(file),
-      sample_period_(sample_period_of(file)),
+      sample_period_(run_for / kSampleRequests),
       space_(file, placer.name),
       members_(shard_count()) {
   for (std::int64_t piece = 0; piece < keyspace.pieces; ++piece) cut(keyspace.piece(piece).from, {});

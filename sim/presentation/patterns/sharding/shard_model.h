@@ -60,7 +60,7 @@ class ShardModel {
 
   // The shards whose keys the group places: a directory's, or a quorum store itself. nullptr for other groups.
   static const GroupSpec* store_of(const GroupSpec& group);
-  ShardModel(const run_file::RunFile& file, const GroupSpec& placing, const GroupSpec& storing);
+  ShardModel(const run_file::RunFile& file, const GroupSpec& placing, const GroupSpec& storing, Duration run_for);
 
   static std::vector<Name> events();
   // Takes these events and invocations, in order. True if chunks, members, hot keys or the sample request change.

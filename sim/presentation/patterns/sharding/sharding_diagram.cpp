@@ -24,7 +24,8 @@ class ShardingDiagram final : public RecordedDiagram {
  public:
   // `placer` is a shard directory, or a quorum store, which places its own keys.
   ShardingDiagram(const DiagramInput& input, const GroupSpec& placer, const GroupSpec& store)
-      : RecordedDiagram(input, ShardModel::events(), {RecordKind::invoked}), model_(input.file, placer, store) {}
+      : RecordedDiagram(input, ShardModel::events(), {RecordKind::invoked}),
+        model_(input.file, placer, store, input.run_for) {}
 
  private:
   using Request = ShardModel::Request;
