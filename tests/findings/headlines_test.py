@@ -174,6 +174,18 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
                     self.assertIn(int(match["count"].replace(",", "")), known, headline)
                     self.checked["counts of damage"] += 1
 
+    def is_stalled(self, request, time, requests):
+        earlier = [one for one in requests if one[:2] == request[:2] and one.is_ok and one.ended < request.began]
+        if len(earlier) <= 10:
+            return False
+        # A design can have long waits of its own. They show between the first success and the first fault.
+        started = min(one.ended for one in earlier)
+        calm_end = min((when for when, in self.sql("run.orrery", FAULTS)), default=time)
+        longest = max((one.ended - one.began for one in earlier if started <= one.began and one.ended < calm_end),
+                      default=0)
+        usual = statistics.median(one.ended - one.began for one in earlier)
+        return time - request.began > max(20 * usual, 2 * longest)
+
     def check_figure(self, figure, time, requests):
         self.assertNotIn("% are slow", figure["caption"])  # only open requests are counted
         if figure["green"]:
@@ -181,9 +193,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
             self.assertFalse([one for one in requests if not one.is_ok and time - SECOND < one.ended <= time])
             for one in requests:
                 if one.began + 100 * MS < time < one.ended:
-                    earlier = [other.ended - other.began for other in requests
-                               if other[:2] == one[:2] and other.is_ok and other.ended < one.began]
-                    self.assertFalse(len(earlier) > 10 and time - one.began > 20 * statistics.median(earlier), one)
+                    self.assertFalse(self.is_stalled(one, time, requests), one)
         match = re.fullmatch(r"of requests(?: from (\S+))? succeed(.* slow)? \(last (\d+) s\)", figure["caption"])
         recent = match and [one.is_ok for one in requests
                             if match[1] in (None, one.group) and time - int(match[3]) * SECOND <= one.ended < time]
@@ -251,8 +261,9 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
             # A frame includes the events of its instant, and a run excludes those of its end.
             until = self.record(file, "--seed", seed, "--until", f"{time * MS + 1}ns", trace="until.orrery")
             self.check_counts(header["headline"], until)
+            # A checker can confirm a violation long after its time, so only the whole run knows them all.
             dated = (self.sql("until.orrery", "SELECT time, text FROM notes")[-20:] +
-                     self.sql("until.orrery", "SELECT time, text FROM violations"))
+                     self.sql("run.orrery", f"SELECT time, text FROM violations WHERE time <= {time * MS}"))
             known = " ".join(self.headers(time, trace="until.orrery")[0]["conditions"] +
                              [one["text"] for one in until["findings"]] +
                              [f"{(when + 50 * MS) // (100 * MS) / 10:g} {(when + 5 * MS) // (10 * MS) / 100:g} {text}"
@@ -277,7 +288,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         self.checked = Counter()
         for name, seed in (("stalled-start", 1077), ("bursts", 1236), ("drifting-rows", 1247),
                            ("two-migrations", 6246705), ("sampled-requests", 6246819), ("late-note", 6246845),
-                           ("two-losses", 7100299)):
+                           ("two-losses", 7100299), ("shared-client-id", 6247633), ("late-verdict", 6247759)):
             with self.subTest(name):
                 self.check_system(HERE / "systems" / f"{name}.yaml", seed)
 
