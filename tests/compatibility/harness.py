@@ -11,8 +11,12 @@ import tempfile
 import unittest
 from pathlib import Path
 
+ROOT = Path(__file__).resolve().parents[2]
 RELEASED = Path(__file__).resolve().parent / "released"
-RELEASES = ("b23dc4a", "f0f4e28", "8cae1942", "574100d4", "9165588a")
+# The number that each release prints, oldest first.
+VERSIONS = {"b23dc4a": "0.1.0", "f0f4e28": "0.1.0", "8cae1942": "0.2.0", "574100d4": "0.3.0", "9165588a": "0.4.0",
+            "d752f762": "0.4.0"}
+RELEASES = tuple(VERSIONS)
 WINDOW = os.environ.get("ORRERY_WINDOW")
 VERDICTS = (0, 1, 4)
 
@@ -59,9 +63,12 @@ class ProgramTest(unittest.TestCase):
     def unpack(self, name, target=None):
         return self.write(target or name, gzip.decompress((RELEASED / f"{name}.gz").read_bytes()))
 
-    def unpack_scenarios(self, release):
-        with tarfile.open(RELEASED / f"scenarios.{release}.tar.gz") as archive:
+    def unpack_archive(self, name, target="."):
+        with tarfile.open(RELEASED / f"{name}.tar.gz") as archive:
             for member in archive:
                 if member.isfile():
-                    self.write(f"{release}/{member.name}", archive.extractfile(member).read())
+                    self.write(f"{target}/{member.name}", archive.extractfile(member).read())
+
+    def unpack_scenarios(self, release):
+        self.unpack_archive(f"scenarios.{release}", release)
         return self.folder / release / "scenarios"

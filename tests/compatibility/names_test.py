@@ -10,7 +10,8 @@ from public_names import PublicNames, released_names
 RELEASES = [(3498, "d1c803a75da0691ea0dc82d09b537b9d14e0303a88f6c3b449096b503554c900"),
             (4947, "7cf45067b4ecad482bf7c085a9c456080fcccd4212838fab71155b5179cbeb00"),
             (6103, "3c72ff4e8c91d5b3de75bab491c77aa33d4b992a186c18f4039b6218e819c8e9"),
-            (6518, "a87ce5b3c46db8ba05bf2c177468ce27868e72cdcb7137b8189a81319bbdea8e")]
+            (6518, "a87ce5b3c46db8ba05bf2c177468ce27868e72cdcb7137b8189a81319bbdea8e"),
+            (7752, "fc269fa93c05e3a4c3b5f5624d26abc21045af33284eb6aab02ac58050b8fbeb")]
 
 
 def released(category):
@@ -65,6 +66,10 @@ class Names(PublicNames):
 
     def test_lessons_exercises_and_the_python_library(self):
         self.assertEqual(self.missing(self.course_names(), "lesson", "exercise", "stage", "points", "python"), [])
+
+    @suite.long
+    def test_challenges_keep_their_stages_and_points(self):
+        self.assertEqual(self.missing(self.challenge_names(), "challenge", "challenge-points"), [])
 
     @suite.long
     def test_json_keys_and_columns(self):

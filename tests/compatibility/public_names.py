@@ -120,10 +120,37 @@ class PublicNames(ProgramTest):
         yield from (f"sql run-file {name}" for name, in self.sql("run.orrery", columns))
         yield from (f"sql run-file meta:{key}" for key, in self.sql("run.orrery", "SELECT key FROM meta"))
         yield from (f"sql results {name}" for name, in self.sql("out/results.sqlite", columns))
+        yield from self.design_names(columns)
+
+    def design_names(self, columns):
+        """The output of the commands that find, tune and grade designs."""
+        scenarios = self.unpack_scenarios("d752f762")
+        retry, challenge = scenarios / "ambassador/first-retry.yaml", scenarios / "challenges/lunch-rush.yaml"
+        yield from json_names(self.json("explain", retry, "--set=system.sidecar.calls.backend.retry.max_attempts=1"),
+                              "explain")
+        yield from json_names(self.json("weak-points", retry), "weak-points")
+        yield from json_names(self.json("import", scenarios / "traces/hotrod.jaeger.json.gz"), "import")
+        tuning = ["--vary=system.sidecar.calls.backend.timeout=60ms,200ms", "--minimise=mean latency of app",
+                  "--target={ metric: success_rate, of: app, at_least: 99% }", "--budget=20", "--out=tuned"]
+        yield from json_names(self.json_lines("batch", retry, *tuning), "tuning")
+        yield from (f"sql tuning {name}" for name, in self.sql("tuned/results.sqlite", columns)
+                    if name.startswith("batch_"))
+        yield from json_names(self.json("validate", challenge), "validate-challenge")
+        self.orrery("exercise", challenge, "design")
+        yield from json_names(self.json("grade", challenge, "design", "--no-shrink", "--out=designs"), "designs")
+        for file in ("tuned/tuning.csv", "tuned/finalists.csv", "tuned/search.csv", "tuned/target.csv",
+                     "tuned/conditions.csv", "designs/grades.csv"):
+            yield from (f"csv {file} {column}" for column in self.csv(file)[0])
+
+    def challenge_names(self):
+        for name in self.listed("list", "challenges"):
+            yield f"challenge {name}"
+            stages = self.orrery("describe", f"challenges/{name}").stdout.partition("\nStages")[2]
+            yield from (f"challenge-points {name} {stage} {points}"
+                        for stage, points in re.findall(r"(?ms)^  (\S+) .*?\((\d+)\s+points", stages))
 
     def course_names(self):
         yield from (f"lesson {name}" for name in self.listed("list", "lessons"))
-        yield from (f"challenge {name}" for name in self.listed("list", "challenges"))
         for name in self.listed("list", "exercises"):
             yield f"exercise {name}"
             self.orrery("exercise", name, name)
@@ -141,7 +168,7 @@ class PublicNames(ProgramTest):
 
     def all_names(self):
         return {*self.command_names(), *self.language_names(), *self.output_names(), *self.course_names(),
-                *self.scenario_names(self.listed("list", "scenarios")),
+                *self.challenge_names(), *self.scenario_names(self.listed("list", "scenarios")),
                 *(f"experiment {name}" for name in self.listed("list", "experiments"))}
 
 

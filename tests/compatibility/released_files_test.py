@@ -1,6 +1,7 @@
-"""Runs the scenarios, lessons and exercises of every release. Usage: released_files_test.py FOLDER (of the library)
+"""Runs the scenarios, lessons, exercises and traces of every release. Usage: released_files_test.py FOLDER
 
 A copy that equals the shipped file is left to the tests of that file, unless ORRERY_ALL_RELEASED is set.
+Copies that are equal in several releases run once.
 Of the other copies of a scenario, CI runs one and those in EXIT_CODES. scenarios_test.py validates them all.
 """
 import os
@@ -11,9 +12,8 @@ from collections import defaultdict
 from pathlib import Path
 
 import suite
-from harness import RELEASES, ProgramTest
+from harness import RELEASES, ROOT, ProgramTest
 
-ROOT = Path(__file__).resolve().parents[2]
 SOLUTIONS = {"sharded-store": "course_project/solution"}
 
 # Each file exited with 0 in its release. These now differ, by a correction that docs/reference/upgrading.md lists.
@@ -37,6 +37,17 @@ def with_inputs(file):
 class ReleasedFiles(ProgramTest):
     part = ""
 
+    def setUp(self) -> None:
+        super().setUp()
+        self.seen: set[frozenset[tuple[Path, bytes]]] = set()
+
+    def is_first_copy(self, release: str, files: list[Path]) -> bool:
+        """False if an earlier call had the same files from another release."""
+        content = frozenset((file.relative_to(self.folder / release), file.read_bytes()) for file in files)
+        is_first = content not in self.seen
+        self.seen.add(content)
+        return is_first
+
     def needs_run(self, release, files):
         shipped = {file: ROOT / file.relative_to(self.folder / release) for file in files}
         return bool(os.environ.get("ORRERY_ALL_RELEASED")) or any(
@@ -47,12 +58,19 @@ class ReleasedFiles(ProgramTest):
         copies = defaultdict(list)
         for release in RELEASES:
             for file in sorted((self.unpack_scenarios(release) / self.part).glob("*.yaml")):
-                if not file.name.endswith(".experiment.yaml") and self.needs_run(release, with_inputs(file)):
+                if file.name.endswith(".experiment.yaml"):
+                    continue
+                files = with_inputs(file)
+                if self.needs_run(release, files) and self.is_first_copy(release, files):
                     copies[f"{self.part}/{file.stem}"].append((release, file))
         return copies
 
+    def one_scenario(self) -> dict[str, list[tuple[str, Path]]]:
+        file = min((self.unpack_scenarios(RELEASES[-1]) / self.part).glob("*.yaml"))
+        return {f"{self.part}/{file.stem}": [(RELEASES[-1], file)]}
+
     def check_scenarios(self) -> None:
-        for turn, (name, copies) in enumerate(self.changed_scenarios().items()):
+        for turn, (name, copies) in enumerate((self.changed_scenarios() or self.one_scenario()).items()):
             for index, (release, file) in enumerate(copies):
                 if not suite.IS_CI_SAMPLE or index == turn % len(copies) or (release, name) in EXIT_CODES:
                     with self.subTest(release=release, file=file.name):
@@ -60,7 +78,9 @@ class ReleasedFiles(ProgramTest):
 
     def check_lessons(self, release, folder):
         for file in sorted(folder.glob("*.yaml")):
-            if file.stem == "leader-election" or self.needs_run(release, with_inputs(file)):
+            files = with_inputs(file)
+            is_due = file.stem == "leader-election" or self.needs_run(release, files)
+            if is_due and self.is_first_copy(release, files):
                 with self.subTest(release=release, file=file.name):
                     self.assertIn(": valid", self.orrery("validate", file).stdout)
 
@@ -70,7 +90,8 @@ class ReleasedFiles(ProgramTest):
                 exercise.name, f"exercises/solutions/{exercise.name.replace('-', '_')}.py")
             graded = [file for file in (solution, *solution.glob("*"), *exercise.rglob("*"))
                       if file.is_file() and file.suffix != ".md"]
-            if exercise.name == "circuit-breaker" or self.needs_run(release, graded):
+            is_due = exercise.name == "circuit-breaker" or self.needs_run(release, graded)
+            if is_due and self.is_first_copy(release, graded):
                 with self.subTest(release=release, exercise=exercise.name):
                     options = ["--out", f"{release}-{exercise.name}"]
                     # If the shipped exercise lists the same stages, only the nightly checks run all the released ones.
@@ -78,13 +99,23 @@ class ReleasedFiles(ProgramTest):
                         options = ["--stage", re.search(r"id: ([\w-]+)", (exercise / "exercise.yaml").read_text())[1]]
                     self.orrery("grade", exercise, solution, "--no-sandbox", *options)
         for program in sorted(folder.glob("examples/*.py")):
-            with self.subTest(release=release, program=program.name):
-                group = {"election": "server"}.get(program.stem, program.stem)
-                self.orrery("run", program.with_suffix(".yaml"), f"--node={group}={program}", "--quiet")
+            if self.is_first_copy(release, [program, *with_inputs(program.with_suffix(".yaml"))]):
+                with self.subTest(release=release, program=program.name):
+                    group = {"election": "server"}.get(program.stem, program.stem)
+                    self.orrery("run", program.with_suffix(".yaml"), f"--node={group}={program}", "--quiet")
+
+    def check_traces(self, release: str, folder: Path) -> None:
+        for file in sorted(folder.glob("*")):
+            if self.is_first_copy(release, [file]):
+                with self.subTest(release=release, file=file.name):
+                    draft = f"{release}-{file.name}.yaml"
+                    self.orrery("import", file, "-o", draft)
+                    self.assertIn(": valid", self.orrery("validate", draft).stdout)
 
     def test_each_file_keeps_its_exit_code(self):
-        """One lesson and one exercise always run, as copies outside the library."""
-        check = {"lessons": self.check_lessons, "exercises": self.check_exercises}.get(self.part)
+        """At least one file of each folder runs, as a copy outside the library."""
+        checks = {"lessons": self.check_lessons, "exercises": self.check_exercises, "traces": self.check_traces}
+        check = checks.get(self.part)
         if not check:
             self.check_scenarios()
             return

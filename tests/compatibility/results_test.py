@@ -1,4 +1,5 @@
 """A results database written by a released version is migrated whole, and its runs are not pooled with new ones."""
+import shlex
 import unittest
 
 import suite
@@ -142,6 +143,63 @@ class ResultsWithHistograms(ResultsOfFormat2):
         self.assertTrue(before)
         self.orrery("batch", "leader-election/first-election", "--seeds=1..1", "--out=old", *self.options)
         self.assertEqual(self.sql(OLD, buckets), before)
+
+
+class ResultsWithFactors(ResultsOfFormat2):
+    file = "results.d752f762.sqlite"
+    options = ("--histogram=message_delay",)
+
+    @suite.long
+    @unittest.skipUnless(WINDOW, "built without the window")
+    def test_window(self) -> None:
+        super().test_window()
+
+    @suite.long
+    def test_a_new_batch_keeps_the_released_factors(self) -> None:
+        factors = "SELECT * FROM level_factors WHERE level < 3"
+        before = self.sql(OLD, factors)
+        self.assertEqual(len(before), 2)
+        self.orrery("batch", "leader-election/first-election", "--vary=system.server.count=1,7", "--seeds=1..1",
+                    "--out=old")
+        self.assertEqual(self.sql(OLD, factors), before)
+
+
+class ResultsOfATuning(ProgramTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.unpack("results.tuning.d752f762.sqlite", OLD)
+
+    def rows(self, *tables: str) -> list[list[tuple]]:
+        return [self.sql(OLD, f"SELECT * FROM {table}") for table in tables]
+
+    @suite.sampled
+    def test_rerun_reproduces_the_runs_of_the_search_and_of_the_finalists(self) -> None:
+        before = (self.folder / OLD).read_bytes()
+        runs = self.sql(OLD, "SELECT name, seed, outcome, fingerprint FROM runs JOIN levels USING (level)")
+        self.assertEqual(len(runs), 39)
+        for level, seed, outcome, fingerprint in suite.sample(runs, 20):
+            code = 0 if outcome == "held" else 1
+            done = self.orrery("rerun", "old", "--level", level, "--seed", seed, "-q", codes=(code,))
+            self.assertIn(fingerprint, done.stdout)
+        self.assertEqual((self.folder / OLD).read_bytes(), before)
+
+    def test_the_stored_command_keeps_the_released_runs_and_finds_the_same_winner(self) -> None:
+        kept = [f"{table} WHERE level <= 24" for table in ("runs", "figures", "versions", "settings", "level_factors")]
+        answer = ["batch_tuning", "batch_finalists", "batch_search", "batch_target", "batch_conditions"]
+        before = self.rows(*kept, *answer)
+        self.assertEqual([len(rows) for rows in before], [39, 78, 39, 48, 48, 1, 2, 24, 2, 2])
+        (name, text, command), = self.sql(OLD, "SELECT name, text, command FROM scenarios, batch")
+        self.write(name, text)
+        done = self.orrery(*shlex.split(command)[1:], "--out=old")
+        self.assertRegex(done.stderr, r"not reused.*0\.4\.0 \(d752f76\)")
+        self.assertIn("The winner is timeout 60ms, max_attempts 3", done.stdout)
+        self.assertEqual(self.rows(*kept, *answer), before)
+
+    @suite.long
+    @unittest.skipUnless(WINDOW, "built without the window")
+    def test_window(self) -> None:
+        self.orrery("old", "--screenshot", "tuning.png", program=WINDOW)
+        self.assertEqual((self.folder / "tuning.png").read_bytes()[:4], b"\x89PNG")
 
 
 if __name__ == "__main__":

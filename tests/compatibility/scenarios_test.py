@@ -13,10 +13,10 @@ def fingerprints_in(path):
 class Scenarios(ProgramTest):
     @suite.sampled
     def test_every_released_file_is_valid(self):
-        counts = {"b23dc4a": 50, "f0f4e28": 158, "8cae1942": 194, "574100d4": 197, "9165588a": 199}
+        counts = {"b23dc4a": 50, "f0f4e28": 158, "8cae1942": 194, "574100d4": 197, "9165588a": 199, "d752f762": 211}
         for release in suite.sample(RELEASES, len(RELEASES)):
             files = sorted(file for file in self.unpack_scenarios(release).glob("*/*.yaml")
-                           if file.parent.name != "lessons")
+                           if file.parent.name not in ("challenges", "lessons"))
             done = self.orrery("validate", *files)
             self.assertEqual(done.stdout.count(": valid"), counts[release])
             # A session that ends with its connection publishes the will at once, so this knob never had an effect.
