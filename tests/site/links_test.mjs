@@ -1,4 +1,4 @@
-// Links that are copied or cut short, and the addresses, links and saved work of version 0.4.0.
+// Links that are copied or cut short, and the addresses, links and saved work of the first 0.4.0 (9165588a).
 import assert from "node:assert/strict";
 import { readFileSync, renameSync } from "node:fs";
 import { test } from "node:test";
