@@ -92,10 +92,10 @@ class Properties(unittest.TestCase):
             with self.subTest(seed=seed):
                 check(systems.faulty_system(seed))
         if self.counts:
-            print(self.id(), dict(self.counts))
-            self.assertGreater(self.counts["same"], 4 * self.counts["the run changed"])
             self.assertEqual(self.counts["only the finding changed"], 0)
-            self.assertLessEqual(self.counts["chance"], chance_share * self.counts.total())
+            with suite.aim("ORRERY_SYSTEMS", f"{self.id()} {dict(self.counts)}"):
+                self.assertGreater(self.counts["same"], 4 * self.counts["the run changed"])
+                self.assertLessEqual(self.counts["chance"], chance_share * self.counts.total())
 
     def compare_incidents(self, scenario, changed, scale=1):
         after = incidents(changed)
@@ -179,9 +179,9 @@ class Properties(unittest.TestCase):
                 verdicts[verdict] += 1
                 if verdict == "wrong":
                     print(seed, one["text"], whole, removed, alone, calm)
-        print(dict(verdicts))
-        self.assertGreater(verdicts["needed"], 0)
-        self.assertLessEqual(verdicts["wrong"], 0.05 * verdicts.total())
+        with suite.aim("ORRERY_SYSTEMS", f"the named fault is the cause {dict(verdicts)}"):
+            self.assertGreater(verdicts["needed"], 0)
+            self.assertLessEqual(verdicts["wrong"], 0.05 * verdicts.total())
 
     @suite.swept
     def test_headlines_are_short_and_plain(self):

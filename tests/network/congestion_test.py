@@ -57,7 +57,8 @@ class Congestion(ProgramTest):
             segments = round(1000 / loss)
             [delay] = delays([Message(1, segments * SEGMENT)], lossy(round_trip / 2, loss))
             ratio = delay / (segments * round_trip * math.sqrt(loss / 1.5))
-            self.assertTrue(agrees(ratio), (round_trip, loss, ratio))
+            with suite.aim("ORRERY_NETWORK_SEED", f"the transfer takes {ratio:.2f} of the formula's time"):
+                self.assertTrue(agrees(ratio), (round_trip, loss, ratio))
 
     def test_a_loss_is_repaired_by_a_timeout_a_probe_or_a_fast_retransmit(self) -> None:
         for size, followers, wait in ((500, 0, 0.2), (2 * SEGMENT, 0, 0.02), (500, 1, 0.021), (500, 3, 0.013)):

@@ -78,7 +78,10 @@ class Queueing(ProgramTest):
                       for bound in ({"at_least": low}, {"at_most": high})]
             text = scenario_text(system, self.network(form, bandwidth), count / rate, expect=expect)
             with self.subTest(size=size, senders=senders, load=load, form=form):
-                self.check_holds(self.write("queue.yaml", text), "--seed", draw.randint(1, 10**6))
+                result = self.json("run", self.write("queue.yaml", text), "--seed", draw.randint(1, 10**6))["runs"][0]
+                figure = f"the mean is {result['expectations'][0]['figure']}, and should be {low} to {high}"
+                with suite.aim("ORRERY_NETWORK_SEED", figure):
+                    self.assertEqual(result["verdict"], "held", figure)
 
     def check_holds(self, *arguments):
         done = self.orrery("run", *arguments, "--quiet", codes=(0, 1, 4))

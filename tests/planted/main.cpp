@@ -34,7 +34,7 @@ double median(std::vector<std::size_t> values) {
   return static_cast<double>(values[(values.size() - 1) / 2] + values[values.size() / 2]) / 2;
 }
 
-int measure_all(const std::vector<const Bug*>& chosen, const Budget& budget, bool shows_examples) {
+int measure_all(const std::vector<const Bug*>& chosen, const Budget& budget, bool shows_examples, bool has_aims) {
   fmt::print("| Pattern | Bug | Finding | Runs | Search, s | Shrinking, s | Faults | Nodes | Shrunk run |\n");
   fmt::print("|---|---|---|--:|--:|--:|--:|--:|--:|\n");
   std::vector<std::size_t> faults;
@@ -59,7 +59,8 @@ int measure_all(const std::vector<const Bug*>& chosen, const Budget& budget, boo
              chosen.size(), median(faults), false_alarms);
   const bool finds_enough = 100 * faults.size() >= kFoundPercentMin * chosen.size();
   const bool shrinks_enough = budget.shrink_runs == 0 || median(faults) <= kMedianFaultsMax;
-  return finds_enough && shrinks_enough && false_alarms == 0 ? 0 : kBelowTarget;
+  const bool meets_aims = !has_aims || (finds_enough && shrinks_enough);
+  return meets_aims && false_alarms == 0 ? 0 : kBelowTarget;
 }
 
 int run_command(int argc, char** argv) {
@@ -73,7 +74,7 @@ int run_command(int argc, char** argv) {
     known.emplace_back(bug.id);
   }
   Budget budget;
-  bool shows_examples = false;
+  bool shows_examples = false, has_aims = true;
   app.add_option("bugs", names, "Bugs or patterns; by default all")->check(CLI::IsMember(known).description(""));
   auto* seconds = app.add_option("--seconds", budget.seconds, "CPU seconds of search for each bug")
                       ->check(CLI::PositiveNumber)
@@ -83,6 +84,7 @@ int run_command(int argc, char** argv) {
   app.add_option("--seed", budget.first_seed, "Seed of the first run")->check(count)->capture_default_str();
   app.add_flag_callback("--no-shrink", [&] { budget.shrink_runs = 0; }, "Only search");
   app.add_flag("--show", shows_examples, "Print each shrunk scenario");
+  app.add_flag_callback("--no-aims", [&] { has_aims = false; }, "Fail only for a finding without a bug");
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
@@ -92,7 +94,7 @@ int run_command(int argc, char** argv) {
   for (const Bug& bug : bugs())
     if (names.empty() || std::ranges::count(names, bug.id) + std::ranges::count(names, bug.pattern) > 0)
       chosen.push_back(&bug);
-  return measure_all(chosen, budget, shows_examples);
+  return measure_all(chosen, budget, shows_examples, has_aims);
 }
 
 }  // namespace

@@ -12,6 +12,7 @@ from collections.abc import Iterable
 from fractions import Fraction
 from typing import Any
 
+import suite
 from harness import ProgramTest
 
 SEED = int(os.environ.get("ORRERY_STATISTICS_SEED", 1))
@@ -102,7 +103,9 @@ class Statistics(Runs):
             mean, = self.measured(["mean latency of user"], *options("--set", [
                 "run_for=1000s", "system.api.workers=1", f"system.api.service_time={family} mean=1s shape={shape}",
                 f"system.api.service_time.mean={load / 100}s"]))
-            self.assertAlmostEqual(mean / (load * 1e7 * (1 + load * moment / (2 * (1 - load)))), 1, delta=0.04)
+            ratio = mean / (load * 1e7 * (1 + load * moment / (2 * (1 - load))))
+            with suite.aim("ORRERY_STATISTICS_SEED", f"the mean with {family} is {ratio:.3f} of the formula's"):
+                self.assertAlmostEqual(ratio, 1, delta=0.04)
 
 
 class Sizes(Runs):

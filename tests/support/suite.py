@@ -2,10 +2,11 @@
 
 ctest runs a script that ends with `suite.main()` once for each, with ORRERY_SUITE set. Without it, everything runs.
 """
+import contextlib
 import importlib.util
 import os
 import unittest
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 SUITE = os.environ.get("ORRERY_SUITE")
 IS_QUICK = SUITE == "quick"
@@ -42,6 +43,22 @@ def sweep(items, every, turn=0):
     if IS_QUICK or not IS_CI_SAMPLE:
         return items
     return items[(turn + int(os.environ.get("ORRERY_TURN", 0))) % min(3, len(items))::3]
+
+
+@contextlib.contextmanager
+def aim(variable: str, figure: str) -> Iterator[None]:
+    """Encloses the assertions of a statistical aim, which a correct program misses at some seeds.
+
+    They fail the test only at its fixed seeds. If the environment variable has chosen others, the figure is printed.
+    """
+    try:
+        yield
+    except AssertionError:
+        if variable not in os.environ:
+            raise
+        print(f"aim missed: {figure}")
+    else:
+        print(f"aim met: {figure}")
 
 
 def lacks_modules(*names: str) -> bool:
