@@ -1,6 +1,7 @@
-"""Lints the files added after the release BASELINE, and type-checks those that are not tests.
+"""Lints the files that changed since LAST_RELEASE, and type-checks those that are not tests.
 
-Usage: lint.py BUILD_DIRECTORY [FILE...], in the repository's root. `./orrery lint` installs the tools and calls it.
+Usage: lint.py BUILD_DIRECTORY [--all | FILE...], in the repository's root. `./orrery lint` installs the tools and calls
+it. With --all, it also lints the unchanged files. The files of the release BASELINE are always exempt.
 """
 import json
 import os
@@ -14,7 +15,10 @@ from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import tidy_cache
+
 BASELINE = "f0f4e28"
+LAST_RELEASE = "d752f762"
 ROOT = Path(__file__).resolve().parents[1]
 LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".js": "node", ".mjs": "node", ".sh": "sh", ".bash": "sh"}
 # Only Debian's own Node.js looks in NODE_PATH by default.
@@ -47,6 +51,20 @@ def new_files(baseline: str) -> list[Path]:
             exempt.add(new)
     present = git("ls-files", "--cached", "--others", "--exclude-standard")
     return [Path(name) for name in sorted(set(present) - exempt) if Path(name).is_file()]
+
+
+def changed_files(files: list[Path], release: str) -> list[Path]:
+    """Those of the files that differ from the release. A change can break the types of any source in its language."""
+    changed = {Path(name) for name in git("diff", "--name-only", "--no-renames", release)}
+    changed |= {Path(name) for name in git("ls-files", "--others", "--exclude-standard")}
+    # A deleted file has no first line to read.
+    languages = {language_of(path) if path in files else LANGUAGES.get(path.suffix) for path in changed
+                 if is_source(path)} & {"python", "node"}
+    return [path for path in files if path in changed or is_source(path) and language_of(path) in languages]
+
+
+def is_source(path: Path) -> bool:
+    return not path.resolve().is_relative_to(Path.cwd() / "tests")
 
 
 def language_of(path: Path) -> str:
@@ -97,7 +115,7 @@ def tidy_commands(files: list[Path], build: Path, scratch: Path) -> list[Command
 
 
 def commands_for(files: list[Path], build: Path, scratch: Path) -> list[Command]:
-    sources = [path for path in files if not path.resolve().is_relative_to(Path.cwd() / "tests")]
+    sources = [path for path in files if is_source(path)]
     commands = tidy_commands([path for path in files if language_of(path) == "c++"], build, scratch)
     mypy = ["mypy", "--strict", "--scripts-are-modules", f"--cache-dir={build}/mypy",
             f"--config-file={ROOT}/sim/python/pyproject.toml"]
@@ -118,18 +136,28 @@ def commands_for(files: list[Path], build: Path, scratch: Path) -> list[Command]
 
 
 def passes(command: Command) -> bool:
+    record = tidy_cache.record_of(command) if command[0] == TIDY else None
+    if record and record.exists():
+        return True
     done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     if done.returncode != 0:
         print(done.stdout, flush=True)
+    # A file that was edited during the check has another record now.
+    elif record and record == tidy_cache.record_of(command):
+        tidy_cache.store(record)
     return done.returncode == 0
 
 
 def main(build: str, *names: str) -> int:
+    wants_all = names == ("--all",)
+    names = () if wants_all else names
     for name in names:
         if not Path(name).is_file() or not language_of(Path(name)):
             print(f"lint: {name} is not a C++, Python, JavaScript or shell file", file=sys.stderr)
             return 2
     files = [Path(name) for name in names] or [path for path in new_files(BASELINE) if language_of(path)]
+    if not names and not wants_all:
+        files = changed_files(files, LAST_RELEASE)
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(os.cpu_count()) as pool:
         results = list(pool.map(passes, commands_for(files, Path(build), Path(scratch))))
     print(f"lint: {len(files)} files, {results.count(False)} of {len(results)} checks failed")

@@ -15,7 +15,7 @@ check_options() {
 
 # sweep_patterns ARGUMENT...: every shipped scenario of the patterns that are named, or of all, at many seeds, a line each.
 sweep_patterns() {
-  local seeds=1..200 jobs failed=0 pattern file scenario told
+  local seeds=1..200 jobs failed=0 has_aims=true pattern file scenario told
   local -a patterns=()
   local other_folders='^(challenges|experiments|exercises|lessons)/'
   jobs=$(nproc)
@@ -23,6 +23,7 @@ sweep_patterns() {
     case $1 in
       --jobs) jobs=${2:-} && shift ;;
       --jobs=*) jobs=${1#*=} ;;
+      --no-aims) has_aims=false ;;
       -*) refuse "sweep: $1 applies to random configurations, not to patterns" ;;
       [0-9]*) seeds=$1 ;;
       all) patterns+=('*') ;;
@@ -40,6 +41,8 @@ sweep_patterns() {
       printf '%-44s ' "$scenario"
       if told=$("$program" run "$scenario" --seeds "$seeds" --jobs "$jobs" --quiet 2>&1); then
         printf 'held\n'
+      elif ! $has_aims && python3 -B "$root/tests/hostile/sweep/only_bounds.py" "$program" "$scenario" "$seeds"; then
+        printf 'aim missed\n%s\n' "$told"
       else
         printf 'FAILED\n%s\n' "$told"
         failed=1
@@ -148,19 +151,21 @@ package_command() {
 }
 
 lint_command() {
-  check_options lint '' "$@"
+  check_options lint --all "$@"
+  [[ $# == 1 ]] || ! has_word "$*" --all || refuse "lint: --all takes no files"
   for group in run test gui gui-test bench; do need_packages "$group"; done
   # The faster version, where the distribution has it.
   if apt-cache show clang-tidy-22 &>/dev/null; then packages[lint]=${packages[lint]/clang-tidy-19/clang-tidy-22}; fi
   need_packages lint
   install_npm
   files=()
-  for file; do files+=("$(realpath --canonicalize-missing "$file")"); done
+  for file; do [[ $file == --all ]] || files+=("$(realpath --canonicalize-missing "$file")"); done
   cd "$root"
   # Configured for its compiler flags and generated headers; nothing is compiled.
   cmake --preset release -B build/lint -DORRERY_TESTS=ON -DORRERY_GUI=ON -DORRERY_BENCH=ON >/dev/null
-  (($# > 0)) || python3 tests/project/linters.py
-  exec env "$fast_malloc" python3 .ci/lint.py build/lint "${files[@]}"
+  ((${#files[@]} > 0)) || python3 -B tests/project/linters.py
+  ((${#files[@]} == 0)) || set -- "${files[@]}"
+  exec env "$fast_malloc" python3 -B .ci/lint.py build/lint "$@"
 }
 
 test_command() {
@@ -205,7 +210,7 @@ sweep_command() {
     build orrery_planted "${sources[@]}" tests
     exec "$directory/tests/planted/orrery_planted" "${@:2}"
   fi
-  check_options sweep '--show --jobs --out' "$@"
+  check_options sweep '--show --jobs --out --no-aims' "$@"
   need_packages run
   if [[ ${1:-} == ledger ]]; then
     need_packages test

@@ -1,11 +1,17 @@
-"""Every linter fails on a planted finding, and only new files are linted. `./orrery lint` runs this first."""
+"""Every linter fails on a planted finding, also with a filled cache, and only the right files are linted.
+
+`./orrery lint` runs this first.
+"""
 import contextlib
 import io
 import os
+import re
+import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".ci"))
 import lint  # noqa: E402
@@ -14,12 +20,18 @@ UNTYPED_PYTHON = "def twice(x):\n    return 2 * x\n"
 UNTYPED_JAVASCRIPT = "export function twice(x) { return 2 * x; }\n"
 
 
+def commit():
+    lint.git("add", ".")
+    lint.git("-c", "user.name=test", "-c", "user.email=", "commit", "--no-gpg-sign", "-m", "step")
+
+
 class Linters(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         os.chdir(folder.name)
         Path("tests").mkdir()
+        self.enterContext(mock.patch.dict(os.environ, XDG_CACHE_HOME=f"{folder.name}/cache"))
 
     def lint(self, name, text):
         Path("compile_commands.json").write_text("[]")
@@ -47,11 +59,38 @@ class Linters(unittest.TestCase):
             code, output = self.lint(name, text)
             self.assertEqual(code, 0, output)
 
-    def test_a_moved_and_then_rewritten_file_stays_exempt(self):
-        def commit():
-            lint.git("add", ".")
-            lint.git("-c", "user.name=test", "-c", "user.email=", "commit", "--no-gpg-sign", "-m", "step")
+    def test_another_clone_skips_a_clean_file_until_its_header_changes(self):
+        source = '#include "a.h"\n\nHandle x = 0;\n'
+        for clone, handle, code, runs in [("one", "int", 0, 1), ("t wo", "int", 0, 0), ("t wo", "int*", 1, 1),
+                                          ("t wo", "int*", 1, 1)]:
+            Path(clone, "tests").mkdir(parents=True, exist_ok=True)
+            with contextlib.chdir(clone), mock.patch("subprocess.run", wraps=subprocess.run) as run:
+                Path("tests/a.h").write_text(f"using Handle = {handle};\n")
+                self.assertEqual(self.lint("tests/a.cpp", source)[0], code)
+                self.assertEqual(sum(call.args[0][0] == lint.TIDY for call in run.call_args_list), runs)
 
+    def test_only_changed_files_are_linted_but_all_sources_of_their_language_are_type_checked(self):
+        lint.git("init")
+        names = ["a.cpp", "b.cpp", "a.py", "b.py", "a.js", "b.js", "tests/a.js", "tests/b.js", "tests/a.py"]
+        for name in names:
+            Path(name).write_text("\n")
+        commit()
+        for name in ("a.cpp", "a.py"):
+            Path(name).write_text("committed\n")
+        commit()
+        Path("tests/a.js").write_text("not committed\n")
+        Path("untracked.cpp").touch()
+        files = [Path(name) for name in (*names, "untracked.cpp")]
+        self.assertEqual([str(path) for path in lint.changed_files(files, "HEAD~")],
+                         ["a.cpp", "a.py", "b.py", "tests/a.js", "untracked.cpp"])
+        Path("a.js").unlink()
+        self.assertIn(Path("b.js"), lint.changed_files([Path("b.js")], "HEAD"))
+
+    def test_changes_count_from_the_last_release(self):
+        upgrading = (lint.ROOT / "docs/reference/upgrading.md").read_text()
+        self.assertEqual(lint.LAST_RELEASE, re.findall(r"^\|[^|]+\| ([0-9a-f]{7,}) \|", upgrading, re.M)[-1])
+
+    def test_a_moved_and_then_rewritten_file_stays_exempt(self):
         lint.git("init")
         Path("old.py").write_text(UNTYPED_PYTHON)
         commit()

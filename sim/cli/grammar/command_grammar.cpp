@@ -40,12 +40,14 @@ constexpr ScriptCommand kScriptCommands[] = {
     {"test", "Build and run the tests, or those of one folder",
      "Arguments: FOLDER (below tests, such as patterns/sharding), --all, and options for ctest, such as -R raft. "
      "Without any, it omits the long tests."},
-    {"lint", "Lint and type-check the source files", "Arguments: FILE... (default: all files that are not exempt)."},
+    {"lint", "Lint and type-check the source files",
+     "Arguments: FILE... (default: those that changed since the last release), or --all (all that are not exempt)."},
     {"sweep", "Run random configurations, or shipped scenarios, at many seeds",
      "Arguments: SEEDS (default 1..1000), --jobs N (default: one per processor), --show SEED (only print the scenario "
      "that the seed generates), --out DIR (for the scenario file of each finding; default sweep-findings). With "
      "`ledger`, it checks the count of lost writes against a final read. With pattern "
-     "names, or all, it runs their scenarios at SEEDS (default 1..200)."},
+     "names, or all, it runs their scenarios at SEEDS (default 1..200); --no-aims then fails only for a wrong result, "
+     "and not for a missed bound."},
     {"published", "Repeat published experiments and compare the results",
      "Arguments: --only PART, --trials N (elections per experiment), --seed N (first seed), --set PATH=VALUE (a custom "
      "election experiment; repeatable). Once the program is built, --help lists the parts and paths."},
