@@ -31,6 +31,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86
   add_compile_options(-mstringop-strategy=libcall)
 endif()
 
+include(sim/toolchain/compiler_cache.cmake)
+
 if(EMSCRIPTEN)
   add_compile_options(-fwasm-exceptions -Wno-unused-private-field)  # an X_web.cpp needs few members of its class
   # SimGrid 3.32 and Boost 1.74 use these.
@@ -81,6 +83,9 @@ endforeach()
 
 if(ORRERY_GUI)
   add_subdirectory(gui)
+endif()
+if(ORRERY_TESTS OR ORRERY_BENCH)
+  add_subdirectory(tests/support)
 endif()
 if(ORRERY_TESTS)
   enable_testing()

@@ -14,15 +14,6 @@ elseif(ORRERY_PGO)
   message(FATAL_ERROR "ORRERY_PGO must be generate or use, not ${ORRERY_PGO}")
 endif()
 
-find_program(CCACHE ccache)
-if(CCACHE AND NOT ORRERY_PGO AND NOT EMSCRIPTEN)
-  # Without the sloppiness, ccache stores no unit that uses a precompiled header. Without the depend mode, it would
-  # return a stale precompiled header after a change to a macro or comment, which the preprocessor's output hides.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${CCACHE})
-  # Clang would reject a cached precompiled header whose sources have only been touched.
-  add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
-endif()
-
 # orrery_profile(NAME OPTIMISE FLAG... HEADERS HEADER... [LINKS LIBRARY...]): a level of optimisation for release builds,
 # with a precompiled header for it. A header is written as in an include directive, but without quotes.
 # g++ takes the optimiser's flags from the precompiled header, so a target cannot add its own.

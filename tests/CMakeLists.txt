@@ -16,11 +16,10 @@ find_package(Python3 3.9 REQUIRED)
 add_library(orrery_test_support INTERFACE)
 target_include_directories(orrery_test_support INTERFACE ${PROJECT_SOURCE_DIR}/tests)
 # With FAST_COMPILE, an unexpected exception in an assertion ends the test case, which fails.
-target_compile_definitions(orrery_test_support INTERFACE CATCH_CONFIG_FAST_COMPILE
-  ORRERY_SOURCE_DIR="${PROJECT_SOURCE_DIR}" ORRERY_PROGRAM="$<TARGET_FILE:orrery>")
+target_compile_definitions(orrery_test_support INTERFACE CATCH_CONFIG_FAST_COMPILE)
 # g++ 12 sees an uninitialised variable in libstdc++'s <regex> when it sanitizes.
 target_compile_options(orrery_test_support INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
-target_link_libraries(orrery_test_support INTERFACE Catch2::Catch2)
+target_link_libraries(orrery_test_support INTERFACE Catch2::Catch2 orrery_locations)
 string(TOUPPER "${CMAKE_BUILD_TYPE}" build_type)
 if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}" MATCHES "-fsanitize=address")
   target_compile_definitions(orrery_test_support INTERFACE ORRERY_SANITIZED)

@@ -36,9 +36,10 @@ web_library(yaml yaml-cpp ${deps}/yaml-cpp/include ${parser})
 set_target_properties(web_yaml PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 
 # Random123 refuses processors that it does not know. For 32-bit Arm it uses plain C.
+file(RELATIVE_PATH random123 ${generated}/Random123 ${deps}/random123/include)
 file(CONFIGURE OUTPUT ${generated}/Random123/philox.h CONTENT [[
 #define __arm__
-#include "@deps@/random123/include/Random123/philox.h"
+#include "@random123@/Random123/philox.h"
 #undef __arm__
 ]])
 # A native build finds these headers without a target.

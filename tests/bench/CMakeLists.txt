@@ -5,8 +5,7 @@ add_executable(orrery_bench batch.cpp bench_main.cpp event_log.cpp memory.cpp ph
 target_include_directories(orrery_bench PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(orrery_bench PRIVATE orrery_experiment orrery_run orrery_run_file orrery_patterns orrery_engine PkgConfig::simgrid
                                            benchmark::benchmark)
-target_compile_definitions(orrery_bench PRIVATE ORRERY_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-target_link_libraries(orrery_bench PRIVATE orrery_hot_flags)
+target_link_libraries(orrery_bench PRIVATE orrery_hot_flags orrery_locations)
 target_precompile_headers(orrery_bench REUSE_FROM orrery_hot_headers)
 
 # Debian has ns-3; on other systems the comparison with it is left out.

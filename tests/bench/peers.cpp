@@ -11,6 +11,7 @@
 #include "core/check.h"
 #include "run/run.h"
 #include "scenario/loader.h"
+#include "support/locations.h"
 
 namespace orrery::bench {
 

@@ -11,6 +11,7 @@
 #include "kit/program_binding.h"
 #include "run/run.h"
 #include "scenario/loader.h"
+#include "support/locations.h"
 
 namespace orrery::bench {
 

@@ -22,6 +22,7 @@
 #include "run_file/sqlite.h"
 #include "run_file/writer.h"
 #include "scenario/loader.h"
+#include "support/locations.h"
 
 namespace orrery::bench {
 

@@ -14,6 +14,7 @@
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
+#include "support/locations.h"
 
 namespace orrery::bench {
 

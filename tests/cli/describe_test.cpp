@@ -129,7 +129,7 @@ TEST_CASE("the example of every fault runs as it is printed (swept)") {
                             (needs_program ? "  my-program: { kind: program }\n" : "") + "faults:\n" +
                             page.substr(example + 9, page.find("\n\n", example + 9) - example - 9) + "\n");
     std::vector<std::string> arguments{"run", file.path(), "--quiet"};
-    if (needs_program) arguments.emplace_back("--node=my-program=" ORRERY_SOURCE_DIR "/tests/composition/relay.py");
+    if (needs_program) arguments.emplace_back("--node=my-program=" + ORRERY_SOURCE_DIR "/tests/composition/relay.py");
     const Outcome outcome = orrery_command(arguments);
     INFO(verb << ": " << outcome.err);
     CHECK(outcome.exit_code == 0);

@@ -54,7 +54,7 @@ TEST_CASE("a scenario from standard input runs as if it stood in the file that i
   const auto piped = [](const std::string& text, const std::string& options) {
     const ScenarioFile file(text);
     return orrery::test::run_command(
-        "/bin/sh", {"-c", "'" ORRERY_PROGRAM "' run - --json " + options + " < '" + file.path() + "'"});
+        "/bin/sh", {"-c", "\"$0\" run - --json " + options + " < '" + file.path() + "'", ORRERY_PROGRAM});
   };
   const ScenarioFile named(kThreeServers);
   const Outcome direct = orrery_command({"run", named.path(), "--json"});

@@ -15,6 +15,7 @@
 #include "run/run.h"
 #include "scenario/loader.h"
 #include "services/protocol/digest.h"
+#include "support/locations.h"
 
 namespace orrery::test {
 

@@ -9,6 +9,7 @@
 #include <catch2/catch.hpp>
 
 #include "composition/observed_run.h"
+#include "support/locations.h"
 
 namespace orrery::test {
 

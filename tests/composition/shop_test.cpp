@@ -7,6 +7,7 @@
 #include "run/run.h"
 #include "scenario/loader.h"
 #include "services/data/orders.h"
+#include "support/locations.h"
 #include "support/suite.h"
 
 namespace orrery::test {

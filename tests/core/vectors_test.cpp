@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "support/locations.h"
+
 namespace fs = std::filesystem;
 
 TEST_CASE("the directory that ORRERY_VECTORS names holds files that some test replays", "[.more-vectors]") {

@@ -12,6 +12,7 @@
 #include "engine/platform.h"
 #include "support/in_child.h"
 #include "support/instant.h"
+#include "support/locations.h"
 
 namespace orrery::testing {
 

@@ -8,5 +8,4 @@ target_link_libraries(orrery_with_shedder PRIVATE load_shedder orrery_cli)
 orrery_tests(extension
   SOURCES extension_test.cpp ../composition/contracts.cpp ../composition/examples.cpp ../composition/observed_run.cpp
   LINKS load_shedder orrery_run)
-target_compile_definitions(extension_tests PRIVATE ORRERY_WITH_SHEDDER="$<TARGET_FILE:orrery_with_shedder>")
 orrery_tests_need(orrery_with_shedder)

@@ -13,6 +13,8 @@ namespace orrery::test {
 
 namespace {
 
+const std::string kWithShedder = built_file("tests/extension/orrery_with_shedder");
+
 std::vector<std::string> blocks_of_page(const std::string& language) {
   const std::string page = file_text(ORRERY_SOURCE_DIR "/docs/project/adding-a-kind.md");
   const std::string fence = "```" + language + "\n";
@@ -29,7 +31,7 @@ Outcome on_scenario(const std::string& command, const std::string& text = {}, co
   std::string scenario = blocks_of_page("yaml").at(0);
   scenario.replace(scenario.find(text), text.size(), replacement);
   const ScenarioFile file(scenario);
-  return run_command(ORRERY_WITH_SHEDDER, {command, file.path()});
+  return run_command(kWithShedder, {command, file.path()});
 }
 
 std::string all_output(const Outcome& outcome) { return folded(outcome.out + outcome.err); }
@@ -64,10 +66,10 @@ TEST_CASE("the new kind's settings, calls and operations are validated") {
 }
 
 TEST_CASE("the new kind has help and is in the schema") {
-  const std::string help = all_output(run_command(ORRERY_WITH_SHEDDER, {"describe", "load-shedder"}));
+  const std::string help = all_output(run_command(kWithShedder, {"describe", "load-shedder"}));
   for (const char* part : {"Proxy that rejects requests", "Maximum number of requests in flight", "request_shed"})
     CHECK_THAT(help, Catch::Contains(part));
-  CHECK(has(run_command(ORRERY_WITH_SHEDDER, {"schema"}).out, "\"load-shedder\""));
+  CHECK(has(run_command(kWithShedder, {"schema"}).out, "\"load-shedder\""));
 }
 
 TEST_CASE("faults affect the new kind, or are reported") {

@@ -9,8 +9,7 @@ file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *_test.
 orrery_tests(gui PROFILE window_test
   SOURCES gui_main.cpp ${sources}
   LINKS orrery_export orrery_gui Qt6::Test GIF::GIF)
-target_compile_definitions(gui_tests PRIVATE
-  ORRERY_QT_PLATFORM="offscreen" ORRERY_WINDOW="$<TARGET_FILE:orrery_window>")
+target_compile_definitions(gui_tests PRIVATE ORRERY_QT_PLATFORM="offscreen")
 orrery_tests_need(orrery_window)
 
 # Random input and object lifetimes. A program of its own, so that it is quick to build with sanitizers.

@@ -168,12 +168,12 @@ TEST_CASE("a consumer is added to its group, and a projection is rebuilt") {
 // tests/cli/systems has a receiver for every command.
 TEST_CASE("every admin command is offered on some group, and is valid as offered") {
   std::string text = "orrery: 1\ntitle: All\nrun_for: 2s\nnetwork: { preset: lan }\nsystem:\n";
-  for (const QFileInfo& file : QDir(ORRERY_SOURCE_DIR "/tests/cli/systems").entryInfoList(QDir::Files, QDir::Name))
+  for (const QFileInfo& file : QDir(qt(ORRERY_SOURCE_DIR "/tests/cli/systems")).entryInfoList(QDir::Files, QDir::Name))
     text += test::file_text(file.filePath().toStdString());
   text +=
       "  secure: { kind: ambassador, tls: { mode: mutual }, certificate: {}, calls: { service: { timeout: 1s } } }\n";
   const OperatedFile file(text + "  mine: { kind: program }\n");
-  const OperatedRun run(file.path(), 1500_ms, {}, {"--node=mine=" ORRERY_SOURCE_DIR "/tests/composition/relay.py"});
+  const OperatedRun run(file.path(), 1500_ms, {}, {"--node=mine=" + ORRERY_SOURCE_DIR "/tests/composition/relay.py"});
   std::set<std::string> offered;
   for (const Group& group : run.scenario.groups)
     for (const AdminCommand& command : commandsFor(run.moment(), {.name = group.name})) {

@@ -6,6 +6,7 @@
 #include <QTest>
 
 #include "gui/patience.h"
+#include "support/locations.h"
 #include "views/common/look.h"
 #include "views/common/scene_header.h"
 #include "views/window/main_window.h"

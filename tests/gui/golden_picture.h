@@ -10,6 +10,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "support/locations.h"
+
 namespace orrery::test {
 
 // The share of pixels of which a colour differs by more than a rounding in the rasteriser does.

@@ -10,6 +10,7 @@
 #include <catch2/catch.hpp>
 
 #include "gui/patience.h"
+#include "support/locations.h"
 #include "views/common/local_commands.h"
 #include "views/window/gallery.h"
 

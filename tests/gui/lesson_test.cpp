@@ -209,7 +209,7 @@ TEST_CASE("a step is appended to a lesson without changing the rest of its text"
 TEST_CASE("one command writes a picture of every step of a lesson, and options that do not apply are refused (long)") {
   const QTemporaryDir folder;
   const auto shoot = [&](const std::string& step) {
-    return test::run_command(ORRERY_WINDOW,
+    return test::run_command(test::built_file("gui/orrery-window"),
                              {kSampleLesson, "--step", step, "--screenshot", folder.filePath("s.png").toStdString()},
                              {{"ORRERY_PROGRAM", ORRERY_PROGRAM}});
   };

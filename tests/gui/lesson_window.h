@@ -12,6 +12,7 @@
 #include <catch2/catch.hpp>
 
 #include "gui/patience.h"
+#include "support/locations.h"
 #include "views/lesson/lesson_room.h"
 #include "views/lesson/scene_deck.h"
 #include "views/lesson/scene_view.h"
@@ -19,7 +20,8 @@
 
 namespace orrery::gui {
 
-inline constexpr const char* kSampleLesson = ORRERY_SOURCE_DIR "/tests/gui/sample.lesson.yaml";
+inline const std::string kSampleLessonPath = ORRERY_SOURCE_DIR "/tests/gui/sample.lesson.yaml";
+inline const char* const kSampleLesson = kSampleLessonPath.c_str();
 
 // Antialiased edges may differ by a rounding step.
 inline bool looksTheSame(const QImage& a, const QImage& b) {

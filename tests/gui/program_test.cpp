@@ -15,6 +15,7 @@
 
 #include "gui/patience.h"
 #include "presenters/program_choices.h"
+#include "support/locations.h"
 #include "views/window/main_window.h"
 #include "views/window/program_bar.h"
 #include "views/window/run_room.h"

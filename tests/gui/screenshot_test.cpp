@@ -8,7 +8,7 @@ namespace orrery::gui {
 namespace {
 
 test::Outcome window(const std::vector<std::string>& arguments) {
-  return test::run_command(ORRERY_WINDOW, arguments, {{"ORRERY_PROGRAM", ORRERY_PROGRAM}});
+  return test::run_command(test::built_file("gui/orrery-window"), arguments, {{"ORRERY_PROGRAM", ORRERY_PROGRAM}});
 }
 
 TEST_CASE("a picture of a moment is written without a display, in the size asked for") {

@@ -11,7 +11,7 @@ inline QString textOf(const QString& path) { return QString::fromStdString(file_
 
 // Of the library, by its name.
 inline QString scenarioText(const QString& scenario) {
-  return textOf(ORRERY_SOURCE_DIR "/scenarios/" + scenario + ".yaml");
+  return textOf(QString(kSourceFolder) + "/scenarios/" + scenario + ".yaml");
 }
 
 }  // namespace orrery::test

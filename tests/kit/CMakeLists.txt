@@ -7,5 +7,4 @@ orrery_tests(kit
 add_executable(orrery_lantern lantern/lantern.cpp)
 target_link_libraries(orrery_lantern PRIVATE orrery_tools_main)
 orrery_compile(orrery_lantern test)
-target_compile_definitions(kit_tests PRIVATE ORRERY_LANTERN="$<TARGET_FILE:orrery_lantern>")
 orrery_tests_need(orrery-tools)

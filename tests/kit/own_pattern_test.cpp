@@ -11,7 +11,9 @@ namespace orrery::test {
 
 namespace {
 
-Outcome with_lanterns(const std::vector<std::string>& arguments) { return run_command(ORRERY_LANTERN, arguments); }
+Outcome with_lanterns(const std::vector<std::string>& arguments) {
+  return run_command(built_file("tests/kit/orrery_lantern"), arguments);
+}
 
 constexpr const char* kScenario = R"(orrery: 1
 title: Two lanterns

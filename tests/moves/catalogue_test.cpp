@@ -21,7 +21,7 @@ TEST_CASE("each move has signs, a short drawback, a lesson and a row in the refe
     INFO(move.id);
     CHECK(!move.signs.empty());
     CHECK(words(move.drawback).size() <= 10);
-    CHECK(std::filesystem::exists(fmt::format(ORRERY_SOURCE_DIR "/scenarios/{}.yaml", move.lesson)));
+    CHECK(std::filesystem::exists(fmt::format("{}/scenarios/{}.yaml", ORRERY_SOURCE_DIR, move.lesson)));
     CHECK(reference.find(fmt::format("| [{}](../../scenarios/{}.yaml) | `{}` |", move.name, move.lesson, move.id)) !=
           std::string::npos);
   }

@@ -5,6 +5,7 @@
 #include "run/launch.h"
 #include "run/outcome.h"
 #include "run/run.h"
+#include "support/locations.h"
 
 namespace orrery::moves {
 

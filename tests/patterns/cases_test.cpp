@@ -7,6 +7,7 @@
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
+#include "support/locations.h"
 #include "support/suite.h"
 #include "support/test_part.h"
 

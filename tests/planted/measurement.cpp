@@ -13,6 +13,7 @@
 #include "fuzz/search.h"
 #include "run/launch.h"
 #include "run/run.h"
+#include "support/locations.h"
 
 namespace orrery::planted {
 
@@ -77,7 +78,8 @@ tl::expected<std::string, std::string> run_without_bug(const fuzz::Shrunk& examp
 }  // namespace
 
 tl::expected<Measurement, std::string> measure(const Bug& bug, const Budget& budget) {
-  const auto text = read_scenario_text(fmt::format("{}/{}.yaml", ORRERY_PLANTED_SCENARIOS, bug.scenario));
+  const auto text =
+      read_scenario_text(fmt::format("{}/tests/planted/scenarios/{}.yaml", test::kSourceFolder, bug.scenario));
   if (!text) return tl::unexpected(text.error().str());
 
   const double began = cpu_seconds();

@@ -127,7 +127,7 @@ std::set<std::string> check_pictures(const PinnedRun& run) {
     pin("panel " + offered.id, offered.title,
         [&](const run_file::Frame& frame, Instant time) { return panel_text(*offered.source, frame, time); });
   }
-  golden.check(fmt::format(ORRERY_SOURCE_DIR "/tests/presentation/golden/pictures/{}.txt",
+  golden.check(fmt::format("{}/tests/presentation/golden/pictures/{}.txt", ORRERY_SOURCE_DIR,
                            run.scenario.substr(run.scenario.rfind('/') + 1)));
   return names;
 }

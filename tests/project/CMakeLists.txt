@@ -1,4 +1,4 @@
-set(names catch_names installation layers manual message_counts order_counts request_counts script
+set(names aims catch_names installation layers manual message_counts order_counts request_counts script
   settings_matter site_copy)
 if(ORRERY_GUI)
   list(APPEND names archive)
@@ -9,9 +9,8 @@ foreach(name ${names})
     ENVIRONMENT ORRERY_BUILD=${PROJECT_BINARY_DIR} ORRERY_GUI=$<BOOL:${ORRERY_GUI}>)
 endforeach()
 
-if(CCACHE)
-  orrery_python_test("project: compiler_cache" compiler_cache.py ARGUMENTS ${CMAKE_CXX_COMPILER})
-endif()
+orrery_python_test("project: rebuilds" rebuilds.py ENVIRONMENT ORRERY_COMPILER=${CMAKE_CXX_COMPILER})
+orrery_long_test("project: rebuilds")
 
 if(ORRERY_GUI)
   orrery_long_test("project: archive")

@@ -9,7 +9,6 @@ orrery_compile(orrery_published test)
 
 orrery_tests(published SOURCES committed_results_test.cpp experiments_test.cpp
   LINKS orrery_published_results Boost::headers)
-target_compile_definitions(published_tests PRIVATE ORRERY_PUBLISHED="$<TARGET_FILE:orrery_published>")
 orrery_tests_need(orrery-tools)
 
 file(GLOB experiments CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*/*.experiment.yaml)

@@ -10,6 +10,8 @@
 
 namespace orrery::published {
 
+const std::string kPublished = test::built_file("tests/published/orrery_published");
+
 TEST_CASE("every shipped experiment meets its published values", "[.experiment]") {
   // Expensive experiments use fewer seeds here, at unchanged tolerances.
   // If a model change causes a narrow miss, run the whole experiment to rule out sampling error.
@@ -44,16 +46,16 @@ TEST_CASE("a model with the wrong jitter misses the published values") {
 }
 
 TEST_CASE("the published command selects a part and exits with 1 on a miss") {
-  const auto outcome = test::run_command(ORRERY_PUBLISHED, {"--only", "elections", "--trials", "2", "--seed", "7"});
+  const auto outcome = test::run_command(kPublished, {"--only", "elections", "--trials", "2", "--seed", "7"});
   CHECK(outcome.exit_code == 1);
   CHECK_THAT(outcome.out, Catch::Contains("election-timeouts, seeds 7..8") && !Catch::Contains("jitter"));
-  CHECK(test::run_command(ORRERY_PUBLISHED, {"--only", "everything"}).exit_code == 2);
+  CHECK(test::run_command(kPublished, {"--only", "everything"}).exit_code == 2);
 }
 
 TEST_CASE("the published command runs a custom election experiment") {
   const auto run = [](std::vector<std::string> settings) {
     settings.insert(settings.begin(), {"--trials", "3", "--set"});
-    return test::run_command(ORRERY_PUBLISHED, settings);
+    return test::run_command(kPublished, settings);
   };
   CHECK_THAT(
       run({"servers=3", "ineligible=0", "heartbeat=20ms", "one_way=1ms", "candidate_disk=1ms", "voter_disk=0ms"}).out,

@@ -10,6 +10,7 @@
 #include "reference/check_terms.h"
 #include "reference/lookup.h"
 #include "reference/words.h"
+#include "support/locations.h"
 
 namespace orrery::reference {
 

@@ -8,6 +8,7 @@
 #include "reference/lookup.h"
 #include "reference/shelves.h"
 #include "reference/words.h"
+#include "support/locations.h"
 
 namespace orrery::reference {
 

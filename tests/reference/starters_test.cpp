@@ -8,6 +8,7 @@
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
+#include "support/locations.h"
 
 namespace orrery::reference {
 namespace {

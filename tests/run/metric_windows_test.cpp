@@ -20,6 +20,7 @@
 #include "scenario/library.h"
 #include "scenario/loader.h"
 #include "services/metrics/fault_delays.h"
+#include "support/locations.h"
 #include "support/suite.h"
 
 namespace orrery::test::metric_windows {

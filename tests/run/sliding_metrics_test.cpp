@@ -13,6 +13,7 @@
 #include "services/metrics/fault_delays.h"
 #include "services/metrics/link_metrics.h"
 #include "services/metrics/load_metrics.h"
+#include "support/locations.h"
 #include "support/suite.h"
 
 namespace orrery::test {

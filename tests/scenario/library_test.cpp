@@ -7,6 +7,7 @@
 
 #include "scenario/checks/knob_check.h"
 #include "scenario/load.h"
+#include "support/locations.h"
 #include "support/suite.h"
 
 namespace orrery {

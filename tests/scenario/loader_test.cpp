@@ -7,6 +7,7 @@
 
 #include "patterns/registry.h"
 #include "scenario/load.h"
+#include "support/locations.h"
 
 namespace orrery {
 namespace {

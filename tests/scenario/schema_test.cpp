@@ -15,6 +15,7 @@
 #include "scenario/language/language.h"
 #include "scenario/library.h"
 #include "scenario/load.h"
+#include "support/locations.h"
 #include "support/suite.h"
 
 namespace orrery {

@@ -4,6 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "scenario/load.h"
+#include "support/locations.h"
 
 namespace orrery {
 namespace {

@@ -9,6 +9,7 @@
 #include "services/events/lag_survey.h"
 #include "supervisor/scale_decider.h"
 #include "supervisor/usage_meter.h"
+#include "support/locations.h"
 #include "text/words.h"
 
 namespace orrery::test::autoscaler {

@@ -12,6 +12,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "support/locations.h"
+
 namespace orrery::test {
 
 struct Outcome {

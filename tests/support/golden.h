@@ -16,6 +16,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "support/locations.h"
+
 namespace orrery::test {
 
 // Calls `carry_out` for each command of the file in order; it gives the lines of the outcome, each with its end.

@@ -8,6 +8,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "support/locations.h"
+
 namespace orrery::test {
 
 // The whole of a file, which must be there.

@@ -14,6 +14,7 @@
 #include "run_file/run_file.h"
 #include "run_file/writer.h"
 #include "scenario/loader.h"
+#include "support/locations.h"
 #include "support/temporary_folder.h"
 
 namespace orrery::test {

@@ -14,6 +14,8 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
+#include "support/locations.h"
+
 namespace orrery::test {
 
 inline std::vector<std::filesystem::path> vector_files(std::string_view name) {

@@ -10,6 +10,7 @@
 #include "bench/window/open_window.h"
 #include "core/check.h"
 #include "editing/admin_commands.h"
+#include "support/locations.h"
 
 namespace orrery::bench {
 

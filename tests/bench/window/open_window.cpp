@@ -7,6 +7,7 @@
 #include <QTimer>
 
 #include "core/check.h"
+#include "support/locations.h"
 #include "views/common/look.h"
 #include "views/common/text_equivalent.h"
 
@@ -34,7 +35,7 @@ OpenWindow::OpenWindow(const std::string& run_file) {
   QApplication::setApplicationName(QStringLiteral("orrery-bench"));
   gui::Look::instance().applyTo(*application_);
   gui::installTextEquivalents();
-  window_ = std::make_unique<gui::MainWindow>(QStringLiteral(ORRERY_PROGRAM));
+  window_ = std::make_unique<gui::MainWindow>(ORRERY_PROGRAM);
   window_->resize(1920, 1080);
   if (!run_file.empty()) window_->openRunFile(QString::fromStdString(run_file));
   ORRERY_CHECK(run_file.empty() || window_->room() != nullptr, "a run file that the window opens");

@@ -15,6 +15,7 @@
 
 #include "gui/drive/display.h"
 #include "presenters/branches.h"
+#include "support/locations.h"
 #include "views/compare/compare_room.h"
 #include "views/panels/inspector.h"
 #include "views/stage/stage.h"

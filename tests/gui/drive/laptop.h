@@ -10,6 +10,7 @@
 #include <catch2/catch.hpp>
 
 #include "gui/drive/display.h"
+#include "support/locations.h"
 #include "views/stage/action_card.h"
 #include "views/stage/stage.h"
 #include "views/window/main_window.h"

@@ -9,6 +9,8 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
+#include "support/locations.h"
+
 using namespace orrery;
 using namespace orrery::test;
 

@@ -7,6 +7,7 @@
 #include "patterns/leader_election/raft_mutants.h"
 #include "patterns/leader_election/raft_script.h"
 #include "patterns/leader_election/random_schedule.h"
+#include "support/locations.h"
 #include "support/suite.h"
 
 namespace orrery::test {

@@ -12,6 +12,7 @@
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
+#include "support/locations.h"
 #include "support/suite.h"
 
 namespace orrery::test {

@@ -13,6 +13,7 @@
 #include "patterns/publish_subscribe/mqtt/mqtt_broker.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_client.h"
 #include "patterns/publish_subscribe/delivery_mutants.h"
+#include "support/locations.h"
 #include "support/mutant_run.h"
 
 namespace orrery::test {
