@@ -49,17 +49,15 @@ function(orrery_at_test_time name commands)
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/${name}.cmake)
 endfunction()
 
-# orrery_tests(NAME SOURCES ... LINKS ... [PROFILE NAME] [BATCHES SPEC...]): the C++ tests of a folder, as one program.
+# orrery_tests(NAME SOURCES ... LINKS ... [PROFILE NAME]): the C++ tests of a folder, as one program.
 # ctest runs each case in a process of its own, and labels it `long` if its name ends in "(long)", "(sampled)" or
 # "(swept)". The last also gets the label `swept`, which CI leaves to .ci/nightly.
-# Loading SimGrid takes longer than most cases, so the quick suite has one process for all, or one for each tag SPEC.
+# Loading SimGrid takes longer than most cases, so the quick suite has one process for all.
+# With ORRERY_OMIT_SLOW, it leaves out the cases that have the tag [slow].
 function(orrery_tests name)
-  cmake_parse_arguments(arg "" PROFILE "SOURCES;LINKS;BATCHES" ${ARGN})
+  cmake_parse_arguments(arg "" PROFILE "SOURCES;LINKS" ${ARGN})
   if(NOT arg_PROFILE)
     set(arg_PROFILE test)
-  endif()
-  if(NOT arg_BATCHES)
-    set(arg_BATCHES ~[.])
   endif()
   string(MAKE_C_IDENTIFIER ${name}_tests target)
   add_executable(${target} ${arg_SOURCES})
@@ -73,12 +71,12 @@ function(orrery_tests name)
   list(JOIN ORRERY_CATCH_ARGUMENTS " " options)
   orrery_at_test_time(${target}_cases "
     if(\"\$ENV{ORRERY_SUITE}\" STREQUAL quick)
-      set(batches [=[${arg_BATCHES}]=])
-      foreach(spec IN LISTS batches)
-        string(REPLACE \" ~[.]\" \"\" test \"${name}: the quick cases \${spec}\")
-        add_test(\${test} [[$<TARGET_FILE:${target}>]] ${options} \"~[.]\${spec}~*(long)\")
-        set_tests_properties(\${test} PROPERTIES SKIP_REGULAR_EXPRESSION SKIPPED: COST 10)
-      endforeach()
+      set(spec [=[~[.]~*(long)]=])
+      if(DEFINED ENV{ORRERY_OMIT_SLOW})
+        string(PREPEND spec [=[~[slow]]=])
+      endif()
+      add_test([[${name}: the quick cases]] [[$<TARGET_FILE:${target}>]] ${options} \${spec})
+      set_tests_properties([[${name}: the quick cases]] PROPERTIES SKIP_REGULAR_EXPRESSION SKIPPED: COST 10)
     else()
       include([[${each_case}]])
       list(FILTER ${target}_TESTS INCLUDE REGEX [[[(](long|sampled|swept)[)]$]])

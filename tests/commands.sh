@@ -189,7 +189,8 @@ test_command() {
   for package in nginx busybox-static; do unpack_package "$package"; done
   build "${folder:+tests/$folder/}all" "${sources[@]}" gui tests scenarios
   if [[ -z $folder${ORRERY_ALL:-}${ORRERY_UPDATE_GOLDENS:-} ]] && (($# == 0)); then
-    say "the long tests are left out; ./orrery test --all runs them too"
+    [[ -n ${ORRERY_CI:-} ]] || export ORRERY_OMIT_SLOW=1
+    say "the ${ORRERY_OMIT_SLOW:+slow and }long tests are left out; ./orrery test --all runs them too"
     export ORRERY_SUITE=quick
     set -- --label-exclude long
   fi

@@ -119,6 +119,7 @@ class CallbacksTest(ProgramTest):
                          {name: count * requests for name, count in visits(system, ("sa", "order")).items()
                           if name in services})
 
+    @suite.slow
     @suite.swept
     def test_random_graphs_are_refused_exactly_if_they_are_endless(self) -> None:
         verdicts = set()
@@ -150,6 +151,7 @@ class CallbacksTest(ProgramTest):
         self.write("cycles.yaml", scenario_text(system))
         self.check_effects(system)
 
+    @suite.slow
     def test_a_dense_cycle_loads_and_too_deep_a_chain_is_refused(self) -> None:
         def ladder(depth: int) -> str:
             names = ["order", *(f"step{level}" for level in range(depth))]
@@ -177,6 +179,7 @@ class CallbacksTest(ProgramTest):
         self.assertIn("hold_worker: false", (self.folder / "repaired.yaml").read_text())
         self.assertNotIn("Finding", self.orrery("run", "repaired.yaml", "--seed", 7).stdout)
 
+    @suite.slow
     def test_explain_and_weak_points_work_on_a_cycle(self) -> None:
         self.write("shop.yaml", SHOP)
         explained = self.orrery("explain", "shop.yaml", "--set", "system.shop.workers=2", "--jobs", 1, codes=VERDICTS)

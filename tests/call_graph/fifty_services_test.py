@@ -107,6 +107,7 @@ class FiftyServicesTest(ProgramTest):
         self.orrery("run", self.write("fifty.yaml", json.dumps(scenario)), "--trace", "run.db")
         return Picture(self.orrery("export", "run.db", "--to", "svg", "--at", "8s").stdout)
 
+    @suite.slow
     @suite.swept
     def test_exactly_the_paths_to_a_paused_service_are_harmed(self) -> None:
         for seed, timeout in itertools.product(suite.sample(range(20), 20), ("none", "1s")):
@@ -126,6 +127,7 @@ class FiftyServicesTest(ProgramTest):
         for part in (labels[0], ".or", ".of", ".b"):
             self.assertEqual(sum(part in title for title in titles), 1, list(titles))
 
+    @suite.slow
     @suite.swept
     def test_the_story_is_about_clients_that_wait(self) -> None:
         seeds, false_alarms = suite.sample(range(100, 200), 20), []

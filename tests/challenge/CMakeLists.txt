@@ -7,7 +7,7 @@ orrery_compile(orrery_challenge_probe cold)
 orrery_tests_need(orrery_challenge_probe)
 
 set(probe ORRERY_PROBE=$<TARGET_FILE:orrery_challenge_probe>)
-orrery_python_test("challenge: shipped" shipped_test.py ENVIRONMENT ${probe} ORRERY_SEEDS=1..3 ORRERY_DESIGNS=21)
+orrery_python_test("challenge: shipped" shipped_test.py ENVIRONMENT ${probe} ORRERY_SEEDS=1 ORRERY_DESIGNS=4)
 orrery_long_test("challenge: shipped")
 orrery_python_test("challenge: shipped, 200 seeds" shipped_test.py
   ENVIRONMENT ${probe} ORRERY_SEEDS=1..200 ORRERY_DESIGNS=200)

@@ -117,7 +117,7 @@ std::int64_t counted_price(const Design& design) {
 
 }  // namespace
 
-TEST_CASE("random designs have the counted price, and removing all parts gives the start") {
+TEST_CASE("random designs have the counted price, and removing all parts gives the start", "[slow]") {
   RandomStream random(GENERATE(range<std::uint64_t>(1, 9)), 0);
   Design design = after({});
   for (int i = 0; i < 8; ++i) {

@@ -5,7 +5,7 @@ namespace orrery::challenge::shop {
 
 TEST_CASE("a challenge without mistakes has none") { CHECK(mistakes_of(rules()).empty()); }
 
-TEST_CASE("an author's mistake is reported at its line") {
+TEST_CASE("an author's mistake is reported at its line", "[slow]") {
   const auto [from, to] = GENERATE(table<std::string, std::string>({
       {"workers: 8", "wrokers: 8"},
       {"  run_for: 2s", "  faults: []\n  run_for: 2s"},

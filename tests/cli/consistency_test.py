@@ -30,6 +30,7 @@ class Consistency(ProgramTest):
     def record(self, name="run.orrery", seed=1):
         self.orrery("run", SCENARIO, "--seed", seed, "--trace", name, codes=(0, 1))
 
+    @suite.slow
     @suite.swept
     def test_a_file_of_the_wrong_kind_is_named_with_the_command_that_takes_it(self):
         self.record()

@@ -54,7 +54,7 @@ TEST_CASE("the statistics of a metric are defined where it is described") {
   CHECK_FALSE(has(orrery_command({"describe", "elections"}).out, "nearest-rank"));
 }
 
-TEST_CASE("the expressions of the language are described by example, for faults and for expectations") {
+TEST_CASE("the expressions of the language are described by example, for faults and for expectations", "[slow]") {
   const Outcome selector = orrery_command({"describe", "selector"});
   CHECK(has(selector.out, "  any server in eu-west\n      in a fault: one random node in that region\n"));
   CHECK(has(selector.out, "      in an expectation: at least one node in that region\n"));
@@ -94,7 +94,7 @@ TEST_CASE("what a nemesis draws is described for a seed") {
   CHECK(has(orrery_command({"describe", "nemesis"}).out, "\nProfile hostile\n"));
 }
 
-TEST_CASE("everything that is listed can be described (swept)") {
+TEST_CASE("everything that is listed can be described (swept)", "[slow]") {
   const Outcome all = orrery_command({"list", "--all"});
   CHECK(all.exit_code == 0);
   orrery::cli::set_up_tools(orrery::cli::all_tools());
@@ -114,7 +114,7 @@ TEST_CASE("everything that is listed can be described (swept)") {
 }
 
 // tests/cli/systems has the groups that the examples name, a file a pattern.
-TEST_CASE("the example of every fault runs as it is printed (swept)") {
+TEST_CASE("the example of every fault runs as it is printed (swept)", "[slow]") {
   std::string groups;
   for (const auto& entry : std::filesystem::directory_iterator(ORRERY_SOURCE_DIR "/tests/cli/systems"))
     groups += orrery::test::file_text(entry.path().string());

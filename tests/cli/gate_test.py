@@ -129,6 +129,7 @@ class SeveralFiles(GateTest):
         self.assertIn("6 scenarios: 1 held, 1 failed, 4 with an error", text)
         self.assertIn("reproduce: orrery run slow.yaml --seed 1 --variant slow", text)
 
+    @suite.slow
     def test_json_repeats_what_each_file_prints_alone(self) -> None:
         self.write("pair.yaml", SERVICE + VARIANTS + "seed: 7\n"
                    + expect(latency("variant: slow, at_most: 2 times fast")))
@@ -194,6 +195,7 @@ class Reports(GateTest):
         report = self.report()
         self.assertEqual({key: report[key] for key in expected}, expected)
 
+    @suite.slow
     @suite.swept
     def test_xml_json_and_exit_code_agree_on_random_scenarios(self) -> None:
         for seed in suite.sample(range(200), 20):
@@ -277,6 +279,7 @@ class Targets(GateTest):
         self.assertEqual([name for (name, _), code in self.report().items() if code], ["good.yaml 30ms"])
         self.require(0, "at_most: 35ms", self.VARY)
 
+    @suite.slow
     def test_a_search_must_have_an_answer(self) -> None:
         for code, bound, find in ((0, "at_most: 25ms", "largest"), (0, "at_most: 35ms", "largest"),
                                   (1, "at_most: 5ms", "largest"), (0, "at_least: 25ms", "smallest"),

@@ -9,6 +9,7 @@ import unittest
 from collections.abc import Iterator
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 SCENARIO = "leader-election/first-election"
@@ -64,6 +65,7 @@ class Leftovers(ProgramTest):
             with locked(folder):
                 pass
 
+    @suite.slow
     def test_files_stay_while_their_process_lives_and_go_afterwards(self) -> None:
         # The first export stages its files beside the site, which does not exist yet.
         for place in (self.folder, self.folder / "site"):

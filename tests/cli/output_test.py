@@ -78,6 +78,7 @@ class Replacing(OutputTest):
         self.assertEqual(writing - {"explain", "import"},
                          {command[0] for command in [*INTO_FOLDERS.values(), *INTO_FILES]})
 
+    @suite.slow
     @suite.sampled
     def test_a_folder_keeps_every_edited_and_foreign_file(self):
         choose = random.Random(1).choice

@@ -5,6 +5,7 @@ import subprocess
 import unittest
 from pathlib import Path
 
+import suite
 from harness import VERDICTS, ProgramTest
 
 CLUSTER = """orrery: 1
@@ -47,6 +48,7 @@ class ParallelVariants(ProgramTest):
         self.assertIn("A cluster", command.stdout.readline())
         return command, [int(pid) for pid in os.listdir("/proc") if pid.isdigit() and parent_of(pid) == command.pid]
 
+    @suite.slow
     def test_each_kind_of_output_is_the_same(self):
         scenario = self.scenario("run_for: 20s", "run_for: 3s", "system.server.count: 5", "run_for: 4s")
         for mode in MODES:
@@ -58,6 +60,7 @@ class ParallelVariants(ProgramTest):
         text = self.with_any_jobs(self.scenario("run_for: 3s", "run_for: 200s"), "--verbose").stdout
         self.assertGreater(text.partition("Variant v2")[2].count("\n"), 15_000)
 
+    @suite.slow
     def test_an_error_ends_the_output_at_its_variant(self):
         scenario = self.scenario("run_for: 20s", "system.server.election_timeout: 10s..11s", "run_for: 3s")
         for mode in MODES:

@@ -34,6 +34,7 @@ class Result(ProgramTest):
     def output(self, scenario: str, *options: str) -> str:
         return self.orrery("run", self.write("s.yaml", scenario), *options, codes=(0, 1)).stdout
 
+    @suite.slow
     def test_each_starter_fits_40_lines(self) -> None:
         starters = re.findall(r"\S+/first-\S+", self.orrery("list").stdout)
         self.assertEqual(len(starters), 8)
@@ -76,6 +77,7 @@ class Result(ProgramTest):
         for options in ([], ["--quiet"], ["--metrics"]):
             self.assertIn("nothing was checked", self.output(CHAIN + "expect: [{ invariants: all }]\n", *options))
 
+    @suite.slow
     def test_a_timeout_leads_to_its_message_and_the_fault(self) -> None:
         for fault, told in [("crash: api", "crash of api-1.*lost: node-down"), ("crash: back", "crash of back-1"),
                             ("pause: api", "pause of api-1"), ("slow: back, factor: 100", "slowdown of back-1"),

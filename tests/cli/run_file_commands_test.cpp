@@ -33,7 +33,7 @@ struct LeaderCrash {
 
 }  // namespace
 
-TEST_CASE("why, state and log answer in words that a student can follow", "[run-file]") {
+TEST_CASE("why, state and log answer in words that a student can follow", "[run-file][slow]") {
   const LeaderCrash crash;
   std::string text;
   const std::vector<std::vector<std::string>> questions = {{"why", "became_leader"},
@@ -86,7 +86,7 @@ TEST_CASE("replay tells how events made an account, at any time or position, and
   orrery::test::check_golden_text(golden("replay.txt"), text);
 }
 
-TEST_CASE("diff says where two runs part, what followed, and which figures differ", "[run-file]") {
+TEST_CASE("diff says where two runs part, what followed, and which figures differ", "[run-file][slow]") {
   const LeaderCrash crash;
   const std::string later = crash.directory.file("later.orrery");
   REQUIRE(orrery_command(

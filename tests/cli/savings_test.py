@@ -22,6 +22,7 @@ system:
 
 
 class Savings(ProgramTest):
+    @suite.slow
     @suite.swept
     def test_runs_that_share_a_process_equal_runs_with_their_own(self):
         flows = ["leader-election/leader-crash", "--set=network.messages=flow"]
@@ -35,6 +36,7 @@ class Savings(ProgramTest):
                     run["story"] = [line for line in run["story"] if line.get("warning")]
                 self.assertEqual(shared, alone)
 
+    @suite.slow
     @suite.swept
     def test_a_run_prints_the_same_as_one_that_measures_everything_for_its_run_file(self):
         for name in ["sharding/two-balancers", *SAMPLE]:

@@ -39,6 +39,7 @@ class Text(ProgramTest):
         self.sql("odd.orrery", f"UPDATE notes SET text = '={ODD}' || char(10) || 'x', who = 'user-1'")
         return "odd.orrery"
 
+    @suite.slow
     def test_no_command_writes_control_characters(self):
         run = self.record()
         named = self.write(ODD + ".yaml", scenario("Plain"))

@@ -199,7 +199,7 @@ TEST_CASE("the schema is one JSON document") {
   CHECK(json.contains("$schema"));
 }
 
-TEST_CASE("completion knows commands, options, scenarios, variants, settings and kinds") {
+TEST_CASE("completion knows commands, options, scenarios, variants, settings and kinds", "[slow]") {
   const auto completed = [](std::vector<std::string> words) {
     words.insert(words.begin(), "complete");
     return orrery_command(words).out;

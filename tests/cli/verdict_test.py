@@ -1,6 +1,7 @@
 """A run that tests nothing says so."""
 import unittest
 
+import suite
 from harness import ProgramTest
 
 SYSTEM = """orrery: 1
@@ -26,6 +27,7 @@ class EmptyVerdicts(ProgramTest):
         done = self.orrery(command, self.write("scenario.yaml", scenario), *options)
         return " ".join((done.stdout + done.stderr).split())
 
+    @suite.slow
     def test_without_an_expectation_the_verdict_gives_the_success_rate(self) -> None:
         for options in FORMS:
             self.assertRegex(self.output(SYSTEM, *options),
@@ -45,6 +47,7 @@ class EmptyVerdicts(ProgramTest):
                       self.output(with_nemesis("kinds: [crash, slow, loss]"), command="validate"))
         self.assertNotIn("warning", self.output(with_nemesis("kinds: [crash], down: 1"), command="validate"))
 
+    @suite.slow
     def test_a_run_reports_an_idle_nemesis(self) -> None:
         for options in FORMS:
             for settings in ("kinds: [crash, kill], rate: 20/s", "kinds: [slow], rate: 0.01/h"):

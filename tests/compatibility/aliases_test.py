@@ -57,6 +57,7 @@ class Aliases(ProgramTest):
         self.assertEqual(self.orrery("help", "simulate").stdout, self.orrery("help", "run").stdout)
         self.orrery("list", "--random-seed=7", codes=(2,))
 
+    @suite.slow
     def test_names_in_a_scenario(self):
         expected = self.json("run", self.write("s.yaml", RAFT), codes=(0,))
         text = RAFT

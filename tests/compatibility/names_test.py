@@ -57,6 +57,7 @@ class Names(PublicNames):
         for category, name in map(str.split, self.missing(found, "event", "invariant")):
             self.assertIn(name, self.orrery("describe", f"{category}:{name}").stdout)
 
+    @suite.slow
     @suite.sampled
     def test_shipped_scenarios(self):
         scenarios = suite.sample(released("scenario"), 30)
@@ -64,6 +65,7 @@ class Names(PublicNames):
         self.assertEqual([line for line in missing if not suite.IS_QUICK or line.split()[1] in scenarios], [])
         self.orrery("validate", *released("experiment"))
 
+    @suite.slow
     def test_lessons_exercises_and_the_python_library(self):
         self.assertEqual(self.missing(self.course_names(), "lesson", "exercise", "stage", "points", "python"), [])
 

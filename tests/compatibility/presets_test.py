@@ -1,6 +1,7 @@
 """Settings of presets that a release accepted still run, even if the product would refuse them."""
 import unittest
 
+import suite
 from harness import ProgramTest
 
 PRODUCER = "kind: publisher, like: kafka, publishes_to: bus, "
@@ -44,6 +45,7 @@ class Presets(ProgramTest):
                              "  web: { kind: service }\n  store: { kind: etcd }\n  bus: { kind: broker }\n")
         return "s.yaml"
 
+    @suite.slow
     def test_each_group_runs_with_its_warnings(self) -> None:
         for group, parts in GROUPS.items():
             with self.subTest(group):

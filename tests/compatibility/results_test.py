@@ -123,6 +123,7 @@ class ResultsOfFormat2(ProgramTest):
         self.assertEqual(self.sql(OLD, "SELECT * FROM figures WHERE level >= 3"),
                          [(measure, level + 2, *rest) for measure, level, *rest in before[1]])
 
+    @suite.slow
     @unittest.skipUnless(WINDOW, "built without the window")
     def test_window(self):
         self.orrery("old", "--screenshot", "batch.png", program=WINDOW)
@@ -149,6 +150,7 @@ class ResultsWithFactors(ResultsOfFormat2):
     file = "results.d752f762.sqlite"
     options = ("--histogram=message_delay",)
 
+    @suite.slow
     @suite.long
     @unittest.skipUnless(WINDOW, "built without the window")
     def test_window(self) -> None:
@@ -183,6 +185,7 @@ class ResultsOfATuning(ProgramTest):
             self.assertIn(fingerprint, done.stdout)
         self.assertEqual((self.folder / OLD).read_bytes(), before)
 
+    @suite.slow
     def test_the_stored_command_keeps_the_released_runs_and_finds_the_same_winner(self) -> None:
         kept = [f"{table} WHERE level <= 24" for table in ("runs", "figures", "versions", "settings", "level_factors")]
         answer = ["batch_tuning", "batch_finalists", "batch_search", "batch_target", "batch_conditions"]
@@ -195,6 +198,7 @@ class ResultsOfATuning(ProgramTest):
         self.assertIn("The winner is timeout 60ms, max_attempts 3", done.stdout)
         self.assertEqual(self.rows(*kept, *answer), before)
 
+    @suite.slow
     @suite.long
     @unittest.skipUnless(WINDOW, "built without the window")
     def test_window(self) -> None:

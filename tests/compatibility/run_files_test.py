@@ -35,6 +35,7 @@ class RunFiles(ProgramTest):
                 self.assertEqual([(node["node"],) for node in state["nodes"]], self.sql(file, "SELECT name FROM nodes"))
                 self.assertEqual((self.folder / file).read_bytes(), before)
 
+    @suite.slow
     @suite.sampled
     def test_export(self):
         for file, records in SAMPLE.items():
@@ -70,6 +71,7 @@ class RunFiles(ProgramTest):
                     self.assertEqual(self.sql("new.orrery", events), self.sql(file, events))
                 self.assertIn(("version", self.version()), self.sql("new.orrery", "SELECT key, value FROM meta"))
 
+    @suite.slow
     @suite.sampled
     @unittest.skipUnless(WINDOW, "built without the window")
     def test_window(self):

@@ -11,6 +11,7 @@ def fingerprints_in(path):
 
 
 class Scenarios(ProgramTest):
+    @suite.slow
     @suite.sampled
     def test_every_released_file_is_valid(self):
         counts = {"b23dc4a": 50, "f0f4e28": 158, "8cae1942": 194, "574100d4": 197, "9165588a": 199, "d752f762": 211}
@@ -30,6 +31,7 @@ class Scenarios(ProgramTest):
             for folder in filter(Path.is_dir, self.unpack_scenarios(release).iterdir()):
                 self.assertIn(folder.name, registered)
 
+    @suite.slow
     @suite.sampled
     def test_files_with_renamed_settings_give_the_released_fingerprints(self):
         scenarios = self.unpack_scenarios("f0f4e28")

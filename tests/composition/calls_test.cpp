@@ -9,7 +9,7 @@
 
 namespace orrery::test {
 
-TEST_CASE("every kind has a valid example that holds its invariants") {
+TEST_CASE("every kind has a valid example that holds its invariants", "[slow]") {
   GoldenBlocks golden;
   for (const NodeKind& kind : node_kinds()) check_example(kind, golden);
   golden.check(golden_path("examples"));
@@ -35,7 +35,7 @@ TEST_CASE("every serving kind passes health checks, and fails them and its reque
   golden.check(golden_path("health_checks"));
 }
 
-TEST_CASE("every fault has an effect on every kind, or is reported (swept)") {
+TEST_CASE("every fault has an effect on every kind, or is reported (swept)", "[slow]") {
   for (const NodeKind& kind : sample(node_kinds(), 10)) check_faults_on(kind);
 }
 

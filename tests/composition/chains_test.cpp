@@ -46,7 +46,7 @@ std::string load_outcome(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("every chain of three kinds is refused or gets its invariants") {
+TEST_CASE("every chain of three kinds is refused or gets its invariants", "[slow]") {
   for (const std::string head : {"client", "consumer"}) {
     GoldenBlocks golden;
     for (const NodeKind& middle : node_kinds()) {

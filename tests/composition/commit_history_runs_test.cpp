@@ -126,7 +126,7 @@ std::vector<ReadBackStore> read_back_stores() {
 
 }  // namespace
 
-TEST_CASE("after random crashes, a store answers reads with what the commit history holds") {
+TEST_CASE("after random crashes, a store answers reads with what the commit history holds", "[slow]") {
   const std::vector<ReadBackStore> stores = read_back_stores();
   for (const ReadBackStore& store : stores) {
     double erased = 0;

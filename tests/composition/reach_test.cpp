@@ -84,7 +84,7 @@ Scenario loaded(const std::string& groups) {
 
 }  // namespace
 
-TEST_CASE("what a call reaches agrees with the runs of random systems (swept)") {
+TEST_CASE("what a call reaches agrees with the runs of random systems (swept)", "[slow]") {
   int exact = 0, needed = 0, dispensable = 0;
   for (std::uint64_t seed = 1; seed <= last_seed(60); ++seed) {
     const RandomSystem random(seed);

@@ -41,7 +41,7 @@ void check_folder(const std::string& name) {
 
 }  // namespace
 
-TEST_CASE("the regression cases of composed systems hold") { check_folder("cases"); }
+TEST_CASE("the regression cases of composed systems hold", "[slow]") { check_folder("cases"); }
 
 TEST_CASE("the pairs of patterns work or are refused (long)") { check_folder("pairs"); }
 

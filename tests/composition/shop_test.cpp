@@ -104,7 +104,7 @@ std::string violation(std::string_view group_name, const Maker& make) {
 
 }  // namespace
 
-TEST_CASE("a planted bug at each hop of the shop breaks the end-to-end invariant (sampled)") {
+TEST_CASE("a planted bug at each hop of the shop breaks the end-to-end invariant (sampled)", "[slow]") {
   using Catch::Matchers::EndsWith;
   CHECK(violation("relay", as<MiscountingRelay<1>>()).empty());
   for (const std::string_view hop :

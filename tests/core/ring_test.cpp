@@ -8,7 +8,7 @@
 
 using namespace orrery;
 
-TEST_CASE("a ring holds what a deque holds, wherever elements are put in") {
+TEST_CASE("a ring holds what a deque holds, wherever elements are put in", "[slow]") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     RandomStream random(seed, "ring", "steps");
     Ring<int> ring;

@@ -34,6 +34,7 @@ class Reference(ProjectTest):
         self.orrery("grade", "sharded-store", SOLUTION, "--no-sandbox", "--out", "grades")
         self.assertEqual(self.csv("grades/grades.csv")[0]["points"], "100")
 
+    @suite.slow
     @suite.sampled
     def test_the_skeleton_that_is_handed_out_runs_and_passes_no_stage(self):
         self.orrery("exercise", "sharded-store", "mine")

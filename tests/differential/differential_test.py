@@ -18,6 +18,7 @@ REPLAY_SEEDS = 4
 
 
 class Recordings(unittest.TestCase):
+    @suite.slow
     @suite.sampled
     def test_the_models_still_predict_the_cases_that_agreed(self):
         for cases in filter(differential.CaseSet.is_complete, differential.stored_sets()):

@@ -113,7 +113,7 @@ TEST_CASE("what SimGrid's parser refuses is told with its line") {
         "8: <actor> belongs to a SimGrid deployment: remove it; the scenario places the nodes");
 }
 
-TEST_CASE("things of one name, and names of nothing, are refused with their line") {
+TEST_CASE("things of one name, and names of nothing, are refused with their line", "[slow]") {
   CHECK(error_in(platform_text(kPair + "<host id=\"a\" speed=\"1Gf\"/></zone>")) ==
         "7: Refusing to create a second host named 'a'.");
   CHECK(error_in(platform_text(kPair + "<link id=\"l\" bandwidth=\"1MBps\" latency=\"1ms\"/></zone>")) ==
@@ -128,7 +128,7 @@ TEST_CASE("things of one name, and names of nothing, are refused with their line
         "7: Route dst='c' names no node. Existing netpoints: 'a','b'");
 }
 
-TEST_CASE("a profile that is missing or wrong is refused with the line that names it") {
+TEST_CASE("a profile that is missing or wrong is refused with the line that names it", "[slow]") {
   CHECK(error_in(platform_text(zone(host("speed=\"1Gf\" state_file=\"nope.txt\"")))) ==
         "4: Cannot open file 'nope.txt'");
   const TemporaryFolder folder;
@@ -218,7 +218,7 @@ TEST_CASE("a file that may not be read is refused") {
   });
 }
 
-TEST_CASE("a platform that takes too long is given up") {
+TEST_CASE("a platform that takes too long is given up", "[slow]") {
   const TemporaryFolder folder;
   const std::string path =
       folder.write("big.xml", platform_text("<cluster id=\"c\" prefix=\"c\" suffix=\"\" radical=\"0-400000000\" "

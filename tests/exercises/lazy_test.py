@@ -59,6 +59,7 @@ class LazyPrograms(unittest.TestCase):
             program = next(write_programs("leader-election", Path(folder)))
             self.assertFalse(self.passes(program, stages_of("leader-election")["partitions"]))
 
+    @suite.slow
     @suite.sampled
     def test_each_gets_fewer_than_30_points(self) -> None:
         with tempfile.TemporaryDirectory() as folder:

@@ -3,6 +3,7 @@ import math
 import statistics
 import unittest
 
+import suite
 from batch_harness import BatchTest
 
 DATABASE = "r/results.sqlite"
@@ -29,6 +30,7 @@ class Answers(BatchTest):
                     self.assertEqual(written[key], f"{value:.12g}" if isinstance(value, float) else text)
         return last
 
+    @suite.slow
     def test_a_search_gives_its_limit(self) -> None:
         for find, bounds, expected in (("largest", "at_most: 45ms", ["found", "40ms", 40, 40, 50]),
                                        ("smallest", "at_least: 45ms", ["found", "50ms", 50, 40, 50]),

@@ -74,7 +74,7 @@ bool run_and_kill(const Experiment& experiment, const fs::path& folder, std::siz
 
 }  // namespace
 
-TEST_CASE("a batch that was killed ten times ends with the bytes of one that was not, whatever the jobs") {
+TEST_CASE("a batch that was killed ten times ends with the bytes of one that was not, whatever the jobs", "[slow]") {
   const Experiment experiment = elections({1, 15});
   const test::TemporaryFolder whole, killed;
   run_all(experiment, whole.path(), 1);
@@ -171,7 +171,7 @@ TEST_CASE("levels are compared seed by seed, and a difference is told from chanc
   CHECK_THAT(answer_text(experiment, summary, 0), Catch::Contains("longer with 150ms..300ms than with 75ms..150ms"));
 }
 
-TEST_CASE("a run that takes too long or too much memory is recorded with its seed, and the others go on") {
+TEST_CASE("a run that takes too long or too much memory is recorded with its seed, and the others go on", "[slow]") {
   Question question;
   question.scenario = "leader-election/first-election";
   question.vary = {{{"run_for"}, {{"1s"}, {"2000h"}}}};
@@ -204,7 +204,7 @@ TEST_CASE("every run can be repeated from what is kept, to the same fingerprint"
   CHECK_THAT(find_recorded(folder.path(), "150ms", 8).error(), Catch::Contains("levels are: 75ms..150ms"));
 }
 
-TEST_CASE("a folder belongs to one batch at a time, and what is no file of results is left as it is") {
+TEST_CASE("a folder belongs to one batch at a time, and what is no file of results is left as it is", "[slow]") {
   const test::TemporaryFolder folder;
   const Experiment experiment = elections({1, 2});
   const auto first = Store::open(folder.path(), experiment);

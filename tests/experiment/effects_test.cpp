@@ -90,7 +90,7 @@ TEST_CASE("Holm's adjustment steps down and keeps the order") {
   CHECK(holm_adjusted(std::vector{0.25, 0.0625, 0.1875}, 3) == std::vector{0.375, 0.1875, 0.375});
 }
 
-TEST_CASE("any mixture of values, zeros and gaps has a conclusion with finite numbers (swept)") {
+TEST_CASE("any mixture of values, zeros and gaps has a conclusion with finite numbers (swept)", "[slow]") {
   for (std::uint64_t seed = 1; seed <= test::last_seed(1000); ++seed) {
     RandomStream random(seed, "test", "mixture");
     std::vector<std::string> varied = test::random_factors(random, 1 + seed % 3);

@@ -1,6 +1,7 @@
 """Factors as numbers in the CSV files and in SQL."""
 import unittest
 
+import suite
 from batch_harness import QUEUE, BatchTest
 
 DATABASE = "r/results.sqlite"
@@ -8,6 +9,7 @@ RATE, WORKERS = "system.user.arrivals.rate", "system.server.workers"
 
 
 class Factors(BatchTest):
+    @suite.slow
     def test_each_kind_of_quantity_is_in_its_base_unit(self) -> None:
         for index, (path, unit, expected) in enumerate([
                 (RATE, "per second", {"600/min": 10, "20.5/s": 20.5}), (WORKERS, "number", {"2": 2, "1e1": 10}),

@@ -64,7 +64,7 @@ bool has_reversal(const FactorEffects& effects) {
 
 }  // namespace
 
-TEST_CASE("false findings about factors are rare under any noise (swept)") {
+TEST_CASE("false findings about factors are rare under any noise (swept)", "[slow]") {
   constexpr double kErrorRate = 0.05;
   const int studies = orrery::test::is_quick_suite() ? 60 : 2000;
   for (const NoiseModel& noise : kNoiseModels) {

@@ -4,6 +4,7 @@ import os
 import re
 import unittest
 
+import suite
 from batch_harness import QUEUE, TESTS, BatchTest
 
 DATABASE = "r/results.sqlite"
@@ -12,6 +13,7 @@ WORKERS = "--vary=system.server.workers=1,4"
 
 
 class Histograms(BatchTest):
+    @suite.slow
     def test_buckets_and_percentiles_agree_with_the_samples_of_one_operation_after_the_warm_up(self) -> None:
         self.write("q.yaml", QUEUE.replace("rate=10/s", "rate=2000/s, mix: { get: 70%, put: 30% }"))
         self.batch("--histogram=latency of get of user", "--set=warm_up=200ms",
@@ -53,6 +55,7 @@ class Histograms(BatchTest):
         seconds = 10 ** ((crossing - ticks["1"][0]) / (ticks["10"][0] - ticks["1"][0]))
         self.assertAlmostEqual(seconds, math.log(100) / 0.8, delta=0.3)
 
+    @suite.slow
     def test_every_way_to_divide_the_runs_gives_the_same_files(self) -> None:
         self.batch(LATENCY, WORKERS)
         self.batch("--measure=mean latency of user", "--measure=p99 latency of user", WORKERS, out="resumed")

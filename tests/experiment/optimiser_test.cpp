@@ -128,7 +128,7 @@ TEST_CASE("a search ends if nothing is valid, or if its evaluator fails") {
 }
 
 // The search's constants were chosen on problems below 1000. The option -s prints the counts.
-TEST_CASE("a tenth of the runs solves most random problems (swept)") {
+TEST_CASE("a tenth of the runs solves most random problems (swept)", "[slow]") {
   constexpr std::size_t kGridSeeds = 5;
   const std::uint64_t has_bound = GENERATE(0, 1), count = test::last_seed(250);
   std::uint64_t search = 0, grid = 0, random = 0;

@@ -92,6 +92,7 @@ class Conclusions(ReportTest):
 
 
 class Factors(ReportTest):
+    @suite.slow
     def test_an_argument_gives_the_same_run_as_the_whole_value(self):
         def fingerprint(setting):
             return self.json("run", "q.yaml", "--set", setting)["runs"][0]["fingerprint"]

@@ -52,6 +52,7 @@ class Slurm(BatchTest):
         self.assertEqual(self.read("list").splitlines()[2:], [b"0 2", b"1 2"])
         self.assertEqual(self.submit(), [])
 
+    @suite.slow
     def test_tasks_read_copies_of_the_inputs(self):
         self.use_platform()
         self.batch(*WORKERS, seeds="1..1", out="local")
@@ -107,6 +108,7 @@ class Slurm(BatchTest):
                                          "4 runs in 3 tasks submitted to Slurm as job 17"])
         self.assertNotIn("orrery-slurm", self.names("r"))
 
+    @suite.slow
     def test_tasks_of_another_version_say_so(self):
         self.write("fake/before", "sed -i '1s/.*/0.0.1/' r/orrery-slurm/*/runs.orrery-job")
         self.assertRegex(self.submit(tasks=1, codes=(2,))[-1],

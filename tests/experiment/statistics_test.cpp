@@ -74,7 +74,7 @@ TEST_CASE("the interval of a share is that of Clopper and Pearson") {
   CHECK(half.interval->high == Approx(0.81291).epsilon(1e-4));
 }
 
-TEST_CASE("intervals hold what they estimate as often as they say") {
+TEST_CASE("intervals hold what they estimate as often as they say", "[slow]") {
   const Distribution normal = Distribution::normal(10, 3), skewed = Distribution::exponential(1);
   CHECK(coverage(normal, 10, 10, mean_estimate) == Approx(0.95).margin(0.012));
   // Of a skewed distribution the mean takes more values.

@@ -3,6 +3,7 @@ import math
 import random
 import unittest
 
+import suite
 from batch_harness import TESTS, BatchTest
 from links_test import OFFICE
 
@@ -33,6 +34,7 @@ class SteadyTest(BatchTest):
         self.batch(*arguments, seeds="1..20")
         return self.csv("r/drift.csv")
 
+    @suite.slow
     def test_figures_of_one_operation_match_the_run_file(self) -> None:
         for seed in range(1, 9):
             draw = random.Random(seed)

@@ -92,6 +92,7 @@ class Rerun(BatchTest):
             done = self.orrery("rerun", folder, "--level", row["level"], "--seed", row["seed"], "-q")
             self.assertIn(row["fingerprint"], done.stdout)
 
+    @suite.slow
     def test_needs_no_file_but_the_database(self):
         self.use_platform()
         self.batch(*WORKERS, seeds="1..1")

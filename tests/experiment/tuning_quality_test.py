@@ -66,6 +66,7 @@ class Quality(BatchTest):
         self.assertTrue(is_met or not is_best_met)
         self.assertLessEqual(found - wanted, 0.05 * abs(wanted))
 
+    @suite.slow
     @suite.swept
     def test_a_tenth_of_the_runs_comes_within_five_percent_of_the_grid(self) -> None:
         for problem in PROBLEMS:

@@ -49,6 +49,7 @@ class Tuning(BatchTest):
             self.assertEqual(self.read(f"{folder}/{name}"), self.read(f"{other}/{name}"))
         self.assertEqual(self.run_count(folder), self.run_count(other))
 
+    @suite.slow
     def test_the_figures_come_from_fresh_seeds_within_the_budget(self) -> None:
         head, *runs = self.json_lines(*self.command(*SPACE))
         self.assertEqual((head["runs"], head["objectives"][0]["direction"]), (80, "minimise"))
@@ -67,6 +68,7 @@ class Tuning(BatchTest):
         self.assertEqual({level.split(",")[0] for level in invalid}, {"workers 0"})
         self.orrery("rerun", "r", "--level", runs[0]["level"], "--seed", runs[0]["seed"])
 
+    @suite.slow
     def test_the_printed_options_reproduce_the_winner_in_a_shell(self) -> None:
         self.write("q.yaml", POOL + "variants: [{ id: a, set: {} }, { id: b, set: { run_for: 3s } }]\n")
         for variant in (["--variant=b"], []):

@@ -9,6 +9,7 @@ import signal
 import subprocess
 import unittest
 
+import suite
 from harness import ProgramTest
 
 SHOP = """orrery: 1
@@ -47,6 +48,7 @@ class Apply(ProgramTest):
         for command in commands:
             self.orrery(*command)
 
+    @suite.slow
     def test_the_file_has_the_variant_the_overrides_and_the_input_files(self) -> None:
         self.write("my data/times.csv", "2ms\n3ms\n")
         self.write("out/times.csv", "90ms\n")
@@ -89,6 +91,7 @@ class Apply(ProgramTest):
         self.assertEqual(reports[0]["findings"][0]["lines"][0]["faults"], ["down"])
         self.assertTrue(reports[-1]["remedies"])
 
+    @suite.slow
     def test_a_terminal_replaces_provisional_results_by_the_final_text(self) -> None:
         ours, theirs = pty.openpty()
         self.addCleanup(os.close, ours)

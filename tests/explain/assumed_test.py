@@ -1,6 +1,7 @@
 """What `explain` and `weak-points` say about values that are marked `# assumed`."""
 import unittest
 
+import suite
 from harness import ProgramTest
 
 SHOP = """orrery: 1
@@ -61,6 +62,7 @@ class Assumed(ProgramTest):
                                     "--set", "system.web.calls={ ads: { timeout: 2s }, cart: { timeout: 10s } }"),
                          {WORKERS, TIMEOUT})
 
+    @suite.slow
     def test_the_applied_file_assumes_what_the_overrides_do(self) -> None:
         options = [f"--set={WORKERS}=50", f"--set={TIMES}=2"]
         report = self.json("explain", "shop.yaml", *options, "--apply", "1", "-o", "new.yaml")

@@ -4,6 +4,7 @@ import shlex
 import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 SYSTEM = """orrery: 1
@@ -100,6 +101,7 @@ class Explain(ProgramTest):
         self.assertIn("events came faster than view processed them", lines(finding, "how")[0]["text"])
         self.assertIn("projection.time=uniform 2.5ms..5ms", str(lines(finding, "helps")))
 
+    @suite.slow
     def test_layers_of_retries_are_removed_together(self):
         finding = self.explain("""{ orrery: 1, title: Layers, run_for: 4s, system: {
             user: { kind: client, mix: { put: 100% }, calls: { api: { timeout: 9s, retry: { max_attempts: 2 } } } },
@@ -108,6 +110,7 @@ class Explain(ProgramTest):
             faults: [{ during: 1s..3s, slow: db, factor: 60 }] }""")
         self.assertIn("no retry on api → db, and likewise on user → api: none repeated", str(finding))
 
+    @suite.slow
     def test_more_nodes_are_no_remedy_for_a_partition_of_named_ones(self):
         self.assertNotIn("system.db.count", str(self.explain(DATABASE)))
 
@@ -141,6 +144,7 @@ class Explain(ProgramTest):
                     "expect: [{ metric: success_rate, during: nemesis..nemesis.end, at_least: 99% }]\n")
         self.assertEqual(self.causes(scenario, position=-1), [(["nemesis"], 0)])
 
+    @suite.slow
     def test_load_and_design(self):
         scenario = with_faults("{ at: 1s, crash: idle }")
         overloaded = self.explain(scenario, "--set", "system.api.service_time=70ms")["findings"][0]
@@ -157,6 +161,7 @@ class Explain(ProgramTest):
         self.assertIn("none failed", retry["text"])
         self.assertIn("requests were late", retry["adds"][0])
 
+    @suite.slow
     def test_the_printed_command_repeats_a_run_of_the_harmed_variant(self):
         variants = "variants: [{ id: calm, set: { faults.first: none } }, { id: rough }]\n"
         arguments = self.write("it's mine.yaml", with_faults(FIRST) + variants), "--seed", "7", "--set", "run_for=3s"
@@ -171,6 +176,7 @@ class Explain(ProgramTest):
                 failed = sum(one["amount"] for one in run["findings"] if one["kind"] == "failed_requests")
                 self.assertEqual(failed, line["amount"])
 
+    @suite.slow
     def test_the_limit_on_runs(self):
         for limit in (1, 2, 9):
             one, four = (self.explain(with_faults(FIRST), "--runs", str(limit), "--jobs", jobs) for jobs in "14")
@@ -179,6 +185,7 @@ class Explain(ProgramTest):
             self.assertIn("cut short", one["summary"])
             self.assertEqual("no cause found" in one["findings"][0]["lines"][0]["text"], limit == 1)
 
+    @suite.slow
     def test_a_setting_without_effect_is_neither_blamed_nor_tried(self):
         for options in ([], ["--set", "system.shop.acks=leader"]):
             run = self.json("run", self.write("broker.yaml", BROKER), *options)["runs"][0]
@@ -192,11 +199,13 @@ class Explain(ProgramTest):
             self.assertEqual(self.causes(with_faults(FIRST), "--set", "system.api.error_rate=10%", position=position),
                              cause)
 
+    @suite.slow
     def test_a_loss_that_also_violates_an_invariant_is_explained_as_a_loss(self):
         finding = self.explain(DATABASE)["findings"][0]
         self.assertEqual(finding["evidence"], "data_lost")
         self.assertIn("--set system.db.commit=synchronous", lines(finding, "helps")[0]["option"])
 
+    @suite.slow
     def test_a_hung_dependency_gets_a_breaker_that_closes_again(self):
         best = self.explain(SHOP)["remedies"][0]
         self.assertEqual(sorted(best["moves"]), ["circuit-breaker", "fallback"])
@@ -219,6 +228,7 @@ class Explain(ProgramTest):
         self.assertEqual(report["remedies"][0]["moves"][:2], ["retry", "idempotency-keys"])
         self.assertEqual({one["after"]["damaged"] for one in report["remedies"]}, {0})
 
+    @suite.slow
     def test_a_remedy_uses_the_name_that_the_scenario_gives_a_setting(self):
         scenario = Path(__file__).with_name("killed-master.yaml").read_text()
         finding = self.explain(scenario, "--set", "run_for=16s")["findings"][0]

@@ -75,6 +75,7 @@ class Deployments(ProgramTest):
     def survival(self, *changes: str) -> Any:
         return next(one["why"] for one in self.findings(self.changed(*changes)) if not one["subject"])
 
+    @suite.slow
     def test_the_mechanism_comes_first(self) -> None:
         for arguments, clue, _ in self.cases():
             with self.subTest(clue):
@@ -132,6 +133,7 @@ class Deployments(ProgramTest):
     def test_lasting_throttling_is_no_start_up(self) -> None:
         self.assertNotIn("start-up", " ".join(one["text"] for one in self.findings(["deployment/throttled-tail"])))
 
+    @suite.slow
     def test_explain_prices_an_autoscaler_in_instances_and_tunes_no_absent_rollout(self) -> None:
         report = self.json("explain", *self.changed(*MECHANISMS["scaled-to-max"][0]), codes=(0, 1))
         price = next(one["price"] for one in report["remedies"] if "headroom" in one["moves"])
@@ -146,6 +148,7 @@ class Deployments(ProgramTest):
         self.assertNotIn("the change of", str(report))
         self.assertIn("failed or unanswered", report["remedies"][0]["figures"])
 
+    @suite.slow
     @suite.swept
     def test_explain_offers_the_cure(self) -> None:
         for arguments, clue, move in suite.sample(self.cases(), 100):

@@ -1,6 +1,7 @@
 """What the commands say of a system like an imported draft: no timeouts, no data, and errors for each handler."""
 import unittest
 
+import suite
 from harness import ProgramTest
 
 DRAFT = """orrery: 1
@@ -32,6 +33,7 @@ class Drafts(ProgramTest):
     def text(self, command: str, scenario: str, *options: str) -> str:
         return " ".join(self.orrery(command, self.write("d.yaml", scenario), *options).stdout.split())
 
+    @suite.slow
     def test_the_verdict_counts_unanswered_requests(self) -> None:
         for options in [], ["--quiet"], ["--metrics"], ["--seeds", "1..2"]:
             self.assertRegex(self.text("run", DRAFT + hang("4s..20s"), *options),
@@ -53,6 +55,7 @@ class Drafts(ProgramTest):
             run = self.json("run", self.write("d.yaml", DRAFT + hang(period)))["runs"][0]
             self.assertEqual(run["findings"][0]["ongoing"], is_ongoing)
 
+    @suite.slow
     def test_a_fallback_shortens_a_hang_and_names_what_it_skips(self) -> None:
         scenario = DRAFT + hang("2s..8s")
         self.assertRegex(self.text("explain", scenario), "1. Fallback.*assumes that Pay.Charge can safely be skipped")

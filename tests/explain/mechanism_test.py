@@ -3,6 +3,7 @@ import re
 import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 SYSTEM = """orrery: 1
@@ -245,6 +246,7 @@ system:
         found = self.findings("{ during: 3s..6s, isolate: zone east }", system=system)[0]
         self.assertIn("user could not reach api", found["mechanism"][0])
 
+    @suite.slow
     def test_missed_runs_make_no_calls_and_a_shorter_lease_needs_a_shorter_deadline(self):
         system = """orrery: 1
 title: A job
@@ -358,6 +360,7 @@ system:
         self.assertEqual(next(one for one in found if one["evidence"] == "lag_time")["mechanism"][0],
                          "sink had to wait for idle")
 
+    @suite.slow
     def test_a_missed_expectation_has_its_figure_without_a_fault_that_only_worsens_it(self):
         file = self.write("missed.yaml", SYSTEM + """faults:
   - { at: 2s, crash: db, for: 4s }

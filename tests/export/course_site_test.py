@@ -5,6 +5,7 @@ import shutil
 import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 ELEMENT = '<script type="application/json" id="course">'
@@ -29,6 +30,7 @@ class CourseSite(ProgramTest):
     def course(self) -> dict:
         return json.loads((self.folder / "site/index.html").read_text().removeprefix(ELEMENT).partition("<")[0])
 
+    @suite.slow
     def test_it_has_the_chosen_items_in_order_and_only_their_public_files(self) -> None:
         published, _, left_out = self.export().partition("Left out")
         course = self.course()
@@ -67,6 +69,7 @@ class CourseSite(ProgramTest):
         self.export()
         return [item["href"] for item in self.course()["units"][0]["items"]]
 
+    @suite.slow
     def test_the_address_of_a_scenario_does_not_depend_on_the_other_items(self) -> None:
         for folder in ("mine/неделя", "mine/день", "outside"):
             shutil.copytree(self.folder / "mine/two", self.folder / folder)
@@ -77,6 +80,7 @@ class CourseSite(ProgramTest):
         shutil.rmtree(self.folder / "site")
         self.assertEqual(self.addresses(", ".join(reversed(items))), addresses[::-1])
 
+    @suite.slow
     def test_equal_names_are_reported_and_keep_their_addresses(self) -> None:
         shutil.copytree(self.folder / "mine/one", self.folder / "mine/new")
         old, new = (f"exercise: {folder}/echo, lesson: {folder}/queues.yaml" for folder in ("one", "new"))
@@ -89,6 +93,7 @@ class CourseSite(ProgramTest):
         self.assertEqual(self.addresses(f"{{ exercise: new/echo, id: bonus }}, {old}"), ["#exercise=bonus", *first])
         self.assertNotIn("warning", self.export())
 
+    @suite.slow
     def test_two_courses_with_one_title_have_different_ids(self) -> None:
         self.choose("exercise: cqrs")
         advice, derived = self.export(), self.course()["identity"]["id"]
@@ -133,6 +138,7 @@ class CourseSite(ProgramTest):
         shutil.copy(self.folder / "mine/two/rush.yaml", self.folder / "mine/echo.yaml")
         self.assertEqual(self.addresses("exercise: one/echo, challenge: echo"), ["#exercise=echo", "#challenge=echo-2"])
 
+    @suite.slow
     def test_validate_proves_each_challenge_and_export_needs_no_solution(self) -> None:
         self.choose("challenge: two/rush.yaml")
         self.assertIn("valid, 1 item", self.orrery("validate", "mine/course.yaml").stdout)
@@ -149,6 +155,7 @@ class CourseSite(ProgramTest):
             self.write("mine/one/echo/task.md", f"Read [this]({name}).")
             self.assertIn("cannot be published", self.export(code=2))
 
+    @suite.slow
     def test_a_mistake_is_explained_and_nothing_is_written(self) -> None:
         for options, words in [(["-o", "."], "private files"), (["-o", "mine/one"], "private files"),
                                (["--seed", "1"], "with -o"), (["-o", "site", "--seeds", "1..2"], "one seed"),

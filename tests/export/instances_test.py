@@ -128,6 +128,7 @@ class InstancesTest(ProgramTest):
         for _ in range(4):
             self.check_moment(scenario, events, draw.randrange(SECONDS * 10**9))
 
+    @suite.slow
     @suite.swept
     def test_the_scene_agrees_with_the_events(self) -> None:
         for seed in suite.sample(range(60), 15):

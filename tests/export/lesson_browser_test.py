@@ -129,6 +129,7 @@ class BrowserTest(ProgramTest):
                 self.browser.open(page, size=(390, 844))
                 self.assertEqual(self.browser.value(HIDDEN_FORMS), [])
 
+    @suite.slow
     def test_a_users_lesson(self):
         browser, page = self.browser, self.folder / "a.html"
         self.orrery("export", self.write("a.yaml", sample_lesson()), "--to", "html", "-o", page)

@@ -58,6 +58,7 @@ class GiftTest(ProgramTest):
         for category in categories:
             self.assertGreaterEqual(categories.count(category), 4)
 
+    @suite.slow
     def test_texts_and_answers_are_those_of_the_lesson(self):
         chunks, winner, pick = self.gift(self.write("a.yaml", sample_lesson("A/B <i>")))
         self.orrery("export", "a.yaml", "--to", "runs", "-o", "runs")

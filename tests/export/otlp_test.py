@@ -170,6 +170,7 @@ class Command(OtlpCase):
         self.orrery("run", self.write("s.yaml", BUSY), "--seed", 7, "--trace", "s.orrery", codes=VERDICTS)
         return "s.orrery"
 
+    @suite.slow
     def test_a_run_file_gives_the_traces_of_its_scenario_and_agrees_with_its_events(self) -> None:
         spans = self.export(self.record())
         self.assertEqual(self.note, "")
@@ -184,6 +185,7 @@ class Command(OtlpCase):
         self.assertEqual(calls(inferred), calls(spans))
         self.assertLessEqual({"ok", "failed", "timeout"}, {span.outcome for span in spans})
 
+    @suite.slow
     def test_a_time_range_selects_whole_traces(self) -> None:
         self.write("s.yaml", BUSY)
         parts = self.export("s.yaml", "--until", "7s"), self.export("s.yaml", "--since", "7s")
@@ -209,6 +211,7 @@ class Command(OtlpCase):
         self.orrery("export", "s.yaml", "--to=otlp", "-o", "s.yaml", codes=[2])
         self.assertEqual((self.folder / "s.yaml").read_text(), BUSY)
 
+    @suite.slow
     def test_released_run_files_have_a_span_for_each_request(self) -> None:
         for file in sorted(RELEASED.glob("*.orrery.gz")):
             with self.subTest(file.stem):

@@ -92,7 +92,7 @@ void check_notes_and_nodes(const nlohmann::json& page, const run_file::RunFile& 
   }
 }
 
-TEST_CASE("the page says of every event, sentence, cause and node what the window says", "[chromium]") {
+TEST_CASE("the page says of every event, sentence, cause and node what the window says", "[chromium][slow]") {
   if (test::skip_without_browser()) return;
   PageInBrowser page;
   const auto& election = page.add(test::scenario_of("leader-election/first-election"));
@@ -130,7 +130,7 @@ TEST_CASE("the page says of every event, sentence, cause and node what the windo
   for (const nlohmann::json& ms : runs.at(0).at("votes")) CHECK(ms.get<double>() >= 1'000);
 }
 
-TEST_CASE("a page that omits events agrees with a complete one wherever it shows any", "[chromium]") {
+TEST_CASE("a page that omits events agrees with a complete one wherever it shows any", "[chromium][slow]") {
   if (test::skip_without_browser()) return;
   PageInBrowser page;
   for (int copy = 0; copy < 2; ++copy) page.add(test::scenario_of("circuit-breaker/first-trip"));
@@ -158,7 +158,7 @@ TEST_CASE("a page that omits events agrees with a complete one wherever it shows
   CHECK_THAT(runs.at(1).at("inspector").get<std::string>(), Catch::Contains("--all-events"));
 }
 
-TEST_CASE("the page has the window's large figure at any instant, and a finding leads to its beginning", "[chromium]") {
+TEST_CASE("the page has the window's large figure at any instant, and a finding leads to its beginning", "[chromium][slow]") {
   if (test::skip_without_browser()) return;
   PageInBrowser browser;
   const std::array files{&browser.add(test::scenario_of("leader-election/leader-crash")),

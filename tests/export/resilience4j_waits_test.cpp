@@ -73,7 +73,7 @@ Pauses of_resilience4j(const Resilience4jWaits& waits, const RetryPolicy& policy
 
 }  // namespace
 
-TEST_CASE("resilience4j's pauses are those of Orrery, or as long together, and never above the cap") {
+TEST_CASE("resilience4j's pauses are those of Orrery, or as long together, and never above the cap", "[slow]") {
   for (const std::string_view jitter : {"none", "full", "equal", "decorrelated", "envoy"})
     for (const std::string_view backoff : {"50ms..100ms", "50ms..1s", "20ms..20ms", "10ms..25ms", "1ms..1h"})
       for (const std::string_view attempts : {"2", "3", "5", "12"}) {

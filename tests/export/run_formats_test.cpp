@@ -112,7 +112,7 @@ TEST_CASE("the log for ShiViz begins with the expressions that read it, and one 
   }
 }
 
-TEST_CASE("the trace for Perfetto is JSON whose arrows begin and end") {
+TEST_CASE("the trace for Perfetto is JSON whose arrows begin and end", "[slow]") {
   const Exported run("leader-election/leader-crash", "1s");
   const auto trace = nlohmann::json::parse(run.text(write_perfetto));
   std::map<std::string, int> phases;
@@ -259,7 +259,7 @@ TEST_CASE("the page holds its run, and nothing in it can end its script early") 
   CHECK(page.find("http") == std::string::npos);
 }
 
-TEST_CASE("the page of a part of a run begins with what was so before it") {
+TEST_CASE("the page of a part of a run begins with what was so before it", "[slow]") {
   const Exported run("leader-election/leader-crash", "4s");
   const RecordId first{static_cast<std::uint64_t>(run.file->last_until(Instant::at(Duration::seconds(3)))) + 1};
   std::string page;

@@ -72,7 +72,7 @@ TEST_CASE("the new kind has help and is in the schema") {
   CHECK(has(run_command(kWithShedder, {"schema"}).out, "\"load-shedder\""));
 }
 
-TEST_CASE("faults affect the new kind, or are reported") {
+TEST_CASE("faults affect the new kind, or are reported", "[slow]") {
   check_faults_on(*find_node_kind("load-shedder"));
   CHECK_THAT(all_output(on_scenario("validate", "outage: gate", "skew: gate, by: 1s")), Catch::Contains("wall clock"));
 }

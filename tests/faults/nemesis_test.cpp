@@ -172,7 +172,7 @@ TEST_CASE("a figure may be as small as its range allows") {
       draw_nemesis(nemesis("hostile", 5, {{"drift", "0.00001"}, {"slow", "1.0000001"}}), kBegin, kEnd, 1).empty());
 }
 
-TEST_CASE("a majority works and sees itself at every moment") {
+TEST_CASE("a majority works and sees itself at every moment", "[slow]") {
   for (const int servers : {3, 4, 5, 7}) {
     const Nemesis hostile = nemesis("hostile", servers, {{"rate", "240/min"}});
     int least = servers;

@@ -7,6 +7,7 @@ import unittest
 from pathlib import Path
 from xml.etree import ElementTree
 
+import suite
 from harness import ProgramTest
 
 KAFKA = """
@@ -314,6 +315,7 @@ network: { bandwidth: 1Mbit/s }"""
         self.assertIn("answers arrive too late", scene["api-1"])
         self.assertNotIn("answers arrive too late", scene["api-2"])
 
+    @suite.slow
     def test_the_share_of_a_route_has_the_window_of_the_rates(self):
         system = """
   user: { kind: client, count: 12, arrivals: poisson rate=5/s, calls: { gateway: { timeout: 2s } } }
@@ -352,6 +354,7 @@ network: { bandwidth: 1Mbit/s }"""
         self.orrery("run", file, "--trace", "run.orrery", "--until", f"{time + 100}ms", codes=(0, 1, 4))
         return self.picture(time)
 
+    @suite.slow
     def test_the_line_of_a_producer_counts_its_messages_while_it_retries(self):
         picture = self.picture_of("call-records", 26000)
         (sent,), = self.sql("run.orrery", """SELECT sum(json_extract(details, '$.messages')) FROM messages

@@ -81,6 +81,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
             for header in self.headers(*range(5500, 15000, 500)):
                 self.assertAlmostEqual(float(header["figures"][0]["value"][:-1]), 67, delta=2, msg=header)
 
+    @suite.slow
     def test_a_failed_run_ends_red_with_its_harm_duration_and_occasion(self):
         middle, end = self.watch("checkout", 15000, END)
         self.assertIn("ide effects repeated by psp", middle["headline"])
@@ -93,6 +94,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         self.assertEqual((early["value"], end["value"]), ("8", "100"))
         self.assertNotIn("100", early["headline"])
 
+    @suite.slow
     def test_calls_between_services_are_not_requests(self):
         for name, time in (("mailer", 8000), ("optional-call", 6000)):
             now, end = self.watch(name, time, END)
@@ -128,6 +130,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         self.assertIn("(last 1 s)", bad["caption"])
         self.assertNotRegex(str(repaired["cards"]), r"\bopen|probes")
 
+    @suite.slow
     def test_a_long_run_samples_its_stale_reads(self):
         file = self.write("long.yaml", """{ orrery: 1, title: Long, run_for: 901s, system: {
             user: { kind: client, arrivals: constant rate=70/s, keys: uniform items=2000, mix: { put: 50%, get: 50% },
@@ -315,6 +318,7 @@ faults: [{ during: 4s..15s, slow: api-1, factor: %d }, { at: 16s, crash: api }]
         report = " ".join(self.orrery("run", file).stdout.split())
         self.assertIn(f"with {losses[0]['amount']:.0f} writes lost at {losses[0]['subject']};", report)
 
+    @suite.slow
     @suite.swept
     def test_random_systems(self):
         first, last = map(int, os.environ.get("ORRERY_SYSTEMS", "1..30").split(".."))

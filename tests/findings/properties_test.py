@@ -124,6 +124,7 @@ class Properties(unittest.TestCase):
     def test_ten_times_the_times_change_no_incident(self):
         self.for_each_system(lambda one: self.compare_incidents(one, systems.scaled(one, 10), 10))
 
+    @suite.slow
     @suite.swept
     def test_a_disconnected_system_changes_nothing(self):
         def check(scenario):
@@ -131,6 +132,7 @@ class Properties(unittest.TestCase):
                 self.assertEqual(account(scenario), account(systems.with_neighbour(scenario, has_fault)))
         self.for_each_system(check)
 
+    @suite.slow
     @suite.swept
     def test_a_disconnected_system_changes_nothing_under_a_supervisor(self) -> None:
         def check(plain: dict) -> None:
@@ -160,6 +162,7 @@ class Properties(unittest.TestCase):
                 self.assertEqual([one["text"] for one in result["findings"]], [])
                 self.assertEqual([line["text"] for line in result["story"] if line["tone"] == "failing"], [])
 
+    @suite.slow
     @suite.swept
     def test_the_named_fault_is_the_cause_that_reruns_find(self):
         """Without the fault, half of the incident must go. If another fault masks that, it must do that harm alone."""
@@ -205,6 +208,7 @@ class Properties(unittest.TestCase):
                                              (line, one["text"]))
         self.for_each_system(check)
 
+    @suite.slow
     def test_background_errors_change_no_incident_of_overlapping_faults(self) -> None:
         self.counts = Counter()
         for scenario in map(systems.faulty_system, (5195, 5212, 9002, 9349, 20078, 20133, 30872, 31145, 31325, 31982,
@@ -223,6 +227,7 @@ class Properties(unittest.TestCase):
         self.compare_incidents(plain, planted)
         self.assertEqual(self.counts, {"only the finding changed": 1})
 
+    @suite.slow
     def test_a_queue_does_not_hide_the_slowdown_that_sustains_it(self) -> None:
         for scenario in map(systems.faulty_system, (30872, 40946, 41224)):
             largest = max(incidents(scenario).values(), key=lambda one: one["amount"])
@@ -313,6 +318,7 @@ class Properties(unittest.TestCase):
             peaks.add(lag["amount"])
         self.assertEqual(len(peaks), 1)
 
+    @suite.slow
     def test_background_errors_do_not_move_the_end_of_the_failures_in_the_narration(self):
         system = {"web": {"kind": "client", "arrivals": "poisson rate=60/s", "calls": {"api": {"timeout": "2s"}}},
                   "api": {"kind": "service", "workers": 50, "calls": {"db": {"timeout": "200ms"}}},

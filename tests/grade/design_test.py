@@ -199,6 +199,7 @@ class DesignTest(ProgramTest):
         for command in ("schema", "describe"):
             self.assertIn("best_price", self.orrery(command, "challenge").stdout)
 
+    @suite.slow
     def test_a_shipped_challenge_is_listed_and_handed_out(self) -> None:
         name = self.json("list", "challenges")["entries"][0]["name"]
         self.assertRegex(self.orrery("exercise").stdout, rf"{name} .*\(challenge")

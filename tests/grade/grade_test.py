@@ -69,6 +69,7 @@ class Exercises(ExerciseTest):
 
 
 class Grades(ExerciseTest):
+    @suite.slow
     def test_a_class_gets_points_for_each_stage_whatever_one_submission_does(self):
         rows = self.grade({"=syntax.py": "def (", "raises.py": proxy(on_start="raise ValueError('\\x1b[2J,\"')"),
                            "half.py": proxy(backends=1), "good.py": proxy()}, "--no-sandbox")
@@ -86,6 +87,7 @@ class Grades(ExerciseTest):
         shrunk = (self.folder / watch[0]).read_text().partition("\n")[2]
         self.assertIn(shrunk, self.results("half")["tests"][1]["output"])
 
+    @suite.slow
     def test_stages_that_run_together_get_their_own_programs_and_verdicts(self):
         files = self.use_two_groups()
         self.write("task/exercise.yaml", (self.folder / "task/exercise.yaml").read_text()

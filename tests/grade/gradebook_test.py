@@ -52,6 +52,7 @@ class Gradebooks(OneStageTest):
         self.notes(self.download({"ann_11_901_report.pdf": "", "bo_12_text.html": ""}))
         self.assertEqual(self.cells("grades.csv", "student_id", "status"), [("11", "packaging"), ("12", "packaging")])
 
+    @suite.slow
     def test_canvas_gets_the_users_and_no_empty_grade(self) -> None:
         notes = self.notes(self.download({
             f"libo_12_9003_solution-{UUID}.py": GOOD + "import limits", f"libo_12_9004_limits-{UUID}.py": "",
@@ -89,6 +90,7 @@ class Gradebooks(OneStageTest):
                 (f"Teilnehmer/in{n}", grade) for n, grade in enumerate(["12.00", "12.00", "0.00", "12.00"], 1)])
             self.assertEqual(list(self.csv("out/moodle.csv")[0])[-1], "Zuletzt geändert (Bewertung)")
 
+    @suite.slow
     def test_a_worksheet_of_individuals_and_files_that_are_none(self) -> None:
         packed = self.download({"Participant_7_assignsubmission_file/solution.py": GOOD})
         sheet = ("Identifier,Status,Grade,Maximum grade,Grade can be changed,Last modified (grade)\n"

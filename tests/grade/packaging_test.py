@@ -86,6 +86,7 @@ class Packaging(ExerciseTest):
         self.write("task/crash.yaml", SCENARIO)
         self.assertRegex(self.orrery("validate", "task", codes=(2,)).stderr, "exercise.yaml:3:.*no stage runs back.py")
 
+    @suite.slow
     def test_a_packaging_problem_is_not_a_zero(self):
         problems = {
             "report.pdf": ("%PDF", "there is no solution.py; the submission has report.pdf"),
@@ -106,6 +107,7 @@ class Packaging(ExerciseTest):
         self.assertNotIn("score", self.results("two")["tests"][0])
         self.assertFalse((self.folder / "solution.py").exists())
 
+    @suite.slow
     def test_a_moodle_download_has_a_row_for_each_student(self):
         download = zipped({"Zoë Li_11_assignsubmission_file/solution.py": GOOD,
                            "Zoë Li_11_assignsubmission_onlinetext/onlinetext.html": "",

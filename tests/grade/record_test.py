@@ -64,6 +64,7 @@ class Interruptions(RecordTest):
         self.assertEqual(self.files(), undisturbed[1])
         self.assertEqual(self.json(*command), undisturbed[0])
 
+    @suite.slow
     def test_an_interrupted_regrading_marks_the_old_rows(self) -> None:
         command = (*GRADE, self.write("a.py", GOOD), self.write("b.py", self.waiting_program("gate")))
         self.orrery(*command)
@@ -105,6 +106,7 @@ class FailingMachine(RecordTest):
         self.orrery(*GRADE, "a.py", codes=(2,))
         self.assertEqual(self.files(), before)
 
+    @suite.slow
     def test_the_same_files_lose_points_only_on_request(self) -> None:
         command = (*GRADE, "--no-shrink", self.write("a.py", self.if_exists("gate", "raise MemoryError")))
         self.orrery(*command)
@@ -128,6 +130,7 @@ class Revisions(RecordTest):
         self.assertEqual((old["exercise_digest"], old["seeds_digest"], old["submission_digest"]),
                          ("f14d670162501c47", "08bddf50c4e0a62f", "fb74631ab9eccc60"))
 
+    @suite.slow
     def test_only_the_lecturer_can_compute_the_digest_of_private_seeds(self) -> None:
         def digest(user: str, folder: str, seeds: str) -> str:
             self.environment["XDG_CONFIG_HOME"] = str(self.folder / user)
@@ -141,6 +144,7 @@ class Revisions(RecordTest):
         self.assertNotEqual(digest("student", "guess", "7001..7003"), first)
         self.assertIn("private: 7001..7003", (self.folder / f"out/private/{first}.seeds").read_text())
 
+    @suite.slow
     def test_a_frozen_exercise_neither_follows_its_source_nor_accepts_edits(self) -> None:
         self.write("task/calm.yaml", SCENARIO.replace("1ms", "empirical file=d.csv"))
         for name, text in {"d.csv": "latency\n1ms\n2ms\n", "skeleton.py": "pass", "solution.py": GOOD}.items():
@@ -162,15 +166,20 @@ class Revisions(RecordTest):
 
 
 class Releases(RecordTest):
+    @suite.slow
     def test_released_exercises_keep_their_stages_and_points(self) -> None:
         def stages(exercise: str | Path) -> list[tuple[str, str]]:
             listed = self.orrery("describe", exercise).stdout.partition("\nStages")[2]
             return re.findall(r"(?ms)^  (\S+) .*?\((\d+)\s+points", listed)
 
+        seen = set()
         for release in RELEASES[RELEASES.index("574100d4"):]:
             files = list(self.unpack_scenarios(release).glob("exercises/*/exercise.yaml"))
             self.assertGreaterEqual(len(files), 9)
             for file in files:
+                if file.read_bytes() in seen:
+                    continue
+                seen.add(file.read_bytes())
                 released = stages(file.parent)
                 self.assertEqual(sum(int(points) for _, points in released), 100)
                 self.assertEqual(stages(f"exercises/{file.parent.name}"), released)

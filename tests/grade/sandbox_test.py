@@ -82,6 +82,7 @@ class WithoutNamespaces(Sandbox):
 
 
 class Refusal(ExerciseTest):
+    @suite.slow
     def test_without_any_sandbox_it_refuses_and_names_the_cure(self):
         forbid_namespaces(self)
         marker = self.folder / "started"

@@ -37,11 +37,13 @@ class Worksheets(OneStageTest):
         self.notes()
         self.assertEqual(self.csv("out/moodle.csv"), rows)
 
+    @suite.slow
     @suite.sampled
     def test_individuals_get_their_grades_in_any_order_of_columns(self) -> None:
         self.submit("Student 2_1", "Student 1_2")
         self.check_orders(["12.50", "0.00"])
 
+    @suite.slow
     @suite.sampled
     def test_groups_get_their_grades_in_any_order_of_columns(self) -> None:
         self.submit("Red_1", "Blue_2")

@@ -39,7 +39,7 @@ QByteArray bytesOfFile(const QString& path) {
   return file.readAll();
 }
 
-TEST_CASE("watching the runs of a batch never edits a document") {
+TEST_CASE("watching the runs of a batch never edits a document", "[slow]") {
   BatchWindow one;
   EditorDesk& desk = one.window.desk();
   const auto edit = [&](const QString& text) {
@@ -104,7 +104,7 @@ TEST_CASE("Back leads to the gallery if a run of the batch has just closed an em
   CHECK_FALSE(one.window.showsBatch());
 }
 
-TEST_CASE("a measure's window is told in words") {
+TEST_CASE("a measure's window is told in words", "[slow]") {
   BatchWindow one;
   one.window.runScenario({"leader-election/leader-crash", 1, {}, {}});
   REQUIRE(test::comes(one.opened));
@@ -114,7 +114,8 @@ TEST_CASE("a measure's window is told in words") {
   CHECK_THAT(one.answer().toStdString(), Catch::Contains("from the crash to 10 s"));
 }
 
-TEST_CASE("a varied setting: a click shows that run, Escape keeps the results, and a saved batch opens again") {
+TEST_CASE("a varied setting: a click shows that run, Escape keeps the results, and a saved batch opens again",
+          "[slow]") {
   BatchWindow one;
   one.offerVariation();
   one.vary("75ms..150ms, 300ms..600ms", 6);

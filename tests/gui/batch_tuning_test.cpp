@@ -65,7 +65,7 @@ struct TuningWindow : BatchWindow {
   QString path = write("queue.yaml", kTunedQueue);
 };
 
-TEST_CASE("the winner of a tuned batch is watched as a copy, and applied as one step of Undo") {
+TEST_CASE("the winner of a tuned batch is watched as a copy, and applied as one step of Undo", "[slow]") {
   TuningWindow one;
   one.openScenario();
   one.fillForm("Find the best settings");
@@ -104,7 +104,7 @@ TEST_CASE("a cancelled search names no winner, and resumes to the cheapest setti
   CHECK(one.text() == TuningWindow::textWith(3));
 }
 
-TEST_CASE("an experiment file with two objectives shows its Pareto plot, and so do its stored results") {
+TEST_CASE("an experiment file with two objectives shows its Pareto plot, and so do its stored results", "[slow]") {
   TuningWindow one;
   one.window.open(one.write("front.experiment.yaml", R"(experiment: 1
 scenario: queue.yaml
@@ -130,7 +130,7 @@ budget: 60
   CHECK(one.text() == kTunedQueue);
 }
 
-TEST_CASE("a grid of two settings of a draft names both, and opens a run with both") {
+TEST_CASE("a grid of two settings of a draft names both, and opens a run with both", "[slow]") {
   TuningWindow one;
   one.openScenario();
   one.opened.clear();

@@ -78,7 +78,7 @@ TEST_CASE("a branch is named by what was changed") {
         "run_for = 2s, +1 more");
 }
 
-TEST_CASE("a series of edits begins after the last edit of another sort") {
+TEST_CASE("a series of edits begins after the last edit of another sort", "[slow]") {
   Branches branches(ORRERY_PROGRAM);
   RunOrder order{kScenario, 1, {}, {}};
   waitForEnd(branches, branches.run(order));

@@ -61,7 +61,7 @@ TEST_CASE("a supervised group offers rollouts, and a rollback once there has bee
 }
 
 // Every fault that a menu offers is one that a run can be repeated with.
-TEST_CASE("whatever a menu offers, the scenario takes") {
+TEST_CASE("whatever a menu offers, the scenario takes", "[slow]") {
   const auto scenario = GENERATE(as<std::string>(), "leader-election/leader-crash", "circuit-breaker/first-trip",
                                  "ambassador/slow-replica");
   const test::MadeRun run(scenario, scenario == "ambassador/slow-replica"

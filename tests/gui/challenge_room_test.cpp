@@ -83,7 +83,7 @@ struct ChallengeWindow : GalleryWindow {
   QString path = folder.filePath("rush.yaml");
 };
 
-TEST_CASE("a challenge is solved by a drop, and its work survives leaving the page") {
+TEST_CASE("a challenge is solved by a drop, and its work survives leaving the page", "[slow]") {
   ChallengeWindow one;
   CHECK(one.room().viewer().order().seed == 7);
   one.click("Check");
@@ -110,7 +110,7 @@ TEST_CASE("a challenge is solved by a drop, and its work survives leaving the pa
   CHECK(one.shows("0 of 2"));
 }
 
-TEST_CASE("a challenge names a forbidden change, never runs it, and saves and opens the text as typed") {
+TEST_CASE("a challenge names a forbidden change, never runs it, and saves and opens the text as typed", "[slow]") {
   ChallengeWindow one;
   const RunOrder before = one.room().viewer().order();
   auto* code = one.room().findChild<CodeEdit*>();
@@ -142,7 +142,7 @@ TEST_CASE("the form of a challenge keeps a setting within its range, and charges
   CHECK(one.shows("3 of 2: 1 too much"));
 }
 
-TEST_CASE("in a challenge, Explain gives causes and no remedies") {
+TEST_CASE("in a challenge, Explain gives causes and no remedies", "[slow]") {
   ChallengeWindow one;
   one.click("Explain");
   const Explainer& explainer = one.room().findChild<CausePanel*>()->explainer();
@@ -161,7 +161,7 @@ TEST_CASE("a challenge that is open twice loses neither design") {
   CHECK(storedWork(task).earlier.contains(first.work().text));
 }
 
-TEST_CASE("the start screen leads to each shipped challenge") {
+TEST_CASE("the start screen leads to each shipped challenge", "[slow]") {
   GalleryWindow one;
   one.window.showGallery();
   one.window.gallery()->showShelf(Gallery::kChallengeShelf);

@@ -85,7 +85,7 @@ struct OwnFile : GalleryWindow {
   QString path = folder.filePath("mine.yaml");
 };
 
-TEST_CASE("one's own file opens at its first harm, but a demo or a presentation at its start") {
+TEST_CASE("one's own file opens at its first harm, but a demo or a presentation at its start", "[slow]") {
   OwnFile one;
   CHECK(one.showsHarm());
   const bool presents = GENERATE(false, true);
@@ -95,7 +95,7 @@ TEST_CASE("one's own file opens at its first harm, but a demo or a presentation 
   CHECK(one.window.room()->session().time() == Instant::start());
 }
 
-TEST_CASE("a button leads to a batch, where Enter only chooses the setting") {
+TEST_CASE("a button leads to a batch, where Enter only chooses the setting", "[slow]") {
   OwnFile one;
   one.click("Run a batch");
   REQUIRE(one.window.showsBatch());
@@ -113,7 +113,7 @@ TEST_CASE("a button leads to a batch, where Enter only chooses the setting") {
   CHECK(form.values().contains("10ms"));
 }
 
-TEST_CASE("a batch shows its published values, and opens a run at its first harm") {
+TEST_CASE("a batch shows its published values, and opens a run at its first harm", "[slow]") {
   OwnFile one;
   one.path = one.folder.filePath("mine.experiment.yaml");
   one.write(
@@ -139,7 +139,7 @@ TEST_CASE("the shelf of experiments begins with recorded results") {
   CHECK(first->accessibleDescription().startsWith("Published values met"));
 }
 
-TEST_CASE("a file that changes elsewhere is reloaded, but never over edits") {
+TEST_CASE("a file that changes elsewhere is reloaded, but never over edits", "[slow]") {
   OwnFile one;
   EditorDesk& desk = one.window.desk();
   one.changeElsewhere("");
@@ -165,7 +165,7 @@ TEST_CASE("a file that changes elsewhere is reloaded, but never over edits") {
   CHECK(test::textOf(one.path) == mine);
 }
 
-TEST_CASE("only a demo with nothing but injected faults is left without a question") {
+TEST_CASE("only a demo with nothing but injected faults is left without a question", "[slow]") {
   const auto [isDemo, isEdited] = GENERATE(std::pair(true, false), std::pair(true, true), std::pair(false, false));
   OwnFile one(test::scenarioText("leader-election/first-election"));
   if (isDemo) one.reruns([&] { one.window.open("leader-election/first-election"); });
@@ -181,7 +181,7 @@ TEST_CASE("only a demo with nothing but injected faults is left without a questi
   CHECK(desk.mayLeave() == (isDemo && !isEdited));
 }
 
-TEST_CASE("a card is duplicated and deleted, and parts are added, while the other cards stay") {
+TEST_CASE("a card is duplicated and deleted, and parts are added, while the other cards stay", "[slow]") {
   OwnFile one;
   one.window.resize(1366, 768);
   one.window.desk().open();
@@ -231,7 +231,7 @@ TEST_CASE("a new consumer skips no messages") {
              Catch::Contains("processed by consumer") && !Catch::Contains("set aside"));
 }
 
-TEST_CASE("the menus offer recent files, the manual and the version") {
+TEST_CASE("the menus offer recent files, the manual and the version", "[slow]") {
   OwnFile one;
   one.window.showGallery();
   one.reruns([&] { one.choose({"File", "Open recent", "mine.yaml"}); });

@@ -54,7 +54,7 @@ auto drawn(const List& list, std::minstd_rand& random) {
   return list[random() % list.size()];
 }
 
-TEST_CASE("a group of any shipped scenario is renamed with all that refers to it (sampled)") {
+TEST_CASE("a group of any shipped scenario is renamed with all that refers to it (sampled)", "[slow]") {
   std::minstd_rand random(1);
   for (const LibraryEntry& entry : test::sample(library_entries(library_directory()), 16, 3)) {
     const SystemBuilder system = shippedSystem(entry.name);
@@ -85,7 +85,7 @@ TEST_CASE("a renamed group is followed by a setting that named it by default") {
   CHECK_THAT(renamed.text(), Catch::Contains("facades: zebra"));
 }
 
-TEST_CASE("a fault or expectation of any shipped scenario is removed with all that refers to it (sampled)") {
+TEST_CASE("a fault or expectation of any shipped scenario is removed with all that refers to it (sampled)", "[slow]") {
   std::minstd_rand random(2);
   for (const LibraryEntry& entry : test::sample(library_entries(library_directory()), 16, 4)) {
     const SystemBuilder system = shippedSystem(entry.name);
@@ -260,7 +260,7 @@ TEST_CASE("a stepper moves one number to the next round value") {
   for (const char* words : {"Shop 2", "web-1", ""}) CHECK(stepped(text, words, 1).empty());
 }
 
-TEST_CASE("a moved or stretched bar is where the next run has its fault") {
+TEST_CASE("a moved or stretched bar is where the next run has its fault", "[slow]") {
   std::minstd_rand random(3);
   for (const char* name :
        {"ambassador/first-retry", "event-sourcing/first-replay", "publish-subscribe/first-fan-out"}) {

@@ -89,7 +89,7 @@ struct Window {
   QSignalSpy opened{&window, &MainWindow::roomOpened};
 };
 
-TEST_CASE("E opens the palette and Ctrl+E the text, which takes keys only while it has the focus") {
+TEST_CASE("E opens the palette and Ctrl+E the text, which takes keys only while it has the focus", "[slow]") {
   Window one;
   one.press(one.room().stage(), Qt::Key_E);
   CHECK(one.window.builder().palette().isVisible());
@@ -279,7 +279,7 @@ TEST_CASE("what the command line sets is in the text, and is no unsaved edit") {
   CHECK(one.room().session().file().fingerprint() == fingerprint);
 }
 
-TEST_CASE("typing reruns the system at the same playhead, and keeps the focus") {
+TEST_CASE("typing reruns the system at the same playhead, and keeps the focus", "[slow]") {
   Window one;
   one.room().session().seek(Instant::at(Duration::milliseconds(400)));
   one.window.desk().setTextShown(true);
@@ -290,7 +290,7 @@ TEST_CASE("typing reruns the system at the same playhead, and keeps the focus") 
   CHECK(one.window.focusWidget() == &one.editor().code());
 }
 
-TEST_CASE("a draft with a mistake does not run, and the room stays") {
+TEST_CASE("a draft with a mistake does not run, and the room stays", "[slow]") {
   Window one;
   one.window.desk().setTextShown(true);
   RunRoom* room = &one.room();
@@ -419,7 +419,7 @@ TEST_CASE("a wish for the editor is forgotten where the run for it fails") {
   CHECK_FALSE(one.window.desk().isOpen());
 }
 
-TEST_CASE("a scenario of the gallery is run with its editor open") {
+TEST_CASE("a scenario of the gallery is run with its editor open", "[slow]") {
   Window one;
   one.window.showGallery();
   emit one.window.gallery()->editWanted("leader-election/first-election");

@@ -82,7 +82,7 @@ struct SlowedDraft : GalleryWindow {
   QTemporaryDir folder;
 };
 
-TEST_CASE("a finding leads to its beginning, and a remedy or cause to the comparison with it") {
+TEST_CASE("a finding leads to its beginning, and a remedy or cause to the comparison with it", "[slow]") {
   SlowedDraft one;
   RunRoom& room = *one.window.room();
   const RunResult result = room.session().file().result().value_or(RunResult());
@@ -136,7 +136,7 @@ TEST_CASE("a remedy is one step of the history, and is applied only to the text 
   CHECK(one.cards().isEmpty());
 }
 
-TEST_CASE("a remedy's card ignores a click that comes as it appears") {
+TEST_CASE("a remedy's card ignores a click that comes as it appears", "[slow]") {
   RemedyCard card({"Bulkhead", "At most 6 calls", "7 → 0 failed", "rejections", {}}, RemedyCard::Role::best, false,
                   nullptr);
   const QSignalSpy applied(&card, &RemedyCard::applyWanted);

@@ -101,7 +101,7 @@ TEST_CASE("a variant and its found failure are compared by name, each with a cur
   }
 }
 
-TEST_CASE("a found failure opens as a branch at its violation, with the causal chain") {
+TEST_CASE("a found failure opens as a branch at its violation, with the causal chain", "[slow]") {
   FinderWindow one;
   one.run(kProjectionWithFlaw);
   one.finder.action()->trigger();

@@ -53,14 +53,14 @@ TEST_CASE("the start screen fits a laptop, and one click plays a pattern's start
   CHECK(one.played() == "circuit-breaker/first-trip");
 }
 
-TEST_CASE("typing and Return open a scenario about a lost write") {
+TEST_CASE("typing and Return open a scenario about a lost write", "[slow]") {
   StartScreen one;
   one.type("lost write");
   one.press(Qt::Key_Return);
   CHECK(one.played() == "publish-subscribe/fail-over");
 }
 
-TEST_CASE("the way back from a run leads to the results of the search") {
+TEST_CASE("the way back from a run leads to the results of the search", "[slow]") {
   StartScreen one;
   one.type("lost write");
   one.press(Qt::Key_Return);
@@ -82,7 +82,7 @@ TEST_CASE("the buttons of the top bar stay where they are when Save appears") {
   CHECK(edit->mapTo(&one.window, QPoint()) == before);
 }
 
-TEST_CASE("letters search although they are keys of the window, and arrows move among the cards") {
+TEST_CASE("letters search although they are keys of the window, and arrows move among the cards", "[slow]") {
   StartScreen one;
   one.type("dead letters");
   CHECK_FALSE(Look::instance().isDark());
@@ -103,7 +103,7 @@ TEST_CASE("a pattern's shelf has its questions in teaching order, and its explan
     CHECK(one.text().contains(qt(part).toHtmlEscaped()));
 }
 
-TEST_CASE("a search without results offers terms that have some") {
+TEST_CASE("a search without results offers terms that have some", "[slow]") {
   StartScreen one;
   one.type("xyzzy<b>");
   CHECK(one.text().contains("No scenarios found for “xyzzy&lt;b&gt;”"));

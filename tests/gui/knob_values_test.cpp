@@ -165,7 +165,8 @@ std::vector<std::string> valuesOf(const KnobValue& knob) {
   return {scale->text(scale->low()), scale->text(scale->low() + scale->step()), scale->text(scale->high())};
 }
 
-TEST_CASE("every knob of every scenario of the library can be turned to every value in every variant (swept)") {
+TEST_CASE("every knob of every scenario of the library can be turned to every value in every variant (swept)",
+          "[slow]") {
   int turned = 0;
   for (const LibraryEntry& entry : test::sweep_of(library_entries(), 40)) {
     const auto source = read_scenario_text(entry.name);

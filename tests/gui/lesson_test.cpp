@@ -32,7 +32,7 @@ void writeLessonBytes(const QString& path, const QByteArray& bytes) {
   file.write(bytes);
 }
 
-TEST_CASE("Page Down alone gives a lesson, and Page Up shows the same pictures in reverse") {
+TEST_CASE("Page Down alone gives a lesson, and Page Up shows the same pictures in reverse", "[slow]") {
   LessonWindow one;
   std::vector<QImage> seen{one.picture()};
   while (!one.script().isLast()) {
@@ -124,7 +124,7 @@ TEST_CASE("questions and tasks of a lesson take number keys, and another seed ke
   CHECK(one.script().isOpen());
 }
 
-TEST_CASE("a moment of a branch is added to a new lesson, and a lesson with errors is left alone") {
+TEST_CASE("a moment of a branch is added to a new lesson, and a lesson with errors is left alone", "[slow]") {
   const QTemporaryDir folder;
   LessonWindow one;
   one.script().goTo(1);

@@ -135,7 +135,7 @@ TEST_CASE("panels exist only while the details are open, share the timeline's ax
   CHECK(one.room().findChild<TimeView*>() == nullptr);
 }
 
-TEST_CASE("the other variants run in the background, for their lines and the closing sentence") {
+TEST_CASE("the other variants run in the background, for their lines and the closing sentence", "[slow]") {
   Laptop one;
   one.window.runVariants();
   one.run(twoLoads());

@@ -11,7 +11,7 @@ test::Outcome window(const std::vector<std::string>& arguments) {
   return test::run_command(test::built_file("gui/orrery-window"), arguments, {{"ORRERY_PROGRAM", ORRERY_PROGRAM}});
 }
 
-TEST_CASE("a picture of a moment is written without a display, in the size asked for") {
+TEST_CASE("a picture of a moment is written without a display, in the size asked for", "[slow]") {
   const test::MadeRun run("leader-election/leader-crash", {"--until", "3s"});
   const QTemporaryDir folder;
   const std::string light = folder.filePath("light.png").toStdString(),
@@ -45,7 +45,7 @@ TEST_CASE("two runs are shown side by side, and a second one that is none is ref
   CHECK_THAT(scenario.err, Catch::Contains("--compare requires two run files"));
 }
 
-TEST_CASE("a scenario is run for its picture, and the stage alone can be a vector picture") {
+TEST_CASE("a scenario is run for its picture, and the stage alone can be a vector picture", "[slow]") {
   const QTemporaryDir folder;
   const QString path = folder.filePath("stage.svg");
   CHECK(window(
@@ -58,7 +58,7 @@ TEST_CASE("a scenario is run for its picture, and the stage alone can be a vecto
   CHECK(text.contains("server-1"));
 }
 
-TEST_CASE("a picture that cannot be taken is an error with its reason") {
+TEST_CASE("a picture that cannot be taken is an error with its reason", "[slow]") {
   const test::Outcome unwritable =
       window({"leader-election/first-election", "--screenshot", "/nowhere/at/all/out.png"});
   CHECK(unwritable.exit_code == 2);

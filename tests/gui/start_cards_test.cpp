@@ -54,7 +54,7 @@ double secondsInPage(const page::Source& source, const Record& answer) {
   return pace.watched_at(answer.time) / 1000 + static_cast<double>(holds);
 }
 
-TEST_CASE("each start card's question is answered within 15 seconds of playback") {
+TEST_CASE("each start card's question is answered within 15 seconds of playback", "[slow]") {
   for (const picture::Emblem& card : picture::emblems()) {
     INFO(card.question);
     const Answer& answer = kAnswers.at(card.question);

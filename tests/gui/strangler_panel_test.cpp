@@ -27,7 +27,7 @@ TEST_CASE("a migration shows where routes stand, and how many entities both syst
   CHECK(differing(15_s) > 20);
 }
 
-TEST_CASE("each of two migrations shows the figures that it has alone") {
+TEST_CASE("each of two migrations shows the figures that it has alone", "[slow]") {
   const auto migration = [](std::string_view name, int rate, std::string_view lag) {
     return fmt::format(R"(
   {0}-user: {{ kind: client, arrivals: constant rate={1}/s, mix: {{ put: 100% }}, calls: {{ {0}-facade: {{}} }} }}

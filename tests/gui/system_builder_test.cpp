@@ -174,7 +174,7 @@ variants:
   CHECK_FALSE(system.builder().withGroup("a: b", *find_node_kind("service")));
 }
 
-TEST_CASE("every kind can be added, and its form has all its settings") {
+TEST_CASE("every kind can be added, and its form has all its settings", "[slow]") {
   for (const NodeKind& kind : node_kinds()) {
     INFO(kind.name);
     SystemInTheMaking system;

@@ -279,7 +279,8 @@ TEST_CASE(
 }
 
 TEST_CASE(
-    "the knobs stay scrolled in the next run, the same seed is no new run, and another scenario has its own panel") {
+    "the knobs stay scrolled in the next run, the same seed is no new run, and another scenario has its own panel",
+          "[slow]") {
   GalleryWindow one;
   one.window.setFixedSize(4200, 900);
   one.window.runScenario({"circuit-breaker/first-trip", 1, {}, {}});

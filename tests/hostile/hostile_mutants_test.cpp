@@ -36,7 +36,7 @@ bool is_caught_by(const std::string& checker) {
 
 }  // namespace
 
-TEST_CASE("election-safety catches a Raft that votes twice in a term, under hostile faults") {
+TEST_CASE("election-safety catches a Raft that votes twice in a term, under hostile faults", "[slow]") {
   CHECK(is_caught_by<VotesTwice>("election-safety"));
 }
 
@@ -48,7 +48,7 @@ TEST_CASE("log-matching catches a Raft that skips the consistency check, under h
   CHECK(is_caught_by<SkipsTheConsistencyCheck>("log-matching"));
 }
 
-TEST_CASE("leader-completeness catches a Raft that votes for shorter logs, under hostile faults") {
+TEST_CASE("leader-completeness catches a Raft that votes for shorter logs, under hostile faults", "[slow]") {
   CHECK(is_caught_by<VotesForShorterLogs>("leader-completeness"));
 }
 
@@ -60,7 +60,7 @@ TEST_CASE("exactly-once catches a Raft that ignores sessions, under hostile faul
   CHECK(is_caught_by<IgnoresSessions>("exactly-once"));
 }
 
-TEST_CASE("linearizability catches a Raft that reads locally, under hostile faults") {
+TEST_CASE("linearizability catches a Raft that reads locally, under hostile faults", "[slow]") {
   CHECK(is_caught_by<ReadsLocally>("linearizability"));
 }
 

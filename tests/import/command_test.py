@@ -8,6 +8,7 @@ import subprocess
 import unittest
 from typing import Any
 
+import suite
 from harness import ProgramTest
 
 Span = dict[str, Any]
@@ -81,6 +82,7 @@ class Figures(ProgramTest):
                 self.check_recorded(row, spans)
                 self.check_simulated(row, draft)
 
+    @suite.slow
     def test_both_sides_agree_with_a_second_method(self) -> None:
         for seed in (1, 2):
             self.check_random_system(seed)
@@ -162,6 +164,7 @@ class Report(ProgramTest):
                  for i, (name, tags) in enumerate(calls, 1)]
         self.assertNotIn("zq", str(self.report([span(0, 0, "shop buy", 0, 5000), *spans])))
 
+    @suite.slow
     def test_a_large_import_tells_its_progress_without_a_terminal(self) -> None:
         done = self.orrery("import", self.write("t.json", simple() * 3000))
         self.assertRegex(done.stderr, "(?s)Reading: .*Joining.*Looking.*Drafting.*Running")

@@ -8,6 +8,7 @@ from random_applications import Recorder
 
 
 class RandomApplications(ProgramTest):
+    @suite.slow
     @suite.swept
     def test_latencies_fit(self) -> None:
         rows: list[dict[str, Any]] = []

@@ -7,6 +7,7 @@ import unittest
 from pathlib import Path
 from typing import NamedTuple
 
+import suite
 from harness import ProgramTest
 
 HOTROD = Path(__file__).resolve().parent / "hotrod"
@@ -60,12 +61,14 @@ class Predictions(ProgramTest):
         return (abs(predicted.p50 / truth.p50 - 1) <= 0.2 and abs(predicted.p99 / truth.p99 - 1) <= 0.2
                 and abs(predicted.success_rate - truth.success_rate) <= 0.03)
 
+    @suite.slow
     def test_light_load_predicts_two_requests_per_second(self) -> None:
         draft = self.draft()
         for arrivals in (self.recorded_arrivals("load-2"), "poisson rate=2/s"):
             with self.subTest(arrivals):
                 self.assertTrue(self.is_predicted("load-2", self.simulate(draft, arrivals, "30s", seeds=9)))
 
+    @suite.slow
     def test_traces_of_incidents_improve_their_prediction(self) -> None:
         drafts = [self.draft(), self.draft(*INCIDENTS)]
         for run, fault in INCIDENTS.items():
@@ -74,6 +77,7 @@ class Predictions(ProgramTest):
             with self.subTest(run):
                 self.assertEqual([self.is_predicted(run, result) for result in results], [False, True])
 
+    @suite.slow
     def test_an_incident_alone_gives_a_healthy_draft(self) -> None:
         for run in INCIDENTS:
             draft = self.json("import", HOTROD / f"{run}.jaeger.json.gz", codes=(0,))["scenario"]

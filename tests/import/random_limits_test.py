@@ -116,6 +116,7 @@ class RandomLimits(ProgramTest):
         self.assertGreater(total["found"], found_min * (total["found"] + total["missed"] + total["inexact"]))
         self.assertLess(total["false"], 0.02 * total["absent"])
 
+    @suite.slow
     @suite.swept
     def test_limits_are_found_and_not_invented(self) -> None:
         for recording in suite.sample(RECORDINGS, len(RECORDINGS)):

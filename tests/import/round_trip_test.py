@@ -139,6 +139,7 @@ class RoundTrip(ProgramTest):
             figures = zip(("p50", "p99"), *(self.latencies(one, factor * graph.rate) for one in (draft, original)))
             yield from (check_latency(figure + suffix, found, true) for figure, found, true in figures)
 
+    @suite.slow
     @suite.swept
     def test_random_graphs(self) -> None:
         first, last = map(int, os.environ.get("ORRERY_GRAPHS", "7001..7030").split(".."))

@@ -208,6 +208,7 @@ class Formats(LogCase):
         self.assertEqual(done.stderr, "")
         return re.findall(r'"fingerprint": ?"(\w+)"', done.stdout)[-1]
 
+    @suite.slow
     @suite.sampled
     def test_each_format_gives_the_run_of_a_plain_table(self):
         for seed in SEEDS:

@@ -49,6 +49,7 @@ class Platforms(InputCase):
         for command in ("validate", "run"):
             self.assert_refused(scenario, "host 'store', whose speed is 0", command=command)
 
+    @suite.slow
     def test_errors_name_the_line_and_the_fix(self):
         for platform, cause in [
             (configured("smpi/os", "network/TCP_gamma"), "p.xml:4: Bad config key: network/TCP_gamma; did you mean "

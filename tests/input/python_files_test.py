@@ -46,6 +46,7 @@ class PythonFiles(ProgramTest):
     def fingerprint(self, text: str, *arguments: str) -> str:
         return str(self.json("run", self.write("s.yaml", text), *arguments)["runs"][0]["fingerprint"])
 
+    @suite.slow
     def test_each_writer_gives_the_same_run(self) -> None:
         expected = self.fingerprint(SCENARIO)
         loaded, computed = yaml.safe_load(SCENARIO), yaml.safe_load(SCENARIO)
@@ -59,6 +60,7 @@ class PythonFiles(ProgramTest):
                 self.assertEqual(self.fingerprint(write(loaded)), expected)
                 self.assertEqual(self.fingerprint(write(computed)), expected)
 
+    @suite.slow
     def test_options_take_formatted_values(self) -> None:
         expected = self.fingerprint(SCENARIO)
         self.assertEqual(self.fingerprint(SCENARIO, "--seed", "3.0"), self.fingerprint(SCENARIO, "--seed", "3"))
@@ -106,6 +108,7 @@ class PythonFiles(ProgramTest):
             done = self.orrery("validate", self.write("s.yaml", SCENARIO.replace(old, new)), codes=(2,))
             self.assertIn(cause, done.stderr)
 
+    @suite.slow
     @suite.swept
     def test_the_shipped_files_stay_valid(self) -> None:
         shutil.copytree(LIBRARY, self.folder / "library")

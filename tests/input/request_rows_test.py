@@ -2,6 +2,7 @@
 import unittest
 from pathlib import Path
 
+import suite
 from logs_test import COMBINED, TRANSACTION, LogCase, json_lines
 
 HAPROXY = Path(__file__).with_name("haproxy-2.6.txt").read_text()  # written by HAProxy 2.6.12
@@ -14,6 +15,7 @@ class RequestRows(LogCase):
         self.assertEqual(self.fingerprint(self.samples(log, arguments)),
                          self.fingerprint(self.samples("".join(f"{one}ms\n" for one in milliseconds))))
 
+    @suite.slow
     def test_connections_in_an_envoy_log(self) -> None:
         rows = [("GET", 200, 4), ("GET", 0, 6), (None, 0, 3600012), ("GET", 101, 90000)]
         text = "".join(ISTIO.format("GET / HTTP/1.1" if method else "- - -", *rest) for method, *rest in rows)
@@ -42,6 +44,7 @@ class RequestRows(LogCase):
         self.assert_samples(log, [100, 500, 9], "each attempt in 1 row", "column=urt")
         self.assertIn("2 arrivals over 591 ms", self.accepted(self.arrivals(log)).stdout)
 
+    @suite.slow
     def test_haproxy(self) -> None:
         self.assert_samples(HAPROXY, [24, 17, 40, 401, 9], "left out 1 row of TCP connections; left out 1 row without "
                             "a request; left out 2 rows of requests that reached no server")

@@ -8,6 +8,7 @@ class Samples(InputCase):
         self.write("my data.csv", table)
         return changed(QUEUE, "exponential mean=2ms", f'empirical file="my data.csv" {arguments}')
 
+    @suite.slow
     def test_forms_of_the_same_samples(self):
         plain = self.fingerprint(self.scenario("0.125\n0.00005\n1.25\n"))
         self.assertNotEqual(plain, self.fingerprint(self.scenario("0.125\n0.00005\n1.26\n")))
@@ -70,6 +71,7 @@ class Arrivals(InputCase):
         self.write("log.csv", table)
         return changed(QUEUE, "poisson rate=5/s", f"trace file=log.csv {arguments}")
 
+    @suite.slow
     def test_column_and_unit(self):
         plain = self.fingerprint(self.scenario("time\n0.5\n1.5\n"))
         for table, arguments in [

@@ -42,7 +42,7 @@ TEST_CASE("a pattern that only its own table knows has its story, metrics and in
   CHECK(has(run.out, "lights-in-turn"));
 }
 
-TEST_CASE("it is listed, described and part of the schema") {
+TEST_CASE("it is listed, described and part of the schema", "[slow]") {
   CHECK(has(with_lanterns({"list", "--all"}).out, "It burns for a while and goes out."));
   const Outcome pattern = with_lanterns({"describe", "lantern"});
   for (const char* part :

@@ -70,6 +70,7 @@ class DamageTest(ProgramTest):
     def total(self, key):
         return sum(account[key] for account in self.result["data"]["accounts"])
 
+    @suite.slow
     def test_damage_is_a_finding_and_fails_only_a_bound_on_its_metric(self):
         for name, metric, group, other, count in (("event-without-commit", DAMAGES[0], "shop", "orders", 40),
                                                   ("each-instance-credits", DAMAGES[1], "accounts", "worker", 200),
@@ -83,6 +84,7 @@ class DamageTest(ProgramTest):
                 self.run_design(name, expect=bounds)
                 self.run_design(name, expect=f"{{ metric: {metric}, is: 0 }}", codes=(1,))
 
+    @suite.slow
     def test_the_repaired_designs_have_no_damage(self):
         ending = "{ put: { steps: [{ call: east, chance: 70% }] } }"
         for name, setting, *options in (("event-without-commit", "faults.fault-1.enabled=false"),
@@ -151,6 +153,7 @@ class DamageTest(ProgramTest):
             WHERE log.node = '{target}-1' AND log.name IN ('write_committed', 'event_stored', 'effect_applied')
             OR log.node = '{target}-reader-1' AND log.name = 'message_done'""")]
 
+    @suite.slow
     @suite.swept
     def test_half_done_operations_of_random_systems_agree_with_the_run_file(self):
         damaged = 0
@@ -170,6 +173,7 @@ class DamageTest(ProgramTest):
                 self.assertLessEqual(self.total("half_done"), partial, json.dumps(scenario))
         self.assertGreater(damaged, 0)
 
+    @suite.slow
     @suite.swept
     def test_multiplied_effects_of_random_systems_agree_with_the_run_file(self):
         for seed in suite.sample(range(FIRST, LAST + 1), 10):

@@ -23,6 +23,7 @@ class FinalDataTest(ProgramTest):
     def text(self, name, *options):
         return " ".join(self.orrery("run", self.design(name), *options, codes=(0, 1)).stdout.split())
 
+    @suite.slow
     def test_a_copy_that_differs_fails_and_its_correct_variant_holds(self):
         for name, copy, source, keys, cause in (("copy-ends-older", "copy", "source", 11, "reordered"),
                                                 ("two-stores-race", "index", "db", 7, "reordered"),
@@ -84,6 +85,7 @@ class FinalDataTest(ProgramTest):
         self.assertEqual(self.states["once-over-moves"], "not promised")
         self.accounts(self.design("shard-retries", "{ invariants: once-over-moves }"), 1)
 
+    @suite.slow
     def test_the_verdict_names_what_the_scenario_chose(self):
         for name, words in (("ignored-write", "80 writes missing at index"),
                             ("ignored-publish", "40 writes missing at courier"),
@@ -104,6 +106,7 @@ class FinalDataTest(ProgramTest):
         self.assertIn("Data 99 writes acknowledged", self.text("two-hops"))
         self.assertIn("71 of them refused", self.text("cancellation-overtakes", *FLAWED))
 
+    @suite.slow
     def test_counts_stay_exact_after_old_flows_and_sagas_are_dropped(self):
         fast = ("--set", "system.user.arrivals=constant rate=1200/s")
         accounts = self.accounts(self.design("ignored-write"), 0, *FLAWED, *fast, "--set", "system.index.workers=64")

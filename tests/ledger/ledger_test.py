@@ -34,6 +34,7 @@ class LedgerTest(ProgramTest):
     def metric(self, name, group):
         return next(one["figure"] for one in self.result["metrics"] if (one["name"], one.get("of")) == (name, group))
 
+    @suite.slow
     def test_each_flawed_design_fails_and_names_its_setting(self):
         for name, variant, group, lost, setting, metric in (
                 ("failover", "", "db", 24, "commit: asynchronous", "commits_lost"),
@@ -61,6 +62,7 @@ class LedgerTest(ProgramTest):
         bound = "{ metric: double_effects, of: pay, at_least: 1 }"
         self.accounts(self.design("charged-twice", "{ invariants: all }", bound), 0)
 
+    @suite.slow
     def test_the_verdict_follows_what_the_scenario_expects(self):
         every = "{ invariants: all }"
         for code, words, *expect in (
@@ -99,6 +101,7 @@ class LedgerTest(ProgramTest):
         self.assertEqual(mailer["lost"], 0)
         self.assertGreater(mailer["set_aside"], 50)
 
+    @suite.slow
     def test_the_disk_of_a_node_that_is_down_is_pending_unless_it_will_be_erased(self):
         for kind in ("service, data: key-value", "database", "raft", "quorum-store, count: 3"):
             for disk, code, outcome in (("keep", 0, "pending"), ("lose", 1, "lost")):

@@ -48,6 +48,7 @@ class ShippedLessons(ProgramTest):
         self.assertEqual(unseen_figures(step), ["2%", "73 ms", "823 ms"])
         self.assertEqual(future_dates(step), ["at 3 s"])
 
+    @suite.slow
     @suite.sampled
     def test_each_lesson(self):
         names = re.findall(r"lessons/([\w-]+)", self.orrery("list", "lessons").stdout)

@@ -9,6 +9,7 @@ SERVERS = ("kind: raft", "kind: etcd, like: etcd-3.5", "kind: zookeeper, like: z
 
 
 class Delays(ProgramTest):
+    @suite.slow
     @suite.swept
     def test_the_metrics_agree_with_the_log(self):
         draw = random.Random(1)

@@ -12,6 +12,7 @@ def figure(predicted: float, measured: float, interval: list[float]) -> dict:
 
 
 class Medians(unittest.TestCase):
+    @suite.slow
     def test_the_interval_agrees_with_resampling(self) -> None:
         draws = random.Random(1)
         for case, column in [("etcd-kill-3-nodes-1000ms", "outage_ms"), ("patroni-kill-ttl-30s", "outage_ms"),

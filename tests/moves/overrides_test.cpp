@@ -178,7 +178,7 @@ TEST_CASE("an alias of a setting replaces the other spelling") {
   CHECK(overridden(text, {{"system.log.delivery.retries", "4"}}) == with_each(text, "max_attempts: 2", "retries: 4"));
 }
 
-TEST_CASE("the edited text of a shipped scenario runs as its random overrides do (sampled)") {
+TEST_CASE("the edited text of a shipped scenario runs as its random overrides do (sampled)", "[slow]") {
   std::mt19937 random(1);
   for (const LibraryEntry& entry : test::sample(test::one_in(4, library_entries(), 0), 5))
     check_random_overrides(read_scenario_text(entry.name).value(), random);

@@ -48,7 +48,7 @@ const Group& group_called(const Scenario& scenario, const std::string& name) {
 
 }  // namespace
 
-TEST_CASE("each move that adds groups cures its harm, and damages no data") {
+TEST_CASE("each move that adds groups cures its harm, and damages no data", "[slow]") {
   constexpr std::array<const char*, 3> kCures[] = {
       {"bad-instance", "ambassador", "api"},    {"busy-reads", "cache", "db"},
       {"busy-reads", "read-model", "db"},       {"busy-writes", "shards", "db"},

@@ -30,7 +30,7 @@ CardPlaces savedPlacesOf(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("every place that a main tile offers gives a valid system") {
+TEST_CASE("every place that a main tile offers gives a valid system", "[slow]") {
   const SystemBuilder shop = builderOf(kShop);
   for (const TileShelf& shelf : tileShelves())
     for (const Tile& tile : shelf.tiles) {

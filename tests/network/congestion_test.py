@@ -50,6 +50,7 @@ class Congestion(ProgramTest):
         # The 220 segments need windows of 10, 20, 40, 80 and 160.
         self.assertAlmostEqual(delays(messages, two_zones(10**7, 0.05))[-1], 0.45, delta=0.02)
 
+    @suite.slow
     def test_a_long_transfer_follows_the_formula_of_mathis(self) -> None:
         draw = generator("Mathis")
         for _ in range(6):
@@ -108,6 +109,7 @@ class Congestion(ProgramTest):
             self.assertEqual(len(caveats), 1 if expected else 0, (network, caveats))
             self.assertIn(expected, "".join(caveats))
 
+    @suite.slow
     def test_hundreds_of_concurrent_transfers_end_as_in_an_ideal_fair_queue(self) -> None:
         draw, bandwidth = generator("crowd"), 10**6
         messages = poisson_messages(draw, [log_uniform(draw, 7e4, 1e6) for _ in range(400)], 200, 5 * bandwidth)
@@ -116,6 +118,7 @@ class Congestion(ProgramTest):
             for delay, ideal in zip(delays(messages, network), fair_queue(messages, bandwidth)):
                 self.assertAlmostEqual(delay - 0.001, ideal, delta=0.001)
 
+    @suite.slow
     @suite.swept
     def test_mean_delays_agree_with_ns3_and_linux_except_in_the_known_mixes(self) -> None:
         rows = [json.loads(line) for line in REFERENCE_MEANS.read_text().splitlines()]

@@ -87,6 +87,7 @@ class FaultsMatter(ProgramTest):
         self.assertEqual(set(general) - NOT_FAULTS, {name.split()[0] for name in FAULTS} | {"rolling-update"})
         self.assertEqual(set(self.definitions()["condition"]["properties"]), {*CONDITIONS, "link", "reorder_by"})
 
+    @suite.slow
     def test_each_fault_and_link_condition_acts_on_streams_and_datagrams_of_each_size(self):
         faults = NETWORK_FAULTS | RECEIVER_FAULTS
         causes = [("none", ""), *(("fault", name) for name in faults), *(("condition", name) for name in CONDITIONS)]
@@ -137,6 +138,7 @@ class FaultsMatter(ProgramTest):
                 self.assertNotEqual(*(deliveries(messages, two_zones(10**6, 0.001, messages=model, **extra), transport,
                                                  faults) for extra in ({}, setting)))
 
+    @suite.slow
     @suite.sampled
     def test_each_fault_acts_on_each_kind_unless_the_program_says_otherwise(self):
         """What a fault does to a program node depends on the program; the datagrams above come from one."""

@@ -87,6 +87,7 @@ class Queueing(ProgramTest):
         done = self.orrery("run", *arguments, "--quiet", codes=(0, 1, 4))
         self.assertEqual(done.returncode, 0, done.stdout)
 
+    @suite.slow
     def test_the_cases_hold(self):
         for file in sorted(Path(__file__).resolve().with_name("cases").glob("*.yaml")):
             with self.subTest(case=file.stem):

@@ -140,7 +140,7 @@ show: { claim: )" +
   }
 }
 
-TEST_CASE("claim: its values equal the run's metrics over the same windows") {
+TEST_CASE("claim: its values equal the run's metrics over the same windows", "[slow]") {
   std::set<const MetricFamily*> checked;
   for (const char* name : {"circuit-breaker/first-trip", "leader-election/first-election", "ambassador/first-retry",
                            "cqrs/first-stale-read", "event-sourcing/first-replay", "publish-subscribe/first-fan-out",

@@ -90,7 +90,7 @@ TEST_CASE("comparison: added and removed groups, calls and faults are put into w
   CHECK(shopChanges(slowed, comparedShop({}, slow + crash)) == ShopChanges{"Added: crash of shop-1 at 200 ms for 1 s"});
 }
 
-TEST_CASE("comparison: the verdict agrees with the failures in the run files, in both directions") {
+TEST_CASE("comparison: the verdict agrees with the failures in the run files, in both directions", "[slow]") {
   const auto failures = [](const std::string& path) {
     return std::ranges::count_if(test::open_run(path).events(RecordId{1}, 100'000), [](const run_file::Event& event) {
       return event.record.kind == RecordKind::failed || event.record.kind == RecordKind::info;

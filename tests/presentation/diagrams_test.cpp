@@ -81,7 +81,7 @@ void check_geometry(DrawnRun& run) {
       check_geometry(run.at(Instant::at(run.file().reached().since_start() * part / 6), n));
 }
 
-TEST_CASE("a starter has its pattern's diagram, which changes only at the instants that it lists") {
+TEST_CASE("a starter has its pattern's diagram, which changes only at the instants that it lists", "[slow]") {
   const std::string scenario =
       GENERATE("sharding/first-rebalance", "strangler-fig/first-migration", "publish-subscribe/first-fan-out",
                "event-sourcing/first-replay", "cqrs/first-stale-read", "ambassador/first-retry");
@@ -156,7 +156,7 @@ TEST_CASE("the ring counts the chunks that travel to a new shard, and traces a k
   }
 }
 
-TEST_CASE("every placement has a picture that fits, with few or many chunks and shards") {
+TEST_CASE("every placement has a picture that fits, with few or many chunks and shards", "[slow]") {
   const std::string placement = GENERATE("ring points=8", "modulo", "ranges", "slots", "jump");
   const bool is_large = GENERATE(false, true);
   INFO(placement);

@@ -94,7 +94,7 @@ TEST_CASE("event cards: a missed change is shown as missed from then on") {
              Catch::Contains(fmt::format(" {} missed", lost)) && !Catch::Contains("caught up"));
 }
 
-TEST_CASE("event cards: a count in mid-run is that of a run that ends there") {
+TEST_CASE("event cards: a count in mid-run is that of a run that ends there", "[slow]") {
   const std::string mailer = ORRERY_SOURCE_DIR "/tests/presentation/discarding-mailer.yaml";
   EventRun whole(mailer, "", "6s");
   for (const std::int64_t time : {1730, 3000, 5000}) {

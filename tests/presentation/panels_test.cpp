@@ -248,7 +248,7 @@ TEST_CASE("messages that will be lost are not revealed before they are seen") {
   CHECK_THAT(run.summary(25_s), Contains("lost"));
 }
 
-TEST_CASE("the migration panel shows a route's stage and its differing data") {
+TEST_CASE("the migration panel shows a route's stage and its differing data", "[slow]") {
   PanelRun run("migration", "strangler-fig/half-written", {"--variant", "twice", "--until", "16s"});
   CHECK_THAT(run.summary(16_s), StartsWith("orders: shadow since") && Contains("entities differ between the two"));
 }

@@ -93,7 +93,7 @@ TEST_CASE("a chart shows delays and background calls, also without timeouts") {
   CHECK_THAT(run.text(), !Contains("waits for audit"));
 }
 
-TEST_CASE("the waits and outcomes of attempts agree with a separate simulation of the queue") {
+TEST_CASE("the waits and outcomes of attempts agree with a separate simulation of the queue", "[slow]") {
   std::mt19937 draw(1);
   std::map<Attempt::Outcome, int> outcomes;
   for (int round = 0; round < 8; ++round) {

@@ -81,7 +81,7 @@ TEST_CASE("two compared runs of the same groups have each group in the same plac
   }
 }
 
-TEST_CASE("every node of a random system has a place of its own inside the scene") {
+TEST_CASE("every node of a random system has a place of its own inside the scene", "[slow]") {
   std::mt19937 random(7);
   for (int round = 0; round < 60; ++round) {
     INFO("round " << round);
@@ -103,7 +103,7 @@ TEST_CASE("every node of a random system has a place of its own inside the scene
   }
 }
 
-TEST_CASE("the cards of a random system keep their sides at every size, and instances stand in order") {
+TEST_CASE("the cards of a random system keep their sides at every size, and instances stand in order", "[slow]") {
   std::mt19937 random(8);
   for (int round = 0; round < 30; ++round) {
     INFO("round " << round);

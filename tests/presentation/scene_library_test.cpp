@@ -101,7 +101,7 @@ void check_library(const std::string& part_of_name) {
   for (const LibraryEntry& entry : test::sweep_of(entries, 2)) check_variants_of(entry);
 }
 
-TEST_CASE("the scenes of the starters are readable and true (sampled)") { check_library("/first-"); }
+TEST_CASE("the scenes of the starters are readable and true (sampled)", "[slow]") { check_library("/first-"); }
 
 TEST_CASE("the scenes of the shipped scenarios are readable and true", "[.scenes]") {
   check_library("/" + test::test_part() + "/");

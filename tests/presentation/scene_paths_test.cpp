@@ -134,7 +134,7 @@ void check_random_partitions(ShownRun& run, View view, const std::string& peers)
   }
 }
 
-TEST_CASE("paths: one line encloses any subset of a tight grid") {
+TEST_CASE("paths: one line encloses any subset of a tight grid", "[slow]") {
   std::mt19937 random(1);
   for (int trial = 0; trial < 300; ++trial) {
     INFO("trial " << trial);
@@ -153,7 +153,7 @@ TEST_CASE("paths: one line encloses any subset of a tight grid") {
   }
 }
 
-TEST_CASE("paths: any partition is one wall that crosses no card, with each label on its own side") {
+TEST_CASE("paths: any partition is one wall that crosses no card, with each label on its own side", "[slow]") {
   for (const int servers : {3, 5, 7}) {
     ShownRun run(cluster(servers));
     for (const View& view : {View{1366, 480}, View{1024, 320}, View{366, 0}})

@@ -37,6 +37,7 @@ class Mistakes(NodeTest):
         self.assertRegex(self.orrery("log", "r.orrery").stdout, "(?s)prints: about to divide.*Traceback")
         self.assertIn("timer tick fires", self.orrery("why", "r.orrery", failure["record"]).stdout)
 
+    @suite.slow
     def test_files_that_are_no_node(self):
         for text, kind, said in [("class Server(:\n", "exception", 'File "mine.py", line 1'),
                                  ("x = 1\n", "invalid-action", "no subclass of Node"),

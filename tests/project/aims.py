@@ -32,6 +32,7 @@ class Aims(ProgramTest):
         with self.assertRaises(KeyError), suite.aim("ORRERY_OTHER_SEEDS", "94%"):
             raise KeyError
 
+    @suite.slow
     def test_a_sweep_excuses_a_missed_bound_but_not_what_is_forbidden(self):
         slow, forbidden = "{ metric: leaderless_time, at_most: 1ms }", "{ event: became_leader, of: server, at_most: 0 }"
         for expect, verdict, code in [(slow, 1, 0), (forbidden, 1, 1), (f"{slow}, {forbidden}", 1, 1), ("x", 2, 1)]:

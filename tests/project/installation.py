@@ -31,6 +31,7 @@ class Installation(unittest.TestCase):
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
+    @suite.slow
     def test_the_command_line(self):
         self.install("--component", "cli")
         share = self.prefix / "share"

@@ -88,6 +88,7 @@ class Manual(unittest.TestCase):
         written = {page for page in ROOT.glob("docs/**/*.md") if "<!-- Generated. " not in page.read_text()}
         self.assertFalse(written - {target for target, _ in links(ROOT / "README.md")})
 
+    @suite.slow
     def test_pages_that_other_files_name_exist(self):
         files = [ROOT / "orrery", *ROOT.glob("*.cmake"),
                  *(file for folder in ("sim", "gui", "tests", "scenarios") for file in (ROOT / folder).rglob("*")
@@ -136,14 +137,17 @@ class Manual(unittest.TestCase):
     def test_getting_started(self):
         self.follow("docs/start/getting-started.md")
 
+    @suite.slow
     def test_readme(self):
         self.follow("README.md")
 
+    @suite.slow
     def test_the_minimal_scenario_of_each_pattern(self):
         for folder in PATTERNS:
             with self.subTest(folder.name):
                 self.follow(f"docs/patterns/{folder.name}.md")
 
+    @suite.slow
     def test_first_scenario(self):
         self.follow("docs/start/first-scenario.md")
 

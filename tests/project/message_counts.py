@@ -88,6 +88,7 @@ def measured(run):
 
 
 class MessageCounts(unittest.TestCase):
+    @suite.slow
     @suite.sampled
     def test_metrics_agree_with_the_end_points(self):
         program = Path(os.environ["ORRERY_BUILD"]) / "sim/cli/orrery"

@@ -157,6 +157,7 @@ def compare(seed):
 class OrderCounts(unittest.TestCase):
     seeds = range(1, 25)
 
+    @suite.slow
     @suite.sampled
     def test_figures_agree_with_the_history(self):
         table = collections.defaultdict(collections.Counter)

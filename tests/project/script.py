@@ -65,6 +65,7 @@ class Script(unittest.TestCase):
         self.assertNotIn("clang", calls)
         self.assertIn("--build", calls)
 
+    @suite.slow
     def test_the_jobs_fit_in_the_memory_of_the_machine_and_of_the_container(self):
         script = self.home / "orrery"
         script.write_text(script.read_text().replace("/proc/", "./").replace("/sys/fs/cgroup/", "./"))
@@ -90,6 +91,7 @@ class Script(unittest.TestCase):
         self.assertEqual(lines, ["orrery: building, 1% done", "orrery: building, 25% done, about 5 min left",
                                  "orrery: building, 90% done, less than a minute left"])
 
+    @suite.slow
     @needs_apt
     def test_nothing_is_installed_for_a_site_without_a_mirror_of_each_release(self):
         self.mock("apt-get", '[ "$1" = indextargets ] || { touch "$HOME/installed"; exit 100; }')
@@ -150,6 +152,7 @@ class Script(unittest.TestCase):
         self.assertEqual(done.returncode, 2)
         self.assertRegex(done.stderr, "CMake 3.22.1 is too old(.|\\n)*portable archive")
 
+    @suite.slow
     def test_a_folder_of_tests_is_built_and_run_alone(self):
         for folder in ("core", "patterns", "patterns/leader_election"):
             (self.home / "tests" / folder).mkdir(parents=True)
@@ -166,15 +169,18 @@ class Script(unittest.TestCase):
         self.assertEqual(done.returncode, 2)
         self.assertIn("core patterns patterns/leader_election", done.stderr)
 
+    @suite.slow
     def test_only_a_plain_test_command_omits_the_long_tests(self):
         self.mock("cmake", "true")
-        self.mock("ctest", 'echo "all=$ORRERY_ALL" "$@" -L -R')
+        self.mock("ctest", 'echo "all=$ORRERY_ALL" "omit=$ORRERY_OMIT_SLOW" "$@" -L -R')
         for options, is_quick in [([], True), (["--all"], False), (["-R", "a", "--all"], False), (["-L", "a"], False)]:
             with self.subTest(options):
                 called = self.orrery("test", *options).stdout
                 self.assertEqual("--label-exclude long" in called, is_quick)
                 self.assertEqual(called.startswith("all=1 "), "--all" in options)
                 self.assertNotIn("--all", called)
+                self.assertEqual("omit=1" in called, is_quick)
+        self.assertNotIn("omit=1", self.orrery("test", ORRERY_CI="1").stdout)
 
     def test_the_tools_are_built_when_the_program_asks_for_them(self):
         built = self.home / "build/release"

@@ -133,6 +133,7 @@ def search():
 
 
 class SettingsMatter(ProgramTest):
+    @suite.slow
     @suite.sampled
     def test_each_setting_changes_some_run(self):
         known = witnesses()

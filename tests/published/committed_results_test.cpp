@@ -133,7 +133,7 @@ TEST_CASE("a batch may replace each committed report, because none was edited") 
   }
 }
 
-TEST_CASE("the table of published values matches the experiment files and the committed results") {
+TEST_CASE("the table of published values matches the experiment files and the committed results", "[slow]") {
   std::string table =
       "# Published and simulated values\n\n"
       "Generated from the committed results. Each report names its source; see also "
@@ -164,7 +164,7 @@ TEST_CASE("the table of published values matches the experiment files and the co
   test::check_golden_text(kResults / "published.md", table);
 }
 
-TEST_CASE("the start screens' table of published values matches the committed results") {
+TEST_CASE("the start screens' table of published values matches the committed results", "[slow]") {
   std::vector<std::string> batches;
   std::ranges::transform(published_experiments(), std::back_inserter(batches), recorded_batch);
   test::check_golden_text(ORRERY_SOURCE_DIR "/scenarios/results.json",

@@ -31,7 +31,7 @@ TEST_CASE("every shipped experiment meets its published values", "[.experiment]"
   CHECK(meets_published(*planned, result->summary));
 }
 
-TEST_CASE("a model with the wrong jitter misses the published values") {
+TEST_CASE("a model with the wrong jitter misses the published values", "[slow]") {
   auto planned = load_experiment("experiments/jitter").value();
   planned.seeds = {1, 10};
   // Ten seeds are enough for the call counts, but not for the completion times.
@@ -45,7 +45,7 @@ TEST_CASE("a model with the wrong jitter misses the published values") {
   CHECK_FALSE(meets_published(planned, measure(planned).value().summary));
 }
 
-TEST_CASE("the published command selects a part and exits with 1 on a miss") {
+TEST_CASE("the published command selects a part and exits with 1 on a miss", "[slow]") {
   const auto outcome = test::run_command(kPublished, {"--only", "elections", "--trials", "2", "--seed", "7"});
   CHECK(outcome.exit_code == 1);
   CHECK_THAT(outcome.out, Catch::Contains("election-timeouts, seeds 7..8") && !Catch::Contains("jitter"));

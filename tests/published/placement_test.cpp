@@ -51,7 +51,7 @@ double ring_imbalance(std::int64_t points) {
 }  // namespace
 
 // Lamping & Veach, "A Fast, Minimal Memory, Consistent Hash Algorithm", 2014.
-TEST_CASE("placement: virtual nodes reduce the imbalance of a hash ring") {
+TEST_CASE("placement: virtual nodes reduce the imbalance of a hash ring", "[slow]") {
   CHECK(ring_imbalance(1) == Approx(0.998).epsilon(0.03));
   CHECK(ring_imbalance(10) == Approx(0.315).epsilon(0.03));
   CHECK(ring_imbalance(100) == Approx(0.0997).epsilon(0.03));
@@ -91,7 +91,7 @@ TEST_CASE("placement: an eleventh shard moves most keys with modulo and few with
 }
 
 // Eisenbud et al., "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, section 5.3.
-TEST_CASE("placement: a Maglev table is balanced and changes little when a backend is removed") {
+TEST_CASE("placement: a Maglev table is balanced and changes little when a backend is removed", "[slow]") {
   constexpr std::size_t kSize = 65537;
   constexpr std::int32_t kBackends = 100;
   std::vector<MaglevWay> backends;

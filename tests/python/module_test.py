@@ -100,6 +100,7 @@ class Runs(ModuleTest):
         self.assertTrue(math.isnan(orrery_sim.run(QUEUE, **options).value("latency")))
         self.assertTrue(math.isnan(batch(**options).runs.latency[0]))
 
+    @suite.slow
     def test_the_scene_is_that_of_the_run(self) -> None:
         scenario = copy.deepcopy(QUEUE) | VARIANTS | {"title": '"></iframe><b>'}
         run, outdated = orrery_sim.run(scenario), orrery_sim.run(QUEUE)
@@ -158,6 +159,7 @@ class Batches(ModuleTest):
         self.assertEqual(result.tables["finalists"]["system.server.service_time"][0], 1e6)
         self.assertIsNone(batch(minimise=LATENCY, target="metric: latency, stat: p50, at_most: 1us", **options).best)
 
+    @suite.slow
     def test_the_committed_results_load(self) -> None:
         files = list(ROOT.glob("results/*/summary.csv"))
         self.assertTrue(files)
@@ -242,9 +244,11 @@ class Interrupts(ModuleTest):
         self.assertEqual(live_processes(python.pid), 0)
         self.assertEqual(sorted(os.listdir()), ["delays.csv", "q.yaml"])
 
+    @suite.slow
     def test_ctrl_c_leaves_no_process_and_no_file(self) -> None:
         self.interrupt("batch", os.killpg)
 
+    @suite.slow
     def test_neither_does_a_signal_to_python_alone(self) -> None:
         self.interrupt("run", os.kill)
 

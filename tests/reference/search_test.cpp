@@ -72,7 +72,7 @@ TEST_CASE("scenarios are found by name, pattern, synonym, product and nearest co
   CHECK(contains(search_library("paxos").hits.at(0)->owners, "raft"));
 }
 
-TEST_CASE("a question in everyday words finds the scenario about its subject") {
+TEST_CASE("a question in everyday words finds the scenario about its subject", "[slow]") {
   for (const char* question :
        {"what happens when the leader dies", "What happens if my leader goes down?", "leader dies"})
     CHECK_THAT(search_library(question).hits.at(0)->name,
@@ -99,7 +99,7 @@ TEST_CASE("a misspelt query is corrected, and a meaningless one finds nothing") 
   CHECK(search_library("...").hits.empty());
 }
 
-TEST_CASE("most plain questions find an answer in the first row of four scenarios") {
+TEST_CASE("most plain questions find an answer in the first row of four scenarios", "[slow]") {
   std::ifstream file(ORRERY_SOURCE_DIR "/tests/reference/questions.txt");
   int answered = 0;
   for (std::string line; std::getline(file, line);) {
@@ -115,7 +115,7 @@ TEST_CASE("most plain questions find an answer in the first row of four scenario
   CHECK(search_scenarios("why is my p99 high").hits.at(0)->name == "ambassador/hedging-helps");
 }
 
-TEST_CASE("a search without results offers terms, and each of them finds scenarios") {
+TEST_CASE("a search without results offers terms, and each of them finds scenarios", "[slow]") {
   for (const char* query : {"raft qqqqqq", "blockchain", "...", "\xff"}) {
     const ScenarioSearch found = search_scenarios(query);
     CHECK(found.hits.empty());

@@ -72,7 +72,7 @@ void check_every_pattern(const std::string& program, const Environment& environm
 
 }  // namespace
 
-TEST_CASE("no sink changes a run: the fingerprint is the same with all of them, with each, and with none") {
+TEST_CASE("no sink changes a run: the fingerprint is the same with all of them, with each, and with none", "[slow]") {
   const Scenario crash = scenario();
   RunRequest plain;
   const std::string expected = fingerprint(crash, plain);
@@ -97,7 +97,7 @@ TEST_CASE("what is expected of a run does not change it") {
   CHECK(fingerprint(crash, {}) == expected);
 }
 
-TEST_CASE("the same seed gives the same run in any process, and another seed another") {
+TEST_CASE("the same seed gives the same run in any process, and another seed another", "[slow]") {
   const std::string expected = fingerprint(scenario(), {});
   CHECK(fingerprint_of_program(ORRERY_PROGRAM, "1") == expected);
   CHECK(fingerprint_of_program(ORRERY_PROGRAM, "1", {{"LC_ALL", "tr_TR.UTF-8"}, {"TZ", "Asia/Tokyo"}}) == expected);

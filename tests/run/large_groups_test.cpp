@@ -45,7 +45,7 @@ TEST_CASE("a client that has called takes some KiB of memory") {
   CHECK((memory(2500) - memory(500)) / 2000 < 40);
 }
 
-TEST_CASE("what a caller takes in memory does not grow with the nodes that it may call") {
+TEST_CASE("what a caller takes in memory does not grow with the nodes that it may call", "[slow]") {
   const auto memory = [](int pairs) {
     return peak_memory(fmt::format(
         "  client: {{ kind: client, count: {0}, arrivals: constant rate=2/s, calls: {{ proxy: {{ timeout: 1s, balance: "

@@ -106,7 +106,7 @@ TEST_CASE("a child whose output nobody reads any more is no bug") {
   CHECK(result.error().kind == RunError::Kind::output_closed);
 }
 
-TEST_CASE("many runs are told in the order of their numbers, whichever of them is over first") {
+TEST_CASE("many runs are told in the order of their numbers, whichever of them is over first", "[slow]") {
   for (const unsigned jobs : {1u, 3u, 20u}) {
     std::vector<std::string> told;
     launch_all(

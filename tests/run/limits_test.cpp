@@ -37,7 +37,7 @@ TEST_CASE("the longest run that can be written down is one that the engine can d
 }
 
 #ifndef ORRERY_SANITIZED  // AddressSanitizer maps terabytes
-TEST_CASE("a run that there is not enough memory for is refused in a sentence") {
+TEST_CASE("a run that there is not enough memory for is refused in a sentence", "[slow]") {
   const auto crowd = limited("1s",
                               "  client: { kind: client, count: 30000, calls: { server: { timeout: 1s } } }\n"
                               "  server: { kind: service }\n");

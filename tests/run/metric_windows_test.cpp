@@ -266,7 +266,7 @@ TEST_CASE("every metric honours its window, or warns that none applies (long)") 
   }
 }
 
-TEST_CASE("the metrics of the shipped scenarios honour their windows (swept)") {
+TEST_CASE("the metrics of the shipped scenarios honour their windows (swept)", "[slow]") {
   for (const LibraryEntry& entry : sample(library_entries(ORRERY_SOURCE_DIR "/scenarios"), 60, 5)) {
     INFO(entry.name);
     CHECK_FALSE(check_cut_run(load_scenario(entry.path).value(), 2, Instant::at(Duration::seconds(10))).empty());

@@ -55,7 +55,7 @@ void check_runs(const std::string& source) {
 
 }  // namespace
 
-TEST_CASE("a group under a nemesis keeps its invariants, and has a leader when it is over") {
+TEST_CASE("a group under a nemesis keeps its invariants, and has a leader when it is over", "[slow]") {
   check_runs(kOverDatagrams);
   check_runs(kOverStreams);
 }

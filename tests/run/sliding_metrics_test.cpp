@@ -111,7 +111,7 @@ class SlidingComparison final : public Sink {
 
 }  // namespace
 
-TEST_CASE("every metric has the same figure in a sliding window as in a fixed one (swept)") {
+TEST_CASE("every metric has the same figure in a sliding window as in a fixed one (swept)", "[slow]") {
   std::set<std::string> positive;
   for (const LibraryEntry& entry : test::sample(library_entries(ORRERY_SOURCE_DIR "/scenarios"), 20, 2)) {
     INFO(entry.name);

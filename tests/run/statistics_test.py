@@ -83,6 +83,7 @@ class Statistics(Runs):
                        f"expect: [{{ metric: latency, stat: {statistic}, of: user, at_most: {bound} }}]\n")
             self.orrery("run", "s.yaml", codes=(code,))
 
+    @suite.slow
     def test_published_values_take_any_statistic_of_the_runs(self) -> None:
         runs = [self.json("run", "s.yaml", "--seed", seed, "--measure", "p95 latency")["runs"][0]
                 for seed in range(1, 7)]
@@ -96,6 +97,7 @@ class Statistics(Runs):
                 "target": [{"metric": "latency", "stat": "p97.5", "at_most": "1s"}], "published": published}))
             self.orrery("batch", "e.yaml", "--jobs", 1, "--out", f"out{code}", codes=(code,))
 
+    @suite.slow
     def test_one_worker_follows_pollaczek_khinchine(self) -> None:
         shape, load = self.random.uniform(0.7, 4), self.random.uniform(0.3, 0.6)
         second_moments = {"gamma": 1 + 1 / shape, "weibull": math.gamma(1 + 2 / shape) / math.gamma(1 + 1 / shape) ** 2}

@@ -81,6 +81,7 @@ class UnansweredTest(ProgramTest):
         self.assertEqual([(row["met"], row["undecided"]) for row in answer["conditions"]],
                          [(True, False), (True, False), (False, True), (False, False)])
 
+    @suite.slow
     @suite.sampled
     def test_random_systems_agree_with_the_run_file(self):
         for seed in suite.sample(range(FIRST, LAST + 1), 6):

@@ -18,7 +18,7 @@ TEST_CASE("two runs of one scenario and seed do not part") {
   CHECK(differences(a, b).empty());
 }
 
-TEST_CASE("a run with a fault at another time parts from its twin at the earlier of the two") {
+TEST_CASE("a run with a fault at another time parts from its twin at the earlier of the two", "[slow]") {
   const TemporaryFolder directory;
   const RunResult a = run_traced(scenario_of("leader-election/leader-crash"), 1, directory.file("a.orrery"));
   const RunResult b = run_traced(scenario_of("leader-election/leader-crash", {{"faults.leader-dies.at", "2.5s"}}), 1,

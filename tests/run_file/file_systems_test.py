@@ -8,6 +8,7 @@ import unittest
 from collections.abc import Iterator
 from unittest import mock
 
+import suite
 from harness import ProgramTest
 
 SCENARIO = """orrery: 1
@@ -69,6 +70,7 @@ class FileSystems(ProgramTest):
         rows = dict(self.sql(file, "SELECT key, value FROM meta"))
         return rows["seed"], rows["state"]
 
+    @suite.slow
     def test_a_run_is_read_while_it_replaces_another(self) -> None:
         for folder, journal in zip(FOLDERS, ("wal", "delete", "delete")):
             file = f"{folder}/r.orrery"
@@ -108,6 +110,7 @@ class FileSystems(ProgramTest):
         self.orrery(*BATCH, "--seeds=1..4", "--out=vm/r")
         self.assertEqual(self.sql("vm/r/results.sqlite", "SELECT count(*) FROM runs"), [(4,)])
 
+    @suite.slow
     def test_a_batch_waits_for_an_open_query(self) -> None:
         self.orrery(*BATCH, "--seeds=1..3", "--out=nfs/r")
         with contextlib.closing(sqlite3.connect(self.folder / "nfs/r/results.sqlite")) as reader:
@@ -126,6 +129,7 @@ class FileSystems(ProgramTest):
         self.assertIn("the disk is full; the earlier recording was kept", done.stderr)
         self.assertEqual(done.stdout, "r.orrery\n")
 
+    @suite.slow
     def test_a_full_disk_is_named(self) -> None:
         self.orrery("run", "s.yaml", "--trace=r.orrery")
         for name in "ab":

@@ -86,7 +86,7 @@ void check_same_reading(const RunFile& rows, const RunFile& packed, RandomStream
 
 }  // namespace
 
-TEST_CASE("a packed run file reads like one with rows, also when it is cut") {
+TEST_CASE("a packed run file reads like one with rows, also when it is cut", "[slow]") {
   const auto* name = GENERATE("leader-election/leader-crash", "circuit-breaker/cascade", "composed/shop");
   CAPTURE(name);
   const TemporaryFolder folder;
@@ -102,7 +102,7 @@ TEST_CASE("a packed run file reads like one with rows, also when it is cut") {
                      cut_copy(packed, cut.id, cut.time, folder.file("packed.cut")).value(), random);
 }
 
-TEST_CASE("damage to a block is reported") {
+TEST_CASE("damage to a block is reported", "[slow]") {
   const auto [change, message] = GENERATE(table<std::string, std::string>({
       {"DELETE FROM blocks WHERE id = 2", "block 2 is missing"},
       {"DELETE FROM blocks WHERE id > 2", "its events end at"},

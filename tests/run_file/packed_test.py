@@ -1,6 +1,7 @@
 """Every command reads a packed run file like one with rows."""
 import unittest
 
+import suite
 from harness import VERDICTS, ProgramTest
 
 READERS = [["log", "--all"], ["log", "--json"], ["why", 900], ["state", "--at=2.5s"],
@@ -8,6 +9,7 @@ READERS = [["log", "--all"], ["log", "--json"], ["why", 900], ["state", "--at=2.
 
 
 class Packed(ProgramTest):
+    @suite.slow
     def test_commands_print_the_same(self):
         printed = []
         for flags in ([], ["--packed"]):
@@ -18,6 +20,7 @@ class Packed(ProgramTest):
             self.assertGreater(len(of_rows), 100, command)
             self.assertTrue(of_packed == of_rows, command)
 
+    @suite.slow
     def test_a_packed_file_is_smaller_however_short_the_run(self) -> None:
         for run in (["cqrs/first-stale-read", "--until=1ms"], ["cqrs/first-stale-read"],
                     ["leader-election/leader-crash"]):

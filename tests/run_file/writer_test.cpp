@@ -52,7 +52,7 @@ std::string fingerprint_of_records(const RunFile& run) {
 
 }  // namespace
 
-TEST_CASE("a run file holds every Record of its run, and the run is the same with and without it") {
+TEST_CASE("a run file holds every Record of its run, and the run is the same with and without it", "[slow]") {
   const TemporaryFolder directory;
   for (const char* name : {"leader-election/leader-crash", "circuit-breaker/first-trip", "ambassador/slow-replica"}) {
     INFO(name);
@@ -209,7 +209,7 @@ TEST_CASE("a disk that fills when the run is over costs neither the run nor its 
   CHECK(open_run(path).reached() == result->end);
 }
 
-TEST_CASE("of runs that begin to write one file at once one does, and no file is lost (sampled)") {
+TEST_CASE("of runs that begin to write one file at once one does, and no file is lost (sampled)", "[slow]") {
   const TemporaryFolder directory;
   const Scenario scenario = scenario_of("leader-election/first-election");
   run_traced(scenario, 1, directory.file("old.orrery"));

@@ -45,7 +45,7 @@ std::string shown(std::string text) {
   return text;
 }
 
-TEST_CASE("every kind of mistake has its error, with its place and what would be valid") {
+TEST_CASE("every kind of mistake has its error, with its place and what would be valid", "[slow]") {
   const auto files = bad_files();
   REQUIRE(files.size() >= 100);
   for (const auto& file : files) {

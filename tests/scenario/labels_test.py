@@ -6,6 +6,7 @@ import unittest
 from typing import Any
 from xml.etree import ElementTree
 
+import suite
 from harness import ProgramTest
 
 AWKWARD = '=a.b, "c\\d" of e: <b>&\'f_g\' as {0} #é $(x) }'
@@ -73,6 +74,7 @@ class Labels(ProgramTest):
                         "--measure", f"mean latency of {of} during 1s..2s as took", codes=(0,))["runs"][0]
         return [run["records"], run["measures"][0]["value"]]
 
+    @suite.slow
     def test_a_label_changes_no_figure(self) -> None:
         plain = self.figures("plain", "plain")
         for name in "GET /cart/{id}", "oteldemo.CartService/GetCart", "GetCart.v2", "404":
@@ -88,6 +90,7 @@ class Labels(ProgramTest):
         for chart in (self.folder / "out").rglob("*.svg"):
             ElementTree.parse(chart)
 
+    @suite.slow
     def test_run_files_and_exports_keep_it(self) -> None:
         self.orrery("run", self.system(AWKWARD), "--trace", "s.orrery")
         self.assertIn((AWKWARD,), self.sql("s.orrery", OPERATIONS))
@@ -108,6 +111,7 @@ class Labels(ProgramTest):
                     "--trace", "s.orrery")
         self.assertEqual(self.sql("s.orrery", OPERATIONS), [("GET /cart",), ("GetCart",)])
 
+    @suite.slow
     def test_the_verb_tells_reads_from_writes(self) -> None:
         def count(name: str, event: str, policy: str) -> int:
             self.orrery("run", self.system(name), "--set", f"system.web.calls.cart={{ {policy} }}", "--set",
@@ -119,6 +123,7 @@ class Labels(ProgramTest):
             self.assertGreater(count("GET /cart", event, policy), 0)
             self.assertEqual(count("POST /cart", event, policy), 0)
 
+    @suite.slow
     def test_a_health_check_runs_the_handler_of_its_route(self) -> None:
         for name, path in ("GET /", "/"), ("GET /up/", "/up/"), ("/up", "/up?a=1"), ("GET /db/ready", "/db/ready"):
             file = self.write("s.yaml", CHECKED.replace("NAME", quoted(name)))
@@ -131,6 +136,7 @@ class Labels(ProgramTest):
     def test_a_plain_name_has_no_limit(self) -> None:
         self.orrery("run", self.system("a" * 201))
 
+    @suite.slow
     def test_a_remedy_changes_a_step_below_it(self) -> None:
         self.write("s.yaml", TRANSFER.replace("NAME", quoted(AWKWARD)))
         report = self.json("explain", "s.yaml", "--runs", "40")

@@ -16,7 +16,7 @@ namespace {
 using test::kHead;
 using test::kServers;
 
-TEST_CASE("every scenario of the library is valid in all its variants, without warnings") {
+TEST_CASE("every scenario of the library is valid in all its variants, without warnings", "[slow]") {
   const auto entries = library_entries(std::string(ORRERY_SOURCE_DIR) + "/scenarios");
   REQUIRE(!entries.empty());
   for (const LibraryEntry& entry : entries) {
@@ -28,7 +28,7 @@ TEST_CASE("every scenario of the library is valid in all its variants, without w
   }
 }
 
-TEST_CASE("every scenario of the library takes whatever its knobs offer (sampled)") {
+TEST_CASE("every scenario of the library takes whatever its knobs offer (sampled)", "[slow]") {
   for (const LibraryEntry& entry : test::sample(library_entries(ORRERY_SOURCE_DIR "/scenarios"), 12, 1)) {
     const auto text = read_scenario_text(entry.path);
     REQUIRE(text);

@@ -5,6 +5,7 @@ import re
 import unittest
 from statistics import NormalDist
 
+import suite
 from harness import ProgramTest
 
 MIGRATION = """
@@ -82,6 +83,7 @@ class OwnWords(ProgramTest):
     guards: { metrics: [success_rate of user >= 99%, p99 latency of user <= 1s] }"""
         self.assertEqual(self.fingerprint(system), self.fingerprint(re.sub(r"[][]", '"', system)))
 
+    @suite.slow
     def test_a_percentile_gives_the_sigma_that_python_computes(self):
         draw = random.Random(91)
         system = """

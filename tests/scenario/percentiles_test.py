@@ -3,6 +3,7 @@ import math
 import random
 import unittest
 
+import suite
 from harness import ProgramTest
 
 SYSTEM = """orrery: 1
@@ -27,6 +28,7 @@ class Percentiles(ProgramTest):
         query = "SELECT took / 1e6 FROM operations WHERE began < 4.5e9 ORDER BY 1"
         return [row[0] for row in self.sql("s.orrery", query)]
 
+    @suite.slow
     def test_the_samples_pass_a_kolmogorov_smirnov_test(self) -> None:
         transit = self.latencies("0ms")[0]
         for seed in self.seeds:

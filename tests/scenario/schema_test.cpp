@@ -147,7 +147,7 @@ Json json_of(const std::string& text) {
 
 bool is_valid_text(const std::string& text) { return is_valid(json_of(text), schema()); }
 
-TEST_CASE("every scenario of the library is valid by the schema (sampled)") {
+TEST_CASE("every scenario of the library is valid by the schema (sampled)", "[slow]") {
   const auto entries = library_entries(std::string(ORRERY_SOURCE_DIR) + "/scenarios");
   REQUIRE(!entries.empty());
   for (const LibraryEntry& entry : test::sample(entries, 12)) {

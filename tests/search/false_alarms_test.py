@@ -2,6 +2,7 @@
 import unittest
 from pathlib import Path
 
+import suite
 from search_harness import SearchTest
 
 SUBSCRIPTION = """orrery: 1
@@ -17,6 +18,7 @@ expect:
 
 
 class FalseAlarms(SearchTest):
+    @suite.slow
     def test_a_drawn_seek_skips_no_backlog(self) -> None:
         scenario = self.write("subscription.yaml", SUBSCRIPTION)
         self.assertEqual(self.fuzz(scenario, "--shrink-runs", 0, runs=60)["findings"], [])

@@ -37,6 +37,7 @@ class Flaws(SearchTest):
         self.reproduce(finding)
         return finding["example"]
 
+    @suite.slow
     def test_an_unfenced_leader(self):
         example = self.found(UNFENCED, "no-stale-writes")
         self.assertEqual(example["after"]["nodes"], 6)

@@ -35,6 +35,7 @@ expect: [{ invariants: all }]
 
 
 class Fuzz(SearchTest):
+    @suite.slow
     def test_the_dual_write_is_found_without_its_script_and_shrunk_to_one_fault(self):
         report = self.fuzz("cqrs/write-and-publish", "--variant", "told-once", "--drop-faults", "--first", runs=50,
                            codes=(1,))

@@ -17,6 +17,7 @@ class Parts(SearchTest):
         self.part("3/3")
         self.assertEqual(self.fuzz(*SEARCH, "--merge", "parts"), self.fuzz(*SEARCH, codes=(1,)))
 
+    @suite.slow
     def test_foreign_and_damaged_parts_are_refused(self):
         self.part("1/8", "--seed", 9)
         merge = ("fuzz", "dual.yaml", "--runs", 8, "--merge", "parts")

@@ -32,6 +32,7 @@ class Shrink(SearchTest):
         self.write("seeded.yaml", QUEUE + "seed: -1\n")
         self.assertIn("seeded.yaml:7:7", self.orrery("run", "seeded.yaml", codes=(2,)).stderr)
 
+    @suite.slow
     def test_without_a_budget_the_file_is_the_same_run(self):
         text = QUEUE + "nemesis: { during: 1s..8s, of: [user, server], rate: 200/min, kinds: [loss, delay] }\n" \
                        "expect: [{ metric: latency, stat: max, of: user, at_most: 2ms }]\n"
@@ -40,6 +41,7 @@ class Shrink(SearchTest):
         self.assertEqual(self.json("run", example["file"])["runs"][0]["expectations"][0]["figure"],
                          self.json("run", "s.yaml")["runs"][0]["expectations"][0]["figure"])
 
+    @suite.slow
     def test_a_repeating_fault_shrinks_to_one_occurrence(self):
         example = self.shrink(DUAL_WRITE + "faults: [{ every: 700ms, crash: orders-1, for: 100ms }]\n")
         self.assertEqual((example["before"]["faults"], example["after"]["faults"]), (14, 1))
@@ -58,6 +60,7 @@ expect: [{ metric: goodput, of: user, during: harmless..dies.end, at_least: 9/s 
                                       "expect: [{ metric: operations, of: user, during: 1s..3s, at_most: 5 }]\n")
         self.assertEqual(example["after"], {"faults": 1, "nodes": 3, "run_for_ns": 3_000_000_000})
 
+    @suite.slow
     def test_the_example_brings_its_data_files(self):
         self.write("in put/delays.csv", "1ms\n2ms\n")
         text = DUAL_WRITE.replace("time: 1ms", "time: empirical file=delays.csv")

@@ -52,6 +52,7 @@ class CallDefaults(ProgramTest):
         options = [word for change in changes for word in ("--set", change)]
         return self.json("run", self.write("a.yaml", text), *options)["runs"][0]["fingerprint"]
 
+    @suite.slow
     @suite.sampled
     def test_random_systems_equal_their_written_out_form(self) -> None:
         for seed in suite.sample(range(10), 3):
@@ -67,6 +68,7 @@ class CallDefaults(ProgramTest):
                             variants=[{"id": "only", "set": changes}])
             self.assertEqual(self.fingerprint(text), expected, seed)
 
+    @suite.slow
     def test_an_override_of_one_call_keeps_the_other_defaults(self) -> None:
         for change in ("retry=none", "retry.jitter=none", "balance.initial=1ms"):
             change = f"system.web.calls.db.{change}"

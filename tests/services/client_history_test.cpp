@@ -176,7 +176,7 @@ struct History {
 
 }  // namespace
 
-TEST_CASE("whatever happens, each operation ends once, and its outcome is true") {
+TEST_CASE("whatever happens, each operation ends once, and its outcome is true", "[slow]") {
   std::map<RecordKind, int> seen;
   int crashed = 0;
   for (std::uint64_t seed = 1; seed <= 300; ++seed) {

@@ -48,12 +48,14 @@ class Compaction(ProgramTest):
         command = [os.path.abspath(self.program), "run", self.scenario(system, seconds, 100), "--quiet"]
         return int(self.orrery("-c", PRINT_PEAK, *command, program=sys.executable).stdout)
 
+    @suite.slow
     @suite.swept
     def test_ten_times_the_duration_needs_little_more_memory(self):
         for store in suite.sample(STORES, len(STORES)):
             with self.subTest(store["kind"]):
                 self.assertLessEqual(self.peak({"store": store}, 1500), 1.3 * self.peak({"store": store}, 150))
 
+    @suite.slow
     def test_finished_sagas_need_no_memory(self):
         steps = [{"call": "car", "operation": "reserve", "undo": "release"}]
         system = {"store": {"kind": "service", "workers": 16, "calls": {"car": {"timeout": "1s"}},
@@ -61,6 +63,7 @@ class Compaction(ProgramTest):
                   "car": {"kind": "service", "workers": 16}}
         self.assertLessEqual(self.peak(system, 1000), 1.3 * self.peak(system, 100))
 
+    @suite.slow
     def test_a_restart_recovers_the_keys_that_only_a_checkpoint_holds(self):
         cases = [("store", {"store": store}) for store in STORES[:3]]
         cases.append(("view", {"store": STORES[0], "view": {"kind": "read-model", "follows": "store"}}))
@@ -82,6 +85,7 @@ class Compaction(ProgramTest):
             with self.subTest(name):
                 self.assertLessEqual(self.peak(system, 1000), 1.3 * self.peak(system, 100))
 
+    @suite.slow
     @suite.sampled
     def test_compaction_changes_no_result(self):
         crashes = [{"at": "70s", "crash": "reader", "for": "25s"}, {"at": "100s", "crash": "store", "for": "1s"}]
@@ -95,6 +99,7 @@ class Compaction(ProgramTest):
                 system = SHARED_LOGS[name]
                 self.assertEqual(self.result(system, faults), self.result(system, [*faults, idle]))
 
+    @suite.slow
     @suite.sampled
     def test_a_late_fault_finds_what_it_reads_again(self):
         wipe = {"for": "1s", "disk": "lose"}

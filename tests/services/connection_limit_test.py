@@ -82,6 +82,7 @@ class ConnectionLimit(ProgramTest):
     def refusals(self, log: list[Any]) -> set[int]:
         return {row[3] for row in log if row[1] == "too_many_connections"}
 
+    @suite.slow
     @suite.swept
     def test_a_count_predicts_each_refusal(self) -> None:
         total = 0
@@ -96,6 +97,7 @@ class ConnectionLimit(ProgramTest):
             total += len(self.refusals(log))
         self.assertGreater(total, 0)
 
+    @suite.slow
     @suite.swept
     def test_a_proxy_is_refused_only_when_its_pools_fill_the_server(self) -> None:
         total = 0

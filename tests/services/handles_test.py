@@ -89,6 +89,7 @@ class HandlesTest(ProgramTest):
         self.accounts = {account["group"]: account for account in self.result["data"]["accounts"]}
         return [told["figure"] for told in self.result["told"]]
 
+    @suite.slow
     @suite.swept
     def test_random_handlers_make_the_calls_of_the_model(self):
         for seed in suite.sample(range(120), 12):
@@ -209,6 +210,7 @@ class HandlesTest(ProgramTest):
                 self.assertIn(words, error)
                 self.assertRegex(error, r"test\.yaml:\d+:\d+: error")
 
+    @suite.slow
     def test_every_store_deletes(self):
         for store in ({"kind": "service", "data": "key-value"}, {"kind": "database"}, {"kind": "raft", "count": 3},
                       {"kind": "etcd", "count": 3}, {"kind": "zookeeper"}, {"kind": "quorum-store", "count": 3}):

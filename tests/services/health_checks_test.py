@@ -55,6 +55,7 @@ class HealthChecksTest(ProgramTest):
         return [row[0] for row in self.sql("run.orrery", "SELECT seconds * 1000 FROM log WHERE name IN "
                                                          "('health_check_failed', 'health_check_passed')")]
 
+    @suite.slow
     @suite.swept
     def test_random_settings_change_the_state_when_the_model_does(self) -> None:
         total = 0
@@ -93,6 +94,7 @@ class HealthChecksTest(ProgramTest):
             found = self.changes(self.scenario(system, faults=[{"during": "1s..6.5s", "crash": "web"}]))
             self.assertEqual([round(time) for time in found], [4000, 7000])
 
+    @suite.slow
     @suite.sampled
     def test_every_server_passes_until_it_hangs(self) -> None:
         for variant, servers in suite.sample(list(SERVERS.items()), 3):
@@ -103,6 +105,7 @@ class HealthChecksTest(ProgramTest):
                                          "--set", f"faults.hang={{ at: 3s, pause: {server}-1 }}")
                     self.assertEqual([time > 3000 for time in found], [True])
 
+    @suite.slow
     def test_checks_wait_at_every_kind_with_workers(self) -> None:
         for variant, server in (("services", "shared-cache"), ("stores", "database"), ("cqrs", "read-model"),
                                 ("shards", "shard")):

@@ -59,6 +59,7 @@ class IsolationTest(ProgramTest):
                 self.assertAlmostEqual(100 * share, full, delta=3)
                 self.assertAlmostEqual(tail / 1e9, p99, delta=p99 / 10)
 
+    @suite.slow
     @suite.swept
     def test_random_settings_give_the_latencies_of_the_model(self) -> None:
         for seed in suite.sample(range(90), 6):

@@ -135,7 +135,7 @@ TEST_CASE("a ring that sends no writes to a joining node is caught") {
   CHECK(broken<WritesToOldOwners>("store", text) == Names{"quorum-reads"});
 }
 
-TEST_CASE("a ring that copies rows while writes to their old owners are on their way is caught") {
+TEST_CASE("a ring that copies rows while writes to their old owners are on their way is caught", "[slow]") {
   const std::string text = changing_ring("faults: [{ at: 100ms, add-shard: store-5 }]",
                                          "reads: 1, writes: 3, time: { write: uniform 200ms..300ms }");
   std::size_t caught = 0;

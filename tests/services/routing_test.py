@@ -72,6 +72,7 @@ class EndpointsTest(RoutingTest):
             elif name in ("no_endpoint", "no_host"):
                 self.assertEqual(name == "no_host", bool(listed), time)
 
+    @suite.slow
     @suite.swept
     def test_attempts_go_only_to_what_the_supervisor_lists(self) -> None:
         seen: set[str] = set()
@@ -159,6 +160,7 @@ class EndpointsTest(RoutingTest):
 
 
 class ZonesTest(RoutingTest):
+    @suite.slow
     @suite.swept
     def test_traffic_stays_local_while_an_instance_is_healthy(self) -> None:
         for seed in suite.sample(range(130), 4):
@@ -184,6 +186,7 @@ class ZonesTest(RoutingTest):
                 for node in expected if balance in ROTATIONS else ():
                     self.assertAlmostEqual(shares[node], 50 / len(expected), delta=1.5, msg=seed)
 
+    @suite.slow
     def test_an_attempt_leaves_a_zone_that_cannot_take_it(self) -> None:
         cases: list[tuple[Map, bool]] = [
             ({}, False), ({"retry": {"previous_hosts": "allow"}}, False), ({"retry": {}}, True),
@@ -200,6 +203,7 @@ class ZonesTest(RoutingTest):
                                "--to", product)
             self.assertIn("prefer_zone", done.stdout)
 
+    @suite.slow
     @suite.swept
     def test_only_a_standby_that_is_not_excluded_takes_over(self) -> None:
         for seed in suite.sample(range(150), 5):

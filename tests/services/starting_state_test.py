@@ -5,6 +5,7 @@ import random
 import unittest
 from typing import Any
 
+import suite
 from harness import ProgramTest
 
 Map = dict[str, Any]
@@ -29,6 +30,7 @@ class StartingState(ProgramTest):
         result = self.json("run", self.write("a.yaml", text), codes=(0,))["runs"][0]
         return [told["figure"] for told in result["told"]]
 
+    @suite.slow
     def test_a_full_cache_hits_by_its_share_of_uniform_keys_from_the_start(self) -> None:
         rng = random.Random(1)
         for capacity in (1, 40, 2000, 10_000_000):

@@ -28,6 +28,7 @@ class StepsTest(ProgramTest):
         self.result = self.json("run", file, *options)["runs"][0]
         return [told["figure"] for told in self.result["told"]]
 
+    @suite.slow
     @suite.swept
     def test_each_request_of_a_random_handler_ends_when_the_model_says(self) -> None:
         leaves = {name: {**LEAF, "service_time": f"{time}us", "error_rate": "100%" if name == "broken" else "0%"}
@@ -134,6 +135,7 @@ class StepsTest(ProgramTest):
         crashed = self.scenario(system, expect=expect, faults=[{"at": "2s", "crash": "app", "for": "1s"}])
         self.assertIn("violated: nothing-lost", self.words("run", crashed))
 
+    @suite.slow
     def test_explain_tries_policies_on_a_call_without_a_timeout(self) -> None:
         file = self.scenario(system_of([{"call": "a", "operation": "get"}], a={**LEAF, "count": 2}),
                              faults=[{"at": "4s", "pause": "a-1", "for": "3s"}])

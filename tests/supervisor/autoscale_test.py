@@ -9,6 +9,7 @@ import random
 import unittest
 from typing import Any
 
+import suite
 from harness import ProgramTest
 
 DRAWS = int(os.environ.get("ORRERY_DRAWS", 6))
@@ -91,6 +92,7 @@ class AutoscaleTest(ProgramTest):
         return [(node, at, min([to for other, to, later in ended if other == node and later > record] + [math.inf]))
                 for node, at, record in created]
 
+    @suite.slow
     def test_each_target_leads_to_the_size_that_the_load_needs(self) -> None:
         resources = {"requests": {"cpu": "500m", "memory": "100Mi"}}
         for autoscale, size in (({"cpu": "110%"}, 3), ({}, 4), ({"workers": "45%"}, 2), ({"cpu": "280%"}, 1),
@@ -108,6 +110,7 @@ class AutoscaleTest(ProgramTest):
     def test_a_group_below_its_minimum_grows_at_once(self) -> None:
         self.assertEqual(self.measure(shop({"min": 3}, provision_time="9s"), "instance_seconds"), [150])
 
+    @suite.slow
     def test_each_decision_follows_from_the_busy_workers_in_the_run_file(self) -> None:
         changes = 0
         for seed in range(DRAWS):
@@ -131,6 +134,7 @@ class AutoscaleTest(ProgramTest):
             changes += len(expected)
         self.assertGreater(changes, 2 * DRAWS)
 
+    @suite.slow
     def test_the_metrics_equal_a_count_from_the_run_file(self) -> None:
         for seed in range(DRAWS):
             draw = random.Random(seed)
@@ -154,6 +158,7 @@ class AutoscaleTest(ProgramTest):
             for figure, expected in zip(found, counted, strict=True):
                 self.assertAlmostEqual(figure, expected, places=6, msg=seed)
 
+    @suite.slow
     def test_consumers_scale_by_their_lag_with_any_sink(self) -> None:
         # After 10 s, about 200 messages wait.
         for system in (consumers("consumer", 45), consumers("consumer", 45, topics=["a", "b"]),

@@ -4,6 +4,7 @@ import os
 import random
 import unittest
 
+import suite
 from harness import ProgramTest
 from kubelet_model import Fault, Kubelet, Probe
 from random_deployment import Settings
@@ -64,6 +65,7 @@ class KubeletTest(ProgramTest):
             is_ready = is_ready or name == "instance_ready"
         return log
 
+    @suite.slow
     def test_the_supervisor_agrees_with_the_model(self) -> None:
         seen = []
         for seed in range(DRAWS or 12):

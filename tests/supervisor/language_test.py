@@ -2,6 +2,7 @@
 import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 MANIFEST = Path(__file__).resolve().parent / "data/manifest.yaml"
@@ -65,6 +66,7 @@ class Language(ProgramTest):
         return {self.json("run", file, "--set", one)["runs"][0]["fingerprint"]
                 for file in (MANIFEST, self.write("declared.yaml", HEAD + DECLARED)) for one in overrides}
 
+    @suite.slow
     def test_both_spellings_give_the_same_run(self) -> None:
         unchanged = self.fingerprints("run_for=40s")
         self.assertEqual(len(unchanged), 1)

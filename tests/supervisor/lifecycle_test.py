@@ -2,6 +2,7 @@
 import unittest
 from pathlib import Path
 
+import suite
 from supervised_runs import EVENTS, FAST, USER, WORKER, SupervisedRuns, fault, pod, service
 
 
@@ -107,6 +108,7 @@ class LifecycleTest(SupervisedRuns):
             self.assertEqual(bool(self.times("restart_delayed")), is_down)
             self.assertAlmostEqual(self.successes(30, 58), 0 if is_down else 1, delta=0.3 if is_down else 0)
 
+    @suite.slow
     def test_incident_probes_wait_in_the_same_queue_as_requests(self) -> None:
         user = {"kind": "client", "arrivals": "poisson rate=40/s", "calls": {"lb": {"timeout": "30s"}}}
         for is_queued in (True, False):

@@ -2,6 +2,7 @@
 import json
 import unittest
 
+import suite
 from random_deployment import Settings
 from supervised_runs import EVENTS, FAST, USER, WORKER, SupervisedRuns, fault, pod, service
 
@@ -65,6 +66,7 @@ class PodTest(SupervisedRuns):
 
 
 class ReportTest(SupervisedRuns):
+    @suite.slow
     def test_a_phase_does_not_claim_a_fault_that_the_supervisor_may_have_ended(self) -> None:
         plain: Settings = {"kind": "service"}
         for web, one, names in (

@@ -9,6 +9,7 @@ import random
 import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 from random_deployment import Settings, random_deployment
 
@@ -54,6 +55,7 @@ def supervised_scenario(draw: random.Random, file: Path, kinds: set[str]) -> Set
 
 
 class RecoveryTest(ProgramTest):
+    @suite.slow
     def test_every_instance_is_ready_after_the_faults(self) -> None:
         kinds = {name.removeprefix("group-") for name, kind in json.loads(self.orrery("schema").stdout)["$defs"].items()
                  if "deployment" in kind.get("properties", {})}

@@ -9,6 +9,7 @@ import random
 import unittest
 from typing import Any
 
+import suite
 from harness import ProgramTest
 
 DRAWS = int(os.environ.get("ORRERY_DRAWS", 0))
@@ -81,6 +82,7 @@ class ResourcesTest(ProgramTest):
         figures = self.measure({"user": ONE_REQUEST, "app": app}, "max server_latency of app", faults=faults)
         return round(figures[0] / MS)
 
+    @suite.slow
     def test_shared_cores_agree_with_the_formula(self) -> None:
         draw = random.Random(1)
         for seed in range(DRAWS or 3):
@@ -96,6 +98,7 @@ class ResourcesTest(ProgramTest):
             self.assertLess(abs(error), 0.05)
             self.assertAlmostEqual(used, load, delta=0.015)
 
+    @suite.slow
     def test_throttled_latencies_agree_with_a_stepped_model(self) -> None:
         draw, shares = random.Random(2), []
         for seed in range(DRAWS or 2):
@@ -119,6 +122,7 @@ class ResourcesTest(ProgramTest):
             self.assertLess(abs(error), 0.01)
         self.assertGreater(sum(shares) / len(shares), 0.2)
 
+    @suite.slow
     def test_kills_happen_when_a_count_of_the_messages_says_so(self) -> None:
         draw = random.Random(3)
         for seed in range(DRAWS or 4):
@@ -173,6 +177,7 @@ class ResourcesTest(ProgramTest):
         [usage] = self.measure({"user": ONE_REQUEST, "app": proxy, "backend": {"kind": "service"}})
         self.assertAlmostEqual(5 * usage, 0.25, delta=0.005)
 
+    @suite.slow
     def test_a_consumer_holds_and_leaks_memory_for_its_events(self) -> None:
         for source, consumer in (("topic", {"kind": "subscriber", "service_time": "50ms"}),
                                  ("broker", {"kind": "consumer", "service_time": "50ms"}),
@@ -218,6 +223,7 @@ class ResourcesTest(ProgramTest):
             self.measure({"user": ONE_REQUEST, "app": app}, trace=True, faults=[{"at": "1s", "kill": "app"}])
             self.assertEqual(self.sql("q.run", "SELECT seconds FROM log WHERE kind = 'restarted'"), [(ready,)])
 
+    @suite.slow
     def test_the_bottleneck_is_the_cpu_only_if_more_workers_would_not_help(self) -> None:
         for workers, name in (1, "app"), (2000, "app's CPU"), (4, "app's CPU"):
             app = service("10ms", {"cores": 2}) | {"workers": workers}

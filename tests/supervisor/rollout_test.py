@@ -4,6 +4,7 @@ import os
 import unittest
 from typing import Any
 
+import suite
 from harness import ProgramTest
 from random_deployment import Settings
 from rollout_bounds import EVENTS, Observer, random_rollouts
@@ -41,6 +42,7 @@ class RolloutTest(ProgramTest):
         query = f"SELECT avg(outcome IS 'ok') FROM operations WHERE began / 1e9 BETWEEN {first} AND {last}"
         return float(self.sql("run.orrery", query)[0][0])
 
+    @suite.slow
     def test_random_rollouts_keep_their_bounds_and_take_every_allowed_step(self) -> None:
         removals = 0
         for seed in range(DRAWS or 6):

@@ -5,6 +5,7 @@ import unittest
 from random import Random
 from typing import Any
 
+import suite
 from harness import ProgramTest
 from random_deployment import Settings
 
@@ -61,6 +62,7 @@ class Spares(ProgramTest):
         sets = [word for name in ("web", "worker") for word in ("--set", f"system.{name}.deployment={section}")]
         return self.result(scenario, "--seed", seed, *sets)
 
+    @suite.slow
     def test_unused_spares_change_no_figure(self) -> None:
         for seed in range(1, DRAWS + 1):
             with self.subTest(seed=seed):
@@ -68,6 +70,7 @@ class Spares(ProgramTest):
                 plain, spare = (figures(self.with_section(scenario, seed, one)) for one in ("none", "{}"))
                 self.assertEqual(plain, {name: spare.get(name) for name in plain})
 
+    @suite.slow
     def test_the_number_of_spares_changes_nothing_under_a_nemesis(self) -> None:
         for seed in range(1, DRAWS + 1):
             with self.subTest(seed=seed):

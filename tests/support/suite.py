@@ -13,6 +13,9 @@ IS_QUICK = SUITE == "quick"
 # CI samples the most expensive work. The stage `full` of .ci/nightly does all of it.
 IS_CI_SAMPLE = bool(os.environ.get("ORRERY_CI")) and not os.environ.get("ORRERY_ALL")
 
+# Marks a test of the quick suite that only a plain `./orrery test` omits. It combines with the marks below.
+slow = unittest.skipIf(os.environ.get("ORRERY_OMIT_SLOW"), "slow")
+
 
 def long(test):
     """Marks a test that only the long suite runs."""

@@ -6,6 +6,7 @@ import signal
 import subprocess
 import unittest
 
+import suite
 from harness import ProgramTest
 from random_deployment import with_deployments
 from recount import disagreements, random_system
@@ -53,6 +54,7 @@ class WeakPoints(ProgramTest):
     def cells(self, system: str) -> dict[str, dict]:
         return {cell["title"]: cell for cell in self.json("weak-points", self.scenario(system))["cells"]}
 
+    @suite.slow
     def test_a_hang_spreads_where_an_outage_does_not(self) -> None:
         cells = self.cells(SHOP)
         self.assertEqual((cells["ads down"]["effect"], cells["ads down"]["surprise"]), ("degraded", None))
@@ -88,12 +90,14 @@ class WeakPoints(ProgramTest):
         self.assertEqual(cells["api down"]["effect"], "failed")
         self.assertIsNotNone(cells["api down"]["recovery_ns"])
 
+    @suite.slow
     def test_a_fault_lasts_until_rare_requests_meet_it(self) -> None:
         for system in rare_call("1%"), rare_call("100%", "home: 99.5%, order: 0.5%"):
             cells = self.cells(system)
             for title in "pay crashed", "pay down", "pay hung":
                 self.assertEqual((cells[title]["effect"], cells[title]["undecided"]), ("failed", False), title)
 
+    @suite.slow
     def test_a_fault_that_too_few_requests_met_is_not_called_harmless(self) -> None:
         cell = self.cells(rare_call("0.001%"))["pay down"]
         self.assertEqual((cell["label"], cell["effect"], cell["undecided"]), ("undecided", "none", True))
@@ -126,9 +130,11 @@ class WeakPoints(ProgramTest):
         self.assertRegex(text, r"(?s)When ads.*Stopped after \d+ of 409 faults")
         self.assertLessEqual(text.count("\n"), 30)
 
+    @suite.slow
     def test_cells_agree_with_their_run_files(self) -> None:
         self.assertEqual({kind for kind, _ in disagreements(self.program, random_system(2))}, {"cell"})
 
+    @suite.slow
     def test_cells_of_a_supervised_system_agree_with_their_run_files(self) -> None:
         found = list(disagreements(self.program, with_deployments(random_system(2), ["cart"], 2)))
         self.assertEqual({kind for kind, _ in found}, {"cell"})

@@ -70,7 +70,7 @@ TEST_CASE("postponed calls keep their order, and are dropped with their context"
   CHECK(calls == "abc");
 }
 
-TEST_CASE("signals that a page has queued end with the page") {
+TEST_CASE("signals that a page has queued end with the page", "[slow]") {
   const test::MadeRun run("leader-election/first-election");
   GalleryWindow one;
   one.window.openRunFile(qt(run.path()));
@@ -87,7 +87,7 @@ TEST_CASE("signals that a page has queued end with the page") {
   CHECK(QApplication::activePopupWidget() == nullptr);
 }
 
-TEST_CASE("a run that finishes behind a dialog is shown when the dialog has closed") {
+TEST_CASE("a run that finishes behind a dialog is shown when the dialog has closed", "[slow]") {
   const test::Sandbox sandbox;
   const test::MadeRun run("leader-election/first-election");
   GalleryWindow one;
@@ -122,7 +122,7 @@ TEST_CASE("a run that finishes behind a dialog is shown when the dialog has clos
   }
 }
 
-TEST_CASE("runs of a batch open after a return to the lesson has closed their room") {
+TEST_CASE("runs of a batch open after a return to the lesson has closed their room", "[slow]") {
   LessonWindow one;
   const auto returnToLesson = [&] {
     while (!one.window.showsLesson()) one.press(Qt::Key_Escape);
@@ -142,7 +142,7 @@ TEST_CASE("runs of a batch open after a return to the lesson has closed their ro
   }
 }
 
-TEST_CASE("the editor outlives a room that is left while a lesson waits") {
+TEST_CASE("the editor outlives a room that is left while a lesson waits", "[slow]") {
   LessonWindow one;
   emit one.room().exploreWanted();
   one.window.desk().open();

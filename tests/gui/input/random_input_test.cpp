@@ -145,7 +145,7 @@ TEST_CASE("random input to a new system (long)") {
   sendRandomInput({open, [](MainWindow& window) { return window.desk().isOpen(); }});
 }
 
-TEST_CASE("random input to the batch page") {
+TEST_CASE("random input to the batch page", "[slow]") {
   const auto open = [](MainWindow& window, std::uint64_t seed) {
     if (seed % 2 == 0) return window.open("results");
     window.open("run.orrery");

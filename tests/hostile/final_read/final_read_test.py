@@ -35,6 +35,7 @@ def value_ledger(count=0, key=1, value=5, source_value=6, source="db", **parts):
 
 
 class Slice(unittest.TestCase):
+    @suite.slow
     @suite.sampled
     def test_the_ledger_agrees_with_the_final_read(self):
         reports = [final_read.Report(seed) for seed in suite.sweep(SLICE, 23)]

@@ -73,6 +73,7 @@ class RandomSystems(unittest.TestCase):
                 own = {**own, "others": [one for one in parts(finding, run) if one is not own]}
                 yield from ((seed, configuration.scenario, own, line) for line in finding["lines"])
 
+    @suite.slow
     @suite.swept
     def test_deleting_a_cause_from_the_file_removes_the_harm(self):
         checked = 0

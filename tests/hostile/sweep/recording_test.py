@@ -23,6 +23,7 @@ class Recordings(ProgramTest):
         return [json.loads(meta["result"]),
                 *(self.orrery(command, "r.orrery", *options).stdout for command, *options in readers)]
 
+    @suite.slow
     @suite.sampled
     def test_a_narrated_run_with_rows_equals_a_quiet_packed_one(self):
         self.addCleanup(sweep.RUNNER.close)

@@ -40,12 +40,14 @@ class Offers(unittest.TestCase):
         path.write_text("".join(f"{line}  # Line {number}.\n" for number, line in enumerate(lines, 1)))
         return path
 
+    @suite.slow
     @suite.sampled
     def test_shipped_scenarios(self) -> None:
         files = [path for path in sorted((ROOT / "scenarios").rglob("*.yaml"))
                  if "exercises" not in path.parts and "\nsystem:" in path.read_text(encoding="utf-8")]
         self.valid_offers(suite.sweep(files, 100))
 
+    @suite.slow
     @suite.sampled
     def test_random_systems_of_all_kinds(self) -> None:
         files = []
@@ -57,6 +59,7 @@ class Offers(unittest.TestCase):
                 files.append(self.written(seed, configuration.scenario))
         self.valid_offers(files)
 
+    @suite.slow
     @suite.sampled
     def test_measured_values_leave_a_healthy_system_unharmed(self) -> None:
         seeds = suite.sweep(range(FIRST_SEED, FIRST_SEED + 10), 10)

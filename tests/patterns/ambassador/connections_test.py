@@ -6,6 +6,7 @@ import unittest
 from pathlib import Path
 from typing import Any
 
+import suite
 from harness import ProgramTest
 
 SCENARIO = """orrery: 1
@@ -61,6 +62,7 @@ class Connections(ProgramTest):
         self.orrery("run", case, "--variant", "pool", "--trace", "run.db")
         self.assertAlmostEqual(self.outcomes().count("+") / len(self.outcomes()), 0.793, delta=0.03)
 
+    @suite.slow
     def test_a_pool_that_never_reuses_predicts_what_no_pool_predicts(self) -> None:
         for seed in range(12):
             system, figures = random_system(random.Random(seed)), []
@@ -71,6 +73,7 @@ class Connections(ProgramTest):
                 for without, with_pool in zip(*figures):
                     self.assertAlmostEqual(without, with_pool, delta=4)
 
+    @suite.slow
     def test_a_request_fails_if_it_leaves_within_a_round_trip_before_the_idle_timeout(self) -> None:
         rng = random.Random(1)
         for _ in range(2):
@@ -82,6 +85,7 @@ class Connections(ProgramTest):
             self.assertAlmostEqual(self.count("stale_connection"), expected, delta=3 * math.sqrt(expected))
             self.assertEqual(self.outcomes().count("-"), self.count("stale_connection"))
 
+    @suite.slow
     def test_each_proxy_handles_a_closed_connection_as_the_real_one(self) -> None:
         """The outcomes are those of nginx 1.22.1 and HAProxy 2.6.12 with a server that closes at a second request."""
         for proxy, operation, outcomes in (
@@ -102,6 +106,7 @@ class Connections(ProgramTest):
                       faults=DISTANT, backend="service_time: 1ms, idle_timeout: 850ms")
         self.assertEqual(self.count("stale_connection"), 0)
 
+    @suite.slow
     def test_only_a_reboot_leaves_an_idle_connection_stale(self) -> None:
         for fault, opened, failed in (("pause", 1, 0), ("isolate", 1, 0), ("kill", 2, 0), ("crash", 2, 1)):
             with self.subTest(fault=fault):
@@ -124,6 +129,7 @@ class Connections(ProgramTest):
             self.simulate(proxy="connection_pool: { max_requests_per_connection: 1 }", call=call, faults=DISTANT)
             self.assertEqual(set(self.outcomes()), {outcome})
 
+    @suite.slow
     def test_the_limits_of_a_pool_decide_how_many_connections_three_bursts_open(self) -> None:
         for proxy, opened in ((NGINX, 10 + 2 + 2),
                               ("like: nginx, keepalive: 16, keepalive_requests: 2", 20),

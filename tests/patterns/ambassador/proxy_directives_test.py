@@ -3,6 +3,7 @@ import json
 import unittest
 from typing import Any
 
+import suite
 from harness import ProgramTest
 
 SCENARIO = """orrery: 1
@@ -35,6 +36,7 @@ class Directives(ProgramTest):
     def result(self, settings: str) -> Any:
         return json.loads(self.orrery("run", self.scenario(settings), "--json").stdout)["runs"][0]
 
+    @suite.slow
     def test_each_changes_the_requests_or_adds_a_caveat(self) -> None:
         for base, directives in DIRECTIVES.items():
             before = self.result(base)
@@ -44,6 +46,7 @@ class Directives(ProgramTest):
                     has_caveat = directive.split(":")[0] in str(after.get("unmodelled"))
                     self.assertTrue(after["metrics"] != before["metrics"] or has_caveat)
 
+    @suite.slow
     def test_equivalent_spellings_give_the_same_run(self) -> None:
         for base, *spellings in (
                 (NGINX, "weight: [1, 3, 1]", "weight: { backend-2: 3 }", "weight: '1, 3, 1'"),

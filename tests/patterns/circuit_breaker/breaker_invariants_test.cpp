@@ -160,7 +160,7 @@ TEST_CASE("the invariants of a Hystrix breaker hold throughout schedules drawn a
   CHECK(reached.refused_in_half_open > 0);
 }
 
-TEST_CASE("a breaker with a planted bug breaks the invariant that is about it") {
+TEST_CASE("a breaker with a planted bug breaks the invariant that is about it", "[slow]") {
   CHECK(all_broken(make<OpensBelowTheMinimum>).count("no verdict below the minimum of calls") == 1);
   CHECK(all_broken(make<OpensOnlyAboveTheThreshold>).count("a rate that reaches its threshold opens the breaker") == 1);
   CHECK(all_broken(make<ProbesTooSoon>).count("open lasts as long as its wait") == 1);

@@ -20,7 +20,8 @@ TEST_CASE("after 100 successes a breaker at the defaults opens on failure 50 exa
   CHECK(failures == 50);
 }
 
-TEST_CASE("ten probes at a threshold of 50% that fail with p = 0.3 open a breaker again with probability 15.0%") {
+TEST_CASE("ten probes at a threshold of 50% that fail with p = 0.3 open a breaker again with probability 15.0%",
+          "[slow]") {
   // P(Bin(10, 0.3) >= 5) = 0.1503; 40 000 trials have a standard error of 0.18 points.
   constexpr int kTrials = 40'000;
   RandomStream random(11, "backend", "failures");

@@ -93,7 +93,8 @@ class CountsVisitors final : public Service {
 }  // namespace
 
 TEST_CASE(
-    "a view is the fold of what its source has written, whoever crashes, and readers get what they were promised") {
+    "a view is the fold of what its source has written, whoever crashes, and readers get what they were promised",
+          "[slow]") {
   for (const std::string when_old : {"wait", "another", "primary"})
     CHECK(broken<ReadModel>("page", crashes(when_old)).empty());
   CHECK(broken<ReadModel>("page", crashes("another", true)).empty());
@@ -107,7 +108,8 @@ TEST_CASE("a view that loses a change or shows one twice is caught") {
   CHECK(broken<WritesItsPositionApart<Checkpoint::after_view>>("page", crashes("another")) == Names{"view-is-fold"});
 }
 
-TEST_CASE("a view that takes changes in the wrong order, misses the latest, or is served too soon is caught") {
+TEST_CASE("a view that takes changes in the wrong order, misses the latest, or is served too soon is caught",
+          "[slow]") {
   const auto has = [](const Names& names, std::string_view name) {
     return std::find(names.begin(), names.end(), name) != names.end();
   };

@@ -65,7 +65,7 @@ class LossComparison final : public Sink {
 
 }  // namespace
 
-TEST_CASE("the lost messages do not depend on how often they are counted (swept)") {
+TEST_CASE("the lost messages do not depend on how often they are counted (swept)", "[slow]") {
   std::size_t runs_with_losses = 0;
   // Every sample includes this scenario, which loses messages.
   std::set<std::filesystem::path> files{ORRERY_SOURCE_DIR "/scenarios/publish-subscribe/deleted-unread.yaml"};

@@ -300,13 +300,14 @@ class CommitsApart final : public Consumer {
 
 }  // namespace
 
-TEST_CASE("positions that are committed with results bring one result of each message, whoever dies or is held up") {
+TEST_CASE("positions that are committed with results bring one result of each message, whoever dies or is held up",
+          "[slow]") {
   CHECK(broken<Broker>("orders", kResults, true).empty());
   CHECK(holds(broken<CommitsApart>("biller", kResults), "exactly-once-delivery"));
   CHECK(holds(broken<FencesNobody>("orders", kResults), "exactly-once-delivery"));
 }
 
-TEST_CASE("what is put aside or was deleted breaks no promise of a consumer, wherever it goes on") {
+TEST_CASE("what is put aside or was deleted breaks no promise of a consumer, wherever it goes on", "[slow]") {
   for (const std::string from : {"earliest", "latest"}) {
     const std::string text = with(kShortMemory, "FROM", from);
     CHECK(broken<Consumer>("biller", text, true).empty());
@@ -373,7 +374,8 @@ TEST_CASE("a consumer that does not keep to the order of the log is caught") {
   CHECK(holds(broken_by<HasFavourites>("mailer"), "partition-order"));
 }
 
-TEST_CASE("a message that outlives a crash of its topic without a sync is not taken for one that was left out") {
+TEST_CASE("a message that outlives a crash of its topic without a sync is not taken for one that was left out",
+          "[slow]") {
   const std::string text = R"(orrery: 1
 title: The topic crashes again and again
 run_for: 10s

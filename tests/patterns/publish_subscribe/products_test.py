@@ -52,6 +52,7 @@ class BrokerTest(ProgramTest):
 
 
 class KafkaOffsets(BrokerTest):
+    @suite.slow
     @suite.swept
     def test_expiry_across_restarts_of_the_coordinator(self) -> None:
         for draw in self.draws():
@@ -105,6 +106,7 @@ class KafkaOffsets(BrokerTest):
         self.assert_times("offsets_expired", [20])
         self.assertEqual(self.orrery("validate", "test.yaml").stderr, "")
 
+    @suite.slow
     def test_only_the_preset_has_a_default_of_seven_days(self) -> None:
         for like, hours, repeated in ("kafka", 167, 0), ("kafka", 169, 2), ("none", 169, 0):
             account = self.simulate((hours + 3) * 3600, {
@@ -120,6 +122,7 @@ class PubSub(BrokerTest):
         return self.simulate(seconds, {"shop": SHOP | {"arrivals": f"constant rate={rate}/s"}, "bus": {"kind": "topic"},
                                        "reader": {"kind": "subscriber", "subscribes_to": "bus"} | settings}, faults)
 
+    @suite.slow
     @suite.swept
     def test_refused_pushes_double_the_pause(self) -> None:
         for draw in self.draws():
@@ -135,6 +138,7 @@ class PubSub(BrokerTest):
             self.assertAlmostEqual(self.times("acknowledged")[left], time, delta=0.05, msg=self.text)
             self.assertEqual((account["kept"], account["duplicated"]), (back + 69, 0), self.text)
 
+    @suite.slow
     @suite.swept
     def test_the_preset_has_ten_threads_and_misses_no_early_message(self) -> None:
         for draw in self.draws():

@@ -2,12 +2,14 @@
 import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 SCENARIO = Path(__file__).resolve().with_name("cases") / "crash-during-catch-up.yaml"
 
 
 class Balances(ProgramTest):
+    @suite.slow
     def test_a_crash_of_the_target_repeats_no_deposit(self) -> None:
         for seed in range(1, 21):
             self.orrery("run", SCENARIO, "--seed", seed, "--trace", f"{seed}.orrery")

@@ -294,7 +294,7 @@ std::string replay_trace(const Json& trace) {
 
 }  // namespace
 
-TEST_CASE("slots move between masters as they do in Redis Cluster (vectors)") {
+TEST_CASE("slots move between masters as they do in Redis Cluster (vectors)", "[slow]") {
   CHECK(replay_vectors("sharding/redis-resharding.jsonl", replay_trace) >= 106);
   CHECK(replay_vectors("sharding/redis-discard.jsonl", replay_trace) >= 8);
 }

@@ -74,7 +74,7 @@ TEST_CASE("shards that move their data under load break nothing, and put every c
   CHECK(broken<Shard>("shard", under_load(), true).empty());
 }
 
-TEST_CASE("changes of the map that reach a router or a shard after its restart do no harm") {
+TEST_CASE("changes of the map that reach a router or a shard after its restart do no harm", "[slow]") {
   const std::string text = under_load(R"(  - { at: 0s, delay: directory -> router and shard, by: 60ms }
   - { every: 170ms, crash: any router, for: 1ms }
   - { every: 430ms, crash: any shard, for: 1ms }
@@ -125,7 +125,8 @@ TEST_CASE("a checker catches a router that responds before all shards have") {
   CHECK(broken<GathersOneKey>("router", under_load()) == std::vector<std::string>{"all-keys-read"});
 }
 
-TEST_CASE("checkers catch a shard that serves what it has handed over, never pauses, or forgets what it has done") {
+TEST_CASE("checkers catch a shard that serves what it has handed over, never pauses, or forgets what it has done",
+          "[slow]") {
   const auto catches = [](const std::vector<std::string>& broken, std::string_view name) {
     return std::find(broken.begin(), broken.end(), name) != broken.end();
   };
@@ -142,7 +143,7 @@ TEST_CASE("checkers catch a shard that serves what it has handed over, never pau
   CHECK(catches(broken<ForgetsEffects>("shard", late_answers), "once-over-moves"));
 }
 
-TEST_CASE("replica sets move their data under load, whoever fails, and lose nothing (swept)") {
+TEST_CASE("replica sets move their data under load, whoever fails, and lose nothing (swept)", "[slow]") {
   CHECK(broken<ReplicaShard>("shard", under_load({}, kReplicas, "shard-10"), true).empty());
   const std::string text = under_load(kNemesis, kReplicas, "shard-10");
   for (std::uint64_t seed = 1; seed <= test::last_seed(40); ++seed) {

@@ -94,6 +94,7 @@ class MigrationLoad(ProgramTest):
             system["capture"]["backfill"] = backfill
             self.assertIn(error, self.simulate(system, 1, codes=(2,)))
 
+    @suite.slow
     @suite.swept
     def test_each_byte_leaves_the_source_once_and_reaches_each_replica_once(self) -> None:
         for number, draw in draws(40, len(TARGETS)):
@@ -111,6 +112,7 @@ class MigrationLoad(ProgramTest):
                 self.assertTrue(0.99 * size * copies < received < 1.01 * size * copies + 2 * batch, received / size)
                 self.assertGreater(self.time_of("route_switched"), 0)
 
+    @suite.slow
     @suite.swept
     def test_the_lag_follows_the_fluid_model_and_pacing_bounds_it(self) -> None:
         for number, draw in draws(30, 2):
@@ -131,6 +133,7 @@ class MigrationLoad(ProgramTest):
                 self.assertLess(self.lag(), 4 / 3 * limit)
                 self.assertTrue(work - 4 / 3 * limit < self.time_of("backfilled") < 1.15 * work + 1)
 
+    @suite.slow
     @suite.swept
     def test_the_true_backlog_is_small_at_each_cutover(self) -> None:
         for number, draw in draws(60, len(SOURCES)):
@@ -155,6 +158,7 @@ class MigrationLoad(ProgramTest):
                     # One write may arrive during the query.
                     self.assertLessEqual(written - copied, limit + 1)
 
+    @suite.slow
     def test_a_silent_shard_delays_the_cutover_only_if_it_owns_keys(self) -> None:
         order = {"route": "new", "set-route": "migration"}
         for source, shard in zip(SOURCES[3:], ("db-1", "db-1 and db-2 and db-3")):

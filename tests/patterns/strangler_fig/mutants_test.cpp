@@ -215,7 +215,7 @@ TEST_CASE("forty seeds of random faults while users move lose nothing (swept)") 
   }
 }
 
-TEST_CASE("each checker of a migration catches its mutant") {
+TEST_CASE("each checker of a migration catches its mutant", "[slow]") {
   CHECK(broken<AnswersTwice>() == Names{"one-answer"});
   CHECK(broken<WaitsForCopies>() == Names{"copy-delays-nobody"});
   CHECK(has(broken<CopiesWrites>(), "copy-without-effect"));

@@ -62,7 +62,7 @@ TEST_CASE("clients are split as nginx splits them (vectors)") {
   CHECK(cases >= 111);
 }
 
-TEST_CASE("a client that has moved stays while the first share grows") {
+TEST_CASE("a client that has moved stays while the first share grows", "[slow]") {
   for (int user = 0; user < 2000; ++user) {
     const std::uint32_t hash = murmur_hash2(std::to_string(user));
     bool was_among = false;

@@ -68,7 +68,8 @@ TEST_CASE("a call that gives up its wait makes room for another, and only one th
   CHECK(bulkhead.leave() == Bulkhead::Ticket{3});
 }
 
-TEST_CASE("every call that enters comes out once, no limit is passed, and no place is free while calls wait") {
+TEST_CASE("every call that enters comes out once, no limit is passed, and no place is free while calls wait",
+          "[slow]") {
   for (std::uint64_t seed = 1; seed <= 30; ++seed) {
     INFO("seed " << seed);
     RandomStream random(seed, "caller", "bulkhead");

@@ -254,7 +254,7 @@ TEST_CASE("a failure percentage ejects at 85 % where it is asked for") {
         std::vector<OutlierChange>{{kSecond, true, OutlierReason::failure_percentage}});
 }
 
-TEST_CASE("ejected hosts reach the limit and never pass it, and every change is told") {
+TEST_CASE("ejected hosts reach the limit and never pass it, and every change is told", "[slow]") {
   for (std::uint64_t seed = 1; seed <= 10; ++seed)
     for (const auto& [share, limit] : {std::pair<double, std::int64_t>{0.10, 1}, {0.34, 5}}) {
       INFO("seed " << seed << ", limit " << limit);

@@ -112,7 +112,7 @@ TEST_CASE("a full bucket lets a burst through at once, then one call in each int
   CHECK(bucket.tokens(at(100_s)) == 3);
 }
 
-TEST_CASE("tokens come without rounding: a million seconds at 3/s bring three million") {
+TEST_CASE("tokens come without rounding: a million seconds at 3/s bring three million", "[slow]") {
   TokenBucket bucket(3, 1'000'000, 0_ms);
   for (int call = 0; call < 1'000'000; ++call) REQUIRE(bucket.acquire(at(0_s)));
   CHECK(bucket.tokens(at(333'333'333_ns)) == 0);
