@@ -81,8 +81,13 @@ test_folder() {
   refuse "test: '$1' is no folder of tests; the folders are: $known site"
 }
 
+# test_site [NAME...]: all tests of the site, or only the files tests/site/NAME_test.mjs.
 test_site() {
-  (($# == 0)) || refuse "test site: unexpected argument '$1'"
+  local name files=()
+  for name; do
+    files+=("tests/site/${name}_test.mjs")
+    [[ -f $root/${files[-1]} ]] || refuse "test site: '$name' names no file tests/site/NAME_test.mjs"
+  done
   local browser=${ORRERY_BROWSER-chromium}
   [[ $browser =~ ^(chromium|firefox|webkit)$ ]] ||
     refuse "test site: ORRERY_BROWSER must be chromium, firefox or webkit"
@@ -92,16 +97,20 @@ test_site() {
   build_site
   cd "$root"
   export ORRERY_SITE=$root/build/site ORRERY_NPM=$root/build/npm ORRERY_PROGRAM=$program
-  # The other tests need parts of Puppeteer that tests/site/webkit.mjs lacks. These two run in turn, because
-  # simultaneous calls of xvfb-run can choose the same display.
-  if [[ $browser == webkit ]]; then
-    node --test tests/site/saved_work_test.mjs
-    exec node --test tests/site/links_test.mjs
-  fi
-  node tests/site/fingerprints.mjs build/web/module
-  python3 -B tests/site/secrets_test.py
   # By default, Node.js leaves one core idle.
-  exec node --test --test-concurrency="$(nproc)" tests/site/*_test.mjs
+  local jobs
+  jobs=$(nproc)
+  if [[ $browser == webkit ]]; then
+    # Simultaneous calls of xvfb-run can choose the same display.
+    jobs=1
+    # The other tests need parts of Puppeteer that tests/site/webkit.mjs lacks.
+    (($# > 0)) || files=(tests/site/{saved_work,links}_test.mjs)
+  elif (($# == 0)); then
+    node tests/site/fingerprints.mjs build/web/module
+    python3 -B tests/site/secrets_test.py
+    files=(tests/site/*_test.mjs)
+  fi
+  exec node --test --test-concurrency="$jobs" "${files[@]}"
 }
 
 # Puts Debian's nginx and HAProxy on the PATH. They are unpacked, so that no service starts; their libraries are installed.
