@@ -158,7 +158,8 @@ TEST_CASE("a page that omits events agrees with a complete one wherever it shows
   CHECK_THAT(runs.at(1).at("inspector").get<std::string>(), Catch::Contains("--all-events"));
 }
 
-TEST_CASE("the page has the window's large figure at any instant, and a finding leads to its beginning", "[chromium][slow]") {
+TEST_CASE("the page has the window's large figure at any instant, and a finding leads to its beginning",
+          "[chromium][slow]") {
   if (test::skip_without_browser()) return;
   PageInBrowser browser;
   const std::array files{&browser.add(test::scenario_of("leader-election/leader-crash")),

@@ -1,5 +1,7 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test Widgets)
 find_package(GIF 5 REQUIRED)
+# Qt also defines two absolute paths for QFINDTESTDATA, with which no other clone could use the cached objects.
+set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 
 orrery_profile(window_test OPTIMISE -O0 HEADERS ${test_headers} ${window_headers} <QSignalSpy> <QTest>
   LINKS orrery_test_support Qt6::Test Qt6::Widgets)

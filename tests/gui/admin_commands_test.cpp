@@ -168,7 +168,8 @@ TEST_CASE("a consumer is added to its group, and a projection is rebuilt") {
 // tests/cli/systems has a receiver for every command.
 TEST_CASE("every admin command is offered on some group, and is valid as offered") {
   std::string text = "orrery: 1\ntitle: All\nrun_for: 2s\nnetwork: { preset: lan }\nsystem:\n";
-  for (const QFileInfo& file : QDir(qt(ORRERY_SOURCE_DIR "/tests/cli/systems")).entryInfoList(QDir::Files, QDir::Name))
+  const QDir systems(QString::fromStdString(ORRERY_SOURCE_DIR "/tests/cli/systems"));
+  for (const QFileInfo& file : systems.entryInfoList(QDir::Files, QDir::Name))
     text += test::file_text(file.filePath().toStdString());
   text +=
       "  secure: { kind: ambassador, tls: { mode: mutual }, certificate: {}, calls: { service: { timeout: 1s } } }\n";

@@ -118,7 +118,8 @@ TEST_CASE("the start screen leads to the lessons, the exercises and one's own fi
   REQUIRE(mine.open(QIODevice::WriteOnly));
   mine.write("orrery: 1\ntitle: My shop\n");
   mine.close();
-  StartScreen one({"/nowhere/gone.orrery", mine.fileName(), qt(ORRERY_SOURCE_DIR "/scenarios/composed/shop.yaml")});
+  const QString shipped = QString::fromStdString(ORRERY_SOURCE_DIR "/scenarios/composed/shop.yaml");
+  StartScreen one({"/nowhere/gone.orrery", mine.fileName(), shipped});
   one.card("Continue").click();
   CHECK(one.cards().size() == 1);
   CHECK(one.card("My shop").objectName() == mine.fileName());

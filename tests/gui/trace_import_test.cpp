@@ -68,7 +68,7 @@ struct ImportWindow : GalleryWindow {
 }  // namespace
 
 TEST_CASE_METHOD(ImportWindow, "dropped traces give a report, and an unsaved draft that cannot replace them",
-          "[slow]") {
+                 "[slow]") {
   const QString traces = writeTraces("shop", "<b>buy");
   const qint64 size = QFile(traces).size();
   drop({traces, writeTraces("mail", "send")});

@@ -34,7 +34,8 @@ class Aims(ProgramTest):
 
     @suite.slow
     def test_a_sweep_excuses_a_missed_bound_but_not_what_is_forbidden(self):
-        slow, forbidden = "{ metric: leaderless_time, at_most: 1ms }", "{ event: became_leader, of: server, at_most: 0 }"
+        slow = "{ metric: leaderless_time, at_most: 1ms }"
+        forbidden = "{ event: became_leader, of: server, at_most: 0 }"
         for expect, verdict, code in [(slow, 1, 0), (forbidden, 1, 1), (f"{slow}, {forbidden}", 1, 1), ("x", 2, 1)]:
             with self.subTest(expect):
                 self.orrery("run", self.write("s.yaml", f"{SYSTEM}expect: [{expect}]\n"), codes=(verdict,))

@@ -96,8 +96,8 @@ class Rebuilds(unittest.TestCase):
 
     def misses(self):
         """The compilations since the last call that the cache could not save."""
-        statistics = subprocess.check_output(["ccache", "--print-stats", "--zero-stats"], env=self.environment, text=True)
-        return int(dict(line.split("\t") for line in statistics.splitlines() if "\t" in line)["cache_miss"])
+        counts = subprocess.check_output(["ccache", "--print-stats", "--zero-stats"], env=self.environment, text=True)
+        return int(dict(line.split("\t") for line in counts.splitlines() if "\t" in line)["cache_miss"])
 
     def test_an_update_of_the_system_with_old_dates_is_noticed(self):
         clone = self.clone("clone")
