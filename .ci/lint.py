@@ -124,7 +124,7 @@ def commands_for(files: list[Path], build: Path, scratch: Path) -> list[Command]
     sources = [path for path in sources if path.name != "skeleton.py"]
     for language, candidates, tool in [
         ("c++", files, ["clang-format-19", f"--style=file:{ROOT}/.clang-format", "--dry-run", "--Werror"]),
-        ("sh", files, ["shellcheck"]),
+        ("sh", files, ["shellcheck", "--external-sources"]),
         ("python", files, ["flake8", "--max-line-length=120"]),
         ("python", sources, mypy),
         ("node", files, ESLINT),

@@ -39,7 +39,7 @@ constexpr ScriptCommand kScriptCommands[] = {
      "They are written to build/packages. Arguments: --pgo and --site, as for install."},
     {"test", "Build and run the tests, or those of one folder",
      "Arguments: FOLDER (below tests, such as patterns/sharding), --all, and options for ctest, such as -R raft. "
-     "Without any, it omits the long tests."},
+     "Without any, it omits the slow and long tests."},
     {"lint", "Lint and type-check the source files",
      "Arguments: FILE... (default: those that changed since the last release), or --all (all that are not exempt)."},
     {"sweep", "Run random configurations, or shipped scenarios, at many seeds",
