@@ -74,5 +74,5 @@ if (process.send) {
   const compiled = new WebAssembly.Module(readFileSync(resolve(FOLDER, "orrery.wasm")));
   process.on("message", async (run) => process.send(await fingerprintOf(run, compiled).catch(String)));
 } else {
-  await compareAll();
+  compareAll();
 }
