@@ -75,11 +75,9 @@ include(targets.cmake)
 include(profiles.cmake)
 
 foreach(folder text core input engine faults kit services program patterns scenario ledger supervisor findings run
-               reference run_file frontend cli output presentation editing moves builder challenge lesson experiment
-               fuzz explain exercise export import weak_points web tools)
-  if(NOT (EMSCRIPTEN AND folder MATCHES "^(cli|tools)$"))
-    add_subdirectory(sim/${folder})
-  endif()
+               reference run_file output presentation editing moves builder challenge lesson experiment fuzz explain
+               exercise export import weak_points web commands)
+  add_subdirectory(sim/${folder})
 endforeach()
 
 if(ORRERY_GUI)

@@ -5,7 +5,7 @@
 #include <QEventLoop>
 #include <QTimer>
 
-#include "frontend/console.h"
+#include "commands/common/console.h"
 #include "models/save_file.h"
 #include "views/lesson/lesson_room.h"
 #include "views/lesson/notes_window.h"

@@ -10,7 +10,7 @@
 #include <QTemporaryDir>
 #include <QTimer>
 
-#include "frontend/console.h"
+#include "commands/common/console.h"
 #include "output/temporary.h"
 #include "presenters/child_run.h"
 #include "screenshot.h"

@@ -5,7 +5,7 @@
 
 #include <QTimer>
 
-#include "frontend/console.h"
+#include "commands/common/console.h"
 #include "lesson/catalog.h"
 #include "lesson_options.h"
 #include "models/save_file.h"

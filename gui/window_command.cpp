@@ -8,12 +8,12 @@
 #include <CLI/CLI.hpp>
 
 #include "challenge/challenge.h"
+#include "commands/common/loading.h"
+#include "commands/parser/help_formatter.h"
+#include "commands/parser/usage_error.h"
 #include "core/value_text.h"
 #include "exercise/catalog.h"
 #include "experiment/planning/experiment_file.h"
-#include "frontend/help_formatter.h"
-#include "frontend/loading.h"
-#include "frontend/usage_error.h"
 #include "kit/program_binding.h"
 #include "lesson/catalog.h"
 #include "models/batch_results.h"

@@ -12,8 +12,8 @@
 
 #include <tl/expected.hpp>
 
+#include "commands/common/exit_code.h"
 #include "core/time.h"
-#include "frontend/exit_code.h"
 #include "run/request_name.h"
 
 namespace orrery::gui {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "frontend/file_kind.h"
+#include "commands/common/file_kind.h"
 
 namespace orrery::gui {
 

@@ -15,7 +15,7 @@ namespace orrery::gui {
 namespace {
 
 constexpr int kPollMs = 10;
-// The exit codes of `orrery run` that mean that there was a run: held, failed, undecided (frontend/exit_code.h).
+// The exit codes of `orrery run` that mean that there was a run: held, failed, undecided (commands/common/exit_code.h).
 bool isVerdict(int exitCode) { return exitCode == 0 || exitCode == 1 || exitCode == 4; }
 
 }  // namespace

@@ -7,7 +7,7 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 
-#include "frontend/file_kind.h"
+#include "commands/common/file_kind.h"
 #include "models/save_file.h"
 #include "scenario/document/text_file.h"
 #include "scenario/library.h"

@@ -8,8 +8,8 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
+#include "commands/common/exit_code.h"
 #include "experiment/storage/stored_results.h"
-#include "frontend/exit_code.h"
 #include "models/qt_text.h"
 #include "presenters/program_choices.h"
 #include "text/quoted.h"

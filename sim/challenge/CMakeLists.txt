@@ -1,1 +1,1 @@
-orrery_library(challenge cold LINKS orrery_builder orrery_frontend)
+orrery_library(challenge cold LINKS orrery_builder orrery_command_common)

@@ -1,4 +1,4 @@
 orrery_library(experiment cold EXCEPT catalog.cpp seeds.cpp NATIVE ^slurm/
-  LINKS orrery_frontend orrery_output orrery_run orrery_run_file
+  LINKS orrery_command_common orrery_output orrery_run orrery_run_file
   PRIVATE_LINKS Boost::headers SQLite::SQLite3)
 orrery_unit(orrery_experiment all .)

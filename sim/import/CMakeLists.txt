@@ -8,4 +8,4 @@ orrery_library(import_spans ${span_profile} SOURCES ${span_sources} LINKS orrery
 
 orrery_library(import cold EXCEPT catalog.cpp ${span_sources}
   LINKS orrery_import_spans orrery_run
-  PRIVATE_LINKS orrery_export orrery_frontend ZLIB::ZLIB PkgConfig::sleef)
+  PRIVATE_LINKS orrery_export orrery_command_common ZLIB::ZLIB PkgConfig::sleef)

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "frontend/file_kind.h"
+#include "commands/common/file_kind.h"
 #include "run/name_list.h"
 #include "text/safe_text.h"
 #include "text/text_encoding.h"

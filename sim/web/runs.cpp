@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "commands/common/loading.h"
 #include "core/value_text.h"
-#include "frontend/loading.h"
 #include "kit/program_binding.h"
 #include "patterns/registry.h"
 #include "presentation/badge.h"

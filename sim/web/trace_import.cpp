@@ -1,5 +1,5 @@
 // `orrery import` for the page.
-#include "frontend/file_kind.h"
+#include "commands/common/file_kind.h"
 #include "import/import.h"
 #include "web/handlers.h"
 

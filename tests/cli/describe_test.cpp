@@ -7,11 +7,11 @@
 #include <catch2/catch.hpp>
 
 #include "cli/cli_fixture.h"
+#include "commands/export/commands.h"
 #include "reference/catalog.h"
 #include "support/golden_text.h"
 #include "support/in_child.h"
 #include "support/suite.h"
-#include "tools/commands.h"
 
 using orrery::test::folded;
 using orrery::test::has;

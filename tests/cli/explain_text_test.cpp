@@ -1,4 +1,4 @@
-#include "tools/explain_text.h"
+#include "commands/explain/explain_text.h"
 
 #include <random>
 

@@ -2,8 +2,8 @@
 add_library(load_shedder OBJECT load_shedder.cpp patterns.cpp)
 orrery_compile(load_shedder test)
 
-add_executable(orrery_with_shedder ${PROJECT_SOURCE_DIR}/sim/cli/main.cpp)
-target_link_libraries(orrery_with_shedder PRIVATE load_shedder orrery_cli)
+add_executable(orrery_with_shedder ${PROJECT_SOURCE_DIR}/sim/commands/main.cpp)
+target_link_libraries(orrery_with_shedder PRIVATE load_shedder orrery_commands)
 
 orrery_tests(extension
   SOURCES extension_test.cpp ../composition/contracts.cpp ../composition/examples.cpp ../composition/observed_run.cpp

@@ -1,9 +1,9 @@
 #include <cstdlib>
 
+#include "commands/export/commands.h"
 #include "damage.h"
 #include "experiment/storage/stored_results.h"
 #include "harnesses.h"
-#include "tools/commands.h"
 
 namespace orrery::fuzz {
 

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "commands/export/commands.h"
 #include "damage.h"
 #include "export/catalog.h"
 #include "harnesses.h"
@@ -9,7 +10,6 @@
 #include "run_file/frame.h"
 #include "run_file/replay.h"
 #include "run_file/sqlite.h"
-#include "tools/commands.h"
 
 namespace orrery::fuzz {
 

@@ -1,7 +1,7 @@
+#include "commands/export/commands.h"
 #include "harnesses.h"
 #include "run/outline.h"
 #include "scenario/loader.h"
-#include "tools/commands.h"
 
 namespace orrery::fuzz {
 

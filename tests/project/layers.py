@@ -9,9 +9,10 @@ ROOT = Path(__file__).resolve().parents[2]
 LAYERS = """text core input faults kit services/protocol services/data services/calls services/clients services/server
     services/events services/coordination services/election services/database services/deployment services/metrics
     program patterns scenario engine ledger supervisor
-    findings run reference run_file frontend cli output presentation editing moves builder
-    challenge lesson experiment fuzz explain exercise export import weak_points web site tools""".split()
-# The program `orrery` links these files of higher folders, so they belong to the layer frontend.
+    findings run reference run_file commands/common output commands/first presentation editing moves builder
+    challenge lesson experiment fuzz explain exercise export import weak_points web site commands""".split()
+FIRST = re.compile(r"commands/(parser|run|inspect|describe|validate)/")
+# The program `orrery` links these files of higher folders, so they belong to the layer commands/common.
 CATALOGS = re.compile(r"(lesson|experiment|fuzz|exercise|export|import)/catalog\.|experiment/seeds\.")
 # A move is declared beside its pattern and may know its kinds and settings, but it belongs to the layer moves.
 MOVES = re.compile(r"(sim/)?(patterns|services)/\w+/(\w+_)?moves\.cpp")
@@ -19,7 +20,7 @@ MOVES = re.compile(r"(sim/)?(patterns|services)/\w+/(\w+_)?moves\.cpp")
 PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h", "patterns/risks.h", "patterns/presets.h",
                      "patterns/size_limits.h"}
 # The patterns themselves, their tables, and the exporters and commands that exist for one pattern.
-MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/export/", "sim/tools/command_replay.cpp", "gui/patterns/",
+MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/export/", "sim/commands/replay/command_replay.cpp", "gui/patterns/",
                      "sim/presentation/patterns/", "gui/views/panels/panels.cpp")
 # These mean the same in every kind that declares them, so any code may ask whether a group has them.
 SHARED_SETTINGS = {"arrivals", "calling", "data", "deduplicate", "disk.sync", "effects", "error_rate", "hold_worker",
@@ -35,7 +36,9 @@ def read_sources():
 
 def layer_of(path):
     if CATALOGS.match(path):
-        return LAYERS.index("frontend")
+        return LAYERS.index("commands/common")
+    if FIRST.match(path):
+        return LAYERS.index("commands/first")
     if MOVES.match(path):
         return LAYERS.index("moves")
     return next((i for i, layer in enumerate(LAYERS) if path.startswith(layer + "/")), len(LAYERS))
@@ -49,7 +52,7 @@ def wrong_includes(sources):
         for header in re.findall(r'^#include "(.*)"', text, re.M):
             if (layer_of(header) > layer
                     or path.startswith("sim/engine/") and not header.startswith(("text/", "core/", "input/", "engine/"))
-                    or path.startswith("gui/") and header.startswith(("cli/", "tools/"))
+                    or path.startswith("gui/") and re.match("commands/(?!common/|parser/(help_f|usage))", header)
                     or path.startswith(("gui/models/", "gui/presenters/")) and header.startswith("views/")
                     or re.match(r"sim/patterns/\w+/", path) and header in PATTERN_INTERFACE and not MOVES.match(path)):
                 yield f"{path} includes {header}, of a higher layer"
@@ -132,11 +135,11 @@ class Layers(unittest.TestCase):
             ("sim/run/x.cpp", '#include "patterns/cqrs/relay.h"'),
             ("gui/models/x.cpp", '#include "patterns/key_space.h"'),
             ("sim/run/x.cpp", "#include <simgrid/s4u.hpp>"),
-            ("sim/cli/x.cpp", '#include "experiment/planning/plan.h"'),
+            ("sim/commands/run/x.cpp", '#include "experiment/planning/plan.h"'),
             ("sim/lesson/catalog.cpp", '#include "lesson/format.h"'),
-            ("sim/cli/x.cpp", "#include <QString>"),
-            ("gui/x.cpp", '#include "cli/commands.h"'),
-            ("gui/views/x.cpp", '#include "tools/commands.h"'),
+            ("sim/commands/run/x.cpp", "#include <QString>"),
+            ("gui/x.cpp", '#include "commands/run/run_plan.h"'),
+            ("gui/views/x.cpp", '#include "commands/export/commands.h"'),
             ("sim/core/x.cpp", '#include "input/table.h"'),
             ("sim/program/x.cpp", '#include "patterns/leader_election/raft.h"'),
             ("sim/run/x.cpp", 'if (node.kind == "kv-client")'),

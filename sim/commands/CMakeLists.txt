@@ -1,0 +1,54 @@
+# sources_of(VARIABLE FOLDER...)
+function(sources_of variable)
+  list(TRANSFORM ARGN APPEND /*.cpp)
+  file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${ARGN})
+  set(${variable} ${sources} PARENT_SCOPE)
+endfunction()
+
+# What the commands, the window and the page share. It also holds what help, `list` and completion need from the folders
+# that only orrery-tools links.
+sources_of(common common)
+orrery_library(command_common cold
+  SOURCES ${common} ../exercise/catalog.cpp ../experiment/catalog.cpp ../experiment/seeds.cpp ../fuzz/catalog.cpp
+          ../import/catalog.cpp ../lesson/catalog.cpp
+  LINKS orrery_run
+  PRIVATE_LINKS orrery_run_file ZLIB::ZLIB)
+orrery_unit(orrery_command_common all .)
+if(EMSCRIPTEN)
+  return()
+endif()
+
+# The table with every declaration, and the commands that a first run needs.
+sources_of(first parser run inspect describe validate)
+orrery_library(commands cold
+  SOURCES ${first}
+  LINKS orrery_command_common orrery_reference
+  PRIVATE_LINKS orrery_run_file orrery_services CLI11::CLI11)
+orrery_unit(orrery_commands all .)
+
+# The commands of all other folders.
+sources_of(others *)
+list(REMOVE_ITEM others ${common} ${first})
+orrery_library(tools scene
+  SOURCES ${others}
+  LINKS orrery_commands
+  PRIVATE_LINKS orrery_editing orrery_exercise orrery_experiment orrery_explain orrery_export orrery_fuzz
+                orrery_import orrery_run_file orrery_services orrery_weak_points)
+orrery_unit(orrery_tools all .)
+orrery_unit(orrery_tools batches "^(batch|gate)/")
+
+add_executable(orrery main.cpp)
+target_link_libraries(orrery PRIVATE orrery_commands)
+
+# An object of its own, so that tests can link the whole command with other tables.
+add_library(orrery_tools_main OBJECT tools_main.cpp)
+target_link_libraries(orrery_tools_main PUBLIC orrery_tools orrery_exercise)
+orrery_compile(orrery_tools_main cold)
+
+add_executable(orrery-tools)
+target_link_libraries(orrery-tools PRIVATE orrery_tools_main)
+add_dependencies(orrery-tools orrery)
+
+# Users' scripts name the programs by these paths.
+set_target_properties(orrery PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/sim/cli)
+set_target_properties(orrery-tools PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/sim/tools)

@@ -1,0 +1,12 @@
+// `orrery batch --merge`.
+#pragma once
+
+#include "commands/parser/commands.h"
+#include "experiment/storage/store.h"
+
+namespace orrery::cli {
+
+// Reports on standard error what each part contributed and which runs are still missing. Throws SqliteError.
+void merge_parts(const BatchOptions& options, const experiment::Experiment& experiment, experiment::Store& store);
+
+}  // namespace orrery::cli

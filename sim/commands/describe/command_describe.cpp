@@ -1,0 +1,118 @@
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "commands/common/file_kind.h"
+#include "commands/common/loading.h"
+#include "commands/describe/catalog.h"
+#include "commands/describe/describe_entry.h"
+#include "commands/describe/describe_scenario.h"
+#include "commands/parser/commands.h"
+#include "commands/parser/tools.h"
+#include "core/value_text.h"
+#include "experiment/catalog.h"
+#include "lesson/catalog.h"
+#include "reference/lookup.h"
+#include "reference/search.h"
+#include "run/terminal.h"
+#include "scenario/library.h"
+
+namespace orrery::cli {
+
+namespace {
+
+ExitCode describe_scenario_file(const std::string& what, std::optional<std::uint64_t> seed) {
+  const auto text = read_text(what);
+  const auto scenario = text ? load(*text, {}, {}) : tl::unexpected(text.error());
+  if (!scenario) {
+    complain_text(scenario.error());
+    return ExitCode::bad_input;
+  }
+  std::vector<Scenario> variants;
+  if (!scenario->variants.empty()) variants = load_each(*text, {}, {}).value();
+  describe_scenario(*scenario, variants, seed);
+  return ExitCode::held;
+}
+
+ExitCode describe_format(const std::string& name, language::Format format) {
+  print(fmt::format("{0}: the keys of a file; `orrery schema {0}` prints them as a JSON Schema\n", name));
+  for (const language::Section* section : format) {
+    std::vector<CatalogEntry> keys;
+    for (const language::Key& key : section->keys)
+      keys.push_back({std::string(key.name()),
+                      fmt::format("{}{}{}", key.parameter.help, key.required ? " (required)" : "",
+                                  key.section == nullptr ? "" : fmt::format("; see {}", key.section->name))});
+    print_entries(section->name, keys);
+  }
+  return ExitCode::held;
+}
+
+// Some terms contain a slash, such as "pub/sub".
+bool is_scenario_name(const std::string& what) {
+  if (what.ends_with(".yaml") || what.ends_with(".yml")) return true;
+  return what.find('/') != std::string::npos &&
+         (find_scenario(what) || std::ranges::none_of(reference::named(what), &reference::Entry::is_glossary));
+}
+
+ExitCode complain_unknown(const std::string& what) {
+  if (reference::contains(list_topics(), what))
+    return refuse("describe", fmt::format("'{0}' is a topic: `orrery list {0}` shows every one", what));
+  std::vector<std::string_view> in_folder;
+  for (const reference::Entry& scenario : reference::library_scenarios()) {
+    if (scenario.name.starts_with(what + "/")) in_folder.push_back(scenario.name);
+    if (scenario.name.ends_with("/" + what))
+      return refuse("describe", fmt::format("unknown name '{}' (did you mean '{}'?)", what, scenario.name));
+  }
+  if (!in_folder.empty())
+    return refuse("describe", fmt::format("'{}' is a folder with the scenarios {}", what, fmt::join(in_folder, ", ")));
+
+  const reference::Entries all = all_listed();
+  std::vector<std::string_view> names;
+  // The first of two equally near names is suggested, so identifiers go before glossary terms.
+  for (const reference::Entry* entry : all) {
+    names.insert(entry->is_glossary() ? names.end() : names.begin(), entry->name);
+    names.insert(names.end(), entry->synonyms.begin(), entry->synonyms.end());
+    names.insert(names.end(), entry->related.begin(), entry->related.end());
+  }
+  constexpr std::size_t kMostRelated = 6;
+  std::vector<std::string_view> related;
+  for (const reference::Entry* hit : reference::search(what, all).hits)
+    if (related.size() < kMostRelated) reference::add_once(related, hit->name);
+  return refuse("describe", fmt::format("unknown name or term '{}'{}{}; `orrery list --search WORDS` searches all text",
+                                        what, suggestion(what, names),
+                                        related.empty() ? "" : fmt::format("; related: {}", fmt::join(related, ", "))));
+}
+
+void print_meanings(const reference::Entries& meanings) {
+  std::vector<std::string> names;
+  for (const reference::Entry* meaning : meanings) reference::add_once(names, reference::qualified_name(*meaning));
+  print_paragraph(fmt::format("{} entries match. To see only one, use `orrery describe` with:", meanings.size()), "");
+  print(fmt::format("  {}\n", fmt::join(names, "\n  ")));
+}
+
+}  // namespace
+
+// A name may mean more than one thing: all of them are described.
+ExitCode describe(const std::string& what, std::optional<std::uint64_t> seed) {
+  if (what == "lesson") return describe_format(what, tools().lesson_format());
+  if (what == "course") return describe_format(what, tools().course_format());
+  if (what == "exercise") return describe_format(what, tools().exercise_format());
+  if (what == "challenge") return describe_format(what, tools().challenge_format());
+  // The folder of a student's exercise often has the name of its pattern.
+  if (const FileKind kind = kind_of(what); (kind == FileKind::exercise || kind == FileKind::challenge) && reference::lookup(what).empty()) return tools().describe_exercise(what);
+  if (lesson::names_lessons(what)) return tools().describe_lesson(what, seed.value_or(1));
+  if (const std::string file = experiment::find_experiment(what); !file.empty())
+    return tools().describe_experiment(what, file);
+  if (is_scenario_name(what)) return describe_scenario_file(what, seed);
+  const reference::Entries meanings = reference::lookup(what);
+  if (meanings.empty()) return complain_unknown(what);
+  if (meanings.size() > 1) print_meanings(meanings);
+  for (const reference::Entry* meaning : meanings) {
+    if (meanings.size() > 1) print("\n");
+    describe_entry(*meaning);
+  }
+  if (reference::contains(list_topics(), what)) print(fmt::format("\n`orrery list {0}` lists all {0}.\n", what));
+  return ExitCode::held;
+}
+
+}  // namespace orrery::cli

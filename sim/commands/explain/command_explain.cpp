@@ -1,0 +1,178 @@
+#include <cstdio>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <nlohmann/json.hpp>
+
+#include "commands/common/loading.h"
+#include "commands/common/progress_line.h"
+#include "commands/explain/explain_apply.h"
+#include "commands/explain/explain_text.h"
+#include "commands/explain/live_text.h"
+#include "commands/export/commands.h"
+#include "commands/export/named_output.h"
+#include "explain/explain.h"
+#include "export/changed_policies.h"
+#include "kit/program_binding.h"
+#include "output/interrupt.h"
+#include "run/programs.h"
+#include "text/json.h"
+#include "text/shell_word.h"
+
+namespace orrery::cli {
+
+namespace {
+
+class ExplainCommand {
+ public:
+  ExplainCommand(const RunOptions& run, const ExplainOptions& options, const ScenarioText& text,
+                 explain::Overrides overrides)
+      : run_(run), options_(options), text_(text), overrides_(std::move(overrides)), progress_(options.progress) {
+    if (const Page terminal = page(); terminal.breaks) layout_.width = terminal.width;
+    layout_.shows_all = options.all;
+    layout_.paint = Paint(wants_color(run.color));
+  }
+
+  ExitCode run() {
+    const auto report = explain::explain_scenario(text_, request());
+    progress_.clear();
+    live_.clear();
+    if (!report) return output::is_interrupted() ? ExitCode::held : fail(report.error());
+    if (options_.apply && !output::is_interrupted()) return apply(*report, *options_.apply);
+    print(run_.json ? explain::report_json(*report) + "\n" : final_text(*report));
+    if (options_.apply) complain(fmt::format("interrupted, so {} was not written", options_.output), "explain");
+    return ExitCode::held;
+  }
+
+ private:
+  explain::Request request() {
+    explain::Request request{{run_.variant, overrides_}};
+    if (!run_.uses_scenario_seed) request.seed = run_.seed;
+    request.jobs = run_.jobs == 0 ? available_processors() : run_.jobs;
+    request.runs_max = options_.runs.value_or(request.runs_max);
+    request.seeks_remedies = !options_.causes_only;
+    request.is_cancelled = output::is_interrupted;
+    request.on_result = [this](const explain::Report& so_far) { show_result(so_far); };
+    request.on_progress = [this](std::size_t done, std::size_t planned) {
+      done_ = done;
+      planned_ = planned;
+      progress_.tell([&](double) {
+        return options_.progress ? fmt::format(R"({{"runs":{},"planned":{}}})", done, planned)
+                                 : fmt::format("run {} of at least {}", done, planned);
+      });
+      return !output::is_interrupted();
+    };
+    return request;
+  }
+
+  void show_result(const explain::Report& so_far) {
+    if (options_.progress) {
+      complain_text(fmt::format("{{\"runs\":{},\"planned\":{},\"report\":{}}}\n", done_, planned_,
+                                dump_json(parse_json(explain::report_json(so_far)))));
+    } else if (const std::size_t lines = LiveText::lines_max(); lines > 0 && !run_.json) {
+      progress_.clear();
+      live_.show(
+          explanation_text(so_far, "", {layout_.width, std::min(lines, layout_.rows_max), false, layout_.paint}));
+    }
+  }
+
+  static ExitCode fail(const RunError& error) {
+    error.kind == RunError::Kind::input ? complain_text(error.text) : complain(error.text, "explain");
+    return error.kind == RunError::Kind::died ? ExitCode::bug : ExitCode::bad_input;
+  }
+
+  static std::string variant_option(const explain::Report& report) {
+    return report.variant.empty() ? "" : " --variant " + shell_word(report.variant);
+  }
+
+  static std::string run_command_line(const std::string& file, const explain::Report& report) {
+    return fmt::format("orrery run {} --seed {}{}{}", shell_word(file), report.seed, variant_option(report),
+                       binding_options());
+  }
+
+  std::string final_text(explain::Report report) const {
+    if (report.is_cut_short && !output::is_interrupted()) report.summary += " Raise the limit with --runs.";
+    std::string command = run_command_line(run_.scenario, report);
+    if (!run_.as.empty()) command += " --as " + shell_word(run_.as);
+    for (const std::string& change : run_.set) command += " --set " + shell_word(change);
+    return explanation_text(report, command, layout_);
+  }
+
+  static std::string missing_remedy(const explain::Report& report, std::uint64_t number) {
+    const std::string reason = !report.remedies.empty()
+                                   ? fmt::format("the search found only {}", report.remedies.size())
+                               : report.findings.empty() ? "the search found nothing to repair"
+                                                         : "the search found none";
+    return fmt::format("there is no remedy {}: {}{}", number, reason,
+                       report.is_cut_short ? " before it reached the limit of --runs" : "");
+  }
+
+  ExitCode apply(const explain::Report& report, std::uint64_t number) const {
+    if (number > report.remedies.size()) return refuse("explain", missing_remedy(report, number));
+    const explain::Remedy& remedy = report.remedies[number - 1];
+    LoadOptions load{report.variant, overrides_};
+    const std::vector<PolicyExport> exports = changed_policy_exports(text_, load, remedy.overrides);
+    load.overrides.insert(load.overrides.end(), remedy.overrides.begin(), remedy.overrides.end());
+    const EditedText repaired = write_repaired(options_.output, text_, load);
+    if (!repaired) return refuse("explain", repaired.error());
+    const auto diff = unified_diff(text_, *repaired, options_.output);
+    if (!diff) complain("cannot show the difference: " + diff.error(), "explain");
+    print(run_.json ? applied_json(report, number, diff.value_or(""), exports)
+                    : applied_text(report, number, diff.value_or(""), exports));
+    return ExitCode::held;
+  }
+
+  std::string applied_text(const explain::Report& report, std::uint64_t number, std::string diff,
+                           const std::vector<PolicyExport>& exports) const {
+    std::erase(diff, '\r');
+    std::string text =
+        fmt::format("{}\n{}\nWrote {}. To run it: {}\n", remedy_text(report.remedies[number - 1], number, layout_),
+                    diff, options_.output, run_command_line(options_.output, report));
+    if (!exports.empty()) text += "To export the changed policies:\n";
+    for (const PolicyExport& file : exports)
+      text += fmt::format("  orrery export {}{} --call {} --to {}{}{}\n", shell_word(options_.output),
+                          variant_option(report), shell_word(file.call), file.format,
+                          file.omitted.empty() ? "" : "  # without ", fmt::join(file.omitted, ", "));
+    return text;
+  }
+
+  std::string applied_json(const explain::Report& report, std::uint64_t number, const std::string& diff,
+                           const std::vector<PolicyExport>& exports) const {
+    nlohmann::ordered_json json = parse_json(explain::report_json(report)), files = nlohmann::ordered_json::array();
+    for (const PolicyExport& file : exports)
+      files.push_back({{"call", file.call}, {"format", file.format}, {"omitted", file.omitted}});
+    json["applied"] = {{"remedy", number}, {"file", options_.output}, {"diff", diff}, {"exports", std::move(files)}};
+    return dump_json(json, 2) + "\n";
+  }
+
+  const RunOptions& run_;
+  const ExplainOptions& options_;
+  const ScenarioText& text_;
+  const explain::Overrides overrides_;
+  ExplainLayout layout_;
+  ProgressLine progress_;
+  LiveText live_;
+  std::size_t done_ = 0, planned_ = 0;
+};
+
+}  // namespace
+
+ExitCode explain_command(const RunOptions& run, const ExplainOptions& options) {
+  const auto text = read_text(run.scenario, run.as);
+  if (!text) return refuse_text(text.error());
+  const auto variants = load_each(*text, run.variant, run.set);
+  if (!variants) return refuse_text(variants.error());
+  if (const std::string error = binding_error(*variants); !error.empty()) return refuse_text(error);
+  if (options.apply)
+    if (const auto usable = check_new_output(options.output, {text->path}); !usable)
+      return refuse("explain", usable.error());
+  if (!options.progress) complain_text(variants->front().warnings.str());
+
+  const output::DeferredSignals signals;
+  const ExitCode code = ExplainCommand(run, options, *text, variants->front().overrides).run();
+  std::fflush(stdout);
+  output::raise_deferred_signal();
+  return code;
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,47 @@
+// What `orrery fuzz` and `orrery shrink` show while they work, and what they leave behind.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include <tl/expected.hpp>
+
+#include "commands/common/progress_line.h"
+#include "commands/export/named_output.h"
+#include "commands/parser/command_fuzz.h"
+#include "fuzz/report.h"
+
+namespace orrery::cli {
+
+class FuzzOutput {
+ public:
+  // The references must outlive it.
+  FuzzOutput(std::string_view command, const FuzzOptions& options, const ScenarioText& text);
+
+  // Before the work, so that a mistake costs no search. The error is one line.
+  tl::expected<void, std::string> check_destinations();
+  // `total` is 0 if the search has a time limit.
+  void show_search(const fuzz::Report& report, std::uint64_t total);
+  void show_shrinking(const fuzz::Failure& failure, std::size_t runs);
+  void clear_progress() { line_.clear(); }
+  // Writes the group's example, if it has one.
+  void save(const fuzz::VariantReport& variant, const fuzz::FailureGroup& group);
+  ExitCode conclude(const fuzz::Report& report);
+
+ private:
+  std::string name_of(const fuzz::VariantReport& variant, const fuzz::FailureGroup& group) const;
+
+  const std::string_view command_;
+  const FuzzOptions& options_;
+  const ScenarioText& text_;
+  ProgressLine line_;
+  std::map<std::string, tl::expected<std::filesystem::path, std::string>> saved_;  // by name_of()
+  std::optional<output::OutputFile> junit_;
+};
+
+}  // namespace orrery::cli

@@ -1,0 +1,26 @@
+// What makes a batch fail: its checks, its exit code and its JUnit report.
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include <tl/expected.hpp>
+
+#include "commands/parser/commands.h"
+#include "experiment/analysis/summary.h"
+
+namespace orrery::cli {
+
+// Checks --require-target and --junit before the runs. `folder` is that of the results. The error is one line.
+tl::expected<void, std::string> check_gate(const BatchOptions& options, const experiment::Experiment& experiment,
+                                           const std::filesystem::path& folder);
+
+struct GateResult {
+  ExitCode code = ExitCode::held;
+  std::string text = {};  // a line for the terminal if a required target is not met
+};
+// Judges a finished batch, and writes the file of --junit.
+GateResult conclude_gate(const BatchOptions& options, const experiment::Experiment& experiment,
+                         const experiment::Summary& summary, const experiment::Store& store);
+
+}  // namespace orrery::cli

@@ -1,0 +1,43 @@
+// The checks of `run` and `batch`. Each has the exit code that it causes, so a JUnit report has a failure or an error
+// exactly if the command fails.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <tl/expected.hpp>
+
+#include "commands/common/exit_code.h"
+
+namespace orrery::cli {
+
+struct GateCheck {
+  std::string name;
+  ExitCode code = ExitCode::held;
+  std::string message = {};  // its first line must stand alone
+  bool is_skipped = false;   // it was not exercised, or it did not hold but is not required to
+  std::string replay = {};   // the command that reproduces a problem
+
+  std::string headline() const { return message.substr(0, message.find('\n')); }
+};
+
+struct CheckSuite {
+  std::string name;
+  std::vector<GateCheck> checks = {};
+};
+
+ExitCode worst_code(const std::vector<CheckSuite>& suites);
+// "held", "failed", "undecided", "error" or "crashed".
+std::string_view outcome_word(ExitCode code);
+
+// Absolute and without symbolic links, to compare paths that may not exist yet.
+std::filesystem::path resolved_path(const std::filesystem::path& path);
+// Call this before the runs. It refuses a path that cannot be written, is one of `inputs` or holds other work of the
+// user's. The error is one line.
+tl::expected<void, std::string> check_junit_path(const std::string& path, const std::vector<std::string>& inputs);
+// Does nothing if `path` is empty. If the file cannot be written, it prints the reason and returns bad_input.
+ExitCode write_junit(std::string_view command, const std::string& path, const std::vector<CheckSuite>& suites);
+
+}  // namespace orrery::cli

@@ -1,0 +1,158 @@
+// `orrery run` with several scenarios, --measure or --junit.
+#include <algorithm>
+#include <cstdio>
+#include <map>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "commands/common/file_kind.h"
+#include "commands/export/commands.h"
+#include "commands/gate/file_runs.h"
+#include "core/check.h"
+#include "experiment/inputs.h"
+#include "kit/program_binding.h"
+
+namespace orrery::cli {
+
+namespace {
+
+struct PlannedFile {
+  std::string name;
+  tl::expected<RunPlan, std::string> plan;
+  std::vector<CheckSuite> suites = {};
+};
+
+tl::expected<RunPlan, std::string> plan_file(RunOptions options, const std::string& name) {
+  if (const std::string error = wrong_kind_error(name, {FileKind::scenario}); !error.empty())
+    return tl::unexpected(fmt::format("orrery run: {}\n", error));
+  options.scenario = name;
+  options.more_scenarios = {};
+  auto plan = plan_run(options);
+  if (!plan) return plan;
+  return add_measures(*plan).map([&] { return *std::move(plan); });
+}
+
+// Prints the errors of bad files, and gives each of them a failed check.
+std::vector<PlannedFile> plan_files(const RunOptions& options) {
+  std::vector<std::string> names = options.more_scenarios;
+  names.insert(names.begin(), options.scenario);
+  std::vector<PlannedFile> files;
+  for (const std::string& name : names) {
+    PlannedFile& file = files.emplace_back(PlannedFile{name, plan_file(options, name)});
+    if (file.plan) continue;
+    complain_text(file.plan.error());
+    file.suites.push_back({name, {{kCompletionCheck, ExitCode::bad_input, file.plan.error()}}});
+  }
+  return files;
+}
+
+tl::expected<void, std::string> check_report_path(const RunOptions& options, const std::vector<PlannedFile>& files,
+                                                  experiment::InputRecorder& recorder) {
+  if (options.junit.empty()) return {};
+  if (!options.trace.empty() && resolved_path(options.trace) == resolved_path(options.junit))
+    return tl::unexpected(std::string("--junit and --trace name the same file"));
+  std::vector<std::string> inputs;
+  inputs.reserve(files.size());
+  for (const PlannedFile& file : files) inputs.push_back(file.plan ? file.plan->text.path : file.name);
+  for (const experiment::InputFile& input : recorder.take().value_or(std::vector<experiment::InputFile>()))
+    inputs.push_back(input.path);
+  for (const BoundProgram& program : bound_programs())
+    inputs.insert(inputs.end(), program.files.begin(), program.files.end());
+  return check_junit_path(options.junit, inputs);
+}
+
+void run_one_file(PlannedFile& file) {
+  if (!file.plan) return;
+  RunChecks checks(*file.plan);
+  const ExitCode code = run_plan(*file.plan, &checks);
+  file.suites = checks.suites();
+  ORRERY_CHECK(code == worst_code(file.suites), "the checks of a run to give its exit code");
+  if (const std::string table = checks.measures().text(); !table.empty() && !file.plan->options.json)
+    print("\nMeasures\n" + table);
+}
+
+unsigned jobs_for_files(const RunOptions& options, const std::vector<PlannedFile>& files) {
+  if (options.jobs != 0) return options.jobs;
+  const auto is_large = [](const PlannedFile& file) { return file.plan && may_need_much_memory(*file.plan); };
+  return options.seeds.empty() && std::ranges::any_of(files, is_large) ? 1 : available_processors();
+}
+
+// The runs of all files share one pool of processes. Each file is reported as soon as it is complete, in order.
+void run_valid_files(const RunOptions& options, std::vector<PlannedFile>& files, const Paint& paint) {
+  struct Entry {
+    PlannedFile* file;
+    FileRuns runs;
+  };
+  std::map<std::size_t, Entry> entries;  // by the number of the file's first run
+  std::size_t count = 0;
+  for (PlannedFile& file : files) {
+    if (!file.plan) continue;
+    const auto added = entries.emplace(count, Entry{&file, FileRuns(*file.plan)}).first;
+    count += added->second.runs.count();
+  }
+  const auto body_of = [&](std::size_t number) {
+    const auto& [first, entry] = *std::prev(entries.upper_bound(number));
+    return entry.runs.body(number - first);
+  };
+  const auto take = [&](std::size_t number, const tl::expected<RunResult, RunError>& result) {
+    auto& [first, entry] = *std::prev(entries.upper_bound(number));
+    entry.runs.take(number - first, result);
+    if (number + 1 < first + entry.runs.count()) return true;
+    entry.file->suites = entry.runs.suites();
+    if (!options.json) print(entry.runs.text(paint));
+    std::fflush(stdout);
+    return true;
+  };
+  launch_all(count, jobs_for_files(options, files), body_of, take, Telling::in_order, nullptr, Processes::shared);
+}
+
+void print_files_summary(const RunOptions& options, const std::vector<PlannedFile>& files) {
+  nlohmann::ordered_json json;
+  std::map<ExitCode, std::size_t> counts;
+  ExitCode worst = ExitCode::held;
+  for (const PlannedFile& file : files) {
+    const ExitCode code = worst_code(file.suites);
+    ++counts[code];
+    worst = worse(worst, code);
+    json["files"].push_back(
+        {{"file", file.name}, {"outcome", outcome_word(code)}, {"exit_code", static_cast<int>(code)}});
+  }
+  json["exit_code"] = static_cast<int>(worst);
+  if (options.json) return print_line(json);
+  std::string text;
+  for (const auto& [code, count] : counts)
+    text += fmt::format("{} {} {}", text.empty() ? "" : ",", count,
+                        code == ExitCode::bad_input ? "with an error" : outcome_word(code));
+  print(fmt::format("{}{} scenarios:{}\n", options.quiet ? "" : "\n", files.size(), text));
+}
+
+void run_several_files(const RunOptions& options, std::vector<PlannedFile>& files) {
+  const Paint paint(!options.json && wants_color(options.color));
+  for (const PlannedFile& file : files) {
+    if (file.plan) continue;
+    if (options.json)
+      print_line({{"scenario", file.name}, {"error", file.plan.error()}});
+    else
+      print(outcome_line(ExitCode::bad_input, file.name, paint) + "\n");
+  }
+  run_valid_files(options, files, paint);
+  print_files_summary(options, files);
+}
+
+}  // namespace
+
+ExitCode run_gate(const RunOptions& options) {
+  experiment::InputRecorder recorder;
+  std::vector<PlannedFile> files = plan_files(options);
+  if (const auto checked = check_report_path(options, files, recorder); !checked) return refuse("run", checked.error());
+  if (files.size() == 1)
+    run_one_file(files.front());
+  else
+    run_several_files(options, files);
+  std::vector<CheckSuite> suites;
+  for (const PlannedFile& file : files) suites.insert(suites.end(), file.suites.begin(), file.suites.end());
+  return worse(worst_code(suites), write_junit("run", options.junit, suites));
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,53 @@
+// Collects the checks and the measures of one scenario over its variants and seeds.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "commands/gate/checks.h"
+#include "commands/gate/run_measures.h"
+#include "commands/run/run_plan.h"
+
+namespace orrery::cli {
+
+// The check that fails if a run is aborted, or if its scenario cannot be loaded.
+inline constexpr const char* kCompletionCheck = "the run completes";
+
+class RunChecks final : public RunObserver {
+ public:
+  // The plan must outlive this.
+  explicit RunChecks(const RunPlan& plan);
+
+  void on_run(std::size_t variant, std::uint64_t seed, const tl::expected<RunResult, RunError>& result) override;
+  void on_comparisons(std::uint64_t seed, const std::vector<ExpectationFinding>& comparisons) override;
+
+  // A suite for each variant, and then one for the comparisons. A check has the worst result of its seeds.
+  std::vector<CheckSuite> suites() const;
+  const MeasureTable& measures() const { return measures_; }
+
+ private:
+  enum class Section : std::uint8_t { completion, expectations, invariants };
+  // One check at all seeds so far.
+  struct History {
+    GateCheck worst;
+    std::uint64_t worst_seed = 0, runs = 0, held = 0;
+  };
+  // By section, position in the file and name.
+  using Histories = std::map<std::tuple<Section, std::size_t, std::string>, History>;
+
+  static void add(Histories& histories, Section section, std::size_t position, std::uint64_t seed,
+                  const GateCheck& check);
+  static void add_expectations(Histories& histories, std::uint64_t seed,
+                               const std::vector<ExpectationFinding>& findings);
+  CheckSuite suite_of(const Histories& histories, const std::string& variant) const;
+
+  const RunPlan& plan_;
+  std::vector<Histories> variants_;
+  Histories comparisons_;
+  MeasureTable measures_;
+};
+
+}  // namespace orrery::cli

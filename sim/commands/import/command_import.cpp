@@ -1,0 +1,103 @@
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "commands/common/progress_line.h"
+#include "commands/export/commands.h"
+#include "commands/export/named_output.h"
+#include "import/import.h"
+#include "run/text_table.h"
+#include "text/json.h"
+#include "text/shell_word.h"
+#include "text/words.h"
+
+namespace orrery::cli {
+
+namespace {
+
+// A name that would widen the whole table gets a line of its own.
+std::string fit_table(const std::vector<tracing::OperationFit>& operations, const Paint& paint) {
+  constexpr std::size_t kNameColumnsMax = 48;
+  TableRows rows{tracing::fit_columns()};
+  std::vector<std::string> long_names{""};
+  for (const tracing::OperationFit& operation : operations) {
+    std::vector<std::string>& cells = rows.emplace_back(fit_cells(operation));
+    long_names.push_back(columns(cells.front()) > kNameColumnsMax ? std::exchange(cells.front(), "") : "");
+    if (operation.verdict() == tracing::FitVerdict::differs)
+      cells.back() = paint.verdict(Verdict::failed, cells.back());
+  }
+  const std::string table = table_text(rows);
+  const std::vector<std::string_view> lines = parts_between(table, "\n");
+  std::string text;
+  for (std::size_t i = 0; i < rows.size(); ++i)
+    text += fmt::format("{}{}\n", long_names[i].empty() ? "" : "  " + long_names[i] + "\n", lines[i]);
+  return text;
+}
+
+std::string import_text(const tracing::ImportReport& report, const ImportOptions& options) {
+  constexpr std::size_t kHeadingColumns = 11;
+  const Paint paint(wants_color(options.color));
+  const auto line = [](std::string_view text, std::size_t indent = 0) {
+    return hanging(text, indent, {page().width, true}) + "\n";
+  };
+  std::string text = line(report.summary) + line(tracing::kFitLegend) + "\n" + fit_table(report.operations, paint) +
+                     "\n" + line(fit_sentence(report)) + "\n";
+  for (const tracing::ImportNote& note : report.notes)
+    for (const std::string& item : note.items) {
+      text += paint.bold(padded(&item == &note.items.front() ? note.heading : "", kHeadingColumns));
+      text += line(item, kHeadingColumns);
+    }
+  if (options.output.empty())
+    return text + fmt::format("\nNothing was written. To keep the draft, add -o {}\n", shell_word(report.file_name));
+  return text + fmt::format(
+                    "\nWrote {0}. Check the lines marked \"assumed\", set your peak load, and try:\n  orrery {1} {0}\n",
+                    shell_word(options.output), report.run_error ? "validate" : "weak-points");
+}
+
+// A large import tells each tenth of its work, also in a log. A pipe has no known size, so its spans count too.
+class ImportMilestones {
+ public:
+  bool passes_one(const tracing::ImportProgress& now) {
+    constexpr std::int64_t kSpansPerMilestone = 100'000;
+    by_spans_ = std::max(by_spans_, now.spans / kSpansPerMilestone);
+    const std::int64_t reached = by_spans_ + static_cast<std::int64_t>(10 * now.share);
+    return by_spans_ > 0 && std::exchange(passed_, reached) != reached;
+  }
+
+ private:
+  std::int64_t by_spans_ = 0, passed_ = 0;
+};
+
+}  // namespace
+
+ExitCode import_command(const ImportOptions& options) {
+  const bool writes = !options.output.empty();
+  if (writes)
+    if (const auto free = check_new_output(options.output, options.traces); !free)
+      return refuse("import", free.error());
+
+  ProgressLine progress(options.progress);
+  ImportMilestones milestones;
+  const auto report = tracing::import_traces(options.traces, [&](const tracing::ImportProgress& now) {
+    if (milestones.passes_one(now)) progress.skip_pause();
+    progress.tell([&](double) {
+      return options.progress ? dump_json({{"text", now.text}, {"share", now.share}})
+                              : fmt::format("{:.0f}%  {}", 100 * now.share, now.text);
+    });
+  });
+  progress.clear_after_child();
+  if (!report) return refuse("import", report.error());
+
+  if (writes)
+    if (const auto written = write_new_output(options.output, options.traces, report->scenario); !written)
+      return refuse("import", written.error());
+  options.json ? print_json(import_json(*report)) : print(import_text(*report, options));
+  const std::optional<RunError>& error = report->run_error;
+  if (!error) return ExitCode::held;
+  error->kind == RunError::Kind::input ? complain_text(error->text) : complain(error->text, "import");
+  return error->kind == RunError::Kind::died ? ExitCode::bug : ExitCode::undecided;
+}
+
+}  // namespace orrery::cli

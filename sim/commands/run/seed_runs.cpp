@@ -1,0 +1,381 @@
+#include "commands/run/seed_runs.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <optional>
+#include <set>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "run/comparisons.h"
+#include "run/fingerprint.h"
+#include "run/launch.h"
+#include "run/programs.h"
+#include "run/report_end.h"
+
+namespace orrery::cli {
+
+namespace {
+
+constexpr std::size_t kSeedsShown = 12;
+constexpr std::size_t kReplaysShown = 5;
+
+std::string seeds_text(const std::vector<std::uint64_t>& seeds) {
+  const std::size_t shown = std::min(seeds.size(), kSeedsShown);
+  std::string text = fmt::format("seed{} {}", seeds.size() == 1 ? "" : "s",
+                                 fmt::join(seeds.begin(), seeds.begin() + static_cast<std::ptrdiff_t>(shown), ", "));
+  return shown == seeds.size() ? text : fmt::format("{} and {} more", text, seeds.size() - shown);
+}
+
+// What the runs of one variant have come to.
+class Tally {
+ public:
+  explicit Tally(const Scenario& scenario) : scenario_(scenario) {}
+
+  void add(std::uint64_t seed, const RunResult& result) {
+    ++runs_;
+    fingerprints_ += result.fingerprint + "\n";
+    for (std::size_t i = 0; i < result.expectations.size(); ++i) {
+      const ExpectationFinding& found = result.expectations[i];
+      add(i, found.claim, seed, found.finding.verdict, found.finding.figure);
+    }
+    // An invariant that no expectation names is held against the run all the same.
+    const Verdict verdict = verdict_of(result);
+    const bool is_explained =
+        std::any_of(result.expectations.begin(), result.expectations.end(),
+                    [&](const ExpectationFinding& found) { return found.finding.verdict == verdict; });
+    if (const std::optional<ProgramFailure>& failure = result.program_failure)
+      add(kBrokenOff, "the program makes no error", seed,
+          failure->is_undecided() ? Verdict::undecided : Verdict::failed, failure->summary);
+    else if (verdict != Verdict::held && !is_explained)
+      add(result.expectations.size(), "every invariant", seed, verdict, "");
+    if (verdict != Verdict::held) looked_at_.push_back(seed);
+    for (const std::string& text : result.unmodelled) unmodelled_[text].push_back(seed);
+    const bool is_idle = has_idle_nemesis(result);
+    if (is_idle) without_faults_.push_back(seed);
+    if (std::ranges::count_if(result.story, &StoryLine::is_warning) > (is_idle ? 1 : 0)) warned_.push_back(seed);
+    code_ = worse(code_, exit_code(verdict));
+  }
+  // What holds between the variants, at one seed.
+  void add(std::uint64_t seed, const std::vector<ExpectationFinding>& comparisons) {
+    for (std::size_t i = 0; i < comparisons.size(); ++i) {
+      const Finding& found = comparisons[i].finding;
+      add(i, comparisons[i].claim, seed, found.verdict, found.figure);
+      if (found.verdict != Verdict::held && (looked_at_.empty() || looked_at_.back() != seed))
+        looked_at_.push_back(seed);
+      code_ = worse(code_, exit_code(found.verdict));
+    }
+  }
+  void add(std::uint64_t seed, const RunError& error) {
+    ++runs_;
+    const bool is_bug = error.kind == RunError::Kind::died;
+    add(kBrokenOff, !is_bug ? "the run completes" : "the run does not crash", seed, Verdict::failed,
+        error.text.substr(0, error.text.find('\n')));
+    looked_at_.push_back(seed);
+    code_ = worse(code_, is_bug ? ExitCode::bug : ExitCode::bad_input);
+  }
+
+  ExitCode code() const { return code_; }
+  bool is_empty() const { return rows_.empty(); }
+  std::string fingerprint() const { return fingerprint_of(fingerprints_); }
+  const std::vector<std::uint64_t>& looked_at() const { return looked_at_; }
+  // A row for each expectation, with the seeds that it did not hold at.
+  struct RowText {
+    bool held_everywhere;
+    std::string text;
+  };
+  std::vector<RowText> row_texts(const Paint& paint, const std::string& variant = {}) const;
+  std::string rows_text(const Paint& paint) const;
+  // How to see the seeds again that did not hold.
+  std::string replays_text(const SeedRuns& all) const;
+  std::string text(const SeedRuns& all, const Paint& paint) const;
+
+ private:
+  static constexpr std::size_t kBrokenOff = 1'000'000;
+
+  struct Row {
+    std::size_t order = 0;
+    std::string claim;
+    std::vector<std::uint64_t> failed, undecided;
+    std::string first_figure;  // of the first seed that failed
+    std::uint64_t judged = 0;
+  };
+  void add(std::size_t order, const std::string& claim, std::uint64_t seed, Verdict verdict,
+           const std::string& figure) {
+    auto row = std::find_if(rows_.begin(), rows_.end(),
+                            [&](const Row& known) { return known.order == order && known.claim == claim; });
+    if (row == rows_.end()) {
+      const auto place =
+          std::find_if(rows_.begin(), rows_.end(), [&](const Row& known) { return known.order > order; });
+      row = rows_.insert(place, Row{order, claim, {}, {}, {}, 0});
+    }
+    ++row->judged;
+    if (verdict == Verdict::undecided) row->undecided.push_back(seed);
+    if (verdict != Verdict::failed) return;
+    if (row->failed.empty()) row->first_figure = figure;
+    row->failed.push_back(seed);
+  }
+
+  const Scenario& scenario_;
+  std::vector<Row> rows_;
+  std::vector<std::uint64_t> looked_at_;  // seeds that did not hold
+  std::string fingerprints_;
+  std::vector<std::uint64_t> warned_, without_faults_;
+  std::map<std::string, std::vector<std::uint64_t>> unmodelled_;
+  std::uint64_t runs_ = 0;
+  ExitCode code_ = ExitCode::held;
+};
+
+std::vector<Tally::RowText> Tally::row_texts(const Paint& paint, const std::string& variant) const {
+  std::vector<RowText> texts;
+  for (const Row& row : rows_) {
+    const std::uint64_t held = row.order < kBrokenOff ? row.judged - row.failed.size() - row.undecided.size()
+                                                      : runs_ - row.failed.size() - row.undecided.size();
+    const Verdict verdict = !row.failed.empty()      ? Verdict::failed
+                            : !row.undecided.empty() ? Verdict::undecided
+                                                     : Verdict::held;
+    const std::string count = fmt::format("held {} of {}", held, row.order < kBrokenOff ? row.judged : runs_);
+    std::string text = fmt::format("  {}  {}{}\n", paint.verdict(verdict, padded(count, 18)),
+                                   FaultNames({&scenario_, 1}).claim(row.claim), variant.empty() ? "" : ", " + variant);
+    const auto list = [&](std::string_view word, const std::vector<std::uint64_t>& seeds) {
+      if (!seeds.empty()) text += wrapped(fmt::format("{}: {}", word, seeds_text(seeds)), page().width, "    ");
+    };
+    list("failed", row.failed);
+    if (!row.first_figure.empty())
+      text += wrapped(fmt::format("at seed {}: {}", row.failed.front(), row.first_figure), page().width, "    ");
+    list("undecided", row.undecided);
+    texts.push_back({verdict == Verdict::held, std::move(text)});
+  }
+  const auto warn = [&](std::string_view what, const std::vector<std::uint64_t>& seeds) {
+    const auto text = fmt::format("warning: {}{}: {}", what, variant.empty() ? "" : ", " + variant, seeds_text(seeds));
+    if (!seeds.empty()) texts.push_back({false, wrapped(text, page().width, "  ")});
+  };
+  warn(kIdleCommand, warned_);
+  warn(kIdleNemesis, without_faults_);
+  for (const auto& [text, seeds] : unmodelled_) warn(text, seeds);
+  return texts;
+}
+
+std::string Tally::rows_text(const Paint& paint) const {
+  std::string text;
+  for (const RowText& row : row_texts(paint)) text += row.text;
+  return text;
+}
+
+std::string Tally::replays_text(const SeedRuns& all) const {
+  std::string text;
+  for (std::size_t i = 0; i < std::min(looked_at_.size(), kReplaysShown); ++i)
+    text += fmt::format("  reproduce: {}\n", all.replay(scenario_, looked_at_[i]));
+  return text;
+}
+
+std::string Tally::text(const SeedRuns& all, const Paint& paint) const {
+  return rows_text(paint) + replays_text(all) +
+         fmt::format("\n{}  {}  (of all {} runs)\n", padded("Fingerprint", 11), fingerprint(), runs_);
+}
+
+// The figures that the end tells, gathered over the seeds of one variant.
+class Medians {
+ public:
+  bool is_empty() const { return !any_; }
+  void add(const RunResult& result) {
+    if (!any_) any_ = result;
+    // Where a fault strikes at an instant that is drawn, a seed may have other phases than most.
+    if (result.topics.size() != any_->topics.size()) return;
+    std::size_t at = 0;
+    each_figure(result, [&](const MetricFinding& metric) {
+      figures_.resize(std::max(figures_.size(), ++at));
+      if (metric.figure) figures_[at - 1].push_back(*metric.figure);
+    });
+  }
+  // A result whose figures are the medians; of an even number of runs the smaller of the two in the middle.
+  RunResult result() const {
+    RunResult result = *any_;
+    std::size_t at = 0;
+    each_figure(result, [&](MetricFinding& metric) {
+      std::vector<double> figures = figures_[at++];
+      if (figures.empty()) return;
+      const auto middle = figures.begin() + static_cast<std::ptrdiff_t>((figures.size() - 1) / 2);
+      std::nth_element(figures.begin(), middle, figures.end());
+      metric.figure = *middle;
+    });
+    return result;
+  }
+
+ private:
+  template <class Result, class Do>
+  static void each_figure(Result& result, const Do& do_one) {
+    for (auto& metric : result.told) do_one(metric);
+    for (auto& phase : result.topics)
+      for (auto& metric : phase.metrics) do_one(metric);
+  }
+  std::optional<RunResult> any_;
+  std::vector<std::vector<double>> figures_;  // by position of the metric in the result
+};
+
+// What came of all seeds, on one screen.
+std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, const Tally& between,
+                       const std::vector<Medians>& medians, const std::string& caveat, const Paint& paint) {
+  const std::uint64_t seeds = runs.seeds.count();
+  std::vector<Tally::RowText> rows;
+  std::string replays, fingerprints;
+  std::set<std::uint64_t> looked_at(between.looked_at().begin(), between.looked_at().end());
+  for (std::size_t i = 0; i < tallies.size(); ++i) {
+    const std::string& variant = runs.scenarios[i].variant;
+    for (Tally::RowText& row : tallies[i].row_texts(paint, variant)) rows.push_back(std::move(row));
+    looked_at.insert(tallies[i].looked_at().begin(), tallies[i].looked_at().end());
+    if (replays.empty()) replays = tallies[i].replays_text(runs);
+    fingerprints += variant.empty() ? tallies[i].fingerprint()
+                                    : fmt::format("{}{} {}", fingerprints.empty() ? "" : ", ", variant,
+                                                  tallies[i].fingerprint().substr(0, 16));
+  }
+  for (Tally::RowText& row : between.row_texts(paint)) rows.push_back(std::move(row));
+  if (replays.empty()) replays = between.replays_text(runs);
+  std::stable_partition(rows.begin(), rows.end(), [](const Tally::RowText& row) { return !row.held_everywhere; });
+  const auto lines = [](std::string_view text) {
+    return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
+  };
+
+  std::string head;
+  const bool has_medians =
+      std::none_of(medians.begin(), medians.end(), [](const Medians& one) { return one.is_empty(); });
+  if (!runs.quiet && has_medians) {
+    std::vector<RunResult> results;
+    for (const Medians& one : medians) results.push_back(runs.outline.faults.reworded(one.result()));
+    const std::string sentence = sentence_text(runs.outline.sentence, results, looked_at.empty(), runs.outline.faults);
+    if (!sentence.empty())
+      head = wrapped(fmt::format("Median of {} seeds: {}", seeds, sentence), page().width, "") + "\n";
+    constexpr std::size_t kFigureLines = 8;
+    if (const std::string topics = topics_text(results, kFigureLines, page()); !topics.empty()) head += topics + "\n";
+  }
+  const Verdict verdict = looked_at.empty() ? Verdict::held : Verdict::failed;
+  std::string tail = replays;
+  if (!runs.quiet) tail += "\n";
+  const std::string held =
+      fmt::format("held at {} of {} seeds{}", seeds - looked_at.size(), seeds, caveat.empty() ? "" : ", but " + caveat);
+  tail += fmt::format("{}  {}\n", padded("Verdict", 11), paint.verdict(verdict, hanging(held, 13, page())));
+  if (!runs.quiet)
+    tail += fmt::format(
+        "{}  {}\n", padded("Fingerprint", 11),
+        hanging(fmt::format("{}  (of all {} runs)", fingerprints, seeds * tallies.size()), 13, {page().width, true}));
+  std::string text = head;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (runs.quiet && rows[i].held_everywhere) break;
+    const bool is_last = i + 1 == rows.size();
+    if (lines(text) + lines(rows[i].text) + (is_last ? 0 : 1) + lines(tail) > kEndLines) {
+      text += fmt::format("  {} more{}; --metrics lists them\n", rows.size() - i,
+                          rows[i].held_everywhere ? " held at every seed" : "");
+      break;
+    }
+    text += rows[i].text;
+  }
+  return text + tail;
+}
+
+using Json = nlohmann::ordered_json;
+
+Json head_of(const Scenario& scenario, std::uint64_t seed) {
+  Json head{{"scenario", scenario.name}};
+  if (!scenario.variant.empty()) head["variant"] = scenario.variant;
+  head["seed"] = seed;
+  return head;
+}
+
+}  // namespace
+
+void print_error(const Scenario& scenario, std::uint64_t seed, const RunError& error) {
+  Json line = head_of(scenario, seed);
+  line["error"] = error.text;
+  print_line(line);
+}
+
+void print_comparisons(const Scenario& scenario, std::uint64_t seed,
+                       const std::vector<ExpectationFinding>& comparisons) {
+  if (comparisons.empty()) return;
+  Json line{{"scenario", scenario.name}, {"seed", seed}};
+  for (const ExpectationFinding& found : comparisons) line["comparisons"].push_back(to_json(found));
+  print_line(line);
+}
+
+ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
+  const std::size_t variants = runs.scenarios.size();
+  const std::size_t count = runs.seeds.count() * variants;
+  std::vector<Tally> tallies;
+  for (const Scenario& scenario : runs.scenarios) tallies.emplace_back(scenario);
+  Scenario every_variant = runs.scenarios.front();
+  every_variant.variant.clear();
+  Tally between(every_variant);
+  std::vector<RunResult> of_seed;  // the variants of the seed at hand that ran to their end
+  std::vector<Medians> medians(variants);
+  LowestSuccess success;
+  bool has_no_expectation = true;
+  std::string program_failure, program_warnings;  // of the first seed that has any
+
+  launch_all(
+      count, runs.jobs == 0 ? available_processors() : runs.jobs,
+      [&](std::size_t number) {
+        return [&, number]() -> tl::expected<RunResult, std::string> {
+          RunRequest request = runs.request;
+          request.seed = runs.seeds[number / variants];
+          request.outline = &runs.outline;
+          request.replays_programs = number < variants;
+          if (!runs.json) request.detail = RunDetail::outline;
+          auto result = run_scenario(runs.scenarios[number % variants], request);
+          if (result) std::erase_if(result->story, [](const StoryLine& line) { return !line.is_warning; });
+          return result;
+        };
+      },
+      [&](std::size_t number, const tl::expected<RunResult, RunError>& result) {
+        Tally& tally = tallies[number % variants];
+        const std::uint64_t seed = runs.seeds[number / variants];
+        if (number % variants == 0) of_seed.clear();
+        if (runs.observer != nullptr) runs.observer->on_run(number % variants, seed, result);
+        if (result) {
+          tally.add(seed, *result);
+          success.add(*result);
+          has_no_expectation = has_no_expectation && expects_nothing(*result);
+          if (!result->program_failure) medians[number % variants].add(*result);
+          if (program_failure.empty() && result->program_failure)
+            program_failure = fmt::format("{}\nTo see it again: {}\n\n", program_failure_text(*result),
+                                          runs.replay(runs.scenarios[number % variants], seed));
+          if (program_warnings.empty()) program_warnings = program_warnings_text(*result);
+          if (runs.json) print_line(to_json(*result));
+          of_seed.push_back(*result);
+        } else {
+          tally.add(seed, result.error());
+          if (runs.json) print_error(runs.scenarios[number % variants], seed, result.error());
+        }
+        if (variants > 1 && of_seed.size() == variants) {
+          const std::vector<ExpectationFinding> comparisons = find_comparisons(runs.scenarios, of_seed);
+          between.add(seed, comparisons);
+          if (runs.observer != nullptr) runs.observer->on_comparisons(seed, comparisons);
+          if (runs.json) print_comparisons(every_variant, seed, comparisons);
+        }
+        return true;
+      },
+      Telling::in_order, nullptr, Processes::shared);
+
+  std::fflush(stdout);
+  complain_text(program_warnings + program_failure);
+  ExitCode code = between.code();
+  for (const Tally& tally : tallies) code = worse(code, tally.code());
+  if (runs.json) return code;
+  const auto caveat = has_no_expectation && code == ExitCode::held ? "no expectations set" + success.clause() : "";
+  if (!runs.metrics) {
+    print(short_text(runs, tallies, between, medians, caveat, paint));
+    return code;
+  }
+  for (std::size_t i = 0; i < variants; ++i) {
+    if (!runs.scenarios[i].variant.empty())
+      print(fmt::format("\n{}\n", paint.bold("Variant " + runs.scenarios[i].variant)));
+    print(tallies[i].text(runs, paint));
+  }
+  if (!between.is_empty())
+    print(fmt::format("\n{}\n{}", paint.bold("Between the variants"),
+                      between.rows_text(paint) + between.replays_text(runs)));
+  if (!caveat.empty()) print(fmt::format("{}  {}\n", padded("Verdict", 11), hanging(caveat, 13, page())));
+  return code;
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,163 @@
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "commands/common/loading.h"
+#include "commands/common/progress_line.h"
+#include "commands/export/commands.h"
+#include "input/input_report.h"
+#include "kit/program_binding.h"
+#include "output/interrupt.h"
+#include "run/programs.h"
+#include "run/text_table.h"
+#include "text/json.h"
+#include "text/shell_word.h"
+#include "weak_points/report_json.h"
+#include "weak_points/search.h"
+#include "weak_points/wording.h"
+
+namespace orrery::cli {
+
+namespace {
+
+class WeakPointsText {
+ public:
+  WeakPointsText(const weak_points::Report& report, const RunOptions& run, bool shows_all)
+      : report_(report), run_(run), shows_all_(shows_all), paint_(wants_color(run.color)) {}
+
+  std::string str() const {
+    std::string head = report_.variant.empty() ? "" : fmt::format("Variant {}.", report_.variant);
+    for (const std::string& note : report_.notes) head += fmt::format("{}{}", head.empty() ? "" : " ", note);
+    const std::string top = (head.empty() ? "" : line(head) + "\n") + headlines();
+    const std::string bottom = "\n" + line(std::string(weak_points::kLegend)) + line(summary_of(report_));
+    if (shows_all_) return top + matrix(report_.cells.size()) + every_cell() + bottom;
+    // The matrix also has a heading, and the last line names --all.
+    const std::ptrdiff_t room = kLinesMax - 2 - std::ranges::count(top + bottom, '\n');
+    const auto rows = static_cast<std::size_t>(std::max(kRowsMin, room));
+    return top + matrix(rows) + bottom + line(omitted(rows));
+  }
+
+ private:
+  using Row = std::vector<std::size_t>;
+  static constexpr std::ptrdiff_t kLinesMax = 30, kRowsMin = 4;
+  static constexpr std::size_t kHeadlinesMax = 3;
+
+  static std::string line(const std::string& text, std::size_t indent = 0) {
+    return std::string(indent, ' ') + hanging(text, indent, {page().width, true}) + "\n";
+  }
+
+  // It is never broken across lines, so that it can be copied.
+  std::string command(const weak_points::Cell& cell) const {
+    std::string text = "orrery explain " + shell_word(run_.scenario);
+    if (!run_.as.empty()) text += " --as " + shell_word(run_.as);
+    if (!run_.uses_scenario_seed) text += fmt::format(" --seed {}", report_.seed);
+    if (!report_.variant.empty()) text += " --variant " + shell_word(report_.variant);
+    for (const std::string& change : run_.set) text += " --set " + shell_word(change);
+    return fmt::format("  {}\n", paint_.faint(text + binding_options() + " " + weak_points::option_of(cell)));
+  }
+
+  std::string headlines() const {
+    std::vector<weak_points::Headline> all = headlines_of(report_);
+    if (all.empty()) return line("No fault that was tried did more harm than the call graph implies.") + "\n";
+    if (!shows_all_) all.resize(std::min(all.size(), kHeadlinesMax));
+    std::string text;
+    for (const auto& [cell, sentence] : all)
+      text +=
+          fmt::format("{}\n{}", paint_.bold(hanging(sentence, 0, {page().width, true})), command(report_.cells[cell]));
+    return text + "\n";
+  }
+
+  // The worst rows, in the order of the scenario.
+  std::vector<Row> worst_rows(std::size_t count) const {
+    std::vector<Row> rows = rows_of(report_);
+    std::ranges::stable_sort(rows, {}, [&](const Row& row) {
+      std::pair worst(weak_points::Surprise::none, Cost::capacity);
+      for (const std::size_t i : row)
+        worst = std::min(worst, {report_.cells[i].surprise, report_.cells[i].effect.cost.value_or(Cost::capacity)});
+      return std::pair(report_.cells[row.front()].stress != weak_points::Stress::surge, worst);
+    });
+    rows.resize(std::min(rows.size(), count));
+    std::ranges::sort(rows);
+    return rows;
+  }
+
+  std::string matrix(std::size_t rows) const {
+    TableRows table{{""}};
+    for (const weak_points::Stress stress : weak_points::kGroupStresses) table[0].push_back(column_title(stress));
+    std::string others;
+    for (const Row& row : worst_rows(rows)) {
+      std::vector<std::string> texts{row_title(report_.cells[row.front()])};
+      for (const std::size_t i : row) texts.push_back(label_of(report_.cells[i], report_.is_healthy));
+      if (row.size() == 1)
+        others += fmt::format("  {}: {}\n", texts[0], texts[1]);
+      else
+        table.push_back(std::move(texts));
+    }
+    return (table.size() > 1 ? table_text(table) : "") + others;
+  }
+
+  std::string every_cell() const {
+    std::string text;
+    for (const weak_points::Cell& cell : report_.cells) {
+      if (!cell.effect.cost && !cell.is_undecided() && cell.why_skipped.empty()) continue;
+      text += fmt::format("\n{}\n{}", paint_.bold(title_of(cell)), line(sentence_of(cell), 2));
+      for (const std::string& detail : details_of(cell)) text += line(detail, 2);
+      if (cell.has_result()) text += command(cell);
+    }
+    return text;
+  }
+
+  std::string omitted(std::size_t rows_shown) const {
+    const auto more = [](std::size_t all, std::size_t shown, std::string_view noun) {
+      return all > shown ? counted_noun(all - shown, noun) + ", " : "";
+    };
+    const std::string hidden = more(headlines_of(report_).size(), kHeadlinesMax, "more weak point") +
+                               more(rows_of(report_).size(), rows_shown, "more row");
+    return fmt::format("--all adds {}{}each fault's operations, recovery and command.", hidden,
+                       hidden.empty() ? "" : "and ");
+  }
+
+  const weak_points::Report& report_;
+  const RunOptions& run_;
+  bool shows_all_;
+  Paint paint_;
+};
+
+}  // namespace
+
+ExitCode weak_points_command(const RunOptions& run, bool shows_all, bool reports_progress) {
+  const auto text = read_text(run.scenario, run.as);
+  if (!text) return refuse_text(text.error());
+  const auto variants = load_each(*text, run.variant, run.set);
+  if (!variants) return refuse_text(variants.error());
+  if (const std::string error = binding_error(*variants); !error.empty()) return refuse_text(error);
+  if (!reports_progress) complain_text(variants->front().warnings.str());
+
+  ProgressLine progress(reports_progress);
+  weak_points::Request request{{variants->front().variant, variants->front().overrides}};
+  if (!run.uses_scenario_seed) request.seed = run.seed;
+  request.jobs = run.jobs == 0 ? available_processors() : run.jobs;
+  request.is_cancelled = output::is_interrupted;
+  request.on_progress = [&](const weak_points::Report& so_far) {
+    progress.tell([&](double) {
+      if (!reports_progress) return fmt::format("run {} of at least {}", so_far.runs, so_far.planned);
+      return dump_json(
+          {{"runs", so_far.runs}, {"planned", so_far.planned}, {"report", weak_points::report_json(so_far)}});
+    });
+  };
+  const output::DeferredSignals deferred;
+  const auto report = find_weak_points(*text, request);
+  progress.clear();
+  if (!report) {
+    const RunError& error = report.error();
+    error.kind == RunError::Kind::input ? complain_text(error.text) : complain(error.text, "weak-points");
+    return error.kind == RunError::Kind::died ? ExitCode::bug : ExitCode::bad_input;
+  }
+  print(run.json ? dump_json(weak_points::report_json(*report)) + "\n" : WeakPointsText(*report, run, shows_all).str());
+  std::fflush(stdout);
+  output::raise_deferred_signal();
+  return ExitCode::held;
+}
+
+}  // namespace orrery::cli

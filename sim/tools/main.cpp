@@ -1,9 +1,0 @@
-#include "cli/command_line.h"
-#include "exercise/sandbox.h"
-#include "tools/commands.h"
-
-int main(int argc, char** argv) {
-  if (argc > 3 && argv[1] == orrery::exercise::kInJailOption)
-    return orrery::exercise::execute_in_jail(argv[2], argv + 3);
-  return orrery::cli::main(argc, argv, orrery::cli::all_tools());
-}
