@@ -19,7 +19,7 @@ enum class NameSource : std::uint8_t {
   generic,   // it fits any request, as "GET" does
   url,       // the path of one request
   span,      // the span's own name
-  declared,  // a route, an RPC method or a table, so it holds no user's data
+  declared,  // a route, an RPC method or a table
 };
 
 enum class Purpose : std::uint8_t { request, health_check, telemetry, stream, poll };
@@ -33,6 +33,7 @@ struct Span {
   TextId service = 0, name = 0;
   TextId url_name = 0;         // replaces a name that turns out to be only that of the service
   TextId peer = 0;             // the service, database or topic that the span names
+  TextId code = 0;             // its RPC method and its peer service, whose words come from the program
   std::uint32_t address = 0;   // a hash of the peer's host and port; 0: unknown
   std::uint32_t instance = 0;  // a hash that distinguishes the processes of a service; 0: unknown
   std::uint32_t file = 0;      // a position in the `files` of its SpanSet

@@ -14,5 +14,7 @@ foreach(name messy random)
   orrery_python_test("import: ${name} spans" ${name}_spans_test.py
     ENVIRONMENT PRINT_RECORDING=$<TARGET_FILE:print_recording>)
 endforeach()
+orrery_python_test("import: personal data" personal_data_test.py
+  ENVIRONMENT PRINT_RECORDING=$<TARGET_FILE:print_recording>)
 orrery_python_test("import: random graphs survive export and import" round_trip_test.py)
 orrery_python_test("import: drafts of random applications fit" model_fit_test.py)

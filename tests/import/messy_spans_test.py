@@ -181,8 +181,9 @@ class Names(unittest.TestCase):
                          {"web: greet {id}"})
 
     def test_a_large_api_keeps_its_operations(self) -> None:
-        paths = [f"/api/v1/{word}" for word in WORDS[:60]]
-        self.assertEqual(self.operations(paths * 3), set(paths))
+        paths = [f"/api/v1/{verb}-{noun}" for verb in "add cancel count find list update".split()
+                 for noun in "carts coupons invoices items offers orders payments refunds reviews tickets".split()]
+        self.assertEqual(self.operations(paths), set(paths))
 
     def test_a_span_named_after_its_service_takes_its_path(self) -> None:
         found = read(*([changed(WEB, name="web", tags={"http.target": path})] for path in ("/cart", "/healthz")))

@@ -43,7 +43,7 @@ class System:
 
     def open(self, service: int, name: str, kind: str, parent: int, **tags: object) -> Span:
         start = self.now + self.skews[service]
-        self.spans.append(Span(self.draw.getrandbits(64), parent, f"s{service}", name, kind, start, start,
+        self.spans.append(Span(self.draw.getrandbits(64), parent, f"größen{service}", name, kind, start, start,
                                {key.replace("_", "."): value for key, value in tags.items()}, self.trace))
         return self.spans[-1]
 
@@ -80,7 +80,7 @@ class System:
         self.now += self.draw.randint(1, 5000)
         self.close(service, spans, has_failed)
         transit = TRANSIT if depth else 0
-        self.calls.insert(place, Call(depth, f"s{service}", f"GET /{thing}/{{id}}", "service",
+        self.calls.insert(place, Call(depth, f"größen{service}", f"GET /{thing}/{{id}}", "service",
                                       "error" if has_failed else "ok",
                                       (start - transit, self.now + transit, start, self.now)))
         return spans[0]

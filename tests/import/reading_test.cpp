@@ -30,6 +30,7 @@ TEST_CASE("ids in the name of a span become placeholders") {
       {"mail ann.o'lee+x@example.org now", "mail {id} now"},
       {"dial 192.0.2.1:80 2001:db8::1", "dial {id}:{id} {id}"},
       {"ship order_12345", "ship order_{id}"},
+      {"notify user7 of tenant-12", "notify user{id} of tenant-{id}"},
       {"find name=Ann Lee", "find name={id}"},
       {"find 'Ann Lee'", "find {id}"},
       {"two\n\tlines", "two lines"}};

@@ -73,8 +73,8 @@ inline std::vector<Index> top_down(const Calls& calls) {
 Calls pair_spans(SpanForest forest);
 // Gives a service and an operation to each call that only its caller recorded.
 void name_callees(Calls& calls, TextTable& texts);
-// Replaces the parts of names that have too many values, such as user names.
-void limit_cardinality(Calls& calls, TextTable& texts);
+// Replaces the parts of names that can be personal data. Later passes only combine the resulting names.
+void remove_personal_data(Calls& calls, const Vocabulary& vocabulary, TextTable& texts);
 // Renames a database or a topic that has the name of a service, so that each name has one kind.
 void separate_kinds(Calls& calls, TextTable& texts);
 // Names a proxy's generic operation after the one that it forwards to.

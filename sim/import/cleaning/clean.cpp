@@ -129,12 +129,13 @@ std::vector<RecordedPeriod> recorded_periods(const Calls& calls, std::vector<Ind
 }
 
 Calls cleaned_calls(std::vector<Span> spans, TextTable& texts, Tallies& tallies) {
+  const Vocabulary vocabulary(spans, texts);
   SpanForest forest = link_spans(std::move(spans), texts, tallies);
   infer_kinds(forest, tallies);
-  judge_leaves(forest, texts, tallies);
+  judge_leaves(forest, vocabulary, texts, tallies);
   Calls calls = pair_spans(std::move(forest));
   name_callees(calls, texts);
-  limit_cardinality(calls, texts);
+  remove_personal_data(calls, vocabulary, texts);
   separate_kinds(calls, texts);
   name_forwarded_requests(calls, texts);
   repair_traces(calls, tallies);

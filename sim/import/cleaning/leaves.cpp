@@ -1,10 +1,27 @@
 // A span without a kind, a peer and children can still be a call. Only its name tells.
+#include "import/cleaning/name_filter.h"
 #include "import/cleaning/span_forest.h"
 #include "import/reading/names.h"
 
 namespace orrery::tracing::cleaning {
 
-void judge_leaves(SpanForest& forest, TextTable& texts, Tallies& tallies) {
+namespace {
+
+void name_in_report(const SpanForest& forest, const Groups& leaves, const Vocabulary& vocabulary,
+                    const TextTable& texts, Tallies& tallies) {
+  std::vector<NameUse> names;
+  for (const std::vector<Index>& members : leaves.all()) {
+    const Span& span = forest.spans[members.front()];
+    names.push_back({span.service, span.name, static_cast<std::uint32_t>(members.size())});
+  }
+  const std::vector<std::string> filtered = filter_names(names, vocabulary, texts);
+  for (std::size_t i = 0; i < names.size(); ++i)
+    tallies.name(Mess::internal, texts[names[i].scope], filtered[i], names[i].count);
+}
+
+}  // namespace
+
+void judge_leaves(SpanForest& forest, const Vocabulary& vocabulary, TextTable& texts, Tallies& tallies) {
   // A shorter part of its parent is not worth naming.
   constexpr std::int64_t kParentPerLeafMax = 4;
   std::vector<bool> has_children(forest.spans.size()), is_in_call(forest.spans.size());
@@ -14,6 +31,7 @@ void judge_leaves(SpanForest& forest, TextTable& texts, Tallies& tallies) {
     is_in_call[i] = span.is_outgoing() || (parent != kNone && is_in_call[parent] && !span.is_incoming());
     if (parent != kNone) has_children[parent] = true;
   }
+  Groups long_leaves;
   for (const Index i : forest.order) {
     Span& span = forest.spans[i];
     if (has_children[i] || is_in_call[i] || span.is_incoming() || forest.parents[i] == kNone) continue;
@@ -24,9 +42,10 @@ void judge_leaves(SpanForest& forest, TextTable& texts, Tallies& tallies) {
       span.peer = texts.add(safe_name(store + " of " + texts[span.service]));
       tallies.add(Mess::named_queries);
     } else if (span.duration >= forest.spans[forest.parents[i]].duration / kParentPerLeafMax) {
-      tallies.name(Mess::internal, texts[span.service], texts[span.name]);
+      long_leaves.add(key_of({span.service, span.name}), i);
     }
   }
+  name_in_report(forest, long_leaves, vocabulary, texts, tallies);
 }
 
 }  // namespace orrery::tracing::cleaning

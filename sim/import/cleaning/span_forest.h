@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "import/cleaning/tables.h"
+#include "import/cleaning/vocabulary.h"
 #include "import/reading/tallies.h"
 #include "import/reading/text_table.h"
 
@@ -22,6 +23,6 @@ SpanForest link_spans(std::vector<Span> spans, TextTable& texts, Tallies& tallie
 void infer_kinds(SpanForest& forest, Tallies& tallies);
 
 // Turns an unmarked span that is named after a database into a query. Of the other leaves, it names the long ones.
-void judge_leaves(SpanForest& forest, TextTable& texts, Tallies& tallies);
+void judge_leaves(SpanForest& forest, const Vocabulary& vocabulary, TextTable& texts, Tallies& tallies);
 
 }  // namespace orrery::tracing::cleaning

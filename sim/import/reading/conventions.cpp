@@ -72,13 +72,13 @@ ChosenName query_name(std::string_view name, const Attributes& attributes) {
   return {std::string(name.substr(0, name.find_first_of("({", 1))), NameSource::span};
 }
 
-// True for "/shop.Cart/Add".
+// True for "/shop.Cart/Add", but not for "/Ann.Lee/Documents".
 bool is_grpc_name(std::string_view name) {
   if (name.starts_with('/')) name.remove_prefix(1);
   const std::size_t slash = name.find('/');
   return slash != std::string_view::npos && slash + 1 < name.size() && slash == name.rfind('/') &&
-         name.find('.') < slash && ascii::is_upper(name[name.rfind('.', slash) + 1]) &&
-         name.find(' ') == std::string_view::npos;
+         name.find('.') < slash && ascii::is_upper(name[name.rfind('.', slash) + 1]) && ascii::is_lower(name[0]) &&
+         ascii::is_upper(name[slash + 1]) && name.find(' ') == std::string_view::npos;
 }
 
 std::string_view http_method(std::string_view name, const Attributes& attributes) {
@@ -147,6 +147,16 @@ std::string peer_name(PeerKind kind, std::string_view host, const Attributes& at
   if (ascii::leading_digits(database) < database.size() && database.find_first_of("/\\:") == std::string_view::npos)
     return without_ids(joined(system, " ", database));
   return without_ids(host_name(host).empty() ? system : host_name(host));
+}
+
+// A peer service with a dot or a colon can be the host of one request.
+std::string code_names(std::string_view name, const Attributes& attributes) {
+  std::string_view peer = without_credentials(attributes[Attribute::peer]);
+  if (peer.find_first_of(".:/") != std::string_view::npos) peer = {};
+  const std::string method = is_grpc_name(name)
+                                 ? std::string(name)
+                                 : joined(attributes[Attribute::rpc_service], "/", attributes[Attribute::rpc_method]);
+  return joined(method, " ", peer);
 }
 
 Status span_status(SpanKind kind, const Attributes& attributes) {
@@ -253,6 +263,7 @@ void describe_span(Span& span, std::string_view name, const Attributes& attribut
   const std::string safe = without_ids(chosen.text);
   span.name = texts.add(safe);
   span.name_source = chosen.source;
+  span.code = texts.add(code_names(chosen.text, attributes));
   span.has_placeholder = safe != chosen.text && safe.find('{') != std::string::npos;
   // The peer of a server span is its caller, which can be a user's machine.
   if (span.kind != SpanKind::server) {

@@ -14,6 +14,8 @@ constexpr std::size_t kNameSizeMax = 80;
 // The rest of a longer name is not examined, and never copied.
 constexpr std::size_t kExaminedSizeMax = 1000;
 constexpr std::size_t kNowhere = std::string_view::npos;
+constexpr std::string_view kPersonWords =
+    "account author customer employee guest member owner patient person profile tenant user username";
 
 bool is_alphanumeric(char c) { return ascii::is_letter(c) || ascii::is_digit(c); }
 bool is_hex_digit(char c) { return ascii::is_digit(c) || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F'); }
@@ -105,12 +107,15 @@ bool is_id_run(std::string_view run) {
          (digits > 0 || run.size() >= 20);
 }
 
-// The position of the first id in a word such as order-12345.
+// The position of the first id in a word such as order-12345 or user7.
 std::size_t find_id(std::string_view word) {
   if (word.find_first_not_of("0123456789-_.,+") == kNowhere && std::ranges::any_of(word, ascii::is_digit)) return 0;
   for (std::size_t at = 0; at < word.size();) {
     const std::string_view run = leading(word.substr(at), is_alphanumeric);
     if (is_id_run(run)) return at;
+    const std::string_view letters = leading(run, ascii::is_letter);
+    const std::size_t number = word.find_first_not_of("-_", at + letters.size());
+    if (number != kNowhere && ascii::is_digit(word[number]) && is_one_of(letters, kPersonWords)) return number;
     at += run.size() + 1;
   }
   return kNowhere;
@@ -269,6 +274,12 @@ std::string store_in_name(std::string_view name) {
     for (std::size_t size = kShortest; is_boundary(at) && size <= std::min(kLongest, name.size() - at); ++size)
       if (is_boundary(at + size) && is_store(name.substr(at, size))) return ascii::lower(name.substr(at, size));
   return {};
+}
+
+bool is_version(std::string_view word) { return word.size() > 1 && word[0] == 'v' && ascii::is_digit(word[1]); }
+
+bool is_word_for_people(std::string_view word) {
+  return word.ends_with('s') ? is_one_of(word.substr(0, word.size() - 1), kPersonWords) : is_one_of(word, "people u");
 }
 
 bool is_http_method(std::string_view word) {

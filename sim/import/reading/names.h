@@ -1,4 +1,4 @@
-// Removes ids and other users' data from one name. Cleaning finds the ids that only many names reveal.
+// Removes ids and other users' data from one name. Cleaning replaces the words that it does not know.
 #pragma once
 
 #include <string>
@@ -33,6 +33,10 @@ bool is_store(std::string_view word);
 // "mongo" for "post_mongo_insert" and "MongoInsert". Empty if there is none, or if the name could hold a key.
 std::string store_in_name(std::string_view name);
 
+// True for "v1" and "v2beta".
+bool is_version(std::string_view word);
+// True for a plural such as "users", which the name of a person follows in a path.
+bool is_word_for_people(std::string_view word);
 bool is_http_method(std::string_view word);
 // True for a name such as "GET", "HTTP POST" or "/*".
 bool is_generic_name(std::string_view name);

@@ -40,11 +40,10 @@ constexpr TallyWording kTallyWordings[] = {
     {Mess::missing_kinds, "missing_kinds", "missing span kind", " inferred"},
     {Mess::named_queries, "named_queries", "span", " recognised as database queries only by name"},
     {Mess::unanswered, "unanswered", "call", " seen only by the caller"},
-    {Mess::placeholders, "placeholders", "name", " with ids replaced"},
+    {Mess::placeholders, "placeholders", "name", " with ids or unknown words replaced"},
 };
 
 std::string most_common(std::map<std::string, std::int64_t> names) {
-  // A rarer name can hold a user's data.
   constexpr std::int64_t kListedMax = 3, kListedCountMin = 10;
   std::string text;
   for (int listed = 0; listed < kListedMax && !names.empty(); ++listed) {
