@@ -2,11 +2,13 @@
 
 #include <algorithm>
 
+#include <QBuffer>
 #include <QEventLoop>
 #include <QTimer>
 
 #include "commands/common/console.h"
 #include "models/save_file.h"
+#include "output/output_folder.h"
 #include "views/lesson/lesson_room.h"
 #include "views/lesson/notes_window.h"
 #include "views/lesson/scene_deck.h"
@@ -18,7 +20,7 @@ namespace orrery::gui {
 
 namespace {
 
-bool saveLessonPicture(MainWindow& window, const QString& path) {
+QPixmap lessonPicture(MainWindow& window) {
   LessonRoom& room = *window.lesson();
   do {
     // The notes' preview follows after 50 ms.
@@ -26,9 +28,30 @@ bool saveLessonPicture(MainWindow& window, const QString& path) {
     QTimer::singleShot(room.notes() != nullptr ? 100 : 5, &loop, &QEventLoop::quit);
     loop.exec();
   } while (!std::ranges::all_of(room.deck().shown(), &SceneView::isReady));
-  const QString error = saveImage(path, room.notes() != nullptr ? room.notes()->grab() : window.grab());
-  if (!error.isEmpty()) cli::complain(error.toStdString(), "gui");
-  return error.isEmpty();
+  return room.notes() != nullptr ? room.notes()->grab() : window.grab();
+}
+
+// Releases kept no list of the pictures that they wrote.
+bool resemblesStepPicture(std::string_view content) { return content.starts_with("\x89PNG"); }
+
+// Orrery chooses these names, so they follow the rules of an output folder. Returns the error, if any.
+QString saveEveryStep(MainWindow& window, const std::filesystem::path& named) {
+  output::OutputFolder folder(named.has_parent_path() ? named.parent_path() : ".", {.resembles = resemblesStepPicture});
+  const auto add = [&](std::size_t step, std::string_view suffix) {
+    QBuffer bytes;
+    lessonPicture(window).save(&bytes, "PNG");
+    folder.add(fmt::format("{}-{:02}{}.png", named.stem().string(), step + 1, suffix), bytes.data().toStdString());
+  };
+  LessonScript& script = window.lesson()->script();
+  for (std::size_t step = 0; step < script.lesson().steps.size(); ++step) {
+    script.goTo(step);
+    add(step, "");
+    if (!script.isOpen()) continue;
+    script.goTo(step, true);
+    add(step, "a");
+  }
+  const auto written = folder.commit();
+  return written ? QString() : QString::fromStdString(written.error());
 }
 
 }  // namespace
@@ -51,17 +74,10 @@ void applyLessonOptionsLater(MainWindow& window, const WindowCommand& command) {
 
 void takeLessonScreenshots(MainWindow& window, const WindowCommand& command, const std::function<void(int)>& done) {
   if (!window.failure().isEmpty()) return;  // reported through MainWindow::failed
-  if (!command.showsAllSteps) return done(saveLessonPicture(window, command.screenshot) ? 0 : kBadInput);
-  LessonScript& script = window.lesson()->script();
-  for (std::size_t step = 0; step < script.lesson().steps.size(); ++step) {
-    const QString stem = command.screenshot.chopped(4) + QStringLiteral("-%1").arg(step + 1, 2, 10, QLatin1Char('0'));
-    script.goTo(step);
-    if (!saveLessonPicture(window, stem + QLatin1String(".png"))) return done(kBadInput);
-    if (!script.isOpen()) continue;
-    script.goTo(step, true);
-    if (!saveLessonPicture(window, stem + QLatin1String("a.png"))) return done(kBadInput);
-  }
-  done(window.failure().isEmpty() ? 0 : kBadInput);
+  const QString error = command.showsAllSteps ? saveEveryStep(window, command.screenshot.toStdString())
+                                              : saveImage(command.screenshot, lessonPicture(window));
+  if (!error.isEmpty()) cli::complain(error.toStdString(), "gui");
+  done(error.isEmpty() && window.failure().isEmpty() ? 0 : kBadInput);
 }
 
 }  // namespace orrery::gui

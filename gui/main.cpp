@@ -11,6 +11,7 @@
 #include <QTimer>
 
 #include "commands/common/console.h"
+#include "commands/dispatch/standard_streams.h"
 #include "output/temporary.h"
 #include "presenters/child_run.h"
 #include "screenshot.h"
@@ -57,11 +58,12 @@ void openLessonsInNewWindows(orrery::gui::MainWindow& window, const QProcessEnvi
 int main(int argc, char** argv) {
   using namespace orrery;
   using namespace orrery::gui;
+  cli::secure_standard_streams();
   const std::vector<std::string> arguments(argv + 1, argv + argc);
   const auto command = readCommand(arguments);
   if (!command) {
     command.error().exitCode == 0 ? cli::print(command.error().text) : cli::complain_text(command.error().text);
-    return command.error().exitCode;
+    return static_cast<int>(cli::finish(static_cast<cli::ExitCode>(command.error().exitCode)));
   }
   const bool isPicture = command->isPicture();
   // A picture needs no display, and is the same with one.

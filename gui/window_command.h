@@ -59,6 +59,7 @@ struct CommandError {
 };
 
 // Everything that can be found wrong before a window opens is found here: names, files, combinations.
+// It also protects the files that the command reads (commands/dispatch/file_rules.h).
 tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::string>& arguments);
 
 }  // namespace orrery::gui

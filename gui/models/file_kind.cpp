@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "commands/gui/command_gui.h"
 #include "experiment/catalog.h"
 
 namespace orrery::gui {
@@ -19,9 +20,6 @@ FileKind kindOf(const std::string& name) {
   return isResults ? FileKind::results : FileKind::scenario;
 }
 
-std::string wrongKindError(const std::string& name) {
-  using enum FileKind;
-  return cli::wrong_kind_error(name, {scenario, run_file, lesson, course, challenge, experiment, results, traces});
-}
+std::string wrongKindError(const std::string& name) { return cli::wrong_kind_error(name, cli::kinds_opened()); }
 
 }  // namespace orrery::gui

@@ -18,24 +18,32 @@ if(EMSCRIPTEN)
   return()
 endif()
 
+# Reads a command line by a command's declaration. The window links it too.
+sources_of(dispatch dispatch)
+orrery_library(dispatch cold
+  SOURCES ${dispatch}
+  LINKS orrery_command_common orrery_output
+  PRIVATE_LINKS orrery_services CLI11::CLI11)
+
 # The table with every declaration, and the commands that a first run needs.
-sources_of(first parser run inspect describe validate)
+sources_of(first describe help inspect run script validate)
 orrery_library(commands cold
-  SOURCES ${first}
-  LINKS orrery_command_common orrery_reference
-  PRIVATE_LINKS orrery_run_file orrery_services CLI11::CLI11)
+  SOURCES command_line.cpp table.cpp ${first}
+  LINKS orrery_dispatch orrery_reference
+  PRIVATE_LINKS orrery_run_file orrery_services)
 orrery_unit(orrery_commands all .)
 
-# The commands of all other folders.
+# The commands of all other folders. The table's references to them are weak, so the linker must be told to take them.
 sources_of(others *)
-list(REMOVE_ITEM others ${common} ${first})
-orrery_library(tools scene
+list(REMOVE_ITEM others ${common} ${dispatch} ${first})
+orrery_library(tool_commands scene
   SOURCES ${others}
   LINKS orrery_commands
   PRIVATE_LINKS orrery_editing orrery_exercise orrery_experiment orrery_explain orrery_export orrery_fuzz
                 orrery_import orrery_run_file orrery_services orrery_weak_points)
-orrery_unit(orrery_tools all .)
-orrery_unit(orrery_tools batches "^(batch|gate)/")
+orrery_unit(orrery_tool_commands all .)
+add_library(orrery_tools INTERFACE)
+target_link_libraries(orrery_tools INTERFACE $<LINK_LIBRARY:WHOLE_ARCHIVE,orrery_tool_commands>)
 
 add_executable(orrery main.cpp)
 target_link_libraries(orrery PRIVATE orrery_commands)

@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include <fmt/format.h>
-#include <boost/algorithm/string/replace.hpp>
 
+#include "input/platform_profiles.h"
 #include "output/digest.h"
 
 namespace orrery::experiment {
@@ -24,42 +24,10 @@ InputFile::Stamp stamp_of(const fs::path& path) {
   return {fs::file_size(path, ignored), fs::last_write_time(path, ignored)};
 }
 
-// The values of the attributes `file` and `*_file` in a SimGrid platform, as views into the text.
-std::vector<std::string_view> file_attributes(std::string_view xml) {
-  constexpr std::string_view kBlanks = " \t\r\n";
-  std::vector<std::string_view> values;
-  for (std::size_t at = xml.find('<'); at < xml.size(); at = xml.find('<', at)) {
-    if (xml.substr(at).starts_with("<!--")) {
-      at = xml.find("-->", at);
-      continue;
-    }
-    while ((at = xml.find_first_of("\"'>", at)) < xml.size() && xml[at] != '>') {
-      const std::size_t end = xml.find(xml[at], at + 1);
-      if (end == std::string_view::npos) return values;
-      const std::string_view before = xml.substr(0, xml.find_last_not_of(" \t\r\n=", at - 1) + 1);
-      const std::string_view attribute = before.substr(before.find_last_of(kBlanks) + 1);
-      if (attribute == "file" || attribute.ends_with("_file")) values.push_back(xml.substr(at + 1, end - at - 1));
-      at = end + 1;
-    }
-  }
-  return values;
-}
-
-// SimGrid looks in the working directory first, then beside the platform file.
-fs::path find_profile(const fs::path& platform, std::string name) {
-  for (const auto& [entity, character] :
-       {std::pair{"&lt;", "<"}, {"&gt;", ">"}, {"&quot;", "\""}, {"&apos;", "'"}, {"&amp;", "&"}})
-    boost::replace_all(name, entity, character);
-  std::error_code ignored;
-  for (const fs::path& path : {fs::path(name), platform.parent_path() / name})
-    if (fs::is_regular_file(path, ignored)) return path;
-  return {};
-}
-
 std::string with_profiles_renamed(std::string_view xml, const std::map<std::string_view, std::string_view>& names) {
   std::string text;
   std::size_t copied = 0;
-  for (const std::string_view value : file_attributes(xml)) {
+  for (const std::string_view value : profile_names(xml)) {
     const auto renamed = names.find(value);
     if (renamed == names.end()) continue;
     const auto at = static_cast<std::size_t>(value.data() - xml.data());
@@ -118,7 +86,7 @@ tl::expected<std::vector<InputFile>, std::string> InputRecorder::take() {
     if (named.kind != InputKind::platform) continue;
     auto& references = source_of(named.path).references;
     if (!references) {
-      const std::vector<std::string_view> values = file_attributes(*input->content);
+      const std::vector<std::string_view> values = profile_names(*input->content);
       const std::set<std::string_view> distinct(values.begin(), values.end());
       references.emplace(distinct.begin(), distinct.end());
     }

@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 #include <xxhash.h>
 
+#include "text/file_reads.h"
+
 namespace orrery::output {
 
 namespace {
@@ -16,6 +18,7 @@ std::string digest_text(XXH128_hash_t hash) { return fmt::format("{:016x}{:016x}
 template <class Take>
 bool read_blocks(const std::filesystem::path& path, const Take& take) {
   if (std::error_code ignored; !std::filesystem::is_regular_file(path, ignored)) return false;
+  announce_read(path);
   std::ifstream file(path, std::ios::binary);
   std::string block(std::size_t{1} << 16, '\0');
   while (file) {

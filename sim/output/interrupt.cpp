@@ -47,14 +47,18 @@ void remove_tree(int parent, const char* name) {
   ::unlinkat(parent, name, AT_REMOVEDIR);
 }
 
+// It keeps the lock, because the process is about to end.
+void remove_doomed_paths() {
+  if (::getpid() != handling_process) return;
+  lock_paths();
+  // Child processes may still be creating files there. After the rename they cannot.
+  if (doomed_paths != nullptr)
+    for (const auto& [path, renamed] : *doomed_paths)
+      remove_tree(AT_FDCWD, (std::rename(path.c_str(), renamed.c_str()) == 0 ? renamed : path).c_str());
+}
+
 void end_by(int signal) {
-  if (::getpid() == handling_process) {
-    lock_paths();
-    // Child processes may still be creating files there. After the rename they cannot.
-    if (doomed_paths != nullptr)
-      for (const auto& [path, renamed] : *doomed_paths)
-        remove_tree(AT_FDCWD, (std::rename(path.c_str(), renamed.c_str()) == 0 ? renamed : path).c_str());
-  }
+  remove_doomed_paths();
   std::signal(signal, SIG_DFL);
   std::raise(signal);
   sigset_t only;
@@ -108,6 +112,12 @@ void remove_on_signal(const std::filesystem::path& path) {
 
 void keep_on_signal(const std::filesystem::path& path) {
   change_paths([&](auto& paths) { paths.erase(path.string()); });
+}
+
+void exit_at_once(int code) {
+  const BlockedSignals blocked;
+  remove_doomed_paths();
+  ::_exit(code);
 }
 
 BlockedSignals::BlockedSignals() {

@@ -11,6 +11,8 @@ namespace orrery::output {
 // The path must be absolute. A forked child removes nothing. A signal that is ignored or has another handler stays so.
 void remove_on_signal(const std::filesystem::path& path);
 void keep_on_signal(const std::filesystem::path& path);
+// Removes those paths, and ends the process without running destructors.
+[[noreturn]] void exit_at_once(int code);
 // The path gets this suffix while it is being removed.
 inline constexpr std::string_view kRemovedSuffix = ".removed";
 

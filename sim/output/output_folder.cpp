@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -20,6 +21,18 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr const char* kManifestFile = ".orrery-files";
+
+using FileIdentity = std::pair<dev_t, ino_t>;
+
+std::set<FileIdentity>& kept_inputs() {
+  static std::set<FileIdentity> inputs;
+  return inputs;
+}
+
+bool is_kept_input(const fs::path& file) {
+  struct stat status = {};
+  return ::stat(file.c_str(), &status) == 0 && kept_inputs().contains({status.st_dev, status.st_ino});
+}
 
 bool is_taken(const fs::path& path) {
   std::error_code ignored;
@@ -60,6 +73,10 @@ bool sync_file(const fs::path& path) {
 
 }  // namespace
 
+void keep_input(const fs::path& file) {
+  if (struct stat status = {}; ::stat(file.c_str(), &status) == 0) kept_inputs().emplace(status.st_dev, status.st_ino);
+}
+
 OutputFolder::OutputFolder(fs::path path, ReleasedFiles released) : path_(std::move(path)), released_(released) {}
 
 OutputFolder::~OutputFolder() {
@@ -85,6 +102,7 @@ OutputFolder::Owner OutputFolder::owner_of(const fs::path& name) {
   const fs::path file = path_ / name;
   if (!is_taken(file)) return Owner::nobody;
   if (std::error_code ignored; !fs::is_regular_file(fs::symlink_status(file, ignored))) return Owner::user;
+  if (is_kept_input(file)) return Owner::user;
   const Manifest& listed = manifest(name.parent_path());
   if (listed.contains({name.filename(), file_digest(file).value_or("")})) return Owner::orrery;
   const bool was_edited = std::ranges::count(listed, name.filename().string(), &Manifest::value_type::first) > 0;
@@ -97,6 +115,9 @@ tl::expected<void, std::string> OutputFolder::check(const std::vector<std::strin
   if (auto checked = check_writable(path_); !checked) return checked;
   for (const fs::path name : names) {
     if (auto checked = check_writable(path_ / name.parent_path()); !checked) return checked;
+    if (is_kept_input(path_ / name))
+      return tl::unexpected(
+          fmt::format("{} is an input file, so nothing was written; choose another folder", (path_ / name).string()));
     if (owner_of(name) == Owner::user)
       return tl::unexpected(
           fmt::format("{} was not written by Orrery, or was edited since, so nothing was written; rename it or choose "

@@ -29,6 +29,9 @@ struct ReleasedFiles {
   bool (*resembles)(std::string_view content) = nullptr;
 };
 
+// From now on, no OutputFolder of this process replaces or removes this file, even if Orrery wrote it.
+void keep_input(const std::filesystem::path& file);
+
 // Names are relative to the folder and may lead into subfolders. Nothing is visible before commit(), and the folder is
 // created only then. Errors are one line.
 class OutputFolder {

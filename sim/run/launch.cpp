@@ -26,6 +26,7 @@
 #include "core/check.h"
 #include "engine/platform.h"
 #include "engine/simgrid_module.h"
+#include "run/child_process.h"
 #include "text/json.h"
 
 // Defined only in a build that records a profile (targets.cmake). It runs at exit(), but not at _exit().
@@ -36,6 +37,7 @@ namespace orrery {
 namespace {
 
 using Json = nlohmann::ordered_json;
+using JsonBodyOf = std::function<JsonBody(std::size_t number)>;
 
 RunError died(std::string text, int signal = 0) { return {RunError::Kind::died, std::move(text), signal}; }
 RunError stopped(std::string text, int signal = 0) { return {RunError::Kind::stopped, std::move(text), signal}; }
@@ -56,9 +58,7 @@ bool write_all(int descriptor, const std::string& text) {
   return true;
 }
 
-tl::expected<RunResult, std::string> carry_out(const RunBody& body) try {
-  return body();
-} catch (const std::bad_alloc&) {
+tl::expected<Json, std::string> carry_out(const JsonBody& body) try { return body(); } catch (const std::bad_alloc&) {
   return tl::unexpected(std::string("orrery: there is not enough memory for this run\n"));
 } catch (const std::exception& error) {
   check_failed(fmt::format("no exception, found '{}'", error.what()), __FILE__, __LINE__);
@@ -70,16 +70,28 @@ constexpr std::clock_t kSharedTime = CLOCKS_PER_SEC / 10;
 
 int socket_to_parent = -1;
 
+void (*launch_observer)(const LaunchProgress&) = nullptr;
+LaunchProgress launch_progress;
+
+// Blocks until a child writes, a signal arrives or the observer is due.
+void wait_for_any(std::vector<pollfd>& pipes) {
+  constexpr int kObserveEveryMs = 100;
+  if (launch_observer != nullptr) launch_observer(launch_progress);
+  ::poll(pipes.data(), pipes.size(), launch_observer != nullptr ? kObserveEveryMs : -1);
+}
+
 // Writes the result as one line. The line is ended only if the child waits for the number of another run.
-[[noreturn]] void run_child(RunBody body, int socket, const BodyOf* more) {
+[[noreturn]] void run_child(JsonBody body, int socket, const JsonBodyOf* more) {
+  launch_observer = nullptr;
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   socket_to_parent = socket;
   // A file that may not grow any more is an error of its writer.
   std::signal(SIGXFSZ, SIG_IGN);
   Platform::avoid_engine(more == nullptr ? nullptr : +[] { ::_exit(kNeedsEngineExit); });
   for (std::size_t number = 0;; body = (*more)(number)) {
-    const auto result = carry_out(body);
-    const Json json = result ? Json{{"result", to_json(*result)}} : Json{{"error", result.error()}};
+    auto result = carry_out(body);
+    Json json;
+    json[result ? "result" : "error"] = result ? *std::move(result) : Json(result.error());
     const bool goes_on = more != nullptr && result && std::clock() < kSharedTime;
     const bool told = std::fflush(stdout) == 0;
     const bool sent = write_all(socket, dump_json(json) + (goes_on ? "\n" : ""));
@@ -90,7 +102,7 @@ int socket_to_parent = -1;
   }
 }
 
-tl::expected<RunResult, RunError> understand(const std::string& text, int status) {
+tl::expected<Json, RunError> understand(const std::string& text, int status) {
   if (WIFSIGNALED(status)) {
     const int signal = WTERMSIG(status);
     if (signal == SIGPIPE)
@@ -104,13 +116,11 @@ tl::expected<RunResult, RunError> understand(const std::string& text, int status
                             signal == SIGKILL ? ": by a user or by the out-of-memory killer" : ""),
                 signal));
   }
-  const Json json = parse_json(text);
+  Json json = parse_json(text);
   if (json.is_discarded() || !json.is_object())
     return tl::unexpected(died(fmt::format("the run aborted with exit code {}", WEXITSTATUS(status))));
   if (json.contains("error")) return tl::unexpected(RunError{RunError::Kind::input, json["error"].get<std::string>()});
-  auto result = result_from_json(json["result"]);
-  if (!result) return tl::unexpected(died("the run's result cannot be read: " + result.error()));
-  return *std::move(result);
+  return std::move(json["result"]);
 }
 
 // A run in a child process, and what it has written so far.
@@ -135,7 +145,7 @@ struct Running {
   }
 };
 
-tl::expected<Running, RunError> start(const RunBody& body, const BodyOf* more = nullptr) {
+tl::expected<Running, RunError> start(const JsonBody& body, const JsonBodyOf* more = nullptr) {
   if (more == nullptr) simgrid_module();  // once for all children, which report a failure
   std::fflush(nullptr);
   int pipe[2];
@@ -169,9 +179,10 @@ bool read_some(Running& running) {
 // The children of launch_all.
 class Children {
  public:
-  using Outcomes = std::map<std::size_t, tl::expected<RunResult, RunError>>;
+  using Outcomes = std::map<std::size_t, tl::expected<Json, RunError>>;
 
-  Children(const BodyOf& body_of, Processes processes) : body_of_(body_of), shares_(processes == Processes::shared) {}
+  Children(const JsonBodyOf& body_of, Processes processes)
+      : body_of_(body_of), shares_(processes == Processes::shared) {}
   Children(const Children&) = delete;
   Children& operator=(const Children&) = delete;
   ~Children() {
@@ -204,7 +215,6 @@ class Children {
     write_all(one->second.pipe, dump_json(earlier) + "\n");
   }
 
-  // Blocks until a child writes or a signal arrives.
   void collect(Outcomes& over) {
     std::vector<pollfd> pipes;
     std::vector<std::size_t> numbers;
@@ -212,7 +222,7 @@ class Children {
       pipes.push_back({one.pipe, POLLIN, 0});
       numbers.push_back(number);
     }
-    if (!pipes.empty()) ::poll(pipes.data(), pipes.size(), -1);
+    if (!pipes.empty()) wait_for_any(pipes);
     for (std::size_t at = 0; at < pipes.size(); ++at) {
       if (pipes[at].revents == 0 || !read_some(running_.at(numbers[at]))) continue;
       Running one = std::move(running_.extract(numbers[at]).mapped());
@@ -228,37 +238,32 @@ class Children {
   }
 
  private:
-  const BodyOf& body_of_;
+  const JsonBodyOf& body_of_;
   bool shares_;
   std::map<std::size_t, Running> running_;
   std::vector<Running> waiting_;  // for another run
 };
 
-Json story_json(const RunResult& result) {
-  RunResult part;
-  part.variant = result.variant;
-  part.story = result.story;
-  return to_json(part);
-}
-
 }  // namespace
 
-std::vector<RunResult> await_turn() {
+Json await_turn_json() {
   Running parent{-1, socket_to_parent, {}};
   while (!read_some(parent)) {
   }
   if (!parent.is_waiting()) ::_exit(1);  // the parent has ended
-  std::vector<RunResult> earlier;
-  for (const Json& one : parse_json(parent.text)) earlier.push_back(result_from_json(one).value());
-  return earlier;
+  return parse_json(parent.text);
 }
 
-tl::expected<RunResult, RunError> launch(const RunBody& body) {
-  auto running = start(body);
-  if (!running) return tl::unexpected(running.error());
-  while (!read_some(*running)) {
-  }
-  return understand(running->text, running->wait());
+void observe_launches(void (*observer)(const LaunchProgress&)) { launch_observer = observer; }
+
+tl::expected<Json, RunError> launch_json(const JsonBody& body) {
+  tl::expected<Json, RunError> outcome;
+  const auto keep = [&](std::size_t, tl::expected<Json, RunError> result) {
+    outcome = std::move(result);
+    return true;
+  };
+  launch_all_json(1, [&](std::size_t) { return body; }, keep, {});
+  return outcome;
 }
 
 unsigned available_processors() {
@@ -268,22 +273,24 @@ unsigned available_processors() {
   return static_cast<unsigned>(CPU_COUNT_S(sizeof allowed, allowed));
 }
 
-void launch_all(std::size_t count, unsigned jobs, const BodyOf& body_of, const TellRun& tell, Telling telling,
-                bool (*is_cancelled)(), Processes processes) {
+void launch_all_json(std::size_t count, const JsonBodyOf& body_of, const TellResult<Json>& tell,
+                     const LaunchOptions& options) {
+  const auto [jobs, telling, is_cancelled, processes, turn] = options;
+  ++launch_progress.launches;
+  launch_progress.started += count;
   Children children(body_of, processes);
   Children::Outcomes over;  // those that wait for an earlier one
-  Json stories = Json::array();
   std::size_t started = 0;
   std::size_t told = 0;
   bool goes_on = true;
   while (goes_on && told < count) {
     for (; started < count && children.running() < jobs; ++started) children.begin(started, over);
-    if (telling == Telling::in_turns) children.give_turn(told, stories);
+    if (telling == Telling::in_turns) children.give_turn(told, *turn);
     if (!over.contains(told)) children.collect(over);
     goes_on = is_cancelled == nullptr || !is_cancelled();
     for (auto next = over.begin();
          goes_on && next != over.end() && (telling == Telling::at_once || next->first == told); ++told) {
-      if (telling == Telling::in_turns && next->second) stories.push_back(story_json(*next->second));
+      ++launch_progress.done;
       goes_on = tell(next->first, std::move(next->second));
       next = over.erase(next);
     }

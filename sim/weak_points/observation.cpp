@@ -7,7 +7,6 @@
 #include "core/check.h"
 #include "run/run.h"
 #include "services/protocol/service_call.h"
-#include "text/json.h"
 
 namespace orrery::weak_points {
 
@@ -17,7 +16,7 @@ namespace {
 constexpr std::int64_t kPilotRequests = 2'000;
 constexpr Duration kPilotLength = Duration::seconds(10);
 
-auto fields_of(Tally& tally) {
+auto fields_of(auto& tally) {
   return std::tie(tally.total, tally.total_failed, tally.sent, tally.failed, tally.wait_seconds, tally.longest_seconds,
                   tally.open_midway, tally.open_at_end, tally.first_success_seconds);
 }
@@ -50,19 +49,11 @@ class TallySink final : public Sink {
 
   void on_finish(Instant end) override {
     for (const auto& [key, invoked] : open_) count(invoked, end, end - invoked.time > timing_.aftermath / 2);
-    nlohmann::ordered_json rows = nlohmann::ordered_json::array();
-    for (auto& [key, tally] : tallies_) {
-      nlohmann::ordered_json& row = rows.emplace_back();
-      row.push_back(key.first->name);
-      row.push_back(std::string(info_.names->text(key.second)));
-      std::apply([&](const auto&... field) { (row.push_back(field), ...); }, fields_of(tally));
-    }
-    nlohmann::ordered_json& last_row = rows.emplace_back();
-    for (const std::int64_t calls : calls_) last_row.push_back(calls);
-    json_ = dump_json(rows);
+    for (const auto& [key, tally] : tallies_)
+      named_[{key.first->name, std::string(info_.names->text(key.second))}] = tally;
   }
 
-  const std::string& json() const { return json_; }
+  ObservedRun observed(RunResult run) const { return {std::move(run), named_, calls_}; }
 
  private:
   Tally& count(const Record& invoked, Instant ended, bool has_failed) {
@@ -90,37 +81,48 @@ class TallySink final : public Sink {
   std::map<std::uint64_t, Record> open_;
   std::map<std::pair<const GroupSpec*, NameId>, Tally> tallies_;
   std::vector<std::int64_t> calls_;
-  std::string json_;
+  Tallies named_;
 };
 
 }  // namespace
 
-tl::expected<RunResult, std::string> observed_run(const Scenario& scenario, std::uint64_t seed, const Timing& timing,
-                                                  bool is_pilot) {
+void to_json(nlohmann::ordered_json& json, const ObservedRun& observed) {
+  json = {
+      {"run", orrery::to_json(observed.run)}, {"calls", observed.calls}, {"tallies", nlohmann::ordered_json::array()}};
+  for (const auto& [key, tally] : observed.tallies)
+    json["tallies"].push_back({{"client", key.first}, {"operation", key.second}, {"fields", fields_of(tally)}});
+}
+
+void from_json(const nlohmann::ordered_json& json, ObservedRun& observed) {
+  auto run = result_from_json(json.at("run"));
+  ORRERY_CHECK(run.has_value(), "a result that can be read");
+  observed.run = *std::move(run);
+  json.at("calls").get_to(observed.calls);
+  for (const nlohmann::ordered_json& row : json.at("tallies")) {
+    Tally& tally = observed.tallies[{row.at("client").get<std::string>(), row.at("operation").get<std::string>()}];
+    std::size_t column = 0;
+    std::apply([&](auto&... field) { (row.at("fields").at(column++).get_to(field), ...); }, fields_of(tally));
+  }
+}
+
+tl::expected<ObservedRun, std::string> observed_run(const Scenario& scenario, std::uint64_t seed, const Timing& timing,
+                                                    bool is_pilot) {
   TallySink tallies(system_of(scenario.groups.front().values), timing, is_pilot);
   RunRequest request;
   request.seed = seed;
   request.sinks = {&tallies};
   request.detail = is_pilot ? RunDetail::verdict : RunDetail::findings;
   auto result = run_scenario(scenario, request);
-  // Only a result leaves a child process, so the tallies take the place of its story.
-  if (result) result->story = {{.time = result->end, .who = "tallies", .text = tallies.json()}};
-  return result;
+  if (!result) return tl::unexpected(result.error());
+  result->story.clear();  // it is long, and nobody reads it
+  return tallies.observed(*std::move(result));
 }
 
-Observation observation_of(const Scenario& scenario, RunResult result) {
-  ORRERY_CHECK(result.story.size() == 1, "the result of an observed run");
-  Observation seen{run_outcome(scenario, result), {}, {}, result.end.since_start(), result.records, result.fingerprint};
-  seen.findings = std::move(result.findings);
-  const nlohmann::ordered_json rows = parse_json(result.story.front().text);
-  for (const nlohmann::ordered_json& calls : rows.at(rows.size() - 1)) seen.calls.push_back(calls.get<std::int64_t>());
-  for (std::size_t i = 0; i + 1 < rows.size(); ++i) {
-    const nlohmann::ordered_json& row = rows.at(i);
-    Tally& tally = seen.tallies[{row.at(0).get<std::string>(), row.at(1).get<std::string>()}];
-    std::size_t column = 2;
-    std::apply([&](auto&... field) { (row.at(column++).get_to(field), ...); }, fields_of(tally));
-  }
-  return seen;
+Observation observation_of(const Scenario& scenario, ObservedRun observed) {
+  RunResult& run = observed.run;
+  const RunOutcome outcome = run_outcome(scenario, run);
+  return {outcome,     std::move(run.findings), std::move(observed.tallies), run.end.since_start(),
+          run.records, run.fingerprint,         std::move(observed.calls)};
 }
 
 }  // namespace orrery::weak_points

@@ -18,10 +18,21 @@ struct Tally {
   double first_success_seconds = 0;               // 0 if there was none
 };
 
+using Tallies = std::map<std::pair<std::string, std::string>, Tally>;  // by client and operation
+
+// What a child process returns.
+struct ObservedRun {
+  RunResult run;
+  Tallies tallies;
+  std::vector<std::int64_t> calls;  // that each node received during the fault
+};
+void to_json(nlohmann::ordered_json& json, const ObservedRun& observed);
+void from_json(const nlohmann::ordered_json& json, ObservedRun& observed);
+
 struct Observation {
   RunOutcome outcome;
   std::vector<RunFinding> findings;
-  std::map<std::pair<std::string, std::string>, Tally> tallies;  // by client and operation
+  Tallies tallies;
   Duration length;
   std::uint64_t records = 0;
   std::string fingerprint;
@@ -29,9 +40,8 @@ struct Observation {
 };
 
 // The body of a child process. A pilot run ends early, once it has seen enough requests.
-tl::expected<RunResult, std::string> observed_run(const Scenario& scenario, std::uint64_t seed, const Timing& timing,
-                                                  bool is_pilot = false);
-// `result` must come from observed_run().
-Observation observation_of(const Scenario& scenario, RunResult result);
+tl::expected<ObservedRun, std::string> observed_run(const Scenario& scenario, std::uint64_t seed, const Timing& timing,
+                                                    bool is_pilot = false);
+Observation observation_of(const Scenario& scenario, ObservedRun observed);
 
 }  // namespace orrery::weak_points

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "run/child_process.h"
 #include "scenario/faults/fault_reach.h"
 #include "weak_points/judgement.h"
 #include "weak_points/wording.h"
@@ -115,7 +116,7 @@ class Search {
   }
 
  private:
-  using Result = tl::expected<RunResult, RunError>;
+  using Result = tl::expected<ObservedRun, RunError>;
 
   static bool is_open(const Cell& cell) { return cell.state < Cell::State::done; }
   bool is_cancelled() const { return request_.is_cancelled != nullptr && request_.is_cancelled(); }
@@ -130,8 +131,8 @@ class Search {
   }
 
   // The child loads the scenario, so the parent holds only one.
-  RunBody body_of(const Trial& trial, bool is_pilot = false) const {
-    return [this, trial, is_pilot]() -> tl::expected<RunResult, std::string> {
+  ChildBody<ObservedRun> body_of(const Trial& trial, bool is_pilot = false) const {
+    return [this, trial, is_pilot]() -> tl::expected<ObservedRun, std::string> {
       const Timing& timing = trial.setup.timing;
       const auto changed = load(trial.cell ? fault_overrides(scenario_, inquiries_[*trial.cell].probe, timing)
                                            : calm_overrides(scenario_, timing.length()));
@@ -152,8 +153,8 @@ class Search {
         error_ = result.error();
       return true;
     };
-    launch_all(
-        1, 1, [&](std::size_t) { return body_of(pilot, true); }, take_pilot, Telling::in_order, request_.is_cancelled);
+    launch_all_as<ObservedRun>(1, [&](std::size_t) { return body_of(pilot, true); }, take_pilot,
+                               {.is_cancelled = request_.is_cancelled});
   }
 
   void plan(const Scale& scale) {
@@ -184,9 +185,8 @@ class Search {
       tell_progress();
       return !error_;
     };
-    launch_all(
-        trials.size(), request_.jobs, [&](std::size_t number) { return body_of(trials[number]); }, take_next,
-        Telling::in_order, request_.is_cancelled);
+    launch_all_as<ObservedRun>(trials.size(), [&](std::size_t number) { return body_of(trials[number]); }, take_next,
+                               {.jobs = request_.jobs, .is_cancelled = request_.is_cancelled});
   }
 
   void take(const Trial& trial, Result result) {

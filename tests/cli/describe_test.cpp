@@ -7,7 +7,7 @@
 #include <catch2/catch.hpp>
 
 #include "cli/cli_fixture.h"
-#include "commands/export/commands.h"
+#include "commands/describe/command_describe.h"
 #include "reference/catalog.h"
 #include "support/golden_text.h"
 #include "support/in_child.h"
@@ -97,14 +97,13 @@ TEST_CASE("what a nemesis draws is described for a seed") {
 TEST_CASE("everything that is listed can be described (swept)", "[slow]") {
   const Outcome all = orrery_command({"list", "--all"});
   CHECK(all.exit_code == 0);
-  orrery::cli::set_up_tools(orrery::cli::all_tools());
   // Read once here, and inherited by each child.
   REQUIRE(!orrery::reference::catalog().empty());
   REQUIRE(!orrery::reference::library_scenarios().empty());
   int described = 0;
   for (const std::string& name : orrery::test::sample(names_listed(all.out), 25)) {
-    const auto end =
-        orrery::testing::run_in_child([&] { REQUIRE(orrery::cli::describe(name, {}) == orrery::cli::ExitCode::held); });
+    const auto end = orrery::testing::run_in_child(
+        [&] { REQUIRE(orrery::cli::describe({name, {}}) == orrery::cli::ExitCode::held); });
     INFO(name << ": " << end.output);
     CHECK(end.status == 0);
     CHECK(has(end.output, name));

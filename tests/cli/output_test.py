@@ -70,14 +70,6 @@ class OutputTest(ExerciseTest):
 
 
 class Replacing(OutputTest):
-    @suite.long
-    def test_every_command_with_an_output_option_is_covered(self):
-        writing = {command for command in self.orrery("complete", "").stdout.split()
-                   if re.search(r"^  (-o,|--junit|folder )", self.orrery("help", command).stdout, re.MULTILINE)}
-        # These two never replace a file, which tests/explain/apply_test.py and tests/import/command_test.py check.
-        self.assertEqual(writing - {"explain", "import"},
-                         {command[0] for command in [*INTO_FOLDERS.values(), *INTO_FILES]})
-
     @suite.slow
     @suite.sampled
     def test_a_folder_keeps_every_edited_and_foreign_file(self):

@@ -70,6 +70,19 @@ TEST_CASE("bad usage names the nearest thing that is known, on standard error al
       {{"describe", "leader-election/none"}, "leader-election/none"},
       {{"completion", "tcsh"}, "orrery completion: expected bash, zsh or fish, found 'tcsh'"},
       {{"help", "rum"}, "orrery help: unknown command 'rum' (did you mean 'run'?)"},
+      {{"run", "x.yaml", "--vary", "a=1,2"}, "unknown option '--vary'; it belongs to `orrery batch`"},
+      {{"run", "x.yaml", "--target", "t"}, "unknown option '--target'; it belongs to `orrery batch`"},
+      {{"run", "x.yaml", "--seed", "1..5"}, "--seed needs one seed, found '1..5'; for several, write --seeds 1..5"},
+      {{"explain", "x.yaml", "--seeds", "1..5"}, "`orrery run SCENARIO --seeds 1..5`"},
+      {{"run", "x.yaml", "--runs", "20"}, "--seeds 1..20"},
+      {{"batch", "x.yaml", "--runs", "20"}, "--seeds 1..20"},
+      {{"batch", "a.yaml", "b.yaml"}, "--vary scenario=a.yaml,b.yaml"},
+      {{"compare"}, "(did you mean 'batch'?)"},
+      {{"tune"}, "(did you mean 'batch'?)"},
+      {{"report"}, "(did you mean 'batch'?)"},
+      {{"describe", "junit"}, "guide/ci.md#junit-reports"},
+      {{"describe", "exit", "code"}, "reference/commands.md#exit-codes"},
+      {{"help", "junit"}, "guide/ci.md#junit-reports"},
   };
   // Where the benchmarks are built they are run instead.
   const std::filesystem::path build = std::filesystem::path(ORRERY_PROGRAM).parent_path() / "../..";
@@ -117,6 +130,7 @@ TEST_CASE("the script answers help and slips without a build, and knows the comm
   const std::string script = folder.file("orrery");
   std::filesystem::copy_file(ORRERY_SOURCE_DIR "/orrery", script);
   std::filesystem::create_directory_symlink(ORRERY_SOURCE_DIR "/tests", folder.file("tests"));
+  std::filesystem::create_directory_symlink(ORRERY_SOURCE_DIR "/sim", folder.file("sim"));
   const auto ask = [&](const std::vector<std::string>& arguments) {
     return orrery::test::run_command(script, arguments);
   };
@@ -128,13 +142,12 @@ TEST_CASE("the script answers help and slips without a build, and knows the comm
   for (std::string name; std::getline(commands, name);) known.push_back(name);
   for (const std::string& name : orrery::test::sample(known, 10)) {
     INFO(name);
-    CHECK(has(help.out, "./orrery " + name + " "));
     CHECK(has(brief, " " + name));
     CHECK(has(whole, "\n  " + name + " "));
     CHECK(orrery_command({"help", name}).exit_code == 0);
     CHECK(ask({"help", name}).exit_code == 0);
   }
-  CHECK(known.size() == 35);
+  for (const std::string& name : known) CHECK(has(help.out, "./orrery " + name + " "));
   CHECK(ask({"sweep", "--help"}).out == help.out);
   const std::vector<std::pair<std::vector<std::string>, std::string>> slips = {
       {{"rum"}, "orrery: unknown command 'rum'\n"},

@@ -1,6 +1,7 @@
 #include <cstdlib>
 
-#include "commands/export/commands.h"
+#include "commands/batch/command_batch.h"
+#include "commands/batch/command_rerun.h"
 #include "damage.h"
 #include "experiment/storage/stored_results.h"
 #include "harnesses.h"

@@ -1,6 +1,11 @@
 #include <algorithm>
 
-#include "commands/export/commands.h"
+#include "commands/export/exports.h"
+#include "commands/inspect/command_diff.h"
+#include "commands/inspect/command_log.h"
+#include "commands/inspect/command_state.h"
+#include "commands/inspect/command_why.h"
+#include "commands/replay/command_replay.h"
 #include "damage.h"
 #include "export/catalog.h"
 #include "harnesses.h"

@@ -1,4 +1,4 @@
-#include "commands/export/commands.h"
+#include "commands/validate/command_validate.h"
 #include "harnesses.h"
 #include "run/outline.h"
 #include "scenario/loader.h"
@@ -8,8 +8,7 @@ namespace orrery::fuzz {
 void fuzz_scenario(std::string_view input) {
   if (input.find("experiment:") != std::string_view::npos) {
     write_file("input.experiment.yaml", input);
-    cli::set_up_tools(cli::all_tools());
-    cli::validate({"input.experiment.yaml"});
+    cli::validate({.files = {"input.experiment.yaml"}, .seeds = {}});
     return;
   }
   // Not `validate`, which starts a process for each valid scenario.

@@ -9,9 +9,12 @@ ROOT = Path(__file__).resolve().parents[2]
 LAYERS = """text core input faults kit services/protocol services/data services/calls services/clients services/server
     services/events services/coordination services/election services/database services/deployment services/metrics
     program patterns scenario engine ledger supervisor
-    findings run reference run_file commands/common output commands/first presentation editing moves builder
+    findings run reference run_file commands/common output commands/dispatch commands/first
+    presentation editing moves builder
     challenge lesson experiment fuzz explain exercise export import weak_points web site commands""".split()
-FIRST = re.compile(r"commands/(parser|run|inspect|describe|validate)/")
+# What the program `orrery` has of the commands: the table, every declaration, and the bodies of these folders.
+FIRST = re.compile(r"commands/((describe|help|inspect|run|script|validate)/|(table|command_line|main)\."
+                   r"|\w+/command_\w+\.h|documents/documents\.h)")
 # The program `orrery` links these files of higher folders, so they belong to the layer commands/common.
 CATALOGS = re.compile(r"(lesson|experiment|fuzz|exercise|export|import)/catalog\.|experiment/seeds\.")
 # A move is declared beside its pattern and may know its kinds and settings, but it belongs to the layer moves.
@@ -52,7 +55,7 @@ def wrong_includes(sources):
         for header in re.findall(r'^#include "(.*)"', text, re.M):
             if (layer_of(header) > layer
                     or path.startswith("sim/engine/") and not header.startswith(("text/", "core/", "input/", "engine/"))
-                    or path.startswith("gui/") and re.match("commands/(?!common/|parser/(help_f|usage))", header)
+                    or path.startswith("gui/") and re.match("commands/(?!common/|dispatch/|gui/)", header)
                     or path.startswith(("gui/models/", "gui/presenters/")) and header.startswith("views/")
                     or re.match(r"sim/patterns/\w+/", path) and header in PATTERN_INTERFACE and not MOVES.match(path)):
                 yield f"{path} includes {header}, of a higher layer"

@@ -35,6 +35,7 @@ target_link_libraries(orrery PRIVATE $ENV{SYSTEM}/libsystem.a)
 int library();
 int main() { printf("%d%d%d%d%d %s", PRECOMPILED, INCLUDED, SYSTEM, library(), COMPILER, __FILE__); }
 """,
+    "sim/commands/describe/command_list.h": "",
     "sim/precompiled.h": "#pragma once\n#define PRECOMPILED 1\n",
     "sim/included.h": "#define INCLUDED 1\n",
     "install.cmake": "",
@@ -81,7 +82,7 @@ class Rebuilds(unittest.TestCase):
         for file in ("orrery", "targets.cmake", "CMakePresets.json"):
             shutil.copy2(ROOT / file, clone)
         for file, text in FILES.items():
-            (clone / file).parent.mkdir(exist_ok=True)
+            (clone / file).parent.mkdir(parents=True, exist_ok=True)
             (clone / file).write_text(text)
         return clone
 

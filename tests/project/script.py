@@ -21,6 +21,7 @@ class Script(unittest.TestCase):
         for name in ("tests/commands.sh", "sim/site/fetch.sh"):
             (self.home / name).parent.mkdir(parents=True)
             shutil.copy(ROOT / name, self.home / name)
+        (self.home / "sim/commands").symlink_to(ROOT / "sim/commands")
         for tool in ("dpkg-query", "sleep", "apt-get", "apt-cache", "clang++-19"):
             self.mock(tool, "true")
         self.mock("sudo", '[ "$1" = -n ] || exec "$@"')

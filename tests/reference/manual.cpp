@@ -246,6 +246,9 @@ std::map<std::string, std::string> manual_pages() {
            table_with_kinds(Category::invariant, "Property"));
   add_page("events", "Events", "Events that nodes record and that expectations can count",
            table_with_kinds(Category::event, "Narration"));
+  // tests/cli/table_test.cpp generates this page.
+  contents += table_row(
+      {"[Commands](commands.md)", "The options of each command, the files that it reads and writes, and exit codes"});
   pages["reference/README.md"] = generated_page("Reference", contents + kLookupHelp);
   pages["reference/glossary.md"] = generated_page("Glossary", glossary_page());
   return pages;

@@ -1,7 +1,7 @@
 // `orrery batch --merge`.
 #pragma once
 
-#include "commands/parser/commands.h"
+#include "commands/batch/command_batch.h"
 #include "experiment/storage/store.h"
 
 namespace orrery::cli {

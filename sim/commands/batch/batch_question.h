@@ -5,7 +5,7 @@
 
 #include <tl/expected.hpp>
 
-#include "commands/parser/commands.h"
+#include "commands/batch/command_batch.h"
 #include "experiment/planning/plan.h"
 
 namespace orrery::cli {

@@ -1,3 +1,5 @@
+#include "commands/batch/command_batch.h"
+
 #include <unistd.h>
 
 #include <algorithm>
@@ -13,7 +15,6 @@
 #include "commands/batch/batch_question.h"
 #include "commands/batch/batch_text.h"
 #include "commands/common/progress_line.h"
-#include "commands/export/commands.h"
 #include "commands/gate/batch_gate.h"
 #include "experiment/analysis/answer_tables.h"
 #include "experiment/analysis/summary.h"

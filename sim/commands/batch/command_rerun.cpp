@@ -1,6 +1,7 @@
+#include "commands/batch/command_rerun.h"
+
 #include <fmt/format.h>
 
-#include "commands/export/commands.h"
 #include "experiment/program_inputs.h"
 #include "experiment/storage/stored_results.h"
 

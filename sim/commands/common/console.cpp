@@ -1,11 +1,9 @@
 #include "commands/common/console.h"
 
-#include <fcntl.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -18,11 +16,13 @@
 
 namespace orrery::cli {
 
-void secure_standard_streams() {
-  // Reading only: writing to it fails as writing to a closed stream would.
-  for (int descriptor = 0; descriptor <= 2; ++descriptor)
-    if (::fcntl(descriptor, F_GETFD) == -1 && errno == EBADF) static_cast<void>(::open("/dev/null", O_RDONLY));
-}
+namespace {
+
+ConsoleState unshared_console_state;
+
+}  // namespace
+
+ConsoleState* console_state = &unshared_console_state;
 
 void print(std::string_view text) {
   const std::string shown = for_terminal(text);
@@ -47,6 +47,8 @@ ExitCode refuse(std::string_view command, std::string_view text) {
 
 void complain_text(std::string_view text) {
   std::fflush(stdout);
+  if (text.empty()) return;
+  make_room_for_output();
   const std::string shown = for_terminal(text);
   std::fwrite(shown.data(), 1, shown.size(), stderr);
 }
@@ -56,12 +58,20 @@ ExitCode refuse_text(std::string_view text) {
   return ExitCode::bad_input;
 }
 
-void erase_progress_line() { std::fputs("\r\033[K", stderr); }
+void show_progress_line(std::string_view text) {
+  std::fflush(stdout);
+  erase_progress_line();
+  console_state->shows_progress = true;
+  std::fputs(for_terminal(text).c_str(), stderr);
+}
 
-ExitCode finish(ExitCode code) {
-  if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0) return code;
-  complain(fmt::format("cannot write to standard output: {}", std::strerror(errno)));
-  return ExitCode::bad_input;
+void erase_progress_line() {
+  if (console_state->shows_progress.exchange(false)) std::fputs("\r\033[K", stderr);
+}
+
+void make_room_for_output() {
+  erase_progress_line();
+  console_state->written = std::chrono::steady_clock::now();
 }
 
 Page page() {

@@ -1,6 +1,8 @@
 // Standard output and standard error as the commands use them.
 #pragma once
 
+#include <atomic>
+#include <chrono>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,8 +14,14 @@
 
 namespace orrery::cli {
 
-// Opens what the caller has closed, so that no file or pipe of ours becomes standard output by accident. First of all.
-void secure_standard_streams();
+// What a process shares with its children about the two streams (dispatch/standard_streams.h).
+struct ConsoleState {
+  std::atomic<int> output_error = 0;  // errno of the first failed write to standard output
+  std::atomic<bool> shows_progress = false;
+  std::atomic<std::chrono::steady_clock::time_point> written = {};  // when the user last got something to read
+  std::atomic<double> runs_simulated = 0;  // the sum of the shares that SimulatedShare has counted
+};
+extern ConsoleState* console_state;
 
 // This and the following functions show control characters as text (for_terminal).
 void print(std::string_view text);
@@ -28,11 +36,11 @@ ExitCode refuse(std::string_view command, std::string_view text);
 // Text that says itself where it is from, such as diagnostics: on standard error as it is.
 void complain_text(std::string_view text);
 ExitCode refuse_text(std::string_view text);
-// Clears the current line of standard error, which must be a terminal.
+// Standard error must be a terminal. The next output erases the line.
+void show_progress_line(std::string_view text);
 void erase_progress_line();
-
-// Flushes; a standard output that could not be written turns `code` into bad_input and is complained about.
-ExitCode finish(ExitCode code);
+// Call this before a write to a stream that may lead to the terminal.
+void make_room_for_output();
 
 // How text on standard output is laid out: on a terminal, whose width COLUMNS tells or else the terminal itself, within
 // 60 to 120 columns and with long lines broken; anywhere else always the same.

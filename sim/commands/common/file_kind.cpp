@@ -124,7 +124,7 @@ std::string trace_file_path(const std::string& name) {
   return std::filesystem::exists(shipped, ignored) ? shipped : name;
 }
 
-std::string wrong_kind_error(const std::string& name, std::initializer_list<FileKind> accepted) {
+std::string wrong_kind_error(const std::string& name, const std::vector<FileKind>& accepted) {
   const FileKind kind = kind_of(name);
   if (kind == FileKind::unknown || std::ranges::count(accepted, kind) > 0) return {};
   std::vector<std::string_view> needed;

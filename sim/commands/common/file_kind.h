@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstdint>
-#include <initializer_list>
 #include <string>
+#include <vector>
 
 namespace orrery::cli {
 
@@ -35,6 +35,6 @@ std::string trace_file_path(const std::string& name);
 
 // Empty unless the name is of a known kind other than these. Otherwise one line that says what it is, what is needed
 // and which command takes it.
-std::string wrong_kind_error(const std::string& name, std::initializer_list<FileKind> accepted);
+std::string wrong_kind_error(const std::string& name, const std::vector<FileKind>& accepted);
 
 }  // namespace orrery::cli

@@ -2,9 +2,18 @@
 
 #include <unistd.h>
 
+#include <utility>
+
 #include "commands/common/console.h"
 
 namespace orrery::cli {
+
+namespace {
+
+int progress_lines_in_use = 0;
+bool are_progress_lines_silenced = false;
+
+}  // namespace
 
 ProgressLine::ProgressLine(bool is_for_program)
     : overwrites_(!is_for_program && ::isatty(STDERR_FILENO) == 1),
@@ -12,22 +21,31 @@ ProgressLine::ProgressLine(bool is_for_program)
 
 void ProgressLine::tell(const std::function<std::string(double seconds)>& text_of) {
   const auto now = Clock::now();
-  if (now - told_ < pause_) return;
+  if (now - told_ < pause_ || are_progress_lines_silenced) return;
+  if (!std::exchange(has_told_, true)) ++progress_lines_in_use;
   told_ = now;
   const std::string text = text_of(std::chrono::duration<double>(now - began_).count());
-  clear();
-  complain_text(overwrites_ ? text : text + "\n");
-  is_shown_ = overwrites_;
+  overwrites_ ? show_progress_line(text) : complain_text(text + "\n");
 }
 
-void ProgressLine::clear() {
-  if (is_shown_) erase_progress_line();
-  is_shown_ = false;
+ProgressLine::~ProgressLine() {
+  clear();
+  if (has_told_) --progress_lines_in_use;
 }
 
-void ProgressLine::clear_after_child() {
-  is_shown_ = overwrites_;
-  clear();
+void ProgressLine::clear() { erase_progress_line(); }
+
+bool ProgressLine::is_in_use() { return progress_lines_in_use > 0; }
+
+void ProgressLine::silence_all() { are_progress_lines_silenced = true; }
+
+void SimulatedShare::on_batch(const RecordBatch& batch) {
+  if (batch.records.empty() || length_ <= Duration()) return;
+  const Duration now = batch.records.back().time.since_start();
+  const double share = (now - std::exchange(counted_, now)).seconds() / length_.seconds();
+  std::atomic<double>& sum = console_state->runs_simulated;
+  for (double before = sum; !sum.compare_exchange_weak(before, before + share);) {
+  }
 }
 
 }  // namespace orrery::cli

@@ -6,6 +6,8 @@
 #include <functional>
 #include <string>
 
+#include "core/sink.h"
+
 namespace orrery::cli {
 
 class ProgressLine {
@@ -14,15 +16,19 @@ class ProgressLine {
   explicit ProgressLine(bool is_for_program = false);
   ProgressLine(const ProgressLine&) = delete;
   ProgressLine& operator=(const ProgressLine&) = delete;
-  ~ProgressLine() { clear(); }
+  ~ProgressLine();
 
   // Asks for the text only when a line is due, with the seconds since the beginning.
   void tell(const std::function<std::string(double seconds)>& text_of);
   // Makes the next line due at once.
   void skip_pause() { told_ = Clock::now() - pause_; }
-  void clear();
   // Also clears a line that a forked child has told.
-  void clear_after_child();
+  void clear();
+
+  // Whether one that still exists has told anything.
+  static bool is_in_use();
+  // From now on none tells anything, because standard error has another use.
+  static void silence_all();
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -31,7 +37,17 @@ class ProgressLine {
   const Clock::duration pause_;
   const Clock::time_point began_ = Clock::now();
   Clock::time_point told_ = began_;
-  bool is_shown_ = false;
+  bool has_told_ = false;
+};
+
+// Lets the process that waits for a run show how far it has come (dispatch/run_progress.h).
+class SimulatedShare final : public Sink {
+ public:
+  void on_start(const RunInfo& info) override { length_ = info.end.since_start(); }
+  void on_batch(const RecordBatch& batch) override;
+
+ private:
+  Duration length_, counted_;
 };
 
 }  // namespace orrery::cli

@@ -1,3 +1,5 @@
+#include "commands/describe/command_describe.h"
+
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -5,15 +7,17 @@
 #include "commands/common/file_kind.h"
 #include "commands/common/loading.h"
 #include "commands/describe/catalog.h"
+#include "commands/describe/command_list.h"
 #include "commands/describe/describe_entry.h"
 #include "commands/describe/describe_scenario.h"
-#include "commands/parser/commands.h"
-#include "commands/parser/tools.h"
+#include "commands/documents/documents.h"
+#include "commands/help/manual.h"
 #include "core/value_text.h"
 #include "experiment/catalog.h"
 #include "lesson/catalog.h"
 #include "reference/lookup.h"
 #include "reference/search.h"
+#include "reference/words.h"
 #include "run/terminal.h"
 #include "scenario/library.h"
 
@@ -78,9 +82,10 @@ ExitCode complain_unknown(const std::string& what) {
   std::vector<std::string_view> related;
   for (const reference::Entry* hit : reference::search(what, all).hits)
     if (related.size() < kMostRelated) reference::add_once(related, hit->name);
-  return refuse("describe", fmt::format("unknown name or term '{}'{}{}; `orrery list --search WORDS` searches all text",
-                                        what, suggestion(what, names),
-                                        related.empty() ? "" : fmt::format("; related: {}", fmt::join(related, ", "))));
+  return refuse("describe",
+                fmt::format("unknown name or term '{}'{}{}{}; `orrery list --search WORDS` searches all text", what,
+                            suggestion(what, names), manual_hint(what),
+                            related.empty() ? "" : fmt::format("; related: {}", fmt::join(related, ", "))));
 }
 
 void print_meanings(const reference::Entries& meanings) {
@@ -92,17 +97,34 @@ void print_meanings(const reference::Entries& meanings) {
 
 }  // namespace
 
+Words describe_candidates(const Words&) {
+  Words list;
+  for (const reference::Entry* entry : all_listed()) {
+    if (entry->is_member()) continue;
+    reference::add_once(list, entry->is_glossary()
+                                  ? fmt::format("{}", fmt::join(reference::split_words(entry->name), "-"))
+                                  : entry->name);
+  }
+  return list;
+}
+
 // A name may mean more than one thing: all of them are described.
-ExitCode describe(const std::string& what, std::optional<std::uint64_t> seed) {
-  if (what == "lesson") return describe_format(what, tools().lesson_format());
-  if (what == "course") return describe_format(what, tools().course_format());
-  if (what == "exercise") return describe_format(what, tools().exercise_format());
-  if (what == "challenge") return describe_format(what, tools().challenge_format());
+ExitCode describe(const DescribeOptions& options) {
+  const auto& [what, seed] = options;
+  if (what == "lesson" || what == "course" || what == "exercise" || what == "challenge")
+    return describe_format(what, in_tools(document_format)(what));
   // The folder of a student's exercise often has the name of its pattern.
-  if (const FileKind kind = kind_of(what); (kind == FileKind::exercise || kind == FileKind::challenge) && reference::lookup(what).empty()) return tools().describe_exercise(what);
-  if (lesson::names_lessons(what)) return tools().describe_lesson(what, seed.value_or(1));
+  if (const FileKind kind = kind_of(what);
+      kind != FileKind::course && kind != FileKind::unknown && reference::lookup(what).empty()) {
+    using enum FileKind;
+    if (kind == exercise || kind == challenge) return in_tools(describe_exercise)(what);
+    if (const std::string wrong = wrong_kind_error(what, {scenario, experiment, lesson, exercise, challenge});
+        !wrong.empty())
+      return refuse("describe", wrong);
+  }
+  if (lesson::names_lessons(what)) return in_tools(describe_lesson)(what, seed.value_or(1));
   if (const std::string file = experiment::find_experiment(what); !file.empty())
-    return tools().describe_experiment(what, file);
+    return in_tools(describe_experiment)(what, file);
   if (is_scenario_name(what)) return describe_scenario_file(what, seed);
   const reference::Entries meanings = reference::lookup(what);
   if (meanings.empty()) return complain_unknown(what);

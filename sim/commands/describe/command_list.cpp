@@ -1,3 +1,5 @@
+#include "commands/describe/command_list.h"
+
 #include <algorithm>
 #include <array>
 
@@ -5,8 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "commands/describe/catalog.h"
-#include "commands/parser/commands.h"
-#include "commands/parser/tools.h"
+#include "commands/documents/documents.h"
 #include "core/value_text.h"
 #include "lesson/catalog.h"
 #include "reference/search.h"
@@ -166,7 +167,7 @@ ExitCode list(const ListOptions& options) {
   if (topic == "lessons" || topic == "exercises" || topic == "challenges") {
     if (!options.search.empty()) return cli::refuse("list", "--search does not apply to " + topic);
     if (topic == "lessons") return print_listings({lesson_listing()}, options);
-    return print_listings({{topic, {}, topic == "exercises" ? tools().exercise_rows() : tools().challenge_rows()}}, options);
+    return print_listings({{topic, {}, in_tools(topic == "exercises" ? exercise_rows : challenge_rows)()}}, options);
   }
   const Topic* chosen = nullptr;
   for (const Topic& one : kTopics)

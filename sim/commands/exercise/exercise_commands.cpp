@@ -8,8 +8,9 @@
 
 #include "commands/common/console.h"
 #include "commands/describe/catalog.h"
-#include "commands/export/commands.h"
-#include "commands/export/named_output.h"
+#include "commands/dispatch/named_output.h"
+#include "commands/documents/documents.h"
+#include "commands/exercise/command_grade.h"
 #include "exercise/design_file.h"
 #include "exercise/design_proof.h"
 #include "exercise/design_task.h"
@@ -75,7 +76,7 @@ tl::expected<exercise::Exercise, std::string> read_unchanged(const std::string& 
 }
 
 ExitCode write_gradescope(const exercise::Exercise& exercise, const ExerciseOptions& options) {
-  auto out = open_output("--gradescope", options.gradescope, {options.portable_archive});
+  auto out = open_output("--gradescope", options.gradescope);
   if (!out) return refuse("exercise", out.error());
   const auto written = exercise::write_autograder(exercise, options.portable_archive, options.private_seeds, *out);
   if (!written) return refuse("exercise", written.error());
@@ -119,7 +120,7 @@ bool may_be_class(const exercise::Grade& graded) {
 
 // Grades, saves and prints one submission after another.
 struct ClassGrader {
-  const ExerciseOptions& options;
+  const GradeOptions& options;
   const exercise::Exercise& task;
   const std::vector<exercise::Submission>& submissions;
   const exercise::Sandbox* sandbox;  // null for a challenge
@@ -268,7 +269,7 @@ ExitCode exercise_command(const ExerciseOptions& options) {
   return ExitCode::held;
 }
 
-ExitCode grade_command(const ExerciseOptions& options) {
+ExitCode grade_command(const GradeOptions& options) {
   namespace fs = std::filesystem;
   auto read = exercise::read_exercise(options.exercise);
   if (!read) return refuse_text(read.error());

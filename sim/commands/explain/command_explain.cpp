@@ -1,3 +1,5 @@
+#include "commands/explain/command_explain.h"
+
 #include <cstdio>
 
 #include <fmt/format.h>
@@ -9,8 +11,6 @@
 #include "commands/explain/explain_apply.h"
 #include "commands/explain/explain_text.h"
 #include "commands/explain/live_text.h"
-#include "commands/export/commands.h"
-#include "commands/export/named_output.h"
 #include "explain/explain.h"
 #include "export/changed_policies.h"
 #include "kit/program_binding.h"
@@ -25,12 +25,12 @@ namespace {
 
 class ExplainCommand {
  public:
-  ExplainCommand(const RunOptions& run, const ExplainOptions& options, const ScenarioText& text,
-                 explain::Overrides overrides)
-      : run_(run), options_(options), text_(text), overrides_(std::move(overrides)), progress_(options.progress) {
+  ExplainCommand(const ExplainOptions& options, const ScenarioText& text, explain::Overrides overrides)
+      : options_(options), text_(text), overrides_(std::move(overrides)), progress_(options.progress) {
     if (const Page terminal = page(); terminal.breaks) layout_.width = terminal.width;
     layout_.shows_all = options.all;
-    layout_.paint = Paint(wants_color(run.color));
+    layout_.shows_findings = !options.quiet;
+    layout_.paint = Paint(wants_color(options.color));
   }
 
   ExitCode run() {
@@ -39,16 +39,16 @@ class ExplainCommand {
     live_.clear();
     if (!report) return output::is_interrupted() ? ExitCode::held : fail(report.error());
     if (options_.apply && !output::is_interrupted()) return apply(*report, *options_.apply);
-    print(run_.json ? explain::report_json(*report) + "\n" : final_text(*report));
+    print(options_.json ? explain::report_json(*report) + "\n" : final_text(*report));
     if (options_.apply) complain(fmt::format("interrupted, so {} was not written", options_.output), "explain");
     return ExitCode::held;
   }
 
  private:
   explain::Request request() {
-    explain::Request request{{run_.variant, overrides_}};
-    if (!run_.uses_scenario_seed) request.seed = run_.seed;
-    request.jobs = run_.jobs == 0 ? available_processors() : run_.jobs;
+    explain::Request request{{options_.variant, overrides_}};
+    request.seed = options_.seed;
+    request.jobs = options_.jobs == 0 ? available_processors() : options_.jobs;
     request.runs_max = options_.runs.value_or(request.runs_max);
     request.seeks_remedies = !options_.causes_only;
     request.is_cancelled = output::is_interrupted;
@@ -69,7 +69,7 @@ class ExplainCommand {
     if (options_.progress) {
       complain_text(fmt::format("{{\"runs\":{},\"planned\":{},\"report\":{}}}\n", done_, planned_,
                                 dump_json(parse_json(explain::report_json(so_far)))));
-    } else if (const std::size_t lines = LiveText::lines_max(); lines > 0 && !run_.json) {
+    } else if (const std::size_t lines = LiveText::lines_max(); lines > 0 && !options_.json && !options_.quiet) {
       progress_.clear();
       live_.show(
           explanation_text(so_far, "", {layout_.width, std::min(lines, layout_.rows_max), false, layout_.paint}));
@@ -92,9 +92,9 @@ class ExplainCommand {
 
   std::string final_text(explain::Report report) const {
     if (report.is_cut_short && !output::is_interrupted()) report.summary += " Raise the limit with --runs.";
-    std::string command = run_command_line(run_.scenario, report);
-    if (!run_.as.empty()) command += " --as " + shell_word(run_.as);
-    for (const std::string& change : run_.set) command += " --set " + shell_word(change);
+    std::string command = run_command_line(options_.scenario, report);
+    if (!options_.as.empty()) command += " --as " + shell_word(options_.as);
+    for (const std::string& change : options_.set) command += " --set " + shell_word(change);
     return explanation_text(report, command, layout_);
   }
 
@@ -117,8 +117,8 @@ class ExplainCommand {
     if (!repaired) return refuse("explain", repaired.error());
     const auto diff = unified_diff(text_, *repaired, options_.output);
     if (!diff) complain("cannot show the difference: " + diff.error(), "explain");
-    print(run_.json ? applied_json(report, number, diff.value_or(""), exports)
-                    : applied_text(report, number, diff.value_or(""), exports));
+    print(options_.json ? applied_json(report, number, diff.value_or(""), exports)
+                        : applied_text(report, number, diff.value_or(""), exports));
     return ExitCode::held;
   }
 
@@ -145,7 +145,6 @@ class ExplainCommand {
     return dump_json(json, 2) + "\n";
   }
 
-  const RunOptions& run_;
   const ExplainOptions& options_;
   const ScenarioText& text_;
   const explain::Overrides overrides_;
@@ -157,19 +156,16 @@ class ExplainCommand {
 
 }  // namespace
 
-ExitCode explain_command(const RunOptions& run, const ExplainOptions& options) {
-  const auto text = read_text(run.scenario, run.as);
+ExitCode explain_command(const ExplainOptions& options) {
+  const auto text = read_text(options.scenario, options.as);
   if (!text) return refuse_text(text.error());
-  const auto variants = load_each(*text, run.variant, run.set);
+  const auto variants = load_each(*text, options.variant, options.set);
   if (!variants) return refuse_text(variants.error());
   if (const std::string error = binding_error(*variants); !error.empty()) return refuse_text(error);
-  if (options.apply)
-    if (const auto usable = check_new_output(options.output, {text->path}); !usable)
-      return refuse("explain", usable.error());
   if (!options.progress) complain_text(variants->front().warnings.str());
 
   const output::DeferredSignals signals;
-  const ExitCode code = ExplainCommand(run, options, *text, variants->front().overrides).run();
+  const ExitCode code = ExplainCommand(options, *text, variants->front().overrides).run();
   std::fflush(stdout);
   output::raise_deferred_signal();
   return code;

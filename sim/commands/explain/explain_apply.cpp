@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "commands/export/named_output.h"
+#include "commands/dispatch/named_output.h"
 #include "editing/yaml_patch.h"
 #include "exercise/command_output.h"
 #include "scenario/document/yaml_nodes.h"
@@ -42,8 +42,7 @@ EditedText write_repaired(const std::string& path, const ScenarioText& source, c
     return relocated_text(std::move(repaired), (std::filesystem::path(".") / path).parent_path());
   });
   if (!text) return tl::unexpected("cannot apply the remedy: " + text.error());
-  if (const auto written = write_new_output(path, {source.path}, *text); !written)
-    return tl::unexpected(written.error());
+  if (const auto written = write_new_output(path, *text); !written) return tl::unexpected(written.error());
   return text;
 }
 

@@ -46,6 +46,11 @@ class ReportText {
   ReportText(const explain::Report& report, const std::string& command, const ExplainLayout& layout)
       : report_(report), layout_(layout), is_final_(!command.empty()) {
     if (!report.variant.empty()) add({paragraph("Variant " + report.variant)});
+    if (!layout.shows_findings) {
+      add_remedies();
+      add({"\n" + paragraph(report.summary)});
+      return;
+    }
     for (std::size_t i = 0; i < report.findings.size(); ++i)
       if (!report.findings[i].follows) add_finding(i);
     add_remedies();
@@ -178,7 +183,8 @@ std::string remedy_text(const explain::Remedy& remedy, std::size_t number, const
 }
 
 std::string explanation_text(const explain::Report& report, const std::string& command, const ExplainLayout& layout) {
-  const ExplainLayout colourless{layout.width, layout.rows_max, layout.shows_all};
+  ExplainLayout colourless = layout;
+  colourless.paint = Paint();
   return ReportText(report, command, layout).text(ReportText(report, command, colourless).fitting());
 }
 

@@ -13,6 +13,7 @@ struct ExplainLayout {
   std::size_t rows_max = 30;  // in a preview, a line that the terminal wraps counts as several
   bool shows_all = false;     // everything, in any number of rows
   Paint paint = Paint();
+  bool shows_findings = true;  // otherwise only the remedies and the summary
 };
 
 // `command` repeats the explained run. Without it the report is provisional, and has no closing lines.

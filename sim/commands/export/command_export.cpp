@@ -1,11 +1,12 @@
+#include "commands/export/command_export.h"
+
 #include <algorithm>
 
 #include <fmt/format.h>
 
 #include "commands/common/loading.h"
-#include "commands/export/commands.h"
-#include "commands/export/lesson_commands.h"
-#include "commands/export/named_output.h"
+#include "commands/dispatch/named_output.h"
+#include "commands/export/exports.h"
 #include "core/value_text.h"
 #include "experiment/seeds.h"
 #include "export/catalog.h"
@@ -59,8 +60,8 @@ std::string shown_name(const ExportOptions& options) {
   return options.variant.empty() ? options.scenario : options.scenario + ", variant " + options.variant;
 }
 
-ExitCode write_settings(const ExportOptions& options, const Scenario& scenario, const std::string& text) {
-  auto output = open_output("-o", options.output, {scenario.path});
+ExitCode write_settings(const ExportOptions& options, const std::string& text) {
+  auto output = open_output("-o", options.output);
   if (!output) return refuse("export", output.error());
   output->write(text);
   if (const auto written = output->finish(); !written) return refuse("export", written.error());
@@ -84,7 +85,7 @@ ExitCode export_settings(const ExportOptions& options) {
   if (options.call.empty()) {
     const std::vector<ExportedCall> routes = routes_of_facade(shown_name(options), *scenario);
     return routes.empty() ? refuse("export", missing_call(options))
-                          : write_settings(options, *scenario, format->text_of_routes(routes));
+                          : write_settings(options, format->text_of_routes(routes));
   }
   const auto calls = calls_of(*scenario);
   const auto asked =
@@ -96,27 +97,27 @@ ExitCode export_settings(const ExportOptions& options) {
                                         fmt::join(names, ", "), options.call, suggestion(options.call, names)));
   }
   const auto& [caller, call] = asked->second;
-  return write_settings(options, *scenario,
-                        format->text(exported_call(shown_name(options), *scenario, *caller, *call)));
+  return write_settings(options, format->text(exported_call(shown_name(options), *scenario, *caller, *call)));
 }
 
 }  // namespace
 
-ExitCode export_any(const ExportOptions& options, const std::string& seeds) {
+ExitCode export_any(const ExportOptions& options) {
   if (options.all_events && (options.to != "html" || lesson::names_lessons(options.scenario)))
     return refuse("export", "--all-events needs --to html, and a run or a scenario");
   if (!options.at.empty() && options.to != "svg")
     return refuse("export", "--at needs --to svg: the other formats do not show a single moment");
   const bool is_traces = options.to == kTracesFormatName && options.call.empty();
   if (!options.start.empty() && !is_traces) return refuse("export", "--start needs --to otlp");
-  if (options.to == "site") return export_site(options, seeds);
-  if (lesson::names_lessons(options.scenario)) return export_lessons(options, seeds);
+  if (options.to == "site") return export_site(options);
+  if (lesson::names_lessons(options.scenario)) return export_lessons(options);
   if (options.to == "gift" || options.to == "runs")
     return refuse("export", fmt::format("--to {} needs a lesson, but {} is none", options.to, options.scenario));
-  if (!seeds.empty() && !is_traces) return refuse("export", "--seed and --seeds apply only to lessons and --to otlp");
+  if (!options.seeds.empty() && !is_traces)
+    return refuse("export", "--seed and --seeds apply only to lessons and --to otlp");
   if (options.to != "html" && options.to != "svg" && (!options.more_runs.empty() || options.all_variants))
     return refuse("export", "several runs and --all-variants need --to html or svg");
-  if (const auto chosen = experiment::read_seeds(seeds))
+  if (const auto chosen = experiment::read_seeds(options.seeds))
     return chosen->count() == 1 ? export_traces(options, (*chosen)[0]) : refuse("export", "--to otlp takes one seed");
   if (options.call.empty() && find_format(options.to) == nullptr) return export_run(options);
   if (!bound_programs().empty())

@@ -7,8 +7,9 @@
 #include <nlohmann/json.hpp>
 
 #include "commands/common/console.h"
-#include "commands/export/lesson_commands.h"
-#include "commands/export/named_output.h"
+#include "commands/dispatch/named_output.h"
+#include "commands/documents/lesson_commands.h"
+#include "commands/export/exports.h"
 #include "commands/inspect/run_queries.h"
 #include "core/value_text.h"
 #include "export/lesson/lesson_gift.h"
@@ -157,30 +158,25 @@ bool has_run_options(const ExportOptions& options) {
          !options.until.empty() || options.all_variants;
 }
 
-ExitCode export_lessons(const ExportOptions& options, const std::string& seeds) {
-  const auto range = seeds.empty() ? experiment::Seeds() : experiment::read_seeds(seeds);
-  if (!range)
-    return refuse("export", fmt::format("--seeds needs {}, found {}", experiment::kSeedsForm, in_quotes(seeds)));
+ExitCode export_lessons(const ExportOptions& options) {
+  const experiment::Seeds range = experiment::read_seeds(options.seeds).value_or(experiment::Seeds());
   const auto named = lessons_named(options.scenario, "export");
   if (!named) return refuse_text(named.error());
   const Lessons& lessons = *named;
   const bool is_course = lesson::is_course(options.scenario);
-  if (const std::string mistake = mistake_in_lesson_export(options, range->count(), is_course); !mistake.empty())
+  if (const std::string mistake = mistake_in_lesson_export(options, range.count(), is_course); !mistake.empty())
     return refuse("export", mistake);
-  std::vector<std::string> inputs;
-  for (const lesson::Entry& entry : lessons) inputs.push_back(entry.path);
-  const std::uint64_t seed = (*range)[0];
+  const std::uint64_t seed = range[0];
   return reading("export", options.scenario, [&] {
-    if (options.to == "runs" || (options.to == "html" && is_course)) {
+    if (export_rule(options) == Writes::folder) {
       OutputFolder folder(options.output, {.resembles = resembles_lesson_export});
       if (const auto checked = folder.check(); !checked)
         return refuse("export", fmt::format("this export writes a folder, but {}", checked.error()));
       return is_course ? export_course(lessons, seed, folder) : export_lesson_runs(lessons.front(), seed, folder);
     }
-    auto file = open_output("-o", options.output, inputs);
+    auto file = open_output("-o", options.output);
     if (!file) return refuse("export", file.error());
-    return options.to == "gift" ? export_gift(lessons, *range, *file)
-                                : export_lesson_page(lessons.front(), seed, *file);
+    return options.to == "gift" ? export_gift(lessons, range, *file) : export_lesson_page(lessons.front(), seed, *file);
   });
 }
 

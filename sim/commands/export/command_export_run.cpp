@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "commands/export/commands.h"
-#include "commands/export/named_output.h"
+#include "commands/dispatch/named_output.h"
+#include "commands/export/exports.h"
 #include "commands/export/variant_runs.h"
 #include "commands/inspect/run_queries.h"
 #include "core/value_text.h"
@@ -105,7 +105,7 @@ ExitCode export_run(const ExportOptions& options) {
           "export",
           fmt::format("{} supports at most {} events, found {}: select a part of the run with --since and --until",
                       format->name, format->event_limit, count));
-    auto file = open_output("-o", options.output, inputs);
+    auto file = open_output("-o", options.output);
     if (!file) return refuse("export", file.error());
     if (is_page && !options.all_events) limit_events(parts, count);
     const TextOutput out = [&](std::string_view text) { file->write(text); };

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "commands/common/loading.h"
-#include "commands/export/commands.h"
-#include "commands/export/named_output.h"
+#include "commands/dispatch/named_output.h"
+#include "commands/export/exports.h"
 #include "commands/export/variant_runs.h"
 #include "commands/inspect/run_queries.h"
 #include "core/value_text.h"
@@ -61,7 +61,6 @@ class TraceExport {
       return report_export_error({RunError::Kind::input, error});
     if (options_.variant.empty() && !scenario->variant.empty())
       complain(fmt::format("note: this is the variant {}; --variant selects another", scenario->variant), "export");
-    inputs_.push_back(scenario->path);
     run_.nodes = traces::traced_nodes(*scenario);
     RunRequest request;
     request.seed = seed.value_or(scenario->seed);
@@ -121,7 +120,7 @@ class TraceExport {
     if (options_.start == kRecentStart)
       run_.start =
           std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count() - end.nanoseconds();
-    auto file = open_output("-o", options_.output, inputs_);
+    auto file = open_output("-o", options_.output);
     if (!file) return tl::unexpected(as_text(file.error()));
     if (traces::write_otlp(spans_, run_, [&](std::string_view text) { file->write(text); }) == 0)
       complain("note: there are no traces, because no request begins in the exported time", "export");
@@ -131,7 +130,6 @@ class TraceExport {
   const ExportOptions& options_;
   traces::OtlpRun run_;
   traces::RunSpans spans_;
-  std::vector<std::string> inputs_ = {options_.scenario};
 };
 
 }  // namespace

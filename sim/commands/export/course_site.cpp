@@ -13,10 +13,10 @@
 
 #include "challenge/solutions.h"
 #include "commands/common/console.h"
-#include "commands/export/commands.h"
+#include "commands/documents/lesson_commands.h"
 #include "commands/export/course_file.h"
 #include "commands/export/course_names.h"
-#include "commands/export/lesson_commands.h"
+#include "commands/export/exports.h"
 #include "commands/inspect/run_queries.h"
 #include "editing/branch_scenario.h"
 #include "exercise/hand_out.h"
@@ -384,8 +384,8 @@ std::string errors_of(std::string_view command, const std::function<void()>& wor
 }  // namespace course_site
 }  // namespace
 
-ExitCode export_site(const ExportOptions& options, const std::string& seeds) {
-  const auto range = seeds.empty() ? experiment::Seeds() : experiment::read_seeds(seeds);
+ExitCode export_site(const ExportOptions& options) {
+  const auto range = options.seeds.empty() ? experiment::Seeds() : experiment::read_seeds(options.seeds);
   if (!range || range->count() > 1) return refuse("export", "--to site takes one seed, such as --seed 2");
   if (has_run_options(options) || !options.more_runs.empty() || !bound_programs().empty())
     return refuse("export", "--to site takes only one course file, -o and --seed");

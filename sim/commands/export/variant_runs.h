@@ -5,7 +5,7 @@
 
 #include <tl/expected.hpp>
 
-#include "commands/parser/commands.h"
+#include "commands/export/command_export.h"
 #include "experiment/inputs.h"
 #include "run/launch.h"
 #include "run_file/run_file.h"

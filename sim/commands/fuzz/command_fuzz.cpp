@@ -1,3 +1,5 @@
+#include "commands/fuzz/command_fuzz.h"
+
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -8,7 +10,7 @@
 #include <fmt/ranges.h>
 
 #include "commands/common/loading.h"
-#include "commands/export/commands.h"
+#include "commands/fuzz/command_shrink.h"
 #include "commands/fuzz/fuzz_output.h"
 #include "core/value_text.h"
 #include "experiment/inputs.h"
@@ -37,7 +39,7 @@ struct FuzzInput {
 };
 
 // The error is the text to show.
-tl::expected<FuzzInput, std::string> read_fuzz_input(const FuzzOptions& options) {
+tl::expected<FuzzInput, std::string> read_fuzz_input(const FailureOptions& options) {
   auto text = read_text(options.scenario, options.as);
   if (!text) return tl::unexpected(text.error());
   experiment::InputRecorder recorder;
@@ -184,7 +186,7 @@ std::string check_invariant(const std::string& name, const std::vector<Scenario>
                      suggestion(name, {names.begin(), names.end()}));
 }
 
-ExitCode shrink_variants(FuzzOptions options, const FuzzInput& input) {
+ExitCode shrink_variants(ShrinkOptions options, const FuzzInput& input) {
   if (options.uses_scenario_seed) options.seed = input.variants.front().seed;
   FuzzOutput output("shrink", options, input.text);
   const std::string invariant(declared_name(NameCategory::invariant, options.invariant));
@@ -192,7 +194,8 @@ ExitCode shrink_variants(FuzzOptions options, const FuzzInput& input) {
     return refuse("shrink", wrong);
   if (const auto checked = output.check_destinations(); !checked) return refuse("shrink", checked.error());
   fuzz::Failure chosen;
-  fuzz::ShrinkOptions how{options.seed, options.shrink_runs.value_or(fuzz::kShrinkRuns), local_jobs(options)};
+  fuzz::ShrinkOptions how{options.seed, options.shrink_runs.value_or(fuzz::kShrinkRuns),
+                          options.jobs == 0 ? available_processors() : options.jobs};
   how.reduces_script = true;
   how.choose = [&](const fuzz::Failure& failure) {
     if (!invariant.empty() && failure.name != invariant) return false;
@@ -222,7 +225,7 @@ ExitCode shrink_variants(FuzzOptions options, const FuzzInput& input) {
 
 // After Ctrl-C a finding still decides the exit code. Without one, the command ends by the signal.
 template <class Work>
-ExitCode with_input(const FuzzOptions& options, const Work& work) {
+ExitCode with_input(const FailureOptions& options, const Work& work) {
   const auto input = read_fuzz_input(options);
   if (!input) {
     complain_text(input.error());
@@ -243,7 +246,7 @@ ExitCode fuzz_scenario(const FuzzOptions& options) {
   return with_input(options, [&](const FuzzInput& input) { return FuzzCommand(options, input).run(); });
 }
 
-ExitCode shrink_run(const FuzzOptions& options) {
+ExitCode shrink_run(const ShrinkOptions& options) {
   return with_input(options, [&](const FuzzInput& input) { return shrink_variants(options, input); });
 }
 

@@ -14,7 +14,7 @@
 
 namespace orrery::cli {
 
-FuzzOutput::FuzzOutput(std::string_view command, const FuzzOptions& options, const ScenarioText& text)
+FuzzOutput::FuzzOutput(std::string_view command, const FailureOptions& options, const ScenarioText& text)
     : command_(command), options_(options), text_(text), line_(options.progress) {}
 
 tl::expected<void, std::string> FuzzOutput::check_destinations() {
@@ -25,7 +25,7 @@ tl::expected<void, std::string> FuzzOutput::check_destinations() {
   std::error_code ignored;
   if (fs::absolute(options_.junit, ignored).parent_path() / "" == fs::absolute(options_.out, ignored) / "")
     fs::create_directories(options_.out, ignored);
-  auto file = open_output("--junit", options_.junit, {text_.path});
+  auto file = open_output("--junit", options_.junit);
   if (!file) return tl::unexpected(file.error());
   junit_.emplace(*std::move(file));
   return {};

@@ -12,8 +12,8 @@
 #include <tl/expected.hpp>
 
 #include "commands/common/progress_line.h"
-#include "commands/export/named_output.h"
-#include "commands/parser/command_fuzz.h"
+#include "commands/dispatch/named_output.h"
+#include "commands/fuzz/command_fuzz.h"
 #include "fuzz/report.h"
 
 namespace orrery::cli {
@@ -21,7 +21,7 @@ namespace orrery::cli {
 class FuzzOutput {
  public:
   // The references must outlive it.
-  FuzzOutput(std::string_view command, const FuzzOptions& options, const ScenarioText& text);
+  FuzzOutput(std::string_view command, const FailureOptions& options, const ScenarioText& text);
 
   // Before the work, so that a mistake costs no search. The error is one line.
   tl::expected<void, std::string> check_destinations();
@@ -37,7 +37,7 @@ class FuzzOutput {
   std::string name_of(const fuzz::VariantReport& variant, const fuzz::FailureGroup& group) const;
 
   const std::string_view command_;
-  const FuzzOptions& options_;
+  const FailureOptions& options_;
   const ScenarioText& text_;
   ProgressLine line_;
   std::map<std::string, tl::expected<std::filesystem::path, std::string>> saved_;  // by name_of()

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "commands/dispatch/named_output.h"
 #include "commands/gate/checks.h"
 #include "experiment/analysis/capacity.h"
 #include "experiment/program_inputs.h"
@@ -166,10 +167,7 @@ tl::expected<void, std::string> check_gate(const BatchOptions& options, const ex
   if (std::error_code ignored; results.string().starts_with((report.parent_path() / "").string()) &&
                                !std::filesystem::exists(report.parent_path(), ignored))
     return {};
-  std::vector<std::string> inputs{options.experiment};
-  for (const experiment::Level& level : experiment.levels)
-    for (const experiment::InputFile& input : level.inputs) inputs.push_back(input.path);
-  return check_junit_path(options.junit, inputs);
+  return check_output("--junit", options.junit);
 }
 
 GateResult conclude_gate(const BatchOptions& options, const experiment::Experiment& experiment,

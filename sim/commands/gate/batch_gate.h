@@ -6,7 +6,7 @@
 
 #include <tl/expected.hpp>
 
-#include "commands/parser/commands.h"
+#include "commands/batch/command_batch.h"
 #include "experiment/analysis/summary.h"
 
 namespace orrery::cli {

@@ -1,14 +1,14 @@
 #include "commands/gate/checks.h"
 
 #include <cstdio>
-#include <filesystem>
 
 #include <fmt/format.h>
 
 #include "commands/common/console.h"
-#include "commands/common/file_kind.h"
-#include "commands/export/named_output.h"
+#include "commands/dispatch/file_rules.h"
 #include "output/junit.h"
+#include "output/output_file.h"
+#include "text/text_encoding.h"
 
 namespace orrery::cli {
 
@@ -22,14 +22,12 @@ output::JunitCase junit_case(const GateCheck& check) {
           check.replay.empty() ? check.message : fmt::format("{}\nreproduce: {}", check.message, check.replay)};
 }
 
-// In `run --junit *.yaml`, the shell makes the first scenario the value of the option.
-tl::expected<void, std::string> check_replaceable(const std::string& path) {
-  std::error_code ignored;
-  const FileKind kind = std::filesystem::is_regular_file(path, ignored) ? kind_of(path) : FileKind::unknown;
-  // A table is recognised only by its extension, so it may be an earlier report.
-  if (kind == FileKind::unknown || kind == FileKind::table) return {};
-  return tl::unexpected(
-      fmt::format("--junit {} would replace a file that Orrery reads: choose another name, such as report.xml", path));
+// A scenario that does not load has not named its inputs, and the command may have put a run file there.
+tl::expected<void, std::string> check_replaceable(const std::string& path, ExitCode code) {
+  constexpr std::string_view kDatabase = "SQLite format 3";
+  const std::string head = read_file_start(path, kDatabase.size()).value_or("");
+  if (head != kDatabase && (code != ExitCode::bad_input || head.empty() || is_junit_report(path))) return {};
+  return tl::unexpected(fmt::format("--junit {} would replace a file that is no report: choose another name", path));
 }
 
 }  // namespace
@@ -46,18 +44,6 @@ std::string_view outcome_word(ExitCode code) {
   return kWords[static_cast<std::size_t>(code)];
 }
 
-std::filesystem::path resolved_path(const std::filesystem::path& path) {
-  std::error_code ignored;
-  return std::filesystem::weakly_canonical(std::filesystem::absolute(path, ignored), ignored);
-}
-
-tl::expected<void, std::string> check_junit_path(const std::string& path, const std::vector<std::string>& inputs) {
-  // Opening and closing a pipe would end its reader.
-  if (std::error_code ignored; path.empty() || std::filesystem::is_fifo(path, ignored)) return {};
-  if (const auto file = open_output("--junit", path, inputs); !file) return tl::unexpected(file.error());
-  return check_replaceable(path);
-}
-
 ExitCode write_junit(std::string_view command, const std::string& path, const std::vector<CheckSuite>& suites) {
   if (path.empty()) return ExitCode::held;
   std::vector<output::JunitSuite> report;
@@ -67,9 +53,9 @@ ExitCode write_junit(std::string_view command, const std::string& path, const st
     for (const GateCheck& check : suite.checks) report.back().cases.push_back(junit_case(check));
   }
   std::fflush(stdout);
-  // The command itself may have put a run file there since the first check.
-  const auto written = check_replaceable(path).and_then(
-      [&] { return output::write_file(path, output::junit_xml(fmt::format("orrery {}", command), report)); });
+  const auto written = check_replaceable(path, worst_code(suites)).and_then([&] {
+    return output::write_file(path, output::junit_xml(fmt::format("orrery {}", command), report));
+  });
   return written ? ExitCode::held : refuse(command, written.error());
 }
 

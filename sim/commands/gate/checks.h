@@ -2,12 +2,9 @@
 // exactly if the command fails.
 #pragma once
 
-#include <filesystem>
 #include <string>
 #include <string_view>
 #include <vector>
-
-#include <tl/expected.hpp>
 
 #include "commands/common/exit_code.h"
 
@@ -32,11 +29,6 @@ ExitCode worst_code(const std::vector<CheckSuite>& suites);
 // "held", "failed", "undecided", "error" or "crashed".
 std::string_view outcome_word(ExitCode code);
 
-// Absolute and without symbolic links, to compare paths that may not exist yet.
-std::filesystem::path resolved_path(const std::filesystem::path& path);
-// Call this before the runs. It refuses a path that cannot be written, is one of `inputs` or holds other work of the
-// user's. The error is one line.
-tl::expected<void, std::string> check_junit_path(const std::string& path, const std::vector<std::string>& inputs);
 // Does nothing if `path` is empty. If the file cannot be written, it prints the reason and returns bad_input.
 ExitCode write_junit(std::string_view command, const std::string& path, const std::vector<CheckSuite>& suites);
 

@@ -7,11 +7,9 @@
 #include <nlohmann/json.hpp>
 
 #include "commands/common/file_kind.h"
-#include "commands/export/commands.h"
 #include "commands/gate/file_runs.h"
+#include "commands/run/command_run.h"
 #include "core/check.h"
-#include "experiment/inputs.h"
-#include "kit/program_binding.h"
 
 namespace orrery::cli {
 
@@ -45,21 +43,6 @@ std::vector<PlannedFile> plan_files(const RunOptions& options) {
     file.suites.push_back({name, {{kCompletionCheck, ExitCode::bad_input, file.plan.error()}}});
   }
   return files;
-}
-
-tl::expected<void, std::string> check_report_path(const RunOptions& options, const std::vector<PlannedFile>& files,
-                                                  experiment::InputRecorder& recorder) {
-  if (options.junit.empty()) return {};
-  if (!options.trace.empty() && resolved_path(options.trace) == resolved_path(options.junit))
-    return tl::unexpected(std::string("--junit and --trace name the same file"));
-  std::vector<std::string> inputs;
-  inputs.reserve(files.size());
-  for (const PlannedFile& file : files) inputs.push_back(file.plan ? file.plan->text.path : file.name);
-  for (const experiment::InputFile& input : recorder.take().value_or(std::vector<experiment::InputFile>()))
-    inputs.push_back(input.path);
-  for (const BoundProgram& program : bound_programs())
-    inputs.insert(inputs.end(), program.files.begin(), program.files.end());
-  return check_junit_path(options.junit, inputs);
 }
 
 void run_one_file(PlannedFile& file) {
@@ -143,9 +126,7 @@ void run_several_files(const RunOptions& options, std::vector<PlannedFile>& file
 }  // namespace
 
 ExitCode run_gate(const RunOptions& options) {
-  experiment::InputRecorder recorder;
   std::vector<PlannedFile> files = plan_files(options);
-  if (const auto checked = check_report_path(options, files, recorder); !checked) return refuse("run", checked.error());
   if (files.size() == 1)
     run_one_file(files.front());
   else

@@ -1,3 +1,5 @@
+#include "commands/import/command_import.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -5,8 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "commands/common/progress_line.h"
-#include "commands/export/commands.h"
-#include "commands/export/named_output.h"
+#include "commands/dispatch/named_output.h"
 #include "import/import.h"
 #include "run/text_table.h"
 #include "text/json.h"
@@ -73,11 +74,6 @@ class ImportMilestones {
 }  // namespace
 
 ExitCode import_command(const ImportOptions& options) {
-  const bool writes = !options.output.empty();
-  if (writes)
-    if (const auto free = check_new_output(options.output, options.traces); !free)
-      return refuse("import", free.error());
-
   ProgressLine progress(options.progress);
   ImportMilestones milestones;
   const auto report = tracing::import_traces(options.traces, [&](const tracing::ImportProgress& now) {
@@ -87,11 +83,11 @@ ExitCode import_command(const ImportOptions& options) {
                               : fmt::format("{:.0f}%  {}", 100 * now.share, now.text);
     });
   });
-  progress.clear_after_child();
+  progress.clear();
   if (!report) return refuse("import", report.error());
 
-  if (writes)
-    if (const auto written = write_new_output(options.output, options.traces, report->scenario); !written)
+  if (!options.output.empty())
+    if (const auto written = write_new_output(options.output, report->scenario); !written)
       return refuse("import", written.error());
   options.json ? print_json(import_json(*report)) : print(import_text(*report, options));
   const std::optional<RunError>& error = report->run_error;

@@ -1,10 +1,11 @@
+#include "commands/inspect/command_diff.h"
+
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "commands/inspect/run_queries.h"
-#include "commands/parser/commands.h"
 #include "patterns/registry.h"
 #include "run/metrics.h"
 #include "run_file/causes.h"

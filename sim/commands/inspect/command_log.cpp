@@ -1,9 +1,10 @@
+#include "commands/inspect/command_log.h"
+
 #include <algorithm>
 
 #include <fmt/format.h>
 
 #include "commands/inspect/run_queries.h"
-#include "commands/parser/commands.h"
 #include "core/value_text.h"
 #include "run/programs.h"
 #include "run_file/event_json.h"

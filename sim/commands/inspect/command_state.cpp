@@ -1,3 +1,5 @@
+#include "commands/inspect/command_state.h"
+
 #include <algorithm>
 #include <vector>
 
@@ -5,7 +7,6 @@
 #include <nlohmann/json.hpp>
 
 #include "commands/inspect/run_queries.h"
-#include "commands/parser/commands.h"
 #include "core/parameters.h"
 #include "run/state_text.h"
 #include "run_file/frame.h"

@@ -1,7 +1,8 @@
+#include "commands/inspect/command_why.h"
+
 #include <nlohmann/json.hpp>
 
 #include "commands/inspect/run_queries.h"
-#include "commands/parser/commands.h"
 #include "run_file/causes.h"
 
 namespace orrery::cli {

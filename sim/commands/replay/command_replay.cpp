@@ -1,3 +1,5 @@
+#include "commands/replay/command_replay.h"
+
 #include <algorithm>
 #include <limits>
 #include <map>
@@ -8,7 +10,6 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "commands/export/commands.h"
 #include "commands/inspect/run_queries.h"
 #include "core/value_text.h"
 #include "experiment/report/report.h"

@@ -1,3 +1,5 @@
+#include "commands/run/command_run.h"
+
 #include <algorithm>
 #include <csignal>
 #include <cstdio>
@@ -10,7 +12,7 @@
 #include <nlohmann/json.hpp>
 
 #include "commands/common/loading.h"
-#include "commands/parser/commands.h"
+#include "commands/common/progress_line.h"
 #include "commands/run/run_plan.h"
 #include "commands/run/seed_runs.h"
 #include "core/value_text.h"
@@ -123,6 +125,8 @@ tl::expected<RunResult, std::string> run_variant(const Scenario& scenario, RunRe
   const bool is_abridged = variant_count > 1 && !options.narration && !options.verbose;
   const std::string trace = trace_path(options, scenario, variant_count > 1);
   const auto form = options.is_packed ? run_file::EventForm::packed : run_file::EventForm::rows;
+  SimulatedShare share;
+  request.sinks.push_back(&share);
   if (is_silent(options)) return run_file::run_traced(scenario, request, trace, form);
 
   std::vector<RunResult> earlier;

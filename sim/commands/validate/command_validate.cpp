@@ -1,3 +1,5 @@
+#include "commands/validate/command_validate.h"
+
 #include <algorithm>
 #include <sstream>
 
@@ -7,8 +9,8 @@
 #include "commands/common/console.h"
 #include "commands/common/file_kind.h"
 #include "commands/common/loading.h"
-#include "commands/parser/commands.h"
-#include "commands/parser/tools.h"
+#include "commands/documents/documents.h"
+#include "commands/validate/command_schema.h"
 #include "commands/validate/validation.h"
 #include "core/value_text.h"
 #include "experiment/catalog.h"
@@ -97,14 +99,12 @@ bool takes_seeds(const std::string& file) { return kind_of(file) == FileKind::ch
 
 }  // namespace
 
-ExitCode validate(const std::vector<std::string>& files, const std::string& seeds, bool json) {
+ExitCode validate(const ValidateOptions& options) {
+  const Words& files = options.files;
+  const std::string& seeds = options.seeds;
+  const bool json = options.json;
   if (!seeds.empty() && !std::ranges::all_of(files, takes_seeds))
     return refuse("validate", "--seeds applies only to lessons and challenges; for a scenario use `orrery run --seeds`");
-  // tools() may restart the command, so it must come before any output.
-  for (const std::string& file : files)
-    if (takes_seeds(file) || kind_of(file) == FileKind::exercise || kind_of(file) == FileKind::experiment ||
-        kind_of(file) == FileKind::course_file)
-      tools();
   ExitCode code = ExitCode::held;
   nlohmann::ordered_json list = nlohmann::ordered_json::array();
   const ReportValidation report = [&](const Validation& found) {
@@ -124,15 +124,15 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& seed
   };
   for (const std::string& file : files) {
     if (kind_of(file) == FileKind::exercise)
-      report(tools().validate_exercise(file));
+      report(in_tools(validate_exercise)(file));
     else if (kind_of(file) == FileKind::challenge)
-      report(tools().validate_challenge(file, seeds));
+      report(in_tools(validate_challenge)(file, seeds));
     else if (kind_of(file) == FileKind::course_file)
-      report(tools().validate_course(file));
+      report(in_tools(validate_course)(file));
     else if (lesson::names_lessons(file))
-      tools().validate_lessons(file, seeds, report);
+      in_tools(validate_lessons)(file, seeds, report);
     else if (const std::string found = experiment::find_experiment(file); !found.empty())
-      report(tools().validate_experiment(file, found));
+      report(in_tools(validate_experiment)(file, found));
     else
       report(validate_scenario(file));
   }
@@ -140,13 +140,11 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& seed
   return code;
 }
 
-ExitCode schema(const std::string& of) {
-  print(of == "lesson"       ? schema_text(tools().lesson_format())
-        : of == "exercise"   ? schema_text(tools().exercise_format())
-        : of == "challenge"  ? schema_text(tools().challenge_format())
-        : of == "course"     ? schema_text(tools().course_format())
+ExitCode schema(const SchemaOptions& options) {
+  const std::string& of = options.of;
+  print(of == "scenario"     ? schema_text()
         : of == "experiment" ? experiment_schema_text()
-                             : schema_text());
+                             : schema_text(in_tools(document_format)(of)));
   return ExitCode::held;
 }
 

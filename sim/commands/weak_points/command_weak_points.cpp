@@ -1,3 +1,5 @@
+#include "commands/weak_points/command_weak_points.h"
+
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -5,7 +7,6 @@
 
 #include "commands/common/loading.h"
 #include "commands/common/progress_line.h"
-#include "commands/export/commands.h"
 #include "input/input_report.h"
 #include "kit/program_binding.h"
 #include "output/interrupt.h"
@@ -23,15 +24,16 @@ namespace {
 
 class WeakPointsText {
  public:
-  WeakPointsText(const weak_points::Report& report, const RunOptions& run, bool shows_all)
-      : report_(report), run_(run), shows_all_(shows_all), paint_(wants_color(run.color)) {}
+  WeakPointsText(const weak_points::Report& report, const WeakPointsOptions& options)
+      : report_(report), options_(options), paint_(wants_color(options.color)) {}
 
   std::string str() const {
     std::string head = report_.variant.empty() ? "" : fmt::format("Variant {}.", report_.variant);
     for (const std::string& note : report_.notes) head += fmt::format("{}{}", head.empty() ? "" : " ", note);
     const std::string top = (head.empty() ? "" : line(head) + "\n") + headlines();
+    if (options_.quiet) return top + line(summary_of(report_));
     const std::string bottom = "\n" + line(std::string(weak_points::kLegend)) + line(summary_of(report_));
-    if (shows_all_) return top + matrix(report_.cells.size()) + every_cell() + bottom;
+    if (options_.all) return top + matrix(report_.cells.size()) + every_cell() + bottom;
     // The matrix also has a heading, and the last line names --all.
     const std::ptrdiff_t room = kLinesMax - 2 - std::ranges::count(top + bottom, '\n');
     const auto rows = static_cast<std::size_t>(std::max(kRowsMin, room));
@@ -49,18 +51,18 @@ class WeakPointsText {
 
   // It is never broken across lines, so that it can be copied.
   std::string command(const weak_points::Cell& cell) const {
-    std::string text = "orrery explain " + shell_word(run_.scenario);
-    if (!run_.as.empty()) text += " --as " + shell_word(run_.as);
-    if (!run_.uses_scenario_seed) text += fmt::format(" --seed {}", report_.seed);
+    std::string text = "orrery explain " + shell_word(options_.scenario);
+    if (!options_.as.empty()) text += " --as " + shell_word(options_.as);
+    if (options_.seed) text += fmt::format(" --seed {}", report_.seed);
     if (!report_.variant.empty()) text += " --variant " + shell_word(report_.variant);
-    for (const std::string& change : run_.set) text += " --set " + shell_word(change);
+    for (const std::string& change : options_.set) text += " --set " + shell_word(change);
     return fmt::format("  {}\n", paint_.faint(text + binding_options() + " " + weak_points::option_of(cell)));
   }
 
   std::string headlines() const {
     std::vector<weak_points::Headline> all = headlines_of(report_);
     if (all.empty()) return line("No fault that was tried did more harm than the call graph implies.") + "\n";
-    if (!shows_all_) all.resize(std::min(all.size(), kHeadlinesMax));
+    if (!options_.all) all.resize(std::min(all.size(), kHeadlinesMax));
     std::string text;
     for (const auto& [cell, sentence] : all)
       text +=
@@ -119,29 +121,28 @@ class WeakPointsText {
   }
 
   const weak_points::Report& report_;
-  const RunOptions& run_;
-  bool shows_all_;
+  const WeakPointsOptions& options_;
   Paint paint_;
 };
 
 }  // namespace
 
-ExitCode weak_points_command(const RunOptions& run, bool shows_all, bool reports_progress) {
-  const auto text = read_text(run.scenario, run.as);
+ExitCode weak_points_command(const WeakPointsOptions& options) {
+  const auto text = read_text(options.scenario, options.as);
   if (!text) return refuse_text(text.error());
-  const auto variants = load_each(*text, run.variant, run.set);
+  const auto variants = load_each(*text, options.variant, options.set);
   if (!variants) return refuse_text(variants.error());
   if (const std::string error = binding_error(*variants); !error.empty()) return refuse_text(error);
-  if (!reports_progress) complain_text(variants->front().warnings.str());
+  if (!options.progress) complain_text(variants->front().warnings.str());
 
-  ProgressLine progress(reports_progress);
+  ProgressLine progress(options.progress);
   weak_points::Request request{{variants->front().variant, variants->front().overrides}};
-  if (!run.uses_scenario_seed) request.seed = run.seed;
-  request.jobs = run.jobs == 0 ? available_processors() : run.jobs;
+  request.seed = options.seed;
+  request.jobs = options.jobs == 0 ? available_processors() : options.jobs;
   request.is_cancelled = output::is_interrupted;
   request.on_progress = [&](const weak_points::Report& so_far) {
     progress.tell([&](double) {
-      if (!reports_progress) return fmt::format("run {} of at least {}", so_far.runs, so_far.planned);
+      if (!options.progress) return fmt::format("run {} of at least {}", so_far.runs, so_far.planned);
       return dump_json(
           {{"runs", so_far.runs}, {"planned", so_far.planned}, {"report", weak_points::report_json(so_far)}});
     });
@@ -154,7 +155,7 @@ ExitCode weak_points_command(const RunOptions& run, bool shows_all, bool reports
     error.kind == RunError::Kind::input ? complain_text(error.text) : complain(error.text, "weak-points");
     return error.kind == RunError::Kind::died ? ExitCode::bug : ExitCode::bad_input;
   }
-  print(run.json ? dump_json(weak_points::report_json(*report)) + "\n" : WeakPointsText(*report, run, shows_all).str());
+  print(options.json ? dump_json(weak_points::report_json(*report)) + "\n" : WeakPointsText(*report, options).str());
   std::fflush(stdout);
   output::raise_deferred_signal();
   return ExitCode::held;

@@ -7,8 +7,17 @@
 
 #include "export/traces/run_spans.h"
 #include "import/limits/statistics.h"
+#include "run/child_process.h"
 
 namespace orrery::tracing {
+
+void to_json(nlohmann::ordered_json& json, const CallFigures& figures) {
+  json = std::tie(figures.calls, figures.errors, figures.p50, figures.p99);
+}
+
+void from_json(const nlohmann::ordered_json& json, CallFigures& figures) {
+  figures = {json.at(0), json.at(1), json.at(2), json.at(3)};
+}
 
 namespace {
 
@@ -19,9 +28,8 @@ constexpr double kSimulatedCallsMax = 200'000, kSimulatedSecondsMax = 1000 * 360
 constexpr double kSimulatedRecordsMax = 6'000'000;
 constexpr double kRunsMax = 9;
 
-// The figures leave launch() as the measures of the run's result, in this order for each operation.
-constexpr std::int64_t CallFigures::* kPassedFigures[] = {&CallFigures::calls, &CallFigures::errors, &CallFigures::p50,
-                                                          &CallFigures::p99};
+constexpr std::int64_t CallFigures::* kFitFigures[] = {&CallFigures::calls, &CallFigures::errors, &CallFigures::p50,
+                                                       &CallFigures::p99};
 
 double simulated_seconds(const Draft& draft) {
   const double rate = draft.rate();
@@ -97,23 +105,22 @@ std::vector<CallSamples> samples_of_spans(const Scenario& scenario, const traces
   return samples;
 }
 
-tl::expected<RunResult, std::string> run_draft(const Scenario& scenario, const RunPlan& plan, int run,
-                                               const std::vector<OperationFit>& operations,
-                                               const std::function<void(double)>& on_progress) {
+// The figures of each operation.
+tl::expected<std::vector<CallFigures>, std::string> run_draft(const Scenario& scenario, const RunPlan& plan, int run,
+                                                              const std::vector<OperationFit>& operations,
+                                                              const std::function<void(double)>& on_progress) {
   RunBudget budget(kSimulatedRecordsMax / plan.runs, on_progress);
   RunRequest request;
   request.seed = scenario.seed + run;
   request.sinks = {&budget};
   request.measures = false;
   traces::RunSpans spans;
-  auto result = traces::run_with_spans(scenario, request, spans);
-  if (!result) return result;
-  for (CallSamples& samples : samples_of_spans(scenario, spans, plan.measured, operations)) {
-    const CallFigures figures = samples.figures();
-    for (const auto figure : kPassedFigures)
-      result->measures.emplace_back().value = static_cast<double>(figures.*figure);
-  }
-  return result;
+  if (const auto result = traces::run_with_spans(scenario, request, spans); !result)
+    return tl::unexpected(result.error());
+  std::vector<CallFigures> figures;
+  for (CallSamples& samples : samples_of_spans(scenario, spans, plan.measured, operations))
+    figures.push_back(samples.figures());
+  return figures;
 }
 
 }  // namespace
@@ -125,18 +132,21 @@ tl::expected<void, RunError> simulate_operations(const Draft& draft, const std::
   const auto scenario = load_scenario_text(scenario_text_as(draft_yaml(draft), file_name),
                                            {"", {{"run_for", fmt::format("{:.3f}s", plan.measured + plan.drain)}}});
   if (!scenario) return tl::unexpected(RunError{RunError::Kind::input, scenario.error().str()});
-  std::vector<std::vector<double>> figures(operations.size() * std::size(kPassedFigures));  // each from all runs
+  std::vector<std::vector<CallFigures>> runs;
   for (int run = 0; run < plan.runs; ++run) {
     const auto on_share = [&](double share) { on_progress((run + share) / plan.runs); };
-    const auto result = launch([&] { return run_draft(*scenario, plan, run, operations, on_share); });
-    if (!result) return tl::unexpected(result.error());
-    ORRERY_CHECK(result->measures.size() == figures.size(), "each operation's figures");
-    for (std::size_t i = 0; i < figures.size(); ++i) figures[i].push_back(result->measures[i].value.value_or(0));
+    auto figures =
+        launch_as<std::vector<CallFigures>>([&] { return run_draft(*scenario, plan, run, operations, on_share); });
+    if (!figures) return tl::unexpected(figures.error());
+    runs.push_back(*std::move(figures));
   }
-  auto values = figures.begin();
-  for (OperationFit& operation : operations)
-    for (const auto figure : kPassedFigures)
-      operation.simulated.*figure = static_cast<std::int64_t>(median_value(*values++));
+  for (std::size_t i = 0; i < operations.size(); ++i)
+    for (const auto figure : kFitFigures) {
+      std::vector<double> values;
+      values.reserve(runs.size());
+      for (const std::vector<CallFigures>& run : runs) values.push_back(static_cast<double>(run.at(i).*figure));
+      operations[i].simulated.*figure = static_cast<std::int64_t>(median_value(values));
+    }
   return {};
 }
 

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "text/file_reads.h"
 #include "text/text_encoding.h"
 
 namespace orrery {
@@ -67,6 +68,7 @@ tl::expected<std::string, TextFault> read_text_file(const std::string& path) {
   if (!std::filesystem::exists(status)) return fault("no such file");
   if (std::filesystem::is_directory(status)) return fault("this is a directory, not a file");
   if (!std::filesystem::is_regular_file(status)) return fault("this is not a regular file");
+  announce_read(path);
   std::optional<std::string> bytes = read_file_start(path, kTextFileBytesMost + 1);
   if (!bytes) return fault("the file cannot be read");
   return check_text(*std::move(bytes));

@@ -1,0 +1,44 @@
+#include "commands/dispatch/named_output.h"
+
+#include <fmt/format.h>
+
+#include "commands/common/console.h"
+
+namespace orrery::cli {
+
+std::filesystem::path resolved_path(const std::filesystem::path& path) {
+  std::error_code ignored;
+  return std::filesystem::weakly_canonical(std::filesystem::absolute(path, ignored), ignored);
+}
+
+bool is_folder(const std::filesystem::path& path) {
+  std::error_code ignored;
+  return std::filesystem::is_directory(path, ignored);
+}
+
+tl::expected<output::OutputFile, std::string> open_output(std::string_view option, const std::string& path) {
+  if (path.empty()) return output::OutputFile(print);
+  if (is_folder(path))
+    return tl::unexpected(fmt::format("{} {} is a folder, but one file is to be written", option, path));
+  return output::OutputFile::open(path);
+}
+
+tl::expected<void, std::string> check_output(std::string_view option, const std::string& path) {
+  // Opening and closing a pipe would end its reader.
+  if (std::error_code ignored; std::filesystem::is_fifo(path, ignored)) return {};
+  return open_output(option, path).map([](const output::OutputFile&) {});
+}
+
+tl::expected<void, std::string> check_new_output(const std::string& path) {
+  if (auto usable = check_output("-o", path); !usable) return usable;
+  if (std::error_code ignored;
+      std::filesystem::is_regular_file(path, ignored) && !std::filesystem::is_empty(path, ignored))
+    return tl::unexpected(fmt::format("-o {} already exists: remove it, or choose another name", path));
+  return {};
+}
+
+tl::expected<void, std::string> write_new_output(const std::string& path, std::string_view text) {
+  return check_new_output(path).and_then([&] { return output::write_file(path, text); });
+}
+
+}  // namespace orrery::cli

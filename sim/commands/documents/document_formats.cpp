@@ -1,0 +1,17 @@
+#include "commands/documents/documents.h"
+#include "commands/export/course_file.h"
+#include "core/check.h"
+#include "exercise/exercise.h"
+#include "lesson/format.h"
+
+namespace orrery::cli {
+
+language::Format document_format(const std::string& name) {
+  if (name == "lesson") return lesson::file_format();
+  if (name == "exercise") return exercise::file_format();
+  if (name == "challenge") return challenge::file_format();
+  ORRERY_CHECK(name == "course", "the name of a file format");
+  return course_format();
+}
+
+}  // namespace orrery::cli

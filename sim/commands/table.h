@@ -1,0 +1,13 @@
+// The table of commands.
+#pragma once
+
+#include <vector>
+
+#include "commands/dispatch/command.h"
+
+namespace orrery::cli {
+
+// In the order of the help. Each call gives new declarations, with options of their own.
+std::vector<Command> all_commands();
+
+}  // namespace orrery::cli
