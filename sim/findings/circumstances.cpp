@@ -36,6 +36,7 @@ class CircumstanceSearch {
     add_starved_callbacks();
     add_impact();
     if (overloaded_ != nullptr) add_loads();
+    add_queued_checks();
     if (!add_backfill_lag()) add_first_of(Clue::origin);
     add_backfill_load();
     add_first([&](const ClueLog::Track& track) {
@@ -209,6 +210,17 @@ class CircumstanceSearch {
     add_first([&](const ClueLog::Track& track) {
       return track.clue->event == kCallbackStarved && share_cycle(*track.target, site);
     });
+  }
+
+  // Each server that they remove leaves more load to the others. It comes first, so that the text names the setting.
+  void add_queued_checks() {
+    if (incident_.place == nullptr || (harms::of(finding_.kind) & harms::kStalls) == 0) return;
+    std::vector<Sighting>& all = incident_.circumstances;
+    if (add_first([&](const ClueLog::Track& track) {
+          return track.clue->event == kCheckQueued && area_.contains(track.target) &&
+                 dependencies_of(*incident_.place).contains(track.group);
+        }))
+      std::rotate(all.begin(), all.end() - 1, all.end());
   }
 
   // What fed the queue.

@@ -36,6 +36,7 @@ std::vector<Clue> service_clues() {
       {kDeclined, refusal, 0, "the application answered with a refusal or a version conflict"},
       {kWorkersHeld, origin, 0, "the workers of {group} were stuck waiting for {peers}"},
       {kCallbackStarved, origin, 0, "the workers of {target} waited for callbacks that also needed one of them"},
+      {kCheckQueued, origin, 0, "checks from {group} failed in the queue of {peers}[ ({=health_check.queued})]"},
       {kHeldUp, origin, 0, "{group} had to wait for {peers}"},
       {kOutrun, origin, 0, "events came faster than {group} processed them"},
       {kOutlasted, origin, 0, "the overload outlasted the fault"},

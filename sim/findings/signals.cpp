@@ -67,7 +67,7 @@ void Signals::on_batch(const RecordBatch& batch) {
     if (index(record.node) >= nodes_.size()) continue;
     if (!instances_.is_empty()) instances_.add(record);
     if (record.kind == event)
-      follow_event(record);
+      follow_event(record, batch);
     else if (record.kind == state)
       follow_queue(record);
     else if (record.kind == invoked)
@@ -79,6 +79,7 @@ void Signals::on_batch(const RecordBatch& batch) {
     else if (record.kind == restarted || record.kind == resumed)
       follow_return(record);
   }
+  queued_checks_.follow(batch.loads);
 }
 
 void Signals::on_finish(Instant end) {
@@ -165,7 +166,7 @@ void Signals::follow_queue(const Record& record) {
   if (!queue.is_long()) nodes_[index(record.node)].holder.reset();
 }
 
-void Signals::follow_event(const Record& record) {
+void Signals::follow_event(const Record& record, const RecordBatch& batch) {
   const NameId name = record.name;
   if (name == calls::kAttempted.id() || name == client::kRetried.id() || name == calls::kRedirected.id())
     return follow_attempt(record);
@@ -174,7 +175,7 @@ void Signals::follow_event(const Record& record) {
     if (record.peer != kNoNode) remember_failure(record.a, failure);
     return requests_.add_step(record.a, failure);
   }
-  if (name == kCheckFailed.id()) nodes_[index(record.node)].unhealthy.insert(record.peer);
+  if (name == kCheckFailed.id()) follow_failed_check(record, batch);
   if (name == kCheckPassed.id() || name == calls::kHostUnlisted.id())
     nodes_[index(record.node)].unhealthy.erase(record.peer);
   if (name == calls::kThreadUnblocked.id()) nodes_[index(record.node)].unblocked = record;
@@ -185,6 +186,13 @@ void Signals::follow_event(const Record& record) {
   if (name == calls::kPartAnswered.id())
     if (Request* request = requests_.find(record.a)) request->is_degraded = true;
   if (const Clue* clue = find_clue(name)) follow_clue(record, clue);
+}
+
+// A server that is frozen or cut off fails any HTTP check, however busy it is.
+void Signals::follow_failed_check(const Record& record, const RecordBatch& batch) {
+  nodes_[index(record.node)].unhealthy.insert(record.peer);
+  if (queued_checks_.has_waited(record, batch.loads) && obstacle_of(record) != Step::Obstacle::silence)
+    clues_.add({clue_named(kCheckQueued), record.node, record.peer, record.time});
 }
 
 void Signals::follow_attempt(const Record& record) {

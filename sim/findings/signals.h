@@ -10,6 +10,7 @@
 #include "findings/backlogs.h"
 #include "findings/callbacks.h"
 #include "findings/instances.h"
+#include "findings/queued_checks.h"
 #include "findings/request_tracker.h"
 #include "findings/strikes.h"
 
@@ -65,7 +66,8 @@ class Signals final : public Sink {
   void follow_stop(const Record& record);
   void follow_return(const Record& record);
   void follow_queue(const Record& record);
-  void follow_event(const Record& record);
+  void follow_event(const Record& record, const RecordBatch& batch);
+  void follow_failed_check(const Record& record, const RecordBatch& batch);
   void follow_attempt(const Record& record);
   Step::Obstacle obstacle_of(const Record& attempt);
   void follow_clue(const Record& record, const Clue* clue);
@@ -83,6 +85,7 @@ class Signals final : public Sink {
   BacklogLog backlogs_;
   InstanceLog instances_{system_};
   CallbackWatch callbacks_{system_};
+  QueuedCheckWatch queued_checks_{system_};
   RequestTracker requests_{system_, info_, faults_, instances_};
   std::vector<const Strike*> obstacles_;  // those that cut or slow, until an attempt finds that they have ended
   Instant healed_;                        // when the latest fault of the network ended

@@ -151,6 +151,20 @@ class HealthChecksTest(ProgramTest):
             self.assertIn("health checks of lb had removed all", failed["why"])
             self.assertEqual(failed["faults"], ["fault-1"])
 
+    def test_a_finding_names_the_setting_only_if_a_check_failed_in_the_queue(self) -> None:
+        case = TESTS / "patterns/ambassador/cases/checks-wait-in-the-queue.yaml"
+        for variant, changes, is_named in (
+                ("haproxy", [], True), ("envoy", [], True), ("management-port", [], False),
+                ("haproxy", ["faults.fault-1={ at: 10s, crash: web, for: 15s }"], False),
+                ("haproxy", ["faults.fault-1={ at: 10s, outage: web, for: 15s }"], False),
+                ("haproxy", ["faults.hang={ at: 11s, pause: web, for: 20s }"], False),
+                ("haproxy", ["faults.cut={ at: 11s, isolate: lb, for: 20s }"], False),
+                ("haproxy", ["system.lb.health_check.operation=get"], False)):
+            options = [word for change in changes for word in ("--set", change)]
+            run = self.json("run", case, "--variant", variant, *options)["runs"][0]
+            with self.subTest(variant=variant, changes=changes):
+                self.assertEqual("(health_check.queued true)" in run["findings"][0]["why"], is_named)
+
 
 if __name__ == "__main__":
     suite.main()

@@ -8,24 +8,6 @@
 
 namespace orrery::ambassador {
 
-namespace {
-
-const GroupSpec& checked_group(const ParameterValues& values) {
-  return *system_of(values).find(values.calls().front().target);
-}
-
-bool is_word_set(const ParameterValues& values, std::string_view path) {
-  return values.has(path) && values.word(path) != "none";
-}
-
-Name operation_of_checks(const ParameterValues& values) {
-  if (is_word_set(values, "health_check.operation")) return Name(values.word("health_check.operation"));
-  if (!is_word_set(values, "health_check.path")) return {};
-  return handler_of_path(checked_group(values), values.word("health_check.path"));
-}
-
-}  // namespace
-
 std::string misfit_of_checks(const GroupSpec& proxies) {
   const Name operation = operation_of_checks(proxies.values);
   if (operation == Name()) return {};

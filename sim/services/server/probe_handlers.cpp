@@ -47,6 +47,10 @@ std::string probe_path_error(const GroupSpec& server, Name operation) {
   return error;
 }
 
+bool is_word_set(const ParameterValues& values, std::string_view path) {
+  return values.has(path) && values.word(path) != "none";
+}
+
 }  // namespace
 
 Name handler_of_path(const GroupSpec& server, std::string_view path) {
@@ -62,6 +66,16 @@ Name handler_of_path(const GroupSpec& server, std::string_view path) {
     for (const std::string_view method : {"GET ", ""})
       if (const Name found = handler_named(std::string(method).append(route)); found != Name()) return found;
   return handler_named(bare.substr(bare.rfind('/') + 1));
+}
+
+const GroupSpec& checked_group(const ParameterValues& values) {
+  return *system_of(values).find(values.calls().front().target);
+}
+
+Name operation_of_checks(const ParameterValues& values) {
+  if (is_word_set(values, "health_check.operation")) return Name(values.word("health_check.operation"));
+  if (!is_word_set(values, "health_check.path")) return {};
+  return handler_of_path(checked_group(values), values.word("health_check.path"));
 }
 
 std::string probe_operation_error(const GroupSpec& server, Name operation) {
