@@ -7,6 +7,7 @@
 //     Term term;
 //     void describe(Description& out) const { out.add("term", term); }
 //     Bytes wire_size() const { return 64; }           // optional; kDefaultWireSize otherwise
+//     TcpConnectionId connection_id() const { ... }    // optional; kSharedConnection otherwise
 //   };
 #pragma once
 
@@ -34,6 +35,10 @@ using Bytes = std::int64_t;
 // What a small message weighs on the wire when it does not say: headers of Ethernet, IP and TCP, and a few fields.
 inline constexpr Bytes kDefaultWireSize = 128;
 
+// The TCP connection that a message of a stream travels on. All but the shared one carry one request at a time.
+using TcpConnectionId = std::int64_t;
+inline constexpr TcpConnectionId kSharedConnection = 0;
+
 template <class M>
 concept Message = std::is_object_v<M> && requires(const M& message, Description& out) {
   { M::name } -> std::convertible_to<Name>;
@@ -59,6 +64,7 @@ struct MessageType {
   std::string_view cargo = {};
   // What a reply says where it refuses, or tells of a failure: any of these.
   std::span<const Said> refusals = {};
+  TcpConnectionId (*connection_id)(const void* message) = nullptr;  // null: always kSharedConnection
 };
 
 template <Message M>
@@ -74,6 +80,8 @@ constexpr MessageType type_of() {
   if constexpr (requires { M::look; }) type.look = M::look;
   if constexpr (requires { M::cargo; }) type.cargo = M::cargo;
   if constexpr (requires { M::refusals; }) type.refusals = M::refusals;
+  if constexpr (requires { &M::connection_id; })
+    type.connection_id = [](const void* message) { return static_cast<const M*>(message)->connection_id(); };
   return type;
 }
 

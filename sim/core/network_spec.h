@@ -44,8 +44,9 @@ struct StreamSpec {
   Duration retransmit_after;  // first retransmission timeout; doubles at each loss in a row
   Duration retransmit_limit;  // where the doubling stops
   Duration reset_after;       // a stream that delivered nothing for so long is reset
-  std::int64_t parallel_connections = 1;  // congestion windows that the messages of one pair of nodes can use at once
+  std::int64_t parallel_connections = 1;  // congestion windows that the messages of a shared connection can use at once
   bool tcp_friendliness = true;           // CUBIC grows at least as fast as Reno
+  bool slow_start_after_idle = false;     // an idle connection's window shrinks
 };
 
 // A message of more bytes is a bulk transfer: a SimGrid Comm that shares links with others.

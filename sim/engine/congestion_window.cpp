@@ -69,6 +69,16 @@ void Cubic::on_timeout() {
   plateau_ = credit_ = 0;
 }
 
+// RFC 2861, section 3.2, as in Linux's tcp_cwnd_restart. The cubic curve does not advance while the sender is idle.
+void Cubic::on_idle(double idle, double timeout) {
+  threshold_ = std::max(threshold_, std::floor(0.75 * segments_));
+  const double least = std::min(segments_, static_cast<double>(kInitialWindowBytes) / kSegmentBytes);
+  for (double left = idle - timeout; left > 0 && segments_ > least; left -= timeout)
+    segments_ = std::max(least, std::floor(segments_ / 2));
+  credit_ = 0;
+  if (plateau_at_) *plateau_at_ += idle;
+}
+
 // A receiver acknowledges every second segment. On a short route, an odd one therefore waits for the next flight.
 double CongestionWindow::size() const {
   const double segments = cubic_.segments();
@@ -110,7 +120,8 @@ void CongestionWindow::refund(double bytes) {
   if (!flights_.empty()) flights_.back().bytes = std::max(0.0, flights_.back().bytes - bytes);
 }
 
-void CongestionWindow::on_sent(double delivered, double lost) {
+void CongestionWindow::on_sent(double now, double delivered, double lost) {
+  last_sent_ = now;
   if (delivered > 0) silence_ = backoff_ = 0;
   if (flights_.empty()) return;
   flights_.back().delivered += delivered;
@@ -122,6 +133,24 @@ void CongestionWindow::on_timeout(double now) {
   if (connections_ > 1) return;
   cubic_.on_timeout();
   reduced_at_ = now;
+}
+
+// Linux adds its minimum timeout to the round trip.
+double CongestionWindow::idle_timeout() const { return path_.round_trip + nanoseconds_in(stream_->retransmit_after); }
+
+void CongestionWindow::restart(double now) {
+  ORRERY_CHECK(is_idle(now), "a window that restarts to be idle");
+  cubic_.on_idle(now - *last_sent_, idle_timeout());
+  last_sent_ = now;
+}
+
+double CongestionWindow::slow_start_wait(double bytes, double byte_time) const {
+  double wait = 0;
+  for (double flight = size(); flight < bytes; flight *= 2) {
+    wait += std::max(0.0, path_.round_trip - flight * byte_time);
+    bytes -= flight;
+  }
+  return wait;
 }
 
 bool CongestionWindow::is_silent() const { return total(&Flight::delivered) == 0 && total(&Flight::lost) >= size(); }

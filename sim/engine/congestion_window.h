@@ -2,7 +2,8 @@
 //
 // A flight is what the sender releases within an eighth of a round trip. It occupies the window for one round trip.
 // Then its acknowledgements and losses resize the window, by slow start (RFC 5681) and CUBIC (RFC 9438). There is no
-// HyStart, and an idle connection keeps its window. Amounts are bytes, and times are nanoseconds as in links.h.
+// HyStart, and only an idle window shrinks, not a partly used one (RFC 2861).
+// Amounts are bytes, and times are nanoseconds as in links.h.
 #pragma once
 
 #include <limits>
@@ -27,6 +28,8 @@ class Cubic {
   void on_acknowledged(double acknowledged, double now, double round_trip, double limit);
   void on_loss();
   void on_timeout();
+  // Slow start after idle, for a sender that has been silent for longer than its retransmission `timeout`.
+  void on_idle(double idle, double timeout);
 
  private:
   double target(double now, double round_trip);
@@ -57,8 +60,16 @@ class CongestionWindow {
   // Returns bytes that were not sent after all.
   void refund(double bytes);
   // The fate of the latest bytes.
-  void on_sent(double delivered, double lost);
+  void on_sent(double now, double delivered, double lost);
   void on_timeout(double now);
+
+  bool has_sent() const { return last_sent_.has_value(); }
+  // Whether nothing has been sent for longer than a retransmission timeout.
+  bool is_idle(double now) const { return has_sent() && now - *last_sent_ > idle_timeout(); }
+  // Shrinks an idle window.
+  void restart(double now);
+  // For how long slow start would hold back a message of this size, on a route that takes `byte_time` for each byte.
+  double slow_start_wait(double bytes, double byte_time) const;
 
   // When a full window opens again. If all of it was lost, that takes a probe or a timeout.
   double opens_at() const;
@@ -75,6 +86,7 @@ class CongestionWindow {
   double total(double Flight::* amount) const;
   bool is_silent() const;
   double timeout() const;
+  double idle_timeout() const;
   void end_silence(double now);
   void land(const Flight& flight);
 
@@ -82,6 +94,7 @@ class CongestionWindow {
   Cubic cubic_;  // of a typical one of the parallel connections
   Path path_;
   std::vector<Flight> flights_;  // oldest first
+  std::optional<double> last_sent_;
   double connections_ = 1;
   double reduced_at_ = -1;  // losses of earlier flights belong to the same congestion event
   double loss_share_ = 0;   // the share of the parallel connections that have had a loss since then

@@ -47,6 +47,7 @@ void Network::send(NodeId from, NodeId to, Payload payload, Bytes size, Transpor
   letter.lost_time = Duration();
   letter.kind = Letter::Kind::message;
   letter.doom = nullptr;
+  letter.connection_id = kSharedConnection;
   if (transport != Transport::stream)
     return is_quiet() ? send_quietly(slot, letter, platform_.quiet_travel_time(host_of(from), host_of(to), size))
                       : transmit(slot);
@@ -54,6 +55,10 @@ void Network::send(NodeId from, NodeId to, Payload payload, Bytes size, Transpor
   if (connections_[letter.connection].state == State::closed) open(letter.connection);
   Connection& connection = connections_[letter.connection];
   letter.generation = connection.generation;
+  if (const auto connection_id = letter.payload.type().connection_id) {
+    letter.connection_id = connection_id(letter.payload.data());
+    if (letter.connection_id != kSharedConnection) connection.has_separate = true;
+  }
   append_open(connection, slot);
   if (connection.stalled) {
     letter.stage = Letter::Stage::held;
@@ -107,6 +112,7 @@ std::uint32_t Network::arrival(std::uint32_t slot) {
     return slot;
   } else {
     letter.stage = Letter::Stage::arrived;
+    stream.may_have_arrived = true;
     return first_arrived(letter.connection);
   }
   return Letter::kNone;
@@ -115,15 +121,33 @@ std::uint32_t Network::arrival(std::uint32_t slot) {
 // What arrives early waits at the addressee for what was sent before it, as in TCP.
 std::uint32_t Network::first_arrived(std::uint32_t connection) {
   Connection& stream = connections_[connection];
-  for (;;) {
-    const std::uint32_t slot = stream.first_open;
-    if (slot == Letter::kNone) return slot;
+  bool has_arrived = false;
+  for (std::uint32_t previous = Letter::kNone, next = stream.first_open; next != Letter::kNone;) {
+    const std::uint32_t slot = std::exchange(next, letters_[next].next);
     const Letter& letter = letters_[slot];
-    if (letter.stage != Letter::Stage::arrived) return Letter::kNone;
-    stream.first_open = letter.next;
+    if (letter.stage != Letter::Stage::arrived || is_behind_gap(stream, slot)) {
+      if (!stream.has_separate) return Letter::kNone;
+      has_arrived = has_arrived || letter.stage == Letter::Stage::arrived;
+      previous = slot;
+      continue;
+    }
+    (previous == Letter::kNone ? stream.first_open : letters_[previous].next) = next;
+    if (stream.last_open == slot) stream.last_open = previous;
     if (letter.doom == nullptr) return slot;
     drop(slot, *letter.doom);
   }
+  stream.may_have_arrived = has_arrived;
+  return Letter::kNone;
+}
+
+// A notice is about all connections of the two nodes, so it keeps its place among all their letters.
+bool Network::is_behind_gap(const Connection& connection, std::uint32_t slot) const {
+  const Letter& letter = letters_[slot];
+  for (std::uint32_t earlier = connection.first_open; earlier != slot; earlier = letters_[earlier].next)
+    if (letters_[earlier].connection_id == letter.connection_id || letters_[earlier].kind != Letter::Kind::message ||
+        letter.kind != Letter::Kind::message)
+      return true;
+  return false;
 }
 
 void Network::append_open(Connection& connection, std::uint32_t slot) {
@@ -200,7 +224,9 @@ void Network::send_held(std::uint32_t connection) {
   Connection& stream = connections_[connection];
   for (std::uint32_t slot = stream.first_open; slot != Letter::kNone; slot = letters_[slot].next) {
     if (stream.stalled) return;
-    if (letters_[slot].stage == Letter::Stage::held) transmit(slot);
+    if (letters_[slot].stage != Letter::Stage::held) continue;
+    if (SendQueue* const queue = letters_[slot].borrowed_queue) queue->window.on_timeout(links_.now());
+    transmit(slot);
   }
 }
 
@@ -222,6 +248,8 @@ void Network::break_off(std::uint32_t connection, Name reason) {
     for (const std::uint32_t slot : queues_.clear(*queue)) letters_[slot].stage = Letter::Stage::held;
   while (stream.first_open != Letter::kNone) {
     const std::uint32_t slot = take_first_open(stream);
+    if (SendQueue* const queue = letters_[slot].borrowed_queue; queue != nullptr && !queues_.clear(*queue).empty())
+      letters_[slot].stage = Letter::Stage::held;
     if (letters_[slot].stage != Letter::Stage::under_way) drop(slot, reason);
   }
 }

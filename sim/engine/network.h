@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "core/context.h"
@@ -53,6 +54,9 @@ struct Letter {
   Instant queued;              // for that transmission
   Duration grace;              // Links::Admission
   Duration lost_time;          // in retransmission timeouts since any of it got through
+  // Which of the stream's TCP connections it is on. A separate one borrows a queue when it first needs it.
+  TcpConnectionId connection_id = kSharedConnection;
+  SendQueue* borrowed_queue = nullptr;
 };
 
 // Where letters end that do not arrive, and what the network must know of the nodes.
@@ -85,8 +89,7 @@ class Network final : SendQueues::Owner {
   // Takes back the letter in `slot`, an arrival that was handed over.
   std::uint32_t next_arrival(std::uint32_t slot) {
     const Letter& letter = letters_[slot];
-    const bool may_be_more =
-        letter.transport == Transport::stream && connections_[letter.connection].first_open != Letter::kNone;
+    const bool may_be_more = letter.transport == Transport::stream && connections_[letter.connection].may_have_arrived;
     const std::uint32_t next = may_be_more ? first_arrived(letter.connection) : Letter::kNone;
     release(slot);
     return next;
@@ -128,7 +131,8 @@ class Network final : SendQueues::Owner {
 
  private:
   // A stream from one node to another: delivers in the order of sending, holds what it cannot send. Every message of a
-  // stream reads it: it is one line of the caches.
+  // stream reads it: it is one line of the caches. The separate connections of the two nodes stall and break with it,
+  // but each has its own order, queue and window.
   struct alignas(64) Connection {
     NodeId from, to;
     std::uint32_t generation = 0;  // a reset starts the next one
@@ -136,6 +140,8 @@ class Network final : SendQueues::Owner {
     bool stalled = false;
     State state = State::closed;
     bool is_notified = false;                    // it is broken, and the notice is on its way
+    bool has_separate : 1 = false;               // it has carried a letter of a separate connection
+    bool may_have_arrived : 1 = false;           // false: no open letter has the stage `arrived`
     std::uint32_t next_inbound = Letter::kNone;  // another connection with the same addressee
     Instant stalled_since;
     Duration backoff;
@@ -195,6 +201,8 @@ class Network final : SendQueues::Owner {
       depart_quietly(slot, travel);
   }
   void transmit(std::uint32_t slot);
+  SendQueue* find_queue(const Letter& letter);
+  SendQueue& open_queue(Letter& letter);
   // True if the letter is sent at once. Otherwise it is queued.
   bool admit(std::uint32_t slot, bool is_limited, double loss);
   void depart_quietly(std::uint32_t slot, Duration travel);
@@ -225,6 +233,8 @@ class Network final : SendQueues::Owner {
   void schedule_retry(std::uint32_t connection);
   void send_held(std::uint32_t connection);
   std::uint32_t first_arrived(std::uint32_t connection);
+  // An earlier open letter must be delivered before this one.
+  bool is_behind_gap(const Connection& connection, std::uint32_t slot) const;
   void append_open(Connection& connection, std::uint32_t slot);
   // The connection's first open letter, which is open no more.
   std::uint32_t take_first_open(Connection& connection);
@@ -242,7 +252,9 @@ class Network final : SendQueues::Owner {
   void notify(std::uint32_t connection);
   Connection& subject_of(const Letter& notice);
   void release(std::uint32_t slot) {
-    letters_[slot].payload.reset();
+    Letter& letter = letters_[slot];
+    letter.payload.reset();
+    if (letter.borrowed_queue != nullptr) queues_.give_back(*std::exchange(letter.borrowed_queue, nullptr));
     letters_.release(slot);
   }
 

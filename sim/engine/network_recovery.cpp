@@ -35,7 +35,7 @@ void Network::on_paused(SendQueue& queue, double length) {
 }
 
 void Network::acknowledge(SendQueue& queue, double delivered, double lost, bool is_in_window) {
-  if (is_in_window) queue.window.on_sent(delivered, lost);
+  if (is_in_window) queue.window.on_sent(links_.now(), delivered, lost);
   if (is_in_window && lost > 0) caveats_.on_delay(queues_.round_trip(queue), queue.passage.loss);
   std::erase_if(queue.tail_losses, [&](const SendQueue::TailLoss& loss) {
     const Letter& letter = letters_[loss.letter];
@@ -74,7 +74,7 @@ void Network::recover(std::uint32_t slot, const Losses& losses, bool has_progres
   }
   if (losses.is_blocked) return set_timer(slot, begin_timeout(letter));
 
-  SendQueue& queue = queues_.open(letter.from, letter.to, letter.transport);
+  SendQueue& queue = open_queue(letter);
   const Duration round = Duration::from_seconds(queues_.repair_time(queue, 0) / 1e9), timeout = begin_timeout(letter);
   // An acknowledgement restarts the timer, which is never shorter than a round trip (RFC 6298).
   const Duration wait = has_progressed ? round + timeout : std::max(round, timeout);
@@ -116,7 +116,7 @@ bool Network::expire_timer(const Event& event) {
   if (letter.timer != event_version(event)) return false;
   letter.timer = 0;
   if (--pending_timers_ == 0) largest_plain_ = std::min(largest_without_flow_, kInitialWindowBytes);
-  SendQueue* const queue = queues_.find(letter.from, letter.to, letter.transport);
+  SendQueue* const queue = find_queue(letter);
   if (queue == nullptr || letter.lost_time == Duration()) return true;
   // The first expiry after a tail loss sends a probe, which leaves the window open.
   const bool is_probe = std::ranges::count(queue->tail_losses, event_version(event), &SendQueue::TailLoss::timer) > 0;

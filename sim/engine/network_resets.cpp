@@ -62,13 +62,14 @@ void Network::drop_orphans_from(std::uint32_t slot) {
   }
 }
 
-// A stream has no gaps, so what follows a dropped message is dropped too.
+// A connection has no gaps, so what follows a dropped message is dropped too.
 void Network::abandon(SendQueue& queue, const Name& reason) {
   for (const std::uint32_t slot : queues_.clear(queue)) {
     arrive_at(slot, fabric_.now());
-    for (std::uint32_t next = slot; next != Letter::kNone && letters_[next].doom != &reason;) {
-      letters_[next].doom = &reason;
-      next = letters_[next].transport == Transport::stream ? letters_[next].next : Letter::kNone;
+    for (std::uint32_t next = slot; next != Letter::kNone;) {
+      Letter& letter = letters_[next];
+      if (letter.connection_id == queue.connection && std::exchange(letter.doom, &reason) == &reason) break;
+      next = letter.transport == Transport::stream ? letter.next : Letter::kNone;
     }
   }
 }
@@ -93,9 +94,11 @@ void Network::close_outbound(std::uint32_t connection, bool keeps_sending) {
 
 void Network::on_start(NodeId node) {
   // After a drain, the old process's connections were never cleared.
-  if (crashes_[index(node)] > 0)
+  if (crashes_[index(node)] > 0) {
     for (SendQueue& queue : queues_.all())
       if (queue.from == node && queue.entries.empty()) queues_.reset_window(queue);
+    queues_.forget_windows(node);
+  }
   // A machine that stayed up has reset the old connections already.
   if (std::exchange(presence_[index(node)], Presence::running) == Presence::silent)
     break_inbound(node, State::forgotten);

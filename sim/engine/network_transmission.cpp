@@ -111,6 +111,18 @@ void Network::transmit(std::uint32_t slot) {
   if (letter.missing == 0 || admit(slot, !way.limits.empty(), way.loss)) depart({slot, std::nullopt, 0, way.loss});
 }
 
+SendQueue* Network::find_queue(const Letter& letter) {
+  if (letter.connection_id != kSharedConnection) return letter.borrowed_queue;
+  return queues_.find(letter.from, letter.to, letter.transport);
+}
+
+SendQueue& Network::open_queue(Letter& letter) {
+  if (letter.connection_id == kSharedConnection) return queues_.open(letter.from, letter.to, letter.transport);
+  if (letter.borrowed_queue == nullptr)
+    letter.borrowed_queue = &queues_.borrow(letter.from, letter.to, letter.connection_id);
+  return *letter.borrowed_queue;
+}
+
 bool Network::admit(std::uint32_t slot, bool is_limited, double loss) {
   Letter& letter = letters_[slot];
   // A slowdown by less than 1 cannot widen the links, so the message takes less of them.
@@ -119,9 +131,10 @@ bool Network::admit(std::uint32_t slot, bool is_limited, double loss) {
   const bool is_resent = letter.round > 0 || letter.lost_time > Duration();
   bool may_pass = !is_limited && letter.missing <= largest_without_flow_;
   SendQueue* windowed = nullptr;
-  if (may_pass && has_window(letter.transport, bytes, loss)) {
-    windowed = &queues_.open(letter.from, letter.to, letter.transport);
-    may_pass = windowed->entries.empty() && queues_.allowance(*windowed, bytes, is_resent) == bytes;
+  if (has_window(letter.transport, bytes, loss)) {
+    windowed = &open_queue(letter);
+    if (!is_resent && queues_.resume(*windowed, bytes)) caveats_.on_idle_window();
+    may_pass = may_pass && windowed->entries.empty() && queues_.allowance(*windowed, bytes, is_resent) == bytes;
   }
   const Links::Admission admission =
       links_.admit(letter.from, host_of(letter.from), host_of(letter.to), bytes, may_pass);
@@ -131,7 +144,7 @@ bool Network::admit(std::uint32_t slot, bool is_limited, double loss) {
   }
   letter.queued = fabric_.now();
   letter.grace = is_limited ? Duration() : admission.grace;
-  SendQueue& queue = queues_.open(letter.from, letter.to, letter.transport);
+  SendQueue& queue = open_queue(letter);
   // A lossy stream's queue includes the headers, since recovery is sensitive to the spare capacity.
   constexpr double kHeaderBytes = 52;  // IP and TCP with timestamps
   const double segments =
@@ -147,7 +160,7 @@ bool Network::admit(std::uint32_t slot, bool is_limited, double loss) {
 
 void Network::depart_quietly(std::uint32_t slot, Duration travel) {
   const Letter& letter = letters_[slot];
-  if (SendQueue* const queue = queues_.find(letter.from, letter.to, letter.transport))
+  if (SendQueue* const queue = find_queue(letter))
     acknowledge(*queue, static_cast<double>(letter.size), 0,
                 has_window(letter.transport, static_cast<double>(letter.size), 0));
   arrive_at(slot, fabric_.now() + travel);
@@ -226,7 +239,7 @@ void Network::depart(const Departure& departure) {
   const auto bytes = static_cast<double>(letter.missing);
   const Losses losses = losses_of(departure, attempt, treatment.lost);
   const double lost = losses.count * kSegmentBytes, unsettled = std::round(bytes * (1 - departure.settled));
-  if (SendQueue* const queue = queues_.find(letter.from, letter.to, letter.transport); queue && !losses.is_blocked)
+  if (SendQueue* const queue = find_queue(letter); queue && !losses.is_blocked)
     acknowledge(*queue, std::max(0.0, unsettled - lost), std::min(lost, unsettled),
                 departure.is_coalesced || has_window(letter.transport, bytes, departure.loss));
   if (lost == 0 && !treatment.cut) {

@@ -30,6 +30,12 @@ SendQueue* SendQueues::find(NodeId from, NodeId to, Transport transport) {
 SendQueue& SendQueues::open(NodeId from, NodeId to, Transport transport) {
   if (SendQueue* const known = find(from, to, transport)) return *known;
   if (index(from) >= by_sender_.size()) by_sender_.resize(index(from) + 1);
+  SendQueue& queue = make_queue(from, to, transport);
+  by_sender_[index(from)][static_cast<std::size_t>(transport)].insert(to, queue.index);
+  return queue;
+}
+
+SendQueue& SendQueues::make_queue(NodeId from, NodeId to, Transport transport) {
   SendQueue& queue = queues_.emplace_back(stream_);
   queue.transport = transport;
   queue.index = static_cast<std::uint32_t>(queues_.size() - 1);
@@ -37,7 +43,6 @@ SendQueue& SendQueues::open(NodeId from, NodeId to, Transport transport) {
   queue.to = to;
   queue.from_host = owner_.host_of(from);
   queue.to_host = owner_.host_of(to);
-  by_sender_[index(from)][static_cast<std::size_t>(transport)].insert(to, queue.index);
   return queue;
 }
 

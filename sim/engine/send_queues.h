@@ -1,5 +1,6 @@
-// How messages share links. Each pair of nodes has a queue for each transport, which sends in order, and a link is
-// shared fairly between the queues that use it. SendQueue::Method lists the three ways in which that is computed.
+// How messages share links. Each pair of nodes has a queue for each transport, which sends in order. A message on a
+// separate connection has a queue to itself. A link is shared fairly between the queues that use it, and
+// SendQueue::Method lists the three ways in which that is computed.
 #pragma once
 
 #include <array>
@@ -8,6 +9,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "core/context.h"
@@ -27,6 +29,9 @@ struct Passage {
 
 // So many segments must follow a lost one to cause a fast retransmit (RFC 5681).
 inline constexpr double kDuplicateAcks = 3;
+
+// Within a data centre, slow start delays a message only slightly.
+inline constexpr double kLocalRoundTrip = 1e6;
 
 // Without loss, a message that fits into the initial window is neither held back nor counted.
 inline bool has_window(Transport transport, double bytes, double loss) {
@@ -79,6 +84,7 @@ struct SendQueue {
   Transport transport = Transport::stream;
   NodeId from = kNoNode, to = kNoNode;
   HostIndex from_host{}, to_host{};
+  TcpConnectionId connection = kSharedConnection;  // that it serves now
   std::deque<Entry> entries;
 
   bool is_routed = false;
@@ -132,12 +138,18 @@ class SendQueues {
         platform_(platform),
         fabric_(fabric),
         stream_(stream),
+        separate_stream_(without_parallel_connections(stream)),
         buffer_(static_cast<double>(buffer)),
         largest_without_flow_(static_cast<double>(largest_without_flow)) {}
 
   SendQueue* find(NodeId from, NodeId to, Transport transport);
   SendQueue& open(NodeId from, NodeId to, Transport transport);
   std::deque<SendQueue>& all() { return queues_; }
+  // A separate connection needs a queue only while it has a message. Between messages, only its window is stored.
+  SendQueue& borrow(NodeId from, NodeId to, TcpConnectionId connection);
+  void give_back(SendQueue& queue);  // it must be empty
+  // Of all separate connections from and to the node.
+  void forget_windows(NodeId node);
 
   // A queue sends the lowest `order` first. False if the message is a datagram and the buffer is full.
   bool add(SendQueue& queue, std::uint32_t letter, std::uint64_t order, double bytes, bool is_resent);
@@ -153,6 +165,9 @@ class SendQueues {
   // How many of these bytes the congestion window lets pass now.
   double allowance(SendQueue& queue, double bytes, bool is_resent);
   void reset_window(SendQueue& queue);
+  // Call it before a new message asks for its allowance. Applies slow start after idle, if that is on. Otherwise it
+  // returns whether that would have delayed the message noticeably.
+  bool resume(SendQueue& queue, double bytes);
 
   void on_event(const Event& event);
   void on_rate(ActivityId activity, double bytes_per_second);
@@ -165,6 +180,8 @@ class SendQueues {
   // By how many bytes a window can outgrow its route before a router's buffer would overflow.
   static constexpr double kWindowHeadroom = 256 * 1024;
 
+  static StreamSpec without_parallel_connections(StreamSpec stream);
+  SendQueue& make_queue(NodeId from, NodeId to, Transport transport);
   void route(SendQueue& queue);
   void join(SendQueue& queue);
   void leave(SendQueue& queue);
@@ -207,10 +224,13 @@ class SendQueues {
   Platform& platform_;
   Fabric& fabric_;
   const StreamSpec& stream_;
+  const StreamSpec separate_stream_;
   const double buffer_, largest_without_flow_;
   std::deque<SendQueue> queues_;
   std::vector<std::array<PeerTable, 3>> by_sender_;  // and by transport
   std::map<ActivityId, SendQueue*> activities_;      // nullptr once cancelled
+  std::map<std::pair<NodeId, NodeId>, std::vector<SendQueue*>> spare_queues_;
+  std::map<std::tuple<NodeId, NodeId, TcpConnectionId>, CongestionWindow> stored_windows_;
   FairShares crowd_;
   std::uint32_t crowd_version_ = 0;  // of its pending event
 };

@@ -44,8 +44,6 @@ double SendQueues::allowance(SendQueue& queue, double bytes, bool is_resent) {
   const double available =
       queue.window.available(links_.now(), {round, in_flight + kWindowHeadroom}, queue.entries.size());
   const bool fills_route = queue.window.size() >= in_flight || queue.links.empty();
-  // Within a data centre, slow start would delay a message below the bulk threshold only slightly, and only once.
-  constexpr double kLocalRoundTrip = 1e6;
   const bool is_negligible = round_trip(queue) <= kLocalRoundTrip && bytes <= kBulkThreshold;
   if (queue.passage.loss == 0 && (fills_route || is_negligible)) return bytes;
   // A retransmission takes the place of what was lost, so it does not wait for room.
@@ -101,8 +99,25 @@ void SendQueues::end_pause(SendQueue& queue) {
 }
 
 void SendQueues::reset_window(SendQueue& queue) {
-  queue.window = CongestionWindow(stream_);
+  queue.window = CongestionWindow(queue.connection == kSharedConnection ? stream_ : separate_stream_);
   queue.tail_losses.clear();
+}
+
+bool SendQueues::resume(SendQueue& queue, double bytes) {
+  if (!queue.entries.empty() || !queue.window.is_idle(links_.now())) return false;
+  allowance(queue, bytes, false);                         // handles the last acknowledgements
+  if (!queue.window.is_idle(links_.now())) return false;  // the round trip has grown
+  if (stream_.slow_start_after_idle) {
+    queue.window.restart(links_.now());
+    return false;
+  }
+  CongestionWindow restarted = queue.window;
+  restarted.restart(links_.now());
+  const double wait = queue.window.slow_start_wait(bytes, queue.byte_time);
+  const double added = restarted.slow_start_wait(bytes, queue.byte_time) - wait;
+  constexpr double kNoticeableShare = 0.1;
+  return round_trip(queue) > kLocalRoundTrip &&
+         added > kNoticeableShare * (round_trip(queue) + bytes * queue.byte_time + wait);
 }
 
 }  // namespace orrery

@@ -102,7 +102,8 @@ class Congestion(ProgramTest):
     def test_a_caveat_appears_only_where_the_result_depends_on_it(self) -> None:
         for network, size, rate, expected in (
                 (lossy(0.1, 0.03), 500, 5, ""), (lossy(0.3, 0), 500, 5, ""),
-                (lossy(0.15, 0), 100_000, 1, "above 200 ms"), (lossy(0.001, 0.05), 500, 5, "above 3%"),
+                (lossy(0.15, 0, stream={"slow_start_after_idle": True}), 100_000, 1, "above 200 ms"),
+                (lossy(0.001, 0.05), 500, 5, "above 3%"),
                 (lossy(0.05, 0.01), 100_000, 10, "parallel_connections"),
                 (lossy(0.05, 0.01, stream={"parallel_connections": 100}), 100_000, 10, "")):
             caveats = self.run_client(network, size, rate).get("unmodelled", [])

@@ -151,6 +151,7 @@ class HealthChecksTest(ProgramTest):
             self.assertIn("health checks of lb had removed all", failed["why"])
             self.assertEqual(failed["faults"], ["fault-1"])
 
+    @suite.slow
     def test_a_finding_names_the_setting_only_if_a_check_failed_in_the_queue(self) -> None:
         case = TESTS / "patterns/ambassador/cases/checks-wait-in-the-queue.yaml"
         for variant, changes, is_named in (

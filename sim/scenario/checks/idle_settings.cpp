@@ -72,10 +72,13 @@ void check_pool_sizes(LoadContext& load, const YamlNode& written, const GroupSpe
     const YamlEntry* entry = entry_at(written, fmt::format("calls.{}.pool_size", link.to->name));
     if (entry == nullptr || entry->value.is_none()) continue;
     std::string& warning = load.conditional.emplace_back(entry->key_place, "").second;
-    if (!link.to->values.has("max_connections"))
-      warning = fmt::format("'pool_size' has no effect without 'max_connections' at {}", link.to->name);
-    else if (meets_needs(group, "connection_pool or tls"))
+    if (meets_needs(group, "connection_pool or tls"))
       warning = "'pool_size' has no effect with 'connection_pool' or 'tls', which open connections on demand";
+    else if (!link.to->values.has("max_connections"))
+      warning = fmt::format(
+          "the value of 'pool_size' has no effect without 'max_connections' at {}; any value gives each concurrent "
+          "request its own connection",
+          link.to->name);
   }
 }
 

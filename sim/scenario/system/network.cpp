@@ -257,6 +257,7 @@ class NetworkReader {
     out_.stream.reset_after = fields.value<Duration>("reset_after").value_or(Duration());
     out_.stream.parallel_connections = fields.value<std::int64_t>("parallel_connections").value_or(1);
     out_.stream.tcp_friendliness = fields.value<bool>("tcp_friendliness").value_or(true);
+    out_.stream.slow_start_after_idle = fields.value<bool>("slow_start_after_idle").value_or(false);
     if (out_.stream.retransmit_limit < out_.stream.retransmit_after)
       load_.reporter.error(fields.place_of("retransmit_limit"),
                            "stream: retransmit_limit must be at least retransmit_after");

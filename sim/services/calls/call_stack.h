@@ -53,7 +53,7 @@ struct CallStack {
   std::optional<FormValue> rate_limit;
   std::optional<BulkheadSettings> bulkhead;
   std::optional<Duration> connect_timeout;
-  std::int64_t pool_size = 0;
+  std::optional<std::int64_t> pool_size;
   Duration timeout;  // of one attempt
   std::optional<HedgeSettings> hedge;
   FormValue balance;

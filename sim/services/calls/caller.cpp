@@ -237,6 +237,7 @@ void Caller::on_answer(Context& ctx, const ServiceAnswer& answer) {
   while (n < call.tries.size() && call.tries[n].number != answer.to.number) ++n;
   if (n == call.tries.size()) return on_late_success(ctx, slot, answer);
   call.answered_by = node_of(call.tries[n].host);
+  if (answer.to.connection < 0) idle_connections_[index(call.tries[n].host)].push_back(answer.to.connection);
   const Result& result = answer.result;
   if (result.status == AnswerStatus::redirected) {
     follow_redirect(ctx, slot, n, result.redirect);

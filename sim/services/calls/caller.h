@@ -351,6 +351,7 @@ class Caller {
   // caller_connect.cpp: how a try gets its connection.
   void connect(Context& ctx, std::uint32_t slot, Try& one);
   void open_connections(Context& ctx);
+  TcpConnectionId separate_connection(Context& ctx, HostId host, const ReturnAddress& request);
   bool take_connection(Context& ctx, std::uint32_t slot, Try& one);  // false: the try fails a round trip later
   void send_syn(Context& ctx, std::uint32_t slot, Try& one);
   void on_connect_timer(Context& ctx, std::uint32_t slot, TimerId timer);
@@ -409,6 +410,9 @@ class Caller {
   std::optional<Bulkhead> bulkhead_;
   std::unique_ptr<BlockedTries> blocked_;
   std::unique_ptr<HeldConnections> held_;  // if the target has max_connections
+  // Without a proxy's pool: each try has a connection to itself, which a later try reuses if this one got a response.
+  bool has_separate_connections_ = false;
+  std::vector<std::vector<TcpConnectionId>> idle_connections_;  // by host, the most recently used last
   std::optional<HedgeAllowance> hedge_allowance_;
   std::unique_ptr<Balancer> balancer_;
   std::optional<HostSet> hosts_;

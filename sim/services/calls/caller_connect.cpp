@@ -1,6 +1,7 @@
 // How a try gets its connection: from its proxy's pool, or else by opening one that it uses once. With
 // `connect_timeout`, the attempt's timeout begins when the try has its connection.
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "core/check.h"
@@ -29,11 +30,25 @@ void Caller::connect(Context& ctx, std::uint32_t slot, Try& one) {
 
 // A proxy's pool counts its connections itself.
 void Caller::open_connections(Context& ctx) {
-  if (owner_.has_pool() || !ctx.limits_connections(group_.front())) return;
+  if (owner_.has_pool()) return;
+  const bool is_limited = ctx.limits_connections(group_.front());
+  // A session's requests must arrive in order.
+  has_separate_connections_ = (is_limited || stack_->pool_size || stack_->connect_timeout) && !has_session_;
+  if (!is_limited) return;
   held_ = std::make_unique<HeldConnections>(number_);
   const bool has_one_server = stack_->balance.name == "own";
   held_->set_pool_size(ctx, has_one_server ? group_.subspan(ctx.position() % group_.size(), 1) : group_,
-                       stack_->pool_size);
+                       stack_->pool_size.value_or(0));
+}
+
+// Without a proxy's pool, opening a connection costs nothing. So a try also inherits an earlier one's open window.
+TcpConnectionId Caller::separate_connection(Context& ctx, HostId host, const ReturnAddress& request) {
+  if (index(host) >= idle_connections_.size()) idle_connections_.resize(index(host) + 1);
+  std::vector<TcpConnectionId>& idle = idle_connections_[index(host)];
+  if (idle.empty()) return work_key(ctx.self(), request) | std::numeric_limits<TcpConnectionId>::min();
+  const TcpConnectionId connection = idle.back();
+  idle.pop_back();
+  return connection;
 }
 
 bool Caller::take_connection(Context& ctx, std::uint32_t slot, Try& one) {

@@ -155,6 +155,7 @@ void Caller::transmit(Context& ctx, std::uint32_t slot, Try& one) {
   if (stack_->propagates_deadline == false) message.left = message.deadline = Duration::max();
   if (!stack_->is_idempotent)
     message.operation.salt = Digest().add(index(ctx.self())).add(number_).add(one.number).value();
+  if (has_separate_connections_) message.from.connection = separate_connection(ctx, one.host, message.from);
   if (has_pool_) {
     owner_.send_pooled(ctx, message);
   } else if (request.delay != nullptr) {

@@ -12,6 +12,7 @@ struct ConnectionClose {
   std::int64_t connection = 0;
 
   void describe(Description& out) const { out.add("connection", connection); }
+  TcpConnectionId connection_id() const { return connection; }
 };
 
 }  // namespace orrery

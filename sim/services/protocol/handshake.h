@@ -27,6 +27,7 @@ struct Handshake {
     out.add("connection", connection);
     out.add("round", round);
   }
+  TcpConnectionId connection_id() const { return connection; }
 };
 
 struct HandshakeReply {
@@ -40,6 +41,7 @@ struct HandshakeReply {
     out.add("connection", connection);
     out.add("accepted", is_accepted);
   }
+  TcpConnectionId connection_id() const { return connection; }
 };
 
 inline HandshakeReply reply_to(const Handshake& handshake, Instant now) {

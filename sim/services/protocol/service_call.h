@@ -42,7 +42,8 @@ struct ReturnAddress {
   std::uint32_t caller = 0;  // of the node's callers
   // By the clock of the server, which sets them.
   Instant arrived = {}, awaited_until = Instant::max();
-  std::int64_t connection = 0;  // of the caller's pool; 0 without a pool
+  // Positive for a connection of a proxy's pool, which the server can close. Negative for any other separate one.
+  TcpConnectionId connection = kSharedConnection;
 };
 
 // Identifies a request or event that a node is working on. Only a CallObserver reads it. 0: unknown.
@@ -94,6 +95,7 @@ struct ServiceCall {
     if (operation.expected != kAnyVersion) out.add("expected", operation.expected);
   }
   Bytes wire_size() const { return size; }
+  TcpConnectionId connection_id() const { return from.connection; }
 };
 
 struct ServiceAnswer {
@@ -120,6 +122,7 @@ struct ServiceAnswer {
     if (http_status != 500) out.add("http_status", std::int64_t{http_status});
   }
   Bytes wire_size() const { return size; }
+  TcpConnectionId connection_id() const { return to.connection; }
 };
 
 }  // namespace orrery

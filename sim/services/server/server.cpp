@@ -65,7 +65,7 @@ void Server::respond(Context& ctx, NodeId caller, const ServiceAnswer& answer) {
   ServiceAnswer sized = answer;
   if (answer.size == kDefaultWireSize) sized.size = answer_size_.next(ctx, kAnswerSizes);
   ctx.send(caller, sized, transport_);
-  if (answer.to.connection != 0) keep_alive_.on_response(ctx, caller, answer.to.connection);
+  if (answer.to.connection > 0) keep_alive_.on_response(ctx, caller, answer.to.connection);
 }
 
 void Server::respond(Context& ctx, NodeId caller, ReturnAddress to, const Operation& operation, const CallEnd& end) {
