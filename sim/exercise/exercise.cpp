@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "core/value_text.h"
+#include "exercise/revision.h"
 #include "scenario/document/check_form.h"
 #include "scenario/document/text_file.h"
 #include "scenario/document/yaml_nodes.h"
@@ -64,15 +65,25 @@ const Group* group_of(const Stage& stage, const Part& part) {
   return found != stage.scenario.groups.end() ? &*found : nullptr;
 }
 
+// Any submission would earn points for code that never runs. But nobody can correct a frozen exercise.
+void report_unrun_code(const Exercise& exercise, bool gives_points, Place place, std::string text, Reporter& reporter) {
+  if (gives_points && !frozen_revision(exercise))
+    reporter.error(place, std::move(text));
+  else
+    reporter.warning(place, std::move(text));
+}
+
 // A built-in kind may replace one of several groups in some stages, but not in all that have the group.
 void check_parts_run(const Exercise& exercise, const YamlNode& groups, Reporter& reporter) {
   for (const Part& part : exercise.parts) {
     const auto has = [&](const Stage& stage) { return group_of(stage, part) != nullptr; };
     const auto runs = [&](const Stage& stage) { return std::ranges::count(stage.parts, part.file, &Part::file) > 0; };
+    const auto rewards = [&](const Stage& stage) { return has(stage) && stage.points > 0; };
     if (std::ranges::any_of(exercise.stages, has) && std::ranges::none_of(exercise.stages, runs))
-      reporter.error(
-          child(groups, part.group)->place,
-          fmt::format("no stage runs {}: give the group {} `kind: program`", part.file, in_quotes(part.group)));
+      report_unrun_code(exercise, std::ranges::any_of(exercise.stages, rewards), child(groups, part.group)->place,
+                        fmt::format("no stage runs {}, because the group {} never has `kind: program`", part.file,
+                                    in_quotes(part.group)),
+                        reporter);
   }
 }
 
@@ -109,9 +120,14 @@ tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise
       stage.parts.push_back(part);
     else
       absent.push_back(in_quotes(part.group));
-  if (stage.parts.empty())
-    refuse("scenario", fmt::format("this scenario has no group {} of `kind: program`, so it never runs the submission",
-                                   fmt::join(absent, " or ")));
+  if (stage.parts.empty()) {
+    const std::string why = fmt::format(
+        "this scenario has no group {} of `kind: program`, so it never runs the submission", fmt::join(absent, " or "));
+    if (std::ranges::any_of(exercise.parts, [&](const Part& part) { return group_of(stage, part) != nullptr; }))
+      report_unrun_code(exercise, stage.points > 0, child(node, "scenario")->place, why, reporter);
+    else
+      refuse("scenario", why);
+  }
   if (!stage.scenario.variants.empty()) refuse("scenario", "the scenario of a stage cannot have variants");
   if (stage.scenario.expectations.empty()) refuse("scenario", "this scenario expects nothing, so it cannot judge");
   return stage;
@@ -160,6 +176,7 @@ tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_fol
   if (const YamlNode* groups = child(*root, "groups"); groups != nullptr && !reporter.has_errors())
     check_parts_run(exercise, *groups, reporter);
   if (reporter.has_errors()) return tl::unexpected(reporter.errors().str());
+  exercise.warnings = reporter.warnings().str();
   return exercise;
 }
 

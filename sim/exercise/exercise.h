@@ -37,7 +37,7 @@ struct Stage {
   std::filesystem::path file;  // the scenario, relative to the exercise's folder
   ScenarioText text;
   Scenario scenario;
-  std::vector<Part> parts;  // those that the scenario runs; at least one
+  std::vector<Part> parts;  // those that the scenario runs; none only with a warning
 };
 
 struct Exercise {
@@ -47,6 +47,7 @@ struct Exercise {
   std::vector<Part> parts;  // at least one
   std::vector<Stage> stages;
   std::shared_ptr<const challenge::Challenge> challenge = {};  // null for a programming exercise
+  std::string warnings = {};                                   // the text to show, with its final newline
 };
 
 // Reads what exercise_file() finds. The error is the text to show, with its final newline.

@@ -120,6 +120,8 @@ tl::expected<Sources, std::string> stage_sources(const Exercise& exercise) {
   if (const auto revision = revision_of(exercise); !revision) return tl::unexpected(revision.error());
   if (exercise.challenge) return Sources{{kChallengeFile, exercise.challenge->path}};
   Sources sources{{kExerciseFile, exercise_file(exercise.name)}};
+  // A copy without this file could be refused for the same warnings.
+  if (!exercise.warnings.empty() && frozen_revision(exercise)) sources[kFrozenFile] = exercise.folder / kFrozenFile;
   for (const Stage& stage : exercise.stages)
     if (const auto added = add_stage(exercise, stage, sources); !added) return tl::unexpected(added.error());
   for (const Part& part : exercise.parts)
@@ -163,8 +165,10 @@ tl::expected<HandedOut, std::string> freeze(const Exercise& exercise, const fs::
     return tl::unexpected(folder.string() + " holds a frozen exercise with other stages; choose another folder");
   output::OutputFolder out(folder);
   out.add(kFrozenFile, frozen_file_text(frozen));
-  return public_sources(exercise).and_then(
-      [&](const Sources& sources) { return write_sources(exercise, sources, out); });
+  return public_sources(exercise).and_then([&](Sources sources) {
+    sources.erase(kFrozenFile);
+    return write_sources(exercise, sources, out);
+  });
 }
 
 }  // namespace orrery::exercise

@@ -2,6 +2,7 @@
 import io
 import re
 import shlex
+import shutil
 import tarfile
 import warnings
 import zipfile
@@ -85,6 +86,31 @@ class Packaging(ExerciseTest):
         self.orrery("validate", "task")
         self.write("task/crash.yaml", SCENARIO)
         self.assertRegex(self.orrery("validate", "task", codes=(2,)).stderr, "exercise.yaml:3:.*no stage runs back.py")
+
+    def use_built_in_stage(self, points):
+        self.write("task/crash.yaml", SCENARIO.replace("kind: program", "kind: ambassador"))
+        text = (self.folder / "task/exercise.yaml").read_text()
+        self.write("task/exercise.yaml", re.sub(r"(crash.yaml, points: )\d+", rf"\g<1>{points}", text))
+
+    def test_a_stage_without_points_may_run_a_built_in_kind(self) -> None:
+        self.use_built_in_stage(0)
+        self.assertRegex(self.orrery("validate", "task", codes=(0,)).stderr, "exercise.yaml:6:.*warning.*never runs")
+
+    @suite.slow
+    def test_a_frozen_exercise_and_its_copies_grade_although_a_stage_runs_a_built_in_kind(self) -> None:
+        self.use_built_in_stage(7)
+        self.write("task/frozen.txt", "exercise_digest: e57183f2b2f10c89\norrery_version: 0.4.0 (9165588)\n")
+        self.assertEqual([row["points"] for row in self.rows(self.write("a.py", GOOD))], ["10"])
+        self.assertRegex(self.printed, "exercise.yaml:6:.*warning.*never runs the submission")
+        self.write("task/skeleton.py", proxy(0))
+        for copy in (["handed"], ["again", "--freeze"]):
+            self.orrery("exercise", "task", *copy, codes=(0,))
+            self.orrery("validate", copy[0], codes=(0,))
+        self.write("portable/lib/ld.so", "")
+        portable = shutil.make_archive(str(self.folder / "orrery"), "tar", self.folder, "portable")
+        self.orrery("exercise", "task", "--gradescope", "upload.zip", "--archive", portable)
+        with zipfile.ZipFile(self.folder / "upload.zip") as upload:
+            self.assertIn("exercise/frozen.txt", upload.namelist())
 
     @suite.slow
     def test_a_packaging_problem_is_not_a_zero(self):

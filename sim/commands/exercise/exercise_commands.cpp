@@ -234,6 +234,7 @@ ExitCode exercise_command(const ExerciseOptions& options) {
   if (options.exercise.empty()) return list_exercises();
   const auto read = exercise::read_exercise(options.exercise);
   if (!read) return refuse_text(read.error());
+  complain_text(read->warnings);
   if (!options.gradescope.empty()) return write_gradescope(*read, options);
   if (options.folder.empty()) return print_task(*read);
   const std::filesystem::path folder = options.folder;
@@ -275,6 +276,7 @@ ExitCode grade_command(const GradeOptions& options) {
   if (!read) return refuse_text(read.error());
   const auto revision = exercise::revision_of(*read);
   if (!revision) return refuse("grade", revision.error());
+  complain_text(read->warnings);
   note_frozen_state(*read, *revision);
   if (const auto chosen = choose_stages(*read, options.stages); !chosen) return refuse("grade", chosen.error());
   std::optional<exercise::Worksheet> worksheet;
@@ -360,7 +362,7 @@ ExitCode describe_exercise(const std::string& what) {
 Validation validate_exercise(const std::string& what) {
   const auto read = read_unchanged(what);
   if (!read) return {what, ExitCode::bad_input, read.error()};
-  return {what, ExitCode::held, {}, "stages", read->stages.size()};
+  return {what, ExitCode::held, read->warnings, "stages", read->stages.size()};
 }
 
 Validation validate_challenge(const std::string& what, const std::string& seeds) {

@@ -20,6 +20,7 @@
 #include "commands/inspect/run_queries.h"
 #include "editing/branch_scenario.h"
 #include "exercise/hand_out.h"
+#include "exercise/revision.h"
 #include "experiment/inputs.h"
 #include "export/lesson/lesson_page.h"
 #include "export/lesson/page_parts.h"
@@ -106,6 +107,7 @@ class ModuleFiles {
       add(folder / stage.file, one.folder / stage.file);
       add_inputs(stage.text, (folder / stage.file).parent_path());
     }
+    if (handout.contains(exercise::kFrozenFile)) add(folder / exercise::kFrozenFile, handout.at(exercise::kFrozenFile));
     if (handout.contains(exercise::kTaskFile)) add_with_links(exercise::kTaskFile, handout, folder);
     for (const auto& [name, source] : handout)
       if (!files_.contains(folder / name)) unlinked.insert(fs::proximate(source));
