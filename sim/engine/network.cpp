@@ -48,6 +48,7 @@ void Network::send(NodeId from, NodeId to, Payload payload, Bytes size, Transpor
   letter.kind = Letter::Kind::message;
   letter.doom = nullptr;
   letter.connection_id = kSharedConnection;
+  letter.may_overtake = false;
   if (transport != Transport::stream)
     return is_quiet() ? send_quietly(slot, letter, platform_.quiet_travel_time(host_of(from), host_of(to), size))
                       : transmit(slot);
@@ -55,9 +56,11 @@ void Network::send(NodeId from, NodeId to, Payload payload, Bytes size, Transpor
   if (connections_[letter.connection].state == State::closed) open(letter.connection);
   Connection& connection = connections_[letter.connection];
   letter.generation = connection.generation;
-  if (const auto connection_id = letter.payload.type().connection_id) {
+  if (const auto connection_id = letter.payload.type().connection_id)
     letter.connection_id = connection_id(letter.payload.data());
-    if (letter.connection_id != kSharedConnection) connection.has_separate = true;
+  if (letter.connection_id != kSharedConnection) {
+    connection.has_separate = true;
+    letter.may_overtake = count_separate(letter, 1) == 1 && notice_count_ == 0;
   }
   append_open(connection, slot);
   if (connection.stalled) {
@@ -110,6 +113,9 @@ std::uint32_t Network::arrival(std::uint32_t slot) {
   } else if (is_whole && stream.first_open == slot) {  // as first_arrived() does: the path of almost every message
     stream.first_open = letter.next;
     return slot;
+  } else if (is_whole && letter.may_overtake) {
+    remove_open(stream, slot);
+    return slot;
   } else {
     letter.stage = Letter::Stage::arrived;
     stream.may_have_arrived = true;
@@ -122,17 +128,15 @@ std::uint32_t Network::arrival(std::uint32_t slot) {
 std::uint32_t Network::first_arrived(std::uint32_t connection) {
   Connection& stream = connections_[connection];
   bool has_arrived = false;
-  for (std::uint32_t previous = Letter::kNone, next = stream.first_open; next != Letter::kNone;) {
+  for (std::uint32_t next = stream.first_open; next != Letter::kNone;) {
     const std::uint32_t slot = std::exchange(next, letters_[next].next);
     const Letter& letter = letters_[slot];
     if (letter.stage != Letter::Stage::arrived || is_behind_gap(stream, slot)) {
       if (!stream.has_separate) return Letter::kNone;
       has_arrived = has_arrived || letter.stage == Letter::Stage::arrived;
-      previous = slot;
       continue;
     }
-    (previous == Letter::kNone ? stream.first_open : letters_[previous].next) = next;
-    if (stream.last_open == slot) stream.last_open = previous;
+    remove_open(stream, slot);
     if (letter.doom == nullptr) return slot;
     drop(slot, *letter.doom);
   }
@@ -150,7 +154,22 @@ bool Network::is_behind_gap(const Connection& connection, std::uint32_t slot) co
   return false;
 }
 
+std::int32_t Network::count_separate(const Letter& letter, std::int32_t change) {
+  const std::uint64_t key = static_cast<std::uint64_t>(letter.connection_id) << 24 ^ letter.connection;
+  const std::int32_t count = separate_letters_.take(key).value_or(0) + change;
+  ORRERY_CHECK(count >= 0, "a letter to be counted in before it is counted out");
+  if (count > 0) separate_letters_.set(key, count);
+  return count;
+}
+
+void Network::remove_open(Connection& connection, std::uint32_t slot) {
+  const Letter& letter = letters_[slot];
+  (slot == connection.first_open ? connection.first_open : letters_[letter.previous].next) = letter.next;
+  (letter.next == Letter::kNone ? connection.last_open : letters_[letter.next].previous) = letter.previous;
+}
+
 void Network::append_open(Connection& connection, std::uint32_t slot) {
+  letters_[slot].previous = connection.last_open;
   letters_[slot].next = Letter::kNone;
   if (connection.first_open == Letter::kNone)
     connection.first_open = slot;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/context.h"
+#include "core/flat_table.h"
 #include "core/life_cycle.h"
 #include "core/message.h"
 #include "core/network_spec.h"
@@ -42,6 +43,7 @@ struct Letter {
   std::uint32_t connection = 0;       // of a stream
   std::uint32_t generation = 0;       // of that connection when the message was sent
   std::uint32_t next = kNone;         // the open letter that was sent over that connection after this one
+  std::uint32_t previous = kNone;     // the one before it; meaningless for the first
   std::uint32_t round = 0;            // rises when a part of it gets through, or it is resent before a timeout
   std::uint32_t timer = 0;            // the version of its pending retransmission event, or 0
   Transport transport = Transport::stream;
@@ -57,6 +59,7 @@ struct Letter {
   // Which of the stream's TCP connections it is on. A separate one borrows a queue when it first needs it.
   TcpConnectionId connection_id = kSharedConnection;
   SendQueue* borrowed_queue = nullptr;
+  bool may_overtake = false;  // on a separate connection: is_behind_gap() is known to be false
 };
 
 // Where letters end that do not arrive, and what the network must know of the nodes.
@@ -235,6 +238,9 @@ class Network final : SendQueues::Owner {
   std::uint32_t first_arrived(std::uint32_t connection);
   // An earlier open letter must be delivered before this one.
   bool is_behind_gap(const Connection& connection, std::uint32_t slot) const;
+  // Counts a letter of a separate connection in or out. Returns how many that connection has now.
+  std::int32_t count_separate(const Letter& letter, std::int32_t change);
+  void remove_open(Connection& connection, std::uint32_t slot);
   void append_open(Connection& connection, std::uint32_t slot);
   // The connection's first open letter, which is open no more.
   std::uint32_t take_first_open(Connection& connection);
@@ -254,6 +260,8 @@ class Network final : SendQueues::Owner {
   void release(std::uint32_t slot) {
     Letter& letter = letters_[slot];
     letter.payload.reset();
+    if (letter.kind != Letter::Kind::message) --notice_count_;
+    if (letter.connection_id != kSharedConnection) count_separate(letter, -1);
     if (letter.borrowed_queue != nullptr) queues_.give_back(*std::exchange(letter.borrowed_queue, nullptr));
     letters_.release(slot);
   }
@@ -273,6 +281,9 @@ class Network final : SendQueues::Owner {
   std::vector<Presence> presence_;
   std::vector<Connection> connections_;
   Slab<Letter> letters_;
+  // These spare most letters the search for a gap, which would be quadratic in the backlog of an overloaded link.
+  FlatTable<std::int32_t> separate_letters_;  // by a hash of the connection
+  std::int64_t notice_count_ = 0;
   Links links_;
   SendQueues queues_;
   SaturationWatch saturation_;

@@ -158,6 +158,7 @@ void Network::notify(std::uint32_t connection) {
   Connection& back = connections_[notice.connection];
   notice.generation = back.generation;
   const std::uint32_t slot = letters_.add(std::move(notice));
+  ++notice_count_;
   append_open(back, slot);
   if (!back.stalled) transmit(slot);
 }

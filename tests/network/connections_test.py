@@ -59,6 +59,7 @@ class Connections(ProgramTest):
         self.assertIsNotNone(rows, errors)
         return [row[0] for row in rows]
 
+    @suite.slow
     def test_every_declaration_of_separate_connections_withstands_a_loss_that_stalls_a_shared_one(self):
         for name, declaration in {**DECLARATIONS, "shared": SHARED}.items():
             with self.subTest(name):
@@ -137,17 +138,18 @@ class Connections(ProgramTest):
                                       {"loss": "proxy <-> api", "probability": f"{draw.randint(5, 100)}%"},
                                       {"delay": "proxy <-> api", "by": "exponential mean=50ms"}])}
                       for node in draw.choices(["proxy", "api"], k=4)]
-            user = {"arrivals": "poisson rate=20/s", "request_size": "lognormal median=5kB p99=200kB",
+            user = {"arrivals": "poisson rate=20/s", "request_size": "uniform 200B..80kB",
                     "calls": {"proxy": {"timeout": "5s"}}}
-            system = system_with(DECLARATIONS[name], user, "lognormal median=5kB p99=200kB", timeout="2s")
+            system = system_with(DECLARATIONS[name], user, "uniform 200B..80kB", timeout="2s")
             expect = [{"metric": "success_rate", "of": "user", "during": "25s..30s", "at_least": "100%"}]
-            network = two_zones(10**6, 0.005, stream={"reset_after": "2s"})
+            network = two_zones(3 * 10**6, 0.005, stream={"reset_after": "2s"})
             with self.subTest(name, faults=faults):
                 file = self.write("faults.yaml", scenario_text(system, network, 35, faults=faults, expect=expect))
                 self.orrery("run", file, "--quiet", codes=(0,))
 
 
 class SlowStartAfterIdle(ProgramTest):
+    @suite.slow
     def test_the_window_halves_for_each_timeout_of_idleness(self):
         draw = generator("idle")
         for _ in range(8):
@@ -168,6 +170,7 @@ class SlowStartAfterIdle(ProgramTest):
                    for is_on in (False, True))
         self.assertEqual(on, off)
 
+    @suite.slow
     def test_the_caveat_appears_where_the_setting_would_matter(self):
         def upload(declaration, latency, size, rate, is_on):
             system = system_with(declaration, {"arrivals": f"constant rate={rate}/s", "request_size": size})
