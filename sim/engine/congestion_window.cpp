@@ -140,7 +140,7 @@ double CongestionWindow::idle_timeout() const { return path_.round_trip + nanose
 
 void CongestionWindow::restart(double now) {
   ORRERY_CHECK(is_idle(now), "a window that restarts to be idle");
-  cubic_.on_idle(now - *last_sent_, idle_timeout());
+  cubic_.on_idle(now - last_sent_.value_or(now), idle_timeout());
   last_sent_ = now;
 }
 

@@ -65,7 +65,7 @@ class CongestionWindow {
 
   bool has_sent() const { return last_sent_.has_value(); }
   // Whether nothing has been sent for longer than a retransmission timeout.
-  bool is_idle(double now) const { return has_sent() && now - *last_sent_ > idle_timeout(); }
+  bool is_idle(double now) const { return last_sent_ && now - *last_sent_ > idle_timeout(); }
   // Shrinks an idle window.
   void restart(double now);
   // For how long slow start would hold back a message of this size, on a route that takes `byte_time` for each byte.
