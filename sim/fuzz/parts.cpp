@@ -31,6 +31,7 @@ nlohmann::json stored_variant(const VariantReport& variant) {
   for (const auto& [name, count] : variant.invariants)
     invariants[name] = {count.exercised, count.undecided, count.unpromised};
   return {{"runs", variant.runs},
+          {"failed_runs", variant.failed_runs},
           {"records", variant.records},
           {"failures", failures},
           {"invariants", invariants},
@@ -43,6 +44,7 @@ nlohmann::json stored_variant(const VariantReport& variant) {
 
 void restore_variant(const nlohmann::json& json, VariantReport& variant) {
   json.at("runs").get_to(variant.runs);
+  variant.failed_runs = json.value("failed_runs", std::uint64_t{0});
   json.at("records").get_to(variant.records);
   json.at("faults").get_to(variant.faults);
   json.at("recovery_runs").get_to(variant.recovery_runs);

@@ -36,6 +36,21 @@ std::string detail_text(const Failure& failure) {
                      failure.node, failure.text);
 }
 
+std::vector<std::string> other_violation_names(const Shrunk& example) {
+  std::vector<std::string> names;
+  names.reserve(example.other_violations.size());
+  for (const Failure& failure : example.other_violations) names.push_back(failure.name);
+  return names;
+}
+
+// In a run of the search, or in an example.
+bool is_violated(const VariantReport& variant, const std::string& invariant) {
+  return std::ranges::any_of(variant.failures, [&](const FailureGroup& group) {
+    return group.failure.name == invariant ||
+           (group.example && std::ranges::count(group.example->other_violations, invariant, &Failure::name) > 0);
+  });
+}
+
 std::string group_text(const VariantReport& variant, const FailureGroup& group, const ReportContext& context,
                        const Page& page, const Paint& paint) {
   std::string text = fmt::format("  {}", paint.verdict(Verdict::failed, headline(group.failure)));
@@ -46,16 +61,23 @@ std::string group_text(const VariantReport& variant, const FailureGroup& group, 
     return text + fmt::format("    the run with seed {} did not fail again as a scenario file\n", group.first_seed);
   const Shrunk& example = *group.example;
   text += fmt::format("    shrunk to {} (from {})\n", size_text(example.after), size_text(example.before));
+  if (const std::vector<std::string> names = other_violation_names(example); !names.empty())
+    text += wrapped(fmt::format("this example also violates {}", fmt::join(names, ", ")), page.width, "    ");
   if (const ExampleFile file = context.file_of(variant, group); !file.command.empty())
     text += fmt::format("    reproduce: {}\n", file.command);
   return text;
 }
 
+std::vector<std::string> unexercised_invariants(const VariantReport& variant) {
+  std::vector<std::string> names = variant.never_exercised();
+  std::erase_if(names, [&](const std::string& name) { return is_violated(variant, name); });
+  return names;
+}
+
 std::string coverage_text(const VariantReport& variant, const Page& page) {
   std::vector<std::string> held, undecided, unpromised, kinds;
   for (const auto& [name, count] : variant.invariants) {
-    const auto is_violated = [&, &wanted = name](const FailureGroup& group) { return group.failure.name == wanted; };
-    if (std::ranges::any_of(variant.failures, is_violated)) continue;
+    if (is_violated(variant, name)) continue;
     if (count.undecided > 0) undecided.push_back(fmt::format("{} in {}", name, counted(count.undecided, "run")));
     if (!count.unpromised.empty())
       unpromised.push_back(name);
@@ -71,7 +93,7 @@ std::string coverage_text(const VariantReport& variant, const Page& page) {
                           hanging(fmt::format("{}", fmt::join(items, ", ")), 19, {page.width, true}));
   };
   row("Held", held);
-  row("Never exercised", variant.never_exercised());
+  row("Never exercised", unexercised_invariants(variant));
   row("Undecided", undecided);
   row("Not promised", unpromised);
   row("Recovery", {variant.why_no_recovery.empty() ? fmt::format("checked in {}", counted(variant.recovery_runs, "run"))
@@ -114,7 +136,8 @@ nlohmann::ordered_json group_json(const VariantReport& variant, const FailureGro
                      {"command", file.command},
                      {"before", size_json(group.example->before)},
                      {"after", size_json(group.example->after)},
-                     {"scenario_text", group.example->scenario.text}};
+                     {"scenario_text", group.example->scenario.text},
+                     {"also_violates", other_violation_names(*group.example)}};
   return json;
 }
 
@@ -132,6 +155,13 @@ output::JunitSuite junit_suite(const VariantReport& variant, const ReportContext
   const std::string why_unchecked = variant.why_no_recovery.empty() ? "checked in no run" : variant.why_no_recovery;
   if (context.is_search)
     add(std::string(kind_text(Failure::Kind::recovery)), variant.recovery_runs > 0 ? "" : why_unchecked);
+  for (const FailureGroup& group : variant.failures) {
+    if (!group.example) continue;
+    for (const Failure& other : group.example->other_violations)
+      cases[other.name] = {other.name, Result::failure,
+                           fmt::format("in the example for {}, {}", group.failure.name, detail_text(other)),
+                           std::string(kind_text(other.kind)), group_text(variant, group, context, {}, Paint())};
+  }
   for (const FailureGroup& group : variant.failures)
     cases[group.failure.name] = {group.failure.name,
                                  group.failure.kind == Failure::Kind::crash ? Result::error : Result::failure,
@@ -158,11 +188,18 @@ std::string report_text(const Report& report, const ReportContext& context, bool
   }
   const std::size_t failures = report.failures();
   std::string verdict = failures == 0 ? "no failure" : counted(failures, "failure");
-  verdict += context.is_search ? fmt::format(" in {}", counted(report.runs(), "run"))
-                               : fmt::format(" at seed {}", context.first_seed);
+  if (!context.is_search)
+    verdict += fmt::format(" at seed {}", context.first_seed);
+  else if (failures == 0)
+    verdict += fmt::format(" in {}", counted(report.runs(), "run"));
+  else
+    verdict = fmt::format("{} of {} failed, with {} of failure", report.failed_runs(), counted(report.runs(), "run"),
+                          counted(failures, "kind"));
   const Verdict found = search_verdict(report, context);
   if (found == Verdict::undecided) verdict = fmt::format("undecided: {}, but no evidence", verdict);
-  text += fmt::format("Verdict  {}\n", paint.verdict(found, verdict));
+  text += fmt::format(
+      "Verdict  {}\n",
+      paint.verdict(found == Verdict::held && context.is_interrupted ? Verdict::undecided : found, verdict));
   if (context.is_interrupted)
     text += failures == 0 ? "Interrupted\n" : "Interrupted; `orrery shrink FILE --seed N` reduces an example further\n";
   return text;
@@ -176,18 +213,20 @@ nlohmann::ordered_json report_json(const Report& report, const ReportContext& co
   for (const VariantReport& variant : report.variants)
     for (const FailureGroup& group : variant.failures) json["findings"].push_back(group_json(variant, group, context));
   if (!context.is_search) return json;
+  json["failed_runs"] = report.failed_runs();
   for (const VariantReport& variant : report.variants) {
     Json invariants = Json::array();
     for (const auto& [name, count] : variant.invariants)
       invariants.push_back({{"name", name},
                             {"exercised_runs", count.exercised},
                             {"undecided_runs", count.undecided},
-                            {"not_promised_because", count.unpromised}});
+                            {"not_promised_because", count.unpromised},
+                            {"violated", is_violated(variant, name)}});
     json["variants"].push_back({{"variant", variant.variant},
                                 {"runs", variant.runs},
                                 {"records", variant.records},
                                 {"invariants", invariants},
-                                {"never_exercised", variant.never_exercised()},
+                                {"never_exercised", unexercised_invariants(variant)},
                                 {"no_evidence_because", variant.why_no_evidence()},
                                 {"ignored_expectations", variant.checks_expectations ? 0 : variant.expectations},
                                 {"faults", variant.faults},
@@ -201,7 +240,7 @@ nlohmann::ordered_json report_json(const Report& report, const ReportContext& co
 
 std::string report_junit(const Report& report, const ReportContext& context) {
   std::vector<output::JunitSuite> suites;
-  suites.reserve(report.variants.size());
+  if (context.is_interrupted) suites.push_back(output::interruption_suite());
   for (const VariantReport& variant : report.variants) suites.push_back(junit_suite(variant, context));
   return output::junit_xml("orrery fuzz", suites);
 }

@@ -53,6 +53,7 @@ std::string check_kinds(const SearchOptions& options, const std::vector<std::sha
 
 void VariantReport::add(const VariantReport& other) {
   runs += other.runs;
+  failed_runs += other.failed_runs;
   records += other.records;
   recovery_runs += other.recovery_runs;
   for (const FailureGroup& group : other.failures) add_group(failures, group);
@@ -89,6 +90,12 @@ std::string VariantReport::why_no_evidence() const {
 std::uint64_t Report::runs() const {
   std::uint64_t count = 0;
   for (const VariantReport& variant : variants) count += variant.runs;
+  return count;
+}
+
+std::uint64_t Report::failed_runs() const {
+  std::uint64_t count = 0;
+  for (const VariantReport& variant : variants) count += variant.failed_runs;
   return count;
 }
 

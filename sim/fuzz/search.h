@@ -52,6 +52,7 @@ struct VariantReport {
   // Runs without a result, such as those that exceeded a limit, and the error of the one with the lowest seed.
   std::uint64_t aborted = 0, aborted_seed = 0;
   std::string why_aborted = {};
+  std::uint64_t failed_runs = 0;
 
   void add(const VariantReport& other);
   std::vector<std::string> never_exercised() const;
@@ -63,7 +64,8 @@ struct Report {
   std::vector<VariantReport> variants = {};
 
   std::uint64_t runs() const;
-  std::size_t failures() const;
+  std::uint64_t failed_runs() const;
+  std::size_t failures() const;  // kinds of failure, counted for each variant
 };
 
 struct SearchOptions {

@@ -71,6 +71,21 @@ void reduce(Trials& trials) {
   if (needs_short_run() && trials.insist(verified)) round_times(trials);
 }
 
+// Shrinking changes the run, so it can violate invariants that no run of the search did. Like the search, this also
+// checks those that a scenario has to ask for.
+std::vector<Failure> other_violations(Draft draft, const Failure& failure, const Trials& trials) {
+  put(draft.expectations.emplace_back(empty_map()), "invariants", text_node("all"));
+  const auto scenario = draft.load(trials.options().prepare);
+  if (!scenario) return {};
+  const RunBody body = judged_body(*scenario, trials.options().seed, trials.most_records());
+  Outcome outcome = launch(body);
+  if (!outcome && outcome.error().kind == RunError::Kind::stopped) outcome = launch(body);  // by Ctrl-C
+  std::vector<Failure> failures = failures_of(outcome);
+  std::erase_if(failures,
+                [&](const Failure& one) { return one.kind != Failure::Kind::invariant || one.name == failure.name; });
+  return failures;
+}
+
 std::string fault_phrase(const YamlNode& fault) {
   const FaultVerb& verb = *verb_of(fault);
   const std::string target = flow_text(fault.find(verb.name.text())->value);
@@ -149,6 +164,7 @@ tl::expected<std::optional<Shrunk>, std::string> shrink(const ScenarioText& text
     shrunk.failure.name = kind_text(Failure::Kind::recovery);
   }
   draft = trials.best();
+  shrunk.other_violations = other_violations(draft, shrunk.failure, trials);
   const std::string& variant = load.variant.empty() ? options.variant : load.variant;
   explain(draft, shrunk.failure, variant.empty() ? text.name : fmt::format("{} (variant {})", text.name, variant),
           options.seed);

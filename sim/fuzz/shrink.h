@@ -7,6 +7,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include <tl/expected.hpp>
 
@@ -49,6 +50,7 @@ struct Shrunk {
   Failure failure = {};  // as it occurs in this scenario
   CaseSize before = {}, after = {};
   std::size_t runs = 0;  // that the shrinker used
+  std::vector<Failure> other_violations = {};  // of invariants, in this scenario
 };
 
 // No value if the run has no such failure. The error is bad input, as text to show with its final newline.

@@ -377,6 +377,7 @@ VariantReport Subject::report_of(std::uint64_t seed, const Outcome& first) {
     report.aborted_seed = seed;
     report.why_aborted = outcome.error().text.substr(0, outcome.error().text.find('\n'));
   }
+  report.failed_runs = failures.empty() ? 0 : 1;
   for (Failure& failure : failures) {
     const auto precedes = [&](const PhaseFinding& fault) { return fault.begin <= failure.time; };
     const auto faults = static_cast<std::uint64_t>(outcome ? std::ranges::count_if(outcome->topics, precedes) : 0);

@@ -42,6 +42,12 @@ std::string suite_xml(const std::string& name, const std::vector<JunitCase>& cas
 
 }  // namespace
 
+JunitSuite interruption_suite() {
+  return {"orrery",
+          {{"the command completes", JunitCase::Result::error, "it was interrupted, so these results are partial",
+            "interrupted"}}};
+}
+
 std::string junit_xml(std::string_view name, const std::vector<JunitSuite>& suites) {
   std::string xml =
       fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"{}\">\n", xml_text(name));

@@ -24,6 +24,9 @@ struct JunitSuite {
   std::vector<JunitCase> cases = {};
 };
 
+// It belongs first in the report of a command that was interrupted, which must not pass.
+JunitSuite interruption_suite();
+
 // All texts are escaped here. A repeated name gets a number, as in "name (2)", because GitLab drops duplicates.
 std::string junit_xml(std::string_view name, const std::vector<JunitSuite>& suites);
 

@@ -45,6 +45,22 @@ class Fuzz(SearchTest):
         self.assertRegex(finding["example"]["scenario_text"], r"(crash|kill|stop): orders")
         self.assertIn("“view is fold” is violated", self.reproduce(finding)["title"])
 
+    @suite.slow
+    def test_no_invariant_passes_that_an_example_violates(self):
+        search = ("fuzz", "cqrs/write-and-publish", "--variant=told-once", "--drop-faults", "--seeds=8..12")
+        report = self.json(*search, "--junit=out.xml")
+        example = self.finding(report, "view-is-fold")["example"]
+        self.write("all.yaml", example["scenario_text"].replace("invariants: view-is-fold", "invariants: all"))
+        violated = {one["name"] for one in self.json("run", "all.yaml")["runs"][0]["invariants"] if one["violations"]}
+        self.assertLess({"all-shown", "nothing-lost"}, violated)
+        self.assertEqual({"view-is-fold", *example["also_violates"]}, violated)
+        self.assertEqual({one["name"] for one in report["variants"][0]["invariants"] if one["violated"]}, violated)
+        cases = ElementTree.parse(self.folder / "out.xml").iterfind(".//testcase[failure]")
+        self.assertEqual({case.get("name") for case in cases}, violated)
+        printed = self.orrery(*search, codes=(1,)).stdout
+        self.assertNotRegex(printed.partition("Held")[2], "|".join(violated))
+        self.assertIn("Verdict  4 of 5 runs failed, with 1 kind of failure", printed)
+
     def test_a_sound_design_has_no_finding_and_leaves_no_file(self):
         report = self.fuzz("dual.yaml", "--set", "system.orders.feed.outbox=true", runs=30, codes=(0,))
         variant = report["variants"][0]

@@ -40,8 +40,7 @@ void FuzzOutput::show_search(const fuzz::Report& report, std::uint64_t total) {
       return dump_json({{"phase", "search"}, {"runs", runs}, {"total", total}, {"failures", failures}});
     std::string text =
         total == 0 ? fmt::format("{} runs in {:.0f} s", runs, seconds) : fmt::format("{} of {} runs", runs, total);
-    text += fmt::format(", {:.1f} per second, {} failure{}", static_cast<double>(runs) / seconds, failures,
-                        failures == 1 ? "" : "s");
+    text += fmt::format(", {:.1f} per second, {} failed", static_cast<double>(runs) / seconds, report.failed_runs());
     for (const fuzz::VariantReport& variant : report.variants)
       if (!variant.failures.empty())
         return fmt::format("{} ({}{})", text, variant.failures.front().failure.name, failures > 1 ? " ..." : "");
