@@ -111,7 +111,7 @@ struct Experiment {
   std::size_t scalar_measures() const { return series.empty() ? measures.size() : series.front().first; }
 };
 
-// What qualifies the figures of a run.
+// What qualifies the figures of a run. Each HarmCount (run/harm_tally.h) is one too.
 struct Diagnosis {
   static constexpr std::string_view kUtilisation = "utilisation";  // of the busiest group, which is the subject
   static constexpr std::string_view kLinkUtilisation = "link_utilisation";  // of a link that is the bottleneck
@@ -124,6 +124,7 @@ struct Diagnosis {
   static constexpr std::string_view kUnansweredLow = "unanswered_low", kUnansweredHigh = "unanswered_high";
   std::string kind, subject;
   double value = 0;
+  std::uint64_t seed = 0;  // set when it is read from a store
 };
 
 // One run: a level at a seed.

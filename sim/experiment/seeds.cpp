@@ -99,6 +99,10 @@ std::string seeds_text(const Seeds& seeds) {
   return text;
 }
 
+std::string seeds_phrase(const Seeds& seeds) {
+  return seeds.count() == 1 ? fmt::format("seed {}", seeds[0]) : "seeds " + seeds_text(seeds);
+}
+
 tl::expected<void, std::string> check_total_runs(std::uint64_t levels, std::uint64_t seeds) {
   if (levels * seeds <= kMaxRuns) return {};
   return tl::unexpected(fmt::format("too many runs: {} levels at {} seeds are {} runs; the limit is {}", levels, seeds,

@@ -46,6 +46,7 @@ inline constexpr std::string_view kSeedsForm =
     "FIRST..LAST such as 1..300 or a list such as 1,5,10..20, with no seed twice and at most a million seeds";
 std::optional<Seeds> read_seeds(std::string_view text);
 std::string seeds_text(const Seeds& seeds);
+std::string seeds_phrase(const Seeds& seeds);  // "seeds 1..20", "seed 20"
 
 // The error is a phrase.
 tl::expected<void, std::string> check_total_runs(std::uint64_t levels, std::uint64_t seeds);

@@ -9,6 +9,7 @@
 #include "experiment/analysis/drift.h"
 #include "patterns/registry.h"
 #include "run/bottleneck.h"
+#include "run/harm_tally.h"
 #include "run/measure_queries.h"
 #include "run/metrics.h"
 #include "run/outline.h"
@@ -172,8 +173,7 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
     if (value > 0) trial.diagnoses.push_back({std::string(kind), subject, value});
   };
   for (const std::string& text : result->unmodelled) diagnose(Diagnosis::kUnmodelled, text, 1);
-  for (const InvariantFinding& invariant : result->invariants)
-    diagnose(Diagnosis::kViolations, invariant.name, static_cast<double>(invariant.breach_count));
+  for (const HarmCount& harm : harms_of(*result)) diagnose(harm.kind, harm.subject, harm.amount);
   diagnose(Diagnosis::kUtilisation, result->load.busiest, result->load.utilisation);
   if (result->load.is_of_cpu) diagnose(Diagnosis::kCpuUtilisation, result->load.busiest, result->load.utilisation);
   diagnose(Diagnosis::kLinkUtilisation, result->load.link, result->load.link_utilisation);

@@ -67,13 +67,15 @@ std::vector<RunFinding> verdict_findings(const RunResult& result) {
   return all;
 }
 
-FindingPipeline::FindingPipeline(const Scenario& scenario, bool is_sampled)
+FindingPipeline::FindingPipeline(const Scenario& scenario, RunDetail detail)
     : scenario_(scenario),
+      is_sampled_(detail == RunDetail::findings && scenario.run_for > kWriteHistoryMax),
       signals_(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values), scenario.faults,
                scenario.run_for),
-      queries_(harm_queries(signals_.system(), is_sampled)),
+      queries_(detail == RunDetail::outline ? damage_queries(signals_.system())
+                                            : harm_queries(signals_.system(), is_sampled_)),
       polled_(queries_.polled, polls_, scenario.placements.size(), false),
-      sampled_(queries_.sampled, polls_, scenario.placements.size(), is_sampled) {
+      sampled_(queries_.sampled, polls_, scenario.placements.size(), is_sampled_) {
   const SystemGraph& system = signals_.system();
   for (const Group& member : scenario.groups)
     if (const Group* leader = pod_leader(scenario, member.name))

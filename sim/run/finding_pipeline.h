@@ -6,7 +6,7 @@
 #include "findings/signals.h"
 #include "ledger/losses.h"
 #include "run/harm_metrics.h"
-#include "run/result.h"
+#include "run/run.h"
 
 namespace orrery {
 
@@ -15,8 +15,8 @@ std::vector<RunFinding> verdict_findings(const RunResult& result);
 
 class FindingPipeline {
  public:
-  // `is_sampled` is as for PolledMetrics.
-  FindingPipeline(const Scenario& scenario, bool is_sampled);
+  // With RunDetail::outline it omits the metrics of lags and stale reads, which cost the most.
+  FindingPipeline(const Scenario& scenario, RunDetail detail);
 
   // The run must feed these sinks, and measure these queries.
   std::vector<Sink*> sinks() { return {&signals_, &polled_, &sampled_}; }
@@ -28,6 +28,7 @@ class FindingPipeline {
 
  private:
   const Scenario& scenario_;
+  const bool is_sampled_;  // as for PolledMetrics
   findings::Signals signals_;
   findings::Polls polls_{scenario_.run_for, scenario_.faults};
   HarmQueries queries_;

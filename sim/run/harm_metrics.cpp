@@ -43,6 +43,16 @@ HarmQueries harm_queries(const SystemGraph& system, bool is_sampled) {
   return queries;
 }
 
+HarmQueries damage_queries(const SystemGraph& system) {
+  HarmQueries queries = harm_queries(system, false);
+  for (std::vector<MetricQuery>* list : {&queries.whole, &queries.polled})
+    std::erase_if(*list, [&](const MetricQuery& query) {
+      return query.metric->harm > Harm::failed_requests ||
+             findings::is_in_ledger(*query.metric, *system.group_of(query.nodes.front()));
+    });
+  return queries;
+}
+
 findings::Series series_of(const MetricQuery& query, double figure) {
   return {query.metric, query.system->group_of(query.nodes.front()), figure, has_time_series(*query.metric)};
 }

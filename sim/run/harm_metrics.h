@@ -47,6 +47,8 @@ struct HarmQueries {
   std::vector<MetricQuery> whole, polled, sampled;
 };
 HarmQueries harm_queries(const SystemGraph& system, bool is_sampled);
+// Only those that a summary of runs needs: the failures and the damage that the ledger does not count.
+HarmQueries damage_queries(const SystemGraph& system);
 
 findings::Series series_of(const MetricQuery& query, double figure = 0);
 

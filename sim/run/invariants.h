@@ -58,4 +58,11 @@ class Invariants final : public Sink {
   std::vector<std::vector<std::uint32_t>> bundles_of_;  // by node: positions in bundles_
 };
 
+// A sink of RunRequest::sinks that derives from this is given the run's checkers before it starts.
+class InvariantReader {
+ public:
+  virtual ~InvariantReader() = default;
+  virtual void read(const Invariants& invariants) = 0;
+};
+
 }  // namespace orrery

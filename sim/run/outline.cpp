@@ -257,7 +257,7 @@ OutlineQueries::OutlineQueries(const Scenario& scenario, const Outline& outline,
   std::vector<Phase> phases = main_phases_of(scenario, times);
   // How things stand at the end is no figure of one phase.
   const bool has_whole = phases.size() > 1 && std::ranges::any_of(outline.topics, is_in_whole);
-  if (has_whole) phases.push_back({"the whole run", {{}, phases.back().window.end}});
+  if (has_whole) phases.push_back({std::string(kWholeRun), {{}, phases.back().window.end}});
   for (const Phase& phase : phases) {
     AskedPhase& asked = phases_.emplace_back();
     asked.phase = {phase.name, phase.window.begin, phase.window.end, {}};

@@ -119,7 +119,7 @@ std::vector<Phase> phases_of(const Scenario& scenario, const FaultTimes& times) 
 std::vector<Phase> main_phases_of(const Scenario& scenario, const FaultTimes& times) {
   std::vector<Phase> phases = phases_between(scenario, stretches_of(scenario, times, true));
   phases = phases.empty() ? phases_of(scenario, times) : with_warm_up(scenario, std::move(phases));
-  if (phases.empty()) phases.push_back({"the whole run", {}});
+  if (phases.empty()) phases.push_back({std::string(kWholeRun), {}});
   return phases;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "faults/fault_times.h"
@@ -11,6 +12,8 @@
 #include "scenario/scenario.h"
 
 namespace orrery {
+
+inline constexpr std::string_view kWholeRun = "the whole run";
 
 struct Phase {
   // A fault that a supervisor may have ended is named "since ID".

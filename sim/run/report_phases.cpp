@@ -68,6 +68,11 @@ std::string moment_text(Instant instant) {
   return is_round ? exact_text(instant.since_start()) : to_text(instant);
 }
 
+std::string phase_times_text(const PhaseFinding& phase) {
+  if (phase.begin == phase.end) return "times vary";
+  return fmt::format("{} to {}", moment_text(phase.begin), moment_text(phase.end));
+}
+
 // The phases first..last - 1; each metric on a line of its own where `is_stacked`.
 TableRows phase_rows(std::span<const RunResult> results, std::size_t first, std::size_t last, bool is_stacked) {
   const std::vector<PhaseFinding>& phases = results.front().phases;
@@ -75,7 +80,7 @@ TableRows phase_rows(std::span<const RunResult> results, std::size_t first, std:
   TableRows rows(2, std::vector<std::string>(is_stacked || !has_variants ? 1 : 2));
   for (std::size_t i = first; i < last; ++i) {
     rows[0].push_back(phases[i].heading());
-    rows[1].push_back(fmt::format("{} to {}", moment_text(phases[i].begin), moment_text(phases[i].end)));
+    rows[1].push_back(phase_times_text(phases[i]));
   }
   for (const MetricFinding& metric : told_metrics(results)) {
     bool is_named = false;
@@ -181,8 +186,7 @@ std::string variants_text(std::span<const RunResult> results, const TableRows& m
     bool is_named = false;
     for (std::size_t i = 0; i < phases.size(); ++i) {
       std::vector<std::string> row{is_named ? "" : name_text(metric), phases.size() > 1 ? phases[i].heading() : ""};
-      if (phases.size() > 1 && is_same_everywhere)
-        row[1] += fmt::format(", {} to {}", moment_text(phases[i].begin), moment_text(phases[i].end));
+      if (phases.size() > 1 && is_same_everywhere) row[1] += ", " + phase_times_text(phases[i]);
       bool has_figure = false;
       for (const RunResult& result : results) {
         const PhaseFinding* phase = find_phase(result, i);

@@ -13,7 +13,8 @@ namespace orrery {
 
 // A row a metric and a variant, a column a phase; metrics that have nothing to tell are left out. Empty where there are
 // no phases, and where those of the variants are not the same. On a page that breaks, a table that is too wide has its
-// metrics on lines of their own and, where that is not enough, is cut into several.
+// metrics on lines of their own and, where that is not enough, is cut into several. A phase without a length stands for
+// seeds in which its times vary.
 std::string phases_text(std::span<const RunResult> results, const Page& page);
 // The same with a column a variant and a row a phase of each metric. `more` are further rows, each with two labels.
 std::string variants_text(std::span<const RunResult> results, const TableRows& more, const Page& page);

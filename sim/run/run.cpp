@@ -258,10 +258,7 @@ class Judgement {
         summary_(summary_at(detail, scenario)),
         phases_(scenario, detail == RunDetail::all ? phases_of(scenario, times) : std::vector<Phase>()),
         outline_(scenario, outline != nullptr && detail != RunDetail::verdict ? *outline : Outline(), times),
-        findings_(detail >= RunDetail::findings
-                      ? std::make_unique<FindingPipeline>(scenario,
-                                                          detail != RunDetail::all && scenario.run_for > kWriteHistoryMax)
-                      : nullptr),
+        findings_(detail != RunDetail::verdict ? std::make_unique<FindingPipeline>(scenario, detail) : nullptr),
         metrics_(scenario.placements.size(), all_queries()),
         story_(Weight::story, [this](const StoryLine& line) { keep(line); }) {
     if (detail < RunDetail::findings) story_.tell_only_warnings();
@@ -280,6 +277,8 @@ class Judgement {
     if (findings_)
       for (Sink* sink : findings_->sinks()) world.add_sink(*sink);
   }
+
+  const Invariants& invariants() const { return invariants_; }
 
   void report(RunResult& result) {
     metrics_.read(result.data);
@@ -327,7 +326,7 @@ class Judgement {
     queries.insert(queries.end(), outline_.queries().begin(), outline_.queries().end());
     if (detail_ == RunDetail::verdict) return queries;
     for (MetricQuery& query : load_queries(scenario_)) queries.push_back(std::move(query));
-    if (findings_) queries.insert(queries.end(), findings_->queries().begin(), findings_->queries().end());
+    queries.insert(queries.end(), findings_->queries().begin(), findings_->queries().end());
     return queries;
   }
 
@@ -405,6 +404,8 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   if (request.measures) {
     judgement = std::make_unique<Judgement>(scenario, plan->times, request.outline, request.detail);
     judgement->attach(world, request.story);
+    for (Sink* sink : request.sinks)
+      if (auto* reader = dynamic_cast<InvariantReader*>(sink)) reader->read(judgement->invariants());
   }
   std::optional<ledger::Ledger> ledger;
   if (request.measures || request.keeps_ledger) ledger.emplace(system, world);

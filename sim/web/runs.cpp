@@ -14,10 +14,12 @@
 #include "run/comparisons.h"
 #include "run/expectation_text.h"
 #include "run/goals.h"
+#include "run/harm_tally.h"
 #include "run/launch.h"
 #include "run/report_data.h"
 #include "run/report_end.h"
 #include "run/run.h"
+#include "run/seed_summary.h"
 #include "run_file/writer.h"
 #include "web/handlers.h"
 #include "web/open_run.h"
@@ -133,21 +135,25 @@ Json on_summarise(const Json& request) {
   const Outline outline = outline_of({&scenario, 1});
   std::vector<RunResult> results = results_of(request);
   for (RunResult& result : results) result = as_judged(scenario, std::move(result));
-  Json figures = Json::array(), notes = Json::array();
+  SeedSummary summary;
+  HarmTally harms;
+  for (const RunResult& result : results) {
+    summary.add(result);
+    harms.add({}, result);
+  }
+  Json figures = Json::array(), findings = Json::array(), notes = Json::array();
   for (std::size_t i = 0; i < outline.sentence.figures.size(); ++i) {
     const Expectation& figure = outline.sentence.figures[i];
-    std::vector<double> values;
-    for (const RunResult& result : results)
-      if (const std::optional<double> value = result.told.at(i).figure) values.push_back(*value);
-    if (values.empty()) continue;
-    std::ranges::sort(values);
-    const auto at = [&](std::size_t rank) { return figure_text(find_metric(figure.subject)->unit, values[rank]); };
-    figures.push_back({outline.faults.claim(claim_text(figure)), at(0), at((values.size() - 1) / 2),
-                       at(values.size() - 1), std::to_string(values.size())});
+    const std::optional<SeedSpread> spread = summary.told(i);
+    if (!spread) continue;
+    const auto text = [&](double value) { return figure_text(find_metric(figure.subject)->unit, value); };
+    figures.push_back({outline.faults.claim(claim_text(figure)), text(spread->lowest), text(spread->median),
+                       text(spread->highest), std::to_string(spread->seeds)});
   }
+  for (const std::string& phrase : harms.phrases()) findings.push_back("Finding: " + phrase);
   for (const RunResult& result : results)
-    if (const auto findings = findings_of({&result, 1}, {}); findings.front().verdict != Verdict::held)
-      notes.push_back(fmt::format("Seed {}: {}", result.seed, outline.faults.claim(findings.at(1).figure)));
+    if (const auto checks = findings_of({&result, 1}, {}); checks.front().verdict != Verdict::held)
+      notes.push_back(fmt::format("Seed {}: {}", result.seed, outline.faults.claim(checks.at(1).figure)));
   if (notes.empty() && !results.empty() && expects_nothing(results.front())) {
     LowestSuccess success;
     for (const RunResult& result : results) success.add(result);
@@ -156,7 +162,7 @@ Json on_summarise(const Json& request) {
   for (const RunResult& result : results)
     if (has_idle_nemesis(result)) notes.push_back(fmt::format("Seed {}: {}", result.seed, kIdleNemesis));
   if (const std::string text = unmodelled_text(results, {}); !text.empty()) notes.push_back(text);
-  return {{"figures", std::move(figures)}, {"notes", std::move(notes)}};
+  return {{"figures", std::move(figures)}, {"findings", std::move(findings)}, {"notes", std::move(notes)}};
 }
 
 }  // namespace orrery::web

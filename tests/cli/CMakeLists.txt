@@ -11,6 +11,8 @@ foreach(name caveats consistency damaged_run declared gate leftovers output para
              result savings text verdict)
   orrery_python_test("cli: ${name}" ${name}_test.py ENVIRONMENT ${window})
 endforeach()
+orrery_python_test("cli: summaries" summaries_test.py)
+orrery_python_test("cli: partial results" partial_results_test.py)
 foreach(folder ${scenario_folders})
   orrery_sampled_part("cli: the shipped scenarios of ${folder} keep their fingerprints" cli_tests fingerprints ${folder})
   orrery_test_part("cli: the shipped scenarios of ${folder} hold at a second seed" cli_tests other-seeds ${folder})

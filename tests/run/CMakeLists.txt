@@ -1,6 +1,6 @@
 orrery_tests(run
   SOURCES background_errors_test.cpp bounds_test.cpp breaker_log_test.cpp comparisons_test.cpp determinism_test.cpp expectations_test.cpp fault_names_test.cpp fingerprint_test.cpp invariants_test.cpp large_groups_test.cpp launch_test.cpp limits_test.cpp metric_windows_test.cpp metrics_test.cpp name_list_test.cpp narrator_test.cpp nemesis_run_test.cpp outages_test.cpp
-          phases_test.cpp phrase_text_test.cpp recovery_metrics_test.cpp report_end_test.cpp result_test.cpp retries_test.cpp sliding_metrics_test.cpp story_folder_test.cpp terminal_test.cpp
+          phases_test.cpp phrase_text_test.cpp recovery_metrics_test.cpp report_end_test.cpp result_test.cpp retries_test.cpp sliding_metrics_test.cpp story_folder_test.cpp summaries_test.cpp terminal_test.cpp
   LINKS orrery_run rapidcheck)
 orrery_tests_need(orrery)
 orrery_python_test("run: the windows of metrics" metric_windows_test.py)

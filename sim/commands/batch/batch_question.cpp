@@ -97,6 +97,7 @@ std::string arguments_text(const BatchOptions& options) {
   add("--every", options.every);
   add("--baseline", options.baseline);
   add("--seeds", options.seeds);
+  if (options.requires_target) text += " --require-target";
   return text + binding_options();
 }
 

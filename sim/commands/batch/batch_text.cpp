@@ -11,6 +11,7 @@
 #include "experiment/analysis/capacity.h"
 #include "experiment/analysis/effect_tables.h"
 #include "experiment/report/report.h"
+#include "input/input_report.h"
 #include "run/text_table.h"
 #include "text/words.h"
 
@@ -67,6 +68,7 @@ std::string runs_text(const Experiment& experiment, const Summary& summary, cons
       text += wrapped(
           fmt::format("{}, seed {}: {}", experiment.levels[runs[i].level].label(), runs[i].run.seed, runs[i].run.why),
           page().width, "  ");
+      if (folder.empty()) continue;  // `rerun` may still know the levels of an earlier batch by these names
       text += fmt::format("  reproduce: {}\n",
                           experiment::rerun_command(folder, experiment, runs[i].level, runs[i].run.seed));
     }
@@ -76,24 +78,35 @@ std::string runs_text(const Experiment& experiment, const Summary& summary, cons
   list(summary.broken);
   if (!experiment.is_judged) {
     list(summary.failed);  // only a program can fail here
-    return text;
+    return text + "Invariants, failed requests and damage were not checked (judged: false)\n";
   }
   const std::size_t held = std::accumulate(summary.held.begin(), summary.held.end(), std::size_t{0});
+  const std::string runs = counted_noun(summary.runs, "run");
   const auto has_expectations = [](const auto& level) { return !level.scenario.expectations.empty(); };
   if (experiment.recorded_by.empty() && std::ranges::none_of(experiment.levels, has_expectations))
-    text += fmt::format("{} of {} runs met all invariants; nothing else was expected\n", held, summary.runs);
+    text += fmt::format("{} of {} met all invariants; nothing else was expected\n", held, runs);
   else
-    text += fmt::format("{} of {} runs met all expectations and invariants\n", held, summary.runs);
+    text += fmt::format("{} of {} met all expectations and invariants\n", held, runs);
   list(summary.failed);
   return text;
 }
 
 std::string files_text(const Experiment& experiment, const Summary& summary, const std::filesystem::path& folder) {
+  if (folder.empty()) return {};
   std::string text;
   if (!experiment.series.empty()) text += fmt::format("Time series  {}\n", (folder / experiment::kSeriesFile).string());
   if (!summary.histograms.empty())
     text += fmt::format("Histograms   {}\n", (folder / experiment::kHistogramsFile).string());
   return text + fmt::format("Report       {}\n", (folder / experiment::kReportFile).string());
+}
+
+std::string violations_paragraph(const experiment::BatchHarms& harms, const Paint& paint) {
+  const std::string text = wrapped(harms.violations_text(), page().width, "");
+  return text.empty() ? "" : paint.verdict(Verdict::failed, text.substr(0, text.size() - 1)) + "\n";
+}
+
+std::string finding_lines(const experiment::BatchHarms& harms, const Paint& paint) {
+  return harms.tally().text(paint, {page().width, true}, experiment::BatchHarms::kLevelsNamed);
 }
 
 // Fills one screen with the most important results.
@@ -110,6 +123,8 @@ class BatchScreen {
     constexpr std::size_t kRowsForTables = 11, kFailedRunsShown = 3;
     screen_.put({kFiles, 0}, files_text(experiment_, summary_, folder));
     screen_.put({kRuns, 0}, runs_text(experiment_, summary_, folder, 0));
+    screen_.put({kViolations, 0}, violations_paragraph(summary_.harms, paint_));
+    screen_.put({kFindings, 0}, finding_lines(summary_.harms, paint_));
     put_main_result();
     screen_.offer({kRuns, 0}, runs_text(experiment_, summary_, folder, 1));
     offer_conclusions(is_short ? 0 : kRowsForTables);
@@ -118,15 +133,18 @@ class BatchScreen {
     offer_paragraph({kTarget, 0}, experiment::target_text(experiment_, summary_));
     for (std::size_t i = 0; i < conclusions_.size(); ++i) offer_paragraph({kConclusions, i}, conclusions_[i].text());
     screen_.offer({kRuns, 0}, runs_text(experiment_, summary_, folder, kFailedRunsShown));
-    if (!is_complete_) screen_.put({kRest, 0}, "More conclusions and tables are in the report and its CSV files\n");
+    if (!is_complete_ && !folder.empty())
+      screen_.put({kRest, 0}, "More conclusions and tables are in the report and its CSV files\n");
     return screen_.text();
   }
 
  private:
   // Each measure has its own tables, in the order of MeasureTable.
   enum Section : std::uint8_t {
+    kViolations,
     kTarget,
     kConclusions,
+    kFindings,
     kCaveats,
     kGap,
     kOverview,
@@ -255,7 +273,7 @@ std::string batch_heading(const Experiment& experiment, const Paint& paint) {
   std::string varied;
   for (const std::string& path : experiment.paths) varied += (varied.empty() ? "" : ", ") + path;
   std::string scope =
-      fmt::format("{}, seeds {}", experiment.levels.front().scenario.name, experiment::seeds_text(experiment.seeds));
+      fmt::format("{}, {}", experiment.levels.front().scenario.name, experiment::seeds_phrase(experiment.seeds));
   if (!varied.empty()) scope += fmt::format(", {} levels", experiment.levels.size());
   if (experiment.paths.size() == 1 || (!varied.empty() && columns(experiment.title + scope + varied) < page().width))
     scope += " of " + varied;
@@ -266,10 +284,15 @@ std::string batch_heading(const Experiment& experiment, const Paint& paint) {
 std::string batch_text(const Experiment& experiment, const Summary& summary, const std::filesystem::path& folder,
                        bool is_short, const Paint& paint) {
   if (experiment.is_tuned())
-    return tuned_batch_text(experiment, summary, is_short) +
+    return violations_paragraph(summary.harms, paint) + tuned_batch_text(experiment, summary, is_short) +
+           finding_lines(summary.harms, paint) +
            runs_text(experiment, summary, folder, summary.tuning.has_answer() ? 0 : 1) +
            files_text(experiment, summary, folder);
   return BatchScreen(experiment, summary, paint).text(folder, is_short);
+}
+
+std::string batch_harms_text(const experiment::BatchHarms& harms, const Paint& paint) {
+  return violations_paragraph(harms, paint) + finding_lines(harms, paint);
 }
 
 std::string level_warnings(const experiment::Experiment& experiment) {

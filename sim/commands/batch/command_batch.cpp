@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "commands/batch/batch_interruption.h"
 #include "commands/batch/batch_merge.h"
 #include "commands/batch/batch_question.h"
 #include "commands/batch/batch_text.h"
@@ -198,6 +199,7 @@ ExitCode run_and_report(const BatchOptions& options, const std::filesystem::path
   const auto ended = experiment::run_batch(experiment, store, execution);
   runs.flush();
   line.clear();
+  if (!ended && output::is_interrupted() && options.part.empty()) report_interrupted_batch(options, experiment, store);
   if (!ended) return refuse("batch", ended.error());
   if (!written) return refuse("batch", written.error() + "; the runs are saved");
   if (!options.json) print(text);
@@ -219,8 +221,11 @@ tl::expected<experiment::Store, std::string> open_store(const BatchOptions& opti
                                   local_execution(options).part.count});
 }
 
-// One round of a search. Its runs stay in the store.
-tl::expected<Summary, std::string> run_round(const BatchOptions& options, Experiment& experiment) try {
+using Round = std::pair<Experiment, Summary>;
+
+// One round of a search, which then becomes `last`. Its runs stay in the store.
+tl::expected<Summary, std::string> run_round(const BatchOptions& options, Experiment& experiment,
+                                             std::optional<Round>& last) try {
   if (const auto bound = experiment::add_program_inputs(experiment); !bound) return tl::unexpected(bound.error());
   auto store = open_store(options, experiment);
   ProgressLine line;
@@ -240,8 +245,12 @@ tl::expected<Summary, std::string> run_round(const BatchOptions& options, Experi
   };
   const auto ended = store ? experiment::run_batch(experiment, *store, execution) : tl::unexpected(store.error());
   line.clear();
-  if (!ended) return tl::unexpected(fmt::format("orrery batch: {}\n", ended.error()));
-  return summary;
+  if (ended) return last.emplace(experiment, std::move(summary)).second;
+  if (output::is_interrupted() && last)
+    report_interrupted_search(options, last->first, last->second);
+  else if (output::is_interrupted() && store)
+    report_interrupted_batch(options, experiment, *store);
+  return tl::unexpected(fmt::format("orrery batch: {}\n", ended.error()));
 } catch (const SqliteError& error) {
   return tl::unexpected(fmt::format("orrery batch: {}\n", error.what()));
 }
@@ -252,10 +261,9 @@ tl::expected<experiment::Question, std::string> search(const BatchOptions& optio
     return tl::unexpected(
         std::string("orrery batch: a search runs on this machine: remove --part, --merge and --launcher\n"));
   const output::DeferredSignals signals;
-  auto found =
-      experiment::search_levels(std::move(question), [&](Experiment& round) { return run_round(options, round); });
-  output::raise_deferred_signal();
-  return found;
+  std::optional<Round> last;
+  return experiment::search_levels(std::move(question),
+                                   [&](Experiment& round) { return run_round(options, round, last); });
 }
 
 void print_heading(const BatchOptions& options, const Experiment& experiment, const experiment::Store& store) {
@@ -288,7 +296,8 @@ tl::expected<experiment::Store, std::string> run_wave(const BatchOptions& option
   };
   // A finished wave must not collect the Slurm job that a later wave has left behind.
   if (!experiment::missing_runs(wave, *store, wave.seeds).empty())
-    if (const auto ended = experiment::run_batch(wave, *store, execution); !ended) return tl::unexpected(ended.error());
+    if (const auto ended = experiment::run_batch(wave, *store, execution); !ended && !output::is_interrupted())
+      return tl::unexpected(ended.error());
   runs.flush();
   return store;
 }
@@ -300,12 +309,17 @@ tl::expected<Experiment, std::string> plan_or_tune(const BatchOptions& options,
   const output::DeferredSignals signals;
   ProgressLine line;
   std::size_t done = 0;
-  return experiment::tune(question, [&](Experiment& wave) {
+  const auto run = [&](Experiment& wave) {
     return experiment::add_program_inputs(wave).and_then([&] {
       return run_wave(options, wave, std::exchange(done, done + wave.levels.size() * wave.seeds.count()), line)
           .map_error([](const std::string& error) { return fmt::format("orrery batch: {}\n", error); });
     });
-  });
+  };
+  experiment::Standings standings;
+  auto confirmation = experiment::tune(question, run, standings);
+  line.clear();
+  if (!confirmation && output::is_interrupted() && standings.has_begun()) report_interrupted_tuning(options, standings);
+  return confirmation;
 } catch (const SqliteError& error) {
   return tl::unexpected(fmt::format("orrery batch: {}\n", error.what()));
 }
@@ -333,12 +347,22 @@ ExitCode run_array_task(const BatchOptions& options) {
 
 }  // namespace
 
-ExitCode batch(const BatchOptions& options) {
-  if (experiment::is_slurm_job(options.experiment)) return run_array_task(options);
+ExitCode batch(const BatchOptions& given) {
+  if (experiment::is_slurm_job(given.experiment)) return run_array_task(given);
+  BatchOptions options = given;
+  // The report tells whose the default folder is, so the folder is chosen before the report goes.
+  if (options.out.empty()) options.out = experiment::reported_folder(options.experiment).string();
+  const auto had_report =
+      options.out.empty() || !options.part.empty() ? false : experiment::withdraw_report_page(options.out);
+  if (!had_report) return refuse("batch", had_report.error());
   auto question = question_of(options);
   if (question) question = search(options, *question);
   auto experiment = question ? plan_or_tune(options, *question) : tl::unexpected(question.error());
   const auto bound = experiment ? experiment::add_program_inputs(*experiment) : tl::unexpected(experiment.error());
+  // Only now is it known whether a table of the earlier report is an input, which must stay.
+  if (*had_report)
+    if (const auto withdrawn = experiment::withdraw_report_data(options.out); !withdrawn)
+      complain(withdrawn.error(), "batch");
   if (!bound) {
     complain_text(bound.error());
     std::fflush(stdout);

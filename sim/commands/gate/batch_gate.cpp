@@ -62,6 +62,11 @@ std::string attained_text(MetricUnit unit, const experiment::LevelFigures& figur
   return text;
 }
 
+// Violations fail a batch only through its target, so this check is never more than skipped.
+CheckSuite violations_suite(const BatchOptions& options, const std::string& message) {
+  return {options.experiment + " violations", {{"no invariant is violated", ExitCode::held, message, true}}};
+}
+
 class BatchChecks {
  public:
   BatchChecks(const BatchOptions& options, const experiment::Experiment& experiment, const experiment::Summary& summary)
@@ -173,10 +178,22 @@ tl::expected<void, std::string> check_gate(const BatchOptions& options, const ex
 GateResult conclude_gate(const BatchOptions& options, const experiment::Experiment& experiment,
                          const experiment::Summary& summary, const experiment::Store& store) {
   const BatchChecks checks(options, experiment, summary);
-  const std::vector<CheckSuite> suites = checks.suites(store);
+  std::vector<CheckSuite> suites = checks.suites(store);
   const std::string miss = options.requires_target ? checks.miss_text() : "";
-  return {worse(worst_code(suites), write_junit("batch", options.junit, suites)),
-          miss.empty() ? "" : fmt::format("The target is required, but {}.\n", miss)};
+  std::string text = miss.empty() ? "" : fmt::format("The target is required, but {}.\n", miss);
+  if (const std::string violations = summary.harms.violations_text();
+      !violations.empty() && worst_code(suites) == ExitCode::held) {
+    suites.insert(suites.begin(), violations_suite(options, violations + " The batch passes despite this."));
+    if (options.requires_target && experiment.find.empty() && !experiment.is_tuned())
+      text = "The batch passes despite the violations. To fail it, add { invariants: all } to the target.\n";
+  }
+  return {worse(worst_code(suites), write_junit("batch", options.junit, suites)), text};
+}
+
+void write_partial_junit(const BatchOptions& options, const experiment::BatchHarms& harms) {
+  const std::string violations = harms.violations_text();
+  write_junit("batch", options.junit,
+              violations.empty() ? std::vector<CheckSuite>() : std::vector{violations_suite(options, violations)});
 }
 
 }  // namespace orrery::cli

@@ -17,10 +17,12 @@ tl::expected<void, std::string> check_gate(const BatchOptions& options, const ex
 
 struct GateResult {
   ExitCode code = ExitCode::held;
-  std::string text = {};  // a line for the terminal if a required target is not met
+  std::string text = {};  // for the terminal, if a required target is not met, or is met despite violations
 };
 // Judges a finished batch, and writes the file of --junit.
 GateResult conclude_gate(const BatchOptions& options, const experiment::Experiment& experiment,
                          const experiment::Summary& summary, const experiment::Store& store);
+// For a batch that was interrupted.
+void write_partial_junit(const BatchOptions& options, const experiment::BatchHarms& harms);
 
 }  // namespace orrery::cli

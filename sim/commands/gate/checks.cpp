@@ -6,6 +6,7 @@
 
 #include "commands/common/console.h"
 #include "commands/dispatch/file_rules.h"
+#include "output/interrupt.h"
 #include "output/junit.h"
 #include "output/output_file.h"
 #include "text/text_encoding.h"
@@ -47,6 +48,7 @@ std::string_view outcome_word(ExitCode code) {
 ExitCode write_junit(std::string_view command, const std::string& path, const std::vector<CheckSuite>& suites) {
   if (path.empty()) return ExitCode::held;
   std::vector<output::JunitSuite> report;
+  if (output::is_interrupted()) report.push_back(output::interruption_suite());
   for (const CheckSuite& suite : suites) {
     if (suite.checks.empty()) continue;
     report.push_back({suite.name});

@@ -30,6 +30,7 @@ ExitCode worst_code(const std::vector<CheckSuite>& suites);
 std::string_view outcome_word(ExitCode code);
 
 // Does nothing if `path` is empty. If the file cannot be written, it prints the reason and returns bad_input.
+// After a deferred signal, the report begins with an error that says so.
 ExitCode write_junit(std::string_view command, const std::string& path, const std::vector<CheckSuite>& suites);
 
 }  // namespace orrery::cli

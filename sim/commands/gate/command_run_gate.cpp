@@ -9,7 +9,9 @@
 #include "commands/common/file_kind.h"
 #include "commands/gate/file_runs.h"
 #include "commands/run/command_run.h"
+#include "commands/run/seed_runs.h"
 #include "core/check.h"
+#include "output/interrupt.h"
 
 namespace orrery::cli {
 
@@ -62,7 +64,8 @@ unsigned jobs_for_files(const RunOptions& options, const std::vector<PlannedFile
 }
 
 // The runs of all files share one pool of processes. Each file is reported as soon as it is complete, in order.
-void run_valid_files(const RunOptions& options, std::vector<PlannedFile>& files, const Paint& paint) {
+// False if they were interrupted.
+bool run_valid_files(const RunOptions& options, std::vector<PlannedFile>& files, const Paint& paint) {
   struct Entry {
     PlannedFile* file;
     FileRuns runs;
@@ -78,16 +81,25 @@ void run_valid_files(const RunOptions& options, std::vector<PlannedFile>& files,
     const auto& [first, entry] = *std::prev(entries.upper_bound(number));
     return entry.runs.body(number - first);
   };
-  const auto take = [&](std::size_t number, const tl::expected<RunResult, RunError>& result) {
-    auto& [first, entry] = *std::prev(entries.upper_bound(number));
-    entry.runs.take(number - first, result);
-    if (number + 1 < first + entry.runs.count()) return true;
+  const auto report = [&](Entry& entry) {
     entry.file->suites = entry.runs.suites();
     if (!options.json) print(entry.runs.text(paint));
     std::fflush(stdout);
+  };
+  std::size_t done = 0;
+  const auto take = [&](std::size_t number, const tl::expected<RunResult, RunError>& result) {
+    auto& [first, entry] = *std::prev(entries.upper_bound(number));
+    entry.runs.take(number - first, result);
+    if (++done == first + entry.runs.count()) report(entry);
     return true;
   };
-  launch_all(count, jobs_for_files(options, files), body_of, take, Telling::in_order, nullptr, Processes::shared);
+  launch_all(count, jobs_for_files(options, files), body_of, take, Telling::in_order, output::is_interrupted,
+             Processes::shared);
+  if (done == count) return true;
+  for (auto& [first, entry] : entries)
+    if (entry.runs.done() < entry.runs.count()) report(entry);
+  tell_interruption(done, count, options.json);
+  return false;
 }
 
 void print_files_summary(const RunOptions& options, const std::vector<PlannedFile>& files) {
@@ -119,21 +131,24 @@ void run_several_files(const RunOptions& options, std::vector<PlannedFile>& file
     else
       print(outcome_line(ExitCode::bad_input, file.name, paint) + "\n");
   }
-  run_valid_files(options, files, paint);
-  print_files_summary(options, files);
+  if (run_valid_files(options, files, paint)) print_files_summary(options, files);
 }
 
 }  // namespace
 
 ExitCode run_gate(const RunOptions& options) {
   std::vector<PlannedFile> files = plan_files(options);
+  const output::DeferredSignals signals;
   if (files.size() == 1)
     run_one_file(files.front());
   else
     run_several_files(options, files);
   std::vector<CheckSuite> suites;
   for (const PlannedFile& file : files) suites.insert(suites.end(), file.suites.begin(), file.suites.end());
-  return worse(worst_code(suites), write_junit("run", options.junit, suites));
+  const ExitCode code = worse(worst_code(suites), write_junit("run", options.junit, suites));
+  std::fflush(stdout);
+  output::raise_deferred_signal();
+  return code;
 }
 
 }  // namespace orrery::cli

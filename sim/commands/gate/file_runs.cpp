@@ -34,7 +34,7 @@ RunBody FileRuns::body(std::size_t number) const {
     request.seed = seeds_[number / variants];
     request.outline = &outline_;
     request.replays_programs = number < variants;
-    if (!plan_.options.json) request.detail = RunDetail::verdict;
+    if (!plan_.options.json) request.detail = RunDetail::outline;
     auto result = run_scenario(plan_.scenarios[number % variants], request);
     if (result && !plan_.options.seeds.empty())
       std::erase_if(result->story, [](const StoryLine& line) { return !line.is_warning; });
@@ -45,10 +45,12 @@ RunBody FileRuns::body(std::size_t number) const {
 void FileRuns::take(std::size_t number, const tl::expected<RunResult, RunError>& result) {
   const std::size_t variants = plan_.scenarios.size(), variant = number % variants;
   const std::uint64_t seed = seeds_[number / variants];
+  ++done_;
   checks_.on_run(variant, seed, result);
   if (result) {
     if (plan_.options.json && !plan_.options.seeds.empty()) print_line(to_json(*result));
     keep_warnings(*result);
+    harms_.add(variants > 1 ? result->variant : "", *result);
     of_seed_.push_back(*result);
   } else if (plan_.options.json) {
     print_error(plan_.scenarios[variant], seed, result.error());
@@ -99,12 +101,17 @@ std::string FileRuns::problems_text(const std::vector<CheckSuite>& suites) const
 std::string FileRuns::text(const Paint& paint) const {
   const std::vector<CheckSuite> all = suites();
   std::string below = problems_text(all);
+  for (const std::string& phrase : harms_.phrases())
+    below += fmt::format("  {}\n", hanging("finding: " + phrase, 4, page()));
   for (const std::string& warning : warnings_)
     below += fmt::format("  {}\n", hanging("warning: " + warning, 4, page()));
   below += checks_.measures().text();
-  if (plan_.options.quiet && below.empty()) return {};
-  return fmt::format("{}  {}\n{}", outcome_line(worst_code(all), plan_.options.scenario, paint),
-                     paint.faint("(" + counted_noun(count(), "run") + ")"), below);
+  const bool is_partial = done_ < count();
+  if (plan_.options.quiet && below.empty() && !is_partial) return {};
+  const ExitCode code = worse(worst_code(all), is_partial ? ExitCode::undecided : ExitCode::held);
+  const std::string runs = (is_partial ? fmt::format("{} of ", done_) : "") + counted_noun(count(), "run");
+  return fmt::format("{}  {}\n{}", outcome_line(code, plan_.options.scenario, paint), paint.faint("(" + runs + ")"),
+                     below);
 }
 
 }  // namespace orrery::cli

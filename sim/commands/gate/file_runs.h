@@ -7,6 +7,7 @@
 
 #include "commands/gate/run_checks.h"
 #include "experiment/seeds.h"
+#include "run/harm_tally.h"
 
 namespace orrery::cli {
 
@@ -17,12 +18,13 @@ class FileRuns {
 
   // Runs are numbered by seed, and within a seed by variant.
   std::size_t count() const { return seeds_.count() * plan_.scenarios.size(); }
+  std::size_t done() const { return done_; }
   RunBody body(std::size_t number) const;
   // Takes the results in order. With --json it prints their lines.
   void take(std::size_t number, const tl::expected<RunResult, RunError>& result);
 
   std::vector<CheckSuite> suites() const { return checks_.suites(); }
-  // The file's outcome, the first checks that did not hold, the warnings and the measures.
+  // The file's outcome so far, the first checks that did not hold, the harms, the warnings and the measures.
   std::string text(const Paint& paint) const;
 
  private:
@@ -36,6 +38,8 @@ class FileRuns {
   RunChecks checks_;
   std::vector<RunResult> of_seed_;  // the completed variants of the current seed
   std::set<std::string> warnings_;
+  HarmTally harms_;
+  std::size_t done_ = 0;
 };
 
 // "failed     checkout.yaml", without a newline.

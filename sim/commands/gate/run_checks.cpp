@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "input/input_report.h"
+
 namespace orrery::cli {
 
 namespace {
@@ -71,7 +73,7 @@ CheckSuite RunChecks::suite_of(const Histories& histories, const std::string& va
     GateCheck& check = suite.checks.emplace_back(history.worst);
     if (check.message.ends_with('\n')) check.message.pop_back();
     if (!plan_.options.seeds.empty() && !check.is_skipped)
-      check.message = fmt::format("held at {} of {} seeds; at seed {}: {}", history.held, history.runs,
+      check.message = fmt::format("held at {} of {}; at seed {}: {}", history.held, counted_noun(history.runs, "seed"),
                                   history.worst_seed, check.message);
     if (check.code != ExitCode::held) check.replay = replay_command(plan_.options, variant, history.worst_seed);
   }

@@ -13,10 +13,12 @@
 
 #include "commands/common/loading.h"
 #include "commands/common/progress_line.h"
+#include "commands/run/run_mark.h"
 #include "commands/run/run_plan.h"
 #include "commands/run/seed_runs.h"
 #include "core/value_text.h"
 #include "kit/program_binding.h"
+#include "output/interrupt.h"
 #include "run/comparisons.h"
 #include "run/harm_metrics.h"
 #include "run/launch.h"
@@ -68,7 +70,8 @@ std::string changes_text(const RunOptions& options) {
 }
 
 std::string seeds_text(const RunOptions& options) {
-  return options.seeds.empty() ? fmt::format("seed {}", options.seed) : fmt::format("seeds {}", options.seeds);
+  const auto seeds = experiment::read_seeds(options.seeds).value_or(experiment::Seeds(options.seed, options.seed));
+  return seeds.count() == 1 ? fmt::format("seed {}", seeds[0]) : fmt::format("seeds {}", options.seeds);
 }
 
 // Prose is wrapped in a pipe too. With --quiet and --verbose, a pipe gets one line for each item, for grep.
@@ -228,6 +231,22 @@ void report_programs(const RunResult& result, const RunOptions& options, const S
     complain_text(fmt::format("\nTo see it again: {}\n", replay_command(options, scenario.variant, options.seed)));
 }
 
+// The verdicts of the variants that have finished, and how far the others came.
+void report_interruption(const RunPlan& plan, std::span<const RunResult> results, std::span<const RunMark> marks,
+                         const Paint& paint) {
+  std::string text;
+  for (std::size_t i = 0; i < marks.size(); ++i) {
+    const Scenario& scenario = plan.scenarios[i];
+    const std::string name = scenario.variant.empty() ? "the run" : "variant " + scenario.variant;
+    if (i < results.size())
+      text += fmt::format("{}\n{}", paint.bold("Finished " + name),
+                          short_end_text(results.subspan(i, 1), {}, paint, run_page(plan.options)));
+    else
+      text += fmt::format("Interrupted  {}\n", hanging(name + " " + marks[i].text(scenario.run_for), 13, page()));
+  }
+  plan.options.json ? complain_text(text) : print(text);
+}
+
 ExitCode run_every_seed(const RunOptions& options, const RunPlan& plan, const Paint& paint, RunObserver* observer) {
   const Scenario& scenario = plan.scenarios.front();
   const experiment::Seeds seeds = experiment::read_seeds(options.seeds).value_or(experiment::Seeds());
@@ -319,12 +338,16 @@ nlohmann::ordered_json results_json(const RunPlan& plan, const Outline& outline,
 
 ExitCode run(const RunOptions& options) {
   const auto plan = plan_run(options);
-  return plan ? run_plan(*plan) : refuse_text(plan.error());
+  const ExitCode code = plan ? run_plan(*plan) : refuse_text(plan.error());
+  std::fflush(stdout);
+  output::raise_deferred_signal();
+  return code;
 }
 
 ExitCode run_plan(const RunPlan& plan, RunObserver* observer) {
   const RunOptions& options = plan.options;
   const Paint paint(!options.json && wants_color(options.color));
+  const output::DeferredSignals signals;
   if (!options.seeds.empty()) return run_every_seed(options, plan, paint, observer);
   const std::size_t count = plan.scenarios.size();
   const bool several = count > 1;
@@ -337,9 +360,12 @@ ExitCode run_plan(const RunPlan& plan, RunObserver* observer) {
   ExitCode code = ExitCode::held;
   std::vector<RunResult> results;
   std::string run_files;
+  std::vector<RunMark> marks(count);
   const auto body_of = [&](std::size_t number) -> RunBody {
     return [&, number] {
-      return run_variant(plan.scenarios[number], request, options, number == results.size(), count, paint);
+      RunRequest marked = request;
+      marked.sinks.push_back(&marks[number]);
+      return run_variant(plan.scenarios[number], marked, options, number == results.size(), count, paint);
     };
   };
   const auto take_result = [&](std::size_t number, tl::expected<RunResult, RunError> result) {
@@ -360,7 +386,9 @@ ExitCode run_plan(const RunPlan& plan, RunObserver* observer) {
     results.push_back(*std::move(result));
     return true;
   };
-  launch_all(count, variant_jobs(plan), body_of, take_result, is_silent(options) ? Telling::in_order : Telling::in_turns);
+  launch_all(count, variant_jobs(plan), body_of, take_result,
+             is_silent(options) ? Telling::in_order : Telling::in_turns, output::is_interrupted);
+  if (results.size() < count && output::is_interrupted()) report_interruption(plan, results, marks, paint);
   if (results.size() < count) return code;
   std::vector<ExpectationFinding> comparisons =
       several ? find_comparisons(plan.scenarios, results) : std::vector<ExpectationFinding>();

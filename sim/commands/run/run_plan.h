@@ -32,7 +32,8 @@ class RunObserver {
 
 // Loads the scenario and prints its warnings. The error is the text to show, with its final newline.
 tl::expected<RunPlan, std::string> plan_run(const RunOptions& options);
-// Makes the runs and prints their results.
+// Makes the runs and prints their results. After SIGINT or SIGTERM it prints those so far, and the caller must call
+// output::raise_deferred_signal().
 ExitCode run_plan(const RunPlan& plan, RunObserver* observer = nullptr);
 
 // Whether its variants should run one at a time, unless the user asks for more.

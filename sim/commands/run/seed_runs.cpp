@@ -8,11 +8,15 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "input/input_report.h"
+#include "output/interrupt.h"
 #include "run/comparisons.h"
 #include "run/fingerprint.h"
+#include "run/harm_tally.h"
 #include "run/launch.h"
 #include "run/programs.h"
 #include "run/report_end.h"
+#include "run/seed_summary.h"
 
 namespace orrery::cli {
 
@@ -26,6 +30,10 @@ std::string seeds_text(const std::vector<std::uint64_t>& seeds) {
   std::string text = fmt::format("seed{} {}", seeds.size() == 1 ? "" : "s",
                                  fmt::join(seeds.begin(), seeds.begin() + static_cast<std::ptrdiff_t>(shown), ", "));
   return shown == seeds.size() ? text : fmt::format("{} and {} more", text, seeds.size() - shown);
+}
+
+std::string of_runs_text(std::uint64_t runs) {
+  return runs == 1 ? "(of 1 run)" : fmt::format("(of all {} runs)", runs);
 }
 
 // What the runs of one variant have come to.
@@ -78,6 +86,7 @@ class Tally {
 
   ExitCode code() const { return code_; }
   bool is_empty() const { return rows_.empty(); }
+  std::uint64_t runs() const { return runs_; }
   std::string fingerprint() const { return fingerprint_of(fingerprints_); }
   const std::vector<std::uint64_t>& looked_at() const { return looked_at_; }
   // A row for each expectation, with the seeds that it did not hold at.
@@ -172,57 +181,53 @@ std::string Tally::replays_text(const SeedRuns& all) const {
 
 std::string Tally::text(const SeedRuns& all, const Paint& paint) const {
   return rows_text(paint) + replays_text(all) +
-         fmt::format("\n{}  {}  (of all {} runs)\n", padded("Fingerprint", 11), fingerprint(), runs_);
+         fmt::format("\n{}  {}  {}\n", padded("Fingerprint", 11), fingerprint(), of_runs_text(runs_));
 }
 
-// The figures that the end tells, gathered over the seeds of one variant.
-class Medians {
- public:
-  bool is_empty() const { return !any_; }
-  void add(const RunResult& result) {
-    if (!any_) any_ = result;
-    // Where a fault strikes at an instant that is drawn, a seed may have other phases than most.
-    if (result.topics.size() != any_->topics.size()) return;
-    std::size_t at = 0;
-    each_figure(result, [&](const MetricFinding& metric) {
-      figures_.resize(std::max(figures_.size(), ++at));
-      if (metric.figure) figures_[at - 1].push_back(*metric.figure);
-    });
-  }
-  // A result whose figures are the medians; of an even number of runs the smaller of the two in the middle.
-  RunResult result() const {
-    RunResult result = *any_;
-    std::size_t at = 0;
-    each_figure(result, [&](MetricFinding& metric) {
-      std::vector<double> figures = figures_[at++];
-      if (figures.empty()) return;
-      const auto middle = figures.begin() + static_cast<std::ptrdiff_t>((figures.size() - 1) / 2);
-      std::nth_element(figures.begin(), middle, figures.end());
-      metric.figure = *middle;
-    });
-    return result;
-  }
+// "Median of 21 seeds", or of fewer if some have no result or lack a figure of the sentence.
+std::string medians_label(const std::vector<SeedSummary>& summaries, std::size_t figures, std::uint64_t seeds) {
+  if (seeds == 1) return "One seed";
+  std::size_t least = seeds, most = 0;
+  for (const SeedSummary& summary : summaries)
+    for (std::size_t i = 0; i < figures; ++i)
+      if (const std::optional<SeedSpread> spread = summary.told(i)) {
+        least = std::min(least, spread->seeds);
+        most = std::max(most, spread->seeds);
+      }
+  if (least == seeds) return fmt::format("Median of {} seeds", seeds);
+  return fmt::format("Median of the seeds that have a value ({}{} of {})", least < most ? "at least " : "", least,
+                     seeds);
+}
 
- private:
-  template <class Result, class Do>
-  static void each_figure(Result& result, const Do& do_one) {
-    for (auto& metric : result.told) do_one(metric);
-    for (auto& phase : result.topics)
-      for (auto& metric : phase.metrics) do_one(metric);
-  }
-  std::optional<RunResult> any_;
-  std::vector<std::vector<double>> figures_;  // by position of the metric in the result
-};
+std::string medians_text(const Outline& outline, const std::vector<SeedSummary>& summaries, std::uint64_t seeds,
+                         bool has_held) {
+  if (std::ranges::count(summaries, 0u, &SeedSummary::seeds) > 0) return {};
+  std::vector<RunResult> results;
+  for (const SeedSummary& one : summaries) results.push_back(one.medians(outline.faults));
+  std::string text;
+  if (const std::string sentence = sentence_text(outline.sentence, results, has_held, outline.faults);
+      !sentence.empty())
+    text =
+        wrapped(medians_label(summaries, outline.sentence.figures.size(), seeds) + ": " + sentence, page().width, "") +
+        "\n";
+  constexpr std::size_t kFigureLines = 8;
+  if (const std::string topics = topics_text(results, kFigureLines, page()); !topics.empty()) text += topics + "\n";
+  return text;
+}
 
-// What came of all seeds, on one screen.
+// What came of all seeds, on one screen. After an interruption, the last variants may lack the last seed.
 std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, const Tally& between,
-                       const std::vector<Medians>& medians, const std::string& caveat, const Paint& paint) {
-  const std::uint64_t seeds = runs.seeds.count();
+                       const std::vector<SeedSummary>& summaries, const std::string& caveat, bool has_harm,
+                       const Paint& paint) {
+  const std::uint64_t seeds = tallies.front().runs(), finished = tallies.back().runs();
+  const bool is_partial = finished < runs.seeds.count();
+  std::uint64_t run_count = 0;
   std::vector<Tally::RowText> rows;
   std::string replays, fingerprints;
   std::set<std::uint64_t> looked_at(between.looked_at().begin(), between.looked_at().end());
   for (std::size_t i = 0; i < tallies.size(); ++i) {
     const std::string& variant = runs.scenarios[i].variant;
+    run_count += tallies[i].runs();
     for (Tally::RowText& row : tallies[i].row_texts(paint, variant)) rows.push_back(std::move(row));
     looked_at.insert(tallies[i].looked_at().begin(), tallies[i].looked_at().end());
     if (replays.empty()) replays = tallies[i].replays_text(runs);
@@ -237,28 +242,23 @@ std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, 
     return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
   };
 
-  std::string head;
-  const bool has_medians =
-      std::none_of(medians.begin(), medians.end(), [](const Medians& one) { return one.is_empty(); });
-  if (!runs.quiet && has_medians) {
-    std::vector<RunResult> results;
-    for (const Medians& one : medians) results.push_back(runs.outline.faults.reworded(one.result()));
-    const std::string sentence = sentence_text(runs.outline.sentence, results, looked_at.empty(), runs.outline.faults);
-    if (!sentence.empty())
-      head = wrapped(fmt::format("Median of {} seeds: {}", seeds, sentence), page().width, "") + "\n";
-    constexpr std::size_t kFigureLines = 8;
-    if (const std::string topics = topics_text(results, kFigureLines, page()); !topics.empty()) head += topics + "\n";
-  }
-  const Verdict verdict = looked_at.empty() ? Verdict::held : Verdict::failed;
+  const std::string head =
+      runs.quiet ? "" : medians_text(runs.outline, summaries, seeds, looked_at.empty() && !is_partial);
+  const Verdict verdict = !looked_at.empty() ? Verdict::failed : is_partial ? Verdict::undecided : Verdict::held;
   std::string tail = replays;
   if (!runs.quiet) tail += "\n";
+  // A seed whose last variants did not run counts only if it has failed.
+  const std::uint64_t judged = finished + (finished < seeds && looked_at.contains(runs.seeds[finished]) ? 1 : 0);
   const std::string held =
-      fmt::format("held at {} of {} seeds{}", seeds - looked_at.size(), seeds, caveat.empty() ? "" : ", but " + caveat);
-  tail += fmt::format("{}  {}\n", padded("Verdict", 11), paint.verdict(verdict, hanging(held, 13, page())));
+      hanging(fmt::format("{}held at {} of {}{}", is_partial ? "partial: " : "", judged - looked_at.size(),
+                          counted_noun(judged, "seed"), caveat.empty() ? "" : ", but " + caveat),
+              13, page());
+  // As in a single run, harm is never green.
+  tail += fmt::format("{}  {}\n", padded("Verdict", 11),
+                      has_harm && verdict == Verdict::held ? held : paint.verdict(verdict, held));
   if (!runs.quiet)
-    tail += fmt::format(
-        "{}  {}\n", padded("Fingerprint", 11),
-        hanging(fmt::format("{}  (of all {} runs)", fingerprints, seeds * tallies.size()), 13, {page().width, true}));
+    tail += fmt::format("{}  {}\n", padded("Fingerprint", 11),
+                        hanging(fingerprints + "  " + of_runs_text(run_count), 13, {page().width, true}));
   std::string text = head;
   for (std::size_t i = 0; i < rows.size(); ++i) {
     if (runs.quiet && rows[i].held_everywhere) break;
@@ -290,6 +290,12 @@ void print_error(const Scenario& scenario, std::uint64_t seed, const RunError& e
   print_line(line);
 }
 
+void tell_interruption(std::uint64_t done, std::uint64_t total, bool is_json) {
+  const std::string text = fmt::format("Interrupted after {} of {}{}.\n", done, counted_noun(total, "run"),
+                                       done == 0 ? "" : ", so these results are partial");
+  is_json ? complain_text(text) : print(text);
+}
+
 void print_comparisons(const Scenario& scenario, std::uint64_t seed,
                        const std::vector<ExpectationFinding>& comparisons) {
   if (comparisons.empty()) return;
@@ -307,7 +313,9 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
   every_variant.variant.clear();
   Tally between(every_variant);
   std::vector<RunResult> of_seed;  // the variants of the seed at hand that ran to their end
-  std::vector<Medians> medians(variants);
+  std::vector<SeedSummary> summaries(variants);
+  HarmTally harms;
+  std::size_t done = 0;
   LowestSuccess success;
   bool has_no_expectation = true;
   std::string program_failure, program_warnings;  // of the first seed that has any
@@ -329,13 +337,15 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
       [&](std::size_t number, const tl::expected<RunResult, RunError>& result) {
         Tally& tally = tallies[number % variants];
         const std::uint64_t seed = runs.seeds[number / variants];
+        ++done;
         if (number % variants == 0) of_seed.clear();
         if (runs.observer != nullptr) runs.observer->on_run(number % variants, seed, result);
         if (result) {
           tally.add(seed, *result);
           success.add(*result);
           has_no_expectation = has_no_expectation && expects_nothing(*result);
-          if (!result->program_failure) medians[number % variants].add(*result);
+          summaries[number % variants].add(*result);
+          harms.add(variants > 1 ? result->variant : "", *result);
           if (program_failure.empty() && result->program_failure)
             program_failure = fmt::format("{}\nTo see it again: {}\n\n", program_failure_text(*result),
                                           runs.replay(runs.scenarios[number % variants], seed));
@@ -354,16 +364,19 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
         }
         return true;
       },
-      Telling::in_order, nullptr, Processes::shared);
+      Telling::in_order, output::is_interrupted, Processes::shared);
 
   std::fflush(stdout);
   complain_text(program_warnings + program_failure);
   ExitCode code = between.code();
   for (const Tally& tally : tallies) code = worse(code, tally.code());
-  if (runs.json) return code;
+  if (done < count) tell_interruption(done, count, runs.json);
+  if (runs.json || done == 0) return code;
+  if (!harms.is_empty())
+    print(harms.text(paint, {page().width, page().breaks || !runs.quiet}) + (runs.quiet ? "" : "\n"));
   const auto caveat = has_no_expectation && code == ExitCode::held ? "no expectations set" + success.clause() : "";
   if (!runs.metrics) {
-    print(short_text(runs, tallies, between, medians, caveat, paint));
+    print(short_text(runs, tallies, between, summaries, caveat, !harms.is_empty(), paint));
     return code;
   }
   for (std::size_t i = 0; i < variants; ++i) {

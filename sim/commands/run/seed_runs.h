@@ -34,10 +34,13 @@ void print_error(const Scenario& scenario, std::uint64_t seed, const RunError& e
 void print_comparisons(const Scenario& scenario, std::uint64_t seed,
                        const std::vector<ExpectationFinding>& comparisons);
 
+// Says that the results are partial. With JSON it goes to standard error.
+void tell_interruption(std::uint64_t done, std::uint64_t total, bool is_json);
+
 // Prints what came of the runs, how often each expectation held and at which seeds it did not, and how to see those
 // again. As JSON it is JSON Lines: as soon as it is there the result of each run, by seed and variant, and after the
 // variants of a seed what holds between them; of a run that broke off its error. The exit code is the worst of all
-// runs; what is printed does not depend on the jobs.
+// runs; what is printed does not depend on the jobs. After a deferred signal, it prints the runs so far.
 ExitCode run_seeds(const SeedRuns& runs, const Paint& paint);
 
 }  // namespace orrery::cli

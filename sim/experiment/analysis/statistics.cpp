@@ -9,6 +9,7 @@
 #include <boost/math/distributions/students_t.hpp>
 
 #include "core/check.h"
+#include "run/quantile.h"
 
 namespace orrery::experiment {
 
@@ -18,12 +19,6 @@ namespace {
 using MathPolicy =
     boost::math::policies::policy<boost::math::policies::overflow_error<boost::math::policies::ignore_error>>;
 using Binomial = boost::math::binomial_distribution<double, MathPolicy>;
-
-// The position of the nearest-rank quantile.
-std::size_t rank_of(std::size_t count, double q) {
-  const auto rank = static_cast<std::size_t>(std::ceil(q * static_cast<double>(count) - 1e-9));
-  return std::clamp<std::size_t>(rank, 1, count) - 1;
-}
 
 // The least number up to `count` that the test holds for; it must hold for all that are greater.
 template <class Test>
@@ -60,7 +55,7 @@ Estimate mean_of(std::span<const double> sample, double confidence) {
 Estimate quantile_of(std::span<const double> sorted, double q, double confidence) {
   ORRERY_CHECK(!sorted.empty() && q > 0 && q < 1, "a quantile between 0 and 1 of some sample");
   const std::size_t count = sorted.size();
-  Estimate estimate{sorted[rank_of(count, q)], std::nullopt};
+  Estimate estimate{nearest_rank(sorted, q), std::nullopt};
   // How many values lie below the quantile is binomial: the interval leaves out half of the doubt at either end.
   const Binomial below(static_cast<double>(count), q);
   const double doubt = (1 - confidence) / 2;
@@ -109,7 +104,7 @@ std::vector<std::size_t> outliers_of(std::span<const double> sample) {
   if (sample.size() < kLeast) return {};
   std::vector<double> sorted(sample.begin(), sample.end());
   std::sort(sorted.begin(), sorted.end());
-  const double low = sorted[rank_of(sorted.size(), 0.25)], high = sorted[rank_of(sorted.size(), 0.75)];
+  const double low = nearest_rank(sorted, 0.25), high = nearest_rank(sorted, 0.75);
   if (!std::isfinite(high - low)) return {};
   const auto distance = [&](std::size_t i) { return std::max(low - sample[i], sample[i] - high); };
   std::vector<std::size_t> far;

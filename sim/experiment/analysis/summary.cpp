@@ -313,6 +313,7 @@ Summary summarise(const Experiment& experiment, const Store& store) {
         by_level[level].push_back(figures_of_window(store.figures(level, series.first + i, experiment.seeds),
                                                     ended[level].size(), experiment.measures[series.first].unit));
   }
+  summary.harms.add(experiment, store);
   summary.tuning = tuning_result(experiment, summary, store);
   return summary;
 }

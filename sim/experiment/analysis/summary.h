@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "experiment/analysis/batch_harms.h"
 #include "experiment/analysis/comparison.h"
 #include "experiment/analysis/drift.h"
 #include "experiment/analysis/factorial/effects.h"
@@ -83,6 +84,7 @@ struct Summary {
   std::vector<BrokenRun> broken;  // that did not; all of them
   std::vector<Steadiness> steadiness = {};  // by level
   TuningResult tuning = {};
+  BatchHarms harms = {};
 };
 inline constexpr std::size_t kFailedRunsKept = 100;
 

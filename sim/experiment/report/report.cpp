@@ -12,6 +12,7 @@
 #include "experiment/report/report_csv.h"
 #include "experiment/report/tuning_charts.h"
 #include "experiment/tuning/tuning_text.h"
+#include "input/input_report.h"
 #include "input/installation.h"
 #include "kit/program_binding.h"
 #include "text/safe_text.h"
@@ -83,6 +84,24 @@ std::string foldable_table(const std::string& title, const TextTable& rows) {
   return folded(fmt::format("{} ({} rows)", title, rows.size() - 1), html_table(rows));
 }
 
+// The failed requests and the damage, for the opening.
+std::string findings_list(const Summary& summary) {
+  std::string html;
+  for (const std::string& phrase : summary.harms.tally().phrases(BatchHarms::kLevelsNamed))
+    html += fmt::format("<li>{}</li>\n", xml_text(phrase));
+  return html.empty() ? "" : "<p>Findings of the runs:</p>\n<ul>\n" + html + "</ul>\n";
+}
+
+// The same in full, level by level.
+std::string findings_section(const Experiment& experiment, const Summary& summary) {
+  TextTable table{{"finding", "runs", "worst seed"}};
+  for (const std::vector<HarmTally::Entry>& levels : summary.harms.tally().harms())
+    for (const HarmTally::Entry& one : levels)
+      table.push_back({(experiment.levels.size() > 1 ? one.part + ": " : "") + one.harm_text(),
+                       fmt::format("{} of {}", one.runs, one.part_runs), std::to_string(one.worst_seed)});
+  return table.size() == 1 ? "" : "<h2>Failed requests and damage</h2>\n" + foldable_table("All findings", table);
+}
+
 // The answer to the target, and the first sentence about each of the first measures.
 std::string conclusions_section(const Experiment& experiment, const Summary& summary) {
   constexpr std::size_t kMeasures = 4, kRanked = 10;
@@ -96,7 +115,7 @@ std::string conclusions_section(const Experiment& experiment, const Summary& sum
     else
       html += paragraph(conclusion.brief());
   }
-  html += paragraph(caveats_text(experiment, summary));
+  html += findings_list(summary) + paragraph(caveats_text(experiment, summary));
   if (experiment.levels.size() > kMaxOpenRows && experiment.find.empty())
     html += paragraph(ranking_title(experiment, kRanked) + ":", " class=\"quiet\"") +
             html_table(ranking_table(experiment, summary, kRanked, measures));
@@ -150,7 +169,7 @@ std::string tuning_section(const Experiment& experiment, const Summary& summary,
   for (const ReportChart& chart : tuning_charts(experiment, summary)) html += figure_html(chart, ++figure);
   return html + "<figure style=\"overflow-x:auto\">" + html_table(finalist_table(experiment, summary)) + "</figure>\n" +
          folded("The options of each finalist", options) + paragraph(tuning_effort_text(experiment, summary)) +
-         paragraph(caveats_text(experiment, summary));
+         findings_list(summary) + paragraph(caveats_text(experiment, summary));
 }
 
 // Of each level the run that is furthest from the others, beside the one in the middle; and what did not hold.
@@ -241,10 +260,11 @@ std::string page(const fs::path& folder, const Experiment& experiment, const Exp
       "content=\"width=device-width, "
       "initial-scale=1\">\n<title>{0}</title>\n<style>{1}</style>\n<main>\n<h1>{0}</h1>\n",
       xml_text(experiment.title), kStyle);
-  html += paragraph(fmt::format("{}, {} runs, seeds {}, Orrery {}", experiment.levels.front().scenario.name,
-                                summary.runs, seeds_text(experiment.seeds),
+  html += paragraph(fmt::format("{}, {}, {}, Orrery {}", experiment.levels.front().scenario.name,
+                                counted_noun(summary.runs, "run"), seeds_phrase(experiment.seeds),
                                 experiment.recorded_by.empty() ? program_version() : experiment.recorded_by),
                     " class=\"quiet\"");
+  html += paragraph(summary.harms.violations_text(), " class=\"lead off\"");
   std::size_t figure = 0;
   html +=
       experiment.is_tuned() ? tuning_section(experiment, summary, figure) : conclusions_section(experiment, summary);
@@ -252,6 +272,7 @@ std::string page(const fs::path& folder, const Experiment& experiment, const Exp
   for (const std::string& note : experiment.notes) html += paragraph("Note: " + note + ".", " class=\"quiet\"");
   html += measure_sections(labelled, summary, charts, figure);
   html += published_section(experiment, summary);
+  html += findings_section(experiment, summary);
   html += runs_section(folder, experiment, summary);
   html += "<h2>Reproducing this report</h2>\n" + code(command);
   html += paragraph(

@@ -7,6 +7,7 @@
 
 #include "experiment/report/hdr_percentiles.h"
 #include "experiment/report/report.h"
+#include "experiment/storage/results_folder.h"
 #include "output/digest.h"
 
 namespace orrery::experiment {
@@ -79,6 +80,21 @@ ReportFiles::ReportFiles(const fs::path& folder) : OutputFolder(folder, {.manife
 
 tl::expected<void, std::string> check_report_folder(const fs::path& folder) {
   return ReportFiles(folder).check({kReportFile, "summary.csv", "runs.csv"});
+}
+
+tl::expected<bool, std::string> withdraw_report_page(const fs::path& folder) {
+  if (std::error_code ignored; !fs::exists(folder / kReportFile, ignored)) return false;
+  output::OutputFolder files(folder, {.manifest_of = recognise_report});
+  if (!files.check({kReportFile})) return false;
+  const auto lock = FolderLock::take(folder);
+  if (!lock) return false;
+  files.remove({}, [](std::string_view name) { return name == kReportFile; });
+  return files.commit().map([] { return true; });
+}
+
+tl::expected<void, std::string> withdraw_report_data(const fs::path& folder) {
+  const auto lock = FolderLock::take(folder);
+  return lock ? ReportFiles(folder).commit() : tl::expected<void, std::string>();
 }
 
 std::string reported_arguments(const fs::path& folder) {

@@ -49,6 +49,17 @@ std::optional<bool> holds_subject(const fs::path& folder, const Experiment& expe
   return true;  // opening it reports the error
 }
 
+std::vector<fs::path> candidate_folders(const std::string& name, const std::string& subject) {
+  const fs::path results = "results";
+  const std::string parent = fs::path(subject).parent_path().filename().string();
+  std::vector<fs::path> candidates{results / name};
+  if (!parent.starts_with('.') && !parent.empty()) candidates.push_back(results / (parent + "-" + name));
+  std::error_code ignored;
+  for (int number = 2; number == 2 || fs::exists(candidates.back(), ignored); ++number)
+    candidates.push_back(results / fmt::format("{}-{}", name, number));
+  return candidates;
+}
+
 }  // namespace
 
 std::string subject_of(const std::string& argument) {
@@ -61,13 +72,7 @@ std::string subject_of(const std::string& argument) {
 }
 
 fs::path default_folder(const Experiment& experiment, const std::string& subject) {
-  const fs::path results = "results";
-  const std::string parent = fs::path(subject).parent_path().filename().string();
-  std::vector<fs::path> candidates{results / experiment.name};
-  if (!parent.starts_with('.') && !parent.empty()) candidates.push_back(results / (parent + "-" + experiment.name));
-  std::error_code ignored;
-  for (int number = 2; number == 2 || fs::exists(candidates.back(), ignored); ++number)
-    candidates.push_back(results / fmt::format("{}-{}", experiment.name, number));
+  const std::vector<fs::path> candidates = candidate_folders(experiment.name, subject);
   std::optional<fs::path> unused;
   for (const fs::path& folder : candidates) {
     const std::optional<bool> holds = holds_subject(folder, experiment, subject);
@@ -75,6 +80,18 @@ fs::path default_folder(const Experiment& experiment, const std::string& subject
     if (!holds && !unused) unused = folder;
   }
   return unused.value_or(candidates.back());
+}
+
+fs::path reported_folder(const std::string& argument) {
+  const std::string subject = subject_of(argument), experiment_file = find_experiment(argument);
+  fs::path name = fs::path(experiment_file.empty() ? argument : experiment_file).filename();
+  if (!experiment_file.empty() || name.extension() == ".yaml") name = name.stem();
+  if (!experiment_file.empty() && name.extension() == ".experiment") name = name.stem();
+  for (const fs::path& folder : candidate_folders(name.string(), subject))
+    if (const std::string arguments = reported_arguments(folder);
+        !arguments.empty() && subject_of(first_shell_word(arguments)) == subject)
+      return folder;
+  return {};
 }
 
 tl::expected<FolderLock, std::string> FolderLock::take(const fs::path& folder) {

@@ -18,6 +18,10 @@ std::string subject_of(const std::string& argument);
 // results/NAME. If that holds the results of another subject: results/PARENT-NAME, then results/NAME-2 and so on.
 std::filesystem::path default_folder(const Experiment& experiment, const std::string& subject);
 
+// The same folder if it holds a report on what the argument of `orrery batch` names, even if that is invalid now.
+// Otherwise empty.
+std::filesystem::path reported_folder(const std::string& argument);
+
 // A lock on a file in the folder: NFS locks files for all machines, but folders only for one.
 class FolderLock {
  public:

@@ -53,8 +53,8 @@ std::vector<Diagnosis> read_diagnoses(const Database& database, std::int64_t lev
   std::vector<Diagnosis> diagnoses;
   if (!has_table(database, "diagnoses")) return diagnoses;
   Statement rows(database, "SELECT seed, kind, subject, value FROM diagnoses WHERE seed BETWEEN ? AND ? AND level = ?");
-  for_each_row(rows.bind(3, level), seeds, [&](std::uint64_t) {
-    diagnoses.push_back({std::string(rows.text(1)), std::string(rows.text(2)), rows.real(3)});
+  for_each_row(rows.bind(3, level), seeds, [&](std::uint64_t seed) {
+    diagnoses.push_back({std::string(rows.text(1)), std::string(rows.text(2)), rows.real(3), seed});
   });
   return diagnoses;
 }

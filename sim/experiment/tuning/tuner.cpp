@@ -14,6 +14,9 @@ namespace orrery::experiment {
 
 namespace {
 
+constexpr const char* kSearchInterrupted =
+    "orrery batch: interrupted; completed runs are saved; repeat the command to resume\n";
+
 // The start of a range without any of the fresh seeds. It stays the same if those are extended from 1..N.
 std::uint64_t first_search_seed(const Seeds& fresh) {
   std::uint64_t first = kMaxSeeds + (fresh[0] - 1) % kMaxSeeds * tuning::kMaxSearchSeeds + 1;
@@ -78,8 +81,8 @@ class RunScorer {
 
 class Tuner {
  public:
-  Tuner(const Question& question, const WaveRunner& run)
-      : question_(question), run_(run), first_seed_(first_search_seed(question.seeds)) {}
+  Tuner(const Question& question, const WaveRunner& run, Standings& standings)
+      : question_(question), run_(run), standings_(standings), first_seed_(first_search_seed(question.seeds)) {}
 
   tl::expected<Experiment, std::string> run() {
     const auto shortlist =
@@ -88,8 +91,7 @@ class Tuner {
                           static_cast<std::size_t>(question_.seeds.count()), question_.seeds[0]},
                          {std::bind_front(&Tuner::is_valid, this), std::bind_front(&Tuner::run_wave, this)});
     if (!shortlist) return tl::unexpected(shortlist.error());
-    if (output::is_interrupted())
-      return tl::unexpected<std::string>("orrery batch: interrupted; repeat the command to resume\n");
+    if (output::is_interrupted()) return tl::unexpected<std::string>(kSearchInterrupted);
     if (shortlist->finalists.empty())
       return tl::unexpected(fmt::format("orrery batch: all {} combinations that were tried are invalid, such as: {}\n",
                                         tried_.size(), tried_.begin()->second.error));
@@ -150,11 +152,14 @@ class Tuner {
         tried.violations += scorer.has_violation();
         if (is_aborted || scorer.has_violation()) tried.error = fmt::format("seed {}: {}", run.seed, run.why);
       }
+    standings_.add(*wave, *store, scores);
+    if (output::is_interrupted()) return tl::unexpected<std::string>(kSearchInterrupted);
     return scores;
   }
 
   const Question& question_;
   const WaveRunner& run_;
+  Standings& standings_;
   const std::uint64_t first_seed_;
   std::map<tuning::Point, TriedLevel> tried_;
   std::map<std::string, std::string> files_;  // the text or digest of each input, by its name
@@ -162,7 +167,7 @@ class Tuner {
 
 }  // namespace
 
-tl::expected<Experiment, std::string> tune(Question question, const WaveRunner& run) {
+tl::expected<Experiment, std::string> tune(Question question, const WaveRunner& run, Standings& standings) {
   const auto example = plan(question);
   auto factors = example ? varied_factors(question) : tl::unexpected(example.error());
   if (!factors) return tl::unexpected(factors.error());
@@ -172,7 +177,7 @@ tl::expected<Experiment, std::string> tune(Question question, const WaveRunner& 
     wave.notes = example->notes;
     return run(wave);
   };
-  return Tuner(question, run_with_notes).run();
+  return Tuner(question, run_with_notes, standings).run();
 }
 
 }  // namespace orrery::experiment

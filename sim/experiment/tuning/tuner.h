@@ -10,13 +10,16 @@
 
 #include "experiment/planning/plan.h"
 #include "experiment/storage/store.h"
+#include "experiment/tuning/standings.h"
 
 namespace orrery::experiment {
 
-// Returns a store that holds all runs of the wave. The error is the text to show.
+// Returns a store that holds all runs of the wave, or after an interruption those so far. The error is the text to
+// show.
 using WaveRunner = std::function<tl::expected<Store, std::string>(Experiment& wave)>;
 
 // Searches, and returns the experiment that confirms the finalists. The error is the text to show.
-tl::expected<Experiment, std::string> tune(Question question, const WaveRunner& run);
+// Every wave is added to `standings`.
+tl::expected<Experiment, std::string> tune(Question question, const WaveRunner& run, Standings& standings);
 
 }  // namespace orrery::experiment
