@@ -14,6 +14,7 @@
 #include "presentation/claim/sampler.h"
 #include "run/summary_queries.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/expectations/condition_words.h"
 #include "scenario/expectations/read_sentence.h"
 #include "scenario/language/settings.h"
 
@@ -93,9 +94,10 @@ EditedText withExpectation(const SystemBuilder& system, const scene::Claim& clai
   const std::string window = bound.window && !isWholeRun(claim, *bound.window) ? windowText(*bound.window) : "";
   if (const YamlNode* item = position ? yaml_at(system.root(), {"expect", *position}) : nullptr) {
     // The key of the bound that the timeline draws.
-    const char* key = child(*item, "at_least") != nullptr  ? "at_least"
-                      : child(*item, "at_most") != nullptr ? "at_most"
-                                                           : "is";
+    const YamlNode map = expectation_map(*item);
+    const char* key = child(map, "at_least") != nullptr  ? "at_least"
+                      : child(map, "at_most") != nullptr ? "at_most"
+                                                         : "is";
     const ScenarioPart part{ScenarioPart::Type::expectation, position.value_or("")};
     return system.withSetting(part, bound.value ? SettingChange{key, value} : SettingChange{"during", window});
   }

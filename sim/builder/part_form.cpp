@@ -8,6 +8,7 @@
 #include "editing/knob_values.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/expectations/condition_words.h"
 #include "scenario/faults/read_faults.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/language.h"
@@ -112,13 +113,14 @@ PartForm faultForm(const YamlNode& root, const std::string& id) {
 }
 
 PartForm expectationForm(const YamlNode& root, const std::string& position) {
-  const YamlNode* expectation = yaml_at(root, {"expect", position});
-  if (expectation == nullptr) return {};
+  const YamlNode* written = yaml_at(root, {"expect", position});
+  if (written == nullptr) return {};
+  const YamlNode expectation = expectation_map(*written);
   PartForm form{.subtitle = "expectation"};
   for (const language::Key& key : language::expectation.keys) {
     SettingField& field = form.fields.emplace_back(fieldOf(key.parameter));
-    if (const YamlNode* value = child(*expectation, key.name())) field.value = flow_text(*value);
-    field.isMain = !field.value.empty() || (key.name() == "during" && child(*expectation, "metric") != nullptr);
+    if (const YamlNode* value = child(expectation, key.name())) field.value = flow_text(*value);
+    field.isMain = !field.value.empty() || (key.name() == "during" && child(expectation, "metric") != nullptr);
     if (field.value.empty() || key.name() == "hint") continue;
     const std::string value = replaced_all(in_prose(field.value), "..", " to ");
     if (key.name() == "stat")
@@ -205,7 +207,7 @@ std::vector<ScenarioPart> partsOf(const YamlNode& root) {
   for (std::size_t i = 0; i < faults.size(); ++i)
     if (faults[i]->is_map()) parts.push_back({fault, fault_id(*faults[i], i)});
   for (std::size_t i = 0; i < expectations.size(); ++i)
-    if (expectations[i]->is_map()) parts.push_back({expectation, std::to_string(i)});
+    if (expectation_map(*expectations[i]).is_map()) parts.push_back({expectation, std::to_string(i)});
   parts.push_back({scenario});
   return parts;
 }

@@ -9,6 +9,7 @@
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/expectations/condition_words.h"
 #include "scenario/faults/read_faults.h"
 #include "text/quoted.h"
 #include "text/replace.h"
@@ -63,6 +64,18 @@ bool inExpectedOf(std::string_view before, std::string_view rest) {
   return inSelector(before, rest) && !isInOperation(rest);
 }
 
+// Applies the context of a key of an expectation to the same part of one in words.
+template <std::optional<std::string_view> MeasureWords::* Part, NameContext Context>
+bool inCondition(std::string_view before, std::string_view rest) {
+  const std::string text = fmt::format("{}{}", before, rest);
+  const auto condition = split_condition(text);
+  const std::optional<std::string_view> part = condition ? condition->measure_words().*Part : std::nullopt;
+  if (!part) return false;
+  const auto begin = static_cast<std::size_t>(part->data() - text.data());
+  if (before.size() < begin || before.size() >= begin + part->size()) return false;
+  return Context(before.substr(begin), part->substr(before.size() - begin));
+}
+
 // Finds the mentions of a name, each key after everything below it.
 class MentionFinder {
  public:
@@ -105,6 +118,7 @@ class MentionFinder {
 
   NameContext faultContext() const {
     if (path_[0] == "result") return inWindow;
+    if (path_[0] == "expect" && path_.size() == 2) return inCondition<&MeasureWords::during, anywhere>;
     if (path_[0] == "knobs" && path_.back() == "path") return pathContext();
     const bool isTime = isOneOf(path_.back(), {"at", "during", "after", "fault"});
     return isTime && isOneOf(path_[0], {"faults", "expect", "nemesis"}) ? anywhere : nullptr;
@@ -115,6 +129,7 @@ class MentionFinder {
     if (top == "result" || (top == "show" && key == "claim")) return inFigure;
     if (top == "knobs") return key == "path" ? pathContext() : nullptr;
     if (top == "system") return path_.size() > 2 && namesGroupInSystem() ? anywhere : nullptr;
+    if (top == "expect" && path_.size() == 2) return inCondition<&MeasureWords::of, inExpectedOf>;
     if (top == "expect" && path_.back() == "of") return inExpectedOf;
     const bool isTarget =
         top == "faults" && (find_fault_verb(key) != nullptr || isOneOf(key, {"to", "endpoint", "call"}));

@@ -13,6 +13,7 @@
 #include "scenario/checks/check_links.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/expectations/condition_words.h"
 #include "scenario/language/call_defaults.h"
 #include "text/quoted.h"
 #include "text/replace.h"
@@ -32,6 +33,26 @@ constexpr std::pair<std::string_view, std::string_view> kStartingSettings[] = {
 // Diagnostics quote the names of groups and keys, whatever their wording.
 bool mentions(const std::string& error, std::string_view name) {
   return error.find(in_quotes(name)) != std::string::npos;
+}
+
+// An expectation in words stays in words, unless only a map can express the result.
+EditedText withExpectationKey(const std::string& text, const std::string& position, const SettingChange& change) {
+  const YamlPath item{"expect", position}, path{"expect", position, change.path};
+  const auto itemOf = [&](const std::string& source) {
+    const YamlNode root = parse_map(source).value_or(empty_map());
+    const YamlNode* node = yaml_at(root, item);
+    return node != nullptr ? *node : empty_map();
+  };
+  const auto edit = [&](const std::string& source) {
+    return change.yaml.empty() ? without_yaml_key(source, path) : with_yaml_value(source, path, change.yaml);
+  };
+  const YamlNode written = itemOf(text);
+  if (!written.is_text()) return edit(text);
+  return with_yaml_value(text, item, flow_yaml(expectation_map(written)))
+      .and_then(edit)
+      .and_then([&](const std::string& edited) {
+        return with_yaml_value(text, item, flow_yaml(expectation_in_words(itemOf(edited))));
+      });
 }
 
 }  // namespace
@@ -314,11 +335,7 @@ EditedText SystemBuilder::withSetting(const ScenarioPart& part, const SettingCha
   if (value != nullptr && value->is_text() && !value->is_none())
     if (const auto read = read_parameter(field->parameter, value->text, DataFiles(source_.directory)); !read)
       return tl::unexpected(read.error().text);
-  if (part.type == ScenarioPart::Type::expectation) {
-    const YamlPath path{"expect", part.name, change.path};
-    return change.yaml.empty() ? without_yaml_key(source_.text, path)
-                               : with_yaml_value(source_.text, path, change.yaml);
-  }
+  if (part.type == ScenarioPart::Type::expectation) return withExpectationKey(source_.text, part.name, change);
   if (part.type == ScenarioPart::Type::group && change.path == kNameField) {
     const std::string error = nameError(change.yaml);
     if (!error.empty()) return tl::unexpected(error);

@@ -123,7 +123,10 @@ Stage read_stage(const YamlNode& node, const YamlNode& root, Reporter& reporter)
   std::vector<YamlNode> goals;
   for (const YamlNode* owner : {&node, &root})
     for (const YamlNode* goal : items_at(*owner, "goals")) {
-      if (text_at(*goal, "label").empty()) reporter.error(goal->place, "a goal needs a `label`, which students see");
+      if (text_at(*goal, "label").empty())
+        reporter.error(
+            goal->place, "a goal needs a `label`, which students see",
+            goal->is_text() ? "write it as a map, such as { label: Success, metric: success_rate, ... }" : "");
       goals.push_back(*goal);
     }
   put(stage.node, "goals", list_node(std::move(goals)));

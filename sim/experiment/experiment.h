@@ -78,10 +78,15 @@ struct Published {
 };
 std::string_view relation_prefix(Published::Relation relation);  // "", "at most " or "at least "
 
-// A bound on the mean of a measure, in its base unit.
+inline constexpr std::string_view kAllInvariants = "all";
+
+// A bound on the mean of a measure, in its base unit, or the demand that no run violates some invariants.
 struct Condition {
-  std::size_t measure = 0;
+  std::size_t measure = 0;  // this and the bounds are unused with `invariants`
   std::optional<double> at_least = {}, at_most = {};
+  std::string invariants = {};  // a name or kAllInvariants
+
+  bool is_of_invariants() const { return !invariants.empty(); }
 };
 
 struct Experiment {

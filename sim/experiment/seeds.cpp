@@ -78,9 +78,10 @@ std::optional<Seeds> read_seeds(std::string_view text) {
   for (std::size_t begin = 0; begin <= text.size();) {
     const std::string_view item = text.substr(begin, text.find(',', begin) - begin);
     begin += item.size() + 1;
-    const std::size_t dots = item.find("..");
-    const auto first = read_one_seed(item.substr(0, dots));
-    const auto last = dots == std::string_view::npos ? first : read_one_seed(item.substr(dots + 2));
+    const std::string_view separator = item.find("..") != std::string_view::npos ? ".." : " to ";
+    const std::size_t at = item.find(separator);
+    const auto first = read_one_seed(item.substr(0, at));
+    const auto last = at == std::string_view::npos ? first : read_one_seed(item.substr(at + separator.size()));
     if (!first || !last || *first > *last || *last - *first >= kMaxSeeds - count) return std::nullopt;
     count += ranges.emplace_back(SeedRange{*first, *last}).count();
   }

@@ -41,7 +41,7 @@ class Seeds {
   std::vector<std::uint64_t> ends_;  // number of seeds up to the end of each range
 };
 
-// What read_seeds() accepts, for error messages.
+// What read_seeds() accepts, for error messages. It also reads FIRST to LAST.
 inline constexpr std::string_view kSeedsForm =
     "FIRST..LAST such as 1..300 or a list such as 1,5,10..20, with no seed twice and at most a million seeds";
 std::optional<Seeds> read_seeds(std::string_view text);

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "experiment/analysis/drift.h"
+#include "experiment/analysis/invariant_runs.h"
 #include "patterns/registry.h"
 #include "run/bottleneck.h"
 #include "run/harm_tally.h"
@@ -40,9 +41,13 @@ void shorten(RunResult& result) {
   result.story.clear();
   std::erase_if(result.expectations,
                 [](const ExpectationFinding& found) { return found.finding.verdict == Verdict::held; });
-  std::erase_if(result.invariants, [](const InvariantFinding& invariant) {
-    return invariant.breach_is_expected || (invariant.breach_count == 0 && invariant.doubt_count == 0);
-  });
+  for (InvariantFinding& invariant : result.invariants) {
+    invariant.claim.clear();
+    if (!invariant.breach_is_expected) continue;
+    invariant.breaches.clear();
+    invariant.doubts.clear();
+    invariant.doubt_count = 0;
+  }
 }
 
 std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
@@ -196,6 +201,7 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
     trial.figures.push_back(figure);
   }
   add_drift(trial, experiment, *result);
+  for (const InvariantFinding& invariant : result->invariants) add_invariant_state(trial, invariant);
   return trial;
 }
 

@@ -10,6 +10,7 @@
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "scenario/expectations/condition_words.h"
 #include "scenario/expectations/multiple.h"
 #include "scenario/faults/fault_plan.h"
 #include "scenario/faults/read_faults.h"
@@ -91,7 +92,8 @@ Draft draft_of(const ScenarioText& text, const LoadOptions& options) {
     item.entries.insert(item.entries.begin(), {"id", {}, text_node(id)});
     draft.faults.push_back(std::move(item));
   }
-  for (YamlNode& item : take_list(root, "expect")) {
+  for (const YamlNode& written : take_list(root, "expect")) {
+    YamlNode item = expectation_map(written);
     const std::string variant = text_at(item, "variant");
     if (!item.is_map() || !compared_with(item).empty() || (!variant.empty() && variant != options.variant)) continue;
     erase(item, "variant");

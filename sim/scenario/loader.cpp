@@ -16,7 +16,9 @@
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/language.h"
 #include "scenario/language/manifest_fragment.h"
+#include "scenario/language/path_hint.h"
 #include "scenario/language/settings.h"
+#include "scenario/language/several_values.h"
 #include "scenario/library.h"
 #include "scenario/read_choices.h"
 #include "scenario/read_scenario.h"
@@ -232,7 +234,8 @@ class Loader {
     }
     Place place = change.path_place;
     place.column += static_cast<int>(setting.error().offset);
-    found.error(place, setting.error().text, setting.error().note);
+    const std::string hint = path_hint(root, change.path);
+    found.error(place, setting.error().text, hint.empty() ? setting.error().note : hint);
   }
 
   void check_choice(const std::vector<ReadVariant>& variants) {
@@ -256,6 +259,19 @@ class Loader {
   Reporter reporter_;
   std::vector<Override> overrides_;
 };
+
+tl::expected<std::vector<Scenario>, Diagnostics> load_with_notes(const ScenarioText& text,
+                                                                 const std::optional<YamlNode>& root,
+                                                                 const Reporter& reporter, const LoadOptions& options,
+                                                                 bool each) {
+  const auto load = [&](const LoadOptions& tried) { return Loader(text, root, reporter, tried).load(each); };
+  const auto errors_of = [&](const LoadOptions& tried) {
+    const auto loaded = load(tried);
+    return loaded ? Diagnostics() : loaded.error();
+  };
+  return load(options).map_error(
+      [&](const Diagnostics& errors) { return with_vary_notes(errors, errors_of, options); });
+}
 
 ScenarioText text_at(std::string text, const FoundScenario& found) {
   ScenarioText out{std::move(text), found.path, found.name, found.path, "."};
@@ -284,13 +300,13 @@ ParsedScenario::ParsedScenario(const ScenarioText& text) : text_(text) {
 }
 
 tl::expected<Scenario, Diagnostics> ParsedScenario::load(const LoadOptions& options) const {
-  return Loader(text_, root_, reporter_, options).load(false).map([](std::vector<Scenario> chosen) {
+  return load_with_notes(text_, root_, reporter_, options, false).map([](std::vector<Scenario> chosen) {
     return std::move(chosen.front());
   });
 }
 
 tl::expected<std::vector<Scenario>, Diagnostics> ParsedScenario::load_each(const LoadOptions& options) const {
-  return Loader(text_, root_, reporter_, options).load(true);
+  return load_with_notes(text_, root_, reporter_, options, true);
 }
 
 std::string ParsedScenario::declared_path(std::string_view path) const {
@@ -305,9 +321,10 @@ void ParsedScenario::drop_knobs() {
 
 void ParsedScenario::ask_for(const std::vector<std::string>& figures) {
   if (!root_ || !root_->is_map()) return;
-  YamlNode sentence = text_node({});
-  for (const std::string& figure : figures) sentence.text += fmt::format("{{{}}}", figure);
-  sentence.place = {reporter_.add_source("--measure", sentence.text, true), 1, 1};
+  YamlNode sentence = list_node({});
+  sentence.place = {reporter_.add_source("--measure", {}, true), 1, 1};
+  for (const std::string& figure : figures)
+    sentence.items.push_back(text_node(figure, {reporter_.add_source("--measure", figure, true), 1, 1}));
   std::erase_if(root_->entries, [](const YamlEntry& entry) { return entry.key == "result"; });
   root_->entries.push_back({"result", sentence.place, std::move(sentence)});
 }

@@ -1,6 +1,4 @@
 #include "scenario/read_scenario.h"
-#include "kit/nothing_lost.h"
-#include "scenario/checks/group_checks.h"
 
 #include <algorithm>
 #include <map>
@@ -12,6 +10,7 @@
 #include "patterns/registry.h"
 #include "scenario/checks/check_inputs.h"
 #include "scenario/checks/idle_settings.h"
+#include "scenario/checks/invariant_names.h"
 #include "scenario/checks/totals.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/expectations/read_expectations.h"
@@ -26,28 +25,6 @@
 
 namespace orrery {
 namespace {
-
-// The names of the invariants that the system's checkers hold, each once.
-std::vector<std::string> checker_names(const std::vector<ReadGroup>& groups) {
-  std::vector<std::string> names;
-  const auto add = [&](const std::string& name) {
-    if (std::ranges::count(names, name) == 0) names.push_back(name);
-  };
-  const SystemGraph& system = system_of(groups.front().group.values);
-  for (const GroupSpec& group : system.groups()) {
-    // Another variant, or a setting, may give the group a direct client.
-    for (const auto& checker : make_checkers(*group.kind, {group.name, group.nodes, &group.values}))
-      add(checker->name());
-    if (group.kind->store || group.kind->consumer) add(NothingLost({}).name());
-    if (can_be_idempotent(*group.kind)) add(std::string(kEffectsOnce));
-    if (group.kind->store) add(std::string(kCopiesAgree));
-    if (!group.handlers.empty()) add(std::string(kAllOrUndone));
-    const GroupChecks checks = checks_of(system, group);
-    for (const auto& checker : checks.checkers) add(checker->name());
-    for (const OmittedInvariant& omitted : checks.omitted) add(omitted.name);
-  }
-  return names;
-}
 
 void check_placement(LoadContext& load, const Fields& fields, const std::vector<ReadGroup>& groups,
                      const ReadNetwork& network) {
@@ -121,7 +98,7 @@ Scenario read_scenario(LoadContext& load, const YamlNode& root, const std::strin
   // Parameters that are wrong make no checkers, nor does a kind that is not known.
   const bool has_checkers = !load.reporter.has_errors() && !system.groups.empty();
   std::vector<std::string> checkers;
-  if (has_checkers) checkers = checker_names(system.groups);
+  if (has_checkers) checkers = invariant_names(system_of(system.groups.front().group.values));
 
   ReadNetwork network =
       read_network(load, fields.node("network"), fields.place_of("network"), system.groups, references);

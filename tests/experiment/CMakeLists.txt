@@ -4,7 +4,8 @@ orrery_tests(experiment
   LINKS orrery_experiment)
 
 add_library(nfs_flock MODULE nfs_flock.cpp)
-foreach(name answers capacity charts factors histograms links nfs report slurm statsmodels steady store tuning tuning_quality studies)
+foreach(name answers capacity charts factors histograms language links nfs report slurm statsmodels steady store
+             tuning tuning_quality studies)
   orrery_python_test("experiment: ${name}" ${name}_test.py
     ENVIRONMENT ORRERY_NFS_FLOCK=$<TARGET_FILE:nfs_flock>)
 endforeach()

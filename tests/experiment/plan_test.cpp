@@ -46,9 +46,10 @@ TEST_CASE("a range of values is written out, by steps or by a factor") {
   CHECK(expand_values("1ms to 9ms times 2").value() == Texts{"1ms", "2ms", "4ms", "8ms"});
   CHECK(expand_values("poisson rate=5/s to 15/s by 5/s").value() ==
         Texts{"poisson rate=5/s", "poisson rate=10/s", "poisson rate=15/s"});
+  CHECK(expand_values("3 to 5").value() == Texts{"3", "4", "5"});
   CHECK(expand_values("75ms..150ms").value() == Texts{"75ms..150ms"});
   for (const char* wrong :
-       {"3 to 9", "9 to 3 by 1", "1ms to 5MB by 1ms", "3 to 9 by 0", "3 to 9 times 1", "a to b by 1"})
+       {"3s to 9s", "0.5 to 2", "9 to 3 by 1", "1ms to 5MB by 1ms", "3 to 9 by 0", "3 to 9 times 1", "a to b by 1"})
     CHECK_FALSE(expand_values(wrong).has_value());
 }
 

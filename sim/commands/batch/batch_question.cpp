@@ -64,7 +64,7 @@ tl::expected<experiment::Question, std::string> question_of(const BatchOptions& 
     question.set.push_back(*std::move(change));
   }
   for (const std::string& one : options.vary) {
-    auto factor = experiment::read_factor(one);
+    auto factor = experiment::read_factor(one, question);
     if (!factor) return tl::unexpected(fmt::format("orrery batch: --vary: {}\n", factor.error()));
     question.vary.push_back(*std::move(factor));
   }

@@ -121,9 +121,11 @@ class BatchChecks {
     std::vector<GateCheck> checks;
     for (const experiment::Condition& condition : experiment_.target) {
       const experiment::LevelFigures& figures = summary_.figures[condition.measure][level];
-      const experiment::Attainment attainment = experiment::attainment_of_condition(condition, figures);
+      const experiment::Attainment attainment = experiment::attainment_of_condition(condition, summary_, level);
       checks.push_back({"target: " + experiment::condition_text(experiment_, condition), attainment_code(attainment),
-                        attained_text(experiment_.measures[condition.measure].unit, figures, attainment)});
+                        condition.is_of_invariants()
+                            ? experiment::invariants_result_text(condition, summary_, level)
+                            : attained_text(experiment_.measures[condition.measure].unit, figures, attainment)});
     }
     return checks;
   }

@@ -24,10 +24,12 @@ Answer with_busiest(Answer row, const NamedGroup& busiest) {
   return row;
 }
 
-Answer condition_row(const Level& level, const Condition& condition, const Measure& measure,
-                     const LevelFigures& figures) {
-  const Attainment attainment = attainment_of_condition(condition, figures);
-  Answer row = attainment_row(level, attainment);
+Answer condition_row(const Experiment& experiment, const Summary& summary, const Condition& condition,
+                     std::size_t level) {
+  const Measure& measure = experiment.measures[condition.measure];
+  const LevelFigures& figures = summary.figures[condition.measure][level];
+  const Attainment attainment = attainment_of_condition(condition, summary, level);
+  Answer row = attainment_row(experiment.levels[level], attainment);
   row["measure"] = measure.text;
   row["label"] = measure.label();
   row["unit"] = base_unit_text(measure.unit);
@@ -35,6 +37,17 @@ Answer condition_row(const Level& level, const Condition& condition, const Measu
   row["at_most"] = condition.at_most ? Answer(*condition.at_most) : Answer();
   row["finite_mean"] = figures.finite > 0 ? Answer(figures.finite_mean.value) : Answer();
   row["undecided"] = attainment == Attainment::undecided;
+  if (!condition.is_of_invariants()) return row;
+  // The row counts the violations in a run.
+  double violations = 0;
+  for (const auto& [name, runs] : named_invariants(summary.invariants[level], condition.invariants))
+    violations += runs.violations;
+  const std::size_t ended = figures.total() - figures.aborted;
+  row["measure"] = "invariants: " + condition.invariants;
+  row["label"] = condition_text(experiment, condition);
+  row["unit"] = base_unit_text(MetricUnit::count);
+  row["at_most"] = 0.0;
+  row["finite_mean"] = ended > 0 ? Answer(violations / static_cast<double>(ended)) : Answer();
   return row;
 }
 
@@ -88,8 +101,7 @@ Answer answer_tables(const Experiment& experiment, const Summary& summary) {
     tables["target"].push_back(with_busiest(attainment_row(level, attainment), summary.bottlenecks[i]));
     tables["target"].back()["undecided"] = attainment == Attainment::undecided;
     for (const Condition& one : experiment.target)
-      tables["conditions"].push_back(
-          condition_row(level, one, experiment.measures[one.measure], summary.figures[one.measure][i]));
+      tables["conditions"].push_back(condition_row(experiment, summary, one, i));
   }
   return tables;
 }

@@ -21,6 +21,13 @@ std::string bottleneck_text(const NamedGroup& busiest) {
   return busiest.group.empty() ? "-" : fmt::format("{}, {:.0f}% utilised", busiest.group, 100 * busiest.mean);
 }
 
+std::string violated_names(const InvariantTally& tally) {
+  std::vector<std::string_view> names;
+  for (const auto& [name, runs] : tally)
+    if (runs.violated > 0) names.push_back(name);
+  return names.empty() ? "-" : fmt::to_string(fmt::join(names, ", "));
+}
+
 void locate_limit(TargetLimit& limit, const Experiment& experiment, const Summary& summary) {
   const auto attainment = [&](std::size_t level) { return attainment_of(experiment, summary, level); };
   const auto meets = [&](std::size_t level) { return attainment(level) >= Attainment::met; };
@@ -141,7 +148,7 @@ std::string unanswered_levels_text(const Experiment& experiment, const Summary& 
   std::vector<std::size_t> undecided, missed;
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     const LevelFigures& figures = summary.figures[condition.measure][level];
-    const Attainment attainment = attainment_of_condition(condition, figures);
+    const Attainment attainment = attainment_of_condition(condition, summary, level);
     if (attainment == Attainment::undecided) undecided.push_back(level);
     if (attainment <= Attainment::missed && attainment_with(condition, figures, 0, 0) >= Attainment::met)
       missed.push_back(level);
@@ -156,17 +163,48 @@ std::string unanswered_levels_text(const Experiment& experiment, const Summary& 
   return text;
 }
 
+// Names the levels that do not meet a condition on invariants, grouped by the reason.
+std::string invariant_levels_text(const Experiment& experiment, const Summary& summary, const Condition& condition) {
+  constexpr std::size_t kReasonsMax = 3;
+  std::vector<std::pair<std::string, std::vector<std::size_t>>> reasons;
+  for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
+    if (attainment_of_condition(condition, summary, level) >= Attainment::met) continue;
+    std::string reason = invariants_result_text(condition, summary, level);
+    auto same = std::ranges::find_if(reasons, [&](const auto& one) { return one.first == reason; });
+    if (same == reasons.end()) same = reasons.insert(same, {std::move(reason), {}});
+    same->second.push_back(level);
+  }
+  std::vector<std::string> parts;
+  for (const auto& [reason, levels] : std::span(reasons).first(std::min(reasons.size(), kReasonsMax)))
+    parts.push_back(reason + levels_text(experiment, levels));
+  if (reasons.size() > kReasonsMax) parts.emplace_back("conditions.csv has the other levels");
+  return parts.empty() ? "" : fmt::format(" Invariants: {}.", fmt::join(parts, "; "));
+}
+
 }  // namespace
 
-Attainment attainment_of_condition(const Condition& condition, const LevelFigures& figures) {
-  return attainment_with(condition, figures, figures.unanswered_low,
-                         std::max(figures.unanswered_low, figures.unanswered_high));
+Attainment attainment_of_condition(const Condition& condition, const Summary& summary, std::size_t level) {
+  const LevelFigures& figures = summary.figures[condition.measure][level];
+  if (!condition.is_of_invariants())
+    return attainment_with(condition, figures, figures.unanswered_low,
+                           std::max(figures.unanswered_low, figures.unanswered_high));
+  // One violation proves the miss, so this result is never within noise.
+  const Verdict verdict = invariants_verdict(summary.invariants[level], condition.invariants);
+  if (verdict == Verdict::failed || figures.aborted > 0 || figures.total() == 0) return Attainment::surely_missed;
+  return verdict == Verdict::held ? Attainment::surely_met : Attainment::undecided;
+}
+
+std::string invariants_result_text(const Condition& condition, const Summary& summary, std::size_t level) {
+  const LevelFigures& figures = summary.figures[condition.measure][level];
+  if (figures.aborted > 0 && invariants_verdict(summary.invariants[level], condition.invariants) != Verdict::failed)
+    return fmt::format("{} of {} runs were aborted", figures.aborted, figures.total());
+  return invariants_reason(summary.invariants[level], condition.invariants, figures.total());
 }
 
 Attainment attainment_of(const Experiment& experiment, const Summary& summary, std::size_t level) {
   Attainment worst = Attainment::surely_met;
   for (const Condition& condition : experiment.target)
-    worst = std::min(worst, attainment_of_condition(condition, summary.figures[condition.measure][level]));
+    worst = std::min(worst, attainment_of_condition(condition, summary, level));
   return worst;
 }
 
@@ -213,7 +251,11 @@ std::vector<TargetLimit> limits_of(const Experiment& experiment, const Summary& 
 }
 
 std::string condition_text(const Experiment& experiment, const Condition& condition) {
+  if (condition.is_of_invariants())
+    return condition.invariants == kAllInvariants ? "all invariants hold" : condition.invariants + " holds";
   const Measure& measure = experiment.measures[condition.measure];
+  if (condition.at_least && condition.at_least == condition.at_most)
+    return fmt::format("{} exactly {}", measure.name, mean_text(measure.unit, *condition.at_least));
   std::vector<std::string> bounds;
   if (condition.at_least) bounds.push_back("at least " + mean_text(measure.unit, *condition.at_least));
   if (condition.at_most) bounds.push_back("at most " + mean_text(measure.unit, *condition.at_most));
@@ -233,7 +275,8 @@ std::string target_text(const Experiment& experiment, const Summary& summary) {
     lead = compared_limits_text(experiment, limits_of(experiment, summary)) + met_levels_text(experiment, summary, met);
   else if (answer.empty())
     answer = met.empty() ? " It is not met." : fmt::format(" It is met{}.", levels_text(experiment, met));
-  for (const Condition& one : experiment.target) answer += unanswered_levels_text(experiment, summary, one);
+  for (const Condition& one : experiment.target)
+    answer += (one.is_of_invariants() ? invariant_levels_text : unanswered_levels_text)(experiment, summary, one);
   return fmt::format("{}Target: {}.{}", lead, fmt::join(conditions, ", and "), answer);
 }
 
@@ -248,6 +291,10 @@ TextTable target_table(const Experiment& experiment, const Summary& summary) {
          queue.runs == 0 ? "-"
                          : fmt::format("{} in {} of {} runs", queue.group, queue.runs, experiment.seeds.count())});
   }
+  if (std::ranges::none_of(experiment.target, &Condition::is_of_invariants)) return table;
+  table.front().emplace_back("violated invariants");
+  for (std::size_t level = 0; level < experiment.levels.size(); ++level)
+    table[level + 1].push_back(violated_names(summary.invariants[level]));
   return table;
 }
 

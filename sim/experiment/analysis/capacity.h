@@ -10,10 +10,10 @@
 namespace orrery::experiment {
 
 // The means decide. A result is sure if their 95% intervals agree with it.
-// It is undecided if it depends on requests that were never answered.
+// It is undecided if it depends on requests that were never answered, or on invariants that were not checked.
 enum class Attainment : std::uint8_t { surely_missed, missed, undecided, met, surely_met };
 Attainment attainment_of(const Experiment& experiment, const Summary& summary, std::size_t level);
-Attainment attainment_of_condition(const Condition& condition, const LevelFigures& figures);
+Attainment attainment_of_condition(const Condition& condition, const Summary& summary, std::size_t level);
 std::string_view attainment_text(Attainment attainment);  // as a table's cell
 
 // All levels, the best by the first measure first. Those that miss the target come last; without a target, those whose
@@ -35,7 +35,9 @@ struct TargetLimit {
 // Along the first numeric factor, for each combination of the others.
 std::vector<TargetLimit> limits_of(const Experiment& experiment, const Summary& summary);
 
-// "p99 latency of user at most 200 ms"
+// Of a condition on invariants: "nothing-lost is violated in 5 of 5 runs".
+std::string invariants_result_text(const Condition& condition, const Summary& summary, std::size_t level);
+// "p99 latency of user at most 200 ms", "all invariants hold"
 std::string condition_text(const Experiment& experiment, const Condition& condition);
 // The answer to the target, in sentences; empty without one.
 std::string target_text(const Experiment& experiment, const Summary& summary);

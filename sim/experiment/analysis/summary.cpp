@@ -200,6 +200,7 @@ void add_diagnoses(Summary& summary, const Experiment& experiment, const Store& 
   for (const Diagnosis& one : diagnoses)
     if (one.kind == Diagnosis::kUnmodelled) ++summary.unmodelled[one.subject];
   summary.steadiness.push_back(steadiness_of(experiment, summary, level, diagnoses));
+  summary.invariants.push_back(tally_invariants(diagnoses));
   summary.growing_queues.push_back(most_named(diagnoses, Diagnosis::kQueueGrowth));
   for (std::size_t measure = 0; measure < summary.figures.size(); ++measure) {
     LevelFigures& figures = summary.figures[measure][level];

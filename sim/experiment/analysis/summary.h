@@ -12,6 +12,7 @@
 #include "experiment/analysis/comparison.h"
 #include "experiment/analysis/drift.h"
 #include "experiment/analysis/factorial/effects.h"
+#include "experiment/analysis/invariant_runs.h"
 #include "experiment/analysis/number_text.h"
 #include "experiment/analysis/statistics.h"
 #include "experiment/experiment.h"
@@ -85,6 +86,7 @@ struct Summary {
   std::vector<Steadiness> steadiness = {};  // by level
   TuningResult tuning = {};
   BatchHarms harms = {};
+  std::vector<InvariantTally> invariants = {};  // by level
 };
 inline constexpr std::size_t kFailedRunsKept = 100;
 

@@ -6,33 +6,19 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "experiment/planning/target.h"
 #include "scenario/document/text_file.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/fields.h"
 #include "scenario/language/language.h"
+#include "text/quoted.h"
 
 namespace orrery::experiment {
 
 namespace fs = std::filesystem;
 
 namespace {
-
-ConditionText read_condition_node(LoadContext& load, const YamlNode& node, std::string place) {
-  const Fields fields(load, node, language::target, "this condition", node.place);
-  if (!fields.is_map()) return {};
-  const auto text = [&](std::string_view key, std::string_view before = {}, std::string_view after = {}) {
-    const YamlNode* given = fields.node(key);
-    return given == nullptr
-               ? std::string()
-               : fmt::format("{}{}{}", before, read_scalar(load, *given, "a value", key).value_or(""), after);
-  };
-  const bool has_bound = fields.has("at_least") || fields.has("at_most");
-  if (has_bound == fields.has("is") && !fields.has_unknown_keys())
-    load.reporter.error(node.place, "this condition needs either 'is', or at least one of 'at_least' and 'at_most'");
-  const auto statistic = fields.value<std::string>("stat");
-  return {(statistic ? *statistic + " " : "") + text("metric") + text("of", " of ") + text("during", " during "),
-          text(has_bound ? "at_least" : "is"), text(has_bound ? "at_most" : "is"), std::move(place)};
-}
 
 class QuestionReader {
  public:
@@ -66,14 +52,14 @@ class QuestionReader {
     for (const YamlNode* item : fields_.items("vary")) read_factor_item(*item);
     for (const YamlNode* item : fields_.items("published")) read_published(*item);
     for (const YamlNode* item : fields_.items("target"))
-      out_.target.push_back(
-          read_condition_node(load_, *item, fmt::format("{}:{}:{}", file_, item->place.line, item->place.column)));
+      out_.target.push_back(read_condition_node(load_, *item, place_text(item->place)));
     out_.find = text("find");
     return std::move(out_);
   }
 
  private:
   std::string text(std::string_view key) const { return fields_.value<std::string>(key).value_or(""); }
+  std::string place_text(Place place) const { return fmt::format("{}:{}:{}", file_, place.line, place.column); }
 
   void check_version() {
     const auto version = fields_.value<std::int64_t>("experiment");
@@ -136,6 +122,7 @@ class QuestionReader {
                                                 entry.key, values.size(), factor.paths.front(), factor.rows.size()),
                                     "to run every combination, put each path in a separate item");
       factor.paths.push_back(entry.key);
+      factor.places.push_back(place_text(entry.key_place));
       for (std::size_t i = 0; i < values.size(); ++i) factor.rows[i].push_back(values[i]);
     }
     if (out_.objectives.empty() && !is_tuned_) levels_ *= factor.rows.size();
@@ -149,7 +136,8 @@ class QuestionReader {
     if (entry.value.is_text()) given.push_back(entry.value);
     std::vector<std::string> values;
     for (const YamlNode& one : given) {
-      if (const auto added = append_values(values, override_text(one)); !added) {
+      const std::string item = with_range_spelled(out_, entry.key, override_text(one));
+      if (const auto added = append_values(values, item); !added) {
         load_.reporter.error(one.place, added.error());
         return {};
       }
@@ -169,7 +157,7 @@ class QuestionReader {
       return node == nullptr ? std::string() : read_scalar(load_, *node, "a value", key).value_or("");
     };
     out_.published.push_back({word("level"), word("measure"), word("stat"), bound("is"), bound("within"),
-                              word("because"), fmt::format("{}:{}:{}", file_, item.place.line, item.place.column)});
+                              word("because"), place_text(item.place)});
   }
 
   LoadContext& load_;
@@ -183,10 +171,11 @@ class QuestionReader {
 }  // namespace
 
 tl::expected<ConditionText, std::string> read_condition(const std::string& text) {
-  const std::string map = text.starts_with('{') ? text : fmt::format("{{ {} }}", text);
+  const bool is_map = text.starts_with('{') || find_unquoted(text, ":") < find_unquoted(text, " of ");
+  const std::string written = !is_map || text.starts_with('{') ? text : fmt::format("{{ {} }}", text);
   Reporter reporter;
-  const int source = reporter.add_source("--target", map, true);
-  const auto root = parse_yaml(map, reporter, source);
+  const int source = reporter.add_source("--target", written, true);
+  const auto root = is_map ? parse_yaml(written, reporter, source) : text_node(written, {source, 1, 1});
   LoadContext load{reporter, "."};
   const ConditionText condition = root ? read_condition_node(load, *root, "--target") : ConditionText();
   if (reporter.has_errors()) return tl::unexpected(reporter.errors().str());

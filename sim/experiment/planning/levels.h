@@ -23,6 +23,7 @@ struct Factor {
   std::vector<std::string> paths;  // settings of the scenario; `variant` and `scenario` stand for themselves
   std::vector<std::vector<std::string>> rows;  // a value of each path
   std::string directory = {};                  // where files under `scenario` are looked for first
+  std::vector<std::string> places = {};        // for messages: FILE:LINE:COLUMN of each path; empty: --vary
 };
 
 // All errors are phrases.

@@ -8,15 +8,13 @@
 #include <fmt/ranges.h>
 
 #include "core/value_text.h"
-#include "patterns/aliases.h"
 #include "patterns/registry.h"
+#include "scenario/expectations/measure_words.h"
 #include "text/quoted.h"
 
 namespace orrery::experiment {
 
 namespace {
-
-constexpr std::string_view kQuotientWord = " per ";
 
 // Removes the word and what follows it, and returns the latter.
 std::optional<std::string> take_clause(std::string& text, std::string_view word) {
@@ -28,7 +26,7 @@ std::optional<std::string> take_clause(std::string& text, std::string_view word)
 }
 
 std::size_t figure_count(const AskedMeasure& measure) {
-  return find_unquoted(measure.text, kQuotientWord) == std::string::npos ? 1 : 2;
+  return find_quotient_word(measure.text) == std::string::npos ? 1 : 2;
 }
 
 std::string joined_request(std::span<const Expectation> figures) {
@@ -71,22 +69,28 @@ tl::expected<AskedMeasure, std::string> read_measure(std::string text) {
   // Only the name of an operation can have braces.
   if (text.find_first_of("{}") < text.find(" of ") || find_closing_brace("{" + text + "}", 0) != text.size() + 1)
     return tl::unexpected(fmt::format("a measure is written without braces, found {}", in_quotes(text)));
+  if (std::min(find_unquoted(text, " <= "), find_unquoted(text, " >= ")) != std::string::npos)
+    return tl::unexpected(
+        fmt::format("a measure has no bound, found {}; write a condition as a --target of `orrery "
+                    "batch`, or under `expect` in the scenario",
+                    in_quotes(text)));
   measure.text = std::move(text);
   return measure;
 }
 
 tl::expected<void, std::string> add_histogram(std::vector<AskedMeasure>& asked, std::string text) {
   const std::string name = take_clause(text, " as ").value_or("");
-  const std::string first_word = text.substr(0, text.find(' '));
-  const Metric* metric = find_metric(declared_name(NameCategory::metric, first_word));
-  if (metric == nullptr || find_unquoted(text, kQuotientWord) != std::string::npos ||
+  const MeasureWords words = split_measure(text);
+  const Metric* metric = find_metric(words.metric_name());
+  if (metric == nullptr || words.statistic || words.variant || find_quotient_word(text) != std::string::npos ||
       find_unquoted(text, " every ") != std::string::npos)
     return tl::unexpected(fmt::format(
         "expected METRIC [of GROUP] [during A..B] [as NAME], such as 'latency of client', found {}", in_quotes(text)));
   if (metric->form != MetricForm::histogram)
-    return tl::unexpected(first_word + " is a single value; choose a metric with many samples, such as latency");
+    return tl::unexpected(words.metric_name() +
+                          " is a single value; choose a metric with many samples, such as latency");
   const std::string prefix(kHistogramPrefix);
-  auto measure = std::ranges::find(asked, prefix + text, &AskedMeasure::text);
+  auto measure = std::ranges::find_if(asked, [&](const auto& one) { return is_same_measure(one.text, prefix + text); });
   if (measure == asked.end())
     measure = asked.insert(measure, AskedMeasure{prefix + text, name.empty() ? name : prefix + name});
   if (!measure->histogram_label.empty()) return tl::unexpected(fmt::format("{} is given twice", in_quotes(text)));
@@ -105,12 +109,18 @@ std::string figure_request(const Expectation& figure) {
 std::vector<std::string> figure_requests(const std::vector<AskedMeasure>& measures) {
   std::vector<std::string> requests;
   for (const AskedMeasure& measure : measures) {
-    std::string dividend = measure.text;
-    const auto divisor = take_clause(dividend, kQuotientWord);
-    requests.push_back(std::move(dividend));
-    if (divisor) requests.push_back(*divisor);
+    const std::size_t per = find_quotient_word(measure.text);
+    requests.push_back(measure.text.substr(0, per));
+    if (per != std::string::npos) requests.push_back(measure.text.substr(per + kQuotientWord.size()));
   }
   return requests;
+}
+
+std::string origin_of(const Diagnostic& diagnostic, const std::vector<AskedMeasure>& measures) {
+  for (const AskedMeasure& measure : measures)
+    if (diagnostic.file == "--measure" && std::ranges::count(figure_requests({measure}), diagnostic.source_line) > 0)
+      return measure.origin;
+  return {};
 }
 
 std::vector<Measure> measures_of(const std::vector<AskedMeasure>& asked, const std::vector<Expectation>& figures) {
@@ -158,6 +168,24 @@ tl::expected<void, std::string> add_series(Experiment& experiment, std::vector<A
                                              one.text, duration_text(end), duration_text(*every)));
   }
   return {};
+}
+
+tl::expected<double, std::string> read_measured_value(MetricUnit unit, const std::string& text) {
+  const auto as_double = [](auto figure) { return static_cast<double>(figure); };
+  const auto read = [&]() -> Read<double> {
+    switch (unit) {
+      case MetricUnit::duration:
+        return read_duration(text).map([](Duration duration) { return static_cast<double>(duration.nanoseconds()); });
+      case MetricUnit::memory: return read_memory(text).map(as_double);
+      case MetricUnit::bytes: return read_size(text).map(as_double);
+      case MetricUnit::percent: return read_percent(text);
+      case MetricUnit::rate: return read_rate(text);
+      case MetricUnit::count:
+      case MetricUnit::ratio: break;
+    }
+    return read_number(text);
+  };
+  return read().map_error([](const ValueError& error) { return error.text; });
 }
 
 std::string measure_in_words(std::string measure) {

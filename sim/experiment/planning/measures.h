@@ -18,6 +18,7 @@ struct AskedMeasure {
   std::string name = {};  // may be empty
   std::optional<Duration> every = {};
   std::string histogram_label = {};
+  std::string origin = {};  // for messages, if it is not --measure: another option, or FILE:LINE:COLUMN
 };
 // The error is a phrase.
 tl::expected<AskedMeasure, std::string> read_measure(std::string text);
@@ -29,6 +30,8 @@ tl::expected<Duration, std::string> read_window_length(const std::string& text);
 std::string figure_request(const Expectation& figure);
 // For ParsedScenario::ask_for(): a quotient needs two figures.
 std::vector<std::string> figure_requests(const std::vector<AskedMeasure>& measures);
+// The origin of the measure that a diagnostic of --measure points into; empty if that option is the origin.
+std::string origin_of(const Diagnostic& diagnostic, const std::vector<AskedMeasure>& measures);
 // `figures` are those of a scenario that was asked for figure_requests(asked).
 std::vector<Measure> measures_of(const std::vector<AskedMeasure>& asked, const std::vector<Expectation>& figures);
 
@@ -41,6 +44,9 @@ struct SeriesOptions {
 // measures_of(). The error is a phrase.
 tl::expected<void, std::string> add_series(Experiment& experiment, std::vector<AskedMeasure>& asked,
                                            const std::vector<Expectation>& figures, const SeriesOptions& options);
+
+// A value such as 200ms or 99%, in its base unit. The error is a phrase.
+tl::expected<double, std::string> read_measured_value(MetricUnit unit, const std::string& text);
 
 // "leaderless time of server"
 std::string measure_in_words(std::string measure);

@@ -10,8 +10,11 @@
 
 #include "core/value_text.h"
 #include "experiment/planning/measures.h"
+#include "experiment/planning/target.h"
 #include "experiment/tuning/objectives.h"
 #include "run/outline.h"
+#include "run/summary_queries.h"
+#include "scenario/language/several_values.h"
 #include "scenario/loader.h"
 #include "text/quoted.h"
 
@@ -39,11 +42,29 @@ tl::expected<std::vector<std::string>, std::string> own_measures(const ScenarioT
   return measures;
 }
 
+// For a scenario that names no figure: the success rate of each group of clients, or else the first figure that
+// `run --metrics` prints.
+std::vector<AskedMeasure> default_measures(const Scenario& scenario) {
+  std::vector<AskedMeasure> measures;
+  for (const Group& group : scenario.groups)
+    if (group.kind->has_operations) measures.push_back({"success_rate of " + group.name});
+  if (!measures.empty()) return measures;
+  const SummaryQuery first = summary_queries(scenario).at(0);
+  return {{fmt::format("{}{}{}{}{}", first.query.statistic, first.query.statistic.empty() ? "" : " ",
+                       first.query.metric->name, first.of.empty() ? "" : " of ", first.of)}};
+}
+
 // Loads the scenarios of levels from texts that are parsed once.
 class Loading {
  public:
-  Loading(const Question& question, const std::vector<Factor>& factors, const std::vector<AskedMeasure>& measures)
-      : question_(question), factors_(factors), requests_(figure_requests(measures)) {}
+  // The scenarios also expect the invariants of `target`.
+  Loading(const Question& question, const std::vector<Factor>& factors, const std::vector<AskedMeasure>& measures,
+          std::vector<Condition> target = {})
+      : question_(question),
+        factors_(factors),
+        measures_(measures),
+        target_(std::move(target)),
+        requests_(figure_requests(measures)) {}
 
   tl::expected<Scenario, std::string> load(const Level& level) {
     std::string name = question_.scenario;
@@ -62,12 +83,16 @@ class Loading {
     const bool is_first = parsed_.empty();
     auto parsed = parsed_.find(name);
     if (parsed == parsed_.end()) {
-      const auto text = text_of(question_, name);
+      const auto text = text_of(question_, name).and_then([&](const ScenarioText& written) {
+        return with_invariants_expected(written, target_);
+      });
       if (!text) return tl::unexpected(text.error());
       parsed = parsed_.emplace(name, ParsedScenario(*text)).first;
       parsed->second.ask_for(requests_);
     }
-    auto scenario = parsed->second.load(options).map_error([](const Diagnostics& errors) { return errors.str(); });
+    auto scenario = parsed->second.load(options).map_error(
+        [&](const Diagnostics& errors) { return with_origins(errors, level).str(); });
+    if (scenario) scenario->warnings = with_origins(scenario->warnings, level);
     // The first level defines the measures, and a figure of another variant has no metric there.
     if (scenario && is_first && std::ranges::count(scenario->result.figures, "", &Expectation::subject) > 0)
       return tl::unexpected(
@@ -76,6 +101,20 @@ class Loading {
   }
 
  private:
+  // The loader attributes every override to --set, and every measure to --measure.
+  Diagnostics with_origins(const Diagnostics& diagnostics, const Level& level) const {
+    std::vector<Diagnostic> list(diagnostics.begin(), diagnostics.end());
+    for (Diagnostic& one : list) {
+      if (std::string origin = origin_of(one, measures_); !origin.empty()) one.file = std::move(origin);
+      auto value = level.values.begin();
+      for (const Factor& factor : factors_)
+        for (std::size_t i = 0; i < factor.paths.size(); ++i)
+          if (is_of_override(one, factor.paths[i], *value++))
+            one.file = factor.places.empty() ? "--vary" : factor.places[i];
+    }
+    return Diagnostics(std::move(list));
+  }
+
   // A varied value goes before its varied parts, which it would otherwise overwrite.
   void add_override(LoadOptions& options, const std::string& path, const std::string& value) const {
     const auto part = std::find_if(options.overrides.begin() + std::ssize(question_.set), options.overrides.end(),
@@ -85,6 +124,8 @@ class Loading {
 
   const Question& question_;
   const std::vector<Factor>& factors_;
+  const std::vector<AskedMeasure>& measures_;
+  const std::vector<Condition> target_;
   const std::vector<std::string> requests_;
   std::map<std::string, ParsedScenario> parsed_;
 };
@@ -95,25 +136,6 @@ std::vector<Factor> factors_of(const Question& question, const Scenario& scenari
   Factor variants{{std::string(kVariant)}, {}};
   for (const Variant& variant : scenario.variants) variants.rows.push_back({variant.id});
   return {variants};
-}
-
-// A bound of the unit; what is no such figure is a phrase of what was expected.
-tl::expected<double, std::string> read_figure(MetricUnit unit, const std::string& text) {
-  const auto as_double = [](auto figure) { return static_cast<double>(figure); };
-  const auto read = [&]() -> Read<double> {
-    switch (unit) {
-      case MetricUnit::duration:
-        return read_duration(text).map([](Duration duration) { return static_cast<double>(duration.nanoseconds()); });
-      case MetricUnit::memory: return read_memory(text).map(as_double);
-      case MetricUnit::bytes: return read_size(text).map(as_double);
-      case MetricUnit::percent: return read_percent(text);
-      case MetricUnit::rate: return read_rate(text);
-      case MetricUnit::count:
-      case MetricUnit::ratio: break;
-    }
-    return read_number(text);
-  };
-  return read().map_error([](const ValueError& error) { return error.text; });
 }
 
 // Where the text is, among those that there are; the first where it is empty.
@@ -155,7 +177,7 @@ tl::expected<Published, std::string> read_published(const PublishedText& text, c
     figure.resize(times);
   }
   const MetricUnit unit = published.baseline ? MetricUnit::ratio : experiment.measures[*measure].unit;
-  const auto value = read_figure(unit, figure);
+  const auto value = read_measured_value(unit, figure);
   if (!value) return tl::unexpected("is: " + value.error());
   published.value = *value;
   if (text.within.empty()) return published;
@@ -167,7 +189,7 @@ tl::expected<Published, std::string> read_published(const PublishedText& text, c
     published.tolerance = *share * *value;
     return published;
   }
-  const auto tolerance = read_figure(unit, text.within);
+  const auto tolerance = read_measured_value(unit, text.within);
   if (!tolerance) return tl::unexpected("within: " + tolerance.error());
   published.tolerance = *tolerance;
   return published;
@@ -195,16 +217,18 @@ class Planner {
     out_.seeds = question_.seeds;
     out_.precision = question_.precision;
     out_.is_judged = question_.is_judged;
+    out_.find = question_.find;
     factors_ = factors_of(question_, *scenario);
     if (const Done checked = check_objectives(question_, factors_); !checked)
       return tl::unexpected(refuse(checked.error()).error());
     return name_levels(*text)
-        .and_then([&] { return read_measures(*text); })
+        .and_then([&] { return read_measures(*text, *scenario); })
         .and_then([&] { return choose_example(); })
         .and_then([&] { return plan_series(); })
         .and_then([&] { return load_levels(); })
         .and_then([&] { return read_published_values(); })
-        .and_then([&] { return read_target(); })
+        .and_then([&] { return complete_target(out_, question_.target); })
+        .and_then([&] { return expect_invariants(); })
         .and_then([&] { return complete_tuning(); })
         .map([&] {
           add_notes(*scenario);
@@ -269,9 +293,10 @@ class Planner {
     return {};
   }
 
-  Done read_measures(const ScenarioText& text) {
+  Done read_measures(const ScenarioText& text, const Scenario& scenario) {
     const auto is_measured = [&](const ObjectiveText& one) { return !is_cost(one.text, out_.paths); };
-    const bool asks_nothing = question_.measures.empty() && question_.target.empty() &&
+    const auto is_of_invariants = [](const ConditionText& one) { return !one.invariants.empty(); };
+    const bool asks_nothing = question_.measures.empty() && std::ranges::all_of(question_.target, is_of_invariants) &&
                               std::ranges::none_of(question_.objectives, is_measured);
     const auto texts = asks_nothing ? own_measures(text) : question_.measures;
     if (!texts) return tl::unexpected(texts.error());
@@ -281,15 +306,10 @@ class Planner {
       asked_.push_back(*std::move(measure));
     }
     if (const Done added = add_objectives(out_, question_, asked_); !added) return refuse(added.error());
-    for (const ConditionText& one : question_.target)
-      if (std::ranges::count(asked_, one.measure, &AskedMeasure::text) == 0) asked_.push_back({one.measure});
+    out_.target = add_target_measures(question_.target, asked_);
     for (const std::string& one : question_.histograms)
       if (const Done added = add_histogram(asked_, one); !added) return refuse("histogram: " + added.error());
-    if (asked_.empty())
-      return tl::unexpected(
-          fmt::format("orrery batch: {} has no metrics in its result sentence; specify one, such as "
-                      "--measure 'p99 latency of client'\n",
-                      text.name));
+    if (asked_.empty()) asked_ = default_measures(scenario);
     return {};
   }
 
@@ -351,21 +371,15 @@ class Planner {
     return {};
   }
 
-  Done read_target() {
-    out_.find = question_.find;
-    for (const ConditionText& one : question_.target) {
-      const auto measure =
-          static_cast<std::size_t>(std::ranges::find(asked_, one.measure, &AskedMeasure::text) - asked_.begin());
-      Condition& condition = out_.target.emplace_back(Condition{measure});
-      for (const auto& [text, bound] :
-           {std::pair{&one.at_least, &condition.at_least}, {&one.at_most, &condition.at_most}}) {
-        if (text->empty()) continue;
-        const auto figure = read_figure(out_.measures[measure].unit, *text);
-        if (!figure) return tl::unexpected(fmt::format("{}: error: {}\n", one.place, figure.error()));
-        *bound = *figure;
-      }
-      if (condition.at_least && condition.at_most && *condition.at_least > *condition.at_most)
-        return tl::unexpected(fmt::format("{}: error: at_least is above at_most\n", one.place));
+  // The levels were first loaded from the user's own text, so that errors and warnings have its line numbers.
+  Done expect_invariants() {
+    if (std::ranges::none_of(out_.target, &Condition::is_of_invariants)) return {};
+    Loading loading(question_, factors_, asked_, out_.target);
+    for (Level& level : out_.levels) {
+      auto scenario = loading.load(level);
+      if (!scenario) return tl::unexpected(scenario.error());
+      scenario->warnings = std::move(level.scenario.warnings);
+      level.scenario = *std::move(scenario);
     }
     return {};
   }
@@ -401,15 +415,31 @@ std::string scenario_beside(const std::string& directory, const std::string& sce
                                                                              : scenario;
 }
 
-tl::expected<Factor, std::string> read_factor(std::string_view text) {
+std::string with_range_spelled(const Question& question, const std::string& path, std::string_view item) {
+  const std::optional<std::string> spelled = dotted_range_in_words(item);
+  if (!spelled || question.scenario.empty() || path == kScenario || path == kVariant) return std::string(item);
+  const auto text = text_of(question, question.scenario);
+  if (!text) return std::string(item);
+  const ParsedScenario parsed(*text);
+  const auto errors_of = [&](const LoadOptions& options) {
+    const auto scenario = parsed.load(options);
+    return scenario ? Diagnostics() : scenario.error();
+  };
+  LoadOptions options{question.variant, question.set};
+  options.overrides.emplace_back(path, item);
+  return has_several_values(errors_of, options, question.set.size()) ? *spelled : std::string(item);
+}
+
+tl::expected<Factor, std::string> read_factor(std::string_view text, const Question& question) {
   const std::size_t equals = find_unquoted(text, "=");
   if (equals == std::string_view::npos || equals == 0 || equals + 1 == text.size())
     return tl::unexpected(
         fmt::format("expected PATH=VALUE,VALUE such as system.server.count=3,5,7, found {}", in_quotes(text)));
+  Factor factor{{std::string(text.substr(0, equals))}, {}};
   std::vector<std::string> values;
   for (const std::string_view item : split_values(text.substr(equals + 1)))
-    if (const auto added = append_values(values, item); !added) return tl::unexpected(added.error());
-  Factor factor{{std::string(text.substr(0, equals))}, {}};
+    if (const auto added = append_values(values, with_range_spelled(question, factor.paths.front(), item)); !added)
+      return tl::unexpected(added.error());
   factor.rows.reserve(values.size());
   for (std::string& value : values) factor.rows.push_back({std::move(value)});
   return factor;

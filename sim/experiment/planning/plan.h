@@ -25,9 +25,12 @@ struct PublishedText {
 
 // A condition of a target, as it is written.
 struct ConditionText {
-  std::string measure;  // "p99 latency of client"
-  std::string at_least, at_most;
-  std::string place;  // for messages
+  std::string measure = {};  // "p99 latency of client"
+  std::string at_least = {}, at_most = {};
+  std::string place = {};       // for messages
+  std::string invariants = {};  // a name or "all", in place of a measure and its bounds
+  std::string name = {};        // for the measure, after `as`
+  bool is_in_words = false;     // then `measure` can also be the name of a measure
 };
 
 struct ObjectiveText {
@@ -69,8 +72,12 @@ tl::expected<std::vector<Factor>, std::string> varied_factors(const Question& qu
 // The path of the scenario if the directory has such a file; otherwise the name unchanged.
 std::string scenario_beside(const std::string& directory, const std::string& scenario);
 
-// "PATH=VALUE,VALUE,..." as --vary takes it; a value may be several, as expand_values() has them. The error is a
-// phrase.
-tl::expected<Factor, std::string> read_factor(std::string_view text);
+// "LOW to HIGH" for an item "LOW..HIGH" of a factor, unless the setting takes that as one value, as an election timeout
+// does. Any other item is returned unchanged. The question gives the scenario, its variant and its overrides.
+std::string with_range_spelled(const Question& question, const std::string& path, std::string_view item);
+
+// "PATH=VALUE,VALUE,..." as --vary takes it; a value may be several, as expand_values() has them. Without a scenario in
+// the question, LOW..HIGH is one value. The error is a phrase.
+tl::expected<Factor, std::string> read_factor(std::string_view text, const Question& question = {});
 
 }  // namespace orrery::experiment

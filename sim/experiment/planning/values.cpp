@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "text/decimal.h"
 #include "text/quoted.h"
 
 namespace orrery::experiment {
@@ -105,14 +106,19 @@ tl::expected<std::vector<std::string>, std::string> expand_values(std::string_vi
                                       in_quotes(text), why.empty() ? "" : fmt::format(" ({})", why)));
   };
   const std::string_view rest = text.substr(to + kTo.size());
-  const bool is_sum = rest.find(" by ") != std::string_view::npos;
+  const bool is_sum = rest.find(" by ") != std::string_view::npos || rest.find(" times ") == std::string_view::npos;
   const std::string_view word = is_sum ? " by " : " times ";
   const std::size_t at = rest.find(word);
-  if (at == std::string_view::npos) return refuse();
+  const bool has_step = at != std::string_view::npos;
   auto first = read_quantity(text.substr(0, to));
   const auto last = read_quantity(without_spaces(rest.substr(0, at)));
-  const auto step = read_quantity(without_spaces(rest.substr(at + word.size())));
+  const auto step = read_quantity(has_step ? without_spaces(rest.substr(at + word.size())) : "1");
   if (!first || !last || !step || !last->prefix.empty() || !step->prefix.empty()) return refuse();
+  const auto is_whole = [](const Quantity& end) {
+    return end.unit.symbol.empty() && end.number == std::round(end.number);
+  };
+  if (!has_step && !(is_whole(*first) && is_whole(*last)))
+    return refuse("add a step with 'by' or 'times'; only whole numbers without a unit need none");
   if (first->number == 0 && first->unit.symbol.empty()) first->unit = last->unit;
   if (!last->unit.converts_to(first->unit) ||
       !(is_sum ? step->unit.converts_to(first->unit) : step->unit.symbol.empty()))
@@ -139,6 +145,14 @@ tl::expected<std::vector<std::string>, std::string> expand_values(std::string_vi
     number = is_sum ? low + static_cast<double>(values.size()) * by : std::round(number * by * 1e6) / 1e6;
   }
   return values;
+}
+
+std::optional<std::string> dotted_range_in_words(std::string_view text) {
+  const std::size_t dots = text.find("..");
+  if (dots == std::string_view::npos || text.find(" to ") != std::string_view::npos) return std::nullopt;
+  const std::string_view low = without_spaces(text.substr(0, dots)), rest = without_spaces(text.substr(dots + 2));
+  if (!read_quantity(low) || !begins_with_number(rest)) return std::nullopt;
+  return fmt::format("{} to {}", low, rest);
 }
 
 tl::expected<void, std::string> append_values(std::vector<std::string>& values, std::string_view item) {

@@ -13,10 +13,13 @@ namespace orrery::experiment {
 
 inline constexpr std::size_t kMaxLevels = 10'000;
 
-// "3 to 9 by 2" is 3, 5, 7, 9 and "1ms to 8ms times 2" is 1ms, 2ms, 4ms, 8ms. Units may be mixed: "500ms to 2s by
-// 500ms". Text before the first number precedes every value: "poisson rate=5/s to 15/s by 5/s". Any other text is one
-// value. The error is a phrase.
+// "3 to 9 by 2" is 3, 5, 7, 9 and "1ms to 8ms times 2" is 1ms, 2ms, 4ms, 8ms. Whole numbers without a unit need no
+// step: "1 to 8". Units may be mixed: "500ms to 2s by 500ms". Text before the first number precedes every value:
+// "poisson rate=5/s to 15/s by 5/s". Any other text is one value. The error is a phrase.
 tl::expected<std::vector<std::string>, std::string> expand_values(std::string_view text);
+
+// "1 to 8 by 2" for "1..8 by 2". Nothing unless two dots stand between two numbers.
+std::optional<std::string> dotted_range_in_words(std::string_view text);
 
 // Appends the values of the next item of a list. The error is a phrase.
 tl::expected<void, std::string> append_values(std::vector<std::string>& values, std::string_view item);

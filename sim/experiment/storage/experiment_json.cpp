@@ -42,6 +42,7 @@ void fields(Condition& condition, const Visit& visit) {
   visit("measure", condition.measure);
   visit("at_least", condition.at_least);
   visit("at_most", condition.at_most);
+  visit("invariants", condition.invariants);
 }
 template <class Visit>
 void fields(Dimension& factor, const Visit& visit) {

@@ -8,6 +8,7 @@
 #include "core/value_text.h"
 #include "experiment/storage/experiment_json.h"
 #include "scenario/diagnostics.h"
+#include "scenario/expectations/measure_words.h"
 #include "text/quoted.h"
 #include "text/words.h"
 
@@ -128,15 +129,19 @@ tl::expected<void, std::string> add_objectives(Experiment& experiment, const Que
                                         in_quotes(one.text)));
     Objective& objective = experiment.tuning.objectives.emplace_back(
         Objective{read->text, read->name.empty() ? read->text : read->name, one.is_maximised});
-    auto known = std::ranges::find_if(
-        asked, [&](const AskedMeasure& measure) { return measure.text == read->text || measure.name == read->text; });
+    auto known = std::ranges::find_if(asked, [&](const AskedMeasure& measure) {
+      return is_same_measure(measure.text, read->text) || measure.name == read->text;
+    });
     if (known == asked.end() && is_cost(read->text, experiment.paths)) {
       // A formula is too long for a column or an axis.
       if (read->name.empty() && read->text.find_first_of("+*") != std::string::npos)
         objective.name = experiment.tuning.objectives.front().name == "cost" ? "second cost" : "cost";
       continue;
     }
-    if (known == asked.end()) known = asked.insert(known, *read);
+    if (known == asked.end()) {
+      known = asked.insert(known, *read);
+      if (question.file.empty()) known->origin = one.is_maximised ? "--maximise" : "--minimise";
+    }
     if (!read->name.empty()) known->name = read->name;
     objective.measure = known - asked.begin();
   }

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "experiment/analysis/invariant_runs.h"
 #include "experiment/tuning/objectives.h"
 #include "experiment/tuning/optimiser.h"
 #include "output/interrupt.h"
@@ -39,7 +40,15 @@ class RunScorer {
   RunScorer(const Experiment& wave, const Store& store, std::size_t level, std::uint64_t seed)
       : wave_(wave), store_(store), level_(level), seed_(seed, seed), diagnoses_(store.diagnoses(level, seed_)) {}
 
-  bool has_violation() const { return std::ranges::count(diagnoses_, Diagnosis::kViolations, &Diagnosis::kind) > 0; }
+  // A violation that the scenario expects counts only if the target names its invariant.
+  bool has_violation() const {
+    const auto is_violated = [&](const Condition& condition) {
+      return condition.is_of_invariants() &&
+             invariants_verdict(tally_invariants(diagnoses_), condition.invariants) == Verdict::failed;
+    };
+    return std::ranges::count(diagnoses_, Diagnosis::kViolations, &Diagnosis::kind) > 0 ||
+           std::ranges::any_of(wave_.target, is_violated);
+  }
 
   tuning::Score score() const {
     tuning::Score score;
@@ -48,6 +57,7 @@ class RunScorer {
       score.losses[i] = objective.loss(objective.measure ? figure(*objective.measure) : objective.costs[level_]);
     }
     for (const Condition& condition : wave_.target) {
+      if (condition.is_of_invariants()) continue;
       const Measure& measure = wave_.measures[condition.measure];
       std::ranges::copy(
           excesses_of(condition, measure.unit, figure(condition.measure),

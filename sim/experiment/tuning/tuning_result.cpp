@@ -25,7 +25,8 @@ Finalist finalist_at(const Experiment& experiment, const Summary& summary, const
   Finalist finalist{level};
   if (attainment_of(experiment, summary, level) < Attainment::met) finalist.result = Finalist::Result::missed_target;
   for (const Condition& condition : experiment.target)
-    finalist.left_out = std::max(finalist.left_out, summary.figures[condition.measure][level].left_out);
+    if (!condition.is_of_invariants())
+      finalist.left_out = std::max(finalist.left_out, summary.figures[condition.measure][level].left_out);
   for (const Objective& objective : experiment.tuning.objectives) {
     if (!objective.measure) {
       finalist.objectives.emplace_back(Estimate{objective.costs[level], {}});
@@ -54,6 +55,7 @@ tuning::Losses losses_of(const Experiment& experiment, const Finalist& finalist)
 double target_excess(const Experiment& experiment, const Summary& summary, std::size_t level) {
   double most = -HUGE_VAL;
   for (const Condition& condition : experiment.target) {
+    if (condition.is_of_invariants()) continue;
     const LevelFigures& figures = summary.figures[condition.measure][level];
     if (figures.finite < figures.total()) return HUGE_VAL;
     for (const double excess : excesses_of(condition, experiment.measures[condition.measure].unit,

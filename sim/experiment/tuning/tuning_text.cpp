@@ -116,7 +116,9 @@ class TuningConclusion {
     std::vector<std::string> parts;
     for (const Condition& one : experiment_.target) {
       parts.push_back(condition_text(experiment_, one));
-      if (has_values)
+      if (has_values && one.is_of_invariants())
+        parts.back() += " (" + invariants_result_text(one, summary_, first_.level) + ")";
+      else if (has_values)
         parts.back() += " (measured: " + condition_value(experiment_, summary_, one.measure, first_.level) + ")";
     }
     return fmt::format("{}", fmt::join(parts, ", and "));
@@ -132,7 +134,7 @@ class TuningConclusion {
   std::string missed_target() const {
     const bool has_unanswered = std::ranges::any_of(experiment_.target, [&](const Condition& one) {
       const LevelFigures& figures = summary_.figures[one.measure][first_.level];
-      return figures.unanswered_low != 0 || figures.unanswered_high != 0;
+      return !one.is_of_invariants() && (figures.unanswered_low != 0 || figures.unanswered_high != 0);
     });
     return fmt::format(
         "There is no winner: the search confirmed no combination that meets the target. The closest is {}. The target "

@@ -9,12 +9,15 @@
 #include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "scenario/diagnostics.h"
+#include "scenario/expectations/measure_words.h"
 #include "scenario/expectations/measured_operation.h"
 #include "scenario/expectations/read_expectations.h"
+#include "scenario/language/everyday_names.h"
 #include "services/metrics/data_report.h"
 #include "services/metrics/fault_delays.h"
 #include "services/metrics/link_metrics.h"
 #include "services/metrics/load_metrics.h"
+#include "text/ascii.h"
 #include "text/quoted.h"
 #include "text/words.h"
 
@@ -27,9 +30,7 @@ using GuardError = tl::unexpected<std::string>;
 tl::expected<const Metric*, std::string> guarded_metric(std::string_view name, std::string_view statistic) {
   const Metric* metric = find_metric(declared_name(NameCategory::metric, name));
   if (metric == nullptr) {
-    std::vector<std::string_view> known;
-    for (const Metric* declared : metrics()) known.push_back(declared->name);
-    const std::string nearest = did_you_mean(name, known);
+    const std::string nearest = metric_hint(name);
     return GuardError(fmt::format("unknown metric {}; {}", in_quotes(name),
                                   nearest.empty() ? "`orrery list metrics` shows them all" : nearest));
   }
@@ -65,21 +66,20 @@ tl::expected<std::vector<NodeId>, std::string> guarded_nodes(const SystemGraph& 
 tl::expected<MetricGuard, std::string> read_metric_guard(const SystemGraph& system, std::string_view text) {
   const std::size_t sign = std::min({find_unquoted(text, "<"), find_unquoted(text, ">"), text.size()});
   const bool is_strict = !text.substr(std::min(sign + 1, text.size())).starts_with('=');
-  std::vector<std::string_view> subject = words(text.substr(0, sign));
+  const MeasureWords measure = split_measure(text.substr(0, sign));
   const std::vector<std::string_view> limit = words(text.substr(std::min(sign + (is_strict ? 1 : 2), text.size())));
-  std::string operation;
-  if (const auto of = std::ranges::find(subject, "of"); subject.end() - of >= 4) {
-    operation = without_double_quotes(std::string_view(of[1].begin(), subject.end()[-3].end()));
-    subject.erase(of, subject.end() - 2);
-  }
-  const std::size_t count = subject.size();
-  if (limit.size() != 1 || count < 3 || count > 4 || subject[count - 2] != "of")
+  if (limit.size() != 1 || measure.metric.empty() || measure.of.value_or("").empty() || measure.variant ||
+      measure.during)
     return GuardError(
         fmt::format("expected a bound such as 'max replication_lag of db <= 500ms', found {}", in_quotes(text)));
-  const std::string_view statistic = count == 4 ? subject[0] : std::string_view();
-  const auto metric = guarded_metric(subject[count - 3], statistic);
+  constexpr std::string_view kOf = " of ";
+  const std::size_t of = measure.of->rfind(kOf);
+  const bool has_operation = of != std::string_view::npos;
+  const std::string operation = has_operation ? without_double_quotes(ascii::trimmed(measure.of->substr(0, of))) : "";
+  const std::string_view statistic = measure.statistic.value_or("");
+  const auto metric = guarded_metric(measure.metric_name(), statistic);
   if (!metric) return GuardError(metric.error());
-  auto nodes = guarded_nodes(system, subject.back(), **metric);
+  auto nodes = guarded_nodes(system, ascii::trimmed(measure.of->substr(has_operation ? of + kOf.size() : 0)), **metric);
   if (!nodes) return GuardError(nodes.error());
   const std::string error =
       operation.empty() ? "" : operation_error(**metric, *system.group_of(nodes->front()), operation);

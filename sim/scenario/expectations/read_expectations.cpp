@@ -12,9 +12,12 @@
 #include "kit/metric.h"
 #include "patterns/aliases.h"
 #include "patterns/registry.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/expectations/condition_words.h"
 #include "scenario/expectations/measured_operation.h"
 #include "scenario/expectations/multiple.h"
 #include "scenario/expectations/warm_up.h"
+#include "scenario/language/everyday_names.h"
 #include "services/deployment/deployment_events.h"
 #include "services/metrics/data_report.h"
 #include "services/metrics/fault_delays.h"
@@ -95,9 +98,12 @@ std::vector<std::string> link_names(const Scenario& scenario, std::string_view w
 
 class ExpectationReader {
  public:
-  ExpectationReader(LoadContext& load, const YamlNode& item, const ExpectedOf& expected_of,
+  // `item` is a map. With `is_in_words`, the user has not written its keys, so messages do not name them.
+  ExpectationReader(LoadContext& load, const YamlNode& item, const ExpectedOf& expected_of, bool is_in_words,
                     std::string what = "this expectation")
       : load_(load),
+        item_(item),
+        is_in_words_(is_in_words),
         expected_of_(expected_of),
         references_(expected_of.references),
         fields_(load, item, language::expectation, std::move(what), item.place) {
@@ -189,17 +195,11 @@ class ExpectationReader {
       load_.reporter.error(
           subject_place("metric"),
           fmt::format("unknown metric {}; metrics are: {}", in_quotes(out_.subject), one_of(known, 20)),
-          did_you_mean(out_.subject, known));
+          metric_hint(out_.subject));
       return nullptr;
     }
     out_.statistic = fields_.value<std::string>("stat").value_or("");
-    if (metric->form == MetricForm::histogram && !fields_.has("stat"))
-      load_.reporter.error(fields_.place_of("metric"),
-                           fmt::format("the metric '{}' has many samples: set 'stat' to {}", metric->name,
-                                       kStatisticChoices));
-    if (metric->form == MetricForm::figure && fields_.has("stat"))
-      load_.reporter.error(fields_.place_of("stat"),
-                           fmt::format("the metric '{}' is a single value: remove 'stat'", metric->name));
+    check_statistic(load_.reporter, item_, *metric, is_in_words_);
     if (!is_of_links) check_source(*metric);
     if (!out_.during) out_.warm_up = warm_up_of(*metric, expected_of_.warm_up);
     return metric;
@@ -482,7 +482,7 @@ class ExpectationReader {
         load_.reporter.error(
             node->place,
             fmt::format(
-                "{}: {}", key,
+                "{}{}", is_in_words_ ? "" : fmt::format("{}: ", key),
                 out_.than.empty() && read_multiple(*text)
                     ? "a multiple of another variant's value is allowed only in 'at_least' and 'at_most' of a metric"
                     : figure.error().text));
@@ -491,7 +491,8 @@ class ExpectationReader {
     }
     if (least && most && *least > *most)
       load_.reporter.error(fields_.place_of("at_most"),
-                           fmt::format("at_least ({}) is greater than at_most ({})", *out_.at_least, *out_.at_most));
+                           fmt::format("{} ({}) is greater than {} ({})", is_in_words_ ? "the lower bound" : "at_least",
+                                       *out_.at_least, is_in_words_ ? "the upper bound" : "at_most", *out_.at_most));
     if (out_.is && (out_.at_least || out_.at_most))
       load_.reporter.error(fields_.place_of("is"), "'is' cannot be combined with at_least or at_most");
   }
@@ -541,6 +542,8 @@ class ExpectationReader {
     return kinds;
   }
   LoadContext& load_;
+  const YamlNode& item_;
+  const bool is_in_words_;
   const ExpectedOf& expected_of_;
   const References& references_;
   const Fields fields_;
@@ -569,13 +572,30 @@ bool check_variant(LoadContext& load, const YamlNode& variant, const ExpectedOf&
   return false;
 }
 
-std::optional<Expectation> read_figure(LoadContext& load, const YamlNode& item, const ExpectedOf& expected_of) {
-  return ExpectationReader(load, item, expected_of, "this placeholder").read_figure();
+void check_statistic(Reporter& reporter, const YamlNode& map, const Metric& metric, bool is_in_words) {
+  const YamlEntry* statistic = map.find("stat");
+  const bool has_statistic = statistic != nullptr && !statistic->value.is_none();
+  const std::string rest = fmt::format("{}{}{}", metric.name, map.find("of") ? " of " : "", text_at(map, "of"));
+  if (metric.form == MetricForm::histogram && !has_statistic)
+    reporter.error(map.find("metric")->key_place,
+                   fmt::format("the metric '{}' has many samples: {} {}", metric.name,
+                               is_in_words ? "begin with" : "set 'stat' to", kStatisticChoices),
+                   is_in_words ? fmt::format("did you mean {}?", in_quotes("p99 " + rest)) : "");
+  if (metric.form == MetricForm::figure && has_statistic)
+    reporter.error(statistic->key_place, fmt::format("the metric '{}' is a single value: remove {}", metric.name,
+                                                     in_quotes(is_in_words ? statistic->value.text : "stat")));
+}
+
+std::optional<Expectation> read_figure(LoadContext& load, const YamlNode& item, const ExpectedOf& expected_of,
+                                       std::string what) {
+  return ExpectationReader(load, item, expected_of, true, std::move(what)).read_figure();
 }
 
 std::vector<Expectation> read_expectations(LoadContext& load, const Fields& scenario, const ExpectedOf& expected_of) {
   std::vector<Expectation> out;
-  for (const YamlNode* item : scenario.items("expect")) {
+  for (const YamlNode* written : scenario.items("expect")) {
+    const std::optional<YamlNode> item = read_expectation_map(load.reporter, *written);
+    if (!item) continue;
     const YamlEntry* only = item->find("variant");
     const std::vector<std::string_view> others = compared_with(*item);
     const bool is_other = std::find(others.begin(), others.end(), expected_of.variant) != others.end();
@@ -583,8 +603,9 @@ std::vector<Expectation> read_expectations(LoadContext& load, const Fields& scen
       check_variant(load, only->value, expected_of);
       continue;
     }
-    std::optional<Expectation> expectation = ExpectationReader(load, *item, expected_of).read();
+    std::optional<Expectation> expectation = ExpectationReader(load, *item, expected_of, written->is_text()).read();
     if (!expectation) continue;
+    expectation->text = flow_text(*written);
     out.push_back(std::move(*expectation));
   }
   return out;

@@ -29,8 +29,11 @@ struct ExpectedOf {
 // be missing here.
 std::vector<Expectation> read_expectations(LoadContext& load, const Fields& scenario, const ExpectedOf& expected_of);
 
-// The figure of a sentence: a metric without bounds, as a map with the keys of an expectation.
-std::optional<Expectation> read_figure(LoadContext& load, const YamlNode& item, const ExpectedOf& expected_of);
+// A metric without bounds, from the measure_map() of its words. `what` names it in messages: "this placeholder".
+std::optional<Expectation> read_figure(LoadContext& load, const YamlNode& item, const ExpectedOf& expected_of,
+                                       std::string what);
+// Reports if the map of a metric with many samples lacks `stat`, or that of a single value has it.
+void check_statistic(Reporter& reporter, const YamlNode& map, const Metric& metric, bool is_in_words);
 // Reports where there is no variant of this name, and returns false.
 bool check_variant(LoadContext& load, const YamlNode& variant, const ExpectedOf& expected_of);
 // Reports if `links` lacks the name.

@@ -7,6 +7,7 @@
 #include "core/value_text.h"
 #include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/expectations/measure_words.h"
 #include "services/metrics/data_report.h"
 #include "services/metrics/fault_delays.h"
 #include "services/metrics/link_metrics.h"
@@ -17,7 +18,14 @@
 namespace orrery {
 namespace {
 
-constexpr std::string_view kFigureExample = "{success_rate of client during 2s..10s}";
+std::string placeholder_note() { return "a placeholder is written as {success_rate of client during 2s..10s}"; }
+
+// A sentence is told of each variant, or once of those that it names.
+void check_sentence_variants(Reporter& reporter, Place place, const Sentence& sentence) {
+  const auto count = std::ranges::count(sentence.figures, "", &Expectation::variant);
+  if (count == 0 || count == std::ssize(sentence.figures)) return;
+  reporter.error(place, "if one placeholder names a variant, all must: {VARIANT: METRIC of SELECTOR during WINDOW}");
+}
 
 class SentenceReader {
  public:
@@ -37,7 +45,7 @@ class SentenceReader {
       at = close + 1;
     }
     out_.texts.emplace_back(text_.substr(at));
-    check_variants();
+    check_sentence_variants(load_.reporter, node_.place, out_);
     return std::move(out_);
   }
 
@@ -50,68 +58,35 @@ class SentenceReader {
   std::size_t find_brace(std::size_t from) const { return text_.find_first_of("{}", from); }
   Place place(std::size_t at) const { return load_.reporter.place_within(node_.place, text_, at); }
   Sentence refuse(std::size_t at, std::string_view text) {
-    load_.reporter.error(place(at), std::string(text), fmt::format("a placeholder is written as {}", kFigureExample));
+    load_.reporter.error(place(at), std::string(text), placeholder_note());
     return {};
   }
 
-  // [VARIANT:] [STAT] METRIC [of SELECTOR] [during WINDOW]
   void read_between(std::size_t begin, std::size_t end) {
-    YamlNode figure = empty_map();
-    figure.place = begin == 0 ? node_.place : place(begin - 1);
-    const auto find = [&](std::string_view word) { return std::min(find_unquoted(text_, word, begin), end); };
-    const auto add = [&](std::string_view key, std::size_t from, std::size_t to) {
-      from = std::min(text_.find_first_not_of(' ', from), to);
-      while (to > from && text_[to - 1] == ' ') --to;
-      const YamlNode value = text_node(std::string(text_.substr(from, to - from)), place(from));
-      figure.entries.push_back({std::string(key), value.place, value});
-    };
-    if (const std::size_t colon = find(": "); colon < find(" of ")) {
-      add("variant", begin, colon);
-      begin = colon + 2;
-    }
-    if (const std::size_t during = find(" during "); during < end) {
-      add("during", during + 8, end);
-      // The id of a fault alone: as long as it lasts.
-      std::string& window = figure.entries.back().value.text;
-      if (window.find("..") == std::string::npos) window += fmt::format("..{}.end", window);
-      end = during;
-    }
-    if (const std::size_t of = find(" of "); of < end) {
-      add("of", of + 4, end);
-      end = of;
-    }
-    begin = std::min(text_.find_first_not_of(' ', begin), end);
-    if (begin == end) {
-      refuse(begin, "this placeholder names no metric");
+    const MeasureWords words = split_measure(text_.substr(begin, end - begin));
+    const PlaceOfPart place_of = places_in(load_.reporter, node_);
+    const bool has_braces = begin > 0;
+    if (words.metric.empty()) {
+      load_.reporter.error(place_of(words.metric),
+                           has_braces ? "this placeholder names no metric" : "no metric is named",
+                           has_braces ? placeholder_note() : "write a measure such as: p99 latency of client");
       return;
     }
-    if (const std::size_t space = find(" "); text_.find_first_not_of(' ', space) < end) {
-      add("stat", begin, space);
-      begin = space;
-    }
-    add("metric", begin, end);
-    add_figure(figure);
+    YamlNode figure = measure_map(words, place_of);
+    figure.place = has_braces ? place(begin - 1) : node_.place;
+    add_figure(figure, has_braces ? "this placeholder" : "this measure");
   }
 
-  void add_figure(const YamlNode& figure) {
+  void add_figure(const YamlNode& figure, const char* what) {
     const YamlEntry* variant = figure.find("variant");
     if (variant != nullptr && !check_variant(load_, variant->value, expected_of_)) return;
     if (variant == nullptr || variant->value.text == expected_of_.variant) {
-      if (auto read = read_figure(load_, figure, expected_of_)) out_.figures.push_back(*std::move(read));
+      if (auto read = read_figure(load_, figure, expected_of_, what)) out_.figures.push_back(*std::move(read));
       return;
     }
     Expectation& of_other = out_.figures.emplace_back();
     of_other.text = flow_text(figure);
     of_other.variant = variant->value.text;
-  }
-
-  // A sentence is told of each variant, or once of those that it names.
-  void check_variants() {
-    const auto names_none = [](const Expectation& figure) { return figure.variant.empty(); };
-    const auto count = std::count_if(out_.figures.begin(), out_.figures.end(), names_none);
-    if (count == 0 || count == static_cast<std::ptrdiff_t>(out_.figures.size())) return;
-    load_.reporter.error(node_.place,
-                         "if one placeholder names a variant, all must: {VARIANT: METRIC of SELECTOR during WINDOW}");
   }
 
   LoadContext& load_;
@@ -121,10 +96,23 @@ class SentenceReader {
   Sentence out_;
 };
 
+// The list that ParsedScenario::ask_for() puts in place of the file's sentence.
+Sentence read_asked_figures(LoadContext& load, const YamlNode& list, const ExpectedOf& expected_of) {
+  const std::size_t errors_before = load.reporter.error_count();
+  Sentence sentence{std::vector<std::string>(list.items.size() + 1), {}};
+  for (const YamlNode& item : list.items)
+    if (auto figure = SentenceReader(load, item, expected_of).read_bare_figure())
+      sentence.figures.push_back(*std::move(figure));
+  if (!list.items.empty()) check_sentence_variants(load.reporter, list.items.front().place, sentence);
+  return load.reporter.error_count() == errors_before ? sentence : Sentence();
+}
+
 }  // namespace
 
 Sentence read_result(LoadContext& load, const Fields& scenario, const ExpectedOf& expected_of) {
   const YamlNode* node = scenario.node("result");
+  if (node != nullptr && node->is_list() && node->place.source != 0)
+    return read_asked_figures(load, *node, expected_of);
   if (node == nullptr || !read_scalar(load, *node, "a sentence", "result")) return {};
   const Reporter before = load.reporter;
   Sentence sentence = SentenceReader(load, *node, expected_of).read();

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/statistic.h"
 #include "patterns/presets.h"
 #include "patterns/registry.h"
 #include "scenario/diagnostics.h"
@@ -40,6 +41,18 @@ constexpr auto kEverydayParts = std::to_array<EverydayPart>({
     {"saga", "`kind: event-handler` sends the next command of a saga"},
 });
 
+constexpr auto kEverydayMetrics = std::to_array<EverydayPart>({
+    {"error_rate error_ratio failure_rate fail_rate failures failed_requests failed_operations",
+     "did you mean 'success_rate'? An error rate of 1% is a success rate of 99%"},
+    {"availability uptime success successes success_ratio", "did you mean 'success_rate'?"},
+    {"response_time duration request_duration delay", "did you mean 'latency', as in 'p99 latency'?"},
+    {"rps qps tps request_rate", "did you mean 'throughput' or 'offered_load'?"},
+    {"queue queue_length queue_size queue_depth", "did you mean 'mean_queue_length' or 'max_queue_length'?"},
+    {"cache_hit_rate hit_ratio", "did you mean 'hit_rate'?"},
+    {"data_loss lost_writes lost_data", "did you mean 'data_lost'?"},
+    {"cpu", "did you mean 'cpu_utilisation', or 'utilisation' for the workers?"},
+});
+
 // Gives one spelling to "LoadBalancer", "load_balancers" and "load-balancer".
 std::string plain_spelling(std::string_view word) {
   std::string letters;
@@ -71,6 +84,25 @@ std::string policy_hint(std::string_view word) {
   if (policy.empty()) return {};
   return fmt::format("'{0}' is a policy of a call: write `calls: {{ TARGET: {{ {0}: ... }} }}` in the calling group",
                      policy);
+}
+
+std::string metric_hint(std::string_view name) {
+  const std::string spelling = plain_spelling(name);
+  for (const EverydayPart& metric : kEverydayMetrics)
+    if (std::ranges::count(words(metric.words), spelling, plain_spelling) > 0) return std::string(metric.hint);
+  if (const auto statistic = read_statistic(name)) return fmt::format("did you mean '{} latency'?", statistic->name());
+  std::vector<std::string_view> known;
+  for (const Metric* metric : metrics()) {
+    known.push_back(metric->name);
+    // Other tools join the statistic to the name: p99_latency or latency_p99.
+    if (metric->form != MetricForm::histogram || name.size() <= metric->name.size() + 1) continue;
+    const std::size_t length = name.size() - metric->name.size() - 1;
+    const auto statistic = read_statistic(name.ends_with(metric->name)     ? name.substr(0, length)
+                                          : name.starts_with(metric->name) ? name.substr(name.size() - length)
+                                                                           : "");
+    if (statistic) return fmt::format("did you mean '{} {}'?", statistic->name(), metric->name);
+  }
+  return did_you_mean(name, known);
 }
 
 std::string owner_hint(std::string_view key) {

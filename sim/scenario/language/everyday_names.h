@@ -15,4 +15,7 @@ std::string policy_hint(std::string_view word);
 // Names the kind that has a setting, if only one has it. Otherwise empty.
 std::string owner_hint(std::string_view key);
 
+// What to write instead of an unknown metric: the one with that meaning, or else the nearest name. It may be empty.
+std::string metric_hint(std::string_view name);
+
 }  // namespace orrery

@@ -274,7 +274,9 @@ constexpr Key kScenario[] = {
     shaped("nemesis", Shape::section, "Random fault injection", &nemesis),
     shaped("variants", Shape::section_list, "Alternative settings that are run and compared side by side", &variant),
     shaped("knobs", Shape::section_list, "Settings that the window offers as controls", &knob),
-    shaped("expect", Shape::section_list, "Conditions that must hold for the run to pass", &expectation),
+    shaped("expect", Shape::section_list,
+           "Conditions that must hold for the run to pass, each as a map or in words: p99 latency of user <= 200ms",
+           &expectation),
     shaped("show", Shape::section, "Display options for the window; they do not affect the run", &show),
 };
 
@@ -290,7 +292,8 @@ constexpr Key kPublished[] = {
 };
 
 constexpr Key kTarget[] = {
-    required_value("metric", text, "", "Metric whose mean over the seeds must be within the bounds"),
+    value("metric", text, "", "", "Metric whose mean over the seeds must be within the bounds"),
+    value("invariants", text, "", "", "Invariant that no run may violate, or all; it takes no other key"),
     value("of", text, "", "", "Nodes or link to measure; by default all"),
     value("during", text, "", "", "Time window to measure; by default the run after `warm_up`"),
     value("stat", statistic, "", "", "Statistic of a metric with many samples, such as p99"),
@@ -312,7 +315,7 @@ constexpr Key kExperiment[] = {
            "same list item change together. By default the scenario's variants are compared"),
     value("baseline", text, "", "", "Level that the tables compare the others with; by default the first"),
     shaped("seeds", Shape::seeds,
-           "Seeds, such as 1..300 or [1, 5, 10..20]; every level is run once per seed. By default 1..100"),
+           "Seeds, such as 1..300, 1 to 300 or [1, 5, 10..20]; every level is run once per seed. By default 1..100"),
     value("every", duration, "", "1ns..", "Also plot each measure over time, in windows of this length"),
     value("warm_up", duration, "", "0s..2222h", "Overrides the scenario's `warm_up` at every level"),
     value("precision", percent, "", "",
@@ -351,7 +354,10 @@ constinit const Section experiment{
 constinit const Section published{"published", "Published value to compare with one level of an experiment",
                                   kPublished};
 constinit const Section target{
-    "target", "Condition that a level of an experiment must meet, written like an expectation", kTarget};
+    "target",
+    "Condition on a measure or on invariants that a level of an experiment must meet, as a map or in words: p99 "
+    "latency of user <= 200ms",
+    kTarget};
 constinit const Section scenario{"scenario", "Top-level keys of a scenario file", kScenario, true};
 constinit const Section network{"network", "Network topology and link conditions", kNetwork};
 constinit const Section zone{"zone", "Hosts connected to one switch", kZone};

@@ -57,6 +57,8 @@ constexpr std::string_view kListSettings[] = {"failover.exclude",
 // Of what has no instances: hosts and faults.
 constexpr std::string_view kNumberedName = "[a-z][a-z0-9-]*";
 constexpr std::string_view kPercentile = "p(100(\\.0*)?|[0-9]{1,2}(\\.[0-9]*)?)";
+constexpr std::string_view kConditionWords =
+    "[\\s\\S]*(=|≤|≥| (is|at[ _](most|least)|between|exactly) |invariant| hold)[\\s\\S]*";
 constexpr std::string_view kInstantTail = "( [+-] [0-9].*)?";
 constexpr std::string_view kLink = "(.+ (->|<->) .+|(zone|region) [^ ]+)";
 
@@ -262,7 +264,10 @@ Json shape_schema(const language::Key& key) {
     case Shape::undo: return either_schema({{"type", "string"}}, list_schema(reference(key.section->name)));
     case Shape::section: return reference(key.section->name);
     case Shape::section_map: return name_map(*key.section);
-    case Shape::section_list: return list_schema(reference(key.section->name));
+    case Shape::section_list:
+      if (key.section != &language::expectation && key.section != &language::target)
+        return list_schema(reference(key.section->name));
+      return list_schema(either_schema(reference(key.section->name), pattern(kConditionWords)));
   }
   check_failed("a shape of keys", __FILE__, __LINE__);
 }
@@ -561,9 +566,11 @@ std::string schema_text() {
 }
 
 std::string experiment_schema_text() {
+  Json target = object_schema(language::target);
+  for (const char* key : {"metric", "invariants"}) target["oneOf"].push_back({{"required", {key}}});
   return whole_schema(language::experiment, top_schema(language::experiment),
                       {{std::string(language::published.name), object_schema(language::published)},
-                       {std::string(language::target.name), object_schema(language::target)}});
+                       {std::string(language::target.name), std::move(target)}});
 }
 
 // Released schemas have the top section under `$defs` too.

@@ -63,6 +63,10 @@ constexpr ShortForm kFaults[] = {
 };
 
 constexpr ShortForm kExpectations[] = {
+    {"p99 message_delay <= 200ms",
+     "a measure in words, with <=, >= or ==; `at most`, `at least` and `is` mean the same", ""},
+    {"elections of server during 2s..10s between 1 and 3", "two bounds; each bound includes its own value", ""},
+    {"invariants hold", "short for { invariants: all }; one invariant is `NAME holds` or `NAME is violated`", ""},
     {"{ invariants: all }", "no invariant is violated, except those that another expectation marks as violated", ""},
     {"{ invariants: linearizability, is: violated }",
      "this invariant is violated at least once, because the scenario demonstrates the anomaly", ""},
@@ -155,14 +159,13 @@ constexpr Grammar kGrammars[] = {
     {"window", "Time interval that includes its start and excludes its end", "INSTANT..INSTANT", kWindows},
     {"fault", "Scheduled failure or admin command",
      "{ WHEN, TYPE: SELECTOR or LINK, options }; WHEN is one of at, every, during", kFaults},
-    {"expectation", "Condition that must hold for the run to pass", "{ WHAT, of: SELECTOR, WHEN, BOUND }",
-     kExpectations},
+    {"expectation", "Condition that must hold for the run to pass",
+     "[STAT] METRIC [of SELECTOR] [during WINDOW] <= BOUND, or { WHAT, of: SELECTOR, WHEN, BOUND }", kExpectations},
     {"sentence", "Result sentence with placeholders for measured values",
      "text with {[VARIANT:] [STAT] METRIC [of SELECTOR] [during WINDOW]}; before the word `of`, 100% is printed as "
      "`all` and 0% as `none`",
      kSentences},
-    {"duration", "Length of time",
-     "NUMBER and a unit: ns, us, ms, s, min or h; a duration range is X..X", kDurations},
+    {"duration", "Length of time", "NUMBER and a unit: ns, us, ms, s, min or h; a duration range is X..X", kDurations},
     {"rate", "Number of occurrences per unit of time", "NUMBER and /s, /min or /h", kRates},
     {"size", "Amount of data", "NUMBER and B, kB, MB, GB (powers of 1000), KiB, MiB or GiB (powers of 1024)", kSizes},
     {"bandwidth", "Amount of data per second",

@@ -1,0 +1,36 @@
+// What the runs of a level say about each invariant, for a target that names invariants.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "experiment/experiment.h"
+#include "run/expectations.h"
+
+namespace orrery::experiment {
+
+// Records the state of one invariant in a run, unless it is an unexpected violation, which Diagnosis::kViolations has.
+void add_invariant_state(Trial& trial, const InvariantFinding& invariant);
+
+// The number of runs in each state. An invariant that is not promised has no state.
+struct InvariantRuns {
+  std::size_t held = 0, violated = 0, not_checked = 0, not_exercised = 0;
+  double violations = 0;  // in all runs together
+};
+using InvariantTally = std::map<std::string, InvariantRuns>;  // by name
+
+// A violation that the scenario expects counts like any other, because a target asks which levels are sound.
+InvariantTally tally_invariants(const std::vector<Diagnosis>& diagnoses);
+// The entries that a condition names: one invariant, or "all".
+InvariantTally named_invariants(const InvariantTally& tally, std::string_view name);
+
+// Failed if any run violates a named invariant. Undecided if a run could not check one, or no run exercised any.
+// A system without invariants meets "all", as it does in an expectation.
+Verdict invariants_verdict(const InvariantTally& tally, std::string_view name);
+// The reason for that verdict: "nothing-lost is violated in 5 of 5 runs".
+std::string invariants_reason(const InvariantTally& tally, std::string_view name, std::size_t runs);
+
+}  // namespace orrery::experiment
