@@ -1,8 +1,11 @@
 """The module orrery_sim, checked against the program's own JSON and SQL output."""
+import contextlib
 import copy
 import html
+import io
 import math
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -219,6 +222,77 @@ class Errors(ModuleTest):
                 self.assertRaisesRegex(orrery_sim.OrreryError, text, orrery_sim.run, QUEUE)
 
 
+class Harm(ModuleTest):
+    LOSSY = {
+        "orrery": 1, "title": "A failover", "run_for": "5s", "expect": ["invariants hold"],
+        "system": {"user": {"kind": "client", "arrivals": "poisson rate=20/s", "mix": {"put": "100%"},
+                            "calls": {"db": {"balance": "leader", "timeout": "200ms"}}},
+                   "db": {"kind": "database", "count": 3, "commit": "asynchronous", "failover": {"after": "1s"}}},
+        "faults": [{"at": "1s", "partition": "db-1 <-> db", "for": "2s"}]}
+
+    def test_a_run_names_its_failed_requests(self) -> None:
+        self.assertEqual(repr(orrery_sim.run(QUEUE)), "A queue, seed 1: held")
+        self.assertTrue(orrery_sim.run(QUEUE).findings.empty)
+        run = orrery_sim.run(QUEUE, set={TIMEOUT: "10ms"})
+        failed = round(run.value("operations of user") * (1 - run.value("success_rate of user")))
+        self.assertEqual(run.findings[["kind", "subject", "amount"]].values.tolist(),
+                         [["failed_requests", "user", failed]])
+        self.assertRegex(repr(run), f"held\n  success rate of user: .*\n  {failed} requests from user failed")
+
+    def test_a_metric_has_the_value_of_the_same_measure(self) -> None:
+        measures = ["success rate of user", "p99 latency of user", "median latency of user"]
+        plain, asked = orrery_sim.run(QUEUE), orrery_sim.run(QUEUE, measures=measures)
+        self.assertEqual([plain.value(measure) for measure in measures], asked.measures.value.tolist())
+        self.assertRaisesRegex(KeyError, "p99 latency of user.*`measures`", plain.value, "p97 latency of user")
+
+    def test_a_batch_warns_of_the_violations_of_its_own_runs(self) -> None:
+        with self.assertWarnsRegex(orrery_sim.OrreryWarning, "^2 of 4 runs violate the invariant nothing-lost"):
+            batch(self.LOSSY, vary={"system.db.commit": ["asynchronous", "synchronous"]}, out="r")
+        batch(self.LOSSY, vary={"system.db.commit": ["synchronous"]}, out="r")  # a warning would be an error
+
+    def test_a_required_target(self) -> None:
+        self.assertEqual(batch(target="latency <= 1ms").exit_code, 0)
+        self.assertEqual(batch(target="latency <= 1s", require_target=True).exit_code, 0)
+        with self.assertRaisesRegex(orrery_sim.TargetError, "not met") as caught:
+            batch(target="latency <= 1ms", require_target=True)
+        self.assertEqual((caught.exception.batch.exit_code, len(caught.exception.batch.runs)), (1, 2))
+        self.assertRaises(orrery_sim.InputError, batch, require_target=True)
+
+
+class Screen(io.StringIO):
+    """Standard error as a terminal or a file. It interrupts the call at the first text that matches."""
+
+    def __init__(self, is_terminal: bool, awaited: str) -> None:
+        super().__init__()
+        self.is_terminal, self.awaited = is_terminal, awaited
+
+    def isatty(self) -> bool:
+        return self.is_terminal
+
+    def write(self, text: str) -> int:
+        if re.search(self.awaited, text):
+            raise KeyboardInterrupt
+        return super().write(text)
+
+
+class Progress(ModuleTest):
+    @suite.slow
+    def test_a_batch_shows_its_count_of_runs(self) -> None:
+        for is_terminal, progress in ((True, None), (False, True)):
+            screen = Screen(is_terminal, r"^\rorrery batch: \d+ of 1000000 runs")
+            with contextlib.redirect_stderr(screen), self.assertRaises(KeyboardInterrupt):
+                batch(seeds="1..1000000", progress=progress)
+
+    def test_it_is_cleared_and_can_be_switched_off(self) -> None:
+        for is_terminal, progress, expected in ((True, None, r"^\rorrery run: .*\r +\r$"), (True, False, "^$"),
+                                                (False, None, "^$")):
+            with mock.patch("orrery_sim._progress.QUIET_SECONDS", 0), \
+                    mock.patch("orrery_sim._program.REFRESH_SECONDS", 1e-5), \
+                    contextlib.redirect_stderr(Screen(is_terminal, "never")) as screen:
+                orrery_sim.run(QUEUE, progress=progress)
+            self.assertRegex(screen.getvalue(), expected)
+
+
 def live_processes(group: int) -> int:
     count = 0
     for process in filter(str.isdigit, os.listdir("/proc")):
@@ -240,7 +314,10 @@ class Interrupts(ModuleTest):
             while live_processes(python.pid) < 3 and python.poll() is None:  # Python, the program and a run
                 time.sleep(0.05)
             send(python.pid, signal.SIGINT)
-            self.assertIn("KeyboardInterrupt", python.communicate()[1])
+            traceback = python.communicate()[1]
+        self.assertIn("KeyboardInterrupt", traceback)
+        if sys.version_info >= (3, 11):
+            self.assertEqual(traceback.count("  File "), 1, traceback)
         self.assertEqual(live_processes(python.pid), 0)
         self.assertEqual(sorted(os.listdir()), ["delays.csv", "q.yaml"])
 

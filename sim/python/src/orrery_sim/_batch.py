@@ -1,13 +1,17 @@
 """Batches: many runs of a scenario or an experiment, and their stored results."""
 import json
+import sqlite3
 import tempfile
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import closing
 from pathlib import Path
 from typing import SupportsIndex
 
 import pandas as pd
 
 from ._errors import InputError, OrreryError
+from ._interrupts import interruptible
 from ._messages import Sources
 from ._program import call
 from ._tables import read_factors, read_tables
@@ -56,6 +60,15 @@ class Batch:
         return self.text or f"Batch in {self.folder}, with the tables {', '.join(self.tables)}"
 
 
+class TargetError(OrreryError):
+    """A batch with `require_target` did not pass. `batch` has its results."""
+
+    def __init__(self, message: str, batch: Batch | None = None) -> None:
+        super().__init__(message)
+        self.batch = batch
+
+
+@interruptible
 def load(results: File) -> Batch:
     """Reads the results folder of a finished batch. This does not need the program."""
     folder = Path(results).expanduser()
@@ -91,6 +104,19 @@ def subject_arguments(subject: File | Settings, options: list[str], scratch: Pat
     return [write_document(Document("experiment", experiment, str(file)), file, sources), *assumed_name]
 
 
+def violations(result: Batch, folder: Path) -> Iterator[str]:
+    """The database can also hold runs of earlier batches. Their fingerprints or seeds tell them from this batch's."""
+    with closing(sqlite3.connect((folder / "results.sqlite").absolute().as_uri() + "?mode=ro", uri=True)) as database:
+        rows = database.execute("SELECT DISTINCT seed, fingerprint, subject FROM diagnoses JOIN runs "
+                                "USING (level, seed) WHERE kind = 'violations'").fetchall()
+    own = Counter(zip(map(int, result.runs["seed"]), result.runs["fingerprint"]))
+    counts: Counter[str] = Counter()
+    for seed, fingerprint, invariant in rows:
+        counts[invariant] += own[seed % 2**64, fingerprint]  # SQLite stores signed integers.
+    for invariant, count in sorted((+counts).items()):
+        yield f"{count} of {len(result.runs)} runs violate the invariant {invariant}; see Batch.text"
+
+
 def caveats(result: Batch) -> Iterator[str]:
     """What makes the frames misleading. The program prints these among its conclusions, which a script may ignore."""
     if aborted := result.runs["fingerprint"].isna().sum():
@@ -99,17 +125,21 @@ def caveats(result: Batch) -> Iterator[str]:
         yield f"Still drifting: {', '.join(result.tables['drift']['label'].unique())}; see Batch.tables['drift']"
 
 
+@interruptible
 def batch(subject: File | Settings, *, vary: Settings | None = None, seeds: Seeds | None = None,
           measures: Texts | None = None, histograms: Texts | None = None, every: Time | None = None,
           set: Settings | None = None, variant: str | None = None, baseline: object = None,
           target: str | Settings | Iterable[str | Settings] | None = None, find: str | None = None,
           minimise: Texts | None = None, maximise: Texts | None = None, minimize: Texts | None = None,
           maximize: Texts | None = None, budget: SupportsIndex | None = None, nodes: Mapping[str, File] | None = None,
-          jobs: SupportsIndex | None = None, launcher: str | None = None, out: File | None = None) -> Batch:
+          jobs: SupportsIndex | None = None, launcher: str | None = None, out: File | None = None,
+          require_target: bool = False, progress: bool | None = None) -> Batch:
     """Runs a scenario or an experiment, given as a shipped name, a file or a dictionary.
 
     The keywords are options of `orrery batch`. `out` keeps the report and the runs, and a repeated call resumes them.
-    Without it, no file is left. Raises InputError for bad input. A missed target is no error.
+    Without it, no file is left. Raises InputError for bad input. A missed target is no error, unless `require_target`
+    is set: then a batch that does not pass raises TargetError. By default, `progress` is shown on a terminal and in a
+    notebook.
     """
     if launcher is not None and out is None:
         raise InputError.at_key("launcher", (), "a launcher needs `out`, a folder that all machines see")
@@ -118,19 +148,24 @@ def batch(subject: File | Settings, *, vary: Settings | None = None, seeds: Seed
                          every=every, set=assignments("set", set), variant=variant, baseline=baseline, target=target,
                          find=find, minimise=minimise, maximise=maximise, minimize=minimize, maximize=maximize,
                          budget=budget, node=assignments("nodes", nodes), jobs=jobs, launcher=launcher)
+    options += ["--require-target"] if require_target else []
     sources = Sources()
     with tempfile.TemporaryDirectory(prefix="orrery-sim-") as scratch:
         folder = Path(scratch, "results") if out is None else Path(out).expanduser()
         arguments = subject_arguments(subject, options, Path(scratch), sources)
         sources.add_settings("set", set)
         sources.add_settings("vary", vary)
-        done = call(["batch", *arguments, *options, "--quiet", "--color=never", f"--out={folder}"], sources)
+        done = call(["batch", *arguments, *options, "--quiet", "--color=never", f"--out={folder}"], sources,
+                    progress=progress)
         result = load(folder)
+        violated = list(violations(result, folder))
     if out is None:
         result.folder = None
     result.exit_code = done.returncode
     # A line that names a removed file is of no use.
     result.text = "\n".join(line for line in done.stdout.splitlines() if scratch not in line)
-    for output in (done.stderr, *caveats(result)):
+    for output in (done.stderr, *violated, *caveats(result)):
         sources.warn(output)
+    if require_target and result.exit_code != 0:
+        raise TargetError(f"the batch does not pass (exit code {result.exit_code}):\n{result.text}", result)
     return result

@@ -42,9 +42,9 @@ class Sources:
         return first
 
     def warn(self, output: str) -> None:
-        """Attributes each warning to the code that called this method's caller."""
+        """Attributes each warning to the code that called this method's caller, which must be `interruptible`."""
         for message in self._messages(output):
-            warnings.warn(str(message).replace(": warning: ", ": ", 1), OrreryWarning, stacklevel=3)
+            warnings.warn(str(message).replace(": warning: ", ": ", 1), OrreryWarning, stacklevel=4)
 
     def _messages(self, output: str) -> Iterator[InputError]:
         for message in filter(None, map(str.strip, MESSAGE_START.split(output))):
@@ -61,6 +61,6 @@ class Sources:
     def _origin(self, found: re.Match[str]) -> tuple[str, KeyPath] | None:
         if document := self._documents.get(found["source"]):
             return document.name, document.key_paths.get(int(found["line"] or 0), ())
-        if found["source"] == "--set":
+        if found["source"] in ("--set", "--vary"):
             return self._origins.get((found["quoted"] or "").partition("=")[0])
         return self._origins.get(found["source"]) if found["source"] in KEY_OF_OPTION else None

@@ -4,14 +4,18 @@ import shutil
 import subprocess
 import tempfile
 from collections.abc import Sequence
+from contextlib import ExitStack
 from pathlib import Path
 
 from ._errors import OrreryError
 from ._messages import Sources
+from ._output import Output
+from ._progress import ProgressLine
 
 # The other exit codes mean that there is no result.
 VERDICT_CODES = (0, 1, 4)
 BAD_INPUT_CODE = 2
+REFRESH_SECONDS = 0.2
 
 
 def find_program() -> str:
@@ -23,44 +27,42 @@ def find_program() -> str:
     raise OrreryError("the program orrery was not found; add it to PATH, or set ORRERY_PROGRAM to its path")
 
 
-def has_ended(process: "subprocess.Popen[str]", seconds: float) -> bool:
-    """The program's children share its pipes, so this waits for them too."""
-    try:
-        process.communicate(timeout=seconds)
-    except subprocess.TimeoutExpired:
-        return False
-    return True
-
-
-def stop(process: "subprocess.Popen[str]") -> None:
+def stop(process: "subprocess.Popen[bytes]", output: Output) -> None:
     """Ctrl-C usually reaches the program too. It gets time to save its runs, which a second signal would prevent."""
     try:
-        if not has_ended(process, 2):
+        if not output.read_for(2):
             process.terminate()
-            has_ended(process, 30)
+            output.read_for(30)
     finally:
         process.kill()
         process.wait()
+        output.read_for(2)  # The kernel ends the children of a killed program.
 
 
-def call(arguments: Sequence[str], sources: Sources, stdin: str = "",
-         folder: Path | None = None) -> "subprocess.CompletedProcess[str]":
+def call(arguments: Sequence[str], sources: Sources, stdin: str = "", folder: Path | None = None,
+         progress: bool | None = None) -> "subprocess.CompletedProcess[str]":
     """Runs a command to its end. Raises an error unless the command has a result."""
     command = [find_program(), *arguments]
-    with tempfile.TemporaryFile() as file:
+    with ExitStack() as resources:
+        file = resources.enter_context(tempfile.TemporaryFile())
         file.write(stdin.encode(errors="replace"))
         file.seek(0)
+        streams = Output(resources)
+        line = ProgressLine(f"orrery {arguments[0]}", progress)
+        resources.callback(line.clear)
         try:
-            process = subprocess.Popen(command, cwd=folder, stdin=file, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-                                       encoding="utf-8", errors="replace")
+            process = subprocess.Popen(command, cwd=folder, stdin=file, stdout=streams.stdout, stderr=streams.stderr)
         except OSError as error:
             raise OrreryError(f"cannot start {command[0]}: {error}") from None
-        with process:
-            try:
-                output, messages = process.communicate()
-            except BaseException:
-                stop(process)
-                raise
+        try:
+            streams.close_writers()
+            while not streams.read_for(REFRESH_SECONDS):
+                line.show(streams.progress)
+            process.wait()
+        except BaseException:
+            stop(process, streams)
+            raise
+    output, messages = streams.text, streams.messages
     code = process.returncode
     if code == BAD_INPUT_CODE:
         raise sources.error(messages)

@@ -11,11 +11,13 @@ from typing import Any, SupportsIndex
 import pandas as pd
 
 from ._errors import OrreryError
+from ._interrupts import interruptible
 from ._messages import Sources
 from ._program import call
 from ._values import Document, File, Settings, Texts, Time, assignments, options_of, subject_text
 
 NUMBER_COLUMNS = ("value", "at_least", "at_most", "left_out")
+FINDINGS_PRINTED = 3  # of each variant
 
 
 @dataclass(frozen=True)
@@ -37,6 +39,7 @@ class RunCommand:
     sources: Sources
     stdin: str
     folder: Path
+    progress: bool | None = None
 
 
 def value_of(entry: Mapping[str, Any]) -> float:
@@ -45,6 +48,28 @@ def value_of(entry: Mapping[str, Any]) -> float:
         return math.inf
     value = entry["value"] if "value" in entry else entry["figure"]
     return math.nan if value is None else float(value)
+
+
+def metric_text(entry: Mapping[str, Any]) -> str:
+    """An entry of `metrics` as a measure: "p99 latency of user"."""
+    text = f"{entry.get('statistic', '')} {entry['name']}".strip()
+    return f"{text} of {entry['of']}" if entry.get("of") else text
+
+
+def plain_spelling(measure: str) -> list[str]:
+    """Reports write "success rate" for success_rate, and "median" for p50."""
+    return ["p50" if word == "median" else word for word in measure.replace("_", " ").split()]
+
+
+def harm_lines(run: Mapping[str, Any]) -> list[str]:
+    """What a verdict of "held" does not tell about one variant: failed requests, and the main findings."""
+    lines = [f"success rate of {one['of']}: {one['text']}" for one in run["metrics"]
+             if one["name"] == "success_rate" and value_of(one) < 1]
+    findings = [one["text"] for one in run.get("findings", ()) if not one["minor"]]
+    lines += findings[:FINDINGS_PRINTED]
+    if len(findings) > FINDINGS_PRINTED:
+        lines.append(f"and {len(findings) - FINDINGS_PRINTED} more; see Run.findings")
+    return [f"{run['variant']}: {line}" if run["variant"] else line for line in lines]
 
 
 def frame_of(entries: Iterable[Mapping[str, Any]], *columns: str) -> pd.DataFrame:
@@ -84,26 +109,43 @@ class Run:
         return frame_of(self._entries("expectations") + self.json["comparisons"],
                         "variant", "claim", "verdict", "value", "at_least", "at_most", "unit")
 
+    @property
+    def findings(self) -> pd.DataFrame:
+        """What went wrong in each variant, the most serious first. `json` has more details of each finding."""
+        columns = ["variant", "kind", "subject", "amount", "text", "why", "minor", "expected"]
+        return pd.DataFrame(self._entries("findings"), columns=columns).astype(
+            {"amount": float, "minor": bool, "expected": bool})
+
     def value(self, measure: str, variant: str | None = None) -> float:
-        """One of the run's `measures`, by its name or its text. With several variants, choose one."""
+        """One of the run's `measures` or `metrics`, by its name or its text. With several variants, choose one."""
         if variant not in self.fingerprints and (variant is not None or len(self.fingerprints) > 1):
             raise KeyError(f"choose a variant among {list(self.fingerprints)}")
-        entries = [one for one in self._entries("measures") if variant in (None, one["variant"])]
-        for entry in entries:
-            if measure in (entry["label"], entry["measure"]):
-                return value_of(entry)
-        raise KeyError(f"{measure!r} is not among the measures of this run: {[one['label'] for one in entries]}")
+        measures, metrics = ([one for one in self._entries(key) if variant in (None, one["variant"])]
+                             for key in ("measures", "metrics"))
+        named = [(one[key], one) for one in measures for key in ("label", "measure")]
+        named += [(metric_text(one), one) for one in metrics]
+        found = [one for name, one in named if name == measure]
+        found += [one for name, one in named if plain_spelling(name) == plain_spelling(measure)]
+        if found:
+            return value_of(found[0])
+        known = [one["label"] for one in measures] + [metric_text(one) for one in metrics]
+        raise KeyError(f"{measure!r} is not among the measures and metrics of this run: {known}; "
+                       "ask for it with `measures`")
 
+    @interruptible
     def scene(self, height: int = 720) -> Scene:
         """The first call repeats the run to record its events, so a run that is never shown costs no more."""
         self._page = self._page or self._record_page()
         return Scene(self._page, height)
 
     def __repr__(self) -> str:
-        return f"{self.json['runs'][0]['title']}, seed {self.json['seed']}: {self.verdict}"
+        head = f"{self.json['runs'][0]['title']}, seed {self.json['seed']}: {self.verdict}"
+        return "\n  ".join([head, *(line for one in self.json["runs"] for line in harm_lines(one))])
 
+    @interruptible
     def _repr_html_(self) -> str:
-        return f"<p>{html.escape(repr(self))}</p>{self.scene()._repr_html_()}"
+        lines = "<br>".join(html.escape(line.strip()) for line in repr(self).splitlines())
+        return f"<p>{lines}</p>{self.scene()._repr_html_()}"
 
     def _entries(self, key: str) -> list[dict[str, Any]]:
         return [entry | {"variant": one["variant"]} for one in self.json["runs"] for entry in one.get(key, ())]
@@ -112,20 +154,23 @@ class Run:
         command = self._command
         with tempfile.TemporaryDirectory(prefix="orrery-sim-") as scratch:
             again = call([*command.arguments, "--packed", "--trace", f"{scratch}/run.orrery"], command.sources,
-                         command.stdin, command.folder)
+                         command.stdin, command.folder, command.progress)
             if Run(json.loads(again.stdout), command).fingerprints != self.fingerprints:
                 raise OrreryError("the scenario or its input files have changed since this run; run it again")
             names = [f"run-{variant}" for variant in self.fingerprints] if len(self.fingerprints) > 1 else ["run"]
             files = [f"{scratch}/{name}.orrery" for name in names]
-            return call(["export", *files, "--to", "html"], command.sources, folder=command.folder).stdout
+            return call(["export", *files, "--to", "html"], command.sources, folder=command.folder,
+                        progress=command.progress).stdout
 
 
+@interruptible
 def run(scenario: File | Settings, *, set: Settings | None = None, measures: Texts | None = None,
         seed: SupportsIndex | None = None, variant: str | None = None, until: Time | None = None,
-        nodes: Mapping[str, File] | None = None) -> Run:
+        nodes: Mapping[str, File] | None = None, progress: bool | None = None) -> Run:
     """Runs a scenario, given as a shipped name, a file or a dictionary. The keywords are options of `orrery run`.
 
-    Raises InputError for bad input. A failed expectation is no error; see Run.verdict.
+    Raises InputError for bad input. A failed expectation is no error; see Run.verdict. By default, `progress` is
+    shown on a terminal and in a notebook.
     """
     sources = Sources()
     if isinstance(scenario, Mapping):
@@ -137,8 +182,8 @@ def run(scenario: File | Settings, *, set: Settings | None = None, measures: Tex
     sources.add_settings("set", set)
     arguments = ["run", *subject, "--json", *options_of(set=assignments("set", set), measure=measures, seed=seed,
                                                         variant=variant, until=until, node=assignments("nodes", nodes))]
-    done = call(arguments, sources, stdin)
-    result = Run(json.loads(done.stdout), RunCommand(arguments, sources, stdin, Path.cwd()))
+    done = call(arguments, sources, stdin, progress=progress)
+    result = Run(json.loads(done.stdout), RunCommand(arguments, sources, stdin, Path.cwd(), progress))
     caveats = {f"Caveat: {text}" for one in result.json["runs"] for text in one.get("unmodelled", ())}
     for output in (done.stderr, *sorted(caveats)):
         sources.warn(output)
