@@ -13,6 +13,7 @@
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/call_defaults.h"
 #include "scenario/language/settings.h"
+#include "text/json.h"
 #include "text/quoted.h"
 
 namespace orrery::moves {
@@ -208,6 +209,11 @@ YamlNode overridden_tree(const YamlNode& file, const LoadOptions& options, Way w
 }
 
 EditedText commented_out(const std::string& text, const YamlPath& path, const YamlNode& value) {
+  // JSON has no comments, but the loader ignores keys that begin with x-.
+  if (is_json(text))
+    return without_yaml_key(text, path).and_then([&](const std::string& rest) {
+      return with_yaml_value(rest, {"x-" + path.back()}, flow_yaml(value));
+    });
   return without_yaml_key(text, path).map([&](const std::string& rest) {
     return fmt::format("{1}{0}# This refers to a part that was removed or replaced.{0}# {2}: {3}{0}",
                        text.find('\r') == std::string::npos ? "\n" : "\r\n", rest, fmt::join(path, "."),

@@ -14,6 +14,7 @@
 #include "scenario/document/yaml_writer.h"
 #include "scenario/library.h"
 #include "support/suite.h"
+#include "text/json.h"
 
 namespace orrery::moves {
 
@@ -165,6 +166,22 @@ TEST_CASE("the other faults keep their names when one is removed") {
   const std::string text = kCommented + "faults:\n" + first + second;
   CHECK(overridden(text, {{"faults.fault-1", "none"}}) == with_each(text, first, "  - none\n"));
   CHECK(overridden(text, {{"faults.fault-2", "none"}}) == with_each(text, second, ""));
+}
+
+TEST_CASE("a JSON scenario stays JSON, and keeps a sentence about a removed part") {
+  const std::string json = R"({"orrery": 1, "title": "Shop", "run_for": "1s", "result": "{requests of db}",
+    "system": {"api": {"kind": "service", "calls": {"db": {"timeout": "200ms"}}}, "db": {"kind": "service"}}})";
+  for (const Overrides& overrides :
+       {kThroughProxy, Overrides{{"system.db.count", "2"}, {"system.db.service_time", "5ms"}},
+        Overrides{{"faults.added", "{at: 50ms, pause: db, for: 20ms}"}, {kDefaultAttempts, "2"}},
+        Overrides{{"system.api.calls.db", "none"}, {"system.db", "none"}}}) {
+    const std::string text = overridden(json, overrides);
+    INFO(text);
+    REQUIRE(is_json(text));
+    CHECK_THAT(text, Catch::Contains("{requests of db}"));
+    CHECK(early_fingerprint(load_scenario_text(scenario_text_as(text, "shop.json")).value()) ==
+          early_fingerprint(load_scenario_text(scenario_text_as(json, "shop.json"), {{}, overrides}).value()));
+  }
 }
 
 TEST_CASE("a sentence about a removed part becomes a comment") {

@@ -6,10 +6,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "scenario/document/json_repair.h"
 #include "scenario/document/value_marks.h"
 #include "scenario/document/yaml_extent.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "text/json.h"
 
 namespace orrery {
 
@@ -314,7 +316,8 @@ template <class Change>
 EditedText checked_edit(const std::string& text, const YamlPath& path, const YamlNode& intended, const Change& change) {
   if (YamlEditor editor(text, path); editor.find()) {
     change(editor);
-    if (const auto root = parse_map(editor.text()); root && is_same_yaml(*root, intended)) return editor.text();
+    if (const auto root = parse_map(editor.text()); root && is_same_yaml(*root, intended))
+      return is_json(text) ? repaired_json(editor.text()) : editor.text();
   }
   return tl::unexpected(fmt::format("{} cannot be changed on its own: edit it in the text", fmt::join(path, ".")));
 }
@@ -341,7 +344,7 @@ EditedText with_yaml_value(const std::string& text, const YamlPath& path, const 
   }
   *node = value->entries.front().value;
   // A plain text with a comma, say, needs quotes inside brackets.
-  const std::string written = node->is_text() && !node->is_quoted ? scalar_yaml(node->text) : yaml;
+  const std::string written = is_json(text) || (node->is_text() && !node->is_quoted) ? flow_yaml(*node) : yaml;
   return checked_edit(text, path, *intended, [&](YamlEditor& editor) { editor.set(written); });
 }
 
