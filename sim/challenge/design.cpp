@@ -3,9 +3,8 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
-#include "challenge/quantities.h"
+#include "challenge/normal_form.h"
 #include "challenge/rebuild.h"
 #include "challenge/trees.h"
 #include "scenario/document/yaml_nodes.h"
@@ -20,9 +19,7 @@ namespace {
 constexpr std::size_t kTextKilobytesMax = 100;
 constexpr std::size_t kProblemsMax = 20;
 
-bool overlap(const std::string& a, const std::string& b) {
-  return (a + ".").starts_with(b + ".") || b.starts_with(a + ".");
-}
+std::string unreadable_text(const std::string& why) { return fmt::format("The text cannot be read: {}.", why); }
 
 // The loader begins its reason with the key.
 std::string refusal_text(const std::string& path, std::string_view prefix, std::string_view why) {
@@ -31,7 +28,7 @@ std::string refusal_text(const std::string& path, std::string_view prefix, std::
 }
 
 std::string sentence_about(const Difference& change, const Rebuilt& rebuilt) {
-  const std::string path = fmt::format("{}", fmt::join(change.keys, "."));
+  const std::string path = change.path();
   if (change.keys.size() == 2 && change.keys.front() == "system") {
     if (change.found == nullptr) return fmt::format("The group {} may not be removed or renamed.", change.keys.back());
     if (change.expected == nullptr)
@@ -54,12 +51,26 @@ std::string sentence_about(const Difference& change, const Rebuilt& rebuilt) {
   return fmt::format("{} may not change in this challenge. It must be {}.", path, flow_yaml(*change.expected));
 }
 
-bool is_harmless(const Difference& change, const YamlNode& tree, const YamlNode& wanted) {
-  if (change.keys.front() == "title" || change.keys.front() == "story") return true;
-  // A key with dots, or an alias, is not the setting that its path names.
-  const std::string path = fmt::format("{}", fmt::join(change.keys, "."));
-  const auto setting = find_setting(tree, path);
-  return setting && setting->keys == change.keys && is_same_value(tree, wanted, path);
+// The normal forms decide what has changed. The sentences use the spellings and the lines of the texts.
+std::vector<Problem> forbidden_changes(const Rebuilt& rebuilt, const YamlNode& wanted) {
+  Reporter unread, reporter;
+  const YamlNode expected = expanded_tree(rebuilt.tree, unread), found = expanded_tree(wanted, reporter);
+  std::vector<Problem> problems;
+  const auto add = [&](Place place, const std::string& text) {
+    if (problems.size() < kProblemsMax) problems.push_back({std::max(place.line, 1), place.column, single_line(text)});
+  };
+  for (const Reporter::Found& error : reporter.found())
+    if (error.severity == Diagnostic::Severity::error) add(error.place, unreadable_text(error.text));
+  if (!problems.empty()) return problems;
+  const YamlNode expected_values = normal_form(rebuilt.tree), found_values = normal_form(wanted);
+  const std::vector<Difference> changed = differences(expected_values, found_values);
+  for (const Difference& spelt : differences(expected, found))
+    if (std::ranges::any_of(changed, [&](const Difference& one) { return overlap(one.path(), spelt.path()); }))
+      add(spelt.place, sentence_about(spelt, rebuilt));
+  // A default that depends on other settings can change without a text of its own.
+  if (problems.empty() && !changed.empty())
+    add({}, fmt::format("{} may not change in this challenge.", changed.front().path()));
+  return problems;
 }
 
 tl::expected<YamlNode, Problem> parse_design(const std::string& text) {
@@ -70,8 +81,7 @@ tl::expected<YamlNode, Problem> parse_design(const std::string& text) {
   auto root = parse_yaml(text, reporter);
   if (reporter.has_errors()) {
     const Diagnostic error = reporter.errors().front();
-    return tl::unexpected(Problem{std::max(error.line, 1), std::max(error.column, 1),
-                                  fmt::format("The text cannot be read: {}.", error.text)});
+    return tl::unexpected(Problem{std::max(error.line, 1), std::max(error.column, 1), unreadable_text(error.text)});
   }
   if (!root || child(*root, "system") == nullptr)
     return tl::unexpected(Problem{1, 1, "This is not a design, because it has no `system`."});
@@ -93,11 +103,7 @@ Design design_of(const Challenge& challenge, const std::string& text) {
   if (!wanted)
     return {.text = text, .tree = parse_map(challenge.start).value_or(empty_map()), .problems = {wanted.error()}};
   const Rebuilt rebuilt = rebuild(challenge, *wanted);
-  Design design{text, rebuilt.tree, rebuilt.placed, rebuilt.price};
-  for (const Difference& change : differences(rebuilt.tree, *wanted))
-    if (design.problems.size() < kProblemsMax && !is_harmless(change, rebuilt.tree, *wanted))
-      design.problems.push_back(
-          {std::max(change.place.line, 1), change.place.column, single_line(sentence_about(change, rebuilt))});
+  Design design{text, rebuilt.tree, rebuilt.placed, rebuilt.price, forbidden_changes(rebuilt, *wanted)};
   std::ranges::stable_sort(design.problems, {}, &Problem::line);
   if (design.price > challenge.budget)
     design.problems.push_back(

@@ -1,7 +1,7 @@
 // A student's text, understood as the challenge's start with some of its parts and settings.
 //
-// The text itself is never loaded or run. The design is rebuilt from the start, and takes from the text only the values
-// that may change. Every remaining difference is a forbidden change.
+// The text itself is never run. The design is rebuilt from the start, and takes from the text only the values that may
+// change. Every remaining difference in a value is a forbidden change.
 #pragma once
 
 #include "challenge/challenge.h"

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "challenge/normal_form.h"
 #include "challenge/offers.h"
 #include "challenge/rebuild.h"
 #include "challenge/trees.h"
@@ -66,6 +67,12 @@ std::string why_no_choice(const Design& design, const Part& part, const std::vec
   return fmt::format("“{}” does not fit this design. It needs {}.", part.name, needs);
 }
 
+// Whether the author's part gives a valid scenario with other values.
+bool changes(const Design& design, const Part& part) {
+  const auto tree = overridden(design.tree, part.overrides);
+  return tree && load_tree(*tree) && distance(normal_form(*tree), normal_form(design.tree)) > 0;
+}
+
 // A part of the design that the new list lacks. A timeout is not lost if a breaker has taken it over.
 const Placed* lost_part(const Design& design, const std::vector<Placed>& now) {
   for (const Placed& old : design.placed) {
@@ -87,8 +94,7 @@ tl::expected<std::vector<Choice>, std::string> choices_for(const Challenge& chal
   const System system = system_from(design.tree);
   std::vector<Choice> offers = offers_of(challenge, system, part);
   // Unlike a move, the author's part does not know where it is valid, nor that it is in use.
-  if (part.move == nullptr && (std::ranges::count(design.placed, &part, &Placed::part) > 0 ||
-                               !overridden(design.tree, part.overrides).and_then(load_tree)))
+  if (part.move == nullptr && (std::ranges::count(design.placed, &part, &Placed::part) > 0 || !changes(design, part)))
     offers.clear();
   std::vector<Choice> choices;
   for (Choice& offer : offers) {
@@ -111,7 +117,8 @@ EditedText with_part(const Challenge& challenge, const Design& design, const Par
       placed.spot = {};
   stock.push_back({&part});
   const Rebuilt rebuilt = rebuild(challenge, *wanted, std::move(stock));
-  if (distance(rebuilt.tree, *wanted) >= distance(design.tree, *wanted))
+  const YamlNode goal = normal_form(*wanted);
+  if (distance(normal_form(rebuilt.tree), goal) >= distance(normal_form(design.tree), goal))
     return tl::unexpected(fmt::format("“{}” cannot be combined with the parts that are there.", part.name));
   if (const Placed* lost = lost_part(design, rebuilt.placed))
     return tl::unexpected(fmt::format("“{}” would replace “{}”. Remove that part first.", part.name, lost->text()));

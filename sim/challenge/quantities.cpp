@@ -20,12 +20,4 @@ std::string value_or_default(const YamlNode& tree, const std::string& path, cons
       .value_or(setting.parameter != nullptr ? std::string(setting.parameter->default_text) : "");
 }
 
-bool is_same_value(const YamlNode& tree, const YamlNode& other, const std::string& path) {
-  const auto setting = find_setting(tree, path);
-  const YamlNode* given = setting ? yaml_at(other, setting->keys) : nullptr;
-  if (given == nullptr || !given->is_text() || setting->parameter == nullptr || setting->inherited) return false;
-  const std::string own = value_or_default(tree, path, *setting);
-  return own == given->text || is_between(setting->parameter, given->text, own, own);
-}
-
 }  // namespace orrery::challenge

@@ -1,5 +1,6 @@
 // Rebuilds a wanted scenario from the start of a challenge. Each step takes the allowed change that comes nearest to
-// the wanted tree, until none comes nearer. So whatever the wanted tree contains, the result is an allowed design.
+// the wanted tree's values, until none comes nearer. If a difference is left, it tries the steps that competed with
+// those taken. So whatever that tree contains, the result is an allowed design.
 #pragma once
 
 #include <map>

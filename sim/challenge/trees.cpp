@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "core/value_text.h"
 #include "editing/yaml_patch.h"
 #include "scenario/document/yaml_nodes.h"
@@ -119,6 +122,12 @@ void forget_places(YamlNode& tree) {
     entry.key_place = {};
     forget_places(entry.value);
   }
+}
+
+std::string Difference::path() const { return fmt::format("{}", fmt::join(keys, ".")); }
+
+bool overlap(const std::string& a, const std::string& b) {
+  return (a + ".").starts_with(b + ".") || b.starts_with(a + ".");
 }
 
 std::vector<Difference> differences(const YamlNode& expected, const YamlNode& found) {

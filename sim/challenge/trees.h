@@ -21,9 +21,13 @@ struct Difference {
   YamlPath keys;
   const YamlNode *expected, *found;  // one of them is null if that tree lacks the key
   Place place;                       // of the key in the found tree, or of the nearest key above it
+
+  std::string path() const;  // the keys, joined by dots
 };
-// The order of keys does not count.
+// These two compare texts, so give them normal forms to compare values. The order of keys does not count.
 std::vector<Difference> differences(const YamlNode& expected, const YamlNode& found);
+// Whether one path is the other, or leads to it.
+bool overlap(const std::string& a, const std::string& b);
 // 0 for equal trees. It grows with the number of values that differ, and with the gap between two whole numbers.
 std::int64_t distance(const YamlNode& a, const YamlNode& b);
 

@@ -34,7 +34,7 @@ TEST_CASE("a forbidden change is named with its line, and never reaches the desi
       {"kind: client", "kind: program", "may not change"},
       {"ads: { timeout: 2s }", "ads: { timeout: soon }", "expected a duration"},
       {"ads: { timeout: 2s }", "ads: { timeout: 2s, cache: {} }", "may not be added"},
-      {"run_for: 2s", "faults: []\nrun_for: 2s", "faults may not be added"},
+      {"run_for: 2s", "faults: [{ at: 1s, crash: ads }]\nrun_for: 2s", "faults may not be added"},
   }));
   const Design design = edited(cached, from, to);
   INFO(problems_text(design));

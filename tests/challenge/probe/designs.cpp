@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "builder/references.h"
+#include "challenge/normal_form.h"
 #include "challenge/solutions.h"
 #include "challenge/trees.h"
 #include "core/value_text.h"
@@ -100,7 +101,7 @@ class HandEdits {
   }
 
   void add(std::string name, const YamlNode& tree) const {
-    if (distance(tree, design_.tree) > 0)
+    if (distance(normal_form(tree), normal_form(design_.tree)) > 0)
       attempts_.push_back({std::move(name), design_of(challenge_, document_yaml(tree))});
   }
 
