@@ -8,23 +8,6 @@
 
 namespace orrery::gui {
 
-namespace {
-
-QString designIdentity(const challenge::Design& design) {
-  if (!design.is_allowed()) return qt(design.text);
-  YamlNode tree = design.tree;
-  std::erase_if(tree.entries, [](const YamlEntry& entry) { return entry.key == "show"; });
-  return qt(flow_text(tree));
-}
-
-void keepBestCheck(ChallengeWork& work, qint64 points, qint64 price) {
-  if (std::pair(points, -price) <= std::pair(work.bestPoints, -work.bestPrice)) return;
-  work.bestPoints = points;
-  work.bestPrice = price;
-}
-
-}  // namespace
-
 ChallengeSession::ChallengeSession(const QString& program, challenge::Challenge task)
     : task_(std::move(task)),
       work_(storedWork(task_)),
@@ -83,6 +66,12 @@ void ChallengeSession::adopt(const QString& text) {
   publish();
 }
 
+void ChallengeSession::restoreBest() {
+  if (work_.best.text.isEmpty()) return;
+  edit(QString(work_.best.text));
+  check();
+}
+
 void ChallengeSession::showHint() {
   if (work_.hintsShown < std::ssize(task_.hints)) ++work_.hintsShown;
   publish();
@@ -92,7 +81,8 @@ void ChallengeSession::showHint() {
 void ChallengeSession::publish() {
   const ChallengeWork other = storedWork(task_);
   if (other.text != stored_ && other.text != work_.text) work_.earlier << other.text;
-  keepBestCheck(work_, other.bestPoints, other.bestPrice);
+  // This session's result for a design is the newer one.
+  if (other.best.text != checkedText_) work_.best = betterDesign(task_, work_.best, other.best);
   stored_ = work_.text;
   const QString error = storeWork(task_, work_);
   emit changed();
@@ -103,7 +93,7 @@ void ChallengeSession::publish() {
 void ChallengeSession::check() {
   finishTyping();
   grader_.cancel();
-  checking_ = designIdentity(design_);
+  checking_ = work_.text;
   checkFolder_ = std::make_unique<QTemporaryDir>();
   const QString taskFile = checkFolder_->filePath(qt("challenge.yaml"));
   const QString designFile = checkFolder_->filePath(qt(challenge::kDesignFile));
@@ -124,8 +114,13 @@ void ChallengeSession::finishCheck(const ChildCommand::Result& result) {
     return;
   }
   work_.grade = grade;
-  work_.graded = checking_;
-  keepBestCheck(work_, work_.points(), grade[u"price"].toInteger());
+  work_.graded = designIdentity(challenge::design_of(task_, checking_.toStdString()));
+  if (grade[u"points"].isDouble()) {
+    checkedText_ = checking_;
+    // A changed challenge, or a newer version of Orrery, can judge the same design differently.
+    if (work_.best.text == checking_) work_.best = {};
+    work_.best = betterDesign(task_, work_.best, checkedDesign(task_, checking_, grade));
+  }
   publish();
   emit checked();
 }

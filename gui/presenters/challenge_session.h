@@ -29,6 +29,8 @@ class ChallengeSession final : public QObject {
   void finishTyping();
   void undo();
   void redo();
+  // Replaces the design by the best one as one step of Undo, and checks it.
+  void restoreBest();
   void showHint();
 
   void check();
@@ -58,7 +60,7 @@ class ChallengeSession final : public QObject {
   QString stored_;  // the text that this session last read or wrote
   QString typed_;   // valid while typingPause_ runs
   QTimer typingPause_;
-  QString checking_;  // identifies the design that is being checked
+  QString checking_, checkedText_;  // the designs of the running check and of the latest decided one
   std::unique_ptr<QTemporaryDir> checkFolder_;
   ChildCommand grader_;
 };

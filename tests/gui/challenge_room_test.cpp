@@ -1,5 +1,6 @@
 #include "views/challenge/challenge_room.h"
 
+#include <QCryptographicHash>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -108,6 +109,74 @@ TEST_CASE("a challenge is solved by a drop, and its work survives leaving the pa
   CHECK(one.shows("The queue is gone."));
   one.click("✕");
   CHECK(one.shows("0 of 2"));
+}
+
+TEST_CASE("Passed describes the present design, and the best one can be saved and restored", "[slow]") {
+  ChallengeWindow one;
+  const auto card = [&] {
+    const challenge::Challenge task = challenge::read_challenge(one.path.toStdString()).value();
+    return progressText(task, storedWork(task)).toStdString();
+  };
+  one.dropOn("Tuning", NodeId{1});
+  CHECK(card() == "Started");
+  one.click("Check");
+  const QString passing = one.room().session().work().text, file = one.folder.filePath("design.yaml");
+  CHECK(card() == "✓ Passed at price 1");
+  CHECK_FALSE(one.shows("Your best design"));
+  one.click("Start again");
+  CHECK(card() == "Not checked · best: 100 points");
+  one.click("Check");
+  CHECK(card() == "20 of 100 points · best: 100 points");
+  CHECK(one.shows("Your best design passed at price 1"));
+  one.room().saveDesign(file, ChallengeRoom::Design::best);
+  CHECK(challenge::file_text(file.toStdString()).value() == passing.toStdString());
+  one.click("Restore");
+  CHECK(one.shows("100 of 100"));
+  CHECK(card() == "✓ Passed at price 1");
+
+  one.window.showGallery();
+  REQUIRE(saveFile(one.path, QByteArray(kSmallChallenge).replace("rate=60/s", "rate=600/s")).isEmpty());
+  CHECK(card() == "Not checked · earlier: 100 points");
+  one.window.open(one.path);
+  one.click("Start again");
+  one.click("Check");
+  CHECK(one.shows("before the challenge changed"));
+  one.click("Restore");
+  CHECK(one.room().session().work().text == passing);
+  CHECK(card() == "20 of 100 points");
+}
+
+TEST_CASE("the settings of version 0.4.0 open, and claim a pass only for the design that passed") {
+  const challenge::Challenge task = challenge::read_challenge_text(kSmallChallenge, "rush.yaml").value();
+  const QString start = qt(task.start), passing = QString(start).replace("100ms", "5ms");
+  const auto digest = [](const QByteArray& text) {
+    return QString::fromLatin1(QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex().left(16));
+  };
+  const auto opened = [&](const QString& text, const QStringList& earlier) {
+    QSettings settings;
+    settings.clear();
+    settings.beginGroup("challenge-" + digest("rush/Rush"));
+    const QVariantMap values{
+        {"text", text},
+        {"earlier", earlier},
+        {"hints", 1},
+        {"bestPoints", 100},
+        {"bestPrice", 1},
+        {"source", digest(kSmallChallenge)},
+        {"grade", QByteArray(R"({"status": "passed", "points": 100, "price": 1})")},
+        {"graded",
+         "{ orrery: 1, title: Rush, run_for: 4s, system: { users: { kind: client, arrivals: poisson rate=2/s, calls: "
+         "{ web: { timeout: 1s } } }, web: { kind: service, workers: 1, service_time: 5ms } } }"}};
+    for (const QString& key : values.keys()) settings.setValue(key, values[key]);
+    REQUIRE(storeWork(task, storedWork(task)).isEmpty());
+    const ChallengeWork work = storedWork(task);
+    CHECK((work.text == text && work.earlier == earlier && work.hintsShown == 1 && work.best.points == 100));
+    return work;
+  };
+  CHECK(progressText(task, opened(passing, {start})).toStdString() == "✓ Passed at price 1");
+  CHECK(opened(start, {start, passing}).best.text == passing);
+  CHECK(progressText(task, opened(start, {start, passing})).toStdString() == "Not checked · best: 100 points");
+  CHECK(progressText(task, opened(start, {})).toStdString() == "Not checked · earlier: 100 points");
 }
 
 TEST_CASE("a challenge names a forbidden change, never runs it, and saves and opens the text as typed", "[slow]") {

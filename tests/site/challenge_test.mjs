@@ -53,8 +53,9 @@ test("the first challenge is solved by mouse, graded alike by the command, and r
   await user.sees("#problems", new RegExp(`^Line ${design.split("rate=")[0].split("\n").length}: .*arrivals`));
   assert.equal(await check(user), 0);
   await user.press("‹ Challenges");
-  await user.sees("#shelf .progress", /Passed at price 2/);
+  await user.sees("#shelf .progress", /^Last check: 0 of 100 · best design: 100 points at price 2$/);
   await user.press("Your work");
+  await user.sees("#saved-work", /Last check: 0 of 100[^]*Best design: Lunch rush\s+✓ Passed at price 2/);
   await user.press("Download all work");
   const backup = await user.until("the backup", () => readdirSync(user.downloads).find(name => name.endsWith(".json")));
 

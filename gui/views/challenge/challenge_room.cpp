@@ -20,6 +20,12 @@
 
 namespace orrery::gui {
 
+namespace {
+
+QString designFilter() { return ChallengeRoom::tr("Designs (*.yaml *.yml)"); }
+
+}  // namespace
+
 ChallengeRoom::ChallengeRoom(const QString& program, challenge::Challenge task, QWidget* parent)
     : QWidget(parent),
       session_(program, std::move(task)),
@@ -47,6 +53,7 @@ ChallengeRoom::ChallengeRoom(const QString& program, challenge::Challenge task, 
   column->addWidget(bar_);
   column->addWidget(columns_, 1);
   connect(panel, &TaskPanel::nextWanted, this, &ChallengeRoom::nextWanted);
+  connect(panel, &TaskPanel::savingBestWanted, this, [this] { askToSave(Design::best); });
   connect(&session_, &ChallengeSession::changed, this, &ChallengeRoom::refresh);
   connect(&session_, &ChallengeSession::changed, note_, &QWidget::hide);
   connect(&session_, &ChallengeSession::failed, this, [this](const QString& why) { note_->tell(why); });
@@ -70,7 +77,6 @@ void ChallengeRoom::makeActions() {
     bar_->addButton(new Pill(action, Pill::Style::flat, bar_));
     return action;
   };
-  const QString filter = tr("Designs (*.yaml *.yml)");
   undo_ =
       add(tr("Undo"), tr("Undo the last change of the design"), {Qt::CTRL | Qt::Key_Z}, [this] { session_.undo(); });
   makeAction(*this, tr("Redo"), tr("Redo the last undone change of the design"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z},
@@ -82,14 +88,12 @@ void ChallengeRoom::makeActions() {
   // The window has this key, and calls toggleText().
   text_ = add(tr("Text"), tr("Show or hide the design's YAML (Ctrl+E)"), {}, [this] { toggleText(); });
   for (QAction* action : {explain_, text_}) action->setCheckable(true);
-  add(tr("Open design"), tr("Replace your design by a saved one; Undo brings yours back"), {}, [this, filter] {
-    const QString path = QFileDialog::getOpenFileName(this, tr("Open a design"), file_, filter);
+  add(tr("Open design"), tr("Replace your design by a saved one; Undo brings yours back"), {}, [this] {
+    const QString path = QFileDialog::getOpenFileName(this, tr("Open a design"), file_, designFilter());
     if (!path.isEmpty()) openDesign(path);
   });
-  add(tr("Save design"), tr("Save the design as a file to hand in"), {Qt::CTRL | Qt::Key_S}, [this, filter] {
-    const QString path = askSavePath(*this, tr("Save the design"), file_, filter);
-    if (!path.isEmpty()) saveDesign(path);
-  });
+  add(tr("Save design"), tr("Save the design as a file to hand in"), {Qt::CTRL | Qt::Key_S},
+      [this] { askToSave(Design::present); });
   makeAction(*this, tr("Dismiss message"), tr("Dismiss the error or status message"), {Qt::CTRL | Qt::Key_D},
              [this] { note_->hide(); });
 }
@@ -167,11 +171,18 @@ void ChallengeRoom::openDesign(const QString& path) {
   session_.check();
 }
 
-void ChallengeRoom::saveDesign(const QString& path) {
+void ChallengeRoom::askToSave(Design which) {
+  const QString title = which == Design::best ? tr("Save the best design") : tr("Save the design");
+  const QString path = askSavePath(*this, title, file_, designFilter());
+  if (!path.isEmpty()) saveDesign(path, which);
+}
+
+void ChallengeRoom::saveDesign(const QString& path, Design which) {
   session_.finishTyping();
   if (QFileInfo(path).isFile() && challenge::is_challenge(path.toStdString()))
     return note_->tell(tr("%1 is a challenge. Choose another name for the design.").arg(path));
-  if (const QString error = saveFile(path, session_.work().text.toUtf8()); !error.isEmpty()) return note_->tell(error);
+  const QString text = which == Design::best ? session_.work().best.text : session_.work().text;
+  if (const QString error = saveFile(path, text.toUtf8()); !error.isEmpty()) return note_->tell(error);
   file_ = path;
   note_->tellDone(tr("Saved the design as %1").arg(path));
 }

@@ -31,7 +31,8 @@ class ChallengeRoom final : public QWidget {
   bool isDesign(const QString& path) const;
   // Replaces the design as one step of Undo, and checks it.
   void openDesign(const QString& path);
-  void saveDesign(const QString& path);
+  enum class Design : std::uint8_t { present, best };
+  void saveDesign(const QString& path, Design which = Design::present);
   void toggleText() { toggle(Drawer::text); }
 
  signals:
@@ -45,6 +46,7 @@ class ChallengeRoom final : public QWidget {
   enum class Drawer : std::uint8_t { parts, text, causes };
 
   void makeActions();
+  void askToSave(Design which);
   void makeDrawers(const QString& program);
   void addDrawer(const QString& heading, QWidget* content);
   // Shows the drawer, or the parts if it is shown already.

@@ -64,6 +64,7 @@ TaskPanel::TaskPanel(ChallengeSession& session, DesignViewer& viewer, QWidget* p
   column->setSpacing(0);
   column->addWidget(scroll_, 1);
   column->addWidget(rule);
+  column->addWidget(makeBestRow());
   column->addLayout(makeFooter());
   connect(&session_, &ChallengeSession::changed, this, &TaskPanel::refresh);
   connect(&session_, &ChallengeSession::edited, this, [this] { reveal(budget_); });
@@ -115,6 +116,26 @@ void TaskPanel::addEnding(QBoxLayout& column) {
   column.addWidget(ending_);
 }
 
+QWidget* TaskPanel::makeBestRow() {
+  bestRow_ = new QWidget(this);
+  best_ = makeTextLabel({}, Ink::text);
+  auto* restore = new Pill(tr("Restore"), Pill::Style::flat, bestRow_);
+  restore->setToolTip(tr("Return to your best design; Undo brings this one back"));
+  connect(restore, &Pill::clicked, &session_, &ChallengeSession::restoreBest);
+  auto* save = new Pill(tr("Save it"), Pill::Style::flat, bestRow_);
+  save->setToolTip(tr("Save your best design as a file to hand in"));
+  connect(save, &Pill::clicked, this, &TaskPanel::savingBestWanted);
+  auto* row = new QHBoxLayout(bestRow_);
+  row->setContentsMargins(20, 8, 12, 0);
+  row->setSpacing(2);
+  row->addWidget(best_, 1);
+  for (Pill* button : {restore, save}) {
+    button->setInk(Ink::serving);
+    row->addWidget(button);
+  }
+  return bestRow_;
+}
+
 QLayout* TaskPanel::makeFooter() {
   const QList<QKeySequence> keys{Qt::CTRL | Qt::Key_Return, Qt::CTRL | Qt::Key_Enter};
   check_ =
@@ -152,6 +173,7 @@ void TaskPanel::refresh() {
     hints_[i]->setVisible(i < session_.work().hintsShown && !session_.hasPassed());
   toBeat_->setText(qt(challenge::price_to_beat(session_.task(), session_.design().price)));
   ending_->setVisible(session_.hasPassed());
+  showBest();
   showFooter();
 }
 
@@ -169,6 +191,17 @@ void TaskPanel::showBudget() {
   const challenge::Problem first = design.problems.empty() ? challenge::Problem() : design.problems.front();
   setLabelText(*problems_, (first.line > 0 ? tr("Text, line %1: ").arg(first.line) : QString()) + qt(first.text),
                Ink::refusing);
+}
+
+// It offers a design that has passed, or that may pass the changed challenge.
+void TaskPanel::showBest() {
+  const BestDesign& best = session_.work().best;
+  const bool isCurrent = best.isFor(session_.task());
+  const bool isOutdone = session_.hasPassed() && session_.design().price <= best.price;
+  bestRow_->setVisible(!best.text.isEmpty() && best.text != session_.work().text && !isOutdone &&
+                       (!isCurrent || best.points == challenge::points_possible(session_.task())));
+  best_->setText(isCurrent ? tr("Your best design passed at price %1").arg(best.price)
+                           : tr("Your best design is from before the challenge changed"));
 }
 
 void TaskPanel::showFooter() {

@@ -23,15 +23,18 @@ class TaskPanel final : public QWidget {
 
  signals:
   void nextWanted(const QString& subject);
+  void savingBestWanted();
 
  private:
   void addBudget(QBoxLayout& column);
   void addStages(QBoxLayout& column);
   void addHints(QBoxLayout& column);
   void addEnding(QBoxLayout& column);
+  QWidget* makeBestRow();
   QLayout* makeFooter();
   void refresh();
   void showBudget();
+  void showBest();
   void showFooter();
   void revealResult();
   void reveal(QWidget* part);
@@ -43,7 +46,8 @@ class TaskPanel final : public QWidget {
   QProgressBar* spent_ = nullptr;
   std::vector<StageCard*> cards_;
   QList<QWidget*> hints_;
-  QWidget* ending_ = nullptr;
+  QWidget *ending_ = nullptr, *bestRow_ = nullptr;
+  QLabel* best_ = nullptr;
   Pill *check_ = nullptr, *hint_ = nullptr, *next_ = nullptr;
 };
 

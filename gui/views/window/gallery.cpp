@@ -9,7 +9,7 @@
 #include <QScrollBar>
 #include <QThread>
 
-#include "challenge/screen.h"
+#include "challenge/challenge.h"
 #include "exercise/catalog.h"
 #include "experiment/catalog.h"
 #include "models/challenge_work.h"
@@ -253,11 +253,8 @@ void Gallery::addCourse() {
 void Gallery::addChallenges() {
   addText(tr("Challenges"), tr("Make a system survive, within a budget. You need no programming, and your work is saved."));
   for (const challenge::Challenge& task : challenge::shipped_challenges()) {
-    const ChallengeWork work = storedWork(task);
     GalleryCard& card = addSubject(qt("challenges/" + task.name), qt(task.title), firstSentence(qt(task.brief).simplified()));
-    const bool isStarted = work.bestPoints == 0 && work.text != qt(task.start);
-    const QString progress = qt(challenge::progress_line(task, work.bestPoints, work.bestPrice));
-    card.addLink((isStarted ? tr("▶ %1 · Started") : tr("▶ %1")).arg(progress), [&card] { card.click(); });
+    card.addLink(tr("▶ %1").arg(progressText(task, storedWork(task))), [&card] { card.click(); });
   }
 }
 

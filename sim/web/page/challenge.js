@@ -1,11 +1,12 @@
 // The screen of a challenge. The open document is the student's design, and its run is that of one stage.
 import { pause, seek } from "../../export/player/playback.js";
+import { DESIGN_FILE } from "../../export/player/saved/entries.js";
 import { element } from "../../export/player/support.js";
 import { show, view } from "../../export/player/view.js";
 import { DesignCheck } from "./challenge_check.js";
 import { hintsSeen, openPanel, showPanel } from "./challenge_panel.js";
 import { closeForm, openParts, showUsedParts } from "./challenge_parts.js";
-import { DESIGN_FILE, DesignWork, downloadDesign } from "./challenge_work.js";
+import { DesignWork, downloadDesign } from "./challenge_work.js";
 import { inputOf, notify, showTab } from "./controls.js";
 import { courseItem, store } from "./course.js";
 import { currentText, undoEdit } from "./editor.js";

@@ -1,5 +1,5 @@
 // Check for a challenge. It saves the latest result, and the best design so far.
-import { checksumOf, isBetterDesign } from "../../export/player/saved/entries.js";
+import { checksumOf, DESIGN_FILE, isBetterDesign } from "../../export/player/saved/entries.js";
 import { complain } from "./controls.js";
 import { store } from "./course.js";
 import { currentText } from "./editor.js";
@@ -41,10 +41,21 @@ export class DesignCheck {
 
   /** @param {string} text @param {import("./types.js").Answers["gradeDesign"]} grade */
   save(text, { stages, points, price, pointsLine, progressLine }) {
-    const status = points === null ? "Undecided" : pointsLine, best = this.best();
-    store.write("check", this.name, { files: checksumOf(text), exercise: this.checksum, stages, status });
-    if (points && (!best || isBetterDesign({ points, price }, best)))
-      store.write("best", this.name, { text, points, price, status: progressLine, challenge: this.checksum });
+    const status = points === null ? "Undecided" : pointsLine;
+    store.write("check", this.name, { files: checksumOf(text), exercise: this.checksum, stages, status, progress: progressLine });
+    if (points !== null) this.keepIfBest({ text, points, price, status: progressLine, challenge: this.checksum });
+  }
+
+  /** @param {import("../../export/player/saved/entries.js").Saved["best"]} checked */
+  keepIfBest(checked) {
+    const stored = store.read("best", this.name), best = this.best();
+    // A newer version of Orrery can judge the same design differently.
+    const isRechecked = stored?.text === checked.text;
+    if (isRechecked && !checked.points) return store.remove("best", this.name);
+    if (!checked.points || (best && !isRechecked && !isBetterDesign(checked, best))) return;
+    // The best design for an earlier text of the challenge may still pass.
+    if (stored && !best && !isRechecked) store.addVersion(this.name, { [DESIGN_FILE]: stored.text });
+    store.write("best", this.name, checked);
   }
 
   async run() {

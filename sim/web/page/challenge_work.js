@@ -1,12 +1,11 @@
 // A student's design for a challenge. It is the editor's text, and is stored as homework with one file.
+import { DESIGN_FILE } from "../../export/player/saved/entries.js";
 import { isSameJson } from "../../export/player/saved/store.js";
 import { element, setText } from "../../export/player/support.js";
 import { download, notify } from "./controls.js";
 import { store } from "./course.js";
 import { currentText, replaceText } from "./editor.js";
 import { hasUnsavedWork } from "./work.js";
-
-export const DESIGN_FILE = "design.yaml";
 
 export const downloadDesign = () => download(DESIGN_FILE, currentText());
 

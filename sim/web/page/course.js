@@ -1,6 +1,8 @@
 // The course of this site, which `orrery export --to site` has written into the page.
+import { checksumOf } from "../../export/player/saved/entries.js";
 import { openWorkStore } from "../../export/player/saved/migration.js";
 import { element, make } from "../../export/player/support.js";
+import { designProgress } from "./design_progress.js";
 import { fromBase64 } from "./streams.js";
 
 /**
@@ -70,9 +72,16 @@ export function presentName(name) {
     ?? (namesakes.length === 1 ? namesakes[0] : name);
 }
 
+/** @param {string} name @returns {string} the checksum of the challenge's text, as its checks store it */
+export const challengeChecksum = name =>
+  checksumOf(new TextDecoder().decode(courseFiles[`/share/orrery/scenarios/challenges/${name}.yaml`]));
+
 /** @param {CourseItem["type"]} type @param {string} name @returns {string} empty without a check or an answer */
 export function progressOf(type, name) {
-  if (type === "challenge") return store.read("best", name)?.status ?? (store.read("homework", name) ? "Started" : "");
+  if (type === "challenge") {
+    const saved = { homework: store.read("homework", name), check: store.read("check", name), best: store.read("best", name) };
+    return designProgress(saved, challengeChecksum(name));
+  }
   const check = type === "exercise" && store.read("check", name);
   const answers = type === "lesson" && store.list("answer", name).length;
   if (check) return "Last check: " + check.status;

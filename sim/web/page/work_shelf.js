@@ -1,9 +1,11 @@
 // The page "Your work": all that this browser has saved for the course, with its backup and restore.
-import { itemOf } from "../../export/player/saved/entries.js";
+import { DESIGN_FILE, itemOf } from "../../export/player/saved/entries.js";
+import { isSameJson } from "../../export/player/saved/store.js";
 import { element, make, setText } from "../../export/player/support.js";
 import { backupText, MOST_BACKUP_BYTES, readBackup, restoreEntries } from "./backup.js";
 import { button, download, inputOf, messageOf, notify, tile } from "./controls.js";
-import { course, courseItem, courseItems, progressOf, store } from "./course.js";
+import { challengeChecksum, course, courseItem, courseItems, progressOf, store } from "./course.js";
+import { bestDesignStatus } from "./design_progress.js";
 import { editedText, storedDrafts } from "./drafts.js";
 import { downloadFiles, storedPrograms } from "./work.js";
 
@@ -21,18 +23,18 @@ const deleteButton = ({ kind, name }, description) => button("Delete", () => {
 });
 
 /**
- * Exchanges a version with the exercise's present files.
+ * Exchanges a version, or a copy of the best design, with the exercise's present files.
  * @param {Entry} version
  */
-function useVersion({ name, value }) {
+function useVersion({ kind, name, value }) {
   const exercise = itemOf(name), present = store.read("homework", exercise);
-  const kept = present && store.add({ kind: "version", name, value: present });
+  const kept = present && !isSameJson(present, value) && store.addVersion(exercise, present);
   if (kept && !store.isSaved("version", kept)) {
     store.remove("version", kept);
     return notify("This browser has no room for your present files. Download this version instead.", true);
   }
-  if (store.replace("homework", exercise, value, present) === exercise && store.isSaved("homework", exercise))
-    store.remove("version", name);
+  if (store.replace("homework", exercise, value, present) === exercise && store.isSaved("homework", exercise)
+    && kind === "version") store.remove("version", name);
   location.hash = `${homeworkItem(exercise)?.type}=${exercise}`;
 }
 
@@ -59,6 +61,25 @@ function programCard(entry) {
     isVersion || !item ? deleteButton(entry, `these files of “${title}”`) : "");
 }
 
+/** @param {Entry} entry of a best design */
+function bestDesignCard(entry) {
+  const { name, value: best } = entry, item = courseItem("challenge", name), title = item?.title ?? name;
+  const files = { [DESIGN_FILE]: best.text }, save = button("Download", () => downloadFiles(name, files));
+  save.setAttribute("aria-label", "Download the best design of " + title);
+  return workCard(undefined, "Best design: " + title, [item ? bestDesignStatus(best, challengeChecksum(name)) : REMOVED],
+    item ? button("Use this design", () => useVersion({ ...entry, value: files })) : "",
+    save,
+    item ? "" : deleteButton(entry, `the best design of “${title}”`));
+}
+
+/** Each exercise's present files come first. A best design has a card if the student has moved on from it. */
+function homeworkCards() {
+  const bestDesigns = store.list("best")
+    .filter(({ name, value }) => value.text !== store.read("homework", name)?.[DESIGN_FILE]);
+  return [...storedPrograms(), ...bestDesigns].sort((a, b) => a.name.localeCompare(b.name))
+    .map(entry => entry.kind === "best" ? bestDesignCard(entry) : programCard(entry));
+}
+
 /** @param {string} name */
 function lessonCard(name) {
   const item = courseItem("lesson", name);
@@ -80,7 +101,7 @@ async function showPersistence() {
 
 export function drawWork() {
   const sections = {
-    Homework: storedPrograms().sort((a, b) => a.name.localeCompare(b.name)).map(programCard),
+    Homework: homeworkCards(),
     Lessons: [...new Set(store.list("answer").map(({ name }) => itemOf(name)))].map(lessonCard),
     Drafts: storedDrafts().map(draftCard),
   };

@@ -5,6 +5,7 @@
  * @property {string} files checksum of the student's files
  * @property {string} exercise checksum of the exercise's files
  * @property {string} status
+ * @property {string} [progress] what a challenge's card says about the checked design
  * @property {{id: string, status: string, points: ?number, seed: ?string, reason: string, summary?: string,
  *   watchable?: boolean}[]} stages
  */
@@ -24,6 +25,8 @@
 
 /** @typedef {{kind: keyof Saved, name: string, value: any}} Entry */
 
+export const DESIGN_FILE = "design.yaml";
+
 /** @param {unknown} values */
 const areTexts = values => Array.isArray(values) && values.every(value => typeof value === "string");
 /** @param {object} files */
@@ -37,8 +40,8 @@ const isGradedStage = stage => areTexts([stage?.id, stage?.status, stage?.seed ?
 const VALIDATORS = {
   homework: areFiles,
   version: areFiles,
-  check: ({ files, exercise, status, stages }) =>
-    areTexts([files, exercise, status]) && Array.isArray(stages) && stages.every(isGradedStage),
+  check: ({ files, exercise, status, progress, stages }) =>
+    areTexts([files, exercise, status, progress ?? ""]) && Array.isArray(stages) && stages.every(isGradedStage),
   best: ({ text, points, price, status, challenge }) =>
     areTexts([text, status, challenge]) && [points, price].every(Number.isFinite),
   hints: ({ count }) => Number.isInteger(count) && count >= 0,

@@ -1,5 +1,5 @@
 // A student's work for one course, in localStorage. The live page and the lessons share it.
-import { ENTRY_KINDS, isBetterDesign, isValidEntry, itemOf } from "./entries.js";
+import { DESIGN_FILE, ENTRY_KINDS, isBetterDesign, isValidEntry, itemOf } from "./entries.js";
 
 /** @typedef {import("./entries.js").Saved} Saved */
 /** @typedef {import("./entries.js").Entry} Entry */
@@ -100,17 +100,28 @@ export class WorkStore {
 
   /**
    * If the name is taken, a text gets another name, and a check or answer yields to the present one. Of two best designs,
-   * the better one stays.
+   * the better one stays; one for another text of the challenge becomes a version.
    * @param {Entry} entry @returns {string} the name that the value now has
    */
   add({ kind, name, value }) {
     const present = this.read(kind, name);
     const best = kind === "best" && this.read(kind, name);
     if (!present || (best && best.challenge === value.challenge && isBetterDesign(value, best))) this.write(kind, name, value);
+    if (best && best.challenge !== value.challenge && best.text !== value.text)
+      return this.addVersion(name, { [DESIGN_FILE]: value.text });
     if (!present || isSameJson(present, value) || !["homework", "version", "draft"].includes(kind)) return name;
-    const copyKind = kind === "draft" ? kind : "version", item = itemOf(name);
-    const copy = this.list(copyKind, item).find(one => isSameJson(one.value, value))?.name ?? `${item}/${randomName()}`;
-    this.write(copyKind, copy, value);
+    return this.addCopy(kind === "draft" ? kind : "version", itemOf(name), value);
+  }
+
+  /** @param {string} exercise @param {Saved["version"]} files @returns {string} the version's name */
+  addVersion(exercise, files) {
+    return this.addCopy("version", exercise, files);
+  }
+
+  /** @param {"version" | "draft"} kind @param {string} item @param {any} value @returns {string} its name */
+  addCopy(kind, item, value) {
+    const copy = this.list(kind, item).find(one => isSameJson(one.value, value))?.name ?? `${item}/${randomName()}`;
+    this.write(kind, copy, value);
     return copy;
   }
 
