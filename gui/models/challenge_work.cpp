@@ -65,7 +65,9 @@ QString progressText(const challenge::Challenge& task, const ChallengeWork& work
   const bool isBest = best.isFor(task) && best.text == work.text,
              isChecked = isBest || isCheckOf(task, work, work.text);
   const BestDesign own = isBest ? best : isChecked ? checkedDesign(task, work.text, work.grade) : BestDesign();
-  QStringList parts{qt(challenge::progress_line(task, own.points, own.price))};
+  challenge::Challenge shown = task;
+  if (best.points > own.points) shown.minutes = 0;  // a card has no room for all three
+  QStringList parts{qt(challenge::progress_line(shown, own.points, own.price))};
   if (!isChecked && (best.points > 0 || work.text != qt(task.start)))
     parts << (best.points > 0 ? QObject::tr("Not checked") : QObject::tr("Started"));
   if (best.points > own.points)

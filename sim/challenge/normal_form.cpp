@@ -227,8 +227,9 @@ class LoadedGroup {
   bool publishes_last(const Call& call) const {
     const auto target = std::ranges::find(groups_, call.target, &YamlEntry::key);
     const NodeKind* called = target != groups_.end() ? find_node_kind(text_at((*target)->value, "kind")) : nullptr;
+    const std::optional<CallerRole>& caller = group_.kind->caller;
     return !call.has_when && called != nullptr && is_broker(*called) && has_table(*group_.kind) &&
-           !fields_.has("handles") && group_.kind->caller->routing(group_.values) == Routing::each_call;
+           !fields_.has("handles") && caller && caller->routing(group_.values) == Routing::each_call;
   }
 
   YamlNode normal_of(const steps::Handler& handler) const {

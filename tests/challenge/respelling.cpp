@@ -186,6 +186,7 @@ class Respeller {
   std::string json_of(const YamlNode& node) {
     if (node.is_text()) return double_quoted(node.text);
     std::vector<std::string> parts;
+    parts.reserve(node.items.size() + node.entries.size());
     for (const YamlNode& item : node.items) parts.push_back(json_of(item));
     for (const YamlEntry& entry : node.entries) parts.push_back(double_quoted(entry.key) + ": " + json_of(entry.value));
     return fmt::format("{}{}{}", node.is_list() ? '[' : '{', fmt::join(parts, ", "), node.is_list() ? ']' : '}');

@@ -35,8 +35,14 @@ std::string receipt_of(const Design& design) {
   return text;
 }
 
+YamlNode parsed(const std::string& text) {
+  const std::optional<YamlNode> tree = parse_map(text);
+  REQUIRE(tree);
+  return tree.value_or(empty_map());
+}
+
 bool has_equal_values(const std::string& one, const std::string& other) {
-  return distance(normal_form(parse_map(one).value()), normal_form(parse_map(other).value())) == 0;
+  return distance(normal_form(parsed(one)), normal_form(parsed(other))) == 0;
 }
 
 std::string with_parts(const std::string& parts) { return with_one(kText, "parts:\n", "parts:\n" + parts); }
@@ -75,8 +81,7 @@ TEST_CASE("random spellings of random designs have equal parts, prices and runs 
     const auto takes_all = [](const std::string&) { return true; };
     for (const Design& design :
          {design_of(challenge, stored_design(challenge.name)), random_design(challenge, random, 3, takes_all).design}) {
-      const std::string fingerprint = fingerprint_of(design.text),
-                        text = respelt(parse_map(design.text).value(), random);
+      const std::string fingerprint = fingerprint_of(design.text), text = respelt(parsed(design.text), random);
       INFO(design.text + text);
       REQUIRE_FALSE(fingerprint.empty());
       REQUIRE(fingerprint_of(text) == fingerprint);
@@ -119,7 +124,7 @@ TEST_CASE("a default can depend on the other groups") {
 }
 
 TEST_CASE("writing what an unset value stands for changes neither the run nor the design", "[slow]") {
-  const YamlNode tree = parse_map(R"(orrery: 1
+  const YamlNode tree = parsed(R"(orrery: 1
 title: Unset values
 run_for: 80s
 system:
@@ -145,8 +150,7 @@ system:
 faults:
   - { at: 1s, pause: facade, for: 9s }
   - { at: 12s, pause: db, for: 9s }
-)")
-                            .value();
+)");
   const auto loaded = load_tree(tree);
   REQUIRE((loaded ? "" : loaded.error()) == "");
   const Duration whole = loaded->run_for;

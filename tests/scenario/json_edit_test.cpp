@@ -38,10 +38,11 @@ TEST_CASE("random edits of JSON give JSON with the wanted values") {
       const bool removes = random.below(3) == 0;
       const EditedText edited = removes ? without_yaml_key(text, path) : with_yaml_value(text, path, value);
       if (!edited) continue;
-      INFO(text + "\n" + value + "\n" + *edited);
+      CAPTURE(text, value, *edited);
       text = *edited;
       REQUIRE(is_json(text));
-      const YamlNode root = parse_map(dump_json(parse_json(text))).value();
+      const YamlNode root = parse_map(dump_json(parse_json(text))).value_or(empty_map());
+      REQUIRE((removes || yaml_at(root, path) != nullptr));
       // The parser normalises numbers such as 1e3.
       if (!removes && value.find("1e3") == std::string::npos)
         CHECK(flow_text(*yaml_at(root, path)) == flow_text(value_node("[" + value + "]").items.at(0)));
