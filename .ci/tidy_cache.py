@@ -1,7 +1,7 @@
 """Remembers the runs of clang-tidy that found nothing, so that no clone repeats them.
 
 Each such run leaves an empty file. Its name is a digest of the tool, the settings, the arguments and every file that
-the unit includes. The path of the clone is not part of it. Neither Debian nor conda-forge has a tool for this.
+the unit includes. The path of the clone is not part of it.
 """
 import contextlib
 import hashlib

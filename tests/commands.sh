@@ -222,7 +222,9 @@ sweep_command() {
   fi
   check_options sweep '--show --jobs --out --no-aims' "$@"
   need_packages run
+  local without_aims='sweep: --no-aims applies only to patterns and to planted'
   if [[ ${1:-} == ledger ]]; then
+    ! has_word "$*" --no-aims || refuse "$without_aims"
     need_packages test
     build orrery-tools "${sources[@]}"
     ORRERY_PROGRAM=$program exec python3 -B "$root/tests/hostile/final_read/final_read.py" "${@:2}"
@@ -236,6 +238,7 @@ sweep_command() {
     fi
     previous=$argument
   done
+  ! has_word "$*" --no-aims || refuse "$without_aims"
   need_packages test
   build orrery-tools "${sources[@]}"
   build orrery_sweep "${sources[@]}" tests

@@ -69,7 +69,7 @@ class Apply(ProgramTest):
             "--apply 0 -o new.yaml": "from 1 to 3",
             "--apply 4 -o new.yaml": "from 1 to 3",
             "--apply best -o new.yaml": "from 1 to 3",
-            "--apply 1 -o new.yaml --causes-only": "contradicts",
+            "--apply 1 -o new.yaml --causes-only": "contradict each other",
             "--apply 1 -o ./shop.yaml": "is the input file",
             "--apply 1 -o mine.yaml": "already exists",
             "--apply 1 -o .": "is a folder",

@@ -76,7 +76,7 @@ TEST_CASE("a film needs a run, a file that ends with .gif, and a passage with a 
       {{run, "--gif", "out.gif", "--seek", "3s", "--until", "2s"}, "later than --seek"},
       {{run, "--until", "2s"}, "requires --gif"},
       {{"--gif", "out.gif", "--until", "2s"}, "requires a scenario or a run file"},
-      {{run, "--gif", "out.gif", "--until", "2s", "--screenshot", "out.png"}, "cannot be combined"}};
+      {{run, "--gif", "out.gif", "--until", "2s", "--screenshot", "out.png"}, "contradict each other"}};
   for (const auto& [arguments, why] : wrong) {
     const auto read = readCommand(arguments);
     REQUIRE_FALSE(read);
