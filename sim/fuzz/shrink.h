@@ -49,7 +49,7 @@ struct Shrunk {
   std::uint64_t seed = 1;
   Failure failure = {};  // as it occurs in this scenario
   CaseSize before = {}, after = {};
-  std::size_t runs = 0;  // that the shrinker used
+  std::size_t runs = 0;                        // that the shrinker used
   std::vector<Failure> other_violations = {};  // of invariants, in this scenario
 };
 

@@ -80,8 +80,8 @@ RunResult SeedSummary::medians(const FaultNames& faults) const {
   result.topics.clear();
   for (const auto& [key, own] : phases_) {
     PhaseFinding phase{key.first, own.begin, own.end, median_figures(own.figures), faults.phase(key.first)};
-    if (!own.has_fixed_times)
-      phase.begin = phase.end = Instant::nanoseconds(std::llround(spread_over_seeds(own.begins)->median));
+    if (const auto begins = spread_over_seeds(own.begins); begins && !own.has_fixed_times)
+      phase.begin = phase.end = Instant::nanoseconds(std::llround(begins->median));
     if (own.begins.size() < seeds_) phase.label += fmt::format(" ({})", counted_noun(own.begins.size(), "seed"));
     result.topics.push_back(std::move(phase));
   }

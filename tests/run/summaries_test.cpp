@@ -44,7 +44,7 @@ TEST_CASE("a figure's spread covers the seeds that have a value, whichever comes
     result.told = {mean_latency_of_user(figure)};
     summary.add(result);
   }
-  const SeedSpread spread = summary.told(0).value();
+  const SeedSpread spread = summary.told(0).value_or(SeedSpread());
   CHECK(std::tuple(spread.lowest, spread.median, spread.highest, spread.seeds) == std::tuple(1.0, 5.0, 9.0, 3u));
   CHECK(summary.medians({}).told.at(0).figure == 5);
 }
@@ -56,7 +56,7 @@ TEST_CASE("the phases of seeds are matched by name, and keep their times only if
   summary.add(run_with_phases({{"before", 2, 2}, {"a", 10, 20}}));
   std::vector<std::tuple<std::string, double, bool>> phases;
   for (const PhaseFinding& phase : summary.medians({}).topics)
-    phases.emplace_back(phase.heading(), phase.metrics.at(0).figure.value(), phase.begin < phase.end);
+    phases.emplace_back(phase.heading(), phase.metrics.at(0).figure.value_or(0), phase.begin < phase.end);
   CHECK(phases == decltype(phases){
                       {"before", 2, true}, {"a", 20, false}, {"a and b (1 seed)", 70, true}, {"a (1 seed)", 90, true}});
 }

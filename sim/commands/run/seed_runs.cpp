@@ -203,6 +203,7 @@ std::string medians_text(const Outline& outline, const std::vector<SeedSummary>&
                          bool has_held) {
   if (std::ranges::count(summaries, 0u, &SeedSummary::seeds) > 0) return {};
   std::vector<RunResult> results;
+  results.reserve(summaries.size());
   for (const SeedSummary& one : summaries) results.push_back(one.medians(outline.faults));
   std::string text;
   if (const std::string sentence = sentence_text(outline.sentence, results, has_held, outline.faults);
