@@ -47,8 +47,9 @@ TEST_CASE("an expectation in words follows a renamed group, and goes with what i
   const std::string text = kWordedSystem + kWordedItems;
   CHECK_THAT(expectationsOf(withGroupRenamed(text, "latency", "user")), Catch::Contains("p99 latency of user during"));
   CHECK_THAT(expectationsOf(withGroupRenamed(text, "api", "web")), Catch::Contains("errors of web-1 == 0"));
-  CHECK(expectationsOf(withoutFault(text, "stall")) == "  - errors of api-1 == 0\n");
-  CHECK(expectationsOf(withoutUsesOfGroup(text, "latency")) == "  - errors of api-1 == 0\n");
+  const std::string others = "  # agreed\n  - errors of api-1 == 0\n";
+  CHECK(expectationsOf(withoutFault(text, "stall")) == others);
+  CHECK(expectationsOf(withoutUsesOfGroup(text, "latency")) == others);
 }
 
 }  // namespace
