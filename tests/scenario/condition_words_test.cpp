@@ -1,6 +1,8 @@
 // Measures and conditions in words.
 #include "scenario/expectations/condition_words.h"
 
+#include <fmt/format.h>
+
 #include <catch2/catch.hpp>
 
 #include "patterns/registry.h"

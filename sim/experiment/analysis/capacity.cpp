@@ -169,9 +169,9 @@ std::string invariant_levels_text(const Experiment& experiment, const Summary& s
   std::vector<std::pair<std::string, std::vector<std::size_t>>> reasons;
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     if (attainment_of_condition(condition, summary, level) >= Attainment::met) continue;
-    std::string reason = invariants_result_text(condition, summary, level);
+    const std::string reason = invariants_result_text(condition, summary, level);
     auto same = std::ranges::find_if(reasons, [&](const auto& one) { return one.first == reason; });
-    if (same == reasons.end()) same = reasons.insert(same, {std::move(reason), {}});
+    if (same == reasons.end()) same = reasons.insert(same, {reason, {}});
     same->second.push_back(level);
   }
   std::vector<std::string> parts;
