@@ -96,7 +96,7 @@ struct RunResult {
   LoadFinding load;
   std::vector<StoryLine> story;  // the first lines of it; see kStoryLimit
 
-  std::vector<RunFinding> findings = {};  // with RunDetail::all; the most severe first, and minor ones last
+  std::vector<RunFinding> findings = {};  // see RunDetail; the most severe first, and minor ones last
 
   std::vector<std::string> unmodelled = {};  // the limits of its presets that the run depends on
   std::vector<ProgramUse> programs = {};
