@@ -36,9 +36,9 @@ TEST_CASE("an expectation in words has a form, and stays in words when it is edi
   const SettingField bound = formOf(system.root(), kFirstExpectation).fields.at(0);
   CHECK(bound.path + " " + bound.value == "at_most 200ms");
   CHECK_THAT(expectationsOf(system.withSetting(kFirstExpectation, {"at_most", "1s"})),
-             Catch::StartsWith("  - p99 latency of latency during 0s..stall <= 1s  # agreed\n"));
+             Catch::Matchers::StartsWith("  - p99 latency of latency during 0s..stall <= 1s  # agreed\n"));
   CHECK_THAT(expectationsOf(system.withSetting(kFirstExpectation, {"during", ""})),
-             Catch::StartsWith("  - p99 latency of latency <= 200ms  # agreed\n"));
+             Catch::Matchers::StartsWith("  - p99 latency of latency <= 200ms  # agreed\n"));
   CHECK_THAT(expectationsOf(system.withSetting(kFirstExpectation, {"hint", "Add workers"})),
              Catch::Contains("at_most: 200ms, hint: Add workers }"));
 }

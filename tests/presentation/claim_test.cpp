@@ -230,7 +230,7 @@ TEST_CASE("claim: it is chosen by show, result, expect and the system, in this o
 TEST_CASE("claim: a wrong show.claim is an error") {
   const std::pair<const char*, const char*> cases[] = {{"sucess_rate", "success_rate"},
                                                        {"goodput of nobody", "nobody"},
-                                                       {"latency", "stat"},
+                                                       {"latency", "p99 latency"},
                                                        {"utilisation of shop", "end of a run"},
                                                        {"goodput during lunch", "window"},
                                                        {"{goodput}", "without braces"},

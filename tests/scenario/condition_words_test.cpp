@@ -100,7 +100,7 @@ TEST_CASE("an error in words points at its word and leads to the right form") {
       {"retries every 1s <= 1", "^every .*not a time series.*"},
       {"nothing-lots holds", "^nothing-lots .*no invariant.*"},
   };
-  for (const auto& [words, error] : mistakes) CHECK_THAT(errors_of_expectation(words), Catch::Matches(error));
+  for (const auto& [words, error] : mistakes) CHECK_THAT(errors_of_expectation(words), Catch::Matchers::Matches(error));
 }
 
 }  // namespace

@@ -132,8 +132,8 @@ TEST_CASE("an item is appended to a list in any style") {
   };
   CHECK(appended("x: 1 # one\r\n") == "x: 1 # one\r\n\r\nl:\r\n  - a: 1\r\n    b: 2\r\n");
   CHECK(appended("l: none # yet\n") == "l: [{ a: 1, b: 2 }] # yet\n");
-  CHECK(appended(R"({"x": 1})") == R"({"x": 1, l: [{ a: 1, b: 2 }]})");
-  CHECK(appended(R"({"l": null})") == R"({"l": [{ a: 1, b: 2 }]})");
+  CHECK(appended(R"({"x": 1})") == R"({"x": 1, "l": [{ "a": 1, "b": 2 }]})");
+  CHECK(appended(R"({"l": null})") == R"({"l": [{ "a": 1, "b": 2 }]})");
   CHECK(appended("x: &s [1]\nl: *s\n") == "x: &s [1]\nl: [1, { a: 1, b: 2 }]\n");
   CHECK(appended("l: &s\n  - 1\nx: *s\n") == "l:\n  - 1\n  - a: 1\n    b: 2\nx: [1]\n");
   CHECK(appended("l: text\n") == "error");
