@@ -5,6 +5,7 @@ ORRERY_CONDITIONS=FIRST..LAST chooses the seeds of the random conditions.
 import json
 import os
 import random
+import unittest
 import xml.etree.ElementTree as ElementTree
 
 import suite
@@ -262,4 +263,4 @@ class Mistakes(LanguageTest):
 
 
 if __name__ == "__main__":
-    suite.main()
+    unittest.main()

@@ -1,5 +1,6 @@
 """Separate connections and slow start after idle, against separate nodes and closed forms."""
 import math
+import unittest
 
 import suite
 from harness import ProgramTest
@@ -186,4 +187,4 @@ class SlowStartAfterIdle(ProgramTest):
 
 
 if __name__ == "__main__":
-    suite.main()
+    unittest.main()
