@@ -6,6 +6,8 @@
 #include <QEventLoop>
 #include <QTimer>
 
+#include <fmt/format.h>
+
 #include "commands/common/console.h"
 #include "models/save_file.h"
 #include "output/output_folder.h"

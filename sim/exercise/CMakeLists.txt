@@ -1,7 +1,7 @@
 if(EMSCRIPTEN)
   orrery_library(exercise cold LINKS orrery_challenge orrery_fuzz
-    SOURCES design_file.cpp exercise.cpp grade.cpp grade_design.cpp grade_report.cpp sandbox_web.cpp stage_runs.cpp
-            unpack_web.cpp wrong_request.cpp)
+    SOURCES design_file.cpp exercise.cpp grade.cpp grade_design.cpp grade_report.cpp revision.cpp sandbox_web.cpp
+            stage_runs.cpp unpack_web.cpp wrong_request.cpp)
   return()
 endif()
 

@@ -128,6 +128,7 @@ std::string wrong_kind_error(const std::string& name, const std::vector<FileKind
   const FileKind kind = kind_of(name);
   if (kind == FileKind::unknown || std::ranges::count(accepted, kind) > 0) return {};
   std::vector<std::string_view> needed;
+  needed.reserve(accepted.size());
   for (const FileKind one : accepted) needed.push_back(kind_text(one).what);
   return fmt::format("{} is {}, not {}; {}", name, kind_text(kind).what, one_of(needed),
                      fmt::format(fmt::runtime(kind_text(kind).use), shell_word(name)));

@@ -29,6 +29,7 @@ std::vector<std::string> of_scenario(const std::vector<std::string>& words,
 
 std::vector<std::string> variants_of(const Scenario& scenario) {
   std::vector<std::string> ids;
+  ids.reserve(scenario.variants.size());
   for (const Variant& variant : scenario.variants) ids.push_back(variant.id);
   return ids;
 }

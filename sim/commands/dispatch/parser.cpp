@@ -116,7 +116,7 @@ class WordSplitter {
 
   // CLI11 names the option only in the text of its error.
   std::string error_text(const CLI::ParseError& wrong) const {
-    const std::string said = wrong.what();
+    std::string said = wrong.what();
     for (std::size_t i = 0; i < slots_.size(); ++i) {
       const Option& option = command_.options[i];
       const std::string name = option.name();

@@ -57,8 +57,8 @@ StoreValue store_count(std::function<void(std::uint64_t)> take, std::uint64_t le
 }
 
 std::string single_seed_note(const std::string& text) {
-  const auto seed = read_whole_number(text);
-  return seed > 1U ? fmt::format("{0} is a single seed; for {0} seeds, write 1..{0}", *seed) : "";
+  const std::uint64_t seed = read_whole_number(text).value_or(0);
+  return seed > 1 ? fmt::format("{0} is a single seed; for {0} seeds, write 1..{0}", seed) : "";
 }
 
 StoreValue store_phrase(std::string& phrase) {
