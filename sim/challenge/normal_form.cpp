@@ -12,6 +12,7 @@
 #include "kit/steps.h"
 #include "patterns/registry.h"
 #include "patterns/unset_values.h"
+#include "scenario/document/yaml_edit.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/language/apply_presets.h"
