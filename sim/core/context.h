@@ -19,7 +19,7 @@
 
 namespace orrery {
 
-class CallObserver;   // services/calls/call_observer.h
+class CallLog;        // core/call_log.h
 class Journal;        // services/data/journal.h
 struct EndpointList;  // core/endpoint_list.h
 
@@ -166,8 +166,8 @@ class Context {
 
   // nullptr if nobody accounts for the writes of this run.
   virtual Journal* journal() const { return nullptr; }
-  // nullptr unless the run is recorded as traces.
-  CallObserver* call_observer() const { return call_observer_; }
+  // nullptr unless a sink reads the spans of this run.
+  CallLog* call_log() const { return call_log_; }
 
   // A client operation begins; its number names it when it completes. `key` and `value` are the operation's own. An
   // operation that is open when its node crashes is never completed: for whoever reads the history the Record of the
@@ -186,7 +186,7 @@ class Context {
   virtual void send_payload(NodeId to, Payload payload, Bytes size, Transport transport) = 0;
   virtual std::int64_t intern(Name value) = 0;
 
-  CallObserver* call_observer_ = nullptr;
+  CallLog* call_log_ = nullptr;
 };
 
 }  // namespace orrery

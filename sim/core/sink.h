@@ -15,6 +15,8 @@
 
 namespace orrery {
 
+struct SpanNode;  // core/span.h
+
 // What a sink may know of the run before it starts. The referenced objects outlive the sinks' use of them.
 struct RunInfo {
   struct NodeInfo {
@@ -72,6 +74,9 @@ struct RecordBatch {
   std::span<const TimerChange> timers = {};  // in order; only where some sink wants them
   std::span<const Print> prints = {};        // in order
   std::span<const LoadSample> loads = {};    // in order; only where some sink wants them
+  // The call log's spans in the order of their ends, only where some sink wants them. Each comes after all Records of
+  // the instant at which it ended. The last batch has those that are unfinished.
+  std::span<const SpanNode* const> spans = {};
 };
 
 class Sink {
@@ -82,6 +87,7 @@ class Sink {
   // True where the sink reads RecordBatch::timers.
   virtual bool wants_timers() const { return false; }
   virtual bool wants_loads() const { return false; }
+  virtual bool wants_spans() const { return false; }
   // True if it also reads the samples of links, which cost time for every message.
   virtual bool wants_links() const { return false; }
   // False where the sink has no use for Records that are is_traffic(): it is then spared them.

@@ -41,6 +41,7 @@ class Fabric final : public EventSource {
   explicit Fabric(FabricHandler& handler) : handler_(handler) {}
 
   Instant now() const override { return Instant::nanoseconds(now_); }
+  const std::int64_t& now_in_nanoseconds() const { return now_; }
   void drain(Instant limit) override;
 
   // An event at `when` >= now(), after all that are there already for that instant.

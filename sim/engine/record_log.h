@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/call_log.h"
 #include "core/recent_records.h"
 #include "core/sink.h"
 #include "core/witness.h"
@@ -20,6 +21,7 @@ class RecordLog {
   void add_sink(Sink& sink);
   void set_tap(std::function<void(const Record&)> tap) { tap_ = std::move(tap); }
   void set_witness(Witness& witness) { witness_ = &witness; }
+  void set_call_log(CallLog& calls) { calls_ = &calls; }
   void start(const RunInfo& info);
   // Numbers the Record and writes it where it stays: the path of every event leads through here.
   [[gnu::always_inline]] RecordId add(Instant time, RecordId cause, RecordKind kind, NodeId node, NameId name,
@@ -62,6 +64,7 @@ class RecordLog {
   std::vector<Sink*> sinks_;
   std::function<void(const Record&)> tap_;
   Witness* witness_ = nullptr;
+  CallLog* calls_ = nullptr;
   RecentRecords recent_;
   // Of the batch at hand, for sinks that read no traffic: which those are, and at its end the Records.
   std::vector<RecordId> apart_ids_;

@@ -67,7 +67,6 @@ class World : public ProgramWorld {
   virtual void set_tap(std::function<void(const Record&)> tap) = 0;
   // It must outlive the run. Before run().
   virtual void set_witness(Witness& witness) = 0;
-  virtual void set_call_observer(CallObserver& observer) = 0;
   // Calls Node::audit of a running node. After the run, a node that is down is first recovered from its disk, which
   // makes no Record. False if the node has no answer.
   virtual bool audit(NodeId node, Audit& audit) = 0;

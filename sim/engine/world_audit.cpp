@@ -4,8 +4,6 @@
 
 namespace orrery {
 
-void WorldImpl::set_call_observer(CallObserver& observer) { context_->set_call_observer(&observer); }
-
 void WorldImpl::set_witness(Witness& witness) {
   witness_ = &witness;
   journal_ = &witness.journal();

@@ -132,6 +132,7 @@ std::int64_t WorldContext::invoke_on(NodeId target, Name operation, std::int64_t
   const std::int64_t number = ++world_.operation_count_;
   world_.emit_caused(world_.cause_, RecordKind::invoked, self_, world_.names_.intern(operation), target, number, key,
                      value);
+  if (call_log_ != nullptr && target == kNoNode) call_log_->begin_request(*world_.log_.latest());
   return number;
 }
 
@@ -140,6 +141,7 @@ void WorldContext::complete(std::int64_t number, Outcome outcome, std::int64_t v
                           : outcome == Outcome::failed ? RecordKind::failed
                                                        : RecordKind::info;
   world_.emit_caused(world_.cause_, kind, self_, kNoName, kNoNode, number, version, value);
+  if (call_log_ != nullptr) call_log_->end_request(*world_.log_.latest());
 }
 
 std::any* WorldContext::external_state() {

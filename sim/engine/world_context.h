@@ -59,7 +59,7 @@ class WorldContext final : public ContextWithHolds, public ExternalService {
     if (slot().resources != nullptr) slot().resources->hold_events(self_, count);
   }
   std::uint64_t seed() const override { return world_.seed(); }
-  void set_call_observer(CallObserver* observer) { call_observer_ = observer; }
+  void set_call_log(CallLog* log) { call_log_ = log; }
   Journal* journal() const override { return world_.journal_; }
   std::int64_t invoke(Name operation, std::int64_t key, std::int64_t value) override;
   std::int64_t invoke_on(NodeId target, Name operation, std::int64_t key, std::int64_t value) override;

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "core/call_log.h"
 #include "core/log_holds.h"
 #include "core/slab.h"
 #include "core/supervised_process.h"
@@ -35,7 +36,7 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
   WorldImpl(WorldConfig config, std::unique_ptr<Platform> platform, std::vector<HostIndex> hosts);
   ~WorldImpl() override;
 
-  void add_sink(Sink& sink) override { log_.add_sink(sink); }
+  void add_sink(Sink& sink) override;
   [[gnu::noinline]] void report_load(NodeId node, const LoadSample& sample) override {
     log_.add_load(sample, node, now());
   }
@@ -44,7 +45,6 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
     log_.set_tap(std::move(tap));
   }
   void set_witness(Witness& witness) override;
-  void set_call_observer(CallObserver& observer) override;
   bool audit(NodeId node, Audit& audit) override;
   void report_lag(NodeId node, LagSurvey& survey) override;
   void for_each_message(const std::function<void(NodeId to, const Envelope&)>& visit) const override;
@@ -280,6 +280,7 @@ class WorldImpl final : public World, public LogHolds, FabricHandler, NetworkCli
   Fabric fabric_;
   Timers timers_;
   RecordLog log_;
+  std::optional<CallLog> calls_;  // if a sink wants spans
   std::vector<NodeSlot> nodes_;
   std::map<std::string, std::vector<NodeId>, std::less<>> groups_;
   Network network_;

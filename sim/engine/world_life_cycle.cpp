@@ -114,6 +114,7 @@ void WorldImpl::take_down(NodeId node, End end) {
   const RecordId ended = emit(RecordKind::crashed, node, Name(), kNoNode, static_cast<std::int64_t>(loss.kept),
                               static_cast<std::int64_t>(loss.lost), static_cast<std::int64_t>(end));
   report_load(node, {LoadSample::Kind::crashed});
+  if (calls_) calls_->on_crash(*log_.latest());
   for (const Deferred& event : deferred)
     if (event.letter) drop(*event.letter, drop_reason::node_down);
   const RecordId before = std::exchange(cause_, ended);

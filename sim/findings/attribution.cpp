@@ -197,7 +197,7 @@ std::vector<Blame> Attribution::blame(std::span<const Case> cases, std::span<con
   std::vector<Evidence> encounters;
   std::vector<Blame> blames;
   for (const Case& one : cases) {
-    encounters.push_back(encounter_of(one.evidence, faults_));
+    encounters.push_back(root_of(one.evidence));
     blames.push_back(conclusive(encounters.back(), faults_));
   }
   const auto part_of = [&](auto& all, std::span<const Case> burst) {

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "kit/call_cycles.h"
-#include "services/protocol/service_events.h"
 
 namespace orrery::findings {
 
@@ -51,19 +50,17 @@ CallbackWatch::CallbackWatch(const SystemGraph& system) : system_(system) {
     if (group.cycle != nullptr && group.values.has("hold_worker") && group.values.boolean("hold_worker") &&
         group.values.integer("workers") != kNoCountLimit)
       add_callback_links(group, links_);
-  if (!is_empty()) busy_.resize(index(system.groups().back().nodes.back()) + 1);
 }
 
-void CallbackWatch::follow_state(const Record& record) {
-  if (record.name == service::kBusyWorkers.id()) busy_[index(record.node)] = record.a;
-}
-
-bool CallbackWatch::is_starved(const Record& attempt, std::span<const Step> steps) const {
+bool CallbackWatch::is_starved(const SpanNode& attempt) const {
+  const SpanNode* serving = attempt.last_child;
+  if (serving == nullptr || serving->began >= std::min(serving->started, attempt.ended)) return false;
   const GroupSpec *caller = system_.group_of(attempt.node), *pool = system_.group_of(attempt.peer);
-  const auto is_used = [&](const Link* link) { return link->from == caller && link->to == pool; };
-  const auto is_of_pool = [&](const Step& step) { return system_.group_of(step.node) == pool; };
-  return std::ranges::any_of(links_, is_used) && busy_[index(attempt.peer)] >= pool->values.integer("workers") &&
-         (caller == pool || std::ranges::any_of(steps, is_of_pool));
+  if (std::ranges::none_of(links_, [&](const Link* link) { return link->from == caller && link->to == pool; }))
+    return false;
+  for (const SpanNode* above = &attempt; above != nullptr; above = above->above)
+    if (system_.group_of(above->node) == pool) return true;
+  return false;
 }
 
 }  // namespace orrery::findings

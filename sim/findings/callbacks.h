@@ -2,11 +2,10 @@
 // group is deadlocked until calls time out.
 #pragma once
 
-#include <cstdint>
-#include <span>
 #include <vector>
 
-#include "findings/evidence.h"
+#include "core/span.h"
+#include "kit/system_graph.h"
 
 namespace orrery::findings {
 
@@ -14,16 +13,14 @@ class CallbackWatch {
  public:
   explicit CallbackWatch(const SystemGraph& system);
 
-  // No worker of the system waits for a callback. The other functions must then not be called.
+  // No worker of the system waits for a callback.
   bool is_empty() const { return links_.empty(); }
-  void follow_state(const Record& record);
-  // Whether the attempt is a callback to a node without a free worker. `steps` are those of its request so far.
-  bool is_starved(const Record& attempt, std::span<const Step> steps) const;
+  // Whether the attempt is a callback that had to wait for a worker.
+  bool is_starved(const SpanNode& attempt) const;
 
  private:
   const SystemGraph& system_;
   std::vector<const Link*> links_;  // that carry such callbacks
-  std::vector<std::int64_t> busy_;  // workers, by node
 };
 
 }  // namespace orrery::findings

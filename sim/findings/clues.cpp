@@ -8,6 +8,7 @@
 #include "findings/thresholds.h"
 #include "patterns/registry.h"
 #include "services/calls/call_events.h"
+#include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 #include "services/data/log_capture.h"
 #include "services/database/database_events.h"
@@ -33,6 +34,8 @@ std::vector<Clue> service_clues() {
       {kWaited, origin, 0, "{group} waited for {target}"},
       {kCallRefused, failure, 0, "{target} could not serve calls from {group}[ with {level}]"},
       {kConfiguredError, refusal, 0, "{group} is set to fail some requests[ ({=error_rate})]"},
+      {kDeadlinePassed, refusal, 0, "the deadline had passed before {group} could call {target}"},
+      {spans::kNoQuorum, refusal, 0, "too few replicas of {group} responded to form a quorum"},
       {kDeclined, refusal, 0, "the application answered with a refusal or a version conflict"},
       {kWorkersHeld, origin, 0, "the workers of {group} were stuck waiting for {peers}"},
       {kCallbackStarved, origin, 0, "the workers of {target} waited for callbacks that also needed one of them"},

@@ -18,7 +18,8 @@ inline constexpr Name kCalledDown{"called-down"}, kCalledPaused{"called-paused"}
     kLagged{"lagged"}, kRetryLoad{"retry-load"}, kNodeBack{"node-back"}, kNoMajority{"no-majority"},
     kRemovedByChecks{"removed-by-checks"}, kCheckQueued{"check-queued"}, kCallbackStarved{"callback-starved"},
     kMinority{"minority"}, kTooFew{"too-few"}, kNoneLeft{"none-left"}, kSetDown{"set-down"},
-    kLeaderDisabled{"leader-disabled"}, kBothLed{"both-led"}, kUnreached{"unreached"};
+    kLeaderDisabled{"leader-disabled"}, kBothLed{"both-led"}, kUnreached{"unreached"},
+    kDeadlinePassed{"deadline-passed"};
 
 // nullptr if the event or field is no clue. The addresses of clues are in the order of their declaration.
 const Clue* find_clue(NameId event);

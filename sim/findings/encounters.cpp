@@ -1,8 +1,6 @@
 #include "findings/encounters.h"
 
 #include <algorithm>
-#include <utility>
-#include <vector>
 
 #include "findings/pressure.h"
 #include "findings/thresholds.h"
@@ -37,51 +35,11 @@ const Strike* widest_stop(const FaultLog& faults, const Absence& absence, Instan
   return widest;
 }
 
-// The fault that stopped or cut off the call's target; nullptr if there is none.
-const Strike* obstacle_of(Evidence call, const FaultLog& faults) {
-  call.trigger.reset();
-  const Blame blame = conclusive(call, faults);
-  return blame.is_met ? blame.strike : nullptr;
-}
-
-// The calls that waited for this one, in the same period. The nearest comes first.
-std::vector<Evidence> outer_calls(const Evidence& call) {
-  std::vector<Evidence> calls;
-  NodeId called = call.node;
-  calls.reserve(call.callers.size());
-  for (const NodeId caller : call.callers)
-    calls.push_back({call.clue, caller, std::exchange(called, caller), call.from, call.to});
-  return calls;
-}
-
 Sighting queue_reason(const Evidence& call) {
-  return {call.queue.clue, call.peer, kNoNode, call.from, call.queue.length, call.clue->event == kCallTimedOut ? 1 : 0};
+  return {call.queue.clue, call.peer, kNoNode, call.from, call.queue.peak(), call.clue->event == kCallTimedOut ? 1 : 0};
 }
 
 }  // namespace
-
-Evidence encounter_of(const Evidence& evidence, const FaultLog& faults) {
-  Evidence inner = root_of(evidence);
-  if (inner.is_refusal() || inner.queue.is_long()) return inner;
-  const std::vector<Evidence> outer = outer_calls(inner);
-  const Evidence* met = &inner;
-  const Strike* first = obstacle_of(inner, faults);
-  for (const Evidence& call : outer)
-    if (const Strike* other = obstacle_of(call, faults);
-        other != nullptr && (first == nullptr || other->begin < first->begin)) {
-      first = other;
-      met = &call;
-    }
-  if (first != nullptr) return *met;
-  // A slow node does its work before it calls, but a slow or lossy link also delays the answer.
-  const auto is_slowed = [&](const Evidence& call) {
-    return std::ranges::any_of(faults.strikes(), [&](const Strike& strike) {
-      return (&call == &inner || strike.verb->target == FaultTarget::link) && slows(strike, call);
-    });
-  };
-  const auto delayed = is_slowed(inner) ? outer.end() : std::ranges::find_if(outer, is_slowed);
-  return delayed != outer.end() ? *delayed : inner;
-}
 
 Blame conclusive(const Evidence& call, const FaultLog& faults) {
   Blame found{.reason = {call.clue, call.node, call.peer, call.to, call.detail, call.detail}};

@@ -14,10 +14,6 @@ struct Blame {
   Sighting reason = {};
 };
 
-// The call that the evidence stands for. An answer can be held up on its way back, so this is an outer call if that
-// one met a fault first. For a rejection, it is the failure behind it.
-Evidence encounter_of(const Evidence& evidence, const FaultLog& faults);
-
 // A node that was down, cut off or in an outage harms whatever request meets it. Other calls get only their reason.
 Blame conclusive(const Evidence& call, const FaultLog& faults);
 

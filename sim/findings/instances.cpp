@@ -153,12 +153,4 @@ Duration InstanceLog::throttled(NodeId id, Instant from, Instant to) const {
                                                    throttled_before(known->throttled, from)));
 }
 
-Duration InstanceLog::throttled(std::span<const Step> steps, Instant end) const {
-  Duration sum;
-  for (std::size_t i = 0; i < steps.size(); ++i)
-    if (steps[i].type == Step::Type::attempt)
-      sum += throttled(steps[i].peer, steps[i].time, i + 1 < steps.size() ? steps[i + 1].time : end);
-  return sum;
-}
-
 }  // namespace orrery::findings

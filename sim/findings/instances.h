@@ -64,8 +64,6 @@ class InstanceLog {
   const Interruption* interruption(NodeId id, Instant from, Instant to) const;
   // For how much of the period the node had used up its CPU quota.
   Duration throttled(NodeId id, Instant from, Instant to) const;
-  // The same for the nodes that a request waited for.
-  Duration throttled(std::span<const Step> steps, Instant end) const;
 
  private:
   void add_event(Node& node, const Record& record);

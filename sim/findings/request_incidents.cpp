@@ -175,40 +175,56 @@ std::map<Cause, BlamedCases> group_by_cause(std::vector<Case> cases, Harm harm, 
   return groups;
 }
 
-std::vector<Sighting> main_reasons(const BlamedCases& group, const SystemGraph& system) {
-  std::map<std::tuple<const Clue*, const GroupSpec*, const GroupSpec*>, Sighting> sums;
-  std::vector<Sighting> met;
-  for (std::size_t i = 0; i < group.cases.size(); ++i) {
-    met.push_back(group.blames[i].reason);
-    if (const Evidence& own = group.cases[i].evidence; own.trigger && reacts_to_failures(*own.clue))
-      met.push_back({.clue = own.clue, .node = own.node, .peer = own.peer, .count = group.cases[i].count});
-  }
-  for (Sighting& reason : met) {
+// A reason, and how many cases it explains. Sighting::count has only those that met it themselves.
+struct Explanation {
+  Sighting reason;
+  std::int64_t cases = 0;
+};
+
+// The most frequent first. A rejected request has met the policy, and not the failure to which the policy reacts.
+std::vector<Explanation> explanations_of(const BlamedCases& group, const SystemGraph& system) {
+  std::map<std::tuple<const Clue*, const GroupSpec*, const GroupSpec*>, Explanation> sums;
+  const auto add = [&](Sighting reason, std::int64_t cases) {
     const GroupSpec* caller = system.group_of(reason.node);
     if (reason.peer == kNoNode && reason.clue->stage != Clue::refusal && reason.clue->stage != Clue::queue) {
-      if (caller->links.empty()) continue;
+      if (caller->links.empty()) return;
       reason.peer = caller->links[0].to->nodes[0];
       reason.has_several_peers = true;
     }
     // A configured error is one reason, whoever receives it.
     const GroupSpec* peer = reason.clue->event == kConfiguredError ? nullptr : system.group_of(reason.peer);
-    const auto [sum, is_new] = sums.try_emplace({reason.clue, caller, peer}, reason);
-    if (!is_new) sum->second.add(reason);
+    const auto [sum, is_new] = sums.try_emplace({reason.clue, caller, peer}, Explanation{reason});
+    if (!is_new) sum->second.reason.add(reason);
+    sum->second.cases += cases;
+  };
+  for (std::size_t i = 0; i < group.cases.size(); ++i) {
+    const Case& one = group.cases[i];
+    Sighting root = group.blames[i].reason;
+    if (one.evidence.is_rejection()) root.count = 0;
+    add(root, one.count);
+    if (const Evidence& own = one.evidence; own.stands_for_trigger())
+      add({.clue = own.clue, .node = own.node, .peer = own.peer, .count = one.count}, one.count);
   }
-  std::vector<Sighting> reasons;
-  reasons.reserve(sums.size());
-  for (const auto& [source, sum] : sums) reasons.push_back(sum);
-  std::ranges::stable_sort(reasons, std::greater(), &Sighting::count);
+  std::vector<Explanation> all;
+  all.reserve(sums.size());
+  for (const auto& [source, sum] : sums) all.push_back(sum);
+  std::ranges::stable_sort(all, std::greater(), &Explanation::cases);
+  return all;
+}
+
+std::vector<Sighting> main_reasons(const BlamedCases& group, const SystemGraph& system) {
+  std::vector<Explanation> all = explanations_of(group, system);
   const double least = kReasonShare * static_cast<double>(count_of(group.cases));
-  const auto is_frequent = [&](const Sighting& one) { return static_cast<double>(one.count) >= least; };
+  const auto is_frequent = [&](const Explanation& one) { return static_cast<double>(one.cases) >= least; };
   // A wait alone says little.
-  const auto is_vague = [](const Sighting& one) { return one.clue->event == kWaited; };
-  if (const auto clear = std::ranges::find_if_not(reasons, is_vague);
-      clear != reasons.end() && (clear->clue->stage == Clue::origin || is_frequent(*clear)))
-    std::erase_if(reasons, is_vague);
-  const bool has_second = reasons.size() > 1 && is_frequent(reasons[1]);
-  reasons.resize(std::min<std::size_t>(reasons.size(), has_second ? 2 : 1));
-  std::ranges::stable_partition(reasons, [](const Sighting& one) { return !reacts_to_failures(*one.clue); });
+  const auto is_vague = [](const Explanation& one) { return one.reason.clue->event == kWaited; };
+  if (const auto clear = std::ranges::find_if_not(all, is_vague);
+      clear != all.end() && (clear->reason.clue->stage == Clue::origin || is_frequent(*clear)))
+    std::erase_if(all, is_vague);
+  std::vector<Sighting> reasons;
+  if (!all.empty()) reasons.push_back(all[0].reason);
+  if (all.size() > 1 && is_frequent(all[1])) reasons.push_back(all[1].reason);
+  std::ranges::stable_sort(reasons, std::greater(), &Sighting::count);
   return reasons;
 }
 

@@ -29,21 +29,6 @@ void widen_sample(NameId name, ClientLog::Operation& operation, std::span<const 
   if (all.size() >= kMedianSamples && all.size() > 2 * operation.latencies.size()) operation.latencies = std::move(all);
 }
 
-// A fault from the start leaves no calm period, so only the requests that it has spared show what is usual.
-bool is_spared(const Request& request, Duration wait) {
-  return !request.is_impeded && kTailFactor * request.added_delay < wait.seconds() &&
-         std::ranges::none_of(request.steps, [](const Step& one) { return one.queue.is_long(); });
-}
-
-// A background error takes time only through its retries. Without one, the answer was held up on its way back.
-Evidence cause_of_lateness(const Request& request, Instant end) {
-  Evidence found = longest_wait(request.steps, end);
-  if (found.clue->event != kConfiguredError || request.has_retried_error) return found;
-  std::vector<Step> attempts = request.steps;
-  std::erase_if(attempts, [](const Step& one) { return one.type != Step::Type::attempt; });
-  return longest_wait(attempts, end);
-}
-
 }  // namespace
 
 Pace pace_of(std::vector<Duration> latencies) {
@@ -107,11 +92,15 @@ void ClientLog::disturb() {
     if (operation.latencies.size() >= kMedianSamples) settle(operation, {});
 }
 
-void ClientLog::end(const Request& request, Request::Outcome outcome, Instant time, RecordId record,
-                    const Evidence& failure) {
-  Operation& operation = operations[request.invoked.name];
-  const Duration wait = time - request.invoked.time;
-  const bool is_early = !operation.first_success || request.invoked.time < *operation.first_success;
+void ClientLog::end(const Request& request, const CallHistory& history) {
+  const SpanNode& span = request.span;
+  const Request::Outcome outcome = span.end == Span::End::ok       ? Request::Outcome::succeeded
+                                   : span.end == Span::End::failed ? Request::Outcome::failed
+                                                                   : Request::Outcome::open;
+  Operation& operation = operations[span.name];
+  const Instant time = span.ended;
+  const Duration wait = time - span.began;
+  const bool is_early = !operation.first_success || span.began < *operation.first_success;
   const bool has_failed = outcome == Request::Outcome::failed;
   const auto case_of = [&](const Evidence& evidence, RecordId first) {
     return Case{.first = request.number,
@@ -119,7 +108,7 @@ void ClientLog::end(const Request& request, Request::Outcome outcome, Instant ti
                 .begin = time,
                 .end = time,
                 .wait = wait,
-                .operation = request.invoked.name,
+                .operation = span.name,
                 .record = first,
                 .evidence = evidence,
                 .is_early = is_early,
@@ -130,20 +119,16 @@ void ClientLog::end(const Request& request, Request::Outcome outcome, Instant ti
     operation.first_success = operation.first_success.value_or(time);
     operation.last_success = time;
   }
-  if (has_failed) failed.add(case_of(failure, record));
-  if (request.is_degraded) {
-    // A handler can also go on without a call that has failed.
-    const Evidence ignored = last_failure(request.steps).value_or(longest_wait(request.steps, time));
-    degraded.add(case_of(last_failure(request.steps, true).value_or(ignored), record));
-  }
+  if (has_failed) failed.add(case_of(cause_of_failure(span, history), span.ended_by));
+  if (request.is_degraded) degraded.add(case_of(cause_of_fallback(span, history), span.ended_by));
   if (operation.pace && wait <= operation.pace->slow) return;
 
-  Case waited = case_of(cause_of_lateness(request, time), request.invoked.id);
+  Case waited = case_of(longest_wait(span, history), span.began_by);
   if (operation.pace) return judge(waited, outcome, *operation.pace);
   operation.unjudged.emplace_back(waited, outcome);
-  if (outcome == Request::Outcome::succeeded && request.is_untroubled && !is_early &&
-      (!calm || is_spared(request, wait)))
-    operation.latencies.push_back(wait - request.throttled);
+  // A fault from the start leaves no calm period, so only the requests that it has spared show what is usual.
+  if (outcome == Request::Outcome::succeeded && !is_early && !is_troubled(span) && (!calm || is_spared(span, history)))
+    operation.latencies.push_back(wait - throttled_time(span, history.instances()));
   if (operation.latencies.size() == kPaceSamples || operation.unjudged.size() == kCasesKept) settle(operation, time);
 }
 

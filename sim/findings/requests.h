@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "findings/evidence.h"
+#include "findings/span_evidence.h"
 
 namespace orrery::findings {
 
@@ -44,18 +44,12 @@ class CaseList {
   std::size_t merged_ = 0;  // the size after the last merging
 };
 
+// One that has ended, or that its client's crash or the end of the run has left open.
 struct Request {
   enum class Outcome : std::uint8_t { succeeded, failed, open };
-  Record invoked = {};
-  std::int64_t number = 0;  // as in Case
-  std::vector<Step> steps = {};
-  bool is_untroubled = true;       // it has had no retry, refusal or failure
-  bool is_degraded = false;        // its answer includes a fallback
-  bool has_ended = false;          // for its client; servers may still work on it
-  bool has_retried_error = false;  // a call was repeated after an answer, and not after a timeout or a reset
-  Duration throttled = {};         // by CPU quotas; that time is no part of the usual latency
-  bool is_impeded = false;         // a call has met a fault that can double its time
-  double added_delay = 0;          // by faults on the links of its calls: the mean, in seconds
+  const SpanNode& span;
+  std::int64_t number = 0;   // as in Case
+  bool is_degraded = false;  // its answer includes a fallback
 };
 
 class ClientLog {
@@ -73,9 +67,7 @@ class ClientLog {
 
   // A fault has struck the client's part of the system. What follows is no longer usual.
   void disturb();
-  // A failed request needs the evidence of its failure.
-  void end(const Request& request, Request::Outcome outcome, Instant time, RecordId record = {},
-           const Evidence& failure = {});
+  void end(const Request& request, const CallHistory& history);
   // After end() for the requests that are still open.
   void finish(Instant end);
 

@@ -1,13 +1,12 @@
 #include "findings/signals.h"
 
 #include <algorithm>
+#include <set>
 
 #include "faults/rollout_control.h"
 #include "findings/thresholds.h"
 #include "patterns/registry.h"
-#include "services/calls/connect_timer.h"
 #include "services/clients/client_events.h"
-#include "services/protocol/connection_close.h"
 #include "services/protocol/health_probe.h"
 #include "services/protocol/service_events.h"
 
@@ -42,6 +41,15 @@ void add_later_victims(FaultVictims& victims, const Fault& fault, const RunInfo&
   }
 }
 
+// When the callee made a call of its own for the attempt, or else when the attempt ended.
+Instant next_step_of(const SpanNode& attempt) {
+  Instant next = attempt.ended;
+  for (const SpanNode* serving = attempt.last_child; serving != nullptr; serving = serving->previous)
+    for (const SpanNode* call = serving->last_child; call != nullptr; call = call->previous)
+      next = std::min(next, call->began);
+  return next;
+}
+
 }  // namespace
 
 Duration profile_step(Duration run_for) { return Duration::seconds(1 + run_for / Duration::seconds(kProfileSteps)); }
@@ -49,45 +57,43 @@ Duration profile_step(Duration run_for) { return Duration::seconds(1 + run_for /
 Signals::Signals(const SystemGraph& system, std::span<const Fault> planned, Duration run_for)
     : system_(system), planned_(planned), clues_(system), backlogs_(system, Polls(run_for, planned), run_for) {
   for (const GroupSpec& group : system.groups()) {
-    const NodeState state{.has_error_rate = group.values.has("error_rate") && steps::has_error_rate(group)};
-    nodes_.insert(nodes_.end(), group.nodes.size(), state);
     const bool is_client = group.kind->has_operations;
     if (is_client) clients_.push_back({&group, component_of(group, system), ClientLog(profile_step(run_for))});
-    requests_.add_group(group, is_client ? &clients_.back().log : nullptr);
+    logs_.insert(logs_.end(), group.nodes.size(), is_client ? &clients_.back().log : nullptr);
   }
 }
 
 void Signals::on_batch(const RecordBatch& batch) {
   using enum RecordKind;
   for (const LoadSample& sample : batch.loads) backlogs_.add(sample);
+  auto span = batch.spans.begin();
   for (const Record& record : batch.records) {
     if (is_traffic(record.kind)) {
       if (record.kind == delivered && record.a < healed_.nanoseconds()) follow_held_message(record);
       continue;
     }
+    for (; span != batch.spans.end() && (*span)->ended < record.time; ++span) follow_span(**span);
     if (record.kind == fault_began || record.kind == fault_ended) follow_fault(record, batch);
-    if (index(record.node) >= nodes_.size()) continue;
+    if (index(record.node) >= logs_.size()) continue;
     if (!instances_.is_empty()) instances_.add(record);
     availability_.add(record);
     if (record.kind == event)
       follow_event(record, batch);
     else if (record.kind == state)
       follow_queue(record);
-    else if (record.kind == invoked)
-      requests_.begin(record);
-    else if (ends_operation(record.kind))
-      requests_.end(record);
+    else if (record.kind == invoked && logs_[index(record.node)] != nullptr && record.peer == kNoNode)
+      requests_.set(static_cast<std::uint64_t>(record.a), {logs_[index(record.node)]->sent++});
     else if (record.kind == crashed || record.kind == paused)
       follow_stop(record);
     else if (record.kind == restarted || record.kind == resumed)
       follow_return(record);
   }
+  for (; span != batch.spans.end(); ++span) follow_span(**span);
   queued_checks_.follow(batch.loads);
 }
 
 void Signals::on_finish(Instant end) {
   backlogs_.finish(end);
-  requests_.abandon(kNoNode, end);
   for (Client& client : clients_) client.log.finish(end);
 }
 
@@ -101,7 +107,10 @@ void Signals::follow_fault(const Record& record, const RecordBatch& batch) {
   if (record.kind == RecordKind::fault_ended &&
       (verb->impact == FaultImpact::cuts || verb->target == FaultTarget::link))
     healed_ = record.time;
-  if (record.kind == RecordKind::fault_ended) return faults_.end(info_.names->text(record.name), record.time);
+  if (record.kind == RecordKind::fault_ended) {
+    faults_.end(info_.names->text(record.name), record.time);
+    return history_.on_faults_changed(record.time);
+  }
   Strike strike{std::string(info_.names->text(record.name)), verb, record.time};
   const auto planned = std::ranges::find(planned_, strike.id, &Fault::id);
   if (planned != planned_.end()) add_strength(strike, *planned);
@@ -117,8 +126,7 @@ void Signals::follow_fault(const Record& record, const RecordBatch& batch) {
   for (Client& client : clients_)
     if (strike.hits_any(client.component)) client.log.disturb();
   faults_.begin(std::move(strike));
-  if (verb->impact == FaultImpact::cuts || verb->impact == FaultImpact::slows)
-    obstacles_.push_back(&faults_.strikes().back());
+  history_.on_faults_changed(record.time);
 }
 
 // A stream doubles its wait after each loss, so it can stay silent long after a partition has healed.
@@ -134,14 +142,8 @@ void Signals::follow_held_message(const Record& delivered) {
 }
 
 void Signals::follow_stop(const Record& record) {
-  nodes_[index(record.node)].is_absent = true;
   faults_.stop(record.node, record.time, record.kind == RecordKind::paused);
-  if (record.kind == RecordKind::crashed) {
-    nodes_[index(record.node)].queue = {};
-    nodes_[index(record.node)].holder.reset();
-    nodes_[index(record.node)].unhealthy.clear();
-    requests_.abandon(record.node, record.time);
-  }
+  if (record.kind == RecordKind::crashed) history_.on_crash(record.node, record.time);
   const GroupSpec& group = *system_.group_of(record.node);
   if (replication_of(*group.kind) != StoreRole::Replication::consensus) return;
   const std::int64_t size = std::ssize(group.nodes);
@@ -152,7 +154,6 @@ void Signals::follow_stop(const Record& record) {
 }
 
 void Signals::follow_return(const Record& record) {
-  nodes_[index(record.node)].is_absent = false;
   const auto absence_of = [&](NodeId node) { return faults_.absence(node, record.time, record.time); };
   const Absence* absence = absence_of(record.node);
   if (!faults_.resume(record.node, record.time)) return;
@@ -164,181 +165,67 @@ void Signals::follow_return(const Record& record) {
 }
 
 void Signals::follow_queue(const Record& record) {
-  if (!callbacks_.is_empty()) callbacks_.follow_state(record);
-  const Clue* clue = find_clue(record.name);
-  if (clue == nullptr || clue->stage != Clue::queue) return;
-  Queue& queue = nodes_[index(record.node)].queue;
-  queue = {clue, record.a, queue.is_long() ? queue.since : record.time};
-  if (!queue.is_long()) nodes_[index(record.node)].holder.reset();
+  if (const Clue* clue = find_clue(record.name); clue != nullptr && clue->stage == Clue::queue)
+    history_.on_queue(record.node, clue, record.a, record.time);
 }
 
 void Signals::follow_event(const Record& record, const RecordBatch& batch) {
   const NameId name = record.name;
-  if (name == calls::kAttempted.id() || name == client::kRetried.id() || name == calls::kRedirected.id())
-    return follow_attempt(record);
-  if (name == calls::kGaveUp.id()) {
-    const Step failure = failure_before(record);
-    if (record.peer != kNoNode) remember_failure(record.a, failure);
-    return requests_.add_step(record.a, failure);
+  if (name == calls::kAttempted.id() || name == client::kRetried.id()) {
+    if (record.b > 1 && record.peer != kNoNode)
+      clues_.add({clue_named(client::kRetried), record.node, record.peer, record.time});
+    return;
   }
   if (name == kCheckFailed.id()) follow_failed_check(record, batch);
-  if (name == kCheckPassed.id() || name == calls::kHostUnlisted.id())
-    nodes_[index(record.node)].unhealthy.erase(record.peer);
-  if (name == calls::kThreadUnblocked.id()) nodes_[index(record.node)].unblocked = record;
-  if (name == calls::kThreadBlocked.id()) remember_failure(record.a, failure_before(record));
-  if (name == calls::kBreakerClosed.id()) histories_.erase({record.node, system_.group_of(record.peer)});
-  if (name == calls::kFellBack.id())
-    requests_.add_step(record.a, {Step::Type::fallback, record.node, kNoNode, record.time});
+  if (name == kCheckPassed.id() || name == calls::kHostUnlisted.id()) history_.on_health(record.node, record.peer, true);
+  if (name == calls::kBreakerClosed.id()) history_.on_breaker_closed(record.node, record.peer);
   if (name == calls::kPartAnswered.id())
-    if (Request* request = requests_.find(record.a)) request->is_degraded = true;
+    if (OpenRequest* request = requests_.find(static_cast<std::uint64_t>(record.a))) request->is_degraded = true;
   if (const Clue* clue = find_clue(name)) follow_clue(record, clue);
 }
 
 // A server that is frozen or cut off fails any HTTP check, however busy it is.
 void Signals::follow_failed_check(const Record& record, const RecordBatch& batch) {
-  nodes_[index(record.node)].unhealthy.insert(record.peer);
-  if (queued_checks_.has_waited(record, batch.loads) && obstacle_of(record) != Step::Obstacle::silence)
+  history_.on_health(record.node, record.peer, false);
+  const auto cuts_it_off = [&](const Strike* strike) {
+    return strike->verb->impact == FaultImpact::cuts && strike->separates(record.node, record.peer);
+  };
+  if (queued_checks_.has_waited(record, batch.loads) &&
+      !history_.is_absent(record.peer, record.time) &&
+      std::ranges::none_of(history_.obstacles_at(record.time), cuts_it_off))
     clues_.add({clue_named(kCheckQueued), record.node, record.peer, record.time});
-}
-
-void Signals::follow_attempt(const Record& record) {
-  if (record.peer == kNoNode) return;
-  const bool is_retry = record.b > 1 && record.name != calls::kRedirected.id();
-  if (is_retry) {
-    const Step failure = failure_before(record);
-    remember_failure(record.a, failure);
-    if (Request* request = requests_.find(record.a)) request->has_retried_error |= failure.clue->event == kCallRefused;
-    clues_.add({clue_named(client::kRetried), record.node, record.peer, record.time});
-  }
-  if (const Request* request = callbacks_.is_empty() ? nullptr : requests_.find(record.a);
-      request != nullptr && callbacks_.is_starved(record, request->steps))
-    clues_.add({clue_named(kCallbackStarved), record.node, record.peer, record.time});
-  const NodeState& called = nodes_[index(record.peer)];
-  requests_.add_step(record.a, {.node = record.node,
-                                .peer = record.peer,
-                                .time = record.time,
-                                .queue = called.queue,
-                                .trigger = called.holder,
-                                .is_retry = is_retry,
-                                .obstacle = obstacle_of(record)});
-  if (Request* request = obstacles_.empty() ? nullptr : requests_.find(record.a)) note_impediments(*request, record);
-}
-
-void Signals::note_impediments(Request& request, const Record& attempt) const {
-  for (const Strike* strike : obstacles_) {
-    if (strike->end <= attempt.time || !strike->hits(attempt.peer)) continue;
-    if (strike->verb->target == FaultTarget::link && !strike->separates(attempt.node, attempt.peer)) continue;
-    if (strike->delay)
-      request.added_delay += *strike->delay;
-    else if (strike->factor.value_or(kTailFactor) >= kTailFactor)
-      request.is_impeded = true;
-  }
-}
-
-Step::Obstacle Signals::obstacle_of(const Record& attempt) {
-  if (nodes_[index(attempt.peer)].is_absent) return Step::Obstacle::silence;
-  Step::Obstacle found = Step::Obstacle::none;
-  if (obstacles_.empty()) return found;
-  std::erase_if(obstacles_, [&](const Strike* one) { return one->end <= attempt.time; });
-  for (const Strike* strike : obstacles_) {
-    if (!strike->separates(attempt.node, attempt.peer)) continue;
-    if (strike->verb->impact == FaultImpact::cuts) return Step::Obstacle::silence;
-    if (strike->hits(attempt.peer)) found = Step::Obstacle::slowness;
-  }
-  return found;
-}
-
-// A higher error rate that came with a new version is due to that fault.
-bool Signals::has_background_errors(NodeId node, Instant time) const {
-  if (!nodes_[index(node)].has_error_rate) return false;
-  const InstanceLog::Node* instance = instances_.node(node);
-  if (instance == nullptr) return true;
-  const GroupSpec* group = system_.group_of(node);
-  const Strike* rollout = nullptr;
-  for (const Strike& strike : faults_.strikes())
-    if (strike.verb->needs_supervisor && strike.groups.contains(group) &&
-        strike.begin.nanoseconds() <= instance->created.at(time))
-      rollout = &strike;
-  return rollout == nullptr || !rollout->has_version ||
-         std::ranges::find(planned_, rollout->id, &Fault::id)->version->values.number("error_rate") <=
-             group->values.number("error_rate");
-}
-
-bool Signals::has_removed_all(const NodeState& caller, Instant time) const {
-  if (caller.unhealthy.empty()) return false;
-  const GroupSpec* target = system_.group_of(*caller.unhealthy.begin());
-  const InstanceLog::Group* supervised = instances_.group(target);
-  return supervised != nullptr ? std::ssize(caller.unhealthy) >= supervised->ready.at(time)
-                               : caller.unhealthy.size() == target->nodes.size();
 }
 
 void Signals::follow_clue(const Record& record, const Clue* clue) {
   if (clue->counts != nullptr && !clue->counts(record)) return;
-  const NodeState& state = nodes_[index(record.node)];
-  if (record.name == service::kErrorAnswered.id() && record.b == 0 && has_background_errors(record.node, record.time))
-    clue = clue_named(kConfiguredError);
-  if (record.name == calls::kNoHost.id() && has_removed_all(state, record.time)) clue = clue_named(kRemovedByChecks);
-  clues_.add({clue, record.node, record.peer, record.time, record.a, record.b});
-  if (clue->stage != Clue::refusal) return;
-  Step refusal{Step::Type::refusal, record.node, record.peer, record.time, clue, record.b};
-  if (reacts_to_failures(*clue)) {
-    if (record.b > 1 && record.peer != kNoNode) remember_failure(record.a, failure_before(record));
-    CallHistory& history = histories_[{record.node, system_.group_of(record.peer)}];
-    refusal.trigger = history.failure;
-    refusal.rejecting = history.rejecting = std::min(history.rejecting, record.time);
-  } else if (record.name != service::kErrorAnswered.id()) {
-    refusal.queue = state.queue;
-    refusal.trigger = state.holder;
-  }
-  requests_.add_step(record.a, refusal);
+  const bool is_outage = record.name == service::kErrorAnswered.id() && record.b != 0;
+  clues_.add({is_outage ? clue : history_.refined(clue, record.node, record.time), record.node, record.peer,
+              record.time, record.a, record.b});
 }
 
-// `failure.peer` may be any node of the group that was called.
-void Signals::remember_failure(std::int64_t operation, Step failure) {
-  clues_.add({failure.clue, failure.node, failure.peer, failure.time, failure.detail});
-  const GroupSpec* target = system_.group_of(failure.peer);
-  const bool is_timeout = failure.clue->event == kCallTimedOut;
-  // If the request is no longer followed, only this call is known.
-  Evidence cause{failure.clue, failure.node,  failure.peer, failure.time - Duration::nanoseconds(failure.detail),
-                 failure.time, failure.detail};
-  if (Request* request = requests_.find(operation)) {
-    std::vector<Step>& steps = request->steps;
-    const auto attempt = std::find_if(steps.rbegin(), steps.rend(), [&](const Step& one) {
-      return one.type == Step::Type::attempt && one.node == failure.node && system_.group_of(one.peer) == target;
-    });
-    if (attempt != steps.rend()) failure.peer = attempt->peer;
-    steps.push_back(failure);
-    cause = last_failure(steps).value_or(cause);
-    steps.pop_back();
-    request->is_untroubled = false;
-  }
-  // Neither says why a breaker opens in an outage.
-  if (cause.clue->event == kConfiguredError || cause.clue->event == kCallRefused) return;
-  const Trigger trigger =
-      cause.trigger && !cause.queue.is_long() ? cause.trigger : std::make_shared<const Evidence>(cause);
-  if (!reacts_to_failures(*trigger->clue))
-    histories_[{failure.node, target}].failure = histories_[{failure.node, nullptr}].failure = trigger;
-  if (NodeState& state = nodes_[index(failure.node)]; is_timeout && state.queue.is_long())
-    state.holder = trigger->trigger ? trigger->trigger : trigger;
+void Signals::follow_span(const SpanNode& span) {
+  if (span.role == Span::Role::attempt) return follow_attempt(span);
+  if (span.role != Span::Role::request) return;
+  if (const auto open = requests_.take(static_cast<std::uint64_t>(span.request)))
+    logs_[index(span.node)]->end({span, open->number, open->is_degraded}, history_);
 }
 
-Step Signals::failure_before(const Record& next) const {
-  Step failure{Step::Type::failure, next.node, next.peer, next.time, clue_named(kCallRefused)};
-  const Record* cause = info_.recent->find(next.cause);
-  if (cause != nullptr && cause->name == calls::kPause.id()) cause = info_.recent->find(cause->cause);
-  if (cause == nullptr) return failure;
-  if (const Record& unblocked = nodes_[index(next.node)].unblocked;
-      unblocked.cause == cause->id && unblocked.a == next.a) {
-    failure.clue = clue_named(kCallTimedOut);
-    failure.detail = unblocked.b;
-  } else if (cause->kind == RecordKind::reset || cause->name == calls::kConnectTimer.id() ||
-             cause->name == ConnectionClose::name.id()) {
-    failure.clue = clue_named(kCallReset);
-  } else if (cause->kind == RecordKind::timer_fired && next.b > 0 && cause->name == calls::kTimeout.id()) {
-    failure.clue = clue_named(kCallTimedOut);
-    failure.detail = cause->time.nanoseconds() - cause->a;
-  }
-  return failure;
+void Signals::follow_attempt(const SpanNode& attempt) {
+  if (attempt.end == Span::End::blocked) return history_.on_blocked(attempt);
+  const auto is_met = [&](const Strike* strike) {
+    return strike->verb->impact == FaultImpact::stops ? history_.is_absent(attempt.peer, attempt.began)
+                                                      : strike->acts_on_call(attempt.node, attempt.peer);
+  };
+  if (std::ranges::any_of(history_.obstacles_at(attempt.began), is_met))
+    faults_.time_call(attempt.node, attempt.peer, attempt.began, next_step_of(attempt));
+  if (!callbacks_.is_empty() && callbacks_.is_starved(attempt))
+    clues_.add({clue_named(kCallbackStarved), attempt.node, attempt.peer, attempt.ended});
+  if (!attempt.is_error() || attempt.end == Span::End::crashed) return;
+  const bool is_timeout = attempt.end == Span::End::timeout;
+  const Name clue = is_timeout ? kCallTimedOut : attempt.end == Span::End::reset ? kCallReset : kCallRefused;
+  clues_.add(
+      {clue_named(clue), attempt.node, attempt.peer, attempt.ended, is_timeout ? timeout_of(attempt).nanoseconds() : 0});
+  history_.on_failure(attempt, cause_of_failure(attempt, history_));
 }
 
 }  // namespace orrery::findings

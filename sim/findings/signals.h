@@ -1,18 +1,17 @@
-// The first stage, and the only one that reads Records. It fills the logs of faults, clues and harmed requests.
+// The first stage, and the only one that reads the run. It fills the logs of faults, clues and harmed requests.
 #pragma once
 
 #include <deque>
-#include <map>
-#include <set>
 #include <vector>
 
 #include "core/sink.h"
 #include "findings/availability.h"
 #include "findings/backlogs.h"
+#include "findings/call_history.h"
 #include "findings/callbacks.h"
 #include "findings/instances.h"
 #include "findings/queued_checks.h"
-#include "findings/request_tracker.h"
+#include "findings/requests.h"
 #include "findings/strikes.h"
 
 namespace orrery::findings {
@@ -34,6 +33,7 @@ class Signals final : public Sink {
   void supervise(const GroupSpec& group, const GroupSpec* application) { instances_.supervise(group, application); }
 
   bool wants_loads() const override { return true; }
+  bool wants_spans() const override { return true; }
   void on_start(const RunInfo& info) override { info_ = info; }
   void on_batch(const RecordBatch& batch) override;
   void on_finish(Instant end) override;
@@ -53,19 +53,9 @@ class Signals final : public Sink {
   const std::deque<Client>& clients() const { return clients_; }
 
  private:
-  struct NodeState {
-    bool has_error_rate = false;
-    bool is_absent = false;
-    Queue queue = {};
-    Trigger holder = {};              // its latest call that timed out, while it has a queue
-    std::set<NodeId> unhealthy = {};  // by its health checks
-    Record unblocked = {};            // its latest calls::kThreadUnblocked
-  };
-
-  // What a caller knows of a target, since its breaker last closed.
-  struct CallHistory {
-    Trigger failure = {};                // the latest
-    Instant rejecting = Instant::max();  // when it began to reject calls
+  struct OpenRequest {
+    std::int64_t number = 0;  // as in Case
+    bool is_degraded = false;
   };
 
   void follow_fault(const Record& record, const RecordBatch& batch);
@@ -75,15 +65,9 @@ class Signals final : public Sink {
   void follow_queue(const Record& record);
   void follow_event(const Record& record, const RecordBatch& batch);
   void follow_failed_check(const Record& record, const RecordBatch& batch);
-  void follow_attempt(const Record& record);
-  void note_impediments(Request& request, const Record& attempt) const;
-  Step::Obstacle obstacle_of(const Record& attempt);
   void follow_clue(const Record& record, const Clue* clue);
-  bool has_background_errors(NodeId node, Instant time) const;
-  bool has_removed_all(const NodeState& caller, Instant time) const;
-  // How the attempt ended that `next` retries or gives up.
-  Step failure_before(const Record& next) const;
-  void remember_failure(std::int64_t operation, Step failure);
+  void follow_span(const SpanNode& span);
+  void follow_attempt(const SpanNode& attempt);
 
   const SystemGraph& system_;
   std::span<const Fault> planned_;
@@ -95,12 +79,11 @@ class Signals final : public Sink {
   AvailabilityLog availability_{system_};
   CallbackWatch callbacks_{system_};
   QueuedCheckWatch queued_checks_{system_};
-  RequestTracker requests_{system_, info_, faults_, instances_};
-  std::vector<const Strike*> obstacles_;  // those that cut or slow, until an attempt finds that they have ended
-  Instant healed_;                        // when the latest fault of the network ended
+  CallHistory history_{system_, planned_, faults_, instances_};
+  Instant healed_;  // when the latest fault of the network ended
   std::deque<Client> clients_;
-  std::vector<NodeState> nodes_;
-  std::map<std::pair<NodeId, const GroupSpec*>, CallHistory> histories_;  // by caller and target, or any
+  std::vector<ClientLog*> logs_;     // by node; nullptr unless it is a client
+  FlatTable<OpenRequest> requests_;  // by operation
 };
 
 }  // namespace orrery::findings

@@ -87,8 +87,7 @@ void FaultLog::release(NodeId sender, NodeId receiver, Instant sent, Instant del
 void FaultLog::time_call(NodeId caller, NodeId called, Instant from, Instant to) {
   ORRERY_CHECK(from <= to, "a call to begin before it ends");
   for (Strike& strike : strikes_) {
-    if (!strike.overlaps(from, from) || !strike.hits(called)) continue;
-    if (strike.verb->target == FaultTarget::link && !strike.separates(caller, called)) continue;
+    if (!strike.overlaps(from, from) || !strike.acts_on_call(caller, called)) continue;
     ++strike.calls;
     strike.waited += to - from;
   }

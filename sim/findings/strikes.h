@@ -40,6 +40,10 @@ struct Strike {
   bool hits_all(const Strike& other) const;  // of the other's victims
   // It acts on the link between the two, or on just one of them.
   bool separates(NodeId one, NodeId other) const;
+  // It acts on the callee, or on the link to it.
+  bool acts_on_call(NodeId caller, NodeId called) const {
+    return hits(called) && (verb->target != FaultTarget::link || separates(caller, called));
+  }
   bool overlaps(Instant from, Instant to) const { return begin <= to && from < end; }
   // What a fault has piled up can take as long again to go away.
   bool is_long_over(Instant time) const { return time > end && time - end > end - begin; }

@@ -62,8 +62,8 @@ inline constexpr std::size_t kEpisodesMax = 64;  // the last then covers all tha
 
 // These bound the memory of a long run. Beyond them, cases are merged and sightings are sampled.
 inline constexpr std::size_t kCasesKept = 20'000, kSightingsKept = 2'000;
-// So many troubled requests are followed after their end, for up to so many steps.
-inline constexpr std::size_t kStragglersKept = 2'000, kStragglerSteps = 64;
+// A node remembers so many periods with a long queue, and a run so many changes of its faults.
+inline constexpr std::size_t kChangesKept = 2'000;
 // About so many events of a backlog have a date, so an estimated lag is about 1% too short.
 inline constexpr std::int64_t kDatedArrivals = 100;
 // Metrics are polled, and a profile has a step, about this often in a run. Each poll costs time.

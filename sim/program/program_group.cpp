@@ -300,7 +300,8 @@ std::string ProgramGroup::id_of(const ServiceCall& request) {
     id += fmt::format(":{:x}", static_cast<std::uint64_t>(request.idempotency_key));
   // The program may make the call long after the client has moved on, so stores must not forget or expire it.
   if (origin.answered_to != kRedeliverable) origin.answered_to = 0;
-  identities_.try_emplace(id, Identity{origin, request.idempotency_key});
+  // A call under this id is made for the latest request that had it.
+  identities_.try_emplace(id, Identity{origin, request.idempotency_key}).first->second.origin.trace = origin.trace;
   return id;
 }
 

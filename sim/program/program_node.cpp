@@ -13,6 +13,7 @@
 #include "program/checks/program_checks.h"
 #include "program/json_slices.h"
 #include "services/calls/call_events.h"
+#include "services/calls/spans.h"
 
 namespace orrery::program {
 
@@ -74,7 +75,8 @@ void ProgramNode::on_message(Context& ctx, const Envelope& envelope) {
                      body->json));
   } else if (const auto* answer = envelope.as<ServiceAnswer>()) {
     const bool is_unknown = answer->has_effect && answer->result.status != AnswerStatus::ok;
-    end_call(ctx, answer->to.number, is_unknown ? "unknown" : name_of(answer->result.status).text(), answer->result);
+    end_call(ctx, answer->to.number, spans::end_of(answer->result.status),
+             is_unknown ? "unknown" : name_of(answer->result.status).text(), answer->result);
   } else {
     server_.on_message(ctx, envelope, [&](const ServiceCall& request) { on_request(ctx, envelope.from(), request); });
   }
@@ -92,9 +94,10 @@ void ProgramNode::on_request(Context& ctx, NodeId caller, const ServiceCall& req
   if (requests_.contains(handles_)) group_.reach(ctx.self(), "accept");
 }
 
-void ProgramNode::end_call(Context& ctx, std::int64_t call, std::string_view status, const Result& result) {
+void ProgramNode::end_call(Context& ctx, std::int64_t call, Span::End end, std::string_view status, const Result& result) {
   const auto open = calls_.extract(call);
   if (!open) return;  // it has timed out, or was made before a crash
+  spans::end(ctx, open.mapped().span, end);
   ctx.cancel_timer(open.mapped().timeout);
   timeouts_.erase(open.mapped().timeout.slot);
   const NodeId to = result.redirect.node;
@@ -108,7 +111,7 @@ void ProgramNode::on_timer(Context& ctx, TimerId timer) {
     timers_.erase(name.mapped());
     step(ctx, "timer", fmt::format(R"("name":{})", json_string(name.mapped())));
   } else {
-    end_call(ctx, timeouts_.at(timer.slot), "timeout");
+    end_call(ctx, timeouts_.at(timer.slot), Span::End::timeout, "timeout");
   }
 }
 
@@ -126,7 +129,7 @@ void ProgramNode::on_reset(Context& ctx, NodeId peer) {
   std::vector<std::int64_t> lost;
   for (const auto& [number, open] : calls_)
     if (open.callee == peer) lost.push_back(number);
-  for (const std::int64_t number : lost) end_call(ctx, number, "unknown");
+  for (const std::int64_t number : lost) end_call(ctx, number, Span::End::reset, "unknown");
   if (transport_ == Transport::stream && system_of(values_).group_of(peer)->kind->make_host != nullptr)
     step(ctx, "reset", fmt::format(R"("peer":"{}")", group_.node_name(peer)));
 }
@@ -233,11 +236,12 @@ void ProgramNode::call(Context& ctx, const Action& action) {
   if (operation.expected < kAnyVersion) action.refuse("an expected version cannot be negative");
   const Duration timeout = action.has(8) ? action.delay(8) : link->policies.duration("timeout");
   const std::int64_t own_number = action.integer(1), number = group_.next_call_number();
-  const auto [origin, key] = group_.identity_of(ctx.self(), action.text(3));
+  auto [origin, key] = group_.identity_of(ctx.self(), action.text(3));
+  origin.trace = spans::begin(ctx, origin.trace, {.peer = to, .name = operation.what});
   group_.count_message();
   ctx.send(to, ServiceCall{{number}, origin, key, operation, is_unlimited(timeout) ? Duration::max() : timeout});
   const TimerId timer = ctx.set_timer(calls::kTimeout, timeout);
-  calls_.emplace(number, OpenCall{own_number, to, timer});
+  calls_.emplace(number, OpenCall{own_number, to, timer, origin.trace});
   timeouts_[timer.slot] = number;
   reach_output(ctx, "send");
 }

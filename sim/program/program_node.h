@@ -48,11 +48,12 @@ class ProgramNode final : public Node {
     std::int64_t number;  // the program's
     NodeId callee;
     TimerId timeout;
+    TraceContext span;
   };
 
   void start(Context& ctx, bool is_restart);
   void on_request(Context& ctx, NodeId caller, const ServiceCall& request);
-  void end_call(Context& ctx, std::int64_t call, std::string_view status, const Result& result = {});
+  void end_call(Context& ctx, std::int64_t call, Span::End end, std::string_view status, const Result& result = {});
   void step(Context& ctx, std::string_view on, std::string_view members);
 
   void act(Context& ctx, const Action& action);

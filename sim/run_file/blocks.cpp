@@ -1,5 +1,5 @@
-// Numbers are unsigned LEB128; a, b and c are zigzag-encoded first. Where a value can be absent, 0 says so and 1 is
-// added to any other.
+// Of the numbers (packed_numbers.h), a, b and c are signed. Where a value can be absent, 0 says so and 1 is added to any
+// other.
 //
 //   events  for each: kind, time - begin, node, name, peer, id - cause, a, b, c, and then the text of its details
 //   ends    for each event the offset after it, in 32 bits, little-endian
@@ -14,26 +14,11 @@
 
 #include "run_file/damage.h"
 #include "run_file/format.h"
+#include "run_file/packed_numbers.h"
 
 namespace orrery::run_file {
 
 namespace {
-
-constexpr std::uint64_t kContinues = 0x80;
-constexpr int kBitsPerByte = 7, kBitsPerNumber = 64;
-constexpr std::size_t kLongestNumber = 10;
-
-template <class... Numbers>
-void append_numbers(fmt::memory_buffer& out, Numbers... numbers) {
-  out.reserve(out.size() + kLongestNumber * sizeof...(numbers));
-  char* end = out.end();
-  const auto append = [&](std::uint64_t number) {
-    for (; number >= kContinues; number >>= kBitsPerByte) *end++ = static_cast<char>(number | kContinues);
-    *end++ = static_cast<char>(number);
-  };
-  (append(static_cast<std::uint64_t>(numbers)), ...);
-  out.resize(static_cast<std::size_t>(end - out.data()));
-}
 
 template <class Values>
 std::string_view bytes_of(const Values& values) {
@@ -42,39 +27,7 @@ std::string_view bytes_of(const Values& values) {
              : std::string_view(reinterpret_cast<const char*>(values.data()), values.size() * sizeof *values.data());
 }
 
-std::uint64_t zigzag(std::int64_t value) {
-  return static_cast<std::uint64_t>(value) << 1 ^ static_cast<std::uint64_t>(value >> (kBitsPerNumber - 1));
-}
-
 std::uint64_t stored_node(NodeId node) { return node == kNoNode ? 0 : std::uint64_t{index(node)} + 1; }
-
-[[noreturn]] void throw_undecodable(std::size_t place) {
-  throw SqliteError::damage(fmt::format("block {} cannot be decoded", place + 1));
-}
-
-struct NumberReader {
-  std::string_view rest;
-  std::size_t place;  // of the block
-
-  [[gnu::always_inline]] std::uint64_t next() {
-    std::uint64_t number = 0;
-    for (int shift = 0; !rest.empty() && shift < kBitsPerNumber; shift += kBitsPerByte) {
-      const std::uint64_t byte = static_cast<unsigned char>(rest.front());
-      rest.remove_prefix(1);
-      number |= (byte & ~kContinues) << shift;
-      if (byte < kContinues) return number;
-    }
-    throw_undecodable(place);
-  }
-  [[gnu::always_inline]] std::int64_t next_signed() {
-    const std::uint64_t number = next();
-    return static_cast<std::int64_t>(number >> 1 ^ -(number & 1));
-  }
-  [[gnu::always_inline]] std::optional<std::int64_t> next_optional() {
-    const std::uint64_t number = next();
-    return number == 0 ? std::nullopt : std::optional(static_cast<std::int64_t>(number - 1));
-  }
-};
 
 std::vector<TimerChange> decode_timers(NumberReader numbers, std::size_t node_count) {
   std::vector<TimerChange> changes;

@@ -93,6 +93,38 @@ constexpr Table kTables[] = {
   outcome TEXT NOT NULL,         -- ok, failed, info, open
   result INTEGER                 -- value returned)",
      ""},
+    {"spans", "The call log: what each node did or waited for, in the order of the ends. The view calls joins its rows",
+     R"(  id INTEGER NOT NULL,      -- from 1, in the order of the beginnings
+  parent INTEGER,           -- spans.id: what this was done for
+  call INTEGER,             -- spans.id: the first attempt or wait of the same call
+  request INTEGER,          -- operations.number; -1 for the calls of a health probe
+  role INTEGER NOT NULL,    -- 0 request, 1 attempt, 2 serving, 3 processing of an event, 4 wait
+  node INTEGER NOT NULL,    -- nodes.id
+  peer INTEGER,             -- nodes.id: the callee of an attempt, or the caller of a serving
+  name INTEGER,             -- names.id: the operation, event or message, or what is waited for
+  topic INTEGER,            -- names.id
+  attempt INTEGER NOT NULL, -- from 1
+  form INTEGER NOT NULL,    -- 0 plain, 1 hedge, 2 redirect, 3 protocol
+  need INTEGER NOT NULL,    -- 0 required, 1 optional, 2 background
+  began_by INTEGER,         -- events.id
+  ended_by INTEGER,         -- events.id
+  began INTEGER NOT NULL,   -- ns
+  started INTEGER,          -- ns: when a worker began the serving
+  worked INTEGER,           -- ns: when its service time was over
+  ended INTEGER NOT NULL,   -- ns
+  queued INTEGER NOT NULL,  -- requests that the serving found waiting
+  outcome INTEGER NOT NULL, -- the view calls has its names
+  reason INTEGER            -- names.id)",
+     "", EventForm::rows},
+    {"span_blocks", "The index of the call log. With --packed, it also replaces the table spans",
+     R"(  id INTEGER PRIMARY KEY,          -- from 1
+  count INTEGER NOT NULL,          -- of consecutive spans
+  began INTEGER NOT NULL,          -- ns: the earliest beginning among them
+  ended INTEGER NOT NULL,          -- ns: their latest end
+  first_request INTEGER NOT NULL,
+  last_request INTEGER NOT NULL,
+  spans BLOB                       -- with --packed; encoded (sim/run_file/span_rows.cpp))",
+     ""},
     {"notes", "Narration of the run, one sentence per row",
      R"(  id INTEGER PRIMARY KEY,
   event INTEGER NOT NULL, -- events.id at which the sentence is narrated
@@ -205,6 +237,20 @@ FROM events e JOIN kinds k ON k.id = e.kind AND k.text IN ('delivered', 'dropped
 FROM events e JOIN kinds k ON k.id = e.kind AND k.text = 'state' JOIN nodes n ON n.id = e.node
      JOIN names f ON f.id = e.name LEFT JOIN names v ON e.c = 1 AND v.id = e.a
      LEFT JOIN nodes m ON e.c = 2 AND m.id = e.a)"},
+    {"calls", "Each attempt of a call, with both of its ends. Times are in seconds",
+     R"(SELECT a.id, a.request, p.parent, a.call, a.attempt, n.name AS caller, m.name AS callee, w.text AS name,
+       a.began / 1e9 AS sent, s.began / 1e9 AS arrived, (s.started - s.began) / 1e9 AS in_queue,
+       (s.worked - s.started) / 1e9 AS at_work,
+       CASE WHEN s.outcome NOT IN (0, 4, 10) THEN s.ended / 1e9 END AS answered, a.ended / 1e9 AS ended,
+       CASE a.outcome WHEN 0 THEN 'unfinished' WHEN 1 THEN 'ok' WHEN 2 THEN 'conflict' WHEN 3 THEN 'redirected'
+                      WHEN 4 THEN 'cancelled' WHEN 5 THEN 'failed' WHEN 6 THEN 'rejected' WHEN 7 THEN 'expired'
+                      WHEN 8 THEN 'timeout' WHEN 9 THEN 'reset' WHEN 10 THEN 'crashed' WHEN 11 THEN 'blocked'
+       END AS outcome, r.text AS reason
+FROM spans a JOIN nodes n ON n.id = a.node JOIN nodes m ON m.id = a.peer LEFT JOIN names w ON w.id = a.name
+     LEFT JOIN spans p ON p.id = a.parent AND p.role = 2
+     LEFT JOIN (SELECT min(id), * FROM spans WHERE role = 2 GROUP BY parent) s ON s.parent = a.id
+     LEFT JOIN names r ON r.id = coalesce(a.reason, CASE WHEN s.outcome = a.outcome THEN s.reason END)
+WHERE a.role = 1)"},
 };
 
 constexpr ExampleQuery kExamples[] = {
@@ -215,6 +261,8 @@ constexpr ExampleQuery kExamples[] = {
     {"Which tenth of a second was slowest for clients?",
      "SELECT began / 100000000 / 10.0 AS seconds, max(took) / 1e6 AS ms FROM operations GROUP BY 1 ORDER BY 2 DESC "
      "LIMIT 1"},
+    {"How did the attempts of each caller end, and why?",
+     "SELECT caller, outcome, reason, count(*) FROM calls GROUP BY 1, 2, 3"},
     {"What led to event 4711?",
      R"(WITH RECURSIVE chain(id) AS (VALUES (4711) UNION SELECT cause FROM events JOIN chain USING (id))
 SELECT log.* FROM log JOIN chain USING (id) ORDER BY id)"},

@@ -12,6 +12,7 @@ PortionRows::PortionRows(Database& database, std::size_t node_count, EventForm f
       notes_(database, "notes(event, time, who, tone, text)", 5),
       keyframes_(database, form),
       operations_(database),
+      spans_(database, form),
       state_(node_count) {
   if (form == EventForm::packed) {
     blocks_.emplace(database);
@@ -41,6 +42,7 @@ void PortionRows::write(const Portion& portion) {
     now_ = record.time;
   }
   for (; timer != portion.timers.end(); ++timer) write_timer(*timer);
+  spans_.write(portion.spans);
   for (const StoryLine& line : portion.notes)
     notes_.add(static_cast<std::int64_t>(line.told_at))
         .add(line.time.nanoseconds())

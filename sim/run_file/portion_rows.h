@@ -14,6 +14,7 @@
 #include "run_file/format.h"
 #include "run_file/keyframe_rows.h"
 #include "run_file/operation_rows.h"
+#include "run_file/span_rows.h"
 #include "run_file/system_state.h"
 
 namespace orrery::run_file {
@@ -28,6 +29,7 @@ struct Portion {
   std::string text;  // JSON objects, one behind the other
   std::vector<Details> details;
   std::vector<TimerChange> timers;
+  std::vector<Span> spans;
   std::vector<std::pair<NameId, std::string>> names;  // used for the first time
   std::vector<StoryLine> notes;
 };
@@ -55,6 +57,7 @@ class PortionRows {
   BulkInsert names_, notes_;
   KeyframeRows keyframes_;
   OperationRows operations_;
+  SpanWriter spans_;
   SystemState state_;
   RecordId reached_{};
   Instant now_;

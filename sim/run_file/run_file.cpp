@@ -17,6 +17,8 @@
 #include "run_file/file_lock.h"
 #include "run_file/format.h"
 #include "run_file/json_text.h"
+#include "run_file/older_spans.h"
+#include "run_file/span_rows.h"
 #include "run_file/sqlite.h"
 #include "run_file/statements.h"
 #include "run_file/target_file.h"
@@ -118,6 +120,7 @@ class RunFile::Impl {
       return fmt::format("{} was written by a newer Orrery (format {}; this one reads up to {})", path_, version,
                          kPackedVersion);
     if (version == kPackedVersion) events_.read_from_blocks();
+    has_call_log_ = database_.number("SELECT count(*) FROM sqlite_master WHERE name = 'span_blocks'") > 0;
     return is_replacement_ ? "" : find_truncation(path_, database_);
   }
 
@@ -158,6 +161,7 @@ class RunFile::Impl {
     last_ = RecordId{static_cast<std::uint64_t>(last)};
     reached_ = reached;
     events_.set_extent(last_, reached_, state == kComplete);
+    are_spans_current_ = are_spans_current_ && last_ == before && !has_call_log_;
     why_ = meta_text(statements_, "why");
     fingerprint_ = meta_text(statements_, "fingerprint");
     if (state == kComplete)
@@ -172,6 +176,13 @@ class RunFile::Impl {
     return last_ != before || completeness_ != was;
   }
 
+  SpanReader& spans(const RunFile& file) {
+    if (!are_spans_current_ && has_call_log_) spans_.refresh(reached_);
+    if (!are_spans_current_ && !has_call_log_) spans_.adopt(infer_spans(file), reached_);
+    are_spans_current_ = true;
+    return spans_;
+  }
+
   std::string path_;
   bool is_replacement_;
   std::shared_ptr<const int> lock_;
@@ -182,6 +193,8 @@ class RunFile::Impl {
   NameTable names_;
   std::unordered_set<NameId> name_ids_;
   EventRows events_{statements_, info_, name_ids_};
+  SpanReader spans_{statements_, info_};
+  bool has_call_log_ = false, are_spans_current_ = false;
   RecordId last_{};
   Instant reached_;
   Completeness completeness_ = Completeness::recording;
@@ -345,6 +358,14 @@ std::vector<Event> RunFile::under_way(RecordId keyframe) const { return impl_->e
 std::vector<TimerChange> RunFile::timer_changes(RecordId first, RecordId last) const {
   return impl_->events_.timer_changes(first, last);
 }
+
+bool RunFile::has_call_log() const { return impl_->has_call_log_; }
+
+void RunFile::for_each_span(Instant from, Instant to, const std::function<void(const Span&)>& visit) const {
+  impl_->spans(*this).for_each(from, to, visit);
+}
+
+std::vector<Span> RunFile::spans_of(std::int64_t request) const { return impl_->spans(*this).of_request(request); }
 
 std::int64_t RunFile::note_count() const { return impl_->database_.number("SELECT count(*) FROM notes"); }
 

@@ -13,6 +13,7 @@
 
 #include "core/observed.h"
 #include "core/sink.h"
+#include "core/span.h"
 #include "run/result.h"
 #include "run_file/system_state.h"
 
@@ -133,6 +134,14 @@ class RunFile {
   std::vector<Event> changes(NodeId node, NameId field, RecordId first, RecordId last) const;
   // In order, those of [first, last).
   std::vector<TimerChange> timer_changes(RecordId first, RecordId last) const;
+
+  // The call log. A span is stored when it ends, so a file that is not complete lacks the open ones. If the file was
+  // recorded without a call log, the first use infers it from the events (older_spans.h).
+  bool has_call_log() const;
+  // The spans that overlap [from, to], by their ends. `visit` must not read spans itself.
+  void for_each_span(Instant from, Instant to, const std::function<void(const Span&)>& visit) const;
+  // All spans of a client's request, by id. They include those of the consumers that it has reached.
+  std::vector<Span> spans_of(std::int64_t request) const;
 
   std::int64_t note_count() const;
   std::vector<Note> notes(RecordId first, RecordId last) const;

@@ -213,6 +213,11 @@ class Writer::Impl {
     }
     for (const Record& record : portion.records) learn_names(record, portion);
     for (const TimerChange& change : portion.timers) learn(change.name, portion);
+    portion.spans.reserve(batch.spans.size());
+    for (const SpanNode* span : batch.spans) {
+      portion.spans.push_back(*span);
+      for (const NameId name : {span->name, span->topic, span->reason}) learn(name, portion);
+    }
     return portion;
   }
 

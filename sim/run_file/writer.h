@@ -26,6 +26,7 @@ class Writer final : public Sink {
 
   bool wants_descriptions() const override { return true; }
   bool wants_timers() const override { return true; }
+  bool wants_spans() const override { return true; }
   void on_start(const RunInfo& info) override;
   // Ends the run where the file cannot be written any more: see error().
   void on_batch(const RecordBatch& batch) override;

@@ -15,9 +15,7 @@
 namespace orrery::findings {
 namespace {
 
-Evidence wait_for_db(int from, int to) {
-  return longest_wait(std::vector{attempt(kUser, kApi, from - 1), attempt(kApi, kDb, from)}, ms(to));
-}
+Evidence wait_for_db(int from, int to) { return {clue_named(kWaited), kApi, kDb, ms(from), ms(to)}; }
 
 // The breaker of user has rejected calls since `opened`. The failure before this rejection was a call to `victim`.
 Case rejection(int time, int opened, NodeId victim, int failed) {
@@ -32,32 +30,6 @@ Case rejection(int time, int opened, NodeId victim, int failed) {
 std::vector<Blame> blames_in_one_burst(const TwoTiers& tiers, const std::vector<Case>& cases) {
   const std::span<const Case> burst(cases);
   return tiers.run.attribution.blame(cases, {&burst, 1}, Harm::failed_requests);
-}
-
-TEST_CASE("encounters: a request waits for a caller that stopped before it could pass on the answer") {
-  TwoTiers tiers;
-  const Evidence wait = wait_for_db(1000, 2000);
-  CHECK(encounter_of(wait, tiers.faults).peer == kDb);
-  const Strike* pause = tiers.stop("pause", kApi, 1001, 2000);
-  const Evidence call = encounter_of(wait, tiers.faults);
-  CHECK(call.node == kUser);
-  CHECK(conclusive(call, tiers.faults).strike == pause);
-}
-
-TEST_CASE("encounters: of two faults on the way, a request meets the earlier one") {
-  TwoTiers tiers;
-  const bool is_api_first = GENERATE(false, true);
-  const Strike* first = tiers.stop("crash", is_api_first ? kApi : kDb, 1001, 3000);
-  tiers.stop("crash", is_api_first ? kDb : kApi, 1050, 3000);
-  CHECK(conclusive(encounter_of(wait_for_db(1000, 2000), tiers.faults), tiers.faults).strike == first);
-}
-
-TEST_CASE("encounters: an outer link counts only if its delay accounts for the wait") {
-  TwoTiers tiers;
-  const double delay = GENERATE(0.002, 0.9);
-  tiers.faults.begin(
-      {"delay", find_fault_verb("delay"), ms(0), ms(5000), {{kUser, kApi}, {kUser}, {kApi}}, {}, {}, delay});
-  CHECK(encounter_of(wait_for_db(1000, 2000), tiers.faults).peer == (delay > 0.5 ? kApi : kDb));
 }
 
 TEST_CASE("encounters: a short queue is the reason only if the fault did not slow the call") {

@@ -57,37 +57,6 @@ TEST_CASE_METHOD(TwoTiers, "instances: a kill stays the cause through the back-o
   CHECK(instances.interruption(kApi, ms(30), ms(40)) == nullptr);
 }
 
-TEST_CASE("evidence: an error that spreads to the client is that of the innermost call") {
-  const std::vector steps{attempt(kUser, kApi, 0), attempt(kApi, kDb, 1), failure(kApi, kDb, 101, kCallTimedOut),
-                          failure(kUser, kApi, 102, kCallRefused)};
-  const Evidence found = last_failure(steps).value_or(Evidence());
-  CHECK(found.clue == clue_named(kCallTimedOut));
-  CHECK(found.peer == kDb);
-}
-
-TEST_CASE("evidence: a timeout lies where the request waited longest, and not where it was last") {
-  const int forwarded = GENERATE(10, 990);
-  const std::vector steps{attempt(kUser, kApi, 0), attempt(kApi, kDb, forwarded),
-                          failure(kUser, kApi, 1000, kCallTimedOut)};
-  CHECK(last_failure(steps).value_or(Evidence()).peer == (forwarded == 10 ? kDb : kApi));
-}
-
-TEST_CASE("evidence: a queued retry does not wait for the calls of the attempt before it") {
-  Step retry = attempt(kUser, kApi, 1000);
-  retry.is_retry = true;
-  retry.queue = {clue_named(service::kQueueLength.name), 500};
-  const std::vector steps{attempt(kUser, kApi, 0), retry, attempt(kApi, kDb, 1100),
-                          failure(kUser, kApi, 2000, kCallTimedOut)};
-  CHECK(last_failure(steps).value_or(Evidence()).queue.length == 500);
-}
-
-TEST_CASE("evidence: a failure with a fallback fails no request") {
-  const std::vector steps{attempt(kUser, kApi, 0), attempt(kApi, kDb, 1), failure(kApi, kDb, 2, kCallReset),
-                          Step{Step::Type::fallback, kApi, kNoNode, ms(2)}};
-  CHECK(!last_failure(steps));
-  CHECK(last_failure(steps, true).value_or(Evidence()).peer == kDb);
-}
-
 TEST_CASE("pace: the limits grow with the latency and with its tail") {
   const Duration usual = GENERATE(1_ms, 1_s);
   std::vector latencies(200, usual);

@@ -20,11 +20,6 @@ inline constexpr NodeId kUser{0}, kApi{1}, kDb{2}, kIdle{3};
 
 inline Instant ms(std::int64_t count) { return Instant::at(Duration::milliseconds(count)); }
 
-inline Step attempt(NodeId node, NodeId peer, int time) { return {.node = node, .peer = peer, .time = ms(time)}; }
-inline Step failure(NodeId node, NodeId peer, int time, Name how) {
-  return {Step::Type::failure, node, peer, ms(time), clue_named(how)};
-}
-
 // Request n is sent at n ms, and times out on db.
 std::vector<Case> cases_where(std::int64_t requests, const auto& is_harmed) {
   std::vector<Case> cases;

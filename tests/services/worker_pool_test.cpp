@@ -41,7 +41,7 @@ struct PoolFixture : ComponentFixture {
     }
   }
   Job finish_next() {
-    const std::optional<Job> job = pool.on_timer(expire_timer());
+    const std::optional<Job> job = pool.on_timer(ctx, expire_timer());
     REQUIRE(job.has_value());
     pool.release();
     start_jobs();
@@ -167,8 +167,8 @@ TEST_CASE("a pool's worker stays occupied after the service time, until it is re
   node.arrive(1);
   node.arrive(2);
   const TimerId timer = node.expire_timer();
-  CHECK(node.pool.on_timer(timer) == Job{1});
-  CHECK_FALSE(node.pool.on_timer(timer).has_value());
+  CHECK(node.pool.on_timer(node.ctx, timer) == Job{1});
+  CHECK_FALSE(node.pool.on_timer(node.ctx, timer).has_value());
   CHECK_FALSE(node.pool.next(node.ctx).has_value());
   node.pool.release();
   CHECK_FALSE(node.pool.is_idle());
@@ -189,7 +189,7 @@ TEST_CASE("a pool's held worker takes no job") {
 TEST_CASE("a pool ignores its owner's timers") {
   PoolFixture node({});
   node.arrive(1);
-  CHECK_FALSE(node.pool.on_timer(node.ctx.set_timer(service::kServed, 1_ms)).has_value());
+  CHECK_FALSE(node.pool.on_timer(node.ctx, node.ctx.set_timer(service::kServed, 1_ms)).has_value());
   CHECK(node.pool.busy() == 1);
 }
 

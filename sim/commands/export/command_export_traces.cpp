@@ -1,5 +1,5 @@
-// Records do not link a call to the request that it is made for. So the run of a run file is repeated with an observer,
-// and its fingerprint proves that it is the same run.
+// A run file of an earlier release has no call log. Its run is repeated if possible, and the fingerprint proves that it
+// is the same run.
 #include <chrono>
 
 #include <fmt/format.h>
@@ -11,7 +11,6 @@
 #include "commands/inspect/run_queries.h"
 #include "core/value_text.h"
 #include "export/traces/otlp.h"
-#include "export/traces/stored_spans.h"
 #include "input/timestamp_text.h"
 #include "run/launch.h"
 #include "run/programs.h"
@@ -81,13 +80,14 @@ class TraceExport {
     if (const std::string error = unused_binding_error(programs); !error.empty())
       return report_export_error({RunError::Kind::input, error});
     run_.nodes = scenario ? traces::traced_nodes(*scenario) : traces::traced_nodes(file.info());
-    if (!scenario) return from_events(file, scenario, "its scenario does not load here");
-    if (file.fingerprint().empty()) return from_events(file, scenario, "its file is incomplete");
-    if (!unbound_group_error(*scenario).empty()) return from_events(file, scenario, "its programs need --node");
+    if (file.has_call_log()) return from_file(file);
+    if (!scenario) return from_events(file, "its scenario does not load here");
+    if (file.fingerprint().empty()) return from_events(file, "its file is incomplete");
+    if (!unbound_group_error(*scenario).empty()) return from_events(file, "its programs need --node");
     const auto result = launch([&] { return repeat(file, *scenario); });
     if (!result) return report_export_error(result.error());
     if (result->fingerprint == file.fingerprint()) return ExitCode::held;
-    return from_events(file, scenario, "its scenario now gives other events");
+    return from_events(file, "its scenario now gives other events");
   }
 
  private:
@@ -101,10 +101,14 @@ class TraceExport {
     return write(ran.fingerprint, ran.end).map([&] { return ran; });
   }
 
-  ExitCode from_events(const run_file::RunFile& file, const std::optional<Scenario>& scenario, std::string_view why) {
-    traces::read_spans(file, scenario, spans_);
-    if (const auto written = write(file.fingerprint(), file.reached()); !written)
-      return report_export_error({RunError::Kind::input, written.error()});
+  ExitCode from_file(const run_file::RunFile& file) {
+    traces::read_spans(file, spans_);
+    const auto written = write(file.fingerprint(), file.reached());
+    return written ? ExitCode::held : report_export_error({RunError::Kind::input, written.error()});
+  }
+
+  ExitCode from_events(const run_file::RunFile& file, std::string_view why) {
+    if (const ExitCode code = from_file(file); code != ExitCode::held) return code;
     complain(fmt::format("note: the run cannot be repeated, because {}. The traces are inferred from its events, and "
                          "have no spans of consumers",
                          why),

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/trace_context.h"
 #include "kit/store_operations.h"
 #include "run_file/json_text.h"
 #include "services/protocol/digest.h"
@@ -75,11 +76,11 @@ Convention as_message(OtlpKind kind, std::string_view destination) {
   return span;
 }
 
-bool is_publication(const RunSpan& span, const TracedNode& callee) {
+bool is_publication(const Span& span, const TracedNode& callee) {
   return callee.role == TracedNode::Role::broker && span.name == store_operations::kPublish.id();
 }
 
-Convention as_attempt(const RunSpan& attempt, std::string_view operation, const TracedNode& callee) {
+Convention as_attempt(const Span& attempt, std::string_view operation, const TracedNode& callee) {
   const auto topic = std::ranges::find(callee.topics, attempt.topic, name_id);
   Convention span = is_publication(attempt, callee)
                         ? as_message(OtlpKind::producer, topic != callee.topics.end() ? *topic : callee.topics.front())
@@ -88,7 +89,7 @@ Convention as_attempt(const RunSpan& attempt, std::string_view operation, const 
   span.attributes.add("service.peer.name", callee.service);
   span.attributes.add("server.address", callee.instance);
   if (attempt.attempt > 1) span.attributes.add("orrery.attempt", attempt.attempt);
-  if (attempt.is_hedge) span.attributes.add_flag("orrery.hedge");
+  if (attempt.form == Span::Form::hedge) span.attributes.add_flag("orrery.hedge");
   return span;
 }
 
@@ -107,76 +108,79 @@ class OtlpWriter {
   }
 
   std::size_t write() {
-    std::vector<std::size_t> roots;  // by span
+    std::map<SpanId, const Span*> roots;
     std::size_t traces = 0;
-    for (const RunSpan& span : spans_.all) {
-      const std::size_t position = roots.size(), root = span.parent == kNoSpan ? position : roots[span.parent];
-      roots.push_back(root);
-      const Instant began = spans_.all[root].began;
-      if (began < run_.since || began > run_.until || is_hidden(span)) continue;
-      if (root == position) ++traces;
+    for (const Span& span : spans_.all) {
+      const auto above = roots.find(span.parent);
+      const Span& root = *roots.emplace_hint(roots.end(), span.id, above != roots.end() ? above->second : &span)->second;
+      if (root.began < run_.since || root.began > run_.until || is_hidden(span) || is_hidden(root)) continue;
+      if (&root == &span) ++traces;
       if (line_bytes_ > kLineBytes) end_line();
-      add(position, root);
+      add(span, root);
     }
     end_line();
     return traces;
   }
 
  private:
-  // The conventions have no span for a broker. A consumer's parent is the producer.
-  bool is_hidden(const RunSpan& span) const {
-    return span.role == RunSpan::Role::serving && span.parent != kNoSpan &&
-           is_publication(span, run_.nodes[index(span.node)]);
+  // The conventions have no span for a wait, for a message that a client library sends or withholds, or for a broker. A
+  // consumer's parent is the producer.
+  bool is_hidden(const Span& span) const {
+    if (span.role == Span::Role::serving && span.parent != kNoSpan && is_publication(span, run_.nodes[index(span.node)]))
+      return true;
+    return span.role == Span::Role::wait || span.form == Span::Form::protocol || span.end == Span::End::blocked ||
+           span.request == kProbeRequest;
   }
 
-  Convention convention_of(const RunSpan& span) const {
+  Convention convention_of(const Span& span) const {
     const TracedNode& node = run_.nodes[index(span.node)];
     const std::string_view name = spans_.names.text(span.name);
     switch (span.role) {
-      case RunSpan::Role::attempt: return as_attempt(span, name, run_.nodes[index(span.peer)]);
-      case RunSpan::Role::serving: return as_rpc(OtlpKind::server, name);
-      case RunSpan::Role::event: return as_event(name, node);
-      case RunSpan::Role::request: break;
+      case Span::Role::attempt: return as_attempt(span, name, run_.nodes[index(span.peer)]);
+      case Span::Role::serving: return as_rpc(OtlpKind::server, name);
+      case Span::Role::processing: return as_event(name, node);
+      case Span::Role::request:
+      case Span::Role::wait: break;
     }
     Convention request = span.name == store_operations::kPublish.id() && !node.publishes.empty()
                              ? as_message(OtlpKind::producer, node.publishes)
                              : Convention{OtlpKind::internal, std::string(name)};
-    request.attributes.add("orrery.operation", span.operation);
+    request.attributes.add("orrery.operation", span.request);
     return request;
   }
 
   // A Digest is a bijection of its last value, so the ids of one part are unique.
-  std::uint64_t id(std::size_t span, int part = 0) const {
-    return static_cast<std::uint64_t>(Digest(ids_).add(part).add(static_cast<std::int64_t>(span)).value());
+  std::uint64_t id(const Span& span, int part = 0) const {
+    return static_cast<std::uint64_t>(Digest(ids_).add(part).add(static_cast<std::int64_t>(span.id)).value());
   }
 
   std::uint64_t unix_time(Instant time) const {
     return static_cast<std::uint64_t>(run_.start) + static_cast<std::uint64_t>(time.nanoseconds());
   }
 
-  void add(std::size_t position, std::size_t root) {
-    const NodeId node = spans_.all[position].node;
+  void add(const Span& span, const Span& root) {
+    const NodeId node = span.node;
     std::string& json = line_[node];
     const std::size_t before = json.size();
     json += json.empty() ? resource_head(run_.nodes[index(node)]) : ",";
-    append_span(json, position, fmt::format("{:016x}{:016x}", id(root, 1), id(root, 2)));
+    append_span(json, span, fmt::format("{:016x}{:016x}", id(root, 1), id(root, 2)));
     line_bytes_ += json.size() - before;
   }
 
-  void append_span(std::string& json, std::size_t position, const std::string& trace) const {
-    const RunSpan& span = spans_.all[position];
+  void append_span(std::string& json, const Span& span, const std::string& trace) const {
     const auto to = std::back_inserter(json);
     auto [kind, name, attributes] = convention_of(span);
-    fmt::format_to(to, R"({{"traceId":"{}","spanId":"{:016x}",)", trace, id(position));
-    if (std::size_t parent = span.parent; parent != kNoSpan) {
-      while (is_hidden(spans_.all[parent])) parent = spans_.all[parent].parent;
-      fmt::format_to(to, R"("parentSpanId":"{:016x}",)", id(parent));
+    fmt::format_to(to, R"({{"traceId":"{}","spanId":"{:016x}",)", trace, id(span));
+    const Span* parent = spans_.parent_of(span);
+    while (parent != nullptr && is_hidden(*parent)) parent = spans_.parent_of(*parent);
+    if (parent != nullptr) {
+      fmt::format_to(to, R"("parentSpanId":"{:016x}",)", id(*parent));
       if (kind == OtlpKind::consumer)
-        fmt::format_to(to, R"("links":[{{"traceId":"{}","spanId":"{:016x}"}}],)", trace, id(parent));
+        fmt::format_to(to, R"("links":[{{"traceId":"{}","spanId":"{:016x}"}}],)", trace, id(*parent));
     }
     json += R"("name":)";
     run_file::append_json(json, name);
-    if (span.end != RunSpan::End::ok)
+    if (span.end != Span::End::ok)
       attributes.add(span.is_error() ? "error.type" : "orrery.outcome", text_of(span.end));
     fmt::format_to(to, R"(,"kind":{},"startTimeUnixNano":"{}","endTimeUnixNano":"{}","attributes":[{}])",
                    static_cast<int>(kind), unix_time(span.began), unix_time(span.ended), attributes.json());

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/trace_context.h"
 #include "export/traces/run_spans.h"
 #include "import/limits/statistics.h"
 #include "run/child_process.h"
@@ -87,19 +88,21 @@ class RunBudget final : public Sink {
 
 std::vector<CallSamples> samples_of_spans(const Scenario& scenario, const traces::RunSpans& spans, double seconds,
                                           const std::vector<OperationFit>& operations) {
-  using traces::RunSpan;
   std::map<std::pair<std::string_view, NameId>, std::size_t> positions;  // by group and handler
   for (std::size_t i = 0; i < operations.size(); ++i)
     for (const std::string& handler : operations[i].handlers) positions[{operations[i].group, name_id(handler)}] = i;
 
   std::vector<CallSamples> samples(operations.size());
-  for (const RunSpan& span : spans.all) {
-    const bool is_served = span.role == RunSpan::Role::serving;
-    if ((!is_served && span.role != RunSpan::Role::event) || span.end == RunSpan::End::unfinished) continue;
+  for (const orrery::Span& span : spans.all) {
+    const bool is_served = span.role == orrery::Span::Role::serving;
+    if ((!is_served && span.role != orrery::Span::Role::processing) || span.end == orrery::Span::End::unfinished ||
+        span.request == kProbeRequest)
+      continue;
     const auto found = positions.find({scenario.placements[index(span.node)].group, span.name});
     if (found == positions.end() || (span.began - Instant::start()).seconds() > seconds) continue;
     // As in a recording, the caller's timeout is an error too.
-    const bool caller_failed = is_served && span.parent != traces::kNoSpan && spans.all[span.parent].is_error();
+    const orrery::Span* attempt = is_served ? spans.parent_of(span) : nullptr;
+    const bool caller_failed = attempt != nullptr && attempt->is_error();
     samples[found->second].add((span.ended - span.began).nanoseconds(), span.is_error() || caller_failed);
   }
   return samples;

@@ -305,7 +305,7 @@ void Ambassador::forward(Context& ctx, std::uint32_t slot) {
   route_.call(ctx,
               {request.origin, request.idempotency_key, request.operation, request.size,
                time_until(request.deadline, ctx.clock()), time_until(request.travelling, ctx.clock()), false,
-               request.is_cancelled_when_late, request.from, nullptr, work_key(request.from, request.to)},
+               request.is_cancelled_when_late, request.from},
               slot, pool_ ? static_cast<std::uint64_t>(request.session.id) : connections_accepted_++);
 }
 

@@ -174,7 +174,8 @@ void ConnectionPool::break_busy(Context& ctx, CloseReason reason, const IdleConn
     const bool is_reused = connection.requests > 1, grants_attempt = is_reused && grants_attempt_;
     if (grants_attempt) ctx.record(kAttemptGranted, connection.endpoint, user.operation);
     const Failure failure = ctx.was_refused() && !is_reused ? Failure::connect_failure : Failure::reset;
-    results_.push_back({user.address, failure, grants_attempt});
+    const Name event = reason == CloseReason::by_server ? kStaleConnection.name : Name();
+    results_.push_back({user.address, failure, grants_attempt, event, connection.is_half_open ? 1 : 0});
   }
 }
 

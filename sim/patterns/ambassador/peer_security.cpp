@@ -7,6 +7,7 @@
 #include "core/value_text.h"
 #include "kit/node_kind.h"
 #include "patterns/ambassador/connection_events.h"
+#include "services/calls/spans.h"
 #include "text/words.h"
 
 namespace orrery::ambassador {
@@ -156,7 +157,7 @@ std::optional<Result> PeerSecurity::deny(Context& ctx, NodeId caller, const Serv
   const bool is_authenticated = authenticated_.contains(caller);
   const bool needs_tls = is_strict_ && !is_authenticated;
   if (!needs_tls && (!authorized_ || (is_authenticated && authorized_->contains(caller)))) return std::nullopt;
-  ctx.record(kRequestDenied, caller, call.origin.operation, needs_tls ? 0 : 1, index(call.origin.client));
+  spans::record_reason(ctx, kRequestDenied, caller, call.origin, needs_tls ? 0 : 1);
   return needs_tls ? Result(AnswerStatus::rejected) : kForbidden;
 }
 

@@ -7,7 +7,7 @@
 #include "core/log_compaction.h"
 #include "kit/node_kind.h"
 #include "patterns/cqrs/cqrs_events.h"
-#include "services/calls/call_observer.h"
+#include "services/calls/spans.h"
 #include "services/data/change_log.h"
 #include "services/data/journal.h"
 #include "services/protocol/stretched.h"
@@ -143,7 +143,7 @@ void Projector::take_next(Context& ctx) {
   }
   Duration time;
   for (std::size_t i = 0; i < entries.size(); ++i) time += rules_.time.sample_duration(ctx.random(kProjectionDraws));
-  for (const Entry& entry : entries) observe_event_begin(ctx, entry.event);
+  for (Entry& entry : entries) spans::begin_processing(ctx, entry.event);
   step_ = Step::working;
   timer_ = ctx.set_work_timer(kProjecting, stretched(time, ctx.service_slowness()));
 }
@@ -164,10 +164,10 @@ bool Projector::on_timer(Context& ctx, TimerId timer) {
 bool Projector::survives_poison(Context& ctx) {
   const auto is_poison = [&](const Entry& entry) { return entry.event.key == rules_.poison; };
   if (!rules_.poison || std::ranges::none_of(batch_.entries, is_poison)) return true;
-  for (const Entry& entry : batch_.entries)
+  for (Entry& entry : batch_.entries)
     if (is_poison(entry)) {
       ctx.record(kNotShown, entry.source, entry.event.key, entry.event.version);
-      observe_event_end(ctx, entry.event, false);
+      spans::end_processing(ctx, entry.event, Span::End::failed);
     }
   const auto [action, backoff] = attempts_.add(ctx, rules_.failure);
   if (action == FailurePolicy::Action::retry) timer_ = ctx.set_timer(kProjecting, backoff);
@@ -227,7 +227,7 @@ void Projector::compact(Storage& storage) const {
 
 void Projector::show_batch(Context& ctx) {
   compact(ctx.storage());
-  for (const Entry& entry : batch_.entries) {
+  for (Entry& entry : batch_.entries) {
     const StoredEvent& event = entry.event;
     const std::int64_t count = evolve(event);
     // A later version replaces a value that the view ignores, but not an increment.
@@ -238,7 +238,7 @@ void Projector::show_batch(Context& ctx) {
       ctx.record(kSuperseded, event.origin.client, event.origin.operation, event.key, is_dropped ? 1 : 0);
     const Handling shown = count > 0 && is_served_ ? Handling::processed : Handling::recognised;
     journal(ctx).handled(ctx.self(), event, is_dropped ? Handling::discarded : shown);
-    observe_event_end(ctx, event, true);
+    spans::end_processing(ctx, entry.event, Span::End::ok);
   }
   positions_ = batch_.next;
   behind_ = 0;

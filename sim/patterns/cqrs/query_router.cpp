@@ -100,7 +100,6 @@ void QueryRouter::ask(Context& ctx, std::uint32_t slot, std::size_t caller) {
   CallRequest call = requests_[slot].call;
   call.left = time_until(requests_[slot].to.awaited_until, ctx.clock());
   call.deadline = time_until(requests_[slot].deadline, ctx.clock());
-  call.parent = work_key(requests_[slot].from, requests_[slot].to);
   callers_[caller].call(ctx, call, std::uint64_t{slot} << 1 | (caller == copies_ ? 1 : 0));
 }
 

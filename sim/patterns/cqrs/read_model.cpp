@@ -8,6 +8,7 @@
 #include "patterns/cqrs/cqrs_events.h"
 #include "patterns/cqrs/event_path.h"
 #include "services/calls/caller.h"
+#include "services/calls/spans.h"
 #include "services/data/journal.h"
 
 namespace orrery {
@@ -313,7 +314,7 @@ bool ReadModel::has_caught_up(const Projector& rebuilt, const Projector& served)
 
 void ReadModel::answer_too_old(Context& ctx, std::uint32_t slot) {
   const Request& asked = request(slot);
-  ctx.record(kTooOld, asked.from, asked.origin.operation, asked.result.version, index(asked.origin.client));
+  spans::record_reason(ctx, kTooOld, asked.from, asked.origin, asked.result.version);
   answer(ctx, slot, AnswerStatus::conflict);
 }
 

@@ -11,7 +11,7 @@
 #include "patterns/cqrs/event_path.h"
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/producer.h"
-#include "services/calls/call_observer.h"
+#include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 #include "services/data/change_log.h"
 #include "services/data/journal.h"
@@ -317,7 +317,7 @@ void Relay::publish_next(Context& ctx) {
   working_ = {};
   const std::size_t at = published_++;
   open_[at].expires = ctx.clock() + delivery_timeout_;
-  observe_event_begin(ctx, open_[at].event);
+  spans::begin_processing(ctx, open_[at].event);
   writer_->publish(ctx, open_[at].event, first_ticket_ + at);
 }
 
@@ -331,7 +331,7 @@ void Relay::on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) {
   const StoredEvent& event = change.event;
   note_published(ctx, values_, LinkType::publishes, event);
   journal(ctx).handled(ctx.self(), event, Handling::processed);
-  observe_event_end(ctx, event, true);
+  spans::end_processing(ctx, change.event, Span::End::ok);
   ctx.record(kRelayed, change.source, change.position, event.key, event.version);
   if (carries_messages_) ctx.record(kMessageCarried, event.origin.client, event.origin.operation, event.key);
 }

@@ -6,6 +6,7 @@
 #include "kit/client_records.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "services/calls/call_events.h"
+#include "services/calls/spans.h"
 #include "services/data/journal.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/stretched.h"
@@ -131,6 +132,7 @@ void CommandHandler::on_reset(Context& ctx, NodeId peer) {
     if (command.stage == Stage::waiting || command.stage == Stage::deciding ||
         std::exchange(command.is_backing_off, true))
       continue;
+    spans::end_asking(ctx, command.call.origin, store_, Span::End::reset, Name(name_of(Failure::reset)));
     const std::int64_t factor = std::int64_t{1} << std::min(command.attempts - 1, kResetDoublingsMax);
     set_timer(ctx, number, calls::kTimeout, std::min(timeout_, kResetBackoff * factor));
   }
@@ -138,7 +140,7 @@ void CommandHandler::on_reset(Context& ctx, NodeId peer) {
 
 void CommandHandler::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   if (std::ranges::count(domain_.operations, call.operation.what) == 0) {
-    ctx.record(service::kErrorAnswered, from, call.origin.operation, 0, index(call.origin.client));
+    spans::record_reason(ctx, service::kErrorAnswered, from, call.origin);
     return server_.respond(ctx, from, {call.from, AnswerStatus::failed});
   }
   Command& command = commands_[++last_];
@@ -181,6 +183,8 @@ void CommandHandler::ask(Context& ctx, std::int64_t number) {
   const Ticket ticket{number, command.step};
   ++command.attempts;
   command.is_backing_off = false;
+  spans::ask(ctx, command.call.origin, store_, command.stage == Stage::reading ? LoadStream::name : AppendEvents::name,
+             command.attempts);
   if (command.stage == Stage::reading)
     ctx.send(store_, LoadStream{ticket, operation.key, schema_});
   else if (command.decision.events.empty())
@@ -194,6 +198,7 @@ void CommandHandler::ask(Context& ctx, std::int64_t number) {
 void CommandHandler::on_loaded(Context& ctx, const StreamLoaded& loaded) {
   Command* command = asked(loaded.ticket, Stage::reading);
   if (command == nullptr) return;
+  spans::end_asking(ctx, command->call.origin, store_, Span::End::ok);
   const std::int64_t key = command->call.operation.key;
   ctx.record(kAggregateLoaded, store_, static_cast<std::int64_t>(loaded.events.size()),
              (ctx.clock() - command->asked).nanoseconds(), key);
@@ -236,6 +241,7 @@ void CommandHandler::on_appended(Context& ctx, const EventsAppended& reply) {
   const std::int64_t number = reply.ticket.command;
   Command* command = asked(reply.ticket, Stage::writing);
   if (command == nullptr) return;
+  spans::end_asking(ctx, command->call.origin, store_, Span::End::ok);
   if (command->decision.events.empty()) return answer(ctx, number, command->decision.result);
   const EventLog::Appended& appended = reply.appended;
   if (appended.verdict == EventLog::Verdict::appended || appended.verdict == EventLog::Verdict::repeated) {
@@ -273,6 +279,7 @@ void CommandHandler::on_timer(Context& ctx, TimerId timer) {
   if (!number) return;
   Command& command = commands_.at(*number);
   if (command.stage == Stage::deciding) return on_decided(ctx, *number);
+  spans::end_asking(ctx, command.call.origin, store_, Span::End::timeout, Name(name_of(Failure::timeout)));
   if (command.attempts >= attempts_max_)
     return answer(ctx, *number, AnswerStatus::failed, command.stage == Stage::writing);
   ask(ctx, *number);

@@ -13,8 +13,8 @@
 #include "patterns/event_sourcing/store_orders.h"
 #include "patterns/event_sourcing/subscription_inbox.h"
 #include "services/calls/call_events.h"
-#include "services/calls/call_observer.h"
 #include "services/calls/policies.h"
+#include "services/calls/spans.h"
 #include "services/data/journal.h"
 #include "services/events/failure_policy.h"
 #include "services/protocol/service_events.h"
@@ -200,6 +200,7 @@ void EventHandler::follow_election(Context& ctx) {
 void EventHandler::on_leadership_changed(Context& ctx) {
   if (handled_ != TimerId{}) {
     ctx.cancel_timer(std::exchange(handled_, {}));
+    spans::end_processing(ctx, processed_, Span::End::cancelled);
     current_ = nullptr;
   }
   take_next(ctx);
@@ -247,7 +248,8 @@ void EventHandler::take_next(Context& ctx) {
   const bool is_busy = current_ != nullptr;
   if (std::exchange(was_busy_, is_busy) != is_busy) ctx.report_load({LoadSample::Kind::workers, is_busy ? 1 : 0, 0, 1});
   if (!is_busy) return;
-  observe_event_begin(ctx, current_->event);
+  processed_ = current_->event;
+  spans::begin_processing(ctx, processed_);
   const bool is_poison = poison_ == current_->event.key && values_.has("poison_time");
   const Duration time = is_poison ? values_.duration("poison_time")
                                   : calls_.service_time(current_->event).sample_duration(ctx.random(kHandleDraws));
@@ -258,13 +260,13 @@ void EventHandler::on_handled(Context& ctx) {
   handled_ = {};
   const StoredEvent& event = current_->event;
   if (poison_ == event.key) {
-    ctx.record(service::kErrorAnswered, source_, event.origin.operation, 0, index(event.origin.client));
+    spans::record_reason(ctx, service::kErrorAnswered, source_, processed_.origin);
     const std::string& wish = values_.word("on_poison");
     return finish(ctx, wish == "retry" ? Verdict::retry : wish == "park" ? Verdict::park : Verdict::skip);
   }
   const steps::Handler* saga = steps::find_handler(sagas_, event.what);
   if (saga == nullptr) return act(ctx);
-  calls_.call(ctx, subscription_, event, static_cast<std::uint64_t>(Stage::saga), *saga);
+  calls_.call(ctx, subscription_, processed_, static_cast<std::uint64_t>(Stage::saga), *saga);
 }
 
 void EventHandler::note_calls(Context& ctx, std::int64_t key) {
@@ -286,7 +288,7 @@ void EventHandler::act(Context& ctx) {
   if (is_idempotent_ && done_.contains(key)) return finish(ctx, Verdict::done, Handling::recognised);
   if (has_other_calls_) {
     note_calls(ctx, event.key);
-    return calls_.call(ctx, subscription_, event, static_cast<std::uint64_t>(Stage::other_calls));
+    return calls_.call(ctx, subscription_, processed_, static_cast<std::uint64_t>(Stage::other_calls));
   }
   if (calls_.empty()) {
     done_.set(key, true);
@@ -299,7 +301,7 @@ void EventHandler::act(Context& ctx) {
 // A call that failed may or may not have had its effect, so the event is processed again with the same keys.
 void EventHandler::on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) {
   if (outcome == CallsOutcome::failed && is_work_stale()) {
-    observe_event_end(ctx, current_->event, false);
+    spans::end_processing(ctx, processed_, Span::End::failed);
     current_ = nullptr;
     return;
   }
@@ -310,7 +312,7 @@ void EventHandler::on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome
 }
 
 void EventHandler::finish(Context& ctx, Verdict verdict, Handling handling) {
-  observe_event_end(ctx, current_->event, verdict == Verdict::done);
+  spans::end_processing(ctx, processed_, verdict == Verdict::done ? Span::End::ok : Span::End::failed);
   if (verdict == Verdict::done)
     ctx.record(kEventHandled, source_, current_->number, current_->behind, current_->event.key);
   if (verdict == Verdict::done || verdict == Verdict::skip)

@@ -77,6 +77,7 @@ class EventHandler : public FencedTask {
   bool is_subscribed_ = false;                                  // the inbox is started
   NodeId subscription_ = kNoNode;                               // the first node of the group
   const event_sourcing::EventInbox::Entry* current_ = nullptr;  // being processed
+  StoredEvent processed_;                                       // its event, with the span of this processing
   std::optional<bool> was_busy_;                                // as last reported
   FlatTable<bool> done_;  // the events whose side effect or other calls are complete
   TimerId handled_, deployment_;

@@ -239,12 +239,12 @@ void Raft::leave_leadership(Context& ctx) {
   ctx.cancel_timer(std::exchange(activation_timer_, TimerId{}));
   if (leader_ == ctx.self()) leader_ = kNoNode;
   progress_.clear();
-  for (std::size_t unanswered = pending_.size(); unanswered > 0; --unanswered) server_.abandon();
+  for (const auto& [key, asker] : pending_) server_.abandon(ctx, asker.to);
   pending_.clear();
   transfer_.reset();
   if (change_ && change_->index == 0) abort_change(ctx);
   change_.reset();
-  forget_reads();
+  forget_reads(ctx);
   on_leadership_ended(ctx);
 }
 

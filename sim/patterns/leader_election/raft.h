@@ -257,7 +257,7 @@ class Raft : public Node {
   void begin_lease_round(Context& ctx);
   void confirm_rounds(Context& ctx);
   raft::Rounds::Number round_to_prove() const;
-  void forget_reads();
+  void forget_reads(const Context& ctx);
 
   // Snapshots (section 7).
   void recall(Context& ctx);

@@ -81,7 +81,7 @@ void Raft::apply(Context& ctx, LogIndex index, const Entry& entry) {
 
   const auto asked = pending_.extract(entry.effect);
   if (asked.empty()) return;
-  if (!result) return server_.abandon();
+  if (!result) return server_.abandon(ctx, asked.mapped().to);
   // A redelivery may have replaced the request that the entry was made for.
   const Asker& asker = asked.mapped();
   answer(ctx, asker, is_redeliverable ? data_.effects().answer(asker.origin, entry.effect).value_or(*result) : *result);

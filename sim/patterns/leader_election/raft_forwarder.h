@@ -27,7 +27,7 @@ class Forwarder {
     ServiceCall call;
     Instant expiry;
   };
-  void expire(Instant now);
+  void expire(const Context& ctx);
 
   Server& server_;
   const Duration timeout_;

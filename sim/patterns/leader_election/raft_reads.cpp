@@ -65,9 +65,9 @@ Rounds::Number Raft::round_to_prove() const {
   return reads_in_round_ > 0 || settings_.reads == Reads::lease ? rounds_.latest() : 0;
 }
 
-void Raft::forget_reads() {
+void Raft::forget_reads(const Context& ctx) {
   for (; !reads_.empty(); reads_.pop_front())
-    if (reads_.front().asker.node != kNoNode) server_.abandon();
+    if (reads_.front().asker.node != kNoNode) server_.abandon(ctx, reads_.front().asker.to);
   reads_in_round_ = 0;
   rounds_ = {};
 }

@@ -24,15 +24,14 @@ void Raft::on_command(Context& ctx, const Asker& asker, const ServiceCall& call)
   if (has_taken_effect(call.origin, call.idempotency_key)) {
     const auto result = data_.effects().answer(call.origin, call.idempotency_key);
     const bool is_awaited = asker.node != call.origin.client || !data_.effects().is_forgotten(call.origin);
-    return result && is_awaited ? answer(ctx, asker, *result) : server_.abandon();
+    return result && is_awaited ? answer(ctx, asker, *result) : server_.abandon(ctx, asker.to);
   }
   if (const auto known = pending_.find(call.idempotency_key); known != pending_.end()) {
     // The latest attempt is answered; of one node's an earlier one may have been overtaken.
     Asker& earlier = known->second;
-    if (earlier.node != asker.node || earlier.attempt <= asker.attempt ||
-        earlier.origin.operation < asker.origin.operation)
-      earlier = asker;
-    return server_.abandon();
+    const bool is_later = earlier.node != asker.node || earlier.attempt <= asker.attempt ||
+                          earlier.origin.operation < asker.origin.operation;
+    return server_.abandon(ctx, is_later ? std::exchange(earlier, asker).to : asker.to);
   }
   if (transfer_) {
     // Section 3.10: nothing new until the other one leads. A first attempt is nowhere in any log, so that it is safe

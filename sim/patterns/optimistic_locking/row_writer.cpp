@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "kit/node_kind.h"
+#include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 #include "services/data/key_value.h"
 
@@ -76,7 +77,7 @@ void RowWriter::begin_attempt(Context& ctx) {
 }
 
 void RowWriter::ask(Context& ctx, const Operation& operation) {
-  const Origin origin{ctx.self(), operation_, operation_ - 1};
+  const Origin origin = spans::origin_of(ctx, operation_, operation_ - 1);
   const std::int64_t number = 2 * attempt_ + (has_written_ ? 1 : 0);
   callers_[0].call(ctx, {origin, idempotency_key(idempotency_key(origin), number), operation}, 0);
 }

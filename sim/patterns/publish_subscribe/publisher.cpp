@@ -8,6 +8,7 @@
 #include "kit/node_kind.h"
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/producer_writer.h"
+#include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 #include "services/clients/workload.h"
 #include "services/data/journal.h"
@@ -152,7 +153,7 @@ void Publisher::publish(Context& ctx, Instant intended) {
   const OperationNumber number = ctx.invoke(kPublish, message.key, message.value);
   if (const Duration late = ctx.clock() - intended; late > client::kLateness)
     ctx.record(client::kStartedLate, kNoNode, number, late.nanoseconds());
-  message.origin = {ctx.self(), number, 0};
+  message.origin = spans::origin_of(ctx, number);
   message.effect = idempotency_key(message.origin);
   if (!attributes_.is_empty()) message.body = attributes_.draw(ctx.random(kAttributeDraws));
   ++open_;

@@ -3,24 +3,26 @@
 #include "kit/store_operations.h"
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/broker_messages.h"
+#include "services/calls/spans.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::pubsub {
 
-std::optional<MessageBatch> batch_of(const ServiceCall& call) {
+StoredEvent message_of(const ServiceCall& call) {
   const Operation& operation = call.operation;
-  if (is_query(operation.what)) return {};
-  const StoredEvent* given = operation.body.holds<StoredEvent>() ? operation.body.as<StoredEvent>() : nullptr;
+  if (!operation.body.holds<StoredEvent>())
+    return {operation.what, operation.key, 0, operation.value, call.origin, call.idempotency_key};
+  StoredEvent message = *operation.body.as<StoredEvent>();
+  message.origin.trace = call.origin.trace;
+  return message;
+}
+
+std::optional<MessageBatch> batch_of(const ServiceCall& call) {
+  if (is_query(call.operation.what)) return {};
   MessageBatch batch;
   batch.request = call.idempotency_key;
   batch.size = call.size;
-  batch.messages = std::make_shared<const std::vector<StoredEvent>>(
-      1, given != nullptr ? *given
-                          : StoredEvent{.what = operation.what,
-                                        .key = operation.key,
-                                        .value = operation.value,
-                                        .origin = call.origin,
-                                        .effect = call.idempotency_key});
+  batch.messages = std::make_shared<const std::vector<StoredEvent>>(1, message_of(call));
   return batch;
 }
 
@@ -32,7 +34,7 @@ ServiceAnswer confirm(Context& ctx, const MessageBatch& batch, const StoredEvent
 }
 
 ServiceAnswer refuse(Context& ctx, NodeId caller, const ServiceCall& call) {
-  ctx.record(service::kErrorAnswered, caller, call.origin.operation, 0, index(call.origin.client));
+  spans::record_reason(ctx, service::kErrorAnswered, caller, call.origin);
   return {call.from, AnswerStatus::failed};
 }
 

@@ -10,6 +10,8 @@
 
 namespace orrery::pubsub {
 
+// The message that a request publishes.
+StoredEvent message_of(const ServiceCall& call);
 // The batch of one message that a request publishes; nothing for a read. A StoredEvent in the operation's body is
 // published unchanged.
 std::optional<MessageBatch> batch_of(const ServiceCall& call);

@@ -166,7 +166,6 @@ void ShardRouter::ask(Context& ctx, std::uint32_t slot) {
   if (map_.is_empty() && !calls_shards_) return unrouted_.push_back(slot);
   const Duration left = time_until(waiting.until, ctx.clock()), deadline = call.deadline_left(ctx.clock());
   CallRequest made{call.origin, call.idempotency_key, call.operation, call.size, left, deadline};
-  made.parent = work_key(waiting.from, call.from);
   if (!is_divided(waiting)) return callers_[0].call(ctx, made, slot);
   if (map_.is_empty()) return begin_anew(ctx, slot);
   const std::vector<Operation> parts = parts_of(call.operation);

@@ -97,7 +97,7 @@ void ShardServer::on_message(Context& ctx, const Envelope& envelope) {
 }
 
 void ShardServer::on_timer(Context& ctx, TimerId timer) {
-  if (const auto slot = pool_.on_timer(timer)) {
+  if (const auto slot = pool_.on_timer(ctx, timer)) {
     on_served(ctx, *slot);
   } else if (timer == ask_timer_) {
     ask_for_map(ctx);
@@ -204,12 +204,14 @@ void ShardServer::free_worker(Context& ctx) {
 }
 
 void ShardServer::enqueue(Context& ctx, Request request) {
-  pool_.push(ctx, requests_.add(std::move(request)));
+  const Origin origin = request.call.origin;
+  pool_.push(ctx, requests_.add(std::move(request)), origin);
   take_up(ctx);
 }
 
 void ShardServer::take_up(Context& ctx) {
-  while (const auto slot = pool_.next(ctx)) pool_.start(ctx, *slot, time_for(ctx, requests_[*slot]));
+  while (const auto slot = pool_.next(ctx))
+    pool_.start(ctx, *slot, time_for(ctx, requests_[*slot]), requests_[*slot].call.origin);
 }
 
 Duration ShardServer::time_for(Context& ctx, const Request& request) {

@@ -305,7 +305,9 @@ void Facade::call_system(Context& ctx, std::uint32_t slot, Part part) {
   const Request& request = requests_[slot];
   const ServiceCall& call = request.call;
   CallRequest made{call.origin, call.idempotency_key, call.operation, call.size, Duration::max()};
-  made.parent = work_key(request.from, call.from);
+  if (part != kMain)
+    made.need =
+        part == kSecond && dual_writes_ != DualWrites::in_background ? Span::Need::optional : Span::Need::background;
   if (bears_epochs_ && (part == kMain || part == kSecond))
     made.operation.body = StoredValue::of(Fence{fence_of(request.route), request.epoch});
   // A dual write is the application's own work, which goes on when the caller has given up.

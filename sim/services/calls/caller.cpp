@@ -12,6 +12,7 @@
 #include "services/calls/policies/host_admission.h"
 #include "services/calls/policies/isolation.h"
 #include "services/calls/policies/zone_preference.h"
+#include "services/calls/spans.h"
 #include "services/data/accounts.h"
 #include "services/data/journal.h"
 #include "services/data/orders.h"
@@ -119,6 +120,7 @@ void Caller::begin_call(Context& ctx, const CallRequest& request, std::uint64_t 
     call.deadline = now + left;
   }
   if (left <= Duration()) {
+    log_refusal(ctx, call, kNoNode, Name(name_of(Failure::deadline)));
     give_up(ctx, slot);
   } else {
     pass_gates(ctx, slot);
@@ -175,7 +177,7 @@ void Caller::enter_limits(Context& ctx, std::uint32_t slot) {
 
 void Caller::await_place(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
-  begin_wait(ctx, call, Stage::pending);
+  begin_wait(ctx, call, Stage::pending, spans::kProxyLimit);
   if (call.deadline != Instant::max())
     call.timer = set_timer(ctx, kTurn, call.deadline - ctx.clock(), {slot, Wakes::call});
 }
@@ -248,6 +250,7 @@ void Caller::on_answer(Context& ctx, const ServiceAnswer& answer) {
     fail_try(ctx, slot, n, outcome, is_overloaded ? Failure::overloaded : failure, answer.has_effect);
   } else {
     if (result.status != AnswerStatus::ok) call.failure = Failure::conflict;
+    spans::end(ctx, call.tries[n].span, spans::end_of(result.status));
     balancer_->learn(call.tries[n].host, true);
     if (result.redirect.node != kNoNode && std::ranges::count(group_, result.redirect.node) > 0)
       balancer_->on_forwarded(host_of(result.redirect.node));
@@ -322,6 +325,7 @@ void Caller::cancel_attempt(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
   while (!call.tries.empty()) {
     if (max_fails_) on_host_result(ctx, call, call.tries.back().host, AttemptOutcome::ok);
+    spans::end(ctx, call.tries.back().span, Span::End::timeout, Name(name_of(Failure::deadline)));
     drop_try(ctx, call, call.tries.size() - 1, std::nullopt);
   }
   call.was_sent = false;
@@ -455,6 +459,7 @@ void Caller::after_failure(Context& ctx, std::uint32_t slot, Failure failure) {
   if (call.keeps_host && (!admission_ || admission_->is_tracked(call.first_try)))
     hosts_->on_call_begin(call.last_host());
   call.stage = Stage::pausing;
+  log_wait(ctx, call, spans::kBackoff);
   call.timer = set_timer(ctx, kPause, pause, {slot, Wakes::call});
 }
 
@@ -484,6 +489,7 @@ void Caller::give_up(Context& ctx, std::uint32_t slot) {
 
 void Caller::end(Context& ctx, std::uint32_t slot, CallEnd&& end) {
   Open& call = open_[slot];
+  spans::end(ctx, call.wait, Span::End::cancelled);
   if (end.is_ok && !group_.empty())
     journal(ctx).called(group_.front(), call.request.origin, call.request.idempotency_key, call.request.operation,
                         call.has_fallen_back);

@@ -33,6 +33,7 @@
 #include "core/flat_table.h"
 #include "core/parameters.h"
 #include "core/slab.h"
+#include "core/span.h"
 #include "services/calls/breaker/breaker_board.h"
 #include "services/calls/call_stack.h"
 #include "services/calls/endpoint_watch.h"
@@ -58,7 +59,7 @@ struct CallRequest {
   bool is_cancelled_when_late = false;  // `left` is a client's patience, whose end is no failure of the target
   NodeId downstream = kNoNode;          // the node that has called the proxy
   const Distribution* delay = nullptr;  // the time that each try is in transit; it outlives the call
-  WorkKey parent = 0;                   // what the call is made for
+  Span::Need need = Span::Need::required;
 };
 
 struct CallEnd {
@@ -111,6 +112,9 @@ struct ConnectionResult {
   ReturnAddress address;
   std::optional<Failure> failure = {};
   bool grants_attempt = false;  // the failure does not count towards retry.max_attempts
+  // For the call log: an event that says more than the failure, and its b.
+  Name reason = {};
+  std::int64_t detail = 0;
 };
 
 // The node that holds callers. All breakers of its calls are here.
@@ -208,6 +212,7 @@ class Caller {
     bool is_to_member = true;  // a redirect can lead to an unlisted instance, which has no breaker of its own
     bool holds_connection = false, is_refused = false;  // at a server with max_connections
     bool is_in_transit = false;                         // it has not reached the network
+    TraceContext span = {};
   };
   static constexpr std::size_t kTriedMax = 8;
   enum class Stage : std::uint8_t { at_gates, queued, rationed, awaiting_host, pending, attempting, blocked, pausing };
@@ -246,6 +251,8 @@ class Caller {
     AttemptOutcome outcome = AttemptOutcome::ok;  // of the latest attempt that was sent
     Failure failure = Failure::deadline;          // the latest
     NodeId answered_by = kNoNode;                 // whose answer ended the latest attempt
+    SpanId first_span = kNoSpan;
+    TraceContext wait;  // its span while it has no try
 
     std::span<const HostId> tried_hosts() const { return {tried.data(), std::min(tried_count, kTriedMax)}; }
     const HostId& last_host() const { return tried[(tried_count - 1) % kTriedMax]; }  // needs tried_count > 0
@@ -291,7 +298,7 @@ class Caller {
   void free_place();
   void let_ready_go_on(Context& ctx);
   void on_wait_over(Context& ctx, std::uint32_t slot);
-  static void begin_wait(Context& ctx, Open& call, Stage where);
+  void begin_wait(Context& ctx, Open& call, Stage where, Name what);
   bool has_own_breakers() const { return stack_->breaker && stack_->breaker->per == BreakerPer::endpoint; }
 
   // caller_queue.cpp: how an attempt gets and keeps a place at a host.
@@ -358,7 +365,14 @@ class Caller {
   // Postpones the attempt's timeout by the time that connecting may still take.
   void await_connection(Context& ctx, std::uint32_t slot, Try& one, Duration left);
   void on_connected(Context& ctx, std::uint32_t slot, Try& one);
-  void fail_connection(Context& ctx, std::uint32_t slot, const Try& one, Failure failure);
+  void fail_connection(Context& ctx, std::uint32_t slot, Try& one, const ConnectionResult& result);
+
+  // caller_spans.cpp: what it reports to the call log. A new span ends the call's wait.
+  TraceContext begin_span(const Context& ctx, Open& call, Span::Role role, NodeId peer, Name name,
+                          Span::Form form = Span::Form::plain) const;
+  void log_wait(const Context& ctx, Open& call, Name what) const;
+  void log_refusal(const Context& ctx, Open& call, NodeId peer, Name reason) const;
+  static void log_end(const Context& ctx, const Open& call, Try& one, std::optional<AttemptOutcome> outcome);
 
   // caller.cpp: the life of a call.
   void begin_call(Context& ctx, const CallRequest& request, std::uint64_t ticket);

@@ -9,6 +9,7 @@
 #include "services/calls/caller.h"
 #include "services/calls/connect_timer.h"
 #include "services/calls/held_connections.h"
+#include "services/calls/spans.h"
 
 namespace orrery {
 
@@ -45,7 +46,9 @@ void Caller::open_connections(Context& ctx) {
 TcpConnectionId Caller::separate_connection(Context& ctx, HostId host, const ReturnAddress& request) {
   if (index(host) >= idle_connections_.size()) idle_connections_.resize(index(host) + 1);
   std::vector<TcpConnectionId>& idle = idle_connections_[index(host)];
-  if (idle.empty()) return work_key(ctx.self(), request) | std::numeric_limits<TcpConnectionId>::min();
+  if (idle.empty())
+    return Digest().add(std::int64_t{index(ctx.self())} << 32 | request.caller).add(request.number).value() |
+           std::numeric_limits<TcpConnectionId>::min();
   const TcpConnectionId connection = idle.back();
   idle.pop_back();
   return connection;
@@ -75,9 +78,9 @@ void Caller::on_connect_timer(Context& ctx, std::uint32_t slot, TimerId timer) {
   if (is_too_late(ctx, call)) return on_attempt_timer(ctx, slot);
   if (one.is_refused) {
     ctx.record(calls::kTooManyConnections, node_of(one.host), call.request.origin.operation);
-    return fail_connection(ctx, slot, one, Failure::connect_failure);
+    return fail_connection(ctx, slot, one, {{}, Failure::connect_failure, false, calls::kTooManyConnections});
   }
-  if (one.tcp.has_timed_out(ctx.clock())) return fail_connection(ctx, slot, one, Failure::connect_timeout);
+  if (one.tcp.has_timed_out(ctx.clock())) return fail_connection(ctx, slot, one, {{}, Failure::connect_timeout});
   send_syn(ctx, slot, one);
 }
 
@@ -95,7 +98,7 @@ void Caller::on_connection(Context& ctx, const ConnectionResult& result) {
   // After a pause of this node, the timer that ends the attempt may already be due.
   const bool is_overdue = (call.is_connecting ? call.deadline : call.attempt_until) <= ctx.clock();
   if (result.failure)
-    fail_connection(ctx, slot, *one, *result.failure);
+    fail_connection(ctx, slot, *one, result);
   else if (!is_overdue)
     on_connected(ctx, slot, *one);
   let_ready_go_on(ctx);
@@ -121,8 +124,13 @@ void Caller::on_connected(Context& ctx, std::uint32_t slot, Try& one) {
   if (!held_ || take_connection(ctx, slot, one)) transmit(ctx, slot, one);
 }
 
-void Caller::fail_connection(Context& ctx, std::uint32_t slot, const Try& one, Failure failure) {
+void Caller::fail_connection(Context& ctx, std::uint32_t slot, Try& one, const ConnectionResult& result) {
   Open& call = open_[slot];
+  const Failure failure = result.failure.value_or(Failure::reset);
+  if (result.reason != Name()) {
+    spans::blame(ctx, {.trace = one.span}, result.reason, result.detail);
+    spans::end(ctx, one.span, Span::End::reset);
+  }
   call.answered_by = kNoNode;
   const AttemptOutcome outcome =
       failure == Failure::connect_timeout ? AttemptOutcome::timed_out : AttemptOutcome::reset;

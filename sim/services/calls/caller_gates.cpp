@@ -6,6 +6,7 @@
 #include "services/calls/caller.h"
 #include "services/calls/policies/host_admission.h"
 #include "services/calls/policies/zone_preference.h"
+#include "services/calls/spans.h"
 
 namespace orrery {
 
@@ -100,7 +101,7 @@ Caller::Passage Caller::pass_rate_limit(Context& ctx, std::uint32_t slot) {
   const std::optional<Duration> wait = rate_limiter_->acquire(ctx.clock(), left);
   if (!wait) return Passage::refused;
   if (*wait == Duration()) return Passage::through;
-  begin_wait(ctx, call, Stage::rationed);
+  begin_wait(ctx, call, Stage::rationed, spans::kRateLimit);
   call.timer = set_timer(ctx, kTurn, std::min(*wait, left), {slot, Wakes::call});
   return Passage::waits;
 }
@@ -112,15 +113,16 @@ Caller::Passage Caller::pass_bulkhead(Context& ctx, std::uint32_t slot) {
     case Bulkhead::Entry::refused: return Passage::refused;
     case Bulkhead::Entry::waits: break;
   }
-  begin_wait(ctx, call, Stage::queued);
+  begin_wait(ctx, call, Stage::queued, spans::kBulkhead);
   const Duration left = call.deadline == Instant::max() ? Duration::max() : call.deadline - ctx.clock();
   const Duration patience = std::min(left, stack_->bulkhead->wait_max.value_or(Duration::max()));
   if (patience != Duration::max()) call.timer = set_timer(ctx, kTurn, patience, {slot, Wakes::call});
   return Passage::waits;
 }
 
-void Caller::begin_wait(Context& ctx, Open& call, Stage where) {
+void Caller::begin_wait(Context& ctx, Open& call, Stage where, Name what) {
   call.stage = where;
+  log_wait(ctx, call, what);
   const Origin& origin = call.request.origin;
   if (!std::exchange(call.has_waited, true))
     ctx.record(kQueued, kNoNode, origin.operation, call.attempt, index(origin.client));
@@ -162,6 +164,7 @@ void Caller::refuse(Context& ctx, std::uint32_t slot, Name refusal, Failure fail
   call.failure = failure;
   note_if_retired(ctx, call);
   ctx.record(refusal, peer, call.request.origin.operation, call.attempt, index(call.request.origin.client));
+  log_refusal(ctx, call, peer, refusal);
   const std::size_t outside = stack_->gates.outside_retry;
   // Hystrix counts a rejection by its semaphore or thread pool as an error.
   const auto& breaker = stack_->breaker;

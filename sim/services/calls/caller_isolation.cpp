@@ -3,6 +3,7 @@
 #include "services/calls/call_events.h"
 #include "services/calls/caller.h"
 #include "services/calls/policies/isolation.h"
+#include "services/calls/spans.h"
 
 namespace orrery {
 
@@ -24,6 +25,7 @@ bool Caller::block_thread(Context& ctx, std::uint32_t slot) {
   }
   count_failed_attempt(ctx, slot, AttemptOutcome::timed_out, Failure::timeout);
   call.stage = Stage::blocked;
+  log_wait(ctx, call, spans::kBlockedThread);
   return true;
 }
 

@@ -6,6 +6,7 @@
 #include "services/calls/call_events.h"
 #include "services/calls/caller.h"
 #include "services/calls/policies/host_admission.h"
+#include "services/calls/spans.h"
 
 namespace orrery {
 
@@ -61,7 +62,7 @@ void Caller::await_host(Context& ctx, std::uint32_t slot) {
     return refuse(ctx, slot, calls::kNoHost, Failure::no_host);
   const Duration timeout = stack_->host_admission->queue_timeout;
   if (timeout == Duration()) return refuse(ctx, slot, calls::kLimitRefused, Failure::no_host);
-  begin_wait(ctx, call, Stage::awaiting_host);
+  begin_wait(ctx, call, Stage::awaiting_host, spans::kHostLimit);
   admission_->enqueue(slot);
   const Origin& origin = call.request.origin;
   ctx.record(calls::kAwaitingHost, kNoNode, origin.operation, admission_->queued(), index(origin.client));

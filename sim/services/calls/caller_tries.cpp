@@ -4,12 +4,12 @@
 
 #include "core/check.h"
 #include "services/calls/call_events.h"
-#include "services/calls/call_observer.h"
 #include "services/calls/caller.h"
 #include "services/calls/held_connections.h"
 #include "services/calls/policies/host_admission.h"
 #include "services/calls/policies/isolation.h"
 #include "services/calls/policies/zone_preference.h"
+#include "services/calls/spans.h"
 
 namespace orrery {
 
@@ -120,8 +120,10 @@ void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant sin
   const DomainEvent& event = redirect != nullptr ? kRedirected : call.tries_made == 1 ? kAttempted : kHedged;
   note_if_retired(ctx, call);
   owner_.on_try(ctx, event, request, node, call.attempt);
-  if (CallObserver* observer = ctx.call_observer())
-    observer->attempt_began(ctx.self(), node, {last_number_, slot, number_}, request, event, call.attempt);
+  const Span::Form form = redirect != nullptr    ? Span::Form::redirect
+                          : call.tries_made == 1 ? Span::Form::plain
+                                                 : Span::Form::hedge;
+  call.tries.back().span = begin_span(ctx, call, Span::Role::attempt, node, request.operation.what, form);
   if (limits_ != nullptr) limits_->on_try_begin(node);
   if (stack_->connect_timeout || has_pool_ || held_) {
     connect(ctx, slot, call.tries.back());
@@ -149,6 +151,7 @@ void Caller::transmit(Context& ctx, std::uint32_t slot, Try& one) {
                       one.is_asking,
                       consistency_of(*stack_, request.operation),
                       time_until(call.travelling, now)};
+  message.origin.trace = one.span;
   if (stack_->propagates_deadline == true) message.deadline = message.left;
   if (blocked_ && stack_->propagates_deadline != true)
     message.left = time_until(std::max(until, blocked_->socket_limit(one.since, call.deadline)), now);
@@ -191,10 +194,12 @@ void Caller::follow_redirect(Context& ctx, std::uint32_t slot, std::size_t n, co
   }
   const HostId host = host_of(redirect.node);
   balancer_->learn(host, true);
+  spans::end(ctx, call.tries[n].span, Span::End::redirected);
   drop_try(ctx, call, n, std::nullopt);
   const bool has_place = has_room(host) && (limits_ == nullptr || limits_->has_room(redirect.node));
   if (has_place && (!has_own_breakers() || !is_member || try_host(ctx, host)))
     return send_try(ctx, slot, host, ctx.clock(), &redirect);
+  log_refusal(ctx, call, redirect.node, has_place ? kBreakerRefused : kLimitRefused);
   if (call.tries.empty()) fail_attempt(ctx, slot, AttemptOutcome::rejected, Failure::overflow);
 }
 
@@ -220,11 +225,10 @@ bool Caller::hedge(Context& ctx, std::uint32_t slot) {
 
 void Caller::drop_try(Context& ctx, Open& call, std::size_t n, std::optional<AttemptOutcome> outcome) {
   if (call.tries[n].is_connecting) cancel_timer(ctx, call.tries[n].connect_timer);
+  log_end(ctx, call, call.tries[n], outcome);
   const Try over = call.tries[n];
   call.tries[n] = call.tries.back();
   call.tries.pop_back();
-  if (CallObserver* observer = ctx.call_observer())
-    observer->attempt_ended(ctx.self(), {over.number, 0, number_}, outcome);
   if (over.holds_connection) held_->release(ctx, node_of(over.host));
   const bool is_tracked = !admission_ || admission_->is_tracked(call.first_try);
   if (is_tracked)

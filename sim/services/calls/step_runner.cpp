@@ -5,6 +5,7 @@
 
 #include "kit/system_graph.h"
 #include "services/calls/call_events.h"
+#include "services/calls/spans.h"
 #include "services/calls/step_draws.h"
 #include "services/data/journal.h"
 #include "services/protocol/fencing_token.h"
@@ -33,6 +34,7 @@ StepRunner::StepRunner(const ParameterValues& values, StepOwner& owner)
 bool StepRunner::on_timer(Context& ctx, TimerId timer) {
   const auto slot = timed_.take(table_key(timer));
   if (!slot) return callers_.on_timer(ctx, timer);
+  spans::end(ctx, frames_[*slot].wait);
   if (const Frame& frame = frames_[*slot]; frame.step->work) {
     end_action(ctx, *slot, CallsOutcome::done);
   } else {
@@ -153,10 +155,22 @@ void StepRunner::launch_once(Context& ctx, std::uint32_t parent, Scope scope, co
   advance(ctx, slot);
 }
 
+// A compensation that fails is not why its saga has failed.
+Span::Need StepRunner::need_of(const Frame& frame) const {
+  if (jobs_[frame.scope.job].is_background) return Span::Need::background;
+  return frame.scope.ignores_failure || frame.scope.undoes != 0 ? Span::Need::optional : Span::Need::required;
+}
+
+void StepRunner::log_wait(const Context& ctx, Frame& frame, Name what) const {
+  frame.wait = spans::begin(ctx, jobs_[frame.scope.job].job.origin.trace,
+                            {.role = Span::Role::wait, .name = what, .need = need_of(frame)});
+}
+
 void StepRunner::delay(Context& ctx, std::uint32_t slot, const Distribution& time) {
   const std::uint32_t job = frames_[slot].scope.job;
   ++jobs_[job].delays;
   if (jobs_[job].job.lends_worker) maybe_idle_.push_back(job);
+  log_wait(ctx, frames_[slot], spans::kDelay);
   timed_.set(table_key(ctx.set_timer(calls::kStepDelayed, time.sample_duration(ctx.random(calls::kDelayDraws)))), slot);
 }
 
@@ -181,6 +195,7 @@ void StepRunner::act(Context& ctx, std::uint32_t slot) {
   const steps::Step& step = *frame.step;
   if (!step.work) return call(ctx, slot);
   const Duration time = step.work->sample_duration(ctx.random(service::kServiceTimeDraws));
+  log_wait(ctx, frames_[slot], spans::kWork);
   timed_.set(table_key(ctx.set_work_timer(calls::kStepWorked, stretched(time, ctx.service_slowness()))), slot);
 }
 
@@ -199,7 +214,7 @@ void StepRunner::call(Context& ctx, std::uint32_t slot) {
   frame.key = key_of_step(job.key, frame.scope.repetition, step);
   CallRequest request{job.origin, frame.key, {.what = step.operation, .key = frame.scope.entity}};
   if (!owner_.prepare_call(ctx, job.ticket, step, request)) return end_action(ctx, slot, CallsOutcome::done);
-  request.parent = job.parent;
+  request.need = need_of(frame);
   if (step.delay) request.delay = &*step.delay;
   request.is_named = step.operation != Name();
   Operation& operation = request.operation;
@@ -219,7 +234,7 @@ void StepRunner::call(Context& ctx, std::uint32_t slot) {
   }
   if (step.has_own_origin) {
     frame.operation = ctx.invoke_on(targets_[step.call], operation.what, operation.key, operation.value);
-    request.origin = {ctx.self(), frame.operation, kRedeliverable};
+    request.origin = {ctx.self(), frame.operation, kRedeliverable, job.origin.trace};
     journal(ctx).step_began(
         {ctx.self(), targets_[step.call], job.origin, job.key, step.is_of_saga ? frame.key : frame.scope.undoes,
          frame.operation, frame.scope.undoes != 0, !step.undo.empty(), position_of_step(frame.scope.repetition, step),

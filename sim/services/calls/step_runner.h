@@ -59,7 +59,6 @@ class StepRunner final : private CallOwner {
     Name operation = {};        // of the request, or the name of the event
     HandlerId announced = kNoHandler;
     bool lends_worker = false;  // while it waits for nothing but delays
-    WorkKey parent = 0;
   };
 
   // Makes the calls of `values`. Both outlive the runner.
@@ -131,6 +130,7 @@ class StepRunner final : private CallOwner {
     IdempotencyKey key = 0;                   // of a call
     Name what = {};                           // of a call
     OperationNumber operation = 0;            // of a call with an origin of its own
+    TraceContext wait = {};  // the span of a delay or of work
   };
 
   void launch(Context& ctx, std::uint32_t parent, const steps::Step& step);
@@ -139,6 +139,8 @@ class StepRunner final : private CallOwner {
   void launch_background(Context& ctx, std::uint32_t parent, const steps::Step& step);
   void launch_limited(Context& ctx, std::uint32_t parent);
   void launch_once(Context& ctx, std::uint32_t parent, Scope scope, const steps::Step& step);
+  Span::Need need_of(const Frame& frame) const;
+  void log_wait(const Context& ctx, Frame& frame, Name what) const;
   void delay(Context& ctx, std::uint32_t slot, const Distribution& time);
   void draw_error(Context& ctx, std::uint32_t slot);
   void act(Context& ctx, std::uint32_t slot);

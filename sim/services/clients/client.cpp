@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 
 namespace orrery {
@@ -56,7 +57,7 @@ void KvClient::invoke(Context& ctx, Instant intended) {
   if (const Duration late = ctx.clock() - intended; late > kLateness)
     ctx.record(kStartedLate, kNoNode, number, late.nanoseconds());
   open_.emplace(number, operation.what);
-  const Origin origin{ctx.self(), number};
+  const Origin origin = spans::origin_of(ctx, number);
   callers_[0].call(ctx, {origin, idempotency_key(origin), operation, workload_->next_request_size(ctx)},
                    static_cast<std::uint64_t>(number));
 }

@@ -5,6 +5,7 @@
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "services/calls/call_events.h"
+#include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 #include "services/clients/workload.h"
 
@@ -131,7 +132,7 @@ void RequestClient::invoke(Context& ctx, const Pacer::Beginning& beginning) {
   if (const Duration late = ctx.clock() - beginning.intended; late > client::kLateness)
     ctx.record(client::kStartedLate, kNoNode, number, late.nanoseconds());
   if (mix_) open_.insert(number);
-  const Origin origin{ctx.self(), number, mix_ ? *open_.begin() - 1 : 0};
+  const Origin origin = spans::origin_of(ctx, number, mix_ ? *open_.begin() - 1 : 0);
   const Bytes size =
       recorded != nullptr && recorded->size != 0 ? recorded->size : request_size_.next(ctx, workload::kRequestSizes);
   const auto groups = static_cast<std::int64_t>(callers_.size());

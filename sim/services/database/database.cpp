@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/calls/spans.h"
 #include "services/data/journal.h"
 #include "services/data/machines.h"
 #include "services/protocol/bulk_rows.h"
@@ -155,7 +156,7 @@ void Database::on_message(Context& ctx, const Envelope& envelope) {
 
 void Database::on_timer(Context& ctx, TimerId timer) {
   if (replica_->store && replica_->store->on_timer(ctx, timer)) return end_handler(ctx);
-  if (const auto slot = pool_.on_timer(timer)) {
+  if (const auto slot = pool_.on_timer(ctx, timer)) {
     pool_.release();
     execute(ctx, requests_[*slot]);
     requests_.release(*slot);
@@ -198,14 +199,14 @@ void Database::on_reset(Context& ctx, NodeId peer) {
 // A redirect costs no worker.
 void Database::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   if (std::ranges::count(operations_, call.operation.what) == 0) {
-    ctx.record(service::kErrorAnswered, from, call.origin.operation, 0, index(call.origin.client));
+    spans::record_reason(ctx, service::kErrorAnswered, from, call.origin);
     return server_.respond(ctx, from, {call.from, AnswerStatus::failed});
   }
   if (!primary_ && !may_read_here(call.operation)) return execute(ctx, {from, call});
   if (pool_.rejects(ctx, from, call)) return server_.respond(ctx, from, {call.from, AnswerStatus::rejected});
   const std::uint32_t slot = requests_.acquire();
   requests_[slot] = {from, call};
-  pool_.push(ctx, slot);
+  pool_.push(ctx, slot, call.origin);
 }
 
 bool Database::may_read_here(const Operation& operation) const {
@@ -360,7 +361,7 @@ void Database::end_handler(Context& ctx) {
   if (control.is_blank && seeded_ && replica_->log.flushed() >= *seeded_)
     replica_->set_control(ctx, {control.timeline, false, false});
   if (!primary_) plan_replay(ctx);
-  while (const auto slot = pool_.next(ctx)) pool_.start(ctx, *slot);
+  while (const auto slot = pool_.next(ctx)) pool_.start(ctx, *slot, requests_[*slot].call.origin);
   replica_->sync(ctx);
   ctx.expose(kRole, primary_ ? kPrimary.name : kStandby.name);
   ctx.expose(kTimeline, control.timeline);

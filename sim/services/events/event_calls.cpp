@@ -6,7 +6,6 @@
 #include "kit/client_records.h"
 #include "kit/node_kind.h"
 #include "kit/store_operations.h"
-#include "services/calls/call_observer.h"
 #include "services/calls/step_values.h"
 #include "services/data/accounts.h"
 #include "services/data/journal.h"
@@ -96,7 +95,6 @@ void EventCalls::call(Context& ctx, NodeId subscription, const StoredEvent& even
     return owner_.on_calls_end(ctx, ticket, CallsOutcome::failed);
   if (handler.before_commit.steps.empty()) return owner_.on_calls_end(ctx, ticket, CallsOutcome::done);
   StepRunner::Job job{0, &handler, event.origin, key_of(subscription, event), event.key, event.version, event.effect};
-  job.parent = work_key(event);
   job.operation = event.what;
   job.announced = StepRunner::announce(ctx, job);
   job.ticket = jobs_.add({ticket, event, job.announced});

@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "core/message.h"
+#include "core/trace_context.h"
 #include "services/protocol/consistency.h"
 #include "services/protocol/digest.h"
 #include "services/protocol/operation.h"
@@ -17,6 +18,8 @@ struct Origin {
   OperationNumber operation = 0;
   // The client has its answers to all its operations up to this one, and asks for none of them again.
   OperationNumber answered_to = 0;
+  // What the sender was doing. Once a server has received the call, it is the serving of that call.
+  TraceContext trace = {};
 };
 
 // As Origin::answered_to: the operation results from an event that may be delivered again, to any consumer of the
@@ -44,14 +47,8 @@ struct ReturnAddress {
   Instant arrived = {}, awaited_until = Instant::max();
   // Positive for a connection of a proxy's pool, which the server can close. Negative for any other separate one.
   TcpConnectionId connection = kSharedConnection;
+  std::uint64_t serving = 0;  // TraceContext::span; the server sets it
 };
-
-// Identifies a request or event that a node is working on. Only a CallObserver reads it. 0: unknown.
-using WorkKey = std::int64_t;
-
-inline WorkKey work_key(NodeId caller, const ReturnAddress& address) {
-  return Digest().add(std::int64_t{index(caller)} << 32 | address.caller).add(address.number).value();
-}
 
 // `half_open`: the connection is from before a reboot of the server's machine, which therefore does not know it.
 enum class ConnectionUse : std::uint8_t { first, reused, half_open };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/calls/spans.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
@@ -18,13 +19,14 @@ bool KeyLocks::try_lock(std::int64_t key) {
 
 bool KeyLocks::acquire(const Context& ctx, std::int64_t job, std::int64_t key, const Origin& origin) {
   if (!is_used_ || try_lock(key)) return true;
-  waiting_.push_back({job, key, origin, ctx.clock()});
+  waiting_.push_back({job, key, origin, ctx.clock(), spans::begin_wait(ctx, origin.trace, spans::kLock)});
   return false;
 }
 
 std::optional<std::int64_t> KeyLocks::next(Context& ctx) {
   const auto found = std::ranges::find_if(waiting_, [&](const Waiting& one) { return try_lock(one.key); });
   if (found == waiting_.end()) return std::nullopt;
+  spans::end(ctx, found->wait);
   const Waiting first = *found;
   waiting_.erase(found);
   ctx.record(service::kLockAwaited, kNoNode, first.origin.operation, (ctx.clock() - first.since).nanoseconds(),

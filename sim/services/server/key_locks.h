@@ -44,6 +44,7 @@ class KeyLocks {
     std::int64_t job = 0, key = 0;
     Origin origin;
     Instant since;
+    TraceContext wait;
   };
 
   bool try_lock(std::int64_t key);

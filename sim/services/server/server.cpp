@@ -1,6 +1,6 @@
 #include "services/server/server.h"
 
-#include "services/calls/call_observer.h"
+#include "services/calls/spans.h"
 #include "services/protocol/bulk_rows.h"
 #include "services/protocol/handshake.h"
 #include "services/protocol/service_events.h"
@@ -19,7 +19,11 @@ KeyRules::KeyRules(const ParameterValues& values, bool has_data) : is_store(has_
 
 void Server::receive(Context& ctx, NodeId caller, ServiceCall& call) {
   ctx.report_load({LoadSample::Kind::arrived, ++open_});
-  if (CallObserver* observer = ctx.call_observer()) observer->request_arrived(ctx.self(), caller, call);
+  // A leader proposes its own log entries as requests to itself, which are no calls.
+  if (TraceContext& trace = call.origin.trace; caller != ctx.self() || trace.span != 0) {
+    trace = spans::begin(ctx, trace, {Span::Role::serving, kNoNode, caller, call.operation.what, call.attempt});
+    call.from.serving = trace.span;
+  }
   call.from.arrived = ctx.clock();
   call.from.awaited_until = limit_after(call.from.arrived, call.left);
   Operation& operation = call.operation;
@@ -45,12 +49,26 @@ bool Server::on_probe(Context& ctx, const Envelope& envelope) {
 AnswerStatus Server::admission(Context& ctx, NodeId caller, const ServiceCall& call) {
   // A node's requests to itself, such as log entries that a leader proposes, are not client traffic.
   if (caller == ctx.self()) return AnswerStatus::ok;
-  if (ctx.is_stopping()) return AnswerStatus::rejected;
+  if (ctx.is_stopping()) {
+    spans::blame(ctx, call.origin, spans::kStopping);
+    return AnswerStatus::rejected;
+  }
   if (const double outage = ctx.outage(); outage > 0 && ctx.random(service::kOutageDraws).chance(outage)) {
     ctx.record(service::kErrorAnswered, caller, call.origin.operation, 1, index(call.origin.client));
+    spans::blame(ctx, call.origin, spans::kOutage);
     return AnswerStatus::failed;
   }
   return AnswerStatus::ok;
+}
+
+void Server::abandon(const Context& ctx, const ReturnAddress& to) {
+  --open_;
+  end_serving(ctx, to, Span::End::cancelled);
+}
+
+void Server::end_serving(const Context& ctx, const ReturnAddress& to, Span::End end) {
+  if (CallLog* const log = ctx.call_log(); log != nullptr && log->find_open({to.serving}) != nullptr)
+    log->end({to.serving}, end);
 }
 
 void Server::respond(Context& ctx, NodeId caller, const ServiceAnswer& answer) {
@@ -61,7 +79,7 @@ void Server::respond(Context& ctx, NodeId caller, const ServiceAnswer& answer) {
                                     ? LoadSample::Kind::succeeded
                                     : LoadSample::Kind::failed;
   ctx.report_load({kind, --open_, (now - answer.to.arrived).nanoseconds(), now >= answer.to.awaited_until ? 1 : 0});
-  if (CallObserver* observer = ctx.call_observer()) observer->request_answered(ctx.self(), caller, answer);
+  if (answer.to.serving != 0) end_serving(ctx, answer.to, spans::end_of(status));
   ServiceAnswer sized = answer;
   if (answer.size == kDefaultWireSize) sized.size = answer_size_.next(ctx, kAnswerSizes);
   ctx.send(caller, sized, transport_);

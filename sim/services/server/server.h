@@ -104,7 +104,7 @@ class Server {
   // The same for a request that was forwarded: the response reports how that call ended.
   void respond(Context& ctx, NodeId caller, ReturnAddress to, const Operation& operation, const CallEnd& end);
   // An admitted request will get no response, for example because a retry has replaced it.
-  void abandon() { --open_; }
+  void abandon(const Context& ctx, const ReturnAddress& to);
 
   // For Node::has_drained.
   bool is_idle() const { return open_ == 0; }
@@ -112,6 +112,7 @@ class Server {
  private:
   static bool on_probe(Context& ctx, const Envelope& envelope);
   void receive(Context& ctx, NodeId caller, ServiceCall& call);
+  static void end_serving(const Context& ctx, const ReturnAddress& to, Span::End end);
   static AnswerStatus admission(Context& ctx, NodeId caller, const ServiceCall& call);
 
   MessageSize answer_size_;

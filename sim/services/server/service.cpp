@@ -8,6 +8,7 @@
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "services/calls/call_events.h"
+#include "services/calls/spans.h"
 #include "services/calls/step_values.h"
 #include "services/data/change_log.h"
 #include "services/data/journal.h"
@@ -112,7 +113,7 @@ void Service::on_message(Context& ctx, const Envelope& envelope) {
 }
 
 void Service::on_timer(Context& ctx, TimerId timer) {
-  if (const auto slot = pool_.on_timer(timer)) {
+  if (const auto slot = pool_.on_timer(ctx, timer)) {
     on_served(ctx, *slot);
   } else if (!server_.keep_alive().on_timer(ctx, timer) &&
              !(store_ && (store_->on_timer(ctx, timer) || copy_->on_timer(ctx, timer)))) {
@@ -144,7 +145,7 @@ void Service::enqueue(Context& ctx, std::uint32_t slot) {
     server_.respond(ctx, request.from, {request.to, AnswerStatus::rejected});
     return requests_.release(slot);
   }
-  pool_.push(ctx, slot, request.to.awaited_until);
+  pool_.push(ctx, slot, request.origin, request.to.awaited_until);
   take_up(ctx);
 }
 
@@ -178,7 +179,7 @@ void Service::serve_probe(Context& ctx, const ReceivedProbe& received) {
 void Service::take_up(Context& ctx) {
   if (steps_.needs_worker()) return;  // exchange_workers() serves those requests first
   const auto drop = [&](const WorkerPool::Dropped& dropped) {
-    tell(ctx, dropped.event, requests_[dropped.job], dropped.waited.nanoseconds());
+    blame(ctx, dropped.event, requests_[dropped.job], dropped.waited.nanoseconds());
     answer(ctx, dropped.job, dropped.status);
   };
   const auto probe = [&](const ReceivedProbe& received) { serve_probe(ctx, received); };
@@ -204,7 +205,8 @@ void Service::work(Context& ctx, std::uint32_t slot) {
   request.has_lock = !request.is_probe;
   if (store_ && !store_->machine().is_read(request.operation.what)) request.position = store_->begin(ctx);
   const std::optional<Distribution>& own = request.handler->service_time;
-  pool_.start(ctx, slot, own ? own->sample_duration(ctx.random(kServiceTimeDraws)) : pool_.draw_time(ctx));
+  pool_.start(ctx, slot, own ? own->sample_duration(ctx.random(kServiceTimeDraws)) : pool_.draw_time(ctx),
+              request.origin);
 }
 
 void Service::on_served(Context& ctx, std::uint32_t slot) {
@@ -212,7 +214,7 @@ void Service::on_served(Context& ctx, std::uint32_t slot) {
   const steps::Handler& handler = *request.handler;
   const double error_rate = handler.error_rate ? std::max(*handler.error_rate, error_rate_min_) : error_rate_;
   if (request.has_failed || (error_rate > 0 && ctx.random(kErrorDraws).chance(error_rate))) {
-    tell(ctx, kErrorAnswered, request);
+    blame(ctx, kErrorAnswered, request);
     request.has_failed = true;
     return finish(ctx, slot);
   }
@@ -234,8 +236,7 @@ StepRunner::Job Service::job_of(std::uint32_t slot) const {
           .entity = request.operation.key,
           .operation = request.operation.what,
           .announced = request.announced,
-          .lends_worker = request.has_worker && !locks_.is_used(),
-          .parent = work_key(request.from, request.to)};
+          .lends_worker = request.has_worker && !locks_.is_used()};
 }
 
 std::uint64_t Service::begin_background(std::uint64_t ticket) {
@@ -307,7 +308,7 @@ void Service::on_step_end(Context& ctx, std::uint64_t ticket, const steps::Step&
 }
 
 void Service::on_step_error(Context& ctx, std::uint64_t ticket) {
-  tell(ctx, kErrorAnswered, requests_[static_cast<std::uint32_t>(ticket)]);
+  blame(ctx, kErrorAnswered, requests_[static_cast<std::uint32_t>(ticket)]);
 }
 
 // A write without a version did not reach the data: a fallback answered, or it is a late duplicate.
@@ -367,7 +368,7 @@ void Service::serve(Context& ctx, std::uint32_t slot) {
   Request& request = requests_[slot];
   if (std::ranges::find(operations_, request.operation.what) == operations_.end()) {
     store_->give_up(request.position);
-    tell(ctx, kErrorAnswered, request);
+    blame(ctx, kErrorAnswered, request);
     return answer(ctx, slot, AnswerStatus::failed);
   }
   const steps::Step& after_commit = request.handler->after_commit;
@@ -485,6 +486,10 @@ void Service::free_worker(Request& request) {
 
 void Service::tell(Context& ctx, Name event, const Request& request, std::int64_t b) {
   if (!request.is_probe) ctx.record(event, request.from, request.origin.operation, b, index(request.origin.client));
+}
+
+void Service::blame(Context& ctx, Name event, const Request& request, std::int64_t b) {
+  if (!request.is_probe) spans::record_reason(ctx, event, request.from, request.origin, b);
 }
 
 // What changes and changes back within a handler is no change.

@@ -121,13 +121,14 @@ void SharedCache::on_start(Context& ctx) {
 void SharedCache::on_message(Context& ctx, const Envelope& envelope) {
   if (callers_.on_message(ctx, envelope)) return;
   if (pool_.on_probe(ctx, envelope)) return take_up(ctx);
-  server_.on_message(ctx, envelope,
-                     [&](const ServiceCall& call) { pool_.push(ctx, requests_.add({envelope.from(), call})); });
+  server_.on_message(ctx, envelope, [&](const ServiceCall& call) {
+    pool_.push(ctx, requests_.add({envelope.from(), call}), call.origin);
+  });
   take_up(ctx);
 }
 
 void SharedCache::on_timer(Context& ctx, TimerId timer) {
-  const auto slot = pool_.on_timer(timer);
+  const auto slot = pool_.on_timer(ctx, timer);
   if (!slot) return void(callers_.on_timer(ctx, timer));
   pool_.release();
   look_up(ctx, *slot);
@@ -135,7 +136,7 @@ void SharedCache::on_timer(Context& ctx, TimerId timer) {
 }
 
 void SharedCache::take_up(Context& ctx) {
-  while (const auto slot = pool_.next(ctx)) pool_.start(ctx, *slot);
+  while (const auto slot = pool_.next(ctx)) pool_.start(ctx, *slot, requests_[*slot].call.origin);
   pool_.expose(ctx);
 }
 
@@ -158,7 +159,6 @@ void SharedCache::look_up(Context& ctx, std::uint32_t slot) {
   }
   CallRequest made{call.origin, call.idempotency_key, call.operation, call.size};
   made.deadline = call.deadline_left(ctx.clock());
-  made.parent = work_key(requests_[slot].from, call.from);
   callers_[0].call(ctx, made, slot);
 }
 

@@ -1,8 +1,10 @@
 // A queue in front of a fixed number of workers. A job is a number that the owner chooses, usually a Slab slot.
 //
-//   pool.push(ctx, job);
-//   while (const auto job = pool.next(ctx)) pool.start(ctx, *job);        // after each push() and release()
-//   if (const auto job = pool.on_timer(timer)) { pool.release(); ... }    // the service time is over
+//   pool.push(ctx, job, origin);
+//   while (const auto job = pool.next(ctx)) pool.start(ctx, *job, origin);   // after each push() and release()
+//   if (const auto job = pool.on_timer(ctx, timer)) { pool.release(); ... }  // the service time is over
+//
+// `origin` is that of the job's request, whose span gets the times in the queue and at work.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +17,7 @@
 #include "core/flat_table.h"
 #include "core/parameters.h"
 #include "core/slab.h"
+#include "services/calls/spans.h"
 #include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/stretched.h"
@@ -53,10 +56,13 @@ class WorkerPool {
   bool rejects(Context& ctx, NodeId caller, const ServiceCall& call) const { return rejects(ctx, caller, call.origin); }
   bool rejects(Context& ctx, NodeId caller, const Origin& origin) const {
     if (has_room()) return false;
-    ctx.record(service::kQueueFull, caller, origin.operation, waiting(), index(origin.client));
+    spans::record_reason(ctx, service::kQueueFull, caller, origin, waiting());
     return true;
   }
-  void push(const Context& ctx, Job job, Instant deadline = Instant::max()) { queue_.push(job, ctx.clock(), deadline); }
+  void push(const Context& ctx, Job job, const Origin& origin = {}, Instant deadline = Instant::max()) {
+    if (CallLog* const log = ctx.call_log(); log != nullptr && waiting() > 0) log->enqueue(origin.trace, waiting());
+    queue_.push(job, ctx.clock(), deadline);
+  }
 
   // Queues a health probe that has to wait for a worker. False for any other message. The owner then calls next().
   bool on_probe(Context& ctx, const Envelope& envelope) {
@@ -65,7 +71,7 @@ class WorkerPool {
     const ReceivedProbe received{envelope.from(), *probe};
     if (admits_probe(ctx) && has_room()) {
       ++probes_waiting_;
-      push(ctx, kFirstProbe + probes_.add(received), limit_after(ctx.clock(), probe->timeout));
+      push(ctx, kFirstProbe + probes_.add(received), {}, limit_after(ctx.clock(), probe->timeout));
     } else {
       received.report(ctx, false);
     }
@@ -115,13 +121,20 @@ class WorkerPool {
     return service_time_.sample_duration(ctx.random(service::kServiceTimeDraws));
   }
   // Occupies a worker until release(). on_timer() returns the job after `time`, stretched by the fault `slow`.
-  void start(Context& ctx, Job job, Duration time) {
+  void start(Context& ctx, Job job, Duration time, const Origin& origin = {}) {
     ++busy_;
-    running_.set(table_key(ctx.set_work_timer(timer_, stretched(time, ctx.service_slowness()))), job);
+    if (CallLog* const log = ctx.call_log()) log->start_work(origin.trace);
+    running_.set(table_key(ctx.set_work_timer(timer_, stretched(time, ctx.service_slowness()))),
+                 {job, origin.trace.span});
   }
-  void start(Context& ctx, Job job) { start(ctx, job, draw_time(ctx)); }
+  void start(Context& ctx, Job job, const Origin& origin = {}) { start(ctx, job, draw_time(ctx), origin); }
   // The job whose service time has ended; nothing if the timer is not the pool's. The worker stays occupied.
-  std::optional<Job> on_timer(TimerId timer) { return running_.take(table_key(timer)); }
+  std::optional<Job> on_timer(const Context& ctx, TimerId timer) {
+    const std::optional<Running> ended = running_.take(table_key(timer));
+    if (!ended) return std::nullopt;
+    if (CallLog* const log = ctx.call_log()) log->end_work({ended->span});
+    return ended->job;
+  }
 
   // Occupies a worker that is blocked outside a job's service time.
   void hold() { ++busy_; }
@@ -140,6 +153,10 @@ class WorkerPool {
 
  private:
   static constexpr Job kFirstProbe = Job{1} << 31;  // in the queue; the owner's jobs are below it
+  struct Running {
+    Job job = 0;
+    std::uint64_t span = 0;
+  };
 
   bool has_room() const { return busy_ < workers_ || !queue_.is_full(); }
   ReceivedProbe take_probe(Job job) {
@@ -152,7 +169,7 @@ class WorkerPool {
   bool drops_expired_;
   Name timer_;
   RequestQueue queue_;
-  FlatTable<Job> running_;  // by timer
+  FlatTable<Running> running_;  // by timer
   std::int64_t busy_ = 0;
   Slab<ReceivedProbe, 4> probes_;
   std::int64_t probes_waiting_ = 0;

@@ -9,8 +9,8 @@
 #include "patterns/publish_subscribe/kafka/consumer_names.h"
 #include "patterns/publish_subscribe/poison.h"
 #include "services/calls/call_events.h"
-#include "services/calls/call_observer.h"
 #include "services/calls/policies.h"
+#include "services/calls/spans.h"
 #include "services/data/journal.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/timer_key.h"
@@ -247,14 +247,14 @@ void Subscriber::on_delivered(Context& ctx, const Deliver& delivered) {
 }
 
 void Subscriber::on_timer(Context& ctx, TimerId timer) {
-  if (const auto slot = workers_.on_timer(timer)) {
+  if (const auto slot = workers_.on_timer(ctx, timer)) {
     on_worked(ctx, *slot);
   } else if (const auto due = pending_.extract(table_key(timer)); !due.empty()) {
     const Pending& pending = due.mapped();
     if (pending.verdict) {
       client_.release(ctx, pending.slot, *pending.verdict);
     } else {
-      observe_event_begin(ctx, client_[pending.slot].event);
+      spans::begin_processing(ctx, client_.event(pending.slot));
       calls_.call(ctx, client_.subscription(), client_[pending.slot].event, pending.slot);
     }
   } else if (!client_.on_timer(ctx, timer)) {
@@ -304,7 +304,7 @@ void Subscriber::begin_waiting(Context& ctx) {
       if (--waiting_by_key_.at(key) == 0) waiting_by_key_.erase(key);
     }
     note(ctx, kMessageBegun, *slot, place_of(0, client_[*slot].offset));
-    observe_event_begin(ctx, client_[*slot].event);
+    spans::begin_processing(ctx, client_.event(*slot));
     workers_.start(ctx, *slot,
                    calls_.service_time(client_[*slot].event).sample_duration(ctx.random(service::kServiceTimeDraws)));
   }
@@ -325,7 +325,7 @@ void Subscriber::drain(Context& ctx) {
 void Subscriber::on_worked(Context& ctx, Slot slot) {
   const StoredEvent& event = client_[slot].event;
   if (!is_poison(event.key, poison_)) return calls_.call(ctx, client_.subscription(), event, slot);
-  observe_event_end(ctx, event, false);
+  spans::end_processing(ctx, client_.event(slot), Span::End::failed);
   note(ctx, kWorkFailed, slot, client_[slot].attempt);
   send_back(ctx, slot);
 }
@@ -333,7 +333,7 @@ void Subscriber::on_worked(Context& ctx, Slot slot) {
 void Subscriber::on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) {
   const auto slot = static_cast<Slot>(ticket);
   const Deliver& delivered = client_[slot];
-  observe_event_end(ctx, delivered.event, outcome != CallsOutcome::failed);
+  spans::end_processing(ctx, client_.event(slot), outcome == CallsOutcome::failed ? Span::End::failed : Span::End::ok);
   if (outcome == CallsOutcome::failed) {
     note(ctx, kWorkFailed, slot, delivered.attempt);
     return keeps_order_ ? retry_in_order(ctx, slot) : send_back(ctx, slot);

@@ -37,6 +37,7 @@ class SubscriptionClient {
 
   Slot hold(Context& ctx, const Deliver& delivered);
   const Deliver& operator[](Slot slot) const { return held_[slot]; }
+  StoredEvent& event(Slot slot) { return held_[slot].event; }
   Instant received(Slot slot) const { return received_.at(slot); }
   // Counts an attempt that the subscriber repeats by itself.
   void count_attempt(Slot slot) { ++held_[slot].attempt; }

@@ -10,8 +10,8 @@
 #include "patterns/publish_subscribe/poison.h"
 #include "patterns/publish_subscribe/publishing.h"
 #include "services/calls/call_events.h"
-#include "services/calls/call_observer.h"
 #include "services/calls/policies.h"
+#include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 #include "services/data/journal.h"
 #include "services/events/event_reader.h"
@@ -316,7 +316,7 @@ void Consumer::begin_next(Context& ctx) {
   note(ctx, kMessageBegun, batch_.front());
   if (const StoredEvent& event = batch_.front().message.event; parked_keys_.contains(event.key))
     return dead_letters_->publish(ctx, event, kDeadLetterTicket);
-  observe_event_begin(ctx, batch_.front().message.event);
+  spans::begin_processing(ctx, batch_.front().message.event);
   const Duration time =
       calls_.service_time(batch_.front().message.event).sample_duration(ctx.random(service::kServiceTimeDraws));
   work_timer_ = ctx.set_work_timer(kWorked, stretched(time, ctx.service_slowness()));
@@ -334,7 +334,7 @@ void Consumer::on_worked(Context& ctx) {
 
 void Consumer::on_calls_end(Context& ctx, std::uint64_t, CallsOutcome outcome) {
   if (outcome == CallsOutcome::failed) return fail(ctx);
-  observe_event_end(ctx, batch_.front().message.event, true);
+  spans::end_processing(ctx, batch_.front().message.event, Span::End::ok);
   Work work = std::move(batch_.front());
   batch_.pop_front();
   activity_ = Activity::idle;
@@ -350,7 +350,7 @@ void Consumer::on_calls_end(Context& ctx, std::uint64_t, CallsOutcome outcome) {
 void Consumer::fail(Context& ctx) {
   using Action = FailurePolicy::Action;
   const StoredEvent& event = batch_.front().message.event;
-  observe_event_end(ctx, event, false);
+  spans::end_processing(ctx, batch_.front().message.event, Span::End::failed);
   const auto [action, backoff] = attempts_.add(ctx, failure_policy_);
   ctx.record(kWorkFailed, event.origin.client, event.origin.operation, attempts_.count(), index(event.origin.client));
   if (action == Action::retry) return back_off(ctx, backoff);

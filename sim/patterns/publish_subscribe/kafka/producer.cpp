@@ -7,11 +7,13 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/partitioner.h"
 #include "patterns/publish_subscribe/publishing.h"
+#include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 
 namespace orrery::pubsub {
 namespace {
 
+constexpr Name kRequestTimeout{"request_timeout"}, kDeliveryTimeout{"delivery_timeout"};  // reasons in the call log
 constexpr Name kProducerDue{"producer-due"};
 
 Acks acks_of(const std::string& word) {
@@ -98,7 +100,10 @@ void Producer::commit(Context& ctx, std::optional<CommitOffsets> positions) {
 
 // Nothing of the transaction will be seen; the coordinator hears of it as the producer begins anew.
 void Producer::abort(Context& ctx, TransactionClient::Outcome outcome) {
-  for (Partition& one : partitions_) one = {};
+  for (Partition& one : partitions_) {
+    for (Batch& batch : one.batches) end_logged(ctx, batch, Span::End::cancelled);
+    one = {};
+  }
   waiting_.clear();
   is_closed_ = is_committing_ = false;
   owner_.on_transaction_ended(ctx, outcome);
@@ -136,6 +141,7 @@ void Producer::place(Context& ctx, const Pending& pending) {
   batch.messages.push_back(pending.message);
   batch.tickets.push_back(pending.ticket);
   batch.size += size;
+  log_messages(ctx, batch, Span::Role::wait, view_.leader_of(global(n)));
   if (batch.size + message_size_.smallest() > batch_size_) batch.ready = now;
 }
 
@@ -188,7 +194,7 @@ void Producer::on_reset(Context& ctx, NodeId peer) {
   if (acks_ == Acks::none && view_.is_of(peer)) view_.refresh(ctx);
   for (Partition& one : partitions_)
     for (Batch& batch : one.batches)
-      if (batch.number != 0 && batch.asked == peer) fail(ctx, batch);
+      if (batch.number != 0 && batch.asked == peer) fail(ctx, batch, Span::End::reset, Name(name_of(Failure::reset)));
   if (transactions_) transactions_->ask_again(ctx, peer);
   work(ctx);
 }
@@ -205,7 +211,7 @@ void Producer::work(Context& ctx) {
       end(ctx, n, 0, batches.front().attempts > 0 ? Outcome::info : Outcome::failed);
     for (Batch& batch : batches) {
       if (batch.attempts == 0) break;
-      if (batch.number != 0 && batch.late <= now) fail(ctx, batch);
+      if (batch.number != 0 && batch.late <= now) fail(ctx, batch, Span::End::timeout, kRequestTimeout);
     }
   }
   if (transactions_) work_on_transaction(ctx);
@@ -298,6 +304,8 @@ void Producer::send(Context& ctx, std::int32_t n, Batch& batch) {
   if (++batch.attempts > 1)
     for (const StoredEvent& message : batch.messages)
       ctx.record(client::kRetried, batch.asked, message.origin.operation, batch.attempts);
+  end_logged(ctx, batch, Span::End::ok);
+  log_messages(ctx, batch, Span::Role::attempt, batch.asked);
   ctx.send(batch.asked, Produce{batch.number, global(n), acks_, records, kDefaultWireSize + records.size});
 }
 
@@ -314,13 +322,34 @@ void Producer::on_produced(Context& ctx, const Produced& produced) {
       // A gap that no batch on its way can close: the leader lacks what was acknowledged or given up.
       if (produced.status == BrokerStatus::fenced || (produced.status == BrokerStatus::out_of_order && place == 0))
         partitions_[static_cast<std::size_t>(n)].needs_epoch = true;
-      fail(ctx, *found);
+      fail(ctx, *found, Span::End::rejected,
+           produced.status == BrokerStatus::unavailable ? spans::kOutage : name_of(produced.status));
     }
     return work(ctx);
   }
 }
 
-void Producer::fail(Context& ctx, Batch& batch) {
+// Begins a span for each message that has none.
+void Producer::log_messages(const Context& ctx, Batch& batch, Span::Role role, NodeId broker) {
+  if (ctx.call_log() == nullptr) return;
+  const bool is_wait = role == Span::Role::wait;
+  batch.logged.resize(batch.messages.size());
+  for (std::size_t at = batch.logged.size(); at-- > 0 && batch.logged[at].span.span == 0;) {
+    auto& [span, call] = batch.logged[at];
+    span = spans::begin(ctx, batch.messages[at].origin.trace,
+                        {role, kNoNode, broker, is_wait ? spans::kSendBuffer : Produce::name,
+                         std::max(batch.attempts, 1), call, Span::Need::required, Span::Form::protocol});
+    if (call == kNoSpan) call = CallLog::id_of(span);
+  }
+}
+
+void Producer::end_logged(const Context& ctx, Batch& batch, Span::End end, Name reason) {
+  for (Batch::Logged& one : batch.logged) spans::end(ctx, one.span, end, reason);
+}
+
+void Producer::fail(Context& ctx, Batch& batch, Span::End end, Name reason) {
+  end_logged(ctx, batch, end, reason);
+  log_messages(ctx, batch, Span::Role::wait, batch.asked);
   batch.number = 0;
   const auto [first, longest] = retry_.backoff;
   const Duration drawn = std::min(batch.backoff.next(retry_, ctx.random(client::kBackoffDraws)), longest);
@@ -331,7 +360,11 @@ void Producer::fail(Context& ctx, Batch& batch) {
 
 void Producer::end(Context& ctx, std::int32_t n, std::size_t place, Outcome outcome) {
   std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
-  const Batch batch = std::move(batches[place]);
+  Batch batch = std::move(batches[place]);
+  if (outcome == Outcome::ok)
+    end_logged(ctx, batch, Span::End::ok);
+  else
+    end_logged(ctx, batch, Span::End::timeout, kDeliveryTimeout);
   batches.erase(batches.begin() + static_cast<std::ptrdiff_t>(place));
   if (outcome != Outcome::ok && transactions_) partitions_[static_cast<std::size_t>(n)].needs_epoch = true;
   for (std::size_t at = 0; at < batch.messages.size(); ++at) {

@@ -22,6 +22,7 @@
 #include "core/context.h"
 #include "core/message_size.h"
 #include "core/parameters.h"
+#include "core/span.h"
 #include "kit/system_graph.h"
 #include "patterns/publish_subscribe/kafka/broker_messages.h"
 #include "patterns/publish_subscribe/kafka/topic_view.h"
@@ -93,6 +94,11 @@ class Producer {
     Instant late;     // of what is in flight: when no answer is expected any more
     Instant expires;  // given up
     Backoff backoff;
+    struct Logged {
+      TraceContext span;  // an attempt while the batch is in flight, and otherwise a wait
+      SpanId call = kNoSpan;
+    };
+    std::vector<Logged> logged;  // one for each message, if the run has a call log
   };
   struct Partition {
     std::deque<Batch> batches;
@@ -110,7 +116,9 @@ class Producer {
   void send_ready(Context& ctx, std::int32_t n);
   void send(Context& ctx, std::int32_t n, Batch& batch);
   void on_produced(Context& ctx, const Produced& produced);
-  void fail(Context& ctx, Batch& batch);
+  void fail(Context& ctx, Batch& batch, Span::End end, Name reason);
+  static void log_messages(const Context& ctx, Batch& batch, Span::Role role, NodeId broker);
+  static void end_logged(const Context& ctx, Batch& batch, Span::End end, Name reason = {});
   void end(Context& ctx, std::int32_t n, std::size_t place, Outcome outcome);
   void work_on_transaction(Context& ctx);
   static void begin_epoch(Partition& partition, std::int32_t epoch);

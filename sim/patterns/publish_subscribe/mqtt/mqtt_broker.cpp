@@ -11,6 +11,7 @@
 #include "patterns/publish_subscribe/mqtt/mqtt_adapters.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
 #include "patterns/publish_subscribe/publishing.h"
+#include "services/calls/spans.h"
 #include "services/data/journal.h"
 #include "services/protocol/service_events.h"
 
@@ -151,16 +152,10 @@ void MqttBroker::on_request(Context& ctx, NodeId caller, const ServiceCall& call
   const Operation& operation = call.operation;
   if (operation.what == client_history::kGet || operation.what == store_operations::kGetMany ||
       operation.what == store_operations::kCount) {
-    ctx.record(service::kErrorAnswered, caller, call.origin.operation, 0, index(call.origin.client));
+    spans::record_reason(ctx, service::kErrorAnswered, caller, call.origin);
     return server_.respond(ctx, caller, {call.from, AnswerStatus::failed});
   }
-  const StoredEvent* event = operation.body.holds<StoredEvent>() ? operation.body.as<StoredEvent>() : nullptr;
-  const Publication publication{
-      .topic = request_topics_.at(operation.topic),
-      .message = event != nullptr ? *event
-                                  : StoredEvent{operation.what, operation.key, 0, operation.value, call.origin,
-                                                call.idempotency_key},
-      .qos = 1};
+  const Publication publication{.topic = request_topics_.at(operation.topic), .message = message_of(call), .qos = 1};
   note_stored(ctx, caller, publication.message);
   MqttPackets packets;
   sessions_.publish(kRequestClient, 0, publication, packets);

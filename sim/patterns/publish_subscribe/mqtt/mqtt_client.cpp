@@ -8,7 +8,7 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
 #include "patterns/publish_subscribe/mqtt/topic_filter.h"
-#include "services/calls/call_observer.h"
+#include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 #include "services/clients/workload.h"
 #include "services/data/journal.h"
@@ -169,7 +169,7 @@ void MqttClient::publish_next(Context& ctx) {
   await_arrival(ctx);
   StoredEvent message{.what = kPublish, .key = static_cast<std::int64_t>(ctx.position()) + 1, .value = ++serial_};
   const OperationNumber operation = ctx.invoke(kPublish, message.key, serial_);
-  message.origin = {ctx.self(), operation, 0};
+  message.origin = spans::origin_of(ctx, operation);
   message.effect = idempotency_key(message.origin);
   journal(ctx).published(ctx.self(), message, ctx.group(values_.word("connects_to")).front(), topic_);
   connection_.publish(ctx, {topic_, std::move(message), qos_, values_.boolean("retain")},
@@ -188,7 +188,8 @@ void MqttClient::on_delivery(Context& ctx, const MqttPublish& publish) {
     ctx.expose(kAnnounced, message.value == kSaysOnline ? kOnline : kOffline);
   } else if (!is_known) {
     journal(ctx).handled(ctx.self(), message, Handling::processed);
-    observe_event_end(ctx, message, true);
+    StoredEvent processed = message;
+    spans::end_processing(ctx, processed, Span::End::ok);
     ctx.record(kMessageBegun, message.origin.client, message.origin.operation, 0, index(message.origin.client));
     ctx.record(service::kEffectApplied, message.origin.client, message.origin.operation,
                idempotency_key(message.effect, client_), index(message.origin.client));

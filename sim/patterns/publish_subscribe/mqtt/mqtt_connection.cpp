@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+#include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 #include "services/protocol/ticks.h"
 
@@ -125,6 +126,7 @@ void MqttConnection::send_unacknowledged(Context& ctx) {
     }
     const OperationNumber operation = one.publication->message.origin.operation;
     if (++one.attempts > 1 && operation != 0) ctx.record(client::kRetried, settings_.broker, operation, one.attempts);
+    log(ctx, one);
     ctx.send(settings_.broker, MqttPublish{id_, id, one.publication->qos, one.attempts > 1, false, one.publication});
   }
 }
@@ -139,7 +141,20 @@ void MqttConnection::publish(Context& ctx, Publication publication, std::uint64_
   do last_id_ = last_id_ == kPacketIdMax ? PacketId{1} : static_cast<PacketId>(last_id_ + 1);
   while (sent_.contains(last_id_));
   sent_[last_id_] = {.publication = shared, .ticket = ticket, .attempts = is_connected() ? 1 : 0};
+  log(ctx, sent_[last_id_]);
   if (is_connected()) ctx.send(settings_.broker, MqttPublish{id_, last_id_, shared->qos, false, false, shared});
+}
+
+// A message is sent again only after its connection has broken.
+void MqttConnection::log(const Context& ctx, Sent& sent) const {
+  spans::end(ctx, sent.span, sent.attempts > 1 ? Span::End::reset : Span::End::ok);
+  const bool is_sent = sent.attempts > 0;
+  sent.span = spans::begin(ctx, sent.publication->message.origin.trace,
+                           {is_sent ? Span::Role::attempt : Span::Role::wait, kNoNode, settings_.broker,
+                            is_sent ? MqttPublish::name : spans::kSendBuffer,
+                            static_cast<std::int32_t>(std::max<std::int64_t>(sent.attempts, 1)), sent.call,
+                            Span::Need::required, Span::Form::protocol});
+  if (sent.call == kNoSpan) sent.call = CallLog::id_of(sent.span);
 }
 
 void MqttConnection::acknowledge(Context& ctx, std::int32_t qos, PacketId id) {
@@ -166,6 +181,7 @@ void MqttConnection::on_ack(Context& ctx, const MqttAck& ack) {
     return send_ack(ctx, MqttAck::Kind::pubrel, ack.id);
   }
   const std::uint64_t ticket = found->second.ticket;
+  spans::end(ctx, found->second.span);
   sent_.erase(found);
   owner_.on_published(ctx, ticket, Outcome::ok);
 }

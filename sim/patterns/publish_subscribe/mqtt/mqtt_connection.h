@@ -10,6 +10,7 @@
 #include <string>
 
 #include "core/context.h"
+#include "core/span.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_messages.h"
 
 namespace orrery::pubsub {
@@ -70,10 +71,13 @@ class MqttConnection {
     std::uint64_t ticket = 0;
     bool is_released = false;
     std::int64_t attempts = 0;
+    TraceContext span = {};  // its attempt, or its wait for a connection
+    SpanId call = kNoSpan;
   };
 
   bool is_connected() const { return state_ == State::connected; }
   void connect(Context& ctx);
+  void log(const Context& ctx, Sent& sent) const;
   void reconnect_later(Context& ctx, const Word& why);
   void on_connack(Context& ctx, const MqttConnack& connack);
   void on_ack(Context& ctx, const MqttAck& ack);

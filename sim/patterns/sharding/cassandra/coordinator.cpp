@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/calls/spans.h"
 #include "services/data/journal.h"
 
 namespace orrery::cassandra {
@@ -69,6 +70,7 @@ void Coordinator::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
     }
     ctx.record(quorum::kUnavailable, call.origin.client, call.origin.operation,
                static_cast<std::int64_t>(call.consistency));
+    spans::blame(ctx, call.origin, quorum::kUnavailable);
     return server_.respond(ctx, from, {call.from, AnswerStatus::rejected});
   }
 
@@ -78,6 +80,12 @@ void Coordinator::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   timeouts_[table_key(request.timer)] = number;
   if (is_write) return write(ctx, number, request, replicas);
   read(ctx, number, request, std::move(usable));
+}
+
+template <class M>
+void Coordinator::ask(Context& ctx, const Request& request, NodeId replica, const Distribution& time, const M& message) {
+  spans::ask(ctx, request.call.origin, replica, M::name);
+  sender_.send(ctx, replica, time, message);
 }
 
 void Coordinator::read(Context& ctx, std::int64_t number, Request& request, std::vector<NodeId> replicas) {
@@ -95,8 +103,7 @@ void Coordinator::read(Context& ctx, std::int64_t number, Request& request, std:
       replicas = std::move(fewer);
     }
   }
-  for (const NodeId node : replicas)
-    sender_.send(ctx, node, read_time_, QuorumRead{0, number, request.call.operation.key});
+  for (const NodeId node : replicas) ask(ctx, request, node, read_time_, QuorumRead{0, number, request.call.operation.key});
   // Cassandra 4.1.7, AbstractReadExecutor.getReadExecutor.
   if (request.call.consistency == Consistency::each_quorum) return;
   const Duration delay = speculation_.delay(ctx.clock());
@@ -116,7 +123,7 @@ void Coordinator::write(Context& ctx, std::int64_t number, Request& request, con
   for (const NodeId node : replicas) {
     if (gossiper_.is_up(node)) {
       request.awaited.push_back(node);
-      sender_.send(ctx, node, write_time_, message);
+      ask(ctx, request, node, write_time_, message);
     } else if (hints_.store(ctx, node, message)) {
       request.is_hinted = true;
     }
@@ -128,6 +135,7 @@ void Coordinator::on_row(Context& ctx, NodeId from, const QuorumRow& row) {
   const auto found = requests_.find(row.number);
   if (found == requests_.end()) return;
   Request& request = found->second;
+  spans::end_asking(ctx, request.call.origin, from, Span::End::ok);
   request.rows.emplace_back(from, Row{row.value, row.version, row.is_deletion});
   if (!request.is_repairing) {
     request.holders.push_back(from);
@@ -140,7 +148,7 @@ void Coordinator::on_row(Context& ctx, NodeId from, const QuorumRow& row) {
   for (const auto& [node, stored] : std::exchange(request.rows, {})) {
     if (request.row.supersedes(stored)) {
       ctx.record(quorum::kReadRepaired, node, key);
-      sender_.send(ctx, node, write_time_, request.row.as_write(key, row.number));
+      ask(ctx, request, node, write_time_, request.row.as_write(key, row.number));
     } else {
       request.holders.push_back(node);
     }
@@ -152,6 +160,7 @@ void Coordinator::on_written(Context& ctx, NodeId from, const QuorumWritten& wri
   const auto found = requests_.find(written.number);
   if (found == requests_.end()) return;
   Request& request = found->second;
+  spans::end_asking(ctx, request.call.origin, from, Span::End::ok);
   std::erase(request.awaited, from);
   request.holders.push_back(from);
   const bool is_shadowed = written.version > std::max(last_timestamp_, ctx.wall_clock().nanoseconds());
@@ -178,7 +187,7 @@ bool Coordinator::on_timer(Context& ctx, TimerId timer) {
   if (!timeout) return false;
   Request& request = requests_.at(timeout.mapped());
   if (timer == request.spare_timer) {
-    sender_.send(ctx, request.spare, read_time_, QuorumRead{0, timeout.mapped(), request.call.operation.key});
+    ask(ctx, request, request.spare, read_time_, QuorumRead{0, timeout.mapped(), request.call.operation.key});
     return true;
   }
   for (const NodeId node : std::exchange(request.awaited, {}))
@@ -198,6 +207,7 @@ void Coordinator::audit(Audit& audit) const {
 void Coordinator::respond(Context& ctx, Request& request, bool is_ok) {
   if (std::exchange(request.has_response, true)) return;
   const ServiceCall& call = request.call;
+  spans::end_quorum(ctx, call.origin, is_ok);
   if (is_ok)
     ctx.record(quorum::kLevelReached, call.origin.client, call.origin.operation,
                static_cast<std::int64_t>(call.consistency), replication_.datacenter_of(ctx.self()));

@@ -56,6 +56,8 @@ class Coordinator {
   void on_call(Context& ctx, NodeId from, const ServiceCall& call);
   void write(Context& ctx, std::int64_t number, Request& request, const std::vector<NodeId>& replicas);
   void read(Context& ctx, std::int64_t number, Request& request, std::vector<NodeId> replicas);
+  template <class M>
+  void ask(Context& ctx, const Request& request, NodeId replica, const Distribution& time, const M& message);
   void on_row(Context& ctx, NodeId from, const QuorumRow& row);
   void on_written(Context& ctx, NodeId from, const QuorumWritten& written);
   void advance(Context& ctx, std::int64_t number);

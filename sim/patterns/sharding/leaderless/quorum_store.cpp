@@ -5,6 +5,7 @@
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "services/calls/policies/balancer.h"
+#include "services/calls/spans.h"
 #include "services/data/journal.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/timer_key.h"
@@ -132,7 +133,10 @@ void QuorumStore::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   const std::int64_t key = call.operation.key;
   request.owners = (ring_.reads_next ? next_ : now_).owners(key, copies_);
   if (!is_write) {
-    for (const NodeId owner : request.owners) send_after(ctx, owner, read_time_, QuorumRead{slot, request.number, key});
+    for (const NodeId owner : request.owners) {
+      spans::ask(ctx, call.origin, owner, QuorumRead::name);
+      send_after(ctx, owner, read_time_, QuorumRead{slot, request.number, key});
+    }
     return;
   }
   if (!ring_.next.empty() && writes_to_both()) request.next = (ring_.reads_next ? now_ : next_).owners(key, copies_);
@@ -145,7 +149,10 @@ void QuorumStore::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   std::vector<NodeId> all = request.owners;
   for (const NodeId owner : request.next)
     if (std::find(all.begin(), all.end(), owner) == all.end()) all.push_back(owner);
-  for (const NodeId owner : all) send_after(ctx, owner, write_time_, write);
+  for (const NodeId owner : all) {
+    spans::ask(ctx, call.origin, owner, QuorumWrite::name);
+    send_after(ctx, owner, write_time_, write);
+  }
 }
 
 void QuorumStore::on_answer(Context& ctx, NodeId from, std::uint32_t slot, std::int64_t number, const Row& row) {
@@ -153,6 +160,7 @@ void QuorumStore::on_answer(Context& ctx, NodeId from, std::uint32_t slot, std::
   if (number < first_number_) return;
   Request& request = requests_[slot];
   if (request.number != number) return;
+  spans::end_asking(ctx, request.origin, from, Span::End::ok);
   if (row.version > request.latest.version) request.latest = row;
   const auto has = [&](const std::vector<NodeId>& owners) {
     return std::find(owners.begin(), owners.end(), from) != owners.end();
@@ -170,6 +178,7 @@ void QuorumStore::end(Context& ctx, std::uint32_t slot, const Result& result) {
   if (timeouts_.take(table_key(request.timer))) ctx.cancel_timer(request.timer);
   if (is_write && result.status == AnswerStatus::ok)
     journal(ctx).stamped(ctx.self(), request.origin, request.operation, result.version, true);
+  spans::end_quorum(ctx, request.origin, result.status == AnswerStatus::ok);
   server_.respond(ctx, request.from, {.to = request.to, .result = result, .has_effect = is_write});
   --open_;
   if (std::exchange(request.number, 0) <= last_older_ && --older_open_ == 0) say_heard(ctx);
