@@ -206,7 +206,16 @@ class BreakerCards final : public Contributor {
          link.to->name});
   }
 
-  // The breakers of all the group's nodes on the target, or on one endpoint of it.
+  // The breakers of all the running nodes of a group on the target, or on one endpoint of it.
+  struct Breakers {
+    const Guarded& link;
+    NodeId endpoint;
+    const std::vector<BreakerView>& views;
+    const BreakerView& worst;
+    const std::string& target;
+    bool is_subject;  // of the scene, which then describes it even while it is closed
+  };
+
   void show(const Guarded& link, NodeId endpoint, const run_file::Frame& frame, Content& content) const {
     std::vector<BreakerView> views;
     for (const NodeId caller : link.from->nodes)
@@ -224,6 +233,24 @@ class BreakerCards final : public Contributor {
                                                              activity.count(calls::kBreakerRefused, link.from->nodes) ==
                                                          0;
     const std::string& target = endpoint == kNoNode ? link.to->name : phrase::node(input_.file, endpoint);
+    const Breakers breakers{link, endpoint, views, worst, target, is_subject};
+    show_on_cards(breakers, frame, content);
+    if (is_idle || (!is_small(input_.system) && worst.is_closed() && !is_proxy(*link.from->kind))) return;
+    content.links.insert(content.links.begin(), link_note(breakers, frame));
+    if (!is_subject && worst.is_closed()) return;
+    // These rejections date from before the breaker let calls through again.
+    if (worst.position() != LinkNote::Switch::open && activity.from < worst.phase.change.time)
+      std::erase_if(content.conditions, [&](const Condition& one) {
+        return one.rank == Condition::Rank::failing && one.group == link.from->name;
+      });
+    if (std::ranges::none_of(content.conditions, [&](const Condition& one) {
+          return one.fact == Fact::breaker && one.group == link.to->name && one.rank != Condition::Rank::steady;
+        }))
+      content.conditions.push_back(condition_of(breakers, frame));
+  }
+
+  void show_on_cards(const Breakers& breakers, const run_file::Frame& frame, Content& content) const {
+    const auto& [link, endpoint, views, worst, target, is_subject] = breakers;
     const auto is_own = [&](const Guarded& other) { return other.is_declared && other.from == link.from; };
     const bool is_only =
         endpoint == kNoNode && (link.settings.per == BreakerPer::caller || std::ranges::count_if(links_, is_own) < 2);
@@ -251,8 +278,10 @@ class BreakerCards final : public Contributor {
       if (trips > (views.size() > 1 ? 0 : 1))
         card.parts.push_back({.label = {prefix + phrase::count(trips, "trip") + again, Ink::refusing}});
     });
+  }
 
-    if (is_idle || (!is_small(input_.system) && worst.is_closed() && !is_proxy(*link.from->kind))) return;
+  LinkNote link_note(const Breakers& breakers, const run_file::Frame& frame) const {
+    const auto& [link, endpoint, views, worst, target, is_subject] = breakers;
     const auto alike = std::ranges::count(views, worst.position(), &BreakerView::position);
     LinkNote note{link.from->name, link.to->name, {{}, worst.ink()}, worst.position(), endpoint};
     if (alike < std::ssize(views) || (alike > 1 && !worst.is_closed())) {
@@ -262,10 +291,27 @@ class BreakerCards final : public Contributor {
     } else if (is_subject || worst.phase.state != BreakerState::closed) {
       note.label.text = switch_text(link, worst, frame);
     }
-    content.links.insert(content.links.begin(), std::move(note));
+    return note;
+  }
 
+  std::string name_of(const Breakers& breakers, bool has_news) const {
+    const auto& [link, endpoint, views, worst, target, is_subject] = breakers;
+    const auto guards_it = [&](const Guarded& other) { return other.is_declared && other.to == link.to; };
+    std::string name = "The breaker";
+    if (views.size() > 1 && has_news)
+      name += " of " + phrase::node(input_.file, worst.caller);
+    else if (std::ranges::count_if(links_, guards_it) > 1)
+      name += " of " + link.from->name;
+    if (!is_subject || std::ranges::count(links_, true, &Guarded::is_declared) > 1 ||
+        link.from->values.calls().size() > 1)
+      name += " on " + target;
+    return name;
+  }
+
+  Condition condition_of(const Breakers& breakers, const run_file::Frame& frame) const {
+    const auto& [link, endpoint, views, worst, target, is_subject] = breakers;
+    const Activity& activity = input_.activity->at(frame);
     std::string what = predicate(worst, link.settings, frame.time);
-    if (!is_subject && worst.is_closed()) return;
     if (!worst.is_closed() && link.has_fallback && activity.count(calls::kFellBack, link.from->nodes) > 0)
       what = worst.phase.state == BreakerState::forced_open
                  ? what + ", so not even a probe gets through"
@@ -287,28 +333,11 @@ class BreakerCards final : public Contributor {
     }
     if (what.empty() && is_ignoring_slowness(worst, link.settings))
       what = "stays closed: calls are slow but do not fail";
-    // These rejections date from before the breaker let calls through again.
-    if (worst.position() != LinkNote::Switch::open && activity.from < worst.phase.change.time)
-      std::erase_if(content.conditions, [&](const Condition& one) {
-        return one.rank == Condition::Rank::failing && one.group == link.from->name;
-      });
-    const auto guards_it = [&](const Guarded& other) { return other.is_declared && other.to == link.to; };
-    std::string name = "The breaker";
-    if (views.size() > 1 && !what.empty())
-      name += " of " + phrase::node(input_.file, worst.caller);
-    else if (std::ranges::count_if(links_, guards_it) > 1)
-      name += " of " + link.from->name;
-    if (!is_subject || std::ranges::count(links_, true, &Guarded::is_declared) > 1 ||
-        link.from->values.calls().size() > 1)
-      name += " on " + target;
-    if (std::ranges::any_of(content.conditions, [&](const Condition& one) {
-          return one.fact == Fact::breaker && one.group == link.to->name && one.rank != Condition::Rank::steady;
-        }))
-      return;
-    content.conditions.push_back({what.empty() ? Condition::Rank::steady : Condition::Rank::transition,
-                                  what.empty() ? name + " is closed and lets calls through"
-                                               : phrase::fitting(name + " " + what, name + " " + brief),
-                                  link.to->name, is_past, Fact::breaker});
+    const std::string name = name_of(breakers, !what.empty());
+    if (what.empty())
+      return {Condition::Rank::steady, name + " is closed and lets calls through", link.to->name, false, Fact::breaker};
+    return {Condition::Rank::transition, phrase::fitting(name + " " + what, name + " " + brief), link.to->name, is_past,
+            Fact::breaker};
   }
 
   const RunInput input_;
