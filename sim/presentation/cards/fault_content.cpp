@@ -190,22 +190,24 @@ void mark_stopped(Card& card, Stop why) {
   card.state.fact = why == Stop::down ? Fact::down : Fact::other;
 }
 
-}  // namespace
+bool is_rolling(const gui::FaultSpan& fault) { return fault.verb == name_id("rolling-restart"); }
 
-void add_faults(const CardInput& input, Content& content) {
-  std::set<std::string> said;
-  const auto say = [&](std::string sentence, NodeId node) {
-    if (!sentence.empty() && said.insert(sentence).second)
-      content.conditions.push_back(
-          {Condition::Rank::fault, sentence, node == kNoNode ? "" : input.file.info().nodes[index(node)].group});
-  };
+// Says each sentence once, about the group of the node.
+void say_fault(const CardInput& input, const std::string& sentence, NodeId node, Content& content) {
+  if (!sentence.empty() && std::ranges::count(content.conditions, sentence, &Condition::text) == 0)
+    content.conditions.push_back(
+        {Condition::Rank::fault, sentence, node == kNoNode ? "" : input.file.info().nodes[index(node)].group});
+}
+
+void say_stopped_nodes(const CardInput& input, Content& content) {
   std::set<NodeId> in_down_zones;
   for (const gui::FaultSpan* fault : input.faults) {
     // Each verb that ends all processes of a zone has the option `disk`.
     if (fault->hitZone.empty() || fault->hit.empty() || fault->option("disk").empty()) continue;
     if (std::ranges::any_of(fault->hit, [&](NodeId node) { return input.state(node).up; })) continue;
-    say(fault->hitZone + (fault->option("disk") == "lose" ? " is down, with all data on disk lost" : " is down"),
-        fault->hit[0]);
+    say_fault(input,
+              fault->hitZone + (fault->option("disk") == "lose" ? " is down, with all data on disk lost" : " is down"),
+              fault->hit[0], content);
     in_down_zones.insert(fault->hit.begin(), fault->hit.end());
   }
   for (const CardGroup& group : input.groups)
@@ -215,16 +217,68 @@ void add_faults(const CardInput& input, Content& content) {
                     [&](NodeId node) { return why_stopped(input, node) != why || in_down_zones.contains(node); });
       if (nodes.empty()) continue;
       const auto is_wiped = [&](NodeId node) { return has_lost_disk(input, node); };
-      const bool is_rolling =
-          why == Stop::down && nodes.size() == 1 && std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
-            return input.file.name(fault->verb) == "rolling-restart" && std::ranges::count(fault->hit, nodes[0]) > 0;
-          });
-      say(fmt::format("{} {} {}", phrase::nodes(input.file, nodes), nodes.size() == 1 ? "is" : "are",
-                      is_rolling                             ? "down in a rolling restart"
-                      : std::ranges::all_of(nodes, is_wiped) ? "down, with all data on disk lost"
-                                                             : stop_text(why)),
-          nodes[0]);
+      const auto restarts = [&](const gui::FaultSpan* fault) {
+        return is_rolling(*fault) && std::ranges::count(fault->hit, nodes[0]) > 0;
+      };
+      std::string state = std::ranges::all_of(nodes, is_wiped) ? "down, with all data on disk lost" : stop_text(why);
+      if (why == Stop::down && nodes.size() == 1 && std::ranges::any_of(input.faults, restarts))
+        state = "down in a rolling restart";
+      say_fault(input,
+                fmt::format("{} {} {}", phrase::nodes(input.file, nodes), nodes.size() == 1 ? "is" : "are", state),
+                nodes[0], content);
     }
+}
+
+// A node that is down is neither slow nor returns errors.
+std::string running_nodes_sentence(const CardInput& input, gui::FaultSpan fault) {
+  const bool are_all_up = std::erase_if(fault.hit, [&](NodeId node) { return !input.state(node).up; }) == 0;
+  if (is_rolling(fault) && are_all_up)
+    return fmt::format(
+        "A rolling restart of {} has replaced {}, one at a time", phrase::nodes(input.file, fault.hit),
+        std::ranges::count_if(fault.hit, [&](NodeId node) { return input.state(node).since > fault.from; }));
+  return fault.hit.empty() ? "" : node_fault_phrases(input.file, fault).sentence;
+}
+
+// Returns the last label of each node.
+std::map<NodeId, Text> mark_running_nodes(const CardInput& input, Content& content) {
+  std::map<NodeId, Text> labels;
+  std::set<std::pair<NodeId, std::string>> marked;
+  for (const gui::FaultSpan* fault : input.faults) {
+    if (fault->hit.empty()) continue;
+    const Text label = node_fault_phrases(input.file, *fault).label;
+    for (const NodeId node : fault->hit) {
+      if (!input.state(node).up) continue;
+      const bool has_restarted = input.state(node).since > fault->from;
+      const bool is_draining =
+          !has_restarted && (is_rolling(*fault) ? has_begun_to_stop(input, node) : fault->verb == name_id("stop"));
+      if (is_rolling(*fault) && has_restarted)
+        mark_card(content.nodes[index(node)], {"restarted", input.has_own_claim ? Ink::good : Ink::quiet});
+      if (label.text.empty() && !is_draining) continue;
+      labels[node] = is_draining ? Text{"shutting down", Ink::undecided} : label;
+      if (marked.emplace(node, labels[node].text).second) mark_card(content.nodes[index(node)], labels[node]);
+    }
+  }
+  return labels;
+}
+
+// A folded group has no line on which to show a cut among its nodes.
+void mark_cut_group(const CardInput& input, const CardGroup& group, const Wall& wall, Content& content) {
+  const auto is_within = [&](NodeId node) { return group.nodes.front() <= node && node <= group.nodes.back(); };
+  const auto from = std::ranges::count_if(wall.from, is_within), to = std::ranges::count_if(wall.to, is_within);
+  const bool is_one_link = wall.from.size() + wall.to.size() <= 2;
+  const bool is_split = wall.is_of_zones || (!is_one_link && from + to == std::ssize(group.nodes));
+  if (from == 0 || to == 0 || !(is_one_link || is_split)) return;
+  std::vector<Part>& parts = content.groups[group.name].parts;
+  const std::string text = is_split ? fmt::format("partitioned ({} and {})", from, to)
+                                    : fmt::format("link cut ({} to {})", input.file.node_name(wall.from[0]),
+                                                  input.file.node_name(wall.to[0]));
+  parts.insert(parts.begin(), {.label = {text, Ink::refusing}});
+}
+
+}  // namespace
+
+void add_faults(const CardInput& input, Content& content) {
+  say_stopped_nodes(input, content);
   // The latest fault is the likeliest cause of what happens now.
   std::for_each(input.faults.rbegin(), input.faults.rend(), [&](const gui::FaultSpan* fault) {
     const bool has_sides = !fault->fromSide.empty() && !fault->toSide.empty();
@@ -233,21 +287,10 @@ void add_faults(const CardInput& input, Content& content) {
       // A surge concerns the whole system, and yields to a fault of one group.
       const bool is_surge =
           input.file.name(fault->verb) == "overload" && (input.faults.size() > 1 || !input.has_own_claim);
-      const bool is_rolling = input.file.name(fault->verb) == "rolling-restart";
-      const auto is_up = [&](NodeId node) { return input.state(node).up; };
-      // A node that is down is neither slow nor returns errors.
-      gui::FaultSpan felt = *fault;
-      std::erase_if(felt.hit, [&](NodeId node) { return !is_up(node); });
-      if (is_rolling && felt.hit == fault->hit)
-        say(fmt::format(
-                "A rolling restart of {} has replaced {}, one at a time", phrase::nodes(input.file, fault->hit),
-                std::ranges::count_if(fault->hit, [&](NodeId node) { return input.state(node).since > fault->from; })),
-            fault->hit[0]);
-      else if (!felt.hit.empty())
-        say(node_fault_phrases(input.file, felt).sentence, is_surge ? kNoNode : fault->hit[0]);
+      say_fault(input, running_nodes_sentence(input, *fault), is_surge ? kNoNode : fault->hit[0], content);
     } else if (has_sides) {
       const FaultPhrases phrases = link_fault_phrases(input, *fault);
-      say(phrases.sentence, fault->toSide[0]);
+      say_fault(input, phrases.sentence, fault->toSide[0], content);
       if (!fault->cuts) add_link_notes(input, *fault, phrases.label, content);
     }
   });
@@ -278,37 +321,9 @@ void mark_saturated_links(const CardInput& input, const LinkChanges& links, Cont
 }
 
 void mark_faulty_nodes(const CardInput& input, Content& content) {
-  std::map<NodeId, Text> labels;
-  std::set<std::pair<NodeId, std::string>> marked;
-  for (const gui::FaultSpan* fault : input.faults) {
-    if (fault->hit.empty()) continue;
-    const Text label = node_fault_phrases(input.file, *fault).label;
-    for (const NodeId node : fault->hit) {
-      const bool is_rolling = input.file.name(fault->verb) == "rolling-restart";
-      const bool is_draining = input.state(node).since <= fault->from &&
-                               (is_rolling ? has_begun_to_stop(input, node) : input.file.name(fault->verb) == "stop");
-      if (is_rolling && input.state(node).up && input.state(node).since > fault->from)
-        mark_card(content.nodes[index(node)], {"restarted", input.has_own_claim ? Ink::good : Ink::quiet});
-      if (!input.state(node).up || (label.text.empty() && !is_draining)) continue;
-      labels[node] = is_draining ? Text{"shutting down", Ink::undecided} : label;
-      if (marked.emplace(node, labels[node].text).second) mark_card(content.nodes[index(node)], labels[node]);
-    }
-  }
-  // A folded group has no line on which to show a cut among its nodes.
-  for (const Wall& wall : content.walls)
-    for (const CardGroup& group : input.groups) {
-      const auto is_within = [&](NodeId node) { return group.nodes.front() <= node && node <= group.nodes.back(); };
-      const auto from = std::ranges::count_if(wall.from, is_within), to = std::ranges::count_if(wall.to, is_within);
-      const bool is_split =
-          wall.is_of_zones || (wall.from.size() + wall.to.size() > 2 && from + to == std::ssize(group.nodes));
-      if (from == 0 || to == 0 || (wall.from.size() + wall.to.size() > 2 && !is_split)) continue;
-      std::vector<Part>& parts = content.groups[group.name].parts;
-      const std::string text = is_split ? fmt::format("partitioned ({} and {})", from, to)
-                                        : fmt::format("link cut ({} to {})", input.file.node_name(wall.from[0]),
-                                                      input.file.node_name(wall.to[0]));
-      parts.insert(parts.begin(), {.label = {text, Ink::refusing}});
-    }
+  const std::map<NodeId, Text> labels = mark_running_nodes(input, content);
   for (const CardGroup& group : input.groups) {
+    for (const Wall& wall : content.walls) mark_cut_group(input, group, wall, content);
     std::map<std::pair<Ink, std::string_view>, std::size_t> counts;
     std::map<Stop, std::size_t> stops;
     for (const NodeId node : group.nodes) {

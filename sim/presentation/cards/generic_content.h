@@ -23,6 +23,8 @@ struct CardGroup {
   std::int64_t workers = 0;     // of each node; 0: unknown
   NodeId pod_leader = kNoNode;  // see pod_leader_of(); kNoNode if the group has no supervisor
   bool has_resources = false;   // its scenario has the section `deployment.resources`
+
+  bool are_clients() const { return kind != nullptr && kind->has_operations; }
 };
 
 // The events that CardPart::Type::tally counts.

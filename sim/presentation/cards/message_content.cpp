@@ -65,6 +65,48 @@ Flight flight_of(const run_file::RunFile& file, const run_file::MessageUnderWay&
   return flight;
 }
 
+bool is_cut_off(const Content& content, NodeId from, NodeId to) {
+  return std::ranges::any_of(content.walls, [&](const Wall& wall) {
+    const auto crosses = [&](NodeId a, NodeId b) {
+      return std::ranges::binary_search(wall.from, a) && std::ranges::binary_search(wall.to, b);
+    };
+    return crosses(from, to) || (wall.is_both_ways && crosses(to, from));
+  });
+}
+
+const CardGroup& card_group_of(const CardInput& input, NodeId node) {
+  return *std::ranges::find(input.groups, input.file.info().nodes[index(node)].group, &CardGroup::name);
+}
+
+// What passes between two nodes: calls, which are answered, or else plain messages.
+struct Exchange {
+  bool are_calls = false;
+  std::int64_t sent = 0;
+  Endings endings = {};
+  bool is_waiting = false;  // nothing that it sends completes
+};
+
+Exchange exchange_of(const CardInput& input, NodeId from, const LinkActivity& link) {
+  // A producer records its retries as a caller does, but its messages are no calls.
+  if (link.endings.total() > link.messages.total() || link.arrived > 0 ||
+      (link.sent > 0 && link.messages.total() == 0)) {
+    const bool records_calls = input.activity.count(calls::kAttempted, {&from, 1}) > 0;
+    return {true, records_calls && link.arrived <= link.sent + 1 ? link.sent : link.calls(), link.endings,
+            link.endings.total() + link.late_answers == 0};
+  }
+  // That a publisher's message arrives does not complete its request.
+  const NodeActivity& sender = input.activity.nodes[index(from)];
+  return {false, link.messages.total(), link.messages,
+          card_group_of(input, from).are_clients() && sender.requests > 0 && sender.endings.total() == 0};
+}
+
+// Of whole groups, because a line adds up many pairs of nodes.
+bool counts_declines(const CardInput& input, const CardGroup& callers, const CardGroup& targets) {
+  if (callers.are_clients()) return true;
+  const Endings all = input.activity.between(callers.nodes, targets.nodes).endings;
+  return all.share(all.of(Ending::conflict)) >= 0.9 || all.without_declines().failed() > 0;
+}
+
 }  // namespace
 
 void add_traffic(const CardInput& input, Content& content) {
@@ -72,45 +114,18 @@ void add_traffic(const CardInput& input, Content& content) {
     std::sort(wall.from.begin(), wall.from.end());
     std::sort(wall.to.begin(), wall.to.end());
   }
-  const auto is_cut = [&](NodeId from, NodeId to) {
-    return std::ranges::any_of(content.walls, [&](const Wall& wall) {
-      const auto crosses = [&](NodeId a, NodeId b) {
-        return std::ranges::binary_search(wall.from, a) && std::ranges::binary_search(wall.to, b);
-      };
-      return crosses(from, to) || (wall.is_both_ways && crosses(to, from));
-    });
-  };
-  const auto group_of = [&](NodeId node) -> const CardGroup& {
-    return *std::ranges::find(input.groups, input.file.info().nodes[index(node)].group, &CardGroup::name);
-  };
-  // Of whole groups, because a line adds up many pairs of nodes.
-  const auto counts_declines = [&](const CardGroup& callers, const CardGroup& targets) {
-    const Endings all = input.activity.between(callers.nodes, targets.nodes).endings;
-    return all.share(all.of(Ending::conflict)) >= 0.9 || all.without_declines().failed() > 0;
-  };
   for (const auto& [ends, link] : input.activity.links) {
     const auto [from, to] = ends;
-    // A producer records its retries as a caller does, but its messages are no calls.
-    const bool are_calls = link.endings.total() > link.messages.total() || link.arrived > 0 ||
-                           (link.sent > 0 && link.messages.total() == 0);
-    const bool records_calls = input.activity.count(calls::kAttempted, {&ends.first, 1}) > 0;
-    const std::int64_t sent = !are_calls                                       ? link.messages.total()
-                              : records_calls && link.arrived <= link.sent + 1 ? link.sent
-                                                                               : link.calls();
+    auto [are_calls, sent, endings, is_waiting] = exchange_of(input, from, link);
     if (sent + link.endings.total() == 0 || !input.runs(from)) continue;
     // A node that is down fetches no events, and a caller may not have tried it yet.
     if (!input.state(to).up && (link.latest <= input.state(to).since || (!are_calls && link.messages.failed() < 3)))
       continue;
-    const bool is_broken = !input.state(to).up || is_cut(from, to) || (are_calls && is_cut(to, from));
-    const CardGroup& callers = group_of(from);
-    const bool is_client = callers.kind != nullptr && callers.kind->has_operations;
-    Endings endings = are_calls ? link.endings : link.messages;
-    if (!is_client && endings.of(Ending::conflict) > 0 && !counts_declines(callers, group_of(to)))
+    const bool is_broken =
+        !input.state(to).up || is_cut_off(content, from, to) || (are_calls && is_cut_off(content, to, from));
+    if (endings.of(Ending::conflict) > 0 &&
+        !counts_declines(input, card_group_of(input, from), card_group_of(input, to)))
       endings = endings.without_declines();
-    // That a publisher's message arrives does not complete its request.
-    const NodeActivity& sender = input.activity.nodes[index(from)];
-    const bool is_waiting = are_calls ? endings.total() + link.late_answers == 0
-                                      : is_client && sender.requests > 0 && sender.endings.total() == 0;
     const double rate = input.activity.rate(sent);
     content.traffic.push_back({from, to, rate, is_broken ? rate : endings.failing() * rate,
                                is_waiting ? endings.failed() : endings.total(), endings.failed(), link.redirected,
@@ -120,7 +135,7 @@ void add_traffic(const CardInput& input, Content& content) {
   std::map<std::pair<NodeId, NodeId>, std::int64_t> held;
   for (const run_file::MessageUnderWay& message : input.frame.messages)
     if (message.sent > input.activity.from && message.sent <= input.activity.until &&
-        is_cut(message.from, message.to) && input.runs(message.from) &&
+        is_cut_off(content, message.from, message.to) && input.runs(message.from) &&
         !input.activity.links.contains({message.from, message.to}) && message.name != ServiceAnswer::name.id())
       ++held[{message.from, message.to}];
   for (const auto& [ends, count] : held) {

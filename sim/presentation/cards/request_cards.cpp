@@ -221,8 +221,6 @@ Part request_cells(const std::vector<Observation>& ends) {
   return part;
 }
 
-bool are_clients(const CardGroup& group) { return group.kind != nullptr && group.kind->has_operations; }
-
 // Empty if hardly any request fails.
 std::string failing_sentence(const Endings& endings, const std::string& whose) {
   if (endings.failing() <= kNotableFailures) return {};
@@ -284,6 +282,64 @@ void show_queues(const CardInput& input, const CardGroup& group, Content& conten
          group.name});
 }
 
+// The cards of one group of clients, and what the headline says about it.
+struct ClientCards {
+  const CardInput& input;
+  const CardGroup& group;
+  Content& content;
+  const std::string whose =
+      std::ranges::count_if(input.groups, &CardGroup::are_clients) > 1 ? " from " + group.name : "";
+  const NodeActivity all = client_activity(input, group.nodes);
+  const bool is_late = is_affected(input, group.name, Harm::overdue_requests);
+  std::int64_t all_waiting = 0;
+  std::string sentence = failing_sentence(all.endings, whose);  // empty if the group is not in trouble
+
+  void show_node(const NodeId& node, std::int64_t waiting, ActivityReader& reader) {
+    constexpr std::size_t kCellsShown = 7;
+    Card& card = content.nodes[index(node)];
+    all_waiting += waiting;
+    const Endings& own = input.activity.nodes[index(node)].endings;
+    if (sentence.empty() && waiting > 10 && own.failed() == own.total())
+      sentence = fmt::format("Requests from {} get no answer", phrase::node(input.file, node));
+    if (group.nodes.size() > 1 && own.failed() > 4 && own.failed() == all.endings.failed())
+      sentence = failing_sentence(own, " from " + phrase::node(input.file, node));
+    if (!input.activity.is_sparse || group.nodes.size() > 1) {
+      show_outcomes(input, group.name, client_activity(input, {&node, 1}), waiting, is_late, card);
+      // The small cards of a large group may show only their state.
+      if (card.state.ink == Ink::serving && waiting > 5 && own.total() == 0) {
+        card.state = card.parts.back().label;
+        card.parts.pop_back();
+      }
+      return;
+    }
+    if (const auto ends = reader.last_requests(node, input.frame.event, kCellsShown); !ends.empty()) {
+      card.parts.push_back(request_cells(ends));
+      const bool has_just_failed = !sentence.empty() && ends.back().ending >= Ending::timeout;
+      sentence = has_just_failed ? fmt::format("The last request{} {}", whose, past_tense(ends.back().ending)) : "";
+    }
+    show_waiting(input, all_waiting, card);
+  }
+
+  void show(std::vector<std::int64_t>& waiting, ActivityReader& reader) {
+    if (is_late || all.requests > 2 * all.endings.total() + 5) count_open_requests(input, group, waiting);
+    for (const NodeId& node : group.nodes)
+      if (input.runs(node)) show_node(node, waiting[index(node)], reader);
+    if (group.nodes.size() > 1) show_outcomes(input, group.name, all, all_waiting, is_late, content.groups[group.name]);
+    if (!is_late && has_only_background(input, group.name)) sentence.clear();
+    if (all.endings.total() == all.endings.failed() && all.endings.total() < 2 &&
+        all_waiting > 1 + 10 * all.endings.total())
+      sentence = fmt::format("Requests{} wait for an answer", whose);
+    if (sentence.empty() && !input.has_own_claim && (is_late || is_affected(input, group.name, Harm::high_latency)))
+      sentence = fmt::format("{}{} take much longer than usual", all.endings.total() > 0 ? "Some requests" : "Requests",
+                             whose);
+  }
+
+  bool is_spared() const {
+    return all.endings.failed() == 0 && all_waiting < all.endings.total() && !is_late &&
+           !is_affected(input, group.name, Harm::failed_requests);
+  }
+};
+
 }  // namespace
 
 // A node that shows no queue still reveals one by answering fewer calls than it gets.
@@ -317,10 +373,10 @@ void fill_empty_cards(const CardInput& input, Content& content) {
       if (is_empty && received > 0)
         add(input.activity.is_sparse ? phrase::count(load.incoming.calls(), "recent request")
                                      : "receives " + phrase::rate(input.activity.rate(received)));
-      else if (is_empty && (load.workers > 0 || are_clients(group)) && load.busy == 0 && input.activity.weight == 1 &&
+      else if (is_empty && (load.workers > 0 || group.are_clients()) && load.busy == 0 && input.activity.weight == 1 &&
                client_activity(input, nodes).requests == 0 &&
                std::ranges::any_of(nodes, [&](NodeId node) { return input.runs(node); }))
-        add(are_clients(group) ? "idle" : "no requests");
+        add(group.are_clients() ? "idle" : "no requests");
       if (load.workers > 0 && input.groups.size() <= kCalmGroups &&
           (load.busy > 0 || (load.incoming.arrived > 0 && !input.activity.is_sparse)) &&
           std::ranges::count(card.parts, Part::Type::gauge, &Part::type) == 0)
@@ -369,58 +425,19 @@ void add_server_load(const CardInput& input, Content& content) {
 }
 
 void add_client_requests(const CardInput& input, ActivityReader& reader, Content& content) {
-  constexpr std::size_t kCellsShown = 7;
   std::vector<std::int64_t> waiting = waiting_requests(input);
   std::vector<const CardGroup*> spared;
   bool is_any_troubled = false;
-  const bool has_several = std::ranges::count_if(input.groups, are_clients) > 1;
   for (const CardGroup& group : input.groups) {
-    if (!are_clients(group)) continue;
-    const std::string whose = has_several ? " from " + group.name : "";
-    const NodeActivity all = client_activity(input, group.nodes);
-    std::string sentence = failing_sentence(all.endings, whose);
-    const bool is_late = is_affected(input, group.name, Harm::overdue_requests);
-    if (is_late || all.requests > 2 * all.endings.total() + 5) count_open_requests(input, group, waiting);
-    std::int64_t all_waiting = 0;
-    for (const NodeId& node : group.nodes) {
-      if (!input.runs(node)) continue;
-      Card& card = content.nodes[index(node)];
-      all_waiting += waiting[index(node)];
-      const Endings& own = input.activity.nodes[index(node)].endings;
-      if (sentence.empty() && waiting[index(node)] > 10 && own.failed() == own.total())
-        sentence = fmt::format("Requests from {} get no answer", phrase::node(input.file, node));
-      if (group.nodes.size() > 1 && own.failed() > 4 && own.failed() == all.endings.failed())
-        sentence = failing_sentence(own, " from " + phrase::node(input.file, node));
-      if (!input.activity.is_sparse || group.nodes.size() > 1) {
-        show_outcomes(input, group.name, client_activity(input, {&node, 1}), waiting[index(node)], is_late, card);
-        // The small cards of a large group may show only their state.
-        if (card.state.ink == Ink::serving && waiting[index(node)] > 5 && own.total() == 0) {
-          card.state = card.parts.back().label;
-          card.parts.pop_back();
-        }
-        continue;
-      }
-      if (const auto ends = reader.last_requests(node, input.frame.event, kCellsShown); !ends.empty()) {
-        card.parts.push_back(request_cells(ends));
-        const bool has_just_failed = !sentence.empty() && ends.back().ending >= Ending::timeout;
-        sentence = has_just_failed ? fmt::format("The last request{} {}", whose, past_tense(ends.back().ending)) : "";
-      }
-      show_waiting(input, all_waiting, card);
-    }
-    if (group.nodes.size() > 1) show_outcomes(input, group.name, all, all_waiting, is_late, content.groups[group.name]);
-    if (!is_late && has_only_background(input, group.name)) sentence.clear();
-    if (all.endings.total() == all.endings.failed() && all.endings.total() < 2 &&
-        all_waiting > 1 + 10 * all.endings.total())
-      sentence = fmt::format("Requests{} wait for an answer", whose);
-    if (sentence.empty() && !input.has_own_claim && (is_late || is_affected(input, group.name, Harm::high_latency)))
-      sentence = fmt::format("{}{} take much longer than usual", all.endings.total() > 0 ? "Some requests" : "Requests",
-                             whose);
-    if (!sentence.empty())
-      content.conditions.push_back({Condition::Rank::failing, sentence, group.name});
-    else if (all.endings.total() > 0 && all.endings.failed() == 0 && all_waiting < all.endings.total() && !is_late &&
-             !is_affected(input, group.name, Harm::failed_requests))
+    if (!group.are_clients()) continue;
+    ClientCards cards{input, group, content};
+    cards.show(waiting, reader);
+    if (!cards.sentence.empty()) {
+      content.conditions.push_back({Condition::Rank::failing, cards.sentence, group.name});
+      is_any_troubled = true;
+    } else if (cards.is_spared()) {
       spared.push_back(&group);
-    is_any_troubled = is_any_troubled || !sentence.empty();
+    }
   }
   if (is_any_troubled && spared.size() == 1)
     content.conditions.push_back(
@@ -430,7 +447,7 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
 void add_steady_state(const CardInput& input, Content& content) {
   std::vector<NodeId> clients;
   for (const CardGroup& group : input.groups)
-    if (are_clients(group)) clients.insert(clients.end(), group.nodes.begin(), group.nodes.end());
+    if (group.are_clients()) clients.insert(clients.end(), group.nodes.begin(), group.nodes.end());
   const NodeActivity all = client_activity(input, clients);
   const bool is_troubled = std::ranges::any_of(
       content.conditions, [](const Condition& condition) { return condition.rank <= Condition::Rank::failing; });

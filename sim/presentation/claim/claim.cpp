@@ -5,13 +5,8 @@
 #include <deque>
 #include <utility>
 
-#include <fmt/format.h>
-
-#include "core/value_text.h"
-#include "findings/text.h"
 #include "kit/captions.h"
 #include "patterns/registry.h"
-#include "presentation/cards/activity.h"
 #include "presentation/claim/closing_figure.h"
 #include "presentation/claim/damage.h"
 #include "presentation/claim/measure_choice.h"
@@ -201,11 +196,6 @@ class OverallMeasure {
   Metrics metrics_;
 };
 
-// No request has ended, and none has failed.
-bool is_waiting(const Claim& claim, std::size_t position) {
-  return claim.is_stalled[position] && (claim.overdue[position] == 1 || claim.metric->name == "success_rate");
-}
-
 void judge_line(Claim& line, Light light) {
   const auto is_measured = [&](const RunFinding& one) { return measures_harm(line.figure, one); };
   line.legacy.shows_harm = std::ranges::any_of(line.findings, is_measured);
@@ -213,24 +203,25 @@ void judge_line(Claim& line, Light light) {
     line.verdict_ink = light == Light::red ? picture::Ink::refusing : picture::Ink::slow;
 }
 
+// The claim with its peers, before any of them is measured.
+Claim chosen_claim(const run_file::RunFile& file, const Scenario& scenario, const RunResult& result, const Claim* like,
+                   const Precedent& precedent) {
+  const bool is_found = !has_own_claim(scenario);
+  const std::optional<Expectation> of_harm =
+      is_found && like == nullptr ? figure_of_harm(scenario, result, precedent) : std::nullopt;
+  Claim claim =
+      unmeasured_claim(file, scenario, like != nullptr ? like->figure : of_harm.value_or(claimed_figure(scenario)),
+                       is_changed(scenario) || precedent.is_change || (like != nullptr && like->is_changed));
+  if (of_harm) claim.legacy = {of_harm->subject, of_harm->statistic, of_harm->of ? of_harm->of->group : ""};
+  claim.is_found = is_found;
+  claim.has_failed = verdict_of(result) == Verdict::failed;
+  if (like == nullptr && scenario.variants.size() < 2) add_peers(claim, file, scenario);
+  add_since_fault(claim, file, like);
+  if (is_found) add_other_harms(claim, file, scenario, result);
+  return claim;
+}
+
 }  // namespace
-
-std::optional<double> Claim::shown(std::size_t position) const {
-  return metric->unit == MetricUnit::percent && is_stalled[position] ? 0.0 : values[position];
-}
-
-double Claim::late(std::size_t position) const {
-  if (metric->unit != MetricUnit::percent || metric->caption.better != Better::higher) return 0;
-  return is_waiting(*this, position) ? 1 : values[position].value_or(0) * missing[position];
-}
-
-bool Claim::is_troubled(Instant time) const {
-  return std::ranges::any_of(findings, [&](const RunFinding& one) {
-    if (is_of_requests(one.kind)) return one.episode_at(time, activity_window(end)) != nullptr;
-    return one.kind <= Harm::repeated_data && !one.is_minor &&
-           time >= (one.episodes.empty() ? end : one.episodes.front().begin);
-  });
-}
 
 std::size_t Claim::index_at(Instant time) const {
   if (time >= end) return values.size() - 1;
@@ -312,17 +303,7 @@ tl::expected<Claim, std::string> measure_claim(const run_file::RunFile& file, co
   if (file.info().nodes.empty()) return tl::unexpected(file.path() + ": the run has not started");
   if (like != nullptr && like->metric == nullptr) like = nullptr;
   const RunResult result = without_demonstrations(scenario, file.result().value_or(RunResult()));
-  const bool is_found = !has_own_claim(scenario);
-  const std::optional<Expectation> of_harm =
-      is_found && like == nullptr ? figure_of_harm(scenario, result, precedent) : std::nullopt;
-  Claim claim =
-      unmeasured_claim(file, scenario, like != nullptr ? like->figure : of_harm.value_or(claimed_figure(scenario)),
-                       is_changed(scenario) || precedent.is_change || (like != nullptr && like->is_changed));
-  if (of_harm) claim.legacy = {of_harm->subject, of_harm->statistic, of_harm->of ? of_harm->of->group : ""};
-  claim.has_failed = verdict_of(result) == Verdict::failed;
-  if (like == nullptr && scenario.variants.size() < 2) add_peers(claim, file, scenario);
-  add_since_fault(claim, file, like);
-  if (is_found) add_other_harms(claim, file, scenario, result);
+  Claim claim = chosen_claim(file, scenario, result, like, precedent);
 
   bool is_wanted = true;
   const std::function<bool()> proceeds = [&] { return is_wanted = is_wanted && (!goes_on || goes_on()); };
@@ -333,7 +314,7 @@ tl::expected<Claim, std::string> measure_claim(const run_file::RunFile& file, co
   const Light light = light_of(outcome, accepted_failures(scenario));
   const auto measure = [&](Claim& line, const Claim* model) {
     line.findings = result.findings;
-    line.is_found = is_found;
+    line.is_found = claim.is_found;
     judge_line(line, light);
     if (!has_time_series(*line.metric)) return plot_ledger_count(line);
     MetricQuery query = gui::queryOf(scenario, line.figure);
@@ -365,70 +346,6 @@ tl::expected<Claim, std::string> measure_claim(const run_file::RunFile& file, co
   return claim;
 } catch (const SqliteError& error) {
   return tl::unexpected(file.path() + ": " + error.what());
-}
-
-Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
-  if (claim.values.empty()) return {};
-  const std::size_t position = claim.index_at(time);
-  const std::optional<double> value = claim.shown(position);
-  const Caption declared = caption_of(*claim.metric);
-  std::string period = declared.aggregation == Aggregation::level || (declared.aggregation == Aggregation::total &&
-                                                                      claim.metric->unit == MetricUnit::duration)
-                           ? ""
-                           : " so far";
-  if (claim.begin > Instant::start())
-    period = fmt::format(" (from {} {})", moment_text(claim.begin),
-                         claim.until < claim.end ? "to " + moment_text(claim.until) : "on");
-  if (claim.trailing) period = fmt::format(" (last {})", exact_text(*claim.trailing));
-  // A lost message shows only when a later one overtakes it.
-  if (claim.metric->harm == Harm::lost_data && claim.is_found && time < claim.end) period = " (detected so far)";
-  if (claim.is_stalled[position])
-    return {claim.metric->unit == MetricUnit::percent ? "0%" : "none",
-            fmt::format("of the requests{}{} {}{}", claim.scope.empty() ? "" : " from ", claim.scope,
-                        is_waiting(claim, position) ? "complete, all are still waiting" : "succeed", period),
-            is_waiting(claim, position) ? picture::Ink::slow : picture::Ink::refusing};
-  const std::string caption =
-      caption_text(*claim.metric, claim.figure.statistic, names_scope ? claim.scope : "", value == 1.0);
-  if (time < claim.begin && claim.begin == Instant::at(claim.figure.warm_up))
-    return {"–", fmt::format("{} (warm-up until {})", caption, moment_text(claim.begin))};
-  if (!value && claim.is_found && claim.metric->name == "lag_time")
-    return {"0", fmt::format("new messages processed{}{}{}", claim.scope.empty() ? "" : " by ", claim.scope, period)};
-  // The headline dates damage in hindsight, before its metric can count it.
-  const auto has_begun = [&](const RunFinding& one) {
-    return one.series == claim.metric->name && is_of_data(one.kind) && one.resolution == Duration() &&
-           !one.episodes.empty() && one.episodes.front().begin <= time;
-  };
-  if ((claim.is_found && value == 0.0 && std::ranges::any_of(claim.findings, has_begun)) || (claim.is_damage && !value))
-    return {"–", caption + " (not yet counted)", picture::Ink::refusing};
-  if (!value) return {"–", caption + (claim.trailing ? " (no recent sample)" : " (no sample yet)")};
-  constexpr double kNotable = 0.05;
-  Reading reading{short_figure(claim.metric->unit, *value), caption, ink_of_value(claim, *value, time),
-                  claim.metric->help};
-  const double failed = claim.left_out[position], late = claim.late(position);
-  const bool has_late = late > 0 || (claim.overdue[position] >= kNotable && *value > 0);
-  if (failed >= kNotable)
-    reading.caption += fmt::format(", but {} fail", short_figure(MetricUnit::percent, failed));
-  else if (late >= kNoticeableShare)
-    reading.caption += fmt::format(", but {} are late", short_figure(MetricUnit::percent, late));
-  else if (has_late)
-    reading.caption += ", some are late";
-  reading.caption += period;
-  if (!period.empty()) reading.period = period.substr(1);
-  if (reading.ink == picture::Ink::good && claim.is_troubled(time)) reading.ink = picture::Ink::serving;
-  const bool is_late = late >= kNotable || (claim.overdue[position] >= kNotable && claim.is_found);
-  if (is_late && reading.ink != picture::Ink::refusing) reading.ink = picture::Ink::slow;
-  const auto is_lasting = [&](const RunFinding& one) {
-    return !one.counts_requests() && one.episode_at(time) != nullptr && measures_harm(claim.figure, one);
-  };
-  if (reading.ink == picture::Ink::serving && std::ranges::any_of(claim.findings, is_lasting))
-    reading.ink = claim.verdict_ink.value_or(reading.ink);
-  if (time >= claim.end && !claim.trailing) reading.ink = claim.verdict_ink.value_or(reading.ink);
-  if (failed >= kNotable || (claim.has_failed && time >= claim.end)) reading.ink = picture::Ink::refusing;
-  return reading;
-}
-
-Reading lead_reading(const Claim& claim, Instant time) {
-  return time >= claim.end && claim.closing ? claim.closing->reading : reading_at(claim, time);
 }
 
 }  // namespace orrery::scene

@@ -122,23 +122,31 @@ std::optional<Reading> other_harm(const Claim& claim, Instant time) {
   return std::nullopt;
 }
 
-}  // namespace
+// The figures beside the headline. Each `show_` method is one way to fill the row.
+struct FigureRow {
+  const Claim& own;
+  std::vector<const Claim*> rivals;
+  bool are_peers;  // the rivals are other nodes of the same run
+  Instant time;
+  double width;  // that is left
+  picture::Font font;
+  std::vector<Figure> figures = {};
 
-std::vector<Figure> figures_of(std::span<const Claim> claims, Instant time, double width, picture::Font font) {
-  constexpr std::size_t kFiguresMax = 3;
-  constexpr double kFigureWidthMin = 90, kPeakFactor = 3, kCaptionWidthMax = 235;
-  const Claim& own = claims.front();
-  const bool are_peers = claims.size() == 1;
-  const auto name_of = [&](const Claim& claim) { return are_peers ? claim.scope : claim.name; };
-  std::vector<Figure> figures;
-  const auto add = [&](Figure figure) {
+  const std::string& name_of(const Claim& claim) const { return are_peers ? claim.scope : claim.name; }
+
+  // False if the figure has no room.
+  bool add(Figure figure) {
+    constexpr std::size_t kFiguresMax = 3;
+    constexpr double kFigureWidthMin = 90;
     width -= std::max(kFigureWidthMin, picture::text_width(figure.name, {font.size, true}));
     if (!figures.empty() && (width < 0 || figures.size() == kFiguresMax)) return false;
     figures.push_back(std::move(figure));
     return true;
-  };
-  if (const std::optional<Reading> harm = other_harm(own, time)) {
-    for (Reading reading : {lead_reading(own, time), *harm}) {
+  }
+
+  void show_beside(const Reading& harm) {
+    constexpr double kCaptionWidthMax = 235;
+    for (Reading reading : {lead_reading(own, time), harm}) {
       const std::string name = picture::clauses_within(reading.caption, kCaptionWidthMax, font);
       // The line of the period takes the clauses that do not fit, such as the share of late requests.
       if (const std::size_t rest = reading.caption.find_first_not_of(",; ", name.size());
@@ -147,63 +155,84 @@ std::vector<Figure> figures_of(std::span<const Claim> claims, Instant time, doub
       add({name.empty() ? reading.caption : name, reading});
     }
     if (figures.size() > 1) figures.front().reading.caption = figures.front().name;
-    return figures;
   }
-  const std::vector<const Claim*> rivals =
-      are_peers && own.is_found ? std::vector<const Claim*>() : rivals_of(claims, true);
-  if (time >= own.end && own.closing) {
-    add({name_of(own), own.closing->reading});
+
+  void show_closing(const Reading& closing) {
+    add({name_of(own), closing});
     for (const Claim* rival : rivals)
-      if (rival->closing && rival->closing->reading.period == own.closing->reading.period)
+      if (rival->closing && rival->closing->reading.period == closing.period)
         add({name_of(*rival), rival->closing->reading});
-    return figures;
   }
-  if (!rivals.empty() && differs_more_since_fault(own, *rivals.front(), time)) {
+
+  void show_since_fault() {
     add({own.name, reading_at(own.since_fault[0], time)});
     for (const Claim* rival : rivals)
       if (!rival->since_fault.empty() && add({rival->name, reading_at(rival->since_fault[0], time)}))
         rank_against(figures.back(), {rival->since_fault[0], time}, figures.front(), {own.since_fault[0], time});
-    return figures;
   }
-  const bool has_difference =
-      std::ranges::any_of(rivals, [&](const Claim* rival) { return differs_lately(own, *rival, time); });
-  add({has_difference ? name_of(own) : "now", reading_at(own, time)});
-  for (const Claim* rival : rivals) {
-    // The header describes the first rival, so its figure comes with any other.
-    if (!(differs_lately(own, *rival, time) || (has_difference && rival == rivals.front() && !are_peers)) ||
-        !add({name_of(*rival), reading_at(*rival, time)}))
-      continue;
-    if (are_peers) {
-      figures.front().reading.caption = reading_at(own, time, false).caption;
-      continue;
-    }
-    rank_against(figures.back(), {*rival, time}, figures.front(), {own, time});
-    if (has_stalled(own, *rival, time)) figures.front().reading.ink = Ink::refusing;
-    const auto is_better = [&](const Claim* other) {
-      return ClaimAt{*rival, time}.is_clearly_worse_than({*other, time});
-    };
-    if (figures.back().reading.ink == Ink::good && std::ranges::any_of(rivals, is_better))
-      figures.back().reading.ink = Ink::quiet;
-  }
-  if (has_difference || !own.trailing) return figures;
 
-  const ClaimAt worst = worst_of(own, time);
-  const bool had_peak = worst.is_clearly_worse_than({own, time}, kPeakFactor);
-  if (had_peak && add({"at worst", reading_at(own, worst.time)})) figures.back().reading.ink = Ink::refusing;
-  for (const Claim* rival : rivals) {
-    const ClaimAt theirs = worst_of(*rival, time);
-    const bool is_worse = theirs.is_clearly_worse_than(worst);
-    if (!(is_worse || (had_peak && worst.is_clearly_worse_than(theirs))) ||
-        !add({name_of(*rival) + ", at worst", reading_at(*rival, theirs.time)}))
-      continue;
-    figures.back().reading.ink = is_worse ? Ink::refusing : Ink::good;
-    if (are_peers) {
-      figures.front().name = own.scope + ", now";
-      figures.front().reading.caption = reading_at(own, time, false).caption;
+  void show_differences() {
+    add({name_of(own), reading_at(own, time)});
+    for (const Claim* rival : rivals) {
+      // The header describes the first rival, so its figure comes with any other.
+      if (!(differs_lately(own, *rival, time) || (rival == rivals.front() && !are_peers)) ||
+          !add({name_of(*rival), reading_at(*rival, time)}))
+        continue;
+      if (are_peers) {
+        figures.front().reading.caption = reading_at(own, time, false).caption;
+        continue;
+      }
+      rank_against(figures.back(), {*rival, time}, figures.front(), {own, time});
+      if (has_stalled(own, *rival, time)) figures.front().reading.ink = Ink::refusing;
+      const auto is_better = [&](const Claim* other) {
+        return ClaimAt{*rival, time}.is_clearly_worse_than({*other, time});
+      };
+      if (figures.back().reading.ink == Ink::good && std::ranges::any_of(rivals, is_better))
+        figures.back().reading.ink = Ink::quiet;
     }
-    break;
   }
-  return figures;
+
+  void show_worst() {
+    constexpr double kPeakFactor = 3;
+    add({"now", reading_at(own, time)});
+    if (!own.trailing) return;
+    const ClaimAt worst = worst_of(own, time);
+    const bool had_peak = worst.is_clearly_worse_than({own, time}, kPeakFactor);
+    if (had_peak && add({"at worst", reading_at(own, worst.time)})) figures.back().reading.ink = Ink::refusing;
+    for (const Claim* rival : rivals) {
+      const ClaimAt theirs = worst_of(*rival, time);
+      const bool is_worse = theirs.is_clearly_worse_than(worst);
+      if (!(is_worse || (had_peak && worst.is_clearly_worse_than(theirs))) ||
+          !add({name_of(*rival) + ", at worst", reading_at(*rival, theirs.time)}))
+        continue;
+      figures.back().reading.ink = is_worse ? Ink::refusing : Ink::good;
+      if (are_peers) {
+        figures.front().name = own.scope + ", now";
+        figures.front().reading.caption = reading_at(own, time, false).caption;
+      }
+      break;
+    }
+  }
+};
+
+}  // namespace
+
+std::vector<Figure> figures_of(std::span<const Claim> claims, Instant time, double width, picture::Font font) {
+  const Claim& own = claims.front();
+  const bool are_peers = claims.size() == 1;
+  const std::vector<const Claim*> rivals =
+      are_peers && own.is_found ? std::vector<const Claim*>() : rivals_of(claims, true);
+  const auto differs = [&](const Claim* rival) { return differs_lately(own, *rival, time); };
+  FigureRow row{own, rivals, are_peers, time, width, font};
+  if (const std::optional<Reading> harm = other_harm(own, time))
+    row.show_beside(*harm);
+  else if (time >= own.end && own.closing)
+    row.show_closing(own.closing->reading);
+  else if (!rivals.empty() && differs_more_since_fault(own, *rivals.front(), time))
+    row.show_since_fault();
+  else
+    std::ranges::any_of(rivals, differs) ? row.show_differences() : row.show_worst();
+  return std::move(row.figures);
 }
 
 }  // namespace orrery::scene

@@ -51,16 +51,8 @@ class FindingCards final : public Contributor {
         add_damage(finding, has_begun, is_over, content);
       if (is_of_leaders(finding.kind) && !finding.is_minor && finding.episode_at(frame.time) != nullptr)
         add_leadership(finding, content);
-      if (finding.is_minor || finding.episodes.empty() || has_own_claim(input_.scenario)) continue;
-      const Episode* episode = finding.episode_at(frame.time);
-      if (finding.kind == Harm::stale_reads && has_begun && frame.time <= finding.episodes.back().last)
-        content.conditions.push_back(
-            {Rank::failing, fmt::format("Some reads by {} have been stale", finding.subject), finding.subject});
-      else if (finding.kind == Harm::failed_requests && !finding.counts_requests() &&
-               lasts_until_later(finding, frame.time))
-        add_trouble(finding, content);
-      else if (episode != nullptr && (finding.counts_requests() || finding.resolution > Duration()))
-        finding.counts_requests() ? sharpen_failure(finding, content) : add_trouble(finding, content);
+      if (!finding.is_minor && !finding.episodes.empty() && !has_own_claim(input_.scenario))
+        add_episode(finding, frame.time, has_begun, content);
     }
     // Only an author knows that a pattern's work is what spared the clients.
     if (!has_own_claim(input_.scenario))
@@ -83,6 +75,19 @@ class FindingCards final : public Contributor {
     const auto later = std::ranges::upper_bound(finding.episodes, time, {}, &Episode::begin);
     return later != finding.episodes.begin() && later != finding.episodes.end() && !later->faults.empty() &&
            later->faults == (later - 1)->faults;
+  }
+
+  void add_episode(const RunFinding& finding, Instant time, bool has_begun, Content& content) const {
+    const bool is_present = finding.episode_at(time) != nullptr;
+    if (finding.kind == Harm::stale_reads && has_begun && time <= finding.episodes.back().last)
+      return content.conditions.push_back(
+          {Rank::failing, fmt::format("Some reads by {} have been stale", finding.subject), finding.subject});
+    if (finding.counts_requests()) {
+      if (is_present) sharpen_failure(finding, content);
+    } else if ((is_present && finding.resolution > Duration()) ||
+               (finding.kind == Harm::failed_requests && lasts_until_later(finding, time))) {
+      add_trouble(finding, content);
+    }
   }
 
   // Adds what only the finding knows. A change of a setting is never in force as a fault is, so nothing else names it.

@@ -141,14 +141,10 @@ class TimelineDrawing {
   }
 
   void add_claims(std::span<const Claim> claims) {
-    constexpr Colour kOthers[] = {{Ink::quiet}, {Ink::slow}, {Ink::in_charge}, {Ink::owner, 0}, {Ink::owner, 5}};
     const Claim& own = claims.front();
     const bool shows_peers = claims.size() == 1;
     std::vector<const Claim*> lines = rivals_of(claims, true);
     lines.insert(lines.begin(), &own);
-    const auto colour_of = [&](std::size_t i) {
-      return i == 0 ? Colour{Ink::serving} : kOthers[(i - 1) % std::size(kOthers)];
-    };
 
     choose_scale(lines);
     for (const double y : {kTop, bottom_}) add_rule({0, y}, {view_.width, y}, {Ink::hairline, 0, 0.6});
@@ -168,7 +164,35 @@ class TimelineDrawing {
     }
     tag("scale");
     add_closing_level(own);
-    // The labels stand in the order of their lines. A line that has been like this run's lies hidden beneath it.
+    name_lines(lines, ends, shows_peers);
+    tag("playhead");
+    // A bound that only documents the failure would look like a goal.
+    if (view_.shows_bound && own.bound && own.bound->isGoal) add_bound(*own.bound, own);
+    tag("scale");
+  }
+
+  PlotScale scale() const { return {kTop, bottom_, low_, high_}; }
+
+  picture::Diagram finish() {
+    shapes_.insert(shapes_.end(), labels_.begin(), labels_.end());
+    return {view_.width, view_.height, std::move(shapes_), summary_ + fmt::format("At {}.", to_text(view_.time))};
+  }
+
+ private:
+  static constexpr double kTop = 25, kRow = 15;
+  static constexpr picture::Font kBold{picture::kTextSizeMin, true};
+
+  double x_of(Instant time) const { return axis_.xOf(std::clamp(time, view_.span.from, view_.span.to())); }
+  double y_of(double value) const { return scale().y_of(value); }
+
+  static Colour colour_of(std::size_t line) {
+    constexpr Colour kOthers[] = {{Ink::quiet}, {Ink::slow}, {Ink::in_charge}, {Ink::owner, 0}, {Ink::owner, 5}};
+    return line == 0 ? Colour{Ink::serving} : kOthers[(line - 1) % std::size(kOthers)];
+  }
+
+  // The labels stand in the order of their lines. A line that has been like this run's lies hidden beneath it.
+  void name_lines(const std::vector<const Claim*>& lines, const std::vector<double>& ends, bool shows_peers) {
+    const Claim& own = *lines.front();
     constexpr double kAlike = 0.03;
     std::vector<std::size_t> order;
     for (std::size_t i = 1; i < lines.size(); ++i)
@@ -193,25 +217,7 @@ class TimelineDrawing {
           if (!title.empty() && add_plot_label(title + suffix, at, colour_of(i), false, font)) break;
       least = y + kRow;
     }
-    tag("playhead");
-    // A bound that only documents the failure would look like a goal.
-    if (view_.shows_bound && own.bound && own.bound->isGoal) add_bound(*own.bound, own);
-    tag("scale");
   }
-
-  PlotScale scale() const { return {kTop, bottom_, low_, high_}; }
-
-  picture::Diagram finish() {
-    shapes_.insert(shapes_.end(), labels_.begin(), labels_.end());
-    return {view_.width, view_.height, std::move(shapes_), summary_ + fmt::format("At {}.", to_text(view_.time))};
-  }
-
- private:
-  static constexpr double kTop = 25, kRow = 15;
-  static constexpr picture::Font kBold{picture::kTextSizeMin, true};
-
-  double x_of(Instant time) const { return axis_.xOf(std::clamp(time, view_.span.from, view_.span.to())); }
-  double y_of(double value) const { return scale().y_of(value); }
 
   // Sets the subject of the shapes added since the last call.
   void tag(std::string_view type) {

@@ -184,35 +184,42 @@ class Annealer {
     return static_cast<double>(count);
   }
 
+  struct Cost {
+    double flaws = 0, untidiness = 0;
+  };
+
+  // Adds the cost of a link's direction, length and crossings with the boxes and the earlier links.
+  void add_link_cost(std::size_t i, Cost& cost) {
+    auto& [flaws, untidiness] = cost;
+    const std::vector<Rect>& areas = present_.areas;
+    const GroupLink& link = links_[i];
+    const Rect &from = areas[link.from], &to = areas[link.to];
+    const int advance = cells_[link.to].column - cells_[link.from].column;
+    const double side = 0.5 * std::clamp(advance, -1, 1), weight = link.carries_data && !link.is_background ? 1 : 0.5;
+    const Segment line =
+        segments_[i] = {from.centre() + Vec2{side * from.width, 0}, to.centre() - Vec2{side * to.width, 0}};
+    if (turns_[link.from] != turns_[link.to])
+      flaws += advance == 0 && (to.y > from.y) == (turns_[link.to] > turns_[link.from]) ? 0 : weight;
+    else if (link.carries_data && (turns_[link.to] % 2 == 0 ? advance : -advance) <= 0)
+      flaws += weight * (advance == 0 ? 0.9 : 1.8);
+    if (advance == 0 && std::max(to.y - from.bottom(), from.y - to.bottom()) < gap_ * 0.45) flaws += weight;
+    flaws += weight * 1.3 * std::max(0, std::abs(advance) - 1);
+    const double rise = std::abs(line.to.y - line.from.y) / room_.y;
+    const double slant = advance != 0 && rise > 0.002 ? 0.05 : 0;
+    untidiness += weight * (!is_folded_ ? 1 : advance != 0 ? 4 : 0.3) * (rise * rise + slant / (is_folded_ ? 2 : 1));
+    if (!link.carries_data && (links_.size() > 1 ? advance != 0 : advance != 1)) untidiness += 0.4;
+    for (const Rect& box : areas)
+      if (&box != &from && &box != &to && line.meets(box)) flaws += 4 * weight;
+    for (std::size_t other = 0; other < i; ++other)
+      if (line.crosses(segments_[other])) flaws += links_[other].carries_data ? 3 * weight : 0.8;
+  }
+
   double evaluate() {
     const double excess = place();
     const std::vector<Rect>& areas = present_.areas;
-    double flaws = 2.5 * intruders(), untidiness = 0;
-    for (std::size_t i = 0; i < links_.size(); ++i) {
-      const GroupLink& link = links_[i];
-      const Rect &from = areas[link.from], &to = areas[link.to];
-      const int advance = cells_[link.to].column - cells_[link.from].column;
-      const double side = advance == 0  ? 0
-                          : advance > 0 ? 0.5
-                                        : -0.5,
-                   weight = link.carries_data && !link.is_background ? 1 : 0.5;
-      const Segment line =
-          segments_[i] = {from.centre() + Vec2{side * from.width, 0}, to.centre() - Vec2{side * to.width, 0}};
-      if (turns_[link.from] != turns_[link.to])
-        flaws += advance == 0 && (to.y > from.y) == (turns_[link.to] > turns_[link.from]) ? 0 : weight;
-      else if (link.carries_data && (turns_[link.to] % 2 == 0 ? advance : -advance) <= 0)
-        flaws += weight * (advance == 0 ? 0.9 : 1.8);
-      if (advance == 0 && std::max(to.y - from.bottom(), from.y - to.bottom()) < gap_ * 0.45) flaws += weight;
-      flaws += weight * 1.3 * std::max(0, std::abs(advance) - 1);
-      const double rise = std::abs(line.to.y - line.from.y) / room_.y;
-      const double slant = advance != 0 && rise > 0.002 ? 0.05 : 0;
-      untidiness += weight * (!is_folded_ ? 1 : advance != 0 ? 4 : 0.3) * (rise * rise + slant / (is_folded_ ? 2 : 1));
-      if (!link.carries_data && (links_.size() > 1 ? advance != 0 : advance != 1)) untidiness += 0.4;
-      for (const Rect& box : areas)
-        if (&box != &from && &box != &to && line.meets(box)) flaws += 4 * weight;
-      for (std::size_t other = 0; other < i; ++other)
-        if (line.crosses(segments_[other])) flaws += links_[other].carries_data ? 3 * weight : 0.8;
-    }
+    Cost cost{.flaws = 2.5 * intruders()};
+    for (std::size_t i = 0; i < links_.size(); ++i) add_link_cost(i, cost);
+    auto& [flaws, untidiness] = cost;
     for (std::size_t i = 0; i < order_.size(); ++i) {
       if (is_origin_[i]) untidiness += 0.5 * (cells_[i].column - 1);
       const double off_centre = areas[i].centre().y / room_.y - 0.5;

@@ -72,6 +72,50 @@ void enclose(Block& block, double padding, double top) {
   }
 }
 
+// A ring leaves room for the messages among its cards.
+bool wants_ring(const Survey& survey, const SceneGroup& group) {
+  if (!survey.wish.empty() && survey.wish != "map") return survey.wish == "ring";
+  return group.are_peers && group.set_size == 0 && survey.groups.size() <= 3 &&
+         std::ranges::count(survey.groups, true, &SceneGroup::are_peers) == 1;
+}
+
+// Gives a form its columns and gaps, and lowers its cards until they fit. Each `as_` method is one arrangement.
+struct CardPacking {
+  BlockForm& form;
+  const Density& density;
+  std::size_t count;  // of the cards
+  double dots;        // the height of a card's dots
+
+  double card_height_in(double height) const {
+    return std::floor(height / rows_for(count, form.columns) - form.gap.y) - dots;
+  }
+
+  void as_ring(double height, bool is_alone) const {
+    form.columns = 0;
+    form.card.y =
+        std::max(kCardHeightMin, std::min(form.card.y, std::floor((height - 12 - density.gap * 0.6) / 2) - dots));
+    form.gap = {density.gap * (is_alone && count <= 4 ? 1.5 : 0.45),
+                std::clamp(height - 12 - 2 * (form.card.y + dots), 0.0, density.gap * 1.2)};
+  }
+
+  void as_stack(double height, const SceneGroup& group) const {
+    form.gap = {kGridGap, group.are_peers || group.moves_data ? 26 : kGridGap};
+    form.card.y = std::min(form.card.y, std::max(76.0, card_height_in(height + form.gap.y)));
+  }
+
+  void as_grid(double height, const SceneGroup& group, const std::string& wish) const {
+    const auto all = static_cast<double>(count);
+    // Data travels between the columns, or beside a single one.
+    form.lane = group.moves_data && density.open_groups > 1 ? 56 : 0;
+    form.gap = {kGridGap + form.lane, kGridGap};
+    if (form.unfolding == Unfolding::by_node && group.set_size > 0) form.columns = static_cast<double>(group.set_size);
+    if (wish == "row") form.columns = all;
+    if (wish == "grid") form.columns = std::ceil(std::sqrt(all));
+    while (form.columns < all && card_height_in(height) < std::min(form.card.y, density.crowded_height)) ++form.columns;
+    form.card.y = std::max(kCardHeightMin, std::min(form.card.y, card_height_in(height)));
+  }
+};
+
 }  // namespace
 
 Rect Place::outline() const {
@@ -103,14 +147,13 @@ double BlockMaker::height_wanted_in(const SceneGroup& group, const BlockForm& fo
 }
 
 BlockForm BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Density& density, Vec2 room) {
-  const std::string& wish = survey_.wish;
   const std::vector<Place> places = places_of(group, unfolding);
   const bool stacks = room.y == 0, has_parts = density.card_height > kCardHeightMin;
   BlockForm form{.nodes = group.nodes.size(),
                  .unfolding = unfolding,
                  .has_heading = has_parts,
                  .reserves_dots = has_dots(group, places.front()),
-                 .is_by_zone = wish == "map"};
+                 .is_by_zone = survey_.wish == "map"};
   Vec2& card = form.card;
 
   double title = 0;
@@ -121,7 +164,7 @@ BlockForm BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const D
                     std::min(title, kTitleRoomMax));
   const bool is_paired = stacks && places.size() > 1 && 2 * title + 3 * kGridGap <= room.x;
   if (stacks) card.x = std::min(card.x, std::floor(is_paired ? (room.x - 3 * kGridGap) / 2 : room.x - 2 * kGridGap));
-  const auto members = static_cast<double>(places.front().nodes.size()), count = static_cast<double>(places.size());
+  const auto members = static_cast<double>(places.front().nodes.size());
   if (form.reserves_dots && members > 60 && !stacks) card.x = std::max(card.x, density.card_width * 1.6);
   form.dot_pitch =
       std::clamp(std::floor(std::sqrt(card.x * density.card_height * 0.6 / members)), 2.0, has_parts ? 14.0 : 9.0);
@@ -130,39 +173,19 @@ BlockForm BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const D
   if (places.size() == 1) return form;
 
   room.y -= (has_parts ? kHeadingHeight : kGridGap) + (group.home.empty() ? 0 : kZoneRoom);
-  const bool suits_ring = group.are_peers && group.set_size == 0 && survey_.groups.size() <= 3 &&
-                          std::ranges::count(survey_.groups, true, &SceneGroup::are_peers) == 1;
-  const double dots = block_of(group, form).places.front().dots_height();
-  if (!stacks && places.size() <= kRingNodesMax && density.open_groups > 1 &&
-      (wish == "ring" || (suits_ring && (wish.empty() || wish == "map")))) {
-    form.columns = 0;
-    card.y = std::max(kCardHeightMin, std::min(card.y, std::floor((room.y - 12 - density.gap * 0.6) / 2) - dots));
-    form.gap = {density.gap * (survey_.groups.size() == 1 && places.size() <= 4 ? 1.5 : 0.45),
-                std::clamp(room.y - 12 - 2 * (card.y + dots), 0.0, density.gap * 1.2)};
+  const CardPacking packing{form, density, places.size(), block_of(group, form).places.front().dots_height()};
+  if (!stacks && places.size() <= kRingNodesMax && density.open_groups > 1 && wants_ring(survey_, group)) {
+    packing.as_ring(room.y, survey_.groups.size() == 1);
     return form;
   }
-  if (const auto settings = survey_.samples.front().settings.find(group.name);
-      has_parts && settings != survey_.samples.front().settings.end()) {
+  if (is_paired) form.columns = 2;
+  if (const auto& settings = survey_.samples.front().settings; has_parts && settings.contains(group.name)) {
+    const double width = card.x * (places.size() > 4 ? 2 : form.columns) - 8;
     Sheet scratch({});
-    form.footer_height =
-        draw_settings(scratch, settings->second, {0, 0, card.x * (count > 4 || is_paired ? 2 : 1) - 8, 64});
-    if (!stacks) room.y -= form.footer_height;
+    form.footer_height = draw_settings(scratch, settings.at(group.name), {0, 0, width, 64});
   }
-  // Data travels between the columns, or beside a single one.
-  form.lane = group.moves_data && !stacks && density.open_groups > 1 ? 56 : 0;
-  form.gap = {kGridGap + form.lane, stacks && (group.are_peers || group.moves_data) ? 26 : kGridGap};
-  const auto height = [&](double all) {
-    return std::floor(all / rows_for(places.size(), form.columns) - form.gap.y) - dots;
-  };
-  if (stacks) {
-    form.columns = is_paired ? 2 : 1;
-    card.y = std::min(card.y, std::max(76.0, height(kFirstScreen + room.y + form.gap.y)));
-    return form;
-  }
-  if (unfolding == Unfolding::by_node && group.set_size > 0) form.columns = static_cast<double>(group.set_size);
-  if (wish == "row" || wish == "grid") form.columns = wish == "row" ? count : std::ceil(std::sqrt(count));
-  while (form.columns < count && height(room.y) < std::min(card.y, density.crowded_height)) ++form.columns;
-  card.y = std::max(kCardHeightMin, std::min(card.y, height(room.y)));
+  stacks ? packing.as_stack(kFirstScreen + room.y, group)
+         : packing.as_grid(room.y - form.footer_height, group, survey_.wish);
   return form;
 }
 

@@ -82,6 +82,40 @@ void draw_hops(const Drawing& drawing) {
   }
 }
 
+bool is_vote(const Flight& flight) {
+  return flight.look == MessageLook::vote || flight.look == MessageLook::vote_reply;
+}
+
+// A message as it is drawn.
+struct Trip {
+  const Flight& flight;
+  Polyline way;
+  bool is_stopped;  // by a wall, where its way then ends
+  Ink ink = is_stopped ? Ink::refusing : flight.name.ink;
+};
+
+void draw_trail(const Drawing& drawing, const Trip& trip) {
+  // It would dull the red of a failing line.
+  const auto fails = [&](const Traffic& one) {
+    return one.failing > 0 && std::minmax(one.from, one.to) == std::minmax(trip.flight.from, trip.flight.to);
+  };
+  if (trip.is_stopped || is_vote(trip.flight) || std::ranges::none_of(drawing.content.traffic, fails))
+    drawing.sheet.line(trip.way, tinted(trip.ink, 0.5), 1.2).has_arrow = !trip.is_stopped;
+  if (trip.is_stopped) drawing.sheet.cross(trip.way.back());
+}
+
+// Nothing if the message has no visible way, or if the line of a transfer or a rate already stands for it.
+std::optional<Trip> trip_of(const Drawing& drawing, const Flight& flight, bool is_stopped) {
+  const Polyline way = way_between(drawing, flight.from, flight.to);
+  if (way.empty()) return std::nullopt;
+  if (drawing.plan.place_of(flight.from) != drawing.plan.place_of(flight.to) &&
+      (drawing.plan.router.length_hidden(way) > 30 || (!is_vote(flight) && is_routine(drawing, flight))))
+    return std::nullopt;
+  if (!is_stopped) return Trip{flight, way, false};
+  const auto fence = distance_to_fence(drawing, way, {&flight.from, 1}, {&flight.to, 1});
+  return Trip{flight, slice(way, 0, fence.value_or(polylineLength(way) * kWayToWall)), true};
+}
+
 }  // namespace
 
 void draw_transfers(const Drawing& drawing) {
@@ -121,45 +155,30 @@ void draw_messages(const Drawing& drawing) {
   std::set<std::tuple<double, double, double, double, std::string>> labelled;
   std::size_t count = 0, named = 0;
   for (const Flight& flight : drawing.content.flights) {
-    const bool is_vote = flight.look == MessageLook::vote || flight.look == MessageLook::vote_reply;
-    if ((flight.is_hidden && !drawing.shows_hidden) || (!drawing.overlay.names_messages && !is_vote)) continue;
+    if ((flight.is_hidden && !drawing.shows_hidden) || (!drawing.overlay.names_messages && !is_vote(flight))) continue;
     const Place *from = drawing.plan.place_of(flight.from), *to = drawing.plan.place_of(flight.to);
-    const std::size_t earlier = on_way[{from, to}]++;
-    if (from != to && earlier >= kOnOneWayMax) continue;
+    std::size_t& on_its_way = on_way[{from, to}];
+    if (from != to && on_its_way >= kOnOneWayMax) continue;
     // A stream retransmits across a partition for as long as it lasts. Only new messages are shown at the wall.
     const bool is_stopped = is_walled(drawing.content, {&flight.from, 1}, {&flight.to, 1});
-    if (is_stopped && drawing.time - flight.sent > Duration::milliseconds(20)) {
-      --on_way[{from, to}];
-      continue;
-    }
-    Polyline way = way_between(drawing, flight.from, flight.to);
-    if (way.empty() || (from != to && drawing.plan.router.length_hidden(way) > 30)) continue;
-    // The line of a transfer or a rate already stands for it.
-    if (from != to && !is_vote && is_routine(drawing, flight)) continue;
+    if (is_stopped && drawing.time - flight.sent > Duration::milliseconds(20)) continue;
+    ++on_its_way;
+    const std::optional<Trip> trip = trip_of(drawing, flight, is_stopped);
+    if (!trip) continue;
     if (++count > kMessagesMax) break;
-    if (is_stopped)
-      way = slice(way, 0,
-                  distance_to_fence(drawing, way, {&flight.from, 1}, {&flight.to, 1})
-                      .value_or(polylineLength(way) * kWayToWall));
-    const Ink ink = is_stopped ? Ink::refusing : flight.name.ink;
-    if (from != to && earlier == 0 && named < kNamedMax) {
-      ++named;
-      // It would dull the red of a failing line.
-      const auto fails = [&](const Traffic& one) {
-        return one.failing > 0 && std::minmax(one.from, one.to) == std::minmax(flight.from, flight.to);
-      };
-      if (is_stopped || is_vote || std::ranges::none_of(drawing.content.traffic, fails))
-        drawing.sheet.line(way, tinted(ink, 0.5), 1.2).has_arrow = !is_stopped;
-      if (is_stopped) drawing.sheet.cross(way.back());
+    const Polyline& way = trip->way;
+    if (from != to && on_its_way == 1 && named++ < kNamedMax) {
+      draw_trail(drawing, *trip);
       // Within a group, the line's own label names the same messages.
       if (drawing.plan.seats[index(flight.from)].block == drawing.plan.seats[index(flight.to)].block &&
           !on_way.contains({to, from}) && drawing.content.transfers.empty())
         drawing.sheet.drop_labels(way);
       // Messages between two groups share one line.
       if (labelled.emplace(way.front().x, way.front().y, way.back().x, way.back().y, flight.name.text).second)
-        drawing.sheet.label(way, {flight.name.text, ink}, 12);
+        drawing.sheet.label(way, {flight.name.text, trip->ink}, 12);
     }
-    Shape& dot = drawing.sheet.dot(way.front(), from == to ? 2 : 4.5, {is_emphasised(ink) ? ink : Ink::serving});
+    Shape& dot =
+        drawing.sheet.dot(way.front(), from == to ? 2 : 4.5, {is_emphasised(trip->ink) ? trip->ink : Ink::serving});
     dot.motion = motion_along(way, flight.sent, flight.arrives, picture::Motion::Outside::vanishes);
     dot.tip = flight.name.text;
     dot.event = flight.ends;

@@ -8,6 +8,8 @@ namespace orrery::scene {
 
 namespace {
 
+constexpr Vec2 kRight{1, 0}, kLeft{-1, 0}, kDown{0, 1}, kUp{0, -1};
+
 // The middle of a box's side, facing outwards.
 gui::Pose port(const Rect& box, Vec2 side) {
   return {box.centre() + Vec2{side.x * box.width / 2, side.y * box.height / 2}, side};
@@ -42,6 +44,70 @@ Polyline through_lane(gui::Pose from, Vec2 entry, Vec2 exit, gui::Pose to) {
   return points;
 }
 
+// The cheapest of the ways between two boxes. `from` does not begin to the right of `to`.
+struct WaySearch {
+  const Router& router;
+  const Rect &from, &to;
+  double length_min;
+  double across = to.x - from.right();
+  Polyline best = {};
+  double least = std::numeric_limits<double>::infinity();
+
+  void consider(Polyline way, double cost) {
+    const double length = polylineLength(way);
+    cost += length + 8 * std::max(0.0, length_min - length);
+    if (cost < least) cost += 12 * router.length_hidden(way);
+    if (cost >= least) return;
+    least = cost;
+    best = std::move(way);
+  }
+
+  void try_direct_ways() {
+    if (across > 0) consider(curve(port(from, kRight), port(to, kLeft)), across > 44 ? 0 : 140);
+    const Rect &upper = from.y < to.y ? from : to, &lower = from.y < to.y ? to : from;
+    if (const double right = std::min(from.right(), to.right()); right - to.x > 48 && upper.bottom() < lower.y)
+      for (const double x : {(to.x + right) / 2, to.x + 16, right - 16}) {
+        const Vec2 top{x, upper.bottom()}, bottom{x, lower.y};
+        consider(from.y < to.y ? Polyline{top, bottom} : Polyline{bottom, top}, 100);
+      }
+    for (const Vec2 out : {kRight, kDown, kUp, kLeft})
+      for (const Vec2 in : {kRight, kUp, kDown, kLeft}) {
+        consider(curve(port(from, out), port(to, in)), out == in          ? (out == kLeft ? 260 : 160)
+                                                       : dot(out, in) < 0 ? 100
+                                                                          : 150);
+        if (out == in) consider(curve(port(from, out), port(to, in), 56), out == kLeft ? 220 : 120);
+      }
+  }
+
+  // Into the top or bottom of a box that is far to the right.
+  void try_hook() {
+    if (const double y = from.centre().y; y < to.y - 16 || y > to.bottom() + 16) {
+      const Rect near_end{to.x, to.y, std::min(to.width, 80.0), to.height};
+      Polyline way = curve({{to.x - 30, y}, kRight}, port(near_end, y < to.y ? kUp : kDown));
+      way.insert(way.begin(), port(from, kRight).at);
+      consider(way, 60);
+    } else if (y > to.bottom()) {
+      const double lane = to.bottom() + 16;
+      consider(
+          through_lane(port(from, kRight), {from.right() + 80, lane}, {to.x, lane}, {{to.x + 30, to.bottom()}, kDown}),
+          120);
+    }
+  }
+
+  void try_lanes_around(const Rect& card) {
+    if (across > 120)
+      for (const double y : {card.y - 14, card.bottom() + 14})
+        consider(through_lane(port(from, kRight), {from.right() + 54, y}, {to.x - 54, y}, port(to, kLeft)), 160);
+    const double turn = from.y < to.y ? 30 : -30;
+    if (across <= 0 && std::abs(from.centre().y - to.centre().y) > 90)
+      for (const Vec2 side : {kRight, kLeft}) {
+        const double x = port(card.grown(18), side).at.x;
+        consider(through_lane(port(from, side), {x, from.centre().y + turn}, {x, to.centre().y - turn}, port(to, side)),
+                 side == kLeft ? 300 : 220);
+      }
+  }
+};
+
 }  // namespace
 
 double Router::length_hidden(const Polyline& way) const {
@@ -58,60 +124,6 @@ double Router::length_hidden(const Polyline& way) const {
     }
   }
   return hidden;
-}
-
-// `from` does not begin to the right of `to`.
-Polyline Router::search(const Rect& from, const Rect& to, double length_min) const {
-  constexpr Vec2 kRight{1, 0}, kLeft{-1, 0}, kDown{0, 1}, kUp{0, -1};
-  Polyline best;
-  double least = std::numeric_limits<double>::infinity();
-  const auto consider = [&](Polyline way, double cost) {
-    const double length = polylineLength(way);
-    cost += length + 8 * std::max(0.0, length_min - length);
-    if (cost < least) cost += 12 * length_hidden(way);
-    if (cost >= least) return;
-    least = cost;
-    best = std::move(way);
-  };
-  const double across = to.x - from.right();
-  if (across > 0) consider(curve(port(from, kRight), port(to, kLeft)), across > 44 ? 0 : 140);
-  const Rect &upper = from.y < to.y ? from : to, &lower = from.y < to.y ? to : from;
-  if (const double right = std::min(from.right(), to.right()); right - to.x > 48 && upper.bottom() < lower.y)
-    for (const double x : {(to.x + right) / 2, to.x + 16, right - 16}) {
-      const Vec2 top{x, upper.bottom()}, bottom{x, lower.y};
-      consider(from.y < to.y ? Polyline{top, bottom} : Polyline{bottom, top}, 100);
-    }
-  for (const Vec2 out : {kRight, kDown, kUp, kLeft})
-    for (const Vec2 in : {kRight, kUp, kDown, kLeft}) {
-      consider(curve(port(from, out), port(to, in)), out == in          ? (out == kLeft ? 260 : 160)
-                                                     : dot(out, in) < 0 ? 100
-                                                                        : 150);
-      if (out == in) consider(curve(port(from, out), port(to, in), 56), out == kLeft ? 220 : 120);
-    }
-  if (const double y = from.centre().y; across > 120 && (y < to.y - 16 || y > to.bottom() + 16)) {
-    const Rect near_end{to.x, to.y, std::min(to.width, 80.0), to.height};
-    Polyline way = curve({{to.x - 30, y}, kRight}, port(near_end, y < to.y ? kUp : kDown));
-    way.insert(way.begin(), port(from, kRight).at);
-    consider(way, 60);
-  } else if (across > 120 && y > to.bottom()) {
-    const double lane = to.bottom() + 16;
-    consider(
-        through_lane(port(from, kRight), {from.right() + 80, lane}, {to.x, lane}, {{to.x + 30, to.bottom()}, kDown}),
-        120);
-  }
-  for (const Rect& card : cards_) {
-    if (across > 120)
-      for (const double y : {card.y - 14, card.bottom() + 14})
-        consider(through_lane(port(from, kRight), {from.right() + 54, y}, {to.x - 54, y}, port(to, kLeft)), 160);
-    const double turn = from.y < to.y ? 30 : -30;
-    if (across <= 0 && std::abs(from.centre().y - to.centre().y) > 90)
-      for (const Vec2 side : {kRight, kLeft}) {
-        const double x = port(card.grown(18), side).at.x;
-        consider(through_lane(port(from, side), {x, from.centre().y + turn}, {x, to.centre().y - turn}, port(to, side)),
-                 side == kLeft ? 300 : 220);
-      }
-  }
-  return best;
 }
 
 Polyline Router::direct_way(const Rect& from, const Rect& to) const {
@@ -135,8 +147,12 @@ Polyline Router::way(const Rect& from, const Rect& to, double length_min) const 
     return {back.rbegin(), back.rend()};
   }
   Polyline& known = known_[{from.x, from.y, from.height, to.x, to.y, to.height, length_min}];
-  if (known.empty()) known = search(from, to, length_min);
-  return known;
+  if (!known.empty()) return known;
+  WaySearch search{*this, from, to, length_min};
+  search.try_direct_ways();
+  if (search.across > 120) search.try_hook();
+  for (const Rect& card : cards_) search.try_lanes_around(card);
+  return known = std::move(search.best);
 }
 
 }  // namespace orrery::scene

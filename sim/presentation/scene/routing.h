@@ -26,8 +26,6 @@ class Router {
   double length_hidden(const Polyline& way) const;
 
  private:
-  Polyline search(const Rect& from, const Rect& to, double length_min) const;
-
   Rect bounds_;
   std::vector<Rect> cards_;
   mutable std::map<std::array<double, 7>, Polyline> known_;

@@ -75,6 +75,32 @@ void add_labels(Survey& survey, const Scenario& scenario) {
       group->label = picture::elided_among(titles[i], titles, kTitleWidthMax, kStrong);
 }
 
+// What the scenario says about a group.
+void describe(SceneGroup& group, const Group& declared, const Scenario& scenario, const Expectation& claim) {
+  const NodeKind& kind = *declared.kind;
+  group.is_hidden = std::ranges::count(scenario.show.hide, group.name) > 0;
+  if (const auto place = scenario.show.places.find(group.name); place != scenario.show.places.end())
+    group.place = {place->second.first, place->second.second};
+  if ((!declared.on.empty() || !declared.beside.empty()) &&
+      std::ranges::count(group.zones, group.zones[0]) == std::ssize(group.zones))
+    group.home = group.zones[0];
+  group.are_clients = kind.has_operations && !kind.consumer;
+  group.claims_success =
+      group.are_clients && claim.subject == "success_rate" && (!claim.of || claim.of->group == group.name);
+  if (!group.are_clients && scenario.patterns.size() < kComposedPatterns &&
+      std::ranges::count(scenario.patterns, kind.pattern) > 0 && kind.name.find(group.name) == std::string::npos &&
+      group.name.find(kind.name) == std::string::npos)
+    group.kind = kind.name;
+  if (group.are_clients || is_proxy(kind)) {
+    group.interest = group.are_clients ? -2 : 0;
+    return;
+  }
+  if (!scenario.patterns.empty() && kind.pattern == scenario.patterns.front()) ++group.interest;
+  if (std::ranges::any_of(scenario.result.figures,
+                          [&](const Expectation& figure) { return figure.of && figure.of->group == group.name; }))
+    ++group.interest;
+}
+
 Survey structure_of(const gui::LayoutInput& input, const Scenario* scenario) {
   Survey survey;
   const bool has_zones =
@@ -106,29 +132,8 @@ Survey structure_of(const gui::LayoutInput& input, const Scenario* scenario) {
   for (SceneGroup& group : survey.groups) {
     const auto declared = std::ranges::find(scenario->groups, group.name, &Group::name);
     if (declared == scenario->groups.end()) continue;
-    const NodeKind& kind = *declared->kind;
-    group.is_hidden = std::ranges::count(scenario->show.hide, group.name) > 0;
-    if (const auto place = scenario->show.places.find(group.name); place != scenario->show.places.end())
-      group.place = {place->second.first, place->second.second};
-    if ((!declared->on.empty() || !declared->beside.empty()) &&
-        std::ranges::count(group.zones, group.zones[0]) == std::ssize(group.zones))
-      group.home = group.zones[0];
-    group.are_clients = kind.has_operations && !kind.consumer;
-    group.claims_success =
-        group.are_clients && claim.subject == "success_rate" && (!claim.of || claim.of->group == group.name);
-    if (!group.are_clients && scenario->patterns.size() < kComposedPatterns &&
-        std::ranges::count(scenario->patterns, kind.pattern) > 0 && kind.name.find(group.name) == std::string::npos &&
-        group.name.find(kind.name) == std::string::npos)
-      group.kind = kind.name;
+    describe(group, *declared, *scenario, claim);
     if (!group.are_clients) mark_if_background(survey, &group - survey.groups.data());
-    if (group.are_clients || is_proxy(kind)) {
-      group.interest = group.are_clients ? -2 : 0;
-      continue;
-    }
-    if (!scenario->patterns.empty() && kind.pattern == scenario->patterns.front()) ++group.interest;
-    if (std::ranges::any_of(scenario->result.figures,
-                            [&](const Expectation& figure) { return figure.of && figure.of->group == group.name; }))
-      ++group.interest;
   }
   return survey;
 }

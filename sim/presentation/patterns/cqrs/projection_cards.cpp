@@ -349,6 +349,10 @@ struct ProjectionCards {
       out.say(Rank::steady, group, "Some reads are stale, but none misses the client's own write");
     if (const Record* rebuilt = model.recorded().find_latest(cqrs::kRebuildEnded, group.nodes, now))
       out.say(Rank::steady, group, out.name(rebuilt->node) + " has switched to its rebuilt view");
+    say_steady_work(one);
+  }
+
+  void say_steady_work(const Follower& one) const {
     const std::int64_t reads = recent(model.reads().all), from_views = recent(model.reads().from_views);
     if (reads > 0 && from_views == 0 && out.is_up(group.nodes) && has_own_claim(out.run.scenario))
       out.say(

@@ -99,17 +99,21 @@ struct BrokerCards {
                        .tip = "A topic, and the partitions of it that this broker leads"}}};
   }
 
+  // The role of one broker, in place of the state that its kind declares.
+  Text role_of(NodeId broker, const Text& declared, bool leads_any) const {
+    if (declared.ink == Ink::in_charge)
+      return slot.count > 1 ? declared : leads_any ? Text{"leader"} : Text{"replaced leader", Ink::undecided};
+    if (!out.is_up({&broker, 1})) return declared;
+    if (!is_replicated()) return {"leads no partition"};
+    return declared.text == pubsub::kCopying.text() ? Text{"follower"} : declared;
+  }
+
   Parts kafka_parts(Nodes nodes, Card& card) const {
     const bool is_whole = nodes.size() == group.nodes.size();
     std::vector<std::int32_t> led = partitions_at(model, now);
     std::erase_if(led, [&](std::int32_t one) { return !is_whole && extent_of(one).leader != nodes[0]; });
-    if (is_whole)
-      card.state = {slot.count == 1 ? counted(model.published(now), "message") : counted(slot.count, "topic")};
-    else if (slot.count == 1 && card.state.ink == Ink::in_charge)
-      card.state = led.empty() ? Text{"replaced leader", Ink::undecided} : Text{"leader"};
-    else if (card.state.ink != Ink::in_charge && out.frame.state.nodes[index(nodes[0])].up &&
-             (!is_replicated() || card.state.text == pubsub::kCopying.text()))
-      card.state = {is_replicated() ? "follower" : "leads no partition"};
+    const Text total{slot.count == 1 ? counted(model.published(now), "message") : counted(slot.count, "topic")};
+    card.state = is_whole ? total : role_of(nodes[0], card.state, !led.empty());
 
     std::int64_t lacked = 0, truncated = 0, deleted = 0;
     for (const NodeId node : nodes) {
