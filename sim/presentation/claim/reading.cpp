@@ -16,6 +16,8 @@ namespace orrery::scene {
 
 namespace {
 
+using picture::Ink;
+
 // No request has ended, and none has failed.
 bool is_waiting(const Claim& claim, std::size_t position) {
   return claim.is_stalled[position] && (claim.overdue[position] == 1 || claim.metric->name == "success_rate");
