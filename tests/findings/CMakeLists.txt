@@ -1,4 +1,4 @@
-orrery_tests(findings SOURCES attribution_test.cpp stages_test.cpp text_test.cpp LINKS orrery_findings)
+orrery_tests(findings SOURCES attribution_test.cpp span_evidence_test.cpp stages_test.cpp text_test.cpp LINKS orrery_findings)
 
 add_executable(orrery_headlines headlines.cpp)
 target_link_libraries(orrery_headlines PRIVATE orrery_presentation)
