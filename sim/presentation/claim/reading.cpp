@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/check.h"
 #include "core/value_text.h"
 #include "findings/text.h"
 #include "kit/captions.h"
@@ -121,6 +122,7 @@ Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
     case Lack::no_sample: return {"–", caption + (claim.trailing ? " (no recent sample)" : " (no sample yet)")};
     case Lack::none: break;
   }
+  ORRERY_CHECK(value.has_value(), "a claim that lacks nothing has a value");
   return {short_figure(claim.metric->unit, *value), caption + reservation_at(claim, position, *value) + period,
           ink_at(claim, time, *value), claim.metric->help, period.empty() ? "" : period.substr(1)};
 }
