@@ -22,6 +22,7 @@ enum class Fact : std::uint8_t {
   other,
   fault,
   down,
+  outage,
   breaker,
   breaker_count,
   failing_fast,

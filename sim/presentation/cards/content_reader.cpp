@@ -56,6 +56,17 @@ std::map<NodeId, run_file::InstanceState> instances_at(const run_file::RunFile& 
   return instances;
 }
 
+// Those in force. Nothing can recover from a fault that ends with the run, so the last frame still shows it.
+std::vector<const gui::FaultSpan*> shown_faults(const run_file::RunFile& file, const gui::Marks& marks,
+                                                const run_file::Frame& frame) {
+  std::vector<const gui::FaultSpan*> faults = marks.inForce(frame.event);
+  for (const gui::FaultSpan& fault : marks.faults())
+    if (fault.to == file.info().end && fault.from < file.info().end && fault.ended <= frame.event)
+      faults.push_back(&fault);
+  std::ranges::sort(faults, {}, &gui::FaultSpan::began);
+  return faults;
+}
+
 }  // namespace
 
 struct ContentReader::Generic {
@@ -110,7 +121,7 @@ Content ContentReader::at(const run_file::Frame& frame) {
                         frame,
                         generic_->groups,
                         generic_->activity.at(frame),
-                        marks_.inForce(frame.event),
+                        shown_faults(file_, marks_, frame),
                         generic_->claimed,
                         marks_.findings(),
                         scenario_ && has_own_claim(*scenario_),

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <cstdlib>
 #include <set>
+#include <tuple>
 
 #include <fmt/format.h>
 
@@ -56,7 +57,7 @@ FaultPhrases node_fault_phrases(const run_file::RunFile& file, const gui::FaultS
   if (verb == "outage")
     return {fmt::format("{} return{} errors{}", who, s,
                         fault.option("rate") != "100%" ? fmt::format(" for {} of calls", fault.option("rate")) : ""),
-            {"returns errors", Ink::refusing}};
+            {"returns errors", Ink::refusing, Fact::outage}};
   if (verb == "stall") return {fmt::format("The disk of {} is stalled", who), {"disk stalled", Ink::slow}};
   const std::string_view clock = fault.hit.size() == 1 ? "clock" : "clocks";
   if (verb == "skew") {
@@ -174,14 +175,17 @@ bool has_begun_to_stop(const CardInput& input, NodeId node) {
   return !stops.empty() && stops[0].record.time >= input.state(node).since;
 }
 
-// A role such as "leader" stays the state, with the fault below it.
-void mark_card(Card& card, const Text& fault) {
-  if (card.state.text.empty())
+// A role such as "leader" stays the state, with the fault below it. An outage takes its place, because a small card or
+// a dot shows only the state, and a node without traffic has no other sign of it.
+void mark_card(Card& card, Text fault) {
+  if (card.state.text.empty()) {
     card.state = fault;
-  else if (card.state.ink == Ink::quiet || card.state.ink == Ink::serving)
-    card.state = {fmt::format("{}, {}", fault.text, card.state.text), fault.ink};
-  else
+  } else if (card.state.ink == Ink::quiet || card.state.ink == Ink::serving) {
+    card.state = {fmt::format("{}, {}", fault.text, card.state.text), fault.ink, fault.fact};
+  } else {
+    if (fault.fact == Fact::outage) std::swap(card.state, fault);
     card.parts.insert(card.parts.begin(), {.label = fault});
+  }
 }
 
 void mark_stopped(Card& card, Stop why) {
@@ -324,7 +328,7 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
   const std::map<NodeId, Text> labels = mark_running_nodes(input, content);
   for (const CardGroup& group : input.groups) {
     for (const Wall& wall : content.walls) mark_cut_group(input, group, wall, content);
-    std::map<std::pair<Ink, std::string_view>, std::size_t> counts;
+    std::map<std::tuple<Ink, std::string_view, Fact>, std::size_t> counts;
     std::map<Stop, std::size_t> stops;
     for (const NodeId node : group.nodes) {
       if (const Stop why = why_stopped(input, node); why != Stop::none) {
@@ -334,15 +338,15 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
               {Part::Type::bar, {"disk lost", Ink::refusing}, 0, {Item{.style = Item::Style::lost}}}};
         ++stops[why];
       } else if (const auto label = labels.find(node); label != labels.end()) {
-        ++counts[{label->second.ink, label->second.text}];
+        ++counts[{label->second.ink, label->second.text, label->second.fact}];
       }
     }
     if (group.nodes.size() == 1) continue;
     Card& card = content.groups[group.name];
     const std::size_t size = input.members(group).size();
     for (const auto& [label, count] : counts) {
-      const auto [ink, text] = label;
-      mark_card(card, {count == size ? std::string(text) : fmt::format("{} of {}: {}", count, size, text), ink});
+      const auto [ink, text, fact] = label;
+      mark_card(card, {count == size ? std::string(text) : fmt::format("{} of {}: {}", count, size, text), ink, fact});
     }
     for (const auto& [why, count] : stops) {
       if (count == size)

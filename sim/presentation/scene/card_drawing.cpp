@@ -196,9 +196,12 @@ Card card_of(const Place& place, const SceneGroup& group, const Content& content
   card.state = ink(shown) == Ink::in_charge
                    ? Text{group.name_of(shown) + " leads"}
                    : Text{fmt::format("{} {}", group.name_of(shown), card.state.text), card.state.ink};
-  if (const auto down = std::ranges::find(place.nodes, Ink::down, ink);
-      down != place.nodes.end() && *down != shown && content.nodes[index(*down)].state.fact == Fact::down)
-    card.parts.insert(card.parts.begin(), {.label = {group.name_of(*down) + " is down", Ink::refusing}});
+  for (const auto& [fact, words] : {std::pair(Fact::outage, " returns errors"), std::pair(Fact::down, " is down")}) {
+    const auto hit =
+        std::ranges::find(place.nodes, fact, [&](NodeId node) { return content.nodes[index(node)].state.fact; });
+    if (hit != place.nodes.end() && *hit != shown)
+      card.parts.insert(card.parts.begin(), {.label = {group.name_of(*hit) + words, Ink::refusing}});
+  }
   return card;
 }
 
