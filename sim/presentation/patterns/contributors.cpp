@@ -18,7 +18,7 @@ std::vector<std::unique_ptr<Contributor>> pattern_contributors([[maybe_unused]] 
   // Leaders, replicas and shards. Each group reads the run for itself, and among very many its cards have no room.
   constexpr std::size_t kModelledGroupsMax = 32;
   for (const auto make : {replicas::raft_cards, replicas::database_cards, replicas::shard_cards,
-                          replicas::candidate_cards, replicas::config_cards})
+                          replicas::candidate_cards, replicas::config_cards, replicas::quorum_cards})
     for (const GroupSpec& group : input.system.groups())
       if (input.system.groups().size() <= kModelledGroupsMax) all.push_back(make(input, group));
 

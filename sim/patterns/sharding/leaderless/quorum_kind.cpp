@@ -166,16 +166,8 @@ std::int64_t quorum_needs(const GroupSpec& group) {
 
 // What the calls to the group demand, with a coordinator in any datacenter that has replicas.
 std::vector<Demand> demands_on(const CheckedGroup& group, const Replication& replication, bool is_write) {
-  std::vector<Consistency> levels;
-  for (const GroupSpec& caller : system_of(*group.values).groups())
-    for (const Call& call : caller.values.calls()) {
-      if (call.target != group.name) continue;
-      const bool has_own = is_write && call.policies.word("write_consistency") != "none";
-      levels.push_back(consistency_named(call.policies.word(has_own ? "write_consistency" : "consistency")));
-    }
-  if (levels.empty()) levels.push_back(Consistency::unset);
   std::vector<Demand> demands;
-  for (const Consistency level : levels)
+  for (const Consistency level : levels_asked_of(system_of(*group.values), group.name, is_write))
     for (Datacenter local = 0; local < replication.datacenters(); ++local)
       demands.push_back(replication.demand(level, is_write, local));
   return demands;
@@ -231,6 +223,18 @@ constexpr Metric kQuorumMetrics[] = {
 
 constinit const MetricFamily quorum_metrics{
     "leaderless replication", [](const NodeKind& kind) { return kind.name == "quorum-store"; }, kQuorumMetrics};
+
+std::vector<Consistency> levels_asked_of(const SystemGraph& system, std::string_view group, bool is_write) {
+  std::vector<Consistency> levels;
+  for (const GroupSpec& caller : system.groups())
+    for (const Call& call : caller.values.calls()) {
+      if (call.target != group) continue;
+      const bool has_own = is_write && call.policies.word("write_consistency") != "none";
+      levels.push_back(consistency_named(call.policies.word(has_own ? "write_consistency" : "consistency")));
+    }
+  if (levels.empty()) levels.push_back(Consistency::unset);
+  return levels;
+}
 
 NodeKind quorum_store_kind() {
   return {.name = "quorum-store",

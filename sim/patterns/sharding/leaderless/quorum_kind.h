@@ -3,10 +3,14 @@
 
 #include "kit/metric.h"
 #include "kit/node_kind.h"
+#include "services/protocol/consistency.h"
 
 namespace orrery {
 
 NodeKind quorum_store_kind();
 extern const MetricFamily quorum_metrics;
+
+// The levels of the reads, or of the writes, in all calls to the group. There is at least one.
+std::vector<Consistency> levels_asked_of(const SystemGraph& system, std::string_view group, bool is_write);
 
 }  // namespace orrery

@@ -75,7 +75,6 @@ Part RaftSet::log_part(NodeId node) const {
 
 Part RaftSet::leader_part(NodeId node) const {
   if (!scene_.is_running(node)) return {.label = {"still believes it leads", Ink::undecided}};
-  if (lacks_quorum(node)) return {.label = {reach_text(node), Ink::refusing}};
   if (batch_ >= kBatchMin) return {.label = {fmt::format("{:.1f} entries per disk flush", batch_), Ink::text}};
   if (reads_by_lease()) return {.label = {"reads need its lease"}};
   return {.label = {"elected at " + time_text(succession_.tenure(node, scene_.now).since)}};

@@ -4,8 +4,7 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
-#include "presentation/patterns/publish_subscribe/topic_cells.h"
-#include "presentation/patterns/replicas/replica_cards.h"
+#include "presentation/patterns/publish_subscribe/partition_replicas.h"
 
 namespace orrery::scene::events {
 
@@ -19,10 +18,11 @@ struct BrokerCards {
   const GroupSpec& group = model.broker();
   const RecordId now = out.now;
   const TopicSlot slot = slot_of(group, model.topic());
-  const replicas::GroupScene scene{out.run.file, group, out.frame, out.content};
+  const PartitionReplicas topic{out, model};
+  const replicas::GroupScene& scene = topic.scene;
 
   bool is_replicated() const { return group.values.integer("replication_factor") > 1; }
-  TopicModel::Extent extent_of(std::int32_t partition) const { return model.partitions().at(partition).at(now); }
+  TopicModel::Extent extent_of(std::int32_t partition) const { return topic.extent_of(partition); }
   const Record* latest(Name event) const { return model.recorded().find_latest(event, group.nodes, now); }
 
   std::int64_t unread(std::int32_t partition) const {
@@ -62,16 +62,20 @@ struct BrokerCards {
   }
 
   // The controller lists a replica as in sync for some time after its broker has failed or been cut off.
+  // Each partition is seen from the best connected of `brokers` that has a replica of it.
   Part replication_part(std::span<const std::int32_t> partitions, Nodes brokers) const {
     const std::int64_t replicas = group.values.integer("replication_factor");
-    std::int64_t in_sync = replicas, reached = 0;
-    for (const NodeId node : brokers)
-      if (scene.is_running(node)) reached = std::max(reached, scene.reachable(node, group.nodes));
-    for (const std::int32_t partition : partitions)
+    std::int64_t in_sync = replicas, shown = replicas;
+    for (const std::int32_t partition : partitions) {
+      const std::vector<NodeId> holders = topic.replicas_of(partition);
+      std::int64_t reached = 0;
+      for (const NodeId node : holders)
+        if (std::ranges::binary_search(brokers, node) && scene.is_running(node))
+          reached = std::max(reached, scene.reachable(node, holders));
       if (extent_of(partition).in_sync > 0) in_sync = std::min(in_sync, extent_of(partition).in_sync);
-    const std::int64_t spare = std::ssize(group.nodes) - replicas;  // which brokers have no replica is not recorded
-    if (replicas == 1 || partitions.empty() || reached == 0 || (spare > 0 && in_sync > reached - spare)) return {};
-    const std::int64_t shown = std::min(in_sync, reached);
+      shown = std::min({shown, in_sync, reached});
+    }
+    if (replicas == 1 || partitions.empty() || shown == 0) return {};
     return {.label = {fmt::format("{} of {} replicas {}", shown, replicas, shown < in_sync ? "reachable" : "in sync"),
                       shown < replicas ? Ink::undecided : Ink::quiet}};
   }
@@ -99,6 +103,12 @@ struct BrokerCards {
                        .tip = "A topic, and the partitions of it that this broker leads"}}};
   }
 
+  std::vector<std::int32_t> led_by(NodeId broker) const {
+    std::vector<std::int32_t> led = partitions_at(model, now);
+    std::erase_if(led, [&](std::int32_t one) { return extent_of(one).leader != broker; });
+    return led;
+  }
+
   // The role of one broker, in place of the state that its kind declares.
   Text role_of(NodeId broker, const Text& declared, bool leads_any) const {
     if (declared.ink == Ink::in_charge)
@@ -110,8 +120,7 @@ struct BrokerCards {
 
   Parts kafka_parts(Nodes nodes, Card& card) const {
     const bool is_whole = nodes.size() == group.nodes.size();
-    std::vector<std::int32_t> led = partitions_at(model, now);
-    std::erase_if(led, [&](std::int32_t one) { return !is_whole && extent_of(one).leader != nodes[0]; });
+    const std::vector<std::int32_t> led = is_whole ? partitions_at(model, now) : led_by(nodes[0]);
     const Text total{slot.count == 1 ? counted(model.published(now), "message") : counted(slot.count, "topic")};
     card.state = is_whole ? total : role_of(nodes[0], card.state, !led.empty());
 
@@ -142,6 +151,7 @@ struct BrokerCards {
       parts.push_back(can_lose_in_election() ? lost_part(counted(truncated, "message") + " truncated", truncated)
                                              : count_part(truncated, "", "uncommitted truncated"));
     if (!is_one_row) add_partitions(led, is_whole, parts);
+    topic.mark_lost_leaders(led, parts);
     // The later topics are already on the card. What holds for several is said once, below them.
     const Part replication = replication_part(led, nodes);
     if (!is_one_row ||
@@ -202,8 +212,7 @@ struct BrokerCards {
 
   void say_replication() const {
     for (const NodeId node : group.nodes) {
-      const auto led =
-          std::ranges::count(partitions_at(model, now), node, [&](auto one) { return extent_of(one).leader; });
+      const std::int64_t led = std::ssize(led_by(node));
       if (!is_replicated() && group.nodes.size() > 1 && led > 0 && !scene.is_running(node))
         out.say(Rank::transition, group,
                 fmt::format("{} has the only replica of {}{}", out.name(node), counted(led, "partition"),
@@ -214,6 +223,12 @@ struct BrokerCards {
                                                          : "{} restarted without {}, which had no other replica"),
                             out.name(node), counted(lacked, "message")));
     }
+    if (const auto lost = topic.lost_leaders(partitions_at(model, now)); !lost.empty() && is_replicated())
+      out.say(Rank::transition, group, lost.front());
+    std::vector<NodeId> leaders = group.nodes;
+    std::erase_if(leaders, [&](NodeId node) { return !topic.weakest_quorum(led_by(node)); });
+    scene.show_quorums(leaders,
+                       [&](NodeId node) { return topic.weakest_quorum(led_by(node)).value_or(replicas::Quorum{}); });
     constexpr std::int64_t kInFlight = 10;
     std::int64_t uncommitted = 0;
     for (const std::int32_t one : partitions_at(model, now))

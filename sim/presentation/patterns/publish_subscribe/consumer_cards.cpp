@@ -9,7 +9,7 @@
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
 #include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/publish_subscribe/topic_cells.h"
+#include "presentation/patterns/publish_subscribe/partition_replicas.h"
 #include "run_file/instances.h"
 
 namespace orrery::scene::events {
@@ -64,12 +64,14 @@ struct ConsumerCards {
     const bool is_whole = nodes.size() >= run_file::used_count(out.run.file, group.nodes);
     Part owned{Part::Type::owned};
     Parts logs;
+    std::vector<std::int32_t> assigned;
     std::int64_t lag = 0;
     for (const std::int32_t partition : partitions) {
       const NodeId owner = subscription.owner_of(partition, now);
       if (!is_whole && owner != nodes[0]) continue;
       const std::int64_t unread = model.lag(reader, partition, now);
       lag += unread;
+      assigned.push_back(partition);
       owned.items.push_back({partition_name(partition),
                              {is_notable_lag(out, model, unread) ? Ink::slow : Ink::serving},
                              owner == kNoNode ? Item::Style::pending : Item::Style::solid});
@@ -77,6 +79,7 @@ struct ConsumerCards {
     }
     const Text lag_text{fmt::format("lag {}", lag), is_notable_lag(out, model, lag) ? Ink::slow : Ink::quiet};
     Parts parts = logs.empty() ? Parts{owned} : logs;
+    PartitionReplicas{out, model}.mark_lost_leaders(assigned, parts);
     const bool is_consuming = card.state.ink == Ink::serving && out.is_up(nodes);
     if (is_consuming) card.state = owned.items.empty() ? Text{"no partition"} : lag_text;
     // Messages that wait at their publisher or for their replicas are not yet in any consumer's lag.

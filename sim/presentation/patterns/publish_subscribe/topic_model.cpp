@@ -192,8 +192,10 @@ bool TopicModel::follow_replicas(const Record& record) {
       stranded_[extent.leader].change(record.id) += extent.end - record.c;
     extent.end = record.c;
     extent.leader = record.node;
+    extent.elected = record.time;
   } else {
     extent.in_sync = record.b;
+    extent.in_sync_since = record.time;
   }
   return true;
 }

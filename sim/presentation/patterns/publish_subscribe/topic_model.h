@@ -28,8 +28,9 @@ class TopicModel {
   struct Extent {
     std::int64_t begin = 0, end = 0;  // offsets; retention advances `begin`
     NodeId leader = kNoNode;
-    std::int64_t in_sync = 0;            // replicas; 0: all, as at the start
-    std::int64_t watermark = INT64_MAX;  // consumers can read up to here
+    std::int64_t in_sync = 0;                  // replicas; 0: all, as at the start
+    std::int64_t watermark = INT64_MAX;        // consumers can read up to here
+    Instant elected = {}, in_sync_since = {};  // when `leader` and `in_sync` were recorded
   };
   struct Position {
     std::int64_t next = 0;

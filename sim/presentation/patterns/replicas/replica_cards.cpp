@@ -1,6 +1,7 @@
 #include "presentation/patterns/replicas/replica_cards.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include <fmt/format.h>
 
@@ -39,13 +40,15 @@ std::vector<NodeId> GroupScene::with_role(NodeSpan nodes, const Word& role) cons
   return found;
 }
 
-std::int64_t GroupScene::reachable(NodeId node, NodeSpan nodes) const {
+std::vector<NodeId> GroupScene::reached_by(NodeId node, NodeSpan nodes) const {
   std::vector<bool> is_cut(content.nodes.size());
   for (const Wall& wall : content.walls)
     for (const auto& [near, far] : {std::pair{&wall.from, &wall.to}, std::pair{&wall.to, &wall.from}})
       if (std::ranges::count(*near, node) > 0)
         for (const NodeId other : *far) is_cut[index(other)] = other != node;
-  return std::ranges::count_if(nodes, [&](NodeId other) { return is_running(other) && !is_cut[index(other)]; });
+  std::vector<NodeId> reached(nodes.begin(), nodes.end());
+  std::erase_if(reached, [&](NodeId other) { return !is_running(other) || is_cut[index(other)]; });
+  return reached;
 }
 
 std::map<NodeId, run_file::PendingTimer> GroupScene::timers(Name timer) const {
@@ -66,6 +69,29 @@ void GroupScene::set_state(NodeId node, Text text) const {
 
 void GroupScene::set_summary(const GroupSpec& folded, Card summary) const {
   if (folded.nodes.size() > 1) content.groups[folded.name] = std::move(summary);
+}
+
+void GroupScene::show_quorums(NodeSpan nodes, const std::function<Quorum(NodeId)>& quorum_of) const {
+  const auto runs = [&](NodeId node) { return is_running(node); };
+  if (content.walls.empty() && std::ranges::all_of(group.nodes, runs)) return;
+  const auto warn = [](Card& card, const std::string& text) {
+    if (std::ranges::none_of(card.parts, [&](const Part& part) { return part.label.text == text; }))
+      card.parts.insert(card.parts.begin(), {.label = {text, Ink::refusing}});
+  };
+  NodeId closest = kNoNode;  // to its quorum
+  Quorum best;
+  const auto need = [](const Quorum& quorum) {
+    return fmt::format("needs {} of {}{}", quorum.needed, counted(quorum.replicas, "replica"), quorum.purpose);
+  };
+  for (const NodeId node : nodes) {
+    if (!runs(node)) continue;
+    const Quorum quorum = quorum_of(node);
+    if (quorum.missing() > 0) warn(card(node), fmt::format("{}, reaches {}", need(quorum), quorum.reached));
+    if (closest == kNoNode || quorum.missing() < best.missing()) std::tie(closest, best) = std::pair(node, quorum);
+  }
+  if (best.missing() == 0) return;
+  warn(content.groups[group.name], fmt::format("{}, reaches {}", need(best), best.reached));
+  say(Rank::transition, fmt::format("{} {}, but reaches {}", name(closest), need(best), best.reached));
 }
 
 GroupCards::GroupCards(const RunInput& input, const GroupSpec& group, const std::vector<Name>& events,

@@ -1,6 +1,8 @@
 // What the cards of elections, databases and sharded stores share.
 #pragma once
 
+#include <algorithm>
+#include <functional>
 #include <span>
 #include <string>
 
@@ -18,6 +20,8 @@ std::unique_ptr<Contributor> candidate_cards(const RunInput& input, const GroupS
 std::unique_ptr<Contributor> config_cards(const RunInput& input, const GroupSpec& group);
 std::unique_ptr<Contributor> database_cards(const RunInput& input, const GroupSpec& group);
 std::unique_ptr<Contributor> shard_cards(const RunInput& input, const GroupSpec& group);
+// A ring and a topic have other replicas for each key, so their own cards call GroupScene::show_quorums.
+std::unique_ptr<Contributor> quorum_cards(const RunInput& input, const GroupSpec& group);
 
 using picture::RecordIndex;
 using picture::diagrams::contains;
@@ -37,6 +41,14 @@ inline double ratio(std::int64_t part, std::int64_t whole) {
 // "12 KiB"
 std::string bytes_text(std::int64_t bytes);
 
+// How many replicas a node needs for its work, and how many it reaches. Both include the node, if it is one of them.
+struct Quorum {
+  std::int64_t needed = 0, replicas = 0, reached = 0;
+  std::string purpose = {};  // " for writes"; empty if all its work needs them
+
+  std::int64_t missing() const { return std::max<std::int64_t>(0, needed - reached); }
+};
+
 // The cards of one group at one frame.
 struct GroupScene {
   const run_file::RunFile& file;
@@ -53,7 +65,11 @@ struct GroupScene {
   NodeId node_field(NodeId node, const Field& shown) const;
   std::vector<NodeId> with_role(NodeSpan nodes, const Word& role) const;
   // Those of `nodes` that are running and can exchange messages with `node`, including itself.
-  std::int64_t reachable(NodeId node, NodeSpan nodes) const;
+  std::vector<NodeId> reached_by(NodeId node, NodeSpan nodes) const;
+  std::int64_t reachable(NodeId node, NodeSpan nodes) const { return std::ssize(reached_by(node, nodes)); }
+  Quorum quorum_at(NodeId node, NodeSpan replicas, std::int64_t needed) const {
+    return {needed, std::ssize(replicas), reachable(node, replicas)};
+  }
   // The pending timers of this name.
   std::map<NodeId, run_file::PendingTimer> timers(Name timer) const;
   // A gauge of the time that is left.
@@ -64,6 +80,8 @@ struct GroupScene {
   void set_state(NodeId node, Text text) const;
   void set_parts(NodeId node, std::vector<Part> parts) const { card(node).parts = std::move(parts); }
   void set_summary(const GroupSpec& folded, Card summary) const;
+  // Warns on the card of each running node that lacks its quorum. If all do, the folded group and the headline say so.
+  void show_quorums(NodeSpan nodes, const std::function<Quorum(NodeId)>& quorum_of) const;
   // The headline has one sentence of each rank, so what explains a fault or failing requests is a transition.
   void say(Rank rank, std::string text) const { content.conditions.push_back({rank, std::move(text), group.name}); }
   void say_dated(Rank rank, std::string text) const {

@@ -287,6 +287,7 @@ class ShardCards final : public GroupCards {
       map.parts.front().type = Part::Type::bar;
     }
     scene.set_summary(group_, std::move(map));
+    if (model_.is_quorum) add_ring_quorums(scene);
   }
 
   ShardModel model_;

@@ -35,5 +35,7 @@ void add_shard_load(const ShardScene& scene);
 void add_redis_roles(const ShardScene& scene);
 // Consistency levels, hints, repairs and resurrected rows of a leaderless store.
 void add_quorum_health(const ShardScene& scene);
+// Warns at each node of a leaderless store that reaches too few replicas for the level of some call.
+void add_ring_quorums(const ShardScene& scene);
 
 }  // namespace orrery::scene::replicas
