@@ -1,6 +1,8 @@
 #include "findings/span_evidence.h"
 
 #include <algorithm>
+#include <tuple>
+#include <vector>
 
 #include "core/check.h"
 #include "services/calls/call_events.h"
@@ -64,23 +66,52 @@ std::optional<Evidence> cause_at_server(const SpanNode& serving, const CallHisto
   return refusal;
 }
 
+// A pause before a retry is due to the failure before it. nullptr for any other span.
+const SpanNode* failure_before(const SpanNode& span) {
+  if (span.role != Role::wait || (span.name != spans::kBackoff.id() && span.name != spans::kBlockedThread.id()))
+    return nullptr;
+  const SpanNode* one = span.previous;
+  while (one != nullptr && (one->call != span.call || one->role != Role::attempt || !one->is_error())) one = one->previous;
+  return one;
+}
+
+// Time at a server, or in a limit of its own calls, is time of the attempt that it serves. Any other span is its own.
+const SpanNode& attempt_of(const SpanNode& span) {
+  if (const SpanNode* failed = failure_before(span)) return *failed;
+  const bool is_own = span.role == Role::attempt || span.name == spans::kSendBuffer.id() || span.above == nullptr;
+  return is_own ? span : attempt_of(*span.above);
+}
+
+// Attempts between two nodes that ended in the same way count together. Of those that took most of the time, this is
+// the longest stretch.
+PathStretch main_stretch(const SpanNode& top) {
+  struct Sum {
+    std::tuple<NodeId, NodeId, End> attempts;
+    PathStretch longest;
+    Duration total = {};
+  };
+  std::vector<Sum> sums;
+  for (const PathStretch& stretch : critical_path(top)) {
+    const SpanNode& attempt = attempt_of(*stretch.span);
+    const std::tuple key(attempt.node, attempt.peer, attempt.ended <= top.ended ? attempt.end : End::unfinished);
+    auto sum = std::ranges::find(sums, key, &Sum::attempts);
+    if (sum == sums.end()) sum = sums.insert(sum, {key, stretch});
+    if (stretch.length() >= sum->longest.length()) sum->longest = stretch;
+    sum->total += stretch.length();
+  }
+  return sums.empty() ? PathStretch{&top, top.began, top.ended} : std::ranges::max(sums, {}, &Sum::total).longest;
+}
+
 Evidence evidence_in(const PathStretch& stretch, const CallHistory& history) {
   const SpanNode* span = stretch.span;
-  if (span->role == Role::wait) {
-    const NameId what = span->name;
-    if (what == spans::kHostLimit.id())
-      return {clue_named(calls::kAwaitingHost), span->node, span->peer, stretch.from, stretch.to};
-    // A pause before a retry is due to the failure before it.
-    if (what == spans::kBackoff.id() || what == spans::kBlockedThread.id())
-      for (const SpanNode* one = span->previous; one != nullptr; one = one->previous)
-        if (one->call == span->call && one->role == Role::attempt && one->is_error())
-          return cause_of_failure(*one, history);
-    if (what != spans::kSendBuffer.id() && span->above != nullptr) span = span->above;
-  }
+  if (const SpanNode* failed = failure_before(*span)) return cause_of_failure(*failed, history);
+  if (span->role == Role::wait && span->name == spans::kHostLimit.id())
+    return {clue_named(calls::kAwaitingHost), span->node, span->peer, stretch.from, stretch.to};
   // A caller that is paused cannot take its response, so it is what the request waits for.
-  if (span->role == Role::attempt && span->above != nullptr &&
-      history.is_absent(span->node, stretch.from + stretch.length() / 2))
-    span = span->above;
+  const bool is_due_to_node = span->role == Role::attempt
+                                  ? history.is_absent(span->node, stretch.from + stretch.length() / 2)
+                                  : span->role == Role::wait && span->name != spans::kSendBuffer.id();
+  if (is_due_to_node && span->above != nullptr) span = span->above;
   if (span->role != Role::serving) return {clue_named(kWaited), span->node, span->peer, stretch.from, stretch.to};
   Evidence found{clue_named(kWaited), span->peer, span->node, stretch.from, stretch.to};
   if (span != stretch.span || !stretch.precedes_work()) return found;
@@ -91,14 +122,9 @@ Evidence evidence_in(const PathStretch& stretch, const CallHistory& history) {
   return found;
 }
 
-PathStretch longest_stretch(const SpanNode& span) {
-  const std::vector<PathStretch> path = critical_path(span);
-  return path.empty() ? PathStretch{&span, span.began, span.ended} : std::ranges::max(path, {}, &PathStretch::length);
-}
-
 // The longest wait within the attempt is where it timed out.
 Evidence cause_of_timeout(const SpanNode& attempt, const CallHistory& history) {
-  Evidence found = evidence_in(longest_stretch(attempt), history);
+  Evidence found = evidence_in(main_stretch(attempt), history);
   if (found.is_refusal()) return found;
   found.clue = clue_named(kCallTimedOut);
   found.detail = found.node == attempt.node ? timeout_of(attempt).nanoseconds() : 0;
@@ -146,11 +172,11 @@ Evidence cause_of_failure(const SpanNode& span, const CallHistory& history) {
 }
 
 Evidence longest_wait(const SpanNode& span, const CallHistory& history) {
-  const PathStretch longest = longest_stretch(span);
-  const SpanNode* attempt = longest.span->role == Role::serving ? longest.span->above : longest.span;
-  const bool has_failed = attempt != nullptr && attempt->role == Role::attempt && attempt->ended <= span.ended &&
-                          (attempt->end == End::timeout || attempt->end == End::reset);
-  return has_failed ? cause_of_failure(*attempt, history) : evidence_in(longest, history);
+  const PathStretch main = main_stretch(span);
+  const SpanNode& attempt = attempt_of(*main.span);
+  const bool has_failed = attempt.role == Role::attempt && attempt.ended <= span.ended &&
+                          (attempt.end == End::timeout || attempt.end == End::reset);
+  return has_failed ? cause_of_failure(attempt, history) : evidence_in(main, history);
 }
 
 Evidence cause_of_fallback(const SpanNode& request, const CallHistory& history) {
