@@ -7,7 +7,7 @@
 
 #include "core/sink.h"
 #include "run/result.h"
-#include "services/metrics/reached_rates.h"
+#include "services/calls/breaker/reached_rates.h"
 
 namespace orrery {
 

@@ -18,7 +18,7 @@
 #include "kit/story_clock.h"
 #include "run/story_line.h"
 #include "services/metrics/outages.h"
-#include "services/metrics/reached_rates.h"
+#include "services/calls/breaker/reached_rates.h"
 #include "services/metrics/read_ages.h"
 #include "services/metrics/retries.h"
 

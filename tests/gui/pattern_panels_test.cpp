@@ -8,7 +8,7 @@
 #include "gui/reference_runs.h"
 #include "patterns/ambassador/ambassador_events.h"
 #include "presentation/patterns/ambassador/proxy_requests.h"
-#include "presentation/patterns/circuit_breaker/breaker_history.h"
+#include "presentation/patterns/circuit_breaker/breaker_model.h"
 #include "views/panels/panel.h"
 #include "views/panels/panel_view.h"
 
@@ -74,7 +74,7 @@ TEST_CASE("a run whose nodes show their state in words has a panel of states, wh
 
 TEST_CASE("a breaker's states follow one another without a gap, and its counts are those of the events") {
   const auto session = firstTrip().session();
-  BreakerHistory history(session->file());
+  BreakerModel history(session->file());
   while (history.readOn(100)) {
   }
   REQUIRE_FALSE(history.lanes().empty());

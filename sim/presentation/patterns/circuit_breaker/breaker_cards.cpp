@@ -5,7 +5,7 @@
 
 #include "presentation/claim/claim.h"
 #include "presentation/patterns/call_cards.h"
-#include "presentation/patterns/circuit_breaker/breaker_history.h"
+#include "presentation/patterns/circuit_breaker/breaker_model.h"
 #include "services/calls/breaker/breaker_settings.h"
 #include "services/calls/call_events.h"
 
@@ -44,7 +44,7 @@ struct BreakerView {
 class BreakerCards final : public Contributor {
  public:
   explicit BreakerCards(const RunInput& input)
-      : input_(input), claimed_(claimed_figure(input.scenario).subject), history_(input.file) {
+      : input_(input), claimed_(claimed_figure(input.scenario).subject), model_(input.file) {
     for (const GroupSpec& group : input.system.groups())
       for (const Link& link : group.links) {
         if (link.call == nullptr) continue;
@@ -56,7 +56,7 @@ class BreakerCards final : public Contributor {
 
   void refresh() override {
     constexpr std::size_t kBatch = 16'384;
-    while (history_.readOn(kBatch)) {
+    while (model_.readOn(kBatch)) {
     }
   }
 
@@ -82,9 +82,9 @@ class BreakerCards final : public Contributor {
 
   BreakerView view_of(const Guarded& link, NodeId caller, NodeId endpoint, RecordId now) const {
     const BreakerSettings& settings = link.settings;
-    const bool is_shared = settings.per == BreakerPer::caller && !history_.log(caller, kNoNode).recorded.is_empty();
+    const bool is_shared = settings.per == BreakerPer::caller && !model_.log(caller, kNoNode).recorded.is_empty();
     const gui::BreakerLog& log =
-        history_.log(caller, is_shared || endpoint != kNoNode ? endpoint : link.to->nodes.front());
+        model_.log(caller, is_shared || endpoint != kNoNode ? endpoint : link.to->nodes.front());
     BreakerView view{caller, log.phases.at(now), log.trips.at(now), log.reopenings.at(now)};
     for (const auto& [event, phase] : log.phases.last(3, now))
       if (phase.state == BreakerState::open) view.opened = event;
@@ -342,7 +342,7 @@ class BreakerCards final : public Contributor {
 
   const RunInput input_;
   const std::string claimed_;
-  gui::BreakerHistory history_;
+  gui::BreakerModel model_;
   std::vector<Guarded> links_;
 };
 

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "presentation/patterns/circuit_breaker/breaker_history.h"
+#include "presentation/patterns/circuit_breaker/breaker_model.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
 #include "services/calls/breaker/breaker_state.h"
 #include "services/calls/breaker/counting_breaker.h"
@@ -18,14 +18,14 @@ constexpr std::size_t kCallCellsMax = 20;
 class BreakerDiagram final : public RecordedDiagram {
  public:
   BreakerDiagram(const DiagramInput& input, NodeId caller, const GroupSpec& target, const BreakerSettings& settings)
-      : RecordedDiagram(input, {}), caller_(caller), target_(target), settings_(settings), history_(input.file) {}
+      : RecordedDiagram(input, {}), caller_(caller), target_(target), settings_(settings), model_(input.file) {}
 
  private:
   enum class Outcome : std::uint8_t { succeeded, slow, failed, rejected };
   using Phase = gui::BreakerPhase;
   using Entry = gui::BreakerLog::Calls::Entry;
 
-  const gui::BreakerLog& log() const { return history_.log(caller_, target_.nodes.front()); }
+  const gui::BreakerLog& log() const { return model_.log(caller_, target_.nodes.front()); }
   Outcome outcome_of(const gui::BreakerCall& call) const {
     if (call.isRejected) return Outcome::rejected;
     return call.hasFailed ? Outcome::failed : call.took > settings_.slow_call ? Outcome::slow : Outcome::succeeded;
@@ -41,14 +41,14 @@ class BreakerDiagram final : public RecordedDiagram {
   const NodeId caller_;
   const GroupSpec& target_;
   const BreakerSettings settings_;
-  gui::BreakerHistory history_;
+  gui::BreakerModel model_;
 };
 
 void BreakerDiagram::read_model() {
   const auto on_read = [&](const Record& record) {
     if (record.node == caller_) add_change(record.time);
   };
-  while (history_.readOn(kEventsPerRead, on_read)) {
+  while (model_.readOn(kEventsPerRead, on_read)) {
   }
 }
 

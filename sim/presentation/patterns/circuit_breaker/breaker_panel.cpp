@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "presentation/patterns/circuit_breaker/breaker_history.h"
+#include "presentation/patterns/circuit_breaker/breaker_model.h"
 #include "presentation/patterns/panels/outage_spans.h"
 #include "presentation/patterns/panels/panel_kinds.h"
 #include "presentation/timeline_axis.h"
@@ -15,19 +15,19 @@ namespace {
 
 class BreakerPanel final : public PanelSource {
  public:
-  explicit BreakerPanel(const run_file::RunFile& file) : file_(file), history_(file), outages_(file) {}
+  explicit BreakerPanel(const run_file::RunFile& file) : file_(file), model_(file), outages_(file) {}
 
   static bool applies(const run_file::RunFile& file) {
     return !file.events_of(RecordKind::state, calls::kBreaker.name.id(), RecordId{1}, 1).empty();
   }
 
   bool read(std::size_t events) override {
-    const bool has_more = history_.readOn(events);
+    const bool has_more = model_.readOn(events);
     outages_.update();
-    breakers_ = history_.lanes();
+    breakers_ = model_.lanes();
     for (std::uint32_t i = 0; i < file_.info().nodes.size(); ++i)
       if (const NodeId node{i};
-          !history_.counts(node).empty() && std::ranges::count(breakers_, node, &gui::BreakerLane::node) == 0)
+          !model_.counts(node).empty() && std::ranges::count(breakers_, node, &gui::BreakerLane::node) == 0)
         breakers_.push_back(always_closed(node));
     return has_more;
   }
@@ -52,7 +52,7 @@ class BreakerPanel final : public PanelSource {
         }
       }
       add_outages(lane, axis, outages_.of(breaker.node), kStates);
-      if (has_counts) add_counts(lane, axis, history_.counts(breaker.node));
+      if (has_counts) add_counts(lane, axis, model_.counts(breaker.node));
     }
     return all;
   }
@@ -75,12 +75,12 @@ class BreakerPanel final : public PanelSource {
   Probe probe(std::size_t lane, Instant time) override {
     if (lane >= breakers_.size()) return {};
     const gui::BreakerLane& breaker = breakers_[lane];
-    const std::vector<gui::CallCounts>& counts = history_.counts(breaker.node);
+    const std::vector<gui::CallCounts>& counts = model_.counts(breaker.node);
     const gui::BreakerPiece* piece = piece_at(breaker, time);
     if (piece == nullptr || counts.empty()) return {state_at(breaker, time)};
-    const auto bucket = static_cast<std::size_t>(time.since_start() / history_.bucket());
+    const auto bucket = static_cast<std::size_t>(time.since_start() / model_.bucket());
     const gui::CallCounts& here = counts[std::min(bucket, counts.size() - 1)];
-    return {fmt::format("{}\nin {}: {} succeeded, {} failed, {} rejected", describe(*piece), to_text(history_.bucket()),
+    return {fmt::format("{}\nin {}: {} succeeded, {} failed, {} rejected", describe(*piece), to_text(model_.bucket()),
                         here.heard - here.failed, here.failed, here.refused),
             event_or_none(piece->event)};
   }
@@ -121,7 +121,7 @@ class BreakerPanel final : public PanelSource {
     constexpr Colour kLayers[] = {{Ink::refusing}, {Ink::good}, {Ink::down}};
     lane.legend.insert(lane.legend.end(),
                        {{"rejected", kLayers[2]}, {"succeeded", kLayers[1]}, {"failed", kLayers[0]}});
-    std::vector<Column> columns = axis.bars(history_.bucket(), counts.size());
+    std::vector<Column> columns = axis.bars(model_.bucket(), counts.size());
     double full = 2;  // single calls do not fill the lane
     for (Column& column : columns) {
       for (std::size_t i = column.first; i < column.end; ++i) {
@@ -135,7 +135,7 @@ class BreakerPanel final : public PanelSource {
   }
 
   const run_file::RunFile& file_;
-  gui::BreakerHistory history_;
+  gui::BreakerModel model_;
   gui::Outages outages_;
   std::vector<gui::BreakerLane> breakers_;
 };

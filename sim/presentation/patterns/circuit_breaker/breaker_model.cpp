@@ -1,4 +1,4 @@
-#include "presentation/patterns/circuit_breaker/breaker_history.h"
+#include "presentation/patterns/circuit_breaker/breaker_model.h"
 
 #include <algorithm>
 #include <iterator>
@@ -34,13 +34,13 @@ std::vector<Name> breakerEvents() {
 
 }  // namespace
 
-BreakerHistory::BreakerHistory(const run_file::RunFile& file)
+BreakerModel::BreakerModel(const run_file::RunFile& file)
     : file_(file),
       bucket_(std::max(Duration::nanoseconds(1), file.info().end.since_start() / std::int64_t{kBuckets})),
       feed_(file, breakerEvents(), {RecordKind::crashed, RecordKind::restarted}),
       counts_(file.info().nodes.size()) {}
 
-BreakerLane& BreakerHistory::laneOf(const Record& record) {
+BreakerLane& BreakerModel::laneOf(const Record& record) {
   std::string on;
   const auto& nodes = file_.info().nodes;
   if (index(record.peer) < nodes.size())
@@ -53,7 +53,7 @@ BreakerLane& BreakerHistory::laneOf(const Record& record) {
   return *lanes_.insert(place, BreakerLane{record.node, on, {{Instant::start(), Instant::max()}}});
 }
 
-void BreakerHistory::change(const Event& event) {
+void BreakerModel::change(const Event& event) {
   const Record& record = event.record;
   // New policies come with new breakers.
   const bool isReplaced = record.name == calls::kPoliciesSet.id() && record.c != 0;
@@ -95,7 +95,7 @@ void BreakerHistory::change(const Event& event) {
   if (piece.state == BreakerState::open) piece.why = reachedRates_.text(record).value_or("");
 }
 
-void BreakerHistory::count(const Record& record) {
+void BreakerModel::count(const Record& record) {
   if (index(record.node) >= counts_.size()) return;
   std::vector<CallCounts>& counts = counts_[index(record.node)];
   if (counts.empty()) counts.resize(kBuckets + 1);
@@ -117,7 +117,7 @@ void BreakerHistory::count(const Record& record) {
   breaker.failures.add(record.id);
 }
 
-bool BreakerHistory::readOn(std::size_t events, const std::function<void(const Record&)>& onRead) {
+bool BreakerModel::readOn(std::size_t events, const std::function<void(const Record&)>& onRead) {
   return feed_.read(events, [&](const Event& event) {
     const NameId name = event.record.name;
     name == calls::kBreakerHeard.id() || name == calls::kBreakerRefused.id() ? count(event.record) : change(event);
@@ -125,7 +125,7 @@ bool BreakerHistory::readOn(std::size_t events, const std::function<void(const R
   });
 }
 
-const BreakerLog& BreakerHistory::log(NodeId node, NodeId peer) const {
+const BreakerLog& BreakerModel::log(NodeId node, NodeId peer) const {
   static const BreakerLog unused;
   const auto found = logs_.find({node, peer});
   return found == logs_.end() ? unused : found->second;

@@ -1,4 +1,4 @@
-#include "services/metrics/reached_rates.h"
+#include "services/calls/breaker/reached_rates.h"
 
 #include <fmt/format.h>
 

@@ -11,7 +11,7 @@
 #include "presentation/patterns/diagrams/timeline.h"
 #include "presentation/record_feed.h"
 #include "services/calls/breaker/breaker_state.h"
-#include "services/metrics/reached_rates.h"
+#include "services/calls/breaker/reached_rates.h"
 
 namespace orrery::gui {
 
@@ -63,9 +63,9 @@ struct BreakerLog {
 };
 
 // Refers to the file, which must outlive it. Read in pieces, so that a long run freezes nothing.
-class BreakerHistory {
+class BreakerModel {
  public:
-  explicit BreakerHistory(const run_file::RunFile& file);
+  explicit BreakerModel(const run_file::RunFile& file);
 
   // Reads on; false where all that the file holds is read.
   bool readOn(std::size_t events, const std::function<void(const Record&)>& onRead = {});
