@@ -37,6 +37,7 @@ BreakerBoard::Id BreakerBoard::add(Context& ctx, const BreakerSettings& settings
   for (Id known = 0; settings.per == BreakerPer::caller && known < breakers_.size(); ++known)
     if (is_in_force(breakers_[known]) && breakers_[known]->settings.per == BreakerPer::caller) {
       breakers_[known]->on = kNoNode;
+      ++breakers_[known]->users;
       return known;
     }
   auto place = std::find(breakers_.begin(), breakers_.end(), nullptr);
@@ -112,7 +113,10 @@ void BreakerBoard::retire(Context& ctx, Id breaker) {
   show(ctx);
 }
 
-void BreakerBoard::remove(Id breaker) { breakers_[breaker].reset(); }
+void BreakerBoard::remove(Id breaker) {
+  ORRERY_CHECK(breakers_[breaker] != nullptr, "a breaker that is on the board");
+  if (--breakers_[breaker]->users == 0) breakers_[breaker].reset();
+}
 
 void BreakerBoard::settle(Context& ctx, Kept& kept) {
   if (kept.is_retired) return kept.changes.clear();

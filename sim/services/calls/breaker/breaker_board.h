@@ -37,7 +37,7 @@ class BreakerBoard {
   // Others stand in for it from now on: calls that it has let through still end at it, but it is neither shown nor
   // shared, and keeps no timer and writes no Record any more.
   void retire(Context& ctx, Id breaker);
-  // One that is retired, and that nobody asks again: its Id may be given to another.
+  // A caller no longer needs a retired breaker. Once all its callers have said so, its Id may be reused.
   void remove(Id breaker);
 
   bool is_half_open(Id breaker) const { return breakers_[breaker]->breaker.state() == BreakerState::half_open; }
@@ -48,6 +48,7 @@ class BreakerBoard {
     Kept(const BreakerSettings& given, Instant made, NodeId whose) : settings(given), breaker(given, made), on(whose) {}
     BreakerSettings settings;
     bool is_retired = false;
+    std::int64_t users = 1;  // the callers that have added it and not removed it
     CircuitBreaker breaker;
     NodeId on;
     std::vector<BreakerChange> changes;  // not told yet
