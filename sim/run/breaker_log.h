@@ -1,13 +1,12 @@
-// When each circuit breaker opened and why, and when it closed again or let all through by order.
+// When each circuit breaker opened and why, and when it admitted all calls again.
 #pragma once
 
 #include <map>
-#include <utility>
 #include <vector>
 
 #include "core/sink.h"
 #include "run/result.h"
-#include "services/calls/breaker/reached_rates.h"
+#include "services/calls/breaker/breaker_history.h"
 
 namespace orrery {
 
@@ -20,14 +19,12 @@ class BreakerLog final : public Sink {
   const std::vector<BreakerFinding>& findings() const { return findings_; }
 
  private:
-  void on_event(const Record& event);
-  std::string callee_of(const Record& event) const;
+  void list(const BreakerPeriod& ended, const BreakerPeriod& begun);
 
   RunInfo info_;
-  ReachedRates reached_rates_;
+  BreakerHistory history_;
   std::vector<BreakerFinding> findings_;
-  // The findings that are not over, by the breaker's node and whom it is on.
-  std::map<std::pair<NodeId, NodeId>, std::size_t> open_;
+  std::map<BreakerHistory::Key, std::size_t> latest_;  // each breaker's latest finding
 };
 
 }  // namespace orrery

@@ -80,14 +80,13 @@ TEST_CASE("a breaker's states follow one another without a gap, and its counts a
   REQUIRE_FALSE(history.lanes().empty());
   bool opened = false;
   for (const BreakerLane& lane : history.lanes()) {
-    CHECK(lane.pieces.front().state == BreakerState::closed);
-    for (std::size_t i = 1; i < lane.pieces.size(); ++i) {
-      CHECK(lane.pieces[i - 1].to == lane.pieces[i].from);
-      CHECK(lane.pieces[i - 1].state != lane.pieces[i].state);
-      opened |= lane.pieces[i].state == BreakerState::open;
-      if (lane.pieces[i].state == BreakerState::half_open) CHECK(lane.pieces[i].calls == 0);
-      if (lane.pieces[i].state == BreakerState::open)
-        CHECK(lane.pieces[i].why.find("reached the threshold, 50%") != std::string::npos);
+    CHECK(lane.periods.front().state == BreakerState::closed);
+    for (std::size_t i = 1; i < lane.periods.size(); ++i) {
+      CHECK(lane.periods[i - 1].to == lane.periods[i].from());
+      CHECK(lane.periods[i - 1].state != lane.periods[i].state);
+      opened |= lane.periods[i].state == BreakerState::open;
+      if (lane.periods[i].state == BreakerState::open)
+        CHECK(lane.periods[i].why.find("reached the threshold, 50%") != std::string::npos);
     }
     std::size_t heard = 0;
     for (const CallCounts& counts : history.counts(lane.node)) heard += counts.heard;

@@ -8,6 +8,7 @@
 #include "core/context.h"
 #include "faults/fault_effects.h"
 #include "services/calls/call_events.h"
+#include "services/calls/caller_resets.h"
 #include "services/protocol/health_probe.h"
 #include "services/protocol/service_events.h"
 
@@ -62,12 +63,10 @@ using calls::kPoliciesSet;
 using orrery::kUpdatesRejected;
 
 // Endpoints, in peer. They begin as members in good health.
+using calls::kEndpointAdded;
+using calls::kEndpointRemoved;
 using orrery::kCheckFailed;
 using orrery::kCheckPassed;
-inline constexpr DomainEvent kEndpointAdded{"endpoint_added", Tone::serving, Weight::story,
-                                            "adds {peer} back to its endpoints"};
-inline constexpr DomainEvent kEndpointRemoved{"endpoint_removed", Tone::plain, Weight::story,
-                                              "removes {peer} from its endpoints"};
 
 // a: the weight by which it gets its share of the calls from now on.
 inline constexpr DomainEvent kEndpointWeighed{"endpoint_weighed", Tone::plain, Weight::story,

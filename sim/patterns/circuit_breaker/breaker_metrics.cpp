@@ -7,7 +7,6 @@
 #include "core/check.h"
 #include "faults/fault.h"
 #include "kit/node_kind.h"
-#include "services/calls/call_events.h"
 
 namespace orrery {
 
@@ -34,7 +33,8 @@ constexpr Metric kOfBreakers[] = {
     {.name = "breaker_open_time",
      .unit = MetricUnit::duration,
      .help = "Total time that circuit breakers spent open (rejecting calls), including when forced open. The times of "
-             "several breakers are added together. Counting stops when a breaker's node crashes",
+             "several breakers are added together. Counting stops when a crash, a policy update or an endpoint's "
+             "removal discards the breaker",
      .summary = "figure",
      .by_phase = "figure",
      .policy = "breaker",
@@ -59,18 +59,9 @@ constexpr Metric kOfBreakers[] = {
 constinit const MetricFamily breaker_metrics{"calls to services", has_all_policies, kOfBreakers,
                                              make_measure<BreakersMeasure>, true};
 
-namespace {
-
-constexpr CountedEvents kAdmittingOrProbing{calls::kBreakerProbing, calls::kBreakerClosed, calls::kBreakerDisabled,
-                                            calls::kBreakerMetricsOnly, calls::kBreakerReset};
-constexpr CountedEvents kOpening{calls::kBreakerOpened, calls::kBreakerReopened, calls::kBreakerOverdue,
-                                 calls::kBreakerForcedOpen};
-
-}  // namespace
-
 bool BreakersMeasure::reads(RecordKind kind, NameId name) const {
-  return kind == RecordKind::crashed ||
-         (kind == RecordKind::event && (kAdmittingOrProbing.contains(name) || kOpening.contains(name)));
+  if (kind == RecordKind::event) return std::ranges::count(BreakerHistory::events(), name, &Name::id) > 0;
+  return kind == RecordKind::crashed || kind == RecordKind::restarted;
 }
 
 void BreakersMeasure::on_start(const RunInfo& info) {
@@ -80,19 +71,11 @@ void BreakersMeasure::on_start(const RunInfo& info) {
 }
 
 void BreakersMeasure::on_record(const Record& record) {
-  if (record.kind == RecordKind::crashed) {
-    while (true) {
-      const auto found = open_since_.lower_bound({record.node, NodeId{0}});
-      if (found == open_since_.end() || found->first.first != record.node) break;
-      close(found->first, record.time);
-    }
-  } else if (kAdmittingOrProbing.contains(record.name)) {
-    close({record.node, record.peer}, record.time);
-    if (record.name == calls::kBreakerClosed.id()) closed_.add(record.time);
-  } else {
-    open_since_.try_emplace({record.node, record.peer}, record.time);
-    if (record.name == calls::kBreakerReopened.id()) reopened_.add(record.time);
-    if (record.name == calls::kBreakerOpened.id()) on_trip(record);
+  for (const BreakerHistory::Transition& transition : history_.follow(record)) {
+    if (transition.ended.is_open()) open_time_.add(transition.ended.from(), transition.ended.to);
+    if (transition.is_trip()) on_trip(transition.begun);
+    if (transition.is_reopening()) reopened_.add(record.time);
+    if (transition.is_recovery()) closed_.add(record.time);
   }
 }
 
@@ -107,11 +90,10 @@ void BreakersMeasure::on_fault(const Record& record, const FaultVictims& victims
   }
 }
 
-bool BreakersMeasure::concerns(const InForce& fault, const Record& trip) const {
-  if (trip.peer == kNoNode) return true;
-  const bool is_own = trip.c >= calls::kEndpointsOwn;
+bool BreakersMeasure::concerns(const InForce& fault, const BreakerPeriod& trip) const {
+  if (trip.callee == kNoNode) return true;
   const auto is_callee = [&](NodeId node) {
-    return is_own ? node == trip.peer : group_of_[index(node)] == group_of_[index(trip.peer)];
+    return trip.is_per_endpoint ? node == trip.callee : group_of_[index(node)] == group_of_[index(trip.callee)];
   };
   const auto has_callee = [&](const std::vector<NodeId>& nodes) {
     return std::any_of(nodes.begin(), nodes.end(), is_callee);
@@ -124,24 +106,17 @@ bool BreakersMeasure::concerns(const InForce& fault, const Record& trip) const {
          (has_caller(victims.from) && has_callee(victims.to)) || (has_callee(victims.from) && has_caller(victims.to));
 }
 
-void BreakersMeasure::on_trip(const Record& record) {
-  trips_.add(record.time);
+void BreakersMeasure::on_trip(const BreakerPeriod& trip) {
+  trips_.add(trip.from());
   std::optional<Instant> latest;
   for (const auto& [id, strikes] : faults_)
     for (const InForce& fault : strikes)
-      if (concerns(fault, record)) latest = std::max(latest.value_or(fault.since), fault.since);
+      if (concerns(fault, trip)) latest = std::max(latest.value_or(fault.since), fault.since);
   if (latest) {
-    time_to_trip_.add(record.time, (record.time - *latest).nanoseconds());
+    time_to_trip_.add(trip.from(), (trip.from() - *latest).nanoseconds());
   } else {
-    false_trips_.add(record.time);
+    false_trips_.add(trip.from());
   }
-}
-
-void BreakersMeasure::close(std::pair<NodeId, NodeId> breaker, Instant at) {
-  const auto open = open_since_.find(breaker);
-  if (open == open_since_.end()) return;
-  open_time_.add(open->second, at);
-  open_since_.erase(open);
 }
 
 std::optional<double> BreakersMeasure::figure(std::string_view metric, std::string_view statistic) const {
@@ -149,7 +124,8 @@ std::optional<double> BreakersMeasure::figure(std::string_view metric, std::stri
   if (metric == "false_trips") return false_trips_.total();
   if (metric == "breaker_open_time") {
     Duration total = open_time_.total();
-    for (const auto& [breaker, since] : open_since_) total += window().overlap(since, end());
+    for (const auto& [breaker, period] : history_.current())
+      if (period.is_open()) total += window().overlap(period.from(), end());
     return static_cast<double>(total.nanoseconds());
   }
   if (metric == "reopening_rate") return quotient_of(reopened_.total(), reopened_.total() + closed_.total());

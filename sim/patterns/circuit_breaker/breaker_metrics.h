@@ -2,9 +2,9 @@
 #pragma once
 
 #include <map>
-#include <utility>
 
 #include "kit/measure.h"
+#include "services/calls/breaker/breaker_history.h"
 
 namespace orrery {
 
@@ -26,14 +26,13 @@ class BreakersMeasure final : public Measure {
     bool is_isolation = false;  // it cuts its victims off from everybody
     Instant since;
   };
-  void on_trip(const Record& record);
+  void on_trip(const BreakerPeriod& trip);
   // Whether the fault is one of whom the breaker is on, or lies between the two.
-  bool concerns(const InForce& fault, const Record& trip) const;
-  void close(std::pair<NodeId, NodeId> breaker, Instant at);
+  bool concerns(const InForce& fault, const BreakerPeriod& trip) const;
 
   std::vector<std::uint32_t> group_of_;                      // by node
   std::map<NameId, std::vector<InForce>> faults_;            // by the fault's id, the earliest strike first
-  std::map<std::pair<NodeId, NodeId>, Instant> open_since_;  // by the breaker's node and whom it is on
+  BreakerHistory history_;
   Count trips_{window()}, false_trips_{window()}, reopened_{window()}, closed_{window()};
   Periods open_time_{window()};  // that have ended
   Samples time_to_trip_{window()};

@@ -135,7 +135,10 @@ TEST_CASE("the reopening rate is of all verdicts of probes, and undefined where 
   HandMadeRun run = run_of_calls();
   trip(run);
   CHECK(!rate(run));
-  for (int i = 0; i < 3; ++i) run.at(4_s).event(0, "breaker_reopened", 10, 5, NodeId{2});
-  run.at(5_s).event(0, "breaker_closed", 10, 2, NodeId{2});
+  for (const Name verdict : {calls::kBreakerReopened.name, calls::kBreakerOverdue.name, calls::kBreakerReopened.name,
+                             calls::kBreakerClosed.name}) {
+    run.at(4_s).event(0, "breaker_probing", 10, 5, NodeId{2});
+    run.event(0, verdict, 10, 5, NodeId{2});
+  }
   CHECK(rate(run) == 0.75);
 }

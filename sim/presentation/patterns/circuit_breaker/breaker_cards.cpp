@@ -16,14 +16,14 @@ namespace {
 // One breaker at one moment.
 struct BreakerView {
   NodeId caller = kNoNode;
-  gui::BreakerPhase phase = {};
+  BreakerPeriod phase = {};
   std::int64_t trips = 0, reopenings = 0;
   std::span<const gui::BreakerLog::Calls::Entry> window = {};
   std::int64_t calls = 0, failed = 0, slow = 0, late = 0;
   RecordId opened{};  // the latest opening, if it is among the last few changes
 
   LinkNote::Switch position() const {
-    if (phase.state == BreakerState::open || phase.state == BreakerState::forced_open) return LinkNote::Switch::open;
+    if (phase.is_open()) return LinkNote::Switch::open;
     return phase.state == BreakerState::half_open ? LinkNote::Switch::half_open : LinkNote::Switch::closed;
   }
   bool is_closed() const { return position() == LinkNote::Switch::closed; }
@@ -31,10 +31,10 @@ struct BreakerView {
     return is_closed() ? Ink::quiet : position() == LinkNote::Switch::open ? Ink::refusing : Ink::undecided;
   }
   std::string evidence() const {
-    if (phase.change.name == calls::kBreakerOverdue.id()) return "the probes took too long";
+    if (phase.began.name == calls::kBreakerOverdue.id()) return "the probes took too long";
     if (late > 0) return phrase::count(late, "late answer") + " to old calls counted as probes";
     return fmt::format("{} of {} {}", std::max(failed, slow),
-                       phrase::count(calls, phase.countsProbes ? "probe" : "call"),
+                       phrase::count(calls, phase.counts_probes() ? "probe" : "call"),
                        slow <= failed ? "failed"
                        : slow == 1    ? "was slow"
                                       : "were slow");
@@ -85,14 +85,14 @@ class BreakerCards final : public Contributor {
     const bool is_shared = settings.per == BreakerPer::caller && !model_.log(caller, kNoNode).recorded.is_empty();
     const gui::BreakerLog& log =
         model_.log(caller, is_shared || endpoint != kNoNode ? endpoint : link.to->nodes.front());
-    BreakerView view{caller, log.phases.at(now), log.trips.at(now), log.reopenings.at(now)};
-    for (const auto& [event, phase] : log.phases.last(3, now))
+    BreakerView view{caller, log.periods.at(now), log.trips.at(now), log.reopenings.at(now)};
+    for (const auto& [event, phase] : log.periods.last(3, now))
       if (phase.state == BreakerState::open) view.opened = event;
-    const Record& change = view.phase.change;
+    const Record& change = view.phase.began;
     const bool is_open = view.phase.state == BreakerState::open;
-    const std::int64_t size = view.phase.countsProbes ? settings.half_open_calls
-                              : settings.window_time  ? kCellsMax
-                                                      : settings.window_calls;
+    const std::int64_t size = view.phase.counts_probes() ? settings.half_open_calls
+                              : settings.window_time     ? kCellsMax
+                                                         : settings.window_calls;
     view.window = is_open ? log.window(change.a, change.id) : log.window(size, now);
     for (const auto& [event, call] : view.window) {
       ++view.calls;
@@ -144,19 +144,19 @@ class BreakerCards final : public Contributor {
       return text;
     const BreakerSettings& settings = link.settings;
     const double wait =
-        std::min(settings.wait_open.seconds() * std::pow(settings.wait_open_factor, view.phase.reopenings),
+        std::min(settings.wait_open.seconds() * std::pow(settings.wait_open_factor, view.phase.probings),
                  settings.wait_open_cap.value_or(Duration::max()).seconds());
-    const double left = wait - (frame.time - view.phase.change.time).seconds();
+    const double left = wait - (frame.time - view.phase.from()).seconds();
     return left > 0 ? fmt::format("{}, probes in {:.1f} s", text, std::max(0.1, left)) : text + ", next call probes";
   }
 
   // What follows "The breaker"; empty while it is closed and all is well.
   static std::string predicate(const BreakerView& view, const BreakerSettings& settings, Instant time) {
     constexpr Duration kNews = Duration::seconds(2);
-    const Duration age = time - view.phase.change.time;
+    const Duration age = time - view.phase.from();
     switch (view.phase.state) {
       case BreakerState::open:
-        return fmt::format("is open{}: {}", view.phase.countsProbes ? " again" : "", view.evidence());
+        return fmt::format("is open{}: {}", view.phase.counts_probes() ? " again" : "", view.evidence());
       case BreakerState::half_open:
         return age > kNews ? fmt::format("has been half-open for {}, waiting for probes", phrase::duration(age))
                            : "is half-open: a few probes test for recovery";
@@ -165,7 +165,7 @@ class BreakerCards final : public Contributor {
       case BreakerState::metrics_only: return "only measures and lets every call through";
       case BreakerState::closed: break;
     }
-    if (view.phase.change.name == calls::kBreakerClosed.id() && age < kNews)
+    if (view.phase.began.name == calls::kBreakerClosed.id() && age < kNews)
       return "has closed again: enough probes succeeded";
     if (view.failed + view.slow == 0) return {};
     const bool is_below =
@@ -239,7 +239,7 @@ class BreakerCards final : public Contributor {
     content.links.insert(content.links.begin(), link_note(breakers, frame));
     if (!is_subject && worst.is_closed()) return;
     // These rejections date from before the breaker let calls through again.
-    if (worst.position() != LinkNote::Switch::open && activity.from < worst.phase.change.time)
+    if (worst.position() != LinkNote::Switch::open && activity.from < worst.phase.from())
       std::erase_if(content.conditions, [&](const Condition& one) {
         return one.rank == Condition::Rank::failing && one.group == link.from->name;
       });
@@ -266,7 +266,7 @@ class BreakerCards final : public Contributor {
       if (view.position() != LinkNote::Switch::open)
         std::erase_if(card.parts, [](const Part& part) { return part.label.fact == Fact::failing_fast; });
       if (!is_small(input_.system)) return;
-      if ((view.calls > 0 || view.phase.countsProbes) && (is_subject || !view.is_closed()))
+      if ((view.calls > 0 || view.phase.counts_probes()) && (is_subject || !view.is_closed()))
         put_first(card, window_part(view, link.settings, (nodes.size() > 1 ? "one breaker: " : "") + prefix));
       std::int64_t trips = 0, reopenings = 0;
       for (const NodeId node : nodes) {
@@ -327,8 +327,8 @@ class BreakerCards final : public Contributor {
     const bool is_past = what.empty() && worst.opened != RecordId{};
     if (is_past) {
       const BreakerView then = view_of(link, worst.caller, endpoint, worst.opened);
-      what = fmt::format("{} at {}, because {}. It is closed now", then.phase.countsProbes ? "reopened" : "opened",
-                         phrase::instant(then.phase.change.time), then.evidence());
+      what = fmt::format("{} at {}, because {}. It is closed now", then.phase.counts_probes() ? "reopened" : "opened",
+                         phrase::instant(then.phase.from()), then.evidence());
       brief = what.substr(0, what.find(',')) + ", and is closed now";
     }
     if (what.empty() && is_ignoring_slowness(worst, link.settings))

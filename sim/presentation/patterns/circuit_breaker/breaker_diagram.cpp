@@ -22,7 +22,7 @@ class BreakerDiagram final : public RecordedDiagram {
 
  private:
   enum class Outcome : std::uint8_t { succeeded, slow, failed, rejected };
-  using Phase = gui::BreakerPhase;
+  using Phase = BreakerPeriod;
   using Entry = gui::BreakerLog::Calls::Entry;
 
   const gui::BreakerLog& log() const { return model_.log(caller_, target_.nodes.front()); }
@@ -53,9 +53,9 @@ void BreakerDiagram::read_model() {
 }
 
 void BreakerDiagram::draw(Canvas& canvas, RecordId now) const {
-  const Phase phase = log().phases.at(now);
+  const Phase phase = log().periods.at(now);
   canvas.title(fmt::format("The circuit breaker of {} is {}{}", name_of(caller_), breaker_state_text(phase.state),
-                           phase.change.time == Instant{} ? "" : " since " + time_text(phase.change.time)));
+                           phase.from() == Instant{} ? "" : " since " + time_text(phase.from())));
   draw_path(canvas, phase, now);
   draw_states(canvas, phase);
   draw_window(canvas, phase, now);
@@ -76,7 +76,7 @@ void BreakerDiagram::draw_path(Canvas& canvas, const Phase& phase, RecordId now)
                         .lines = {{fmt::format("{}, {} failed", counted(sent, "call"), log().failures.at(now))}},
                         .subject = {.node = target_.nodes.front()}});
   // A switch, as in a circuit diagram: current flows while it is closed.
-  const bool is_open = phase.state == BreakerState::open || phase.state == BreakerState::forced_open;
+  const bool is_open = phase.is_open();
   const bool is_probing = phase.state == BreakerState::half_open;
   const double y = kCaller.centre().y + 8;
   const Point hinge{290, y}, contact{350, y};
@@ -116,7 +116,8 @@ void BreakerDiagram::draw_states(Canvas& canvas, const Phase& phase) const {
 }
 
 void BreakerDiagram::draw_window(Canvas& canvas, const Phase& phase, RecordId now) const {
-  const auto size = static_cast<std::size_t>(phase.countsProbes ? settings_.half_open_calls : settings_.window_calls);
+  const auto size =
+      static_cast<std::size_t>(phase.counts_probes() ? settings_.half_open_calls : settings_.window_calls);
   const auto window = log().window(static_cast<std::int64_t>(size), now);
   const auto count = [&](Outcome outcome) {
     return std::ranges::count(window, outcome, [&](const Entry& call) { return outcome_of(call.value); });
@@ -126,7 +127,7 @@ void BreakerDiagram::draw_window(Canvas& canvas, const Phase& phase, RecordId no
       {0, 224, kWidth},
       fmt::format(
           "{}: {}{}",
-          phase.countsProbes ? "Probe calls" : fmt::format("Sliding window of {} calls, oldest first", size),
+          phase.counts_probes() ? "Probe calls" : fmt::format("Sliding window of {} calls, oldest first", size),
           window.empty() ? "no result yet" : fmt::format("{} of {} failed", count(Outcome::failed), window.size()),
           slow > 0 ? fmt::format(", {} more were slow", slow) : ""));
   draw_calls(canvas, 246, window.last(std::min(window.size(), kCallCellsMax)), std::min(size, kCallCellsMax));

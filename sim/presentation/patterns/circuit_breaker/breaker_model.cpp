@@ -1,7 +1,6 @@
 #include "presentation/patterns/circuit_breaker/breaker_model.h"
 
 #include <algorithm>
-#include <iterator>
 
 #include "services/calls/call_events.h"
 
@@ -9,26 +8,9 @@ namespace orrery::gui {
 
 namespace {
 
-using run_file::Event;
-
-struct Change {
-  Name event;
-  BreakerState to;
-  bool isOrdered = false;
-};
-constexpr Change kChanges[] = {{calls::kBreakerOpened, BreakerState::open},
-                               {calls::kBreakerProbing, BreakerState::half_open},
-                               {calls::kBreakerReopened, BreakerState::open},
-                               {calls::kBreakerOverdue, BreakerState::open},
-                               {calls::kBreakerClosed, BreakerState::closed},
-                               {calls::kBreakerForcedOpen, BreakerState::forced_open, true},
-                               {calls::kBreakerDisabled, BreakerState::disabled, true},
-                               {calls::kBreakerMetricsOnly, BreakerState::metrics_only, true},
-                               {calls::kBreakerReset, BreakerState::closed, true}};
-
 std::vector<Name> breakerEvents() {
-  std::vector<Name> events{calls::kBreakerReached, calls::kBreakerHeard, calls::kBreakerRefused, calls::kPoliciesSet};
-  for (const Change& one : kChanges) events.push_back(one.event);
+  std::vector<Name> events = BreakerHistory::events();
+  events.insert(events.end(), {calls::kBreakerHeard, calls::kBreakerRefused});
   return events;
 }
 
@@ -40,59 +22,28 @@ BreakerModel::BreakerModel(const run_file::RunFile& file)
       feed_(file, breakerEvents(), {RecordKind::crashed, RecordKind::restarted}),
       counts_(file.info().nodes.size()) {}
 
-BreakerLane& BreakerModel::laneOf(const Record& record) {
-  std::string on;
-  const auto& nodes = file_.info().nodes;
-  if (index(record.peer) < nodes.size())
-    on = record.c >= calls::kEndpointsOwn ? nodes[index(record.peer)].name : nodes[index(record.peer)].group;
-  const auto known = std::find_if(lanes_.begin(), lanes_.end(),
-                                  [&](const BreakerLane& lane) { return lane.node == record.node && lane.on == on; });
-  if (known != lanes_.end()) return *known;
-  const auto place =
-      std::find_if(lanes_.begin(), lanes_.end(), [&](const BreakerLane& lane) { return lane.node > record.node; });
-  return *lanes_.insert(place, BreakerLane{record.node, on, {{Instant::start(), Instant::max()}}});
+void BreakerModel::add(const BreakerHistory::Transition& transition) {
+  const BreakerPeriod& begun = transition.begun;
+  BreakerLog& breaker = logs_[{begun.node, begun.callee}];
+  breaker.periods.set(begun.began.id, begun);
+  if (transition.is_trip()) breaker.trips.add(begun.began.id);
+  if (transition.is_reopening()) breaker.reopenings.add(begun.began.id);
+  addToLane(begun);
 }
 
-void BreakerModel::change(const Event& event) {
-  const Record& record = event.record;
-  // New policies come with new breakers.
-  const bool isReplaced = record.name == calls::kPoliciesSet.id() && record.c != 0;
-  if (record.kind != RecordKind::event || isReplaced)
-    for (auto& [key, one] : logs_)
-      if (key.first == record.node) one.phases.set(record.id, {BreakerState::closed, record, record.id});
-  for (BreakerLane& lane : lanes_) {
-    if (lane.node != record.node) continue;
-    // A breaker is lost with its node's memory.
-    if (record.kind == RecordKind::crashed || isReplaced) lane.pieces.back().to = record.time;
-    if (record.kind == RecordKind::restarted || isReplaced)
-      lane.pieces.push_back({record.time, Instant::max(), BreakerState::closed, record.id});
-  }
-  if (record.kind != RecordKind::event) return;
-  reachedRates_.follow(record);
-  const auto found = std::find_if(std::begin(kChanges), std::end(kChanges),
-                                  [&](const Change& one) { return one.event.id() == record.name; });
-  if (found == std::end(kChanges)) return;
-  BreakerLog& breaker = logs_[{record.node, record.peer}];
-  BreakerPhase& phase = breaker.phases.change(record.id);
-  if (found->to == BreakerState::open) (phase.countsProbes ? breaker.reopenings : breaker.trips).add(record.id);
-  // An open breaker keeps the window that opened it.
-  if (found->to == BreakerState::open)
-    phase = {found->to, record, phase.windowBegan, phase.countsProbes, phase.countsProbes ? phase.reopenings + 1 : 0};
-  else
-    phase = {found->to, record, record.id, found->to == BreakerState::half_open, phase.reopenings};
-  BreakerLane& lane = laneOf(record);
-  if (lane.pieces.back().to == Instant::max()) lane.pieces.back().to = record.time;
-  BreakerPiece& piece = lane.pieces.emplace_back();
-  piece.from = record.time;
-  piece.to = Instant::max();
-  piece.state = found->to;
-  piece.event = record.id;
-  if (found->isOrdered) piece.why = "by admin command";
-  if (found->isOrdered || piece.state == BreakerState::half_open) return;
-  piece.calls = record.a;
-  piece.failed = record.b;
-  piece.slow = record.c % calls::kEndpointsOwn;
-  if (piece.state == BreakerState::open) piece.why = reachedRates_.text(record).value_or("");
+// A breaker gets a lane with the first change of its state.
+void BreakerModel::addToLane(const BreakerPeriod& begun) {
+  const std::string on = begun.target(file_.info().nodes);
+  auto lane = std::ranges::find_if(lanes_, [&](const auto& one) { return one.node == begun.node && one.on == on; });
+  const auto append = [&](const BreakerPeriod& period) {
+    lane->periods.back().to = std::min(lane->periods.back().to, period.from());
+    if (period.cause != BreakerPeriod::Cause::crash) lane->periods.push_back(period);
+  };
+  if (lane != lanes_.end()) return append(begun);
+  if (begun.state == BreakerState::closed) return;
+  lane = lanes_.insert(std::ranges::upper_bound(lanes_, begun.node, {}, &BreakerLane::node),
+                       {begun.node, on, {BreakerPeriod()}});
+  for (const auto& [event, period] : log(begun.node, begun.callee).periods.until(begun.began.id)) append(period);
 }
 
 void BreakerModel::count(const Record& record) {
@@ -106,9 +57,9 @@ void BreakerModel::count(const Record& record) {
     breaker.rejections.add(record.id);
     return breaker.calls.set(record.id, {.isRejected = true});
   }
-  const BreakerPhase phase = breaker.phases.latest();
+  const BreakerPeriod& period = history_.add({record.node, record.peer});
   BreakerCall call{Duration::nanoseconds(record.b), record.a != 0};
-  call.isLate = phase.state == BreakerState::half_open && record.time - call.took < phase.change.time;
+  call.isLate = period.state == BreakerState::half_open && record.time - call.took < period.from();
   ++here.heard;
   breaker.recorded.set(record.id, call);
   breaker.calls.set(record.id, call);
@@ -118,10 +69,13 @@ void BreakerModel::count(const Record& record) {
 }
 
 bool BreakerModel::readOn(std::size_t events, const std::function<void(const Record&)>& onRead) {
-  return feed_.read(events, [&](const Event& event) {
-    const NameId name = event.record.name;
-    name == calls::kBreakerHeard.id() || name == calls::kBreakerRefused.id() ? count(event.record) : change(event);
-    if (onRead && name != calls::kPoliciesSet.id()) onRead(event.record);
+  return feed_.read(events, [&](const run_file::Event& event) {
+    const Record& record = event.record;
+    const bool isCall = record.name == calls::kBreakerHeard.id() || record.name == calls::kBreakerRefused.id();
+    if (isCall) count(record);
+    const std::vector<BreakerHistory::Transition> transitions = history_.follow(record);
+    for (const BreakerHistory::Transition& transition : transitions) add(transition);
+    if (onRead && (isCall || !transitions.empty() || record.kind != RecordKind::event)) onRead(record);
   });
 }
 
@@ -132,7 +86,7 @@ const BreakerLog& BreakerModel::log(NodeId node, NodeId peer) const {
 }
 
 std::span<const BreakerLog::Calls::Entry> BreakerLog::window(std::int64_t size, RecordId now) const {
-  const std::size_t known = recorded.until(now).size() - recorded.until(phases.at(now).windowBegan).size();
+  const std::size_t known = recorded.until(now).size() - recorded.until(periods.at(now).window_began).size();
   return recorded.last(std::min(static_cast<std::size_t>(size), known), now);
 }
 

@@ -10,25 +10,14 @@
 
 #include "presentation/patterns/diagrams/timeline.h"
 #include "presentation/record_feed.h"
-#include "services/calls/breaker/breaker_state.h"
-#include "services/calls/breaker/reached_rates.h"
+#include "services/calls/breaker/breaker_history.h"
 
 namespace orrery::gui {
-
-struct BreakerPiece {
-  Instant from;
-  Instant to;  // Instant::max(): still so
-  BreakerState state = BreakerState::closed;
-  RecordId event = {};  // which began it; 0: it began closed
-  // In its window at that change; none while it probes, since those would be of before it opened, and by order.
-  std::int64_t calls = 0, failed = 0, slow = 0;
-  std::string why = {};  // "the failure rate, 62%, reached the threshold, 50%", "by order"; may be empty
-};
 
 struct BreakerLane {
   NodeId node = kNoNode;  // whose breaker
   std::string on;         // "database", an endpoint's name, or empty: on several groups
-  std::vector<BreakerPiece> pieces;
+  std::vector<BreakerPeriod> periods;
 };
 
 struct CallCounts {
@@ -41,18 +30,10 @@ struct BreakerCall {
   bool isLate = false;  // it was sent before the half-open period in which it counts
 };
 
-struct BreakerPhase {
-  BreakerState state = BreakerState::closed;
-  Record change = {};  // which began it
-  RecordId windowBegan{};
-  bool countsProbes = false;    // the window is that of the latest half-open period
-  std::int64_t reopenings = 0;  // since it was closed
-};
-
 // One breaker, call by call.
 struct BreakerLog {
   using Calls = picture::diagrams::Timeline<BreakerCall>;
-  picture::diagrams::Timeline<BreakerPhase> phases;
+  picture::diagrams::Timeline<BreakerPeriod> periods;
   Calls recorded;  // those that it let through
   Calls calls;     // those and the rejected ones
   picture::diagrams::Tally failures, rejections;
@@ -82,14 +63,14 @@ class BreakerModel {
 
  private:
   void count(const Record& record);
-  void change(const run_file::Event& event);
-  BreakerLane& laneOf(const Record& record);
+  void add(const BreakerHistory::Transition& transition);
+  void addToLane(const BreakerPeriod& begun);
 
   const run_file::RunFile& file_;
   Duration bucket_;
   picture::RecordFeed feed_;
-  ReachedRates reachedRates_;
-  std::map<std::pair<NodeId, NodeId>, BreakerLog> logs_;
+  BreakerHistory history_;
+  std::map<BreakerHistory::Key, BreakerLog> logs_;
   std::vector<BreakerLane> lanes_;
   std::vector<std::vector<CallCounts>> counts_;  // by node
 };

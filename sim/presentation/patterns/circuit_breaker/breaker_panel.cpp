@@ -43,12 +43,12 @@ class BreakerPanel final : public PanelSource {
       Lane& lane = all.emplace_back(node_lane(file_, breaker.node, has_counts ? height : 50));
       lane.caption_y = 39;
       lane.legend = {{breaker.on.empty() ? "on its targets" : fmt::format("on {}", breaker.on)}};
-      for (const gui::BreakerPiece& piece : breaker.pieces) {
+      for (const BreakerPeriod& piece : breaker.periods) {
         const Standing standing = calls::kBreakerStates[static_cast<std::size_t>(piece.state)].standing;
         const std::string word(breaker_state_text(piece.state));
-        if (Shape* shape = axis.add_state(lane, piece.from, piece.to, kStates, standing, word)) {
+        if (Shape* shape = axis.add_state(lane, piece.from(), piece.to, kStates, standing, word)) {
           shape->tip = describe(piece);
-          shape->event = event_or_none(piece.event);
+          shape->event = event_or_none(piece.began.id);
         }
       }
       add_outages(lane, axis, outages_.of(breaker.node), kStates);
@@ -76,44 +76,49 @@ class BreakerPanel final : public PanelSource {
     if (lane >= breakers_.size()) return {};
     const gui::BreakerLane& breaker = breakers_[lane];
     const std::vector<gui::CallCounts>& counts = model_.counts(breaker.node);
-    const gui::BreakerPiece* piece = piece_at(breaker, time);
+    const BreakerPeriod* piece = piece_at(breaker, time);
     if (piece == nullptr || counts.empty()) return {state_at(breaker, time)};
     const auto bucket = static_cast<std::size_t>(time.since_start() / model_.bucket());
     const gui::CallCounts& here = counts[std::min(bucket, counts.size() - 1)];
     return {fmt::format("{}\nin {}: {} succeeded, {} failed, {} rejected", describe(*piece), to_text(model_.bucket()),
                         here.heard - here.failed, here.failed, here.refused),
-            event_or_none(piece->event)};
+            event_or_none(piece->began.id)};
   }
 
  private:
   static constexpr Band kStates{6, 22};
 
-  // The history has lanes only for breakers that changed their state.
+  // The model has lanes only for breakers that changed their state.
   gui::BreakerLane always_closed(NodeId node) const {
-    gui::BreakerLane lane{node, {}, {{Instant::start(), Instant::max()}}};
+    gui::BreakerLane lane{node, {}, {BreakerPeriod()}};
     for (const gui::Outage& outage : outages_.of(node)) {
       if (outage.kind == gui::Outage::Kind::paused) continue;
-      lane.pieces.back().to = outage.from;
-      if (outage.to != Instant::max()) lane.pieces.push_back({outage.to, Instant::max()});
+      lane.periods.back().to = outage.from;
+      if (outage.to != Instant::max()) lane.periods.emplace_back().began.time = outage.to;
     }
     return lane;
   }
 
-  static const gui::BreakerPiece* piece_at(const gui::BreakerLane& breaker, Instant time) {
-    const auto piece = std::ranges::upper_bound(breaker.pieces, time, {}, &gui::BreakerPiece::to);
-    return piece != breaker.pieces.end() && piece->from <= time ? &*piece : nullptr;
+  static const BreakerPeriod* piece_at(const gui::BreakerLane& breaker, Instant time) {
+    const auto piece = std::ranges::upper_bound(breaker.periods, time, {}, &BreakerPeriod::to);
+    return piece != breaker.periods.end() && piece->from() <= time ? &*piece : nullptr;
   }
 
-  static std::string describe(const gui::BreakerPiece& piece) {
+  static std::string describe(const BreakerPeriod& piece) {
     std::string text(breaker_state_text(piece.state));
-    text += piece.from == Instant::start() ? " since the start" : " since " + gui::instantText(piece.from);
-    if (piece.calls > 0) text += fmt::format(": {} of {} calls failed", piece.failed, piece.calls);
-    if (piece.slow > 0) text += fmt::format(", {} were slow", piece.slow);
+    text += piece.from() == Instant::start() ? " since the start" : " since " + gui::instantText(piece.from());
+    // The counts of a half-open breaker date from before it opened.
+    if (const Record& event = piece.began;
+        piece.cause == BreakerPeriod::Cause::rule && piece.state != BreakerState::half_open && event.a > 0) {
+      text += fmt::format(": {} of {} calls failed", event.b, event.a);
+      if (const std::int64_t slow = event.c % calls::kEndpointsOwn; slow > 0)
+        text += fmt::format(", {} were slow", slow);
+    }
     return piece.why.empty() ? text : text + "; " + piece.why;
   }
 
   static std::string state_at(const gui::BreakerLane& breaker, Instant time) {
-    const gui::BreakerPiece* piece = piece_at(breaker, time);
+    const BreakerPeriod* piece = piece_at(breaker, time);
     return piece == nullptr ? "down" : describe(*piece);
   }
 

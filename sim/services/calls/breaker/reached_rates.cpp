@@ -9,7 +9,7 @@ namespace orrery {
 
 namespace {
 
-constexpr double kMillion = 1e6;
+constexpr double kMillionths = 1e6;
 
 // "62%", "86.7%"
 std::string percent_text(double share) {
@@ -37,7 +37,7 @@ std::optional<std::string> ReachedRates::text(const Record& opening) const {
     const auto share = static_cast<double>(reached.b) / static_cast<double>(opening.a);
     text += fmt::format("{}the {} rate, {}, reached the threshold, {}", text.empty() ? "" : " and ",
                         reached.a == calls::kSlowRate ? "slow-call" : "failure", percent_text(share),
-                        percent_text(static_cast<double>(reached.c) / kMillion));
+                        percent_text(static_cast<double>(reached.c) / kMillionths));
   }
   if (text.empty()) return std::nullopt;
   return text;

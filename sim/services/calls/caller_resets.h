@@ -1,0 +1,23 @@
+// Besides a crash, two things make a caller discard its breakers and ejections. Neither has a Record for each of them.
+#pragma once
+
+#include "core/record.h"
+#include "services/calls/call_events.h"
+
+namespace orrery::calls {
+
+// An operator changes a proxy's endpoints. peer: the endpoint.
+inline constexpr DomainEvent kEndpointAdded{"endpoint_added", Tone::serving, Weight::story,
+                                            "adds {peer} back to its endpoints"};
+inline constexpr DomainEvent kEndpointRemoved{"endpoint_removed", Tone::plain, Weight::story,
+                                              "removes {peer} from its endpoints"};
+
+// The node restarts the callers whose policies have changed. If it has a breaker, it restarts all of them.
+inline bool is_policy_update(const Record& record) { return record.name == kPoliciesSet.id() && record.c != 0; }
+
+// The node forgets all that it has learnt about the endpoint `peer`.
+inline bool is_endpoint_removal(const Record& record) {
+  return record.name == kEndpointRemoved.id() || record.name == kHostUnlisted.id();
+}
+
+}  // namespace orrery::calls
