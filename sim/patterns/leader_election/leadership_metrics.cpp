@@ -66,34 +66,17 @@ bool LeadershipMeasure::reads(RecordKind kind, NameId name) const {
 }
 
 void LeadershipMeasure::on_record(const Record& record) {
-  if (record.kind == RecordKind::crashed) return stop_leading(record.node, record.time);
   if (record.kind == RecordKind::event) return on_event(record);
-  on_role(record);
+  const std::optional<LeaderHistory::Period> ended = history_.follow(record, kLeader);
+  if (!ended) return;
+  if (ended->leaders != 1) (ended->leaders == 0 ? leaderless_ : split_brain_).add(ended->began.time, record.time);
+  if (ended->leaders < history_.current().leaders) elections_.add(record.time);
+  if (ended->leaders == 0) election_time_.add(record.time, (record.time - ended->began.time).nanoseconds());
 }
 
-void LeadershipMeasure::on_role(const Record& record) {
-  const bool leads_now = NameId{static_cast<std::uint32_t>(record.a)} == kLeader.id();
-  if (!leads_now) return stop_leading(record.node, record.time);
-
-  if (index(record.node) >= leads_.size()) leads_.resize(index(record.node) + 1);
-  if (leads_[index(record.node)]) return;
-  leads_[index(record.node)] = true;
-  elections_.add(record.time);
-  if (leaders_ == 0) election_time_.add(record.time, (record.time - lost_).nanoseconds());
-  count_leaders(record.time, 1);
-}
-
-void LeadershipMeasure::count_leaders(Instant when, std::int64_t change) {
-  const Instant since = std::exchange(counted_to_, when);
-  if (leaders_ != 1) (leaders_ == 0 ? leaderless_ : split_brain_).add(since, when);
-  leaders_ += change;
-}
-
-void LeadershipMeasure::stop_leading(NodeId node, Instant when) {
-  if (index(node) >= leads_.size() || !leads_[index(node)]) return;
-  leads_[index(node)] = false;
-  count_leaders(when, -1);
-  if (leaders_ == 0) lost_ = when;
+double LeadershipMeasure::length_of(const Periods& ended, bool counts_current) const {
+  const Duration current = counts_current ? window().overlap(history_.current().began.time, end()) : Duration();
+  return static_cast<double>((ended.total() + current).nanoseconds());
 }
 
 void LeadershipMeasure::on_event(const Record& record) {
@@ -110,8 +93,8 @@ void LeadershipMeasure::on_event(const Record& record) {
 }
 
 std::optional<double> LeadershipMeasure::figure(std::string_view metric, std::string_view statistic) const {
-  if (metric == "leaderless_time") return static_cast<double>(leaderless_.total().nanoseconds());
-  if (metric == "split_brain_time") return static_cast<double>(split_brain_.total().nanoseconds());
+  if (metric == "leaderless_time") return length_of(leaderless_, history_.leaders().empty());
+  if (metric == "split_brain_time") return length_of(split_brain_, history_.leaders().size() > 1);
   if (metric == "elections") return elections_.total();
   if (metric == "campaigns") return campaigns_.total();
   if (metric == "split_votes") return split_votes_.total();

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "kit/measure.h"
+#include "services/election/leader_history.h"
 
 namespace orrery {
 
@@ -14,21 +15,16 @@ class LeadershipMeasure final : public Measure {
 
   bool reads(RecordKind kind, NameId name) const override;
   void on_record(const Record& record) override;
-  void on_finish() override { count_leaders(end(), 0); }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
   Histogram histogram(std::string_view) const override { return election_time_.summary(); }
 
  private:
-  void on_role(const Record& record);
   void on_event(const Record& record);
-  void stop_leading(NodeId node, Instant when);
-  void count_leaders(Instant when, std::int64_t change);
+  // The length of the periods that have ended, and of the current one if it counts.
+  double length_of(const Periods& ended, bool counts_current) const;
 
-  std::vector<bool> leads_;  // by node, as far as one was needed
-  std::int64_t leaders_ = 0;
-  Instant counted_to_;
+  LeaderHistory history_;
   Periods leaderless_{window()}, split_brain_{window()};
-  Instant lost_;             // when the last leader was lost; the start of the run before the first
   Count elections_{window()}, campaigns_{window()}, split_votes_{window()};
   Samples election_time_{window()};
   std::int64_t latest_campaign_ = 0;  // its term; 0 before the first

@@ -14,9 +14,11 @@ constexpr std::int64_t kElectionsPerVacancy = 2;
 // An event can tell the membership of so many nodes.
 constexpr std::size_t kMemberBits = 63;
 
-bool is_leading_role(const NodeKind& kind, std::int64_t role) {
-  const auto field = std::ranges::find(kind.fields, kRoleField.id(), &Field::id);
-  return field != kind.fields.end() && standing_of(*field, role) == Standing::in_charge;
+Word leading_role_of(const NodeKind& kind) {
+  for (const Field& field : kind.fields)
+    for (const Word& word : field.words)
+      if (field.name == kRoleField && word.standing == Standing::in_charge) return word;
+  return {kLeaderRole};
 }
 
 // Opens or closes a period, and keeps it if it was longer than the limit.
@@ -34,6 +36,7 @@ void follow_period(std::optional<LeaderWatch::Period>& open, bool holds, Instant
 LeaderWatch::LeaderWatch(const GroupSpec& group, LeaderRole leadership)
     : group_(group),
       leadership_(leadership),
+      leading_role_(leading_role_of(*group.kind)),
       set_size_(replica_set_nodes(group)),
       needed_(instances_needed(group)),
       is_running_(group.nodes.size()) {}
@@ -59,11 +62,7 @@ void LeaderWatch::take(const Record& record) {
   if (record.kind == RecordKind::event) return take_event(record);
   if (record.kind != RecordKind::state) return take_life_cycle(record);
   Post& post = post_of(record.node);
-  if (is_leading_role(*group_.kind, record.a))
-    post.leaders.insert(record.node);
-  else if (post.leaders.erase(record.node) == 0)
-    return;
-  update(post, record.time);
+  if (post.history.follow(record, leading_role_)) update(post, record.time);
 }
 
 void LeaderWatch::take_event(const Record& record) {
@@ -71,7 +70,7 @@ void LeaderWatch::take_event(const Record& record) {
     Post& post = posts_.try_emplace(record.a, Post{group_.nodes}).first->second;
     if (record.b < post.epoch) return;
     post.epoch = record.b;
-    post.leaders = {record.node};
+    post.history.appoint(record);
     return update(post, record.time);
   }
   if (group_.nodes.size() > kMemberBits || record.a < members_version_) return;
@@ -84,7 +83,7 @@ void LeaderWatch::take_life_cycle(const Record& record) {
   const bool stops = record.kind == RecordKind::crashed || record.kind == RecordKind::paused;
   is_running_[position_of(record.node)] = !stops;
   const auto follow = [&](Post& post) {
-    if (record.kind == RecordKind::crashed) post.leaders.erase(record.node);
+    post.history.follow(record, leading_role_);
     update(post, record.time);
     if (stops) note_attendance(post);
   };
@@ -151,14 +150,14 @@ bool LeaderWatch::works(NodeId leader, const Post& post) const {
 std::vector<NodeId> LeaderWatch::working_leaders() const {
   std::vector<NodeId> working;
   for (const auto& [number, post] : posts_)
-    for (const NodeId leader : post.leaders)
+    for (const NodeId leader : post.history.leaders())
       if (works(leader, post)) working.push_back(leader);
   return working;
 }
 
 void LeaderWatch::update(Post& post, Instant now) {
   std::vector<NodeId> working;
-  for (const NodeId leader : post.leaders) {
+  for (const NodeId leader : post.history.leaders()) {
     if (works(leader, post)) working.push_back(leader);
     if (working.size() == 2) break;
   }

@@ -10,6 +10,7 @@
 
 #include "kit/measure.h"
 #include "kit/node_kind.h"
+#include "services/election/leader_history.h"
 
 namespace orrery {
 
@@ -52,7 +53,7 @@ class LeaderWatch {
   // What needs a leader: a replica set, or a partition.
   struct Post {
     std::span<const NodeId> nodes;
-    std::set<NodeId> leaders = {};  // that believe so
+    LeaderHistory history = {};
     std::int64_t epoch = 0;
     std::optional<Period> vacancy = {}, rivalry = {};
   };
@@ -78,6 +79,7 @@ class LeaderWatch {
 
   const GroupSpec& group_;
   const LeaderRole leadership_;
+  const Word leading_role_;
   const std::size_t set_size_;
   const std::int64_t needed_;
   std::vector<bool> is_running_;          // by position

@@ -17,24 +17,6 @@ namespace {
 constexpr std::size_t kMostLeaseEvents = 2'000'000;
 constexpr std::size_t kMostNamed = 5;
 
-std::vector<Contest::Overlap> splitBrainsOf(const std::vector<NodeId>& nodes, const Ribbons& roles) {
-  // At one instant a leader that steps down comes before one that takes over.
-  std::vector<std::pair<Instant, int>> steps;
-  for (const NodeId node : nodes)
-    for (const RibbonPiece& piece : roles.of(node))
-      if (piece.standing == Standing::in_charge && piece.from < piece.to)
-        steps.insert(steps.end(), {{piece.from, 1}, {piece.to, -1}});
-  std::sort(steps.begin(), steps.end());
-  std::vector<Contest::Overlap> overlaps;
-  int leaders = 0;
-  for (const auto& [time, step] : steps) {
-    leaders += step;
-    if (step > 0 && leaders == 2) overlaps.push_back({time, Instant::max()});
-    if (step < 0 && leaders == 1) overlaps.back().to = time;
-  }
-  return overlaps;
-}
-
 template <class Text>
 std::string namedList(const std::vector<NodeId>& nodes, const Text& textOf) {
   std::vector<std::string> names;
@@ -57,7 +39,8 @@ Candidacies::Candidacies(const run_file::RunFile& file, const Ribbons& roles, co
       roles_(roles),
       outages_(outages),
       tokens_(file, election::kFencingToken.id()),
-      knownLeaders_(file, election::kKnownLeader.id()) {
+      knownLeaders_(file, election::kKnownLeader.id()),
+      roleFeed_(file, {}, {RecordKind::crashed}, {kRoleField}) {
   update();
 }
 
@@ -65,6 +48,7 @@ void Candidacies::update() {
   tokens_.update();
   knownLeaders_.update();
   readLeases();
+  roleFeed_.read_all([this](const run_file::Event& event) { followRole(event.record); });
   findContests();
 }
 
@@ -102,6 +86,19 @@ void Candidacies::readLeases() {
   read_ = last;
 }
 
+void Candidacies::followRole(const Record& record) {
+  if (index(record.node) >= file_.info().nodes.size()) return;
+  const std::string& group = file_.info().nodes[index(record.node)].group;
+  const std::optional<LeaderHistory::Period> ended = leaders_[group].follow(record, election::kLeader);
+  if (!ended) return;
+  std::vector<Contest::Overlap>& overlaps = splitBrains_[group];
+  if (ended->leaders == 1 && leaders_[group].leaders().size() > 1) overlaps.push_back({record.time, Instant::max()});
+  if (ended->leaders < 2 || leaders_[group].leaders().size() > 1) return;
+  overlaps.back().to = record.time;
+  // A handover within one instant is no split brain.
+  if (overlaps.back().from == record.time) overlaps.pop_back();
+}
+
 void Candidacies::findContests() {
   contests_.clear();
   for (std::uint32_t i = 0; i < file_.info().nodes.size(); ++i) {
@@ -110,10 +107,9 @@ void Candidacies::findContests() {
     const std::string& group = file_.info().nodes[i].group;
     auto contest =
         std::find_if(contests_.begin(), contests_.end(), [&](const Contest& one) { return one.name == group; });
-    if (contest == contests_.end()) contest = contests_.insert(contest, {group, {}, {}});
+    if (contest == contests_.end()) contest = contests_.insert(contest, {group, {}, splitBrains_[group]});
     contest->nodes.push_back(node);
   }
-  for (Contest& contest : contests_) contest.splitBrains = splitBrainsOf(contest.nodes, roles_);
 }
 
 std::vector<const CandidateLease*> Candidacies::leasesOf(NodeId node) const {

@@ -8,7 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "presentation/record_feed.h"
 #include "presentation/ribbon.h"
+#include "services/election/leader_history.h"
 
 namespace orrery::gui {
 
@@ -67,6 +69,7 @@ class Candidacies {
 
  private:
   void readLeases();
+  void followRole(const Record& record);
   void findContests();
   bool isPaused(NodeId node, Instant time) const;
 
@@ -74,6 +77,9 @@ class Candidacies {
   const Ribbons& roles_;
   const Outages& outages_;
   Ribbons tokens_, knownLeaders_;
+  picture::RecordFeed roleFeed_;
+  std::map<std::string, LeaderHistory> leaders_;                      // by group
+  std::map<std::string, std::vector<Contest::Overlap>> splitBrains_;  // by group
   RecordId read_{};
   std::vector<std::map<std::int64_t, CandidateLease>> granted_;  // by owner, then by lease id
   std::vector<CandidateLease> ownLeases_;                        // by node

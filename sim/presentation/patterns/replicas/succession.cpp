@@ -5,16 +5,14 @@
 namespace orrery::scene::replicas {
 
 void Succession::follow(const Record& record, const Word& role) {
-  const bool is_role = record.kind == RecordKind::state && is(record, kRoleField);
-  if (is_role && record.a == role.value()) {
-    const Record left = departures_.latest();
-    tenures_[record.node].set(record.id, leaders_.empty()
-                                             ? Tenure{record.time, record.id, left.node, record.time - left.time}
-                                             : Tenure{record.time, record.id, *leaders_.begin()});
-    leaders_.insert(record.node);
-  } else if ((is_role || record.kind == RecordKind::crashed) && leaders_.erase(record.node) > 0) {
-    departures_.set(record.id, record);
-  }
+  const NodeId rival = history_.leaders().empty() ? kNoNode : *history_.leaders().begin();
+  const std::optional<LeaderHistory::Period> ended = history_.follow(record, role);
+  if (!ended) return;
+  if (ended->leaders > history_.current().leaders) return departures_.set(record.id, record);
+  const Record& left = ended->began;
+  tenures_[record.node].set(record.id, rival == kNoNode
+                                           ? Tenure{record.time, record.id, left.node, record.time - left.time}
+                                           : Tenure{record.time, record.id, rival});
 }
 
 std::string Succession::sentence(const GroupScene& scene, NodeId leader) const {

@@ -1,9 +1,8 @@
 // Who replaced whom as the leader of a replica set, and how long that took.
 #pragma once
 
-#include <set>
-
 #include "presentation/patterns/replicas/replica_cards.h"
+#include "services/election/leader_history.h"
 
 namespace orrery::scene::replicas {
 
@@ -30,7 +29,7 @@ class Succession {
   static void say_rivals(const GroupScene& scene, NodeSpan leaders, std::string_view claim);
 
  private:
-  std::set<NodeId> leaders_;
+  LeaderHistory history_;
   std::map<NodeId, Timeline<Tenure>> tenures_;
   Timeline<Record> departures_;
 };
