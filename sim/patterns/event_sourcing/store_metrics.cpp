@@ -1,12 +1,8 @@
 #include "patterns/event_sourcing/store_metrics.h"
 
-#include <algorithm>
-
 #include "kit/node_kind.h"
 #include "kit/window_state.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/data/accounts.h"
-#include "services/data/orders.h"
 
 namespace orrery {
 
@@ -158,27 +154,15 @@ constinit const MetricFamily event_handler_metrics{"events to handle",
                                                    [](const NodeKind& kind) { return kind.name == "event-handler"; },
                                                    kOfEventHandlers, make_measure<HandlerMeasure>};
 
-void StoreMeasure::Unsettled::add(const Commit& commit) {
-  if (commit.is_erased()) return;
-  const NameId what = commit.name;
-  if (what == accounts::kSent.id()) coins += commit.value;
-  if (what == accounts::kReceived.id() || what == accounts::kReturned.id()) coins -= commit.value;
-  if ((what == orders::kBought.id() || what == orders::kPaid.id()) && !shipped.contains(commit.entity))
-    unshipped.insert(commit.entity);
-  if (what != orders::kShipped.id()) return;
-  shipped.insert(commit.entity);
-  unshipped.erase(commit.entity);
-}
-
 void StoreMeasure::on_event(const Record& event) {
   if (event.time >= window().end) return;
   const CommitHistory::Update update = history_.follow(event);
   if (update.kind == CommitHistory::Update::appended) {
     stored_.add(event.time);
-    unsettled_.add(history_.commits().back());
+    sagas_.add(history_.commits().back());
   } else if (update.kind == CommitHistory::Update::recovered) {
-    unsettled_ = {};
-    for (const Commit& commit : history_.commits()) unsettled_.add(commit);
+    sagas_ = {};
+    for (const Commit& commit : history_.commits()) sagas_.add(commit);
   }
   if (event.name == kEventsMissed.id()) missed_.add(event.time, event.a);
 }
@@ -188,17 +172,14 @@ std::optional<double> StoreMeasure::figure(std::string_view metric, std::string_
   if (metric == "events_missed") return missed_.total();
   if (metric != "money_under_way" && metric != "orders_unshipped") return EventMeasure::figure(metric, statistic);
   if (!has_begun(window(), end())) return std::nullopt;
-  return static_cast<double>(metric == "money_under_way" ? unsettled_.coins : std::ssize(unsettled_.unshipped));
+  return static_cast<double>(metric == "money_under_way" ? sagas_.totals().coins : sagas_.totals().orders);
 }
 
 void HandlerMeasure::on_event(const Record& event) {
   if (event.name != kEventHandled.id()) return;
-  const std::int64_t position = event.a;
-  const bool is_first = handled_.emplace(event.c, position).second;
-  std::int64_t& latest = latest_[event.c];
-  if (!is_first) again_.add(event.time);
-  if (is_first && position < latest) out_of_order_.add(event.time);
-  latest = std::max(latest, position);
+  const HandledEvents::Order order = handled_.add(event);
+  if (order == HandledEvents::Order::repeated) again_.add(event.time);
+  if (order == HandledEvents::Order::late) out_of_order_.add(event.time);
 }
 
 std::optional<double> HandlerMeasure::figure(std::string_view metric, std::string_view statistic) const {

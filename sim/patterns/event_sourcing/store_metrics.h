@@ -1,11 +1,8 @@
 // What is measured of event stores, of command handlers and of event handlers.
 #pragma once
 
-#include <map>
-#include <set>
-#include <utility>
-
 #include "kit/measure_events.h"
+#include "patterns/event_sourcing/log_progress.h"
 #include "services/data/commit_history.h"
 
 namespace orrery {
@@ -22,14 +19,8 @@ class StoreMeasure final : public EventMeasure {
  private:
   bool reads_event(NameId) const override { return true; }
   void on_event(const Record& event) override;
-  // What the events that are not erased have left open.
-  struct Unsettled {
-    void add(const Commit& commit);
-    std::int64_t coins = 0;
-    std::set<std::int64_t> shipped, unshipped;  // orders
-  };
 
-  Unsettled unsettled_;
+  event_sourcing::OpenSagas sagas_;
   CommitHistory history_{CommitHistory::Index::none};
   Count stored_{window()}, missed_{window()};
 };
@@ -43,8 +34,7 @@ class HandlerMeasure final : public EventMeasure {
  private:
   bool reads_event(NameId) const override { return true; }
   void on_event(const Record& event) override;
-  std::set<std::pair<std::int64_t, std::int64_t>> handled_;  // stream and position
-  std::map<std::int64_t, std::int64_t> latest_;  // position, by stream
+  event_sourcing::HandledEvents handled_;
   Count again_{window()}, out_of_order_{window()};
 };
 

@@ -7,7 +7,6 @@
 #include "kit/node_kind.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "services/data/accounts.h"
 #include "services/data/orders.h"
 #include "services/protocol/service_events.h"
 
@@ -89,12 +88,9 @@ void LogModel::follow_subscription(const Record& record, Subscription& subscript
     if (!subscription.parked.insert(record.a).second) subscription.parked_again.add(record.id);
     return;
   }
-  std::int64_t& latest = subscription.latest[record.c];
-  if (!subscription.handled.insert(record.a).second)
-    subscription.repeated.add(record, record.node);
-  else if (record.a < latest)
-    subscription.late.add(record, record.node);
-  latest = std::max(latest, record.a);
+  const HandledEvents::Order order = subscription.handled.add(record);
+  if (order == HandledEvents::Order::repeated) subscription.repeated.add(record, record.node);
+  if (order == HandledEvents::Order::late) subscription.late.add(record, record.node);
 }
 
 bool LogModel::follow_store(const Record& record) {
@@ -143,13 +139,8 @@ void LogModel::fold(const Commit& commit, RecordId event) {
   aggregate.evolve(commit.event());
   eras_.back().log.push_back(commit);
   eras_.back().states.push_back(aggregate.read(commit.entity));
-
-  const auto is = [&](Name name) { return commit.name == name.id(); };
-  if (is(accounts::kSent)) unfinished_.change(event).coins += commit.value;
-  if (is(accounts::kReceived) || is(accounts::kReturned)) unfinished_.change(event).coins -= commit.value;
-  if ((is(orders::kBought) || is(orders::kPaid)) && is_shipped_.emplace(commit.entity, false).second)
-    ++unfinished_.change(event).orders;
-  if (is(orders::kShipped) && !std::exchange(is_shipped_[commit.entity], true)) --unfinished_.change(event).orders;
+  sagas_.add(commit);
+  unfinished_.set(event, sagas_.totals());
 }
 
 void LogModel::cut_to(std::int64_t length, RecordId since) {
@@ -157,7 +148,7 @@ void LogModel::cut_to(std::int64_t length, RecordId since) {
   const std::vector<Commit> kept(eras_.back().log.begin(), eras_.back().log.begin() + length);
   eras_.push_back({since});
   aggregates_.clear();
-  is_shipped_.clear();
+  sagas_ = {};
   unfinished_.set(since, {});
   for (const Commit& commit : kept) fold(commit, since);
 }

@@ -10,6 +10,7 @@
 
 #include "kit/system_graph.h"
 #include "patterns/event_sourcing/aggregate.h"
+#include "patterns/event_sourcing/log_progress.h"
 #include "presentation/patterns/diagrams/timeline.h"
 #include "presentation/patterns/replicas/record_index.h"
 #include "services/data/commit_history.h"
@@ -31,18 +32,15 @@ class LogModel {
     std::string text;
     bool is_invalid = false;
   };
-  // Of sagas that have begun and not ended, as in the metrics money_under_way and orders_unshipped.
-  struct Unfinished {
-    std::int64_t coins = 0, orders = 0;
-  };
+  using Unfinished = event_sourcing::OpenSagas::Totals;
   struct Subscription {
     const GroupSpec* group = nullptr;
     Timeline<std::int64_t> position = {};  // after the furthest event that it has finished
     Timeline<std::int64_t> missed = {};    // deleted before their delivery
     RecordIndex repeated = {}, late = {};
     Tally parked_again = {};
-    std::set<std::int64_t> handled = {}, parked = {};  // positions
-    std::map<std::int64_t, std::int64_t> latest = {};  // position, by stream
+    std::set<std::int64_t> parked = {};  // positions
+    event_sourcing::HandledEvents handled = {};
   };
   using Positions = Timeline<std::int64_t>;
 
@@ -99,7 +97,7 @@ class LogModel {
   CommitHistory history_;
   std::vector<Era> eras_;
   std::map<std::int64_t, Aggregate> aggregates_;
-  std::map<std::int64_t, bool> is_shipped_;  // by paid order
+  event_sourcing::OpenSagas sagas_;
   Timeline<Unfinished> unfinished_;
   Timeline<std::int64_t> longest_replay_;
   std::map<std::int64_t, Timeline<std::int64_t>> snapshot_versions_;

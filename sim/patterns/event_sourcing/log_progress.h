@@ -1,0 +1,55 @@
+// What the events of a log have left unfinished, and what a subscription has processed. Metrics and pictures read both.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "services/data/accounts.h"
+#include "services/data/commit_history.h"
+#include "services/data/orders.h"
+
+namespace orrery::event_sourcing {
+
+// The transfers and orders that have begun and not ended. After a crash has erased events, start with a new object.
+class OpenSagas {
+ public:
+  struct Totals {
+    std::int64_t coins = 0;   // sent, and neither received nor returned
+    std::int64_t orders = 0;  // paid and not shipped
+  };
+
+  void add(const Commit& commit) {
+    const auto is = [&](Name name) { return commit.name == name.id() && !commit.is_erased(); };
+    if (is(accounts::kSent)) totals_.coins += commit.value;
+    if (is(accounts::kReceived) || is(accounts::kReturned)) totals_.coins -= commit.value;
+    if ((is(orders::kBought) || is(orders::kPaid)) && is_unshipped_.emplace(commit.entity, true).second)
+      ++totals_.orders;
+    if (is(orders::kShipped) && std::exchange(is_unshipped_[commit.entity], false)) --totals_.orders;
+  }
+  Totals totals() const { return totals_; }
+
+ private:
+  Totals totals_;
+  std::map<std::int64_t, bool> is_unshipped_;  // by paid or shipped order
+};
+
+class HandledEvents {
+ public:
+  // `late`: for the first time, after a newer event of its stream.
+  enum class Order : std::uint8_t { in_order, repeated, late };
+
+  // Takes each `event_handled` of one subscription. A store that has lost events reuses their positions, so the stream
+  // is part of an event's identity.
+  Order add(const Record& handled) {
+    std::set<std::int64_t>& positions = positions_[handled.c];
+    if (!positions.insert(handled.a).second) return Order::repeated;
+    return handled.a < *positions.rbegin() ? Order::late : Order::in_order;
+  }
+
+ private:
+  std::map<std::int64_t, std::set<std::int64_t>> positions_;  // by stream
+};
+
+}  // namespace orrery::event_sourcing
