@@ -41,6 +41,14 @@ class DeliveryAccount {
   };
   const std::vector<Done>& done() const { return done_; }
 
+  // The partitions whose consumer the latest Record changed. kNoNode stands for none.
+  struct Reassignment {
+    NodeId group = kNoNode;  // its first node
+    std::int32_t partition = 0;
+    NodeId former = kNoNode, owner = kNoNode;
+  };
+  const std::vector<Reassignment>& reassignments() const { return reassignments_; }
+
   // Of a message_begun Record: the messages behind it in its partition, and since when it has been in the log.
   struct Lag {
     std::int64_t messages = 0;
@@ -160,6 +168,7 @@ class DeliveryAccount {
     return index(node) < members_.size() && members_[index(node)].group != nullptr ? &members_[index(node)] : nullptr;
   }
   Progress& progress(Group& group, NodeId broker, std::int32_t partition);
+  void assign(std::int32_t partition, Progress& progress, NodeId owner);
   void archive_deleted();
   void on_event_by(Member& member, const Record& event);
   void on_event_about(Member& member, const Record& event);
@@ -184,6 +193,7 @@ class DeliveryAccount {
   std::map<NodeId, Group> groups_;  // by first node
   std::vector<Member> members_;     // by node
   std::vector<Done> done_;
+  std::vector<Reassignment> reassignments_;
   std::int64_t filtered_ = 0;
 };
 

@@ -128,14 +128,11 @@ class SubscriptionMeasure final : public Measure {
     if (account_.filtered() > filtered_before) filtered_.add(record.time, account_.filtered() - filtered_before);
     if (record.kind == RecordKind::event) on_event(record);
     for (const DeliveryAccount::Done& done : account_.done()) on_done(done, record.time);
-    if (record.kind != RecordKind::crashed || !nodes().contains(record.node)) return;
-    crashed_[record.node] = record.time;
-    for (auto& [partition, owner] : owners_)
-      if (owner.node == record.node) leave(owner, record.time);
+    for (const DeliveryAccount::Reassignment& change : account_.reassignments()) on_reassignment(change, record.time);
+    if (record.kind == RecordKind::crashed && nodes().contains(record.node)) crashed_[record.node] = record.time;
   }
   void on_finish() override {
-    for (auto& [partition, owner] : owners_)
-      if (owner.node == kNoNode) take(owner, kNoNode, end());
+    for (auto& [partition, since] : unowned_since_) unowned_.add(std::exchange(since, end()), end());
     account_.update_losses();
     waiting_.clear();
     if (const auto oldest = account_.oldest_waiting(); oldest && lasts_until(window(), end()))
@@ -163,25 +160,13 @@ class SubscriptionMeasure final : public Measure {
   }
 
  private:
-  struct Owner {
-    NodeId node = kNoNode;
-    Instant left;  // where there is none
-  };
-
   void on_event(const Record& event) {
     if (event.name == kRebalanceEnded.id() && nodes().contains(event.peer)) rebalance_time_.add(event.time, event.c);
     if (event.name == kHandedOut.id() && nodes().contains(event.peer)) handed_out_[event.a] = event.time;
     if (event.name == kTakenBack.id() && nodes().contains(event.peer))
       if (const auto crash = crashed_.find(event.peer); crash != crashed_.end() && handed_out_[event.a] < crash->second)
         abandoned_time_.add(event.time, (event.time - crash->second).nanoseconds());
-    if (!nodes().contains(event.node)) return;
-    const auto partition = static_cast<std::int32_t>(event.a);
-    if (event.name == kPartitionTaken.id()) {
-      const auto [owner, is_first] = owners_.try_emplace(partition, Owner{event.node, {}});
-      if (!is_first) take(owner->second, event.node, event.time);
-    } else if (event.name == kPartitionGivenUp.id()) {
-      if (Owner& owner = owners_[partition]; owner.node == event.node) leave(owner, event.time);
-    } else if (event.name == kMessageBegun.id() && window().contains(event.time)) {
+    if (event.name == kMessageBegun.id() && nodes().contains(event.node) && window().contains(event.time)) {
       const DeliveryAccount::Lag lag = account_.lag_at(event);
       lag_.add(event.time, lag.messages);
       if (lag.stored) lag_time_.add(event.time, (event.time - *lag.stored).nanoseconds());
@@ -195,10 +180,10 @@ class SubscriptionMeasure final : public Measure {
     else
       delivery_time_.add(when, (when - done.message->published).nanoseconds());
   }
-  static void leave(Owner& owner, Instant when) { owner = {kNoNode, when}; }
-  void take(Owner& owner, NodeId node, Instant when) {
-    if (owner.node == kNoNode) unowned_.add(owner.left, when);
-    owner = {node, when};
+  void on_reassignment(const DeliveryAccount::Reassignment& change, Instant when) {
+    const std::pair partition(change.group, change.partition);
+    if (const auto since = unowned_since_.extract(partition)) unowned_.add(since.mapped(), when);
+    if (change.owner == kNoNode && nodes().contains(change.former)) unowned_since_[partition] = when;
   }
 
   DeliveryAccount account_;
@@ -209,7 +194,7 @@ class SubscriptionMeasure final : public Measure {
   std::vector<std::int64_t> waiting_;  // the age of the oldest message that waits at the end, if any
   std::map<NodeId, Instant> crashed_;
   std::map<std::int64_t, Instant> handed_out_;  // by operation, the last time
-  std::map<std::int32_t, Owner> owners_;        // by partition, once it had one
+  std::map<std::pair<NodeId, std::int32_t>, Instant> unowned_since_;  // by group and partition
   Periods unowned_{window()};
 };
 

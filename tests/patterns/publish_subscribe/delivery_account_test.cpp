@@ -90,6 +90,32 @@ TEST_CASE("the lost messages do not depend on how often they are counted (swept)
   CHECK(runs_with_losses >= (is_quick_suite() ? 1 : 10));
 }
 
+TEST_CASE("a partition loses its owner when that owner releases it or crashes") {
+  constexpr NodeId kBroker{0}, kFirst{1}, kSecond{2};
+  RunInfo info;
+  for (const char* kind : {"broker", "consumer", "consumer"}) info.nodes.push_back({"", kind, kind, ""});
+  pubsub::DeliveryAccount account([&](NodeId node) { return node != kBroker; });
+  account.on_start(info);
+  using Changes = std::vector<std::pair<NodeId, NodeId>>;
+  const auto changes_by = [&](NodeId node, Name event, RecordKind kind = RecordKind::event) {
+    account.on_record({{}, {}, {}, kind, node, event.id(), kBroker, 3, 1, 0});
+    Changes changes;
+    for (const auto& change : account.reassignments()) {
+      CHECK(change.group == kFirst);
+      CHECK(change.partition == 3);
+      changes.emplace_back(change.former, change.owner);
+    }
+    return changes;
+  };
+  CHECK(changes_by(kFirst, pubsub::kPartitionTaken) == Changes{{kNoNode, kFirst}});
+  CHECK(changes_by(kSecond, pubsub::kPartitionTaken) == Changes{{kFirst, kSecond}});
+  CHECK(changes_by(kFirst, pubsub::kPartitionGivenUp).empty());
+  CHECK(changes_by(kSecond, pubsub::kPartitionGivenUp) == Changes{{kSecond, kNoNode}});
+  CHECK(changes_by(kSecond, pubsub::kPartitionTaken) == Changes{{kNoNode, kSecond}});
+  CHECK(changes_by(kFirst, {}, RecordKind::crashed).empty());
+  CHECK(changes_by(kSecond, {}, RecordKind::crashed) == Changes{{kSecond, kNoNode}});
+}
+
 TEST_CASE("a message that is processed again is recognised long after retention has deleted it") {
   constexpr NodeId kPublisher{0}, kBroker{1}, kConsumer{2};
   RunInfo info;

@@ -19,9 +19,17 @@ SubscriptionModel::SubscriptionModel(const RunInfo& info, const GroupSpec& group
   account_.on_start(info);
 }
 
-bool SubscriptionModel::follow(const Record& record) {
+void SubscriptionModel::follow_account(const Record& record) {
   using enum Problem::What;
-  if (is_counted_) account_.on_record(record);
+  const bool may_reassign = record.kind == RecordKind::crashed || record.name == pubsub::kPartitionTaken.id() ||
+                            record.name == pubsub::kPartitionGivenUp.id();
+  if (!is_counted_ && !may_reassign) return;
+  account_.on_record(record);
+  for (const pubsub::DeliveryAccount::Reassignment& change : account_.reassignments()) {
+    std::vector<Span>& spans = owners_[change.partition / slot_.count];
+    if (!spans.empty()) spans.back().to = record.time;
+    spans.push_back({.from = record.time, .event = record.id, .owner = change.owner});
+  }
   for (const pubsub::DeliveryAccount::Done& done : account_.done()) {
     Counts& member = counts_[done.member].change(record.id);
     ++(done.is_repeated ? member.repeated : member.processed);
@@ -30,45 +38,35 @@ bool SubscriptionModel::follow(const Record& record) {
     if ((done.is_repeated || done.is_late) && done.message->operation != 0)
       problems_.push_back({done.is_repeated ? duplicated : out_of_order, done.message->operation, record.time});
   }
+}
+
+bool SubscriptionModel::follow(const Record& record) {
+  using enum Problem::What;
+  follow_account(record);
   if (!contains(group_, record.node) && !contains(group_, record.peer)) return false;
-  follow_membership(record);
+  follow_rebalance(record);
   const auto is = [&](Name name) { return record.name == name.id(); };
   const bool is_retry =
       ((is(pubsub::kHandedOut) || is(pubsub::kWorkFailed)) && record.b > 1) || (is(pubsub::kSentOn) && record.c == 1);
   if ((is_retry || is(pubsub::kDeadLettered)) && gui::messageOf(record))
     problems_.push_back({is_retry ? retried : dead_lettered, record.a, record.time});
-  if (is(pubsub::kDeadLettered) && group_.linked(LinkType::dead_letters) == nullptr) {
+  if (is_counted_ && is(pubsub::kDeadLettered) && group_.linked(LinkType::dead_letters) == nullptr) {
     account_.update_losses();
     lost_.set(record.id, static_cast<std::int64_t>(account_.lost_count()));
   }
   return !account_.done().empty();
 }
 
-void SubscriptionModel::follow_membership(const Record& record) {
-  const auto is = [&](Name name) { return record.name == name.id(); };
-  const auto partition = static_cast<std::int32_t>(record.a / slot_.count);
-  if (record.kind == RecordKind::crashed) {
-    for (const auto& [owned, spans] : owners_)
-      if (spans.back().owner == record.node) assign(owned, kNoNode, record);
-  } else if (is(pubsub::kRebalanceBegan) || is(pubsub::kRebalanceEnded)) {
-    if (is_rebalancing_.latest()) rebalances_.back().to = record.time;
-    if (is(pubsub::kRebalanceBegan)) rebalances_.push_back({.from = record.time, .event = record.id});
-    is_rebalancing_.set(record.id, is(pubsub::kRebalanceBegan));
-  } else if (is(pubsub::kPartitionTaken)) {
-    assign(partition, record.node, record);
-  } else if (is(pubsub::kPartitionGivenUp) && owner_of(partition, record.id) == record.node) {
-    assign(partition, kNoNode, record);
-  }
-}
-
-void SubscriptionModel::assign(std::int32_t partition, NodeId owner, const Record& record) {
-  std::vector<Span>& spans = owners_[partition];
-  if (!spans.empty() && spans.back().owner == owner) return;
-  if (!spans.empty()) spans.back().to = record.time;
-  spans.push_back({.from = record.time, .event = record.id, .owner = owner});
+void SubscriptionModel::follow_rebalance(const Record& record) {
+  const bool begins = record.name == pubsub::kRebalanceBegan.id();
+  if (!begins && record.name != pubsub::kRebalanceEnded.id()) return;
+  if (is_rebalancing_.latest()) rebalances_.back().to = record.time;
+  if (begins) rebalances_.push_back({.from = record.time, .event = record.id});
+  is_rebalancing_.set(record.id, begins);
 }
 
 void SubscriptionModel::find_lost(RecordId event, Instant time) {
+  if (!is_counted_) return;
   account_.update_losses();
   const std::vector<const pubsub::DeliveryAccount::Message*> messages = account_.lost();
   if (messages.empty() && lost_.latest() == 0) return;

@@ -52,8 +52,8 @@ class SubscriptionModel {
   NodeId owner_of(std::int32_t partition, RecordId now) const;
 
  private:
-  void follow_membership(const Record& record);
-  void assign(std::int32_t partition, NodeId owner, const Record& record);
+  void follow_account(const Record& record);
+  void follow_rebalance(const Record& record);
 
   const GroupSpec& group_;
   TopicSlot slot_;
