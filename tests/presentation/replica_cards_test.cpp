@@ -188,6 +188,15 @@ TEST_CASE("replica cards: only the instance behind the partition has stale confi
   CHECK_THAT(run.card("api-4"), Contains("|config v1 (timeout 500 ms)|"));
 }
 
+TEST_CASE("replica cards: an instance that rejects a configuration stays stale") {
+  ReplicaRun run("../tests/patterns/leader_election/cases/config-rejected");
+  run.seek(2'500);
+  CHECK_THAT(run.card("api-1"), Contains("|stale config v1|"));
+  CHECK_THAT(run.conditions(), Contains("Configuration v2 was rejected by api"));
+  run.after(run.file().last());
+  CHECK_THAT(run.card("api-1"), Contains("|config v3|"));
+}
+
 TEST_CASE("replica cards: the commits lost in a failover are those that the old primary later discards") {
   ReplicaRun run("cqrs/primary-failover");
   const Record promoted = run.events("standby_promoted").front(), rewound = run.events("log_rewound").front();

@@ -6,6 +6,7 @@
 
 #include "kit/measure.h"
 #include "kit/node_kind.h"
+#include "patterns/leader_election/config/config_history.h"
 #include "services/calls/call_events.h"
 #include "services/coordination/config_events.h"
 
@@ -56,24 +57,17 @@ class ConfigMeasure final : public Measure {
   }
 
   void on_record(const Record& record) override {
-    const bool is_event = record.kind == RecordKind::event;
-    if (is_event && record.name == kConfigCommitted.id()) return on_commit(record);
+    using enum ConfigHistory::Change;
+    const ConfigHistory::Change change = history_.follow(record);
+    if (change == committed)
+      for (auto& [node, instance] : instances_) update(node, instance, record.time);
     const auto found = instances_.find(record.node);
     if (found == instances_.end()) return;
     Instance& instance = found->second;
-    if (!is_event) {
-      instance.key = 0;
-      update(instance, record.time);
-    } else if (record.name == kConfigWatched.id()) {
-      instance = {record.b, 0, commits_[record.b].size(), instance.is_stale};
-      update(instance, record.time);
-    } else if (record.name == calls::kPoliciesRefused.id()) {
-      instance.refused_in = record.cause;
-    } else if (record.name == kConfigReceived.id() && instance.refused_in != record.cause) {
-      on_applied(instance, record);
-    } else if (record.name == calls::kAttempted.id() && instance.is_stale) {
-      stale_attempts_.add(record.time);
-    }
+    if (record.name == calls::kAttempted.id() && instance.is_stale) stale_attempts_.add(record.time);
+    if (change == watching) instance.sampled = history_.version_of(record.b);
+    if (change == applied) sample_propagation(instance, record);
+    if (change != none) update(record.node, instance, record.time);
   }
   void on_finish() override { advance(end()); }
 
@@ -87,32 +81,21 @@ class ConfigMeasure final : public Measure {
 
  private:
   struct Instance {
-    std::int64_t key = 0;  // 0 while it is down
-    std::size_t version = 0;
-    std::size_t sampled = 0;  // the versions up to this one need no sample
+    std::int64_t sampled = 0;  // the versions up to this one need no sample
     bool is_stale = false;
-    RecordId refused_in = {};  // the cause of the handler that last rejected an update
   };
 
-  void on_commit(const Record& record) {
-    std::vector<Instant>& commits = commits_[record.b];
-    if (record.a <= std::ssize(commits)) return;
-    commits.resize(static_cast<std::size_t>(record.a), record.time);
-    for (auto& [node, instance] : instances_) update(instance, record.time);
+  void sample_propagation(Instance& instance, const Record& applied) {
+    const std::int64_t key = history_.instance(applied.node).key;
+    while (instance.sampled < std::min(applied.a, history_.version_of(key)))
+      propagation_.add(applied.time, (applied.time - history_.commit_time(key, ++instance.sampled)).nanoseconds());
   }
 
-  void on_applied(Instance& instance, const Record& record) {
-    const std::vector<Instant>& commits = commits_[instance.key];
-    instance.version = static_cast<std::size_t>(record.a);
-    for (; instance.sampled < std::min(instance.version, commits.size()); ++instance.sampled)
-      propagation_.add(record.time, (record.time - commits[instance.sampled]).nanoseconds());
-    update(instance, record.time);
-  }
-
-  void update(Instance& instance, Instant now) {
+  void update(NodeId node, Instance& instance, Instant now) {
     advance(now);
+    const ConfigHistory::Instance known = history_.instance(node);
     stale_ -= instance.is_stale ? 1 : 0;
-    instance.is_stale = instance.key != 0 && instance.version < commits_[instance.key].size();
+    instance.is_stale = known.key != 0 && known.applied < history_.version_of(known.key);
     stale_ += instance.is_stale ? 1 : 0;
   }
 
@@ -122,7 +105,7 @@ class ConfigMeasure final : public Measure {
   }
 
   std::map<NodeId, Instance> instances_;
-  std::map<std::int64_t, std::vector<Instant>> commits_;  // by key, from version 1
+  ConfigHistory history_;
   std::int64_t stale_ = 0;
   Instant advanced_to_;
   Periods stale_time_{window()};

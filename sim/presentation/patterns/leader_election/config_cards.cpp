@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "patterns/leader_election/config/config_history.h"
 #include "presentation/patterns/replicas/replica_cards.h"
-#include "services/coordination/config_events.h"
 
 namespace orrery::scene::replicas {
 
@@ -13,8 +13,7 @@ namespace {
 class ConfigCards final : public GroupCards {
  public:
   ConfigCards(const RunInput& input, const GroupSpec& group, const GroupSpec& source)
-      : GroupCards(input, group, {config::kConfigCommitted, config::kConfigWatched, config::kConfigReceived}),
-        source_(source) {
+      : GroupCards(input, group, config::ConfigHistory::events()), source_(source) {
     // With several, their order could differ from that of the versions.
     const auto publishes = [](const Fault& fault) { return fault.verb->name == "publish-config"; };
     const auto& faults = input.scenario.faults;
@@ -27,11 +26,13 @@ class ConfigCards final : public GroupCards {
 
  private:
   void follow(const Record& record) override {
-    if (is(record, config::kConfigCommitted) && record.a > commits_[record.b].latest().a)
-      commits_[record.b].set(record.id, record);
-    if (!contains(group_, record.node)) return;
-    if (is(record, config::kConfigWatched)) key_ = record.b;
-    if (is(record, config::kConfigReceived)) receipts_.set(record.id, record);
+    using enum config::ConfigHistory::Change;
+    const config::ConfigHistory::Change change = history_.follow(record);
+    if (change == committed) commits_[record.b].set(record.id, record);
+    if (change == none || !contains(group_, record.node)) return;
+    instances_[record.node].set(record.id, history_.instance(record.node));
+    if (change == watching) key_ = record.b;
+    if (change == applied) receipts_.set(record.id, record);
   }
 
   void describe(const GroupScene& scene) override {
@@ -41,11 +42,13 @@ class ConfigCards final : public GroupCards {
     const Record commit = value_at(commits_, key_, scene.now);
     const std::string what = commit.a == 1 && !change_.empty() ? fmt::format(" ({})", change_) : "";
     const Text current{fmt::format("config v{}{}", commit.a, what), commit.a > 0 ? Ink::text : Ink::quiet};
-    std::vector<NodeId> stale;
+    std::vector<NodeId> stale, rejecting;
     for (const NodeId node : group_.nodes) {
       if (!scene.state(node).up) continue;
-      const std::int64_t version = scene.field(node, config::kConfigVersion);
+      const config::ConfigHistory::Instance instance = value_at(instances_, node, scene.now);
+      const std::int64_t version = instance.applied;
       if (version < commit.a) stale.push_back(node);
+      if (version < commit.a && instance.received == commit.a) rejecting.push_back(node);
       prepend(scene.card(node),
               version < commit.a ? Text{fmt::format("stale config v{}", version), Ink::refusing} : current);
     }
@@ -56,7 +59,10 @@ class ConfigCards final : public GroupCards {
     if (source_.nodes.size() > 1) prepend(scene.content.groups[source_.name], stored);
     if (!exists(commit)) return;
     prepend(scene.card(commit.node), stored);
-    if (!stale.empty())
+    if (!rejecting.empty())
+      scene.say(Rank::failing,
+                fmt::format("Configuration v{}{} was rejected by {}", commit.a, what, scene.names(rejecting)));
+    else if (!stale.empty())
       scene.say(Rank::failing, fmt::format("Configuration v{}{} has not reached {} after {}", commit.a, what,
                                            scene.names(stale), phrase::duration(scene.frame.time - commit.time)));
     else if (const Record last = receipts_.at(scene.now); last.a == commit.a)
@@ -66,6 +72,8 @@ class ConfigCards final : public GroupCards {
 
   const GroupSpec& source_;
   std::string change_;  // what version 1 sets; empty if that is unknown
+  config::ConfigHistory history_;
+  std::map<NodeId, Timeline<config::ConfigHistory::Instance>> instances_;
   std::int64_t key_ = 0;
   std::map<std::int64_t, Timeline<Record>> commits_;  // by key
   Timeline<Record> receipts_;
