@@ -178,5 +178,17 @@ TEST_CASE("calls: rounding never turns some into none or all") {
   CHECK(phrase::duration(Duration::microseconds(999'900)) == "1 s");
 }
 
+TEST_CASE("calls: the card of a breaker is closed once its endpoint has returned") {
+  CalledRun run(test::scenario_of("../tests/patterns/circuit_breaker/cases/open-at-removal"));
+  CHECK_THAT(run.text(4'500), Contains("breaker open"));
+  CHECK_THAT(run.text(10'000), !Contains("open"));
+}
+
+TEST_CASE("calls: a policy update and a removal each end an ejection") {
+  CalledRun run(test::scenario_of("../tests/patterns/ambassador/cases/ejected-at-update"));
+  for (const int time : {2'500, 7'500}) CHECK_THAT(run.text(time), Contains("proxy has ejected db-2"));
+  for (const int time : {5'000, 11'000}) CHECK_THAT(run.text(time), !Contains("ejected"));
+}
+
 }  // namespace
 }  // namespace orrery::scene::call_tests

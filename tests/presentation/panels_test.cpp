@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
+#include "presentation/patterns/sharding/key_space.h"
 #include "presentation/picture.h"
 #include "support/command.h"
 #include "support/golden.h"
@@ -157,6 +158,34 @@ TEST_CASE("the breaker panel says why a breaker opened") {
   PanelRun run("breaker", "circuit-breaker/first-trip");
   CHECK_THAT(run.source->captions(Instant::at(3_s)).at(0), StartsWith("open since") && Contains("the threshold"));
   CHECK(run.source->probe(0, Instant::at(3_s)).event.has_value());
+}
+
+TEST_CASE("the breaker panel ends an open period at a policy update") {
+  PanelRun run("breaker", ORRERY_SOURCE_DIR "/tests/patterns/circuit_breaker/cases/open-at-update.yaml");
+  CHECK_THAT(run.summary(4_s), StartsWith("api-1 on db: open since"));
+  CHECK_THAT(run.summary(10_s), StartsWith("api-1 on db: closed since 5") && Contains("policy update"));
+  CHECK_THAT(run.summary(18_s), StartsWith("api-1 on db: open since 15"));
+}
+
+TEST_CASE("the breaker panel ends an open period when the endpoint is removed") {
+  PanelRun run("breaker", ORRERY_SOURCE_DIR "/tests/patterns/circuit_breaker/cases/open-at-removal.yaml");
+  CHECK_THAT(run.summary(4_s), StartsWith("proxy-1 on db-2: open since"));
+  CHECK_THAT(run.summary(10_s), StartsWith("proxy-1 on db-2: closed since 5") && Contains("endpoint was removed"));
+}
+
+TEST_CASE("the shards panel shows a move that the directory knows only from its disk") {
+  PanelRun run("sharding", ORRERY_SOURCE_DIR "/tests/search/commit-survives-crash.yaml", {"--seed", "244"});
+  const gui::KeySpace space(run.file);
+  const auto recovered = run.file.events_of(RecordKind::event, name_id("range_recovered"), RecordId{1}, 1000);
+  std::int64_t unplaced = 0;
+  for (const run_file::Event& event : recovered) {
+    const std::vector<gui::KeyStay>& stays = space.stripOf(event.record.a).owned;
+    const auto stay = std::ranges::find_if(stays, [&](const auto& one) { return one.holdsAt(event.record.id); });
+    REQUIRE(stay != stays.end());
+    CHECK(stay->shard == event.record.peer);
+    if (stay->event == event.record.id) ++unplaced;
+  }
+  CHECK(unplaced == 1);
 }
 
 TEST_CASE("the breaker panel shows the calls of a breaker that never opens") {

@@ -4,6 +4,7 @@
 
 #include "patterns/ambassador/ambassador_events.h"
 #include "patterns/ambassador/connection_events.h"
+#include "services/calls/caller_resets.h"
 
 namespace orrery::gui {
 
@@ -22,7 +23,7 @@ constexpr ProxyStateEvents kProxyStates[] = {
     {ambassador::kCertificateExpired, ambassador::kCertificateIssued, "certificate expired"}};
 
 std::vector<Name> proxyStateEvents() {
-  std::vector<Name> events{calls::kHostUnlisted};
+  std::vector<Name> events{calls::kHostUnlisted, calls::kPoliciesSet};
   for (const ProxyStateEvents& state : kProxyStates) events.insert(events.end(), {state.begins, state.ends});
   return events;
 }
@@ -46,7 +47,12 @@ void EndpointHistory::follow(const Record& record) {
   };
   if (record.kind == RecordKind::crashed)
     for (auto& [key, spans] : spans_) close(spans);
-  if (record.name == calls::kHostUnlisted.id())
+  // The Record does not name the callers that restart, so an update of one call ends the ejections of all.
+  if (calls::is_policy_update(record))
+    for (auto& [key, spans] : spans_)
+      if (std::get<ProxyState>(key) == ProxyState::ejected || std::get<ProxyState>(key) == ProxyState::panic)
+        close(spans);
+  if (calls::is_endpoint_removal(record))
     for (const ProxyState state : {ProxyState::ejected, ProxyState::unhealthy})
       close(spans_[{state, record.peer, record.node}]);
   for (std::size_t n = 0; n < std::size(kProxyStates); ++n) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "patterns/sharding/recovered_range.h"
 #include "patterns/sharding/sharding_events.h"
 #include "presentation/ribbon.h"
 
@@ -22,8 +23,8 @@ void endStay(KeyStay& stay, const Record& record) {
 
 KeySpace::KeySpace(const run_file::RunFile& file, std::string store)
     : file_(file),
-      feed_(file, {sharding::kPlaced, sharding::kMoveOrdered, sharding::kMoveCancelled, sharding::kKeyHot,
-                   sharding::kKeyCooled}),
+      feed_(file, {sharding::kPlaced, sharding::kRangeRecovered, sharding::kMoveOrdered, sharding::kMoveCancelled,
+                   sharding::kKeyHot, sharding::kKeyCooled}),
       store_(std::move(store)) {
   update();
 }
@@ -49,7 +50,11 @@ void KeySpace::followPlacement(const Record& record) {
   if (store_.empty()) store_ = group;
   if (group != store_) return;
   const KeyStay stay{record.time, Instant::max(), record.peer, record.id};
-  if (record.name == sharding::kPlaced.id()) own(record);
+  const std::vector<KeyStay>& owned = stripOf(record.a).owned;
+  if (sharding::is_placement(record, owned.empty() ? kNoNode : owned.back().shard))
+    own(record);
+  else if (record.name == sharding::kRangeRecovered.id())
+    return;
   forEachIn({record.a, record.b}, [&](KeyStrip& strip) {
     // A range that has changed hands, or is to stay, is on its way no more.
     if (!strip.moving.empty()) endStay(strip.moving.back(), record);

@@ -7,6 +7,7 @@
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "patterns/sharding/leaderless/quorum_store.h"
+#include "patterns/sharding/recovered_range.h"
 #include "patterns/sharding/shard_zones.h"
 #include "patterns/sharding/sharding_events.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
@@ -85,6 +86,7 @@ ShardModel::ShardModel(const run_file::RunFile& file, const GroupSpec& placing, 
 
 std::vector<Name> ShardModel::events() {
   return {sharding::kPlaced,
+          sharding::kRangeRecovered,
           sharding::kMoveOrdered,
           sharding::kMoveCancelled,
           sharding::kRangeSplit,
@@ -149,11 +151,13 @@ bool ShardModel::follow_request(const Record& record) {
 
 bool ShardModel::follow_placer(const Record& record) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
-  if (is(sharding::kPlaced) || is(sharding::kMoveOrdered)) {
+  const gui::KeyStay* stay = stay_at(space_.stripOf(record.a).owned, record.id);
+  const bool is_placed = stay != nullptr && stay->event == record.id;
+  if (is_placed || is(sharding::kMoveOrdered)) {
     cut(record.a, record.id);
     cut(record.b, record.id);
   }
-  if (is(sharding::kPlaced)) {
+  if (is_placed) {
     for (auto chunk = cuts_.lower_bound(record.a); chunk != cuts_.end() && chunk->first < record.b; ++chunk)
       if (const gui::KeyStay* before = stay_at(space_.stripOf(chunk->first).owned, RecordId{number(record.id) - 1});
           before != nullptr && before->shard != record.peer)
