@@ -17,8 +17,8 @@
 #include "kit/pattern_narrator.h"
 #include "kit/story_clock.h"
 #include "run/story_line.h"
-#include "services/metrics/outages.h"
 #include "services/calls/breaker/reached_rates.h"
+#include "services/metrics/outages.h"
 #include "services/metrics/read_ages.h"
 #include "services/metrics/retries.h"
 

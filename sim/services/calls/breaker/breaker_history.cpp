@@ -88,7 +88,7 @@ BreakerHistory::Transition BreakerHistory::begin(BreakerPeriod& period, BreakerS
   } else {
     period.why = cause == BreakerPeriod::Cause::order     ? "by admin command"
                  : cause == BreakerPeriod::Cause::update  ? "replaced by a policy update"
-                 : cause == BreakerPeriod::Cause::removal ? "discarded when its endpoint was removed"
+                 : cause == BreakerPeriod::Cause::removal ? "reset when its endpoint was removed"
                                                           : "";
     period.window_began = record.id;
   }
