@@ -6,6 +6,7 @@
 #include "faults/rollout_control.h"
 #include "findings/thresholds.h"
 #include "patterns/registry.h"
+#include "services/calls/caller_resets.h"
 #include "services/clients/client_events.h"
 #include "services/protocol/health_probe.h"
 #include "services/protocol/service_events.h"
@@ -177,7 +178,7 @@ void Signals::follow_event(const Record& record, const RecordBatch& batch) {
     return;
   }
   if (name == kCheckFailed.id()) follow_failed_check(record, batch);
-  if (name == kCheckPassed.id() || name == calls::kHostUnlisted.id()) history_.on_health(record.node, record.peer, true);
+  if (name == kCheckPassed.id() || calls::is_endpoint_removal(record)) history_.on_health(record.node, record.peer, true);
   if (name == calls::kBreakerClosed.id()) history_.on_breaker_closed(record.node, record.peer);
   if (name == calls::kPartAnswered.id())
     if (OpenRequest* request = requests_.find(static_cast<std::uint64_t>(record.a))) request->is_degraded = true;
