@@ -64,7 +64,7 @@ std::span<const std::string_view> span_form_texts() { return kSpanForms; }
 }
 
 TraceContext CallLog::begin(const Beginning& beginning, TraceContext parent) {
-  return context_of(add(beginning, names_.intern(beginning.name), parent));
+  return context_of(add(beginning, intern(beginning.name), parent));
 }
 
 [[gnu::always_inline]] inline void CallLog::close(Entry& entry, Span::End end, RecordId by) {
@@ -79,7 +79,7 @@ TraceContext CallLog::begin(const Beginning& beginning, TraceContext parent) {
 void CallLog::end(TraceContext span, Span::End end, Name reason) {
   Entry* const entry = open_entry(span);
   ORRERY_CHECK(entry != nullptr, "a span to end at most once");
-  if (reason != Name()) entry->reason = names_.intern(reason);
+  if (reason != Name()) entry->reason = intern(reason);
   close(*entry, end, handler_);
 }
 
@@ -95,7 +95,7 @@ void CallLog::end_attempts(TraceContext parent, NodeId peer, Span::End end, Name
 void CallLog::blame(TraceContext span, Name reason, std::int64_t detail) {
   Entry* const entry = open_entry(span);
   if (entry == nullptr) return;
-  entry->reason = names_.intern(reason);
+  entry->reason = intern(reason);
   entry->detail = detail;
 }
 

@@ -4,6 +4,7 @@
 // It keeps a tree of spans only until all of them have ended and the sinks have seen them.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <span>
 #include <vector>
@@ -78,6 +79,11 @@ class CallLog {
   };
 
   Instant now() const { return Instant::nanoseconds(now_); }
+  // Each group has its own copy of an operation's name, which the table would compare each time.
+  NameId intern(Name name) {
+    NameId& recent = interned_[static_cast<std::size_t>(name.id()) % interned_.size()];
+    return recent == name.id() ? recent : recent = names_.intern(name);
+  }
   Entry* open_entry(TraceContext span) {
     Entry* const entry = entry_of(span);
     return entry != nullptr && entry->is_open ? entry : nullptr;
@@ -99,6 +105,7 @@ class CallLog {
   NameTable& names_;
   const std::int64_t& now_;
   const RecordId& handler_;
+  std::array<NameId, 64> interned_{};
   Slab<Entry> entries_;
   FlatTable<TraceContext> requests_;  // the open ones, by number
   std::vector<const SpanNode*> ended_;

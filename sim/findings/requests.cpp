@@ -29,6 +29,16 @@ void widen_sample(NameId name, ClientLog::Operation& operation, std::span<const 
   if (all.size() >= kMedianSamples && all.size() > 2 * operation.latencies.size()) operation.latencies = std::move(all);
 }
 
+void join(Case& one, const Case& other) {
+  one.first = std::min(one.first, other.first);
+  one.last = std::max(one.last, other.last);
+  one.count += other.count;
+  one.failed += other.failed;
+  one.begin = std::min(one.begin, other.begin);
+  one.end = std::max(one.end, other.end);
+  one.wait = std::max(one.wait, other.wait);
+}
+
 }  // namespace
 
 Pace pace_of(std::vector<Duration> latencies) {
@@ -51,6 +61,17 @@ void CaseList::add(const Case& added) {
   if (cases_.size() >= std::max(kCasesKept, 2 * merged_)) merge_neighbours();
 }
 
+void CaseList::add_or_join(const Case& added) {
+  const auto is_alike = [&](const Case& one) {
+    return one.evidence.trigger == added.evidence.trigger && one.evidence.clue == added.evidence.clue &&
+           one.evidence.node == added.evidence.node && one.operation == added.operation && one.count < kFewCases;
+  };
+  const auto recent = std::span(cases_).last(std::min<std::size_t>(cases_.size(), kFewCases));
+  const auto alike = added.evidence.is_rejection() ? std::ranges::find_if(recent, is_alike) : recent.end();
+  if (alike != recent.end()) return join(*alike, added);
+  add(added);
+}
+
 // It merges pairs, but not across the widest gaps, which may divide two incidents.
 void CaseList::merge_neighbours() {
   const auto sort_of = [&](const Case& one) {
@@ -64,13 +85,7 @@ void CaseList::merge_neighbours() {
     Case& one = merged.emplace_back(cases_[i]);
     if (i + 2 >= cases_.size() || sort_of(cases_[i + 2]) != sort_of(one) || gap_after(i) > 2 * gap_after(i + 1))
       continue;
-    const Case& next = cases_[++i];
-    one.last = std::max(one.last, next.last);
-    one.count += next.count;
-    one.failed += next.failed;
-    one.begin = std::min(one.begin, next.begin);
-    one.end = std::max(one.end, next.end);
-    one.wait = std::max(one.wait, next.wait);
+    join(one, cases_[++i]);
   }
   cases_ = std::move(merged);
   merged_ = cases_.size();
@@ -120,7 +135,7 @@ void ClientLog::end(const Request& request, const CallHistory& history) {
     operation.last_success = time;
   }
   if (has_failed) failed.add(case_of(cause_of_failure(span, history), span.ended_by));
-  if (request.is_degraded) degraded.add(case_of(cause_of_fallback(span, history), span.ended_by));
+  if (request.is_degraded) degraded.add_or_join(case_of(cause_of_fallback(span, history), span.ended_by));
   if (operation.pace && wait <= operation.pace->slow) return;
 
   Case waited = case_of(longest_wait(span, history), span.began_by);

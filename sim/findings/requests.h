@@ -34,6 +34,8 @@ class CaseList {
   // Cases are merged only within one such step of the run, so that a profile stays exact.
   explicit CaseList(Duration step) : step_(step) {}
   void add(const Case& added);
+  // For a list whose times matter little. A rejection joins a recent one that has the same failure behind it.
+  void add_or_join(const Case& added);
   std::vector<Case> in_order() const;
 
  private:
