@@ -192,7 +192,7 @@ TEST_CASE("a server has drained when each admitted request is answered or abando
   CHECK(node.server.is_idle());
   node.request(1);
   node.request(2);
-  node.server.abandon();
+  node.server.abandon(node.ctx, {});
   CHECK(node.take_sent<ServiceAnswer>().empty());
   CHECK_FALSE(node.server.is_idle());
   node.server.respond(node.ctx, kProxy, {kAddress});

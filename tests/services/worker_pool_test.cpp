@@ -29,7 +29,7 @@ struct PoolFixture : ComponentFixture {
   bool arrive(Job job, Instant deadline = Instant::max(), std::optional<Duration> time = {}) {
     if (pool.rejects(ctx, kProxy, {.from = {}, .origin = {kUser, job}})) return false;
     times[job] = time;
-    pool.push(ctx, job, deadline);
+    pool.push(ctx, job, {}, deadline);
     start_jobs();
     return true;
   }
