@@ -34,6 +34,10 @@ class CallHistory {
   // The latest call of the node that timed out during the same long queue.
   Trigger holder_at(NodeId node, Instant time) const;
   bool is_absent(NodeId node, Instant time) const { return faults_.absence(node, time, time) != nullptr; }
+  // A node asks its replicas. To its caller, that is part of the node's own work.
+  bool is_internal(const Span& attempt) const {
+    return attempt.form == Span::Form::protocol && system_.group_of(attempt.node) == system_.group_of(attempt.peer);
+  }
   // The faults that cut, slow or stop something.
   std::span<const Strike* const> obstacles_at(Instant time) const;
   // Why the caller's own policy has blocked an attempt.

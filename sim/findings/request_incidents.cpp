@@ -10,6 +10,7 @@
 #include "findings/diagnosis.h"
 #include "findings/thresholds.h"
 #include "kit/store_operations.h"
+#include "services/calls/spans.h"
 
 namespace orrery::findings {
 
@@ -201,7 +202,8 @@ std::vector<Explanation> explanations_of(const BlamedCases& group, const SystemG
     const Case& one = group.cases[i];
     Sighting root = group.blames[i].reason;
     if (one.evidence.is_rejection()) root.count = 0;
-    add(root, one.count);
+    // A missed quorum says more than what each of its replicas did.
+    if (one.evidence.clue->event != spans::kNoQuorum) add(root, one.count);
     if (const Evidence& own = one.evidence; own.stands_for_trigger())
       add({.clue = own.clue, .node = own.node, .peer = own.peer, .count = one.count}, one.count);
   }

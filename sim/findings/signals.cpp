@@ -221,7 +221,7 @@ void Signals::follow_attempt(const SpanNode& attempt) {
     faults_.time_call(attempt.node, attempt.peer, attempt.began, next_step_of(attempt));
   if (!callbacks_.is_empty() && callbacks_.is_starved(attempt))
     clues_.add({clue_named(kCallbackStarved), attempt.node, attempt.peer, attempt.ended});
-  if (!attempt.is_error() || attempt.end == Span::End::crashed) return;
+  if (!attempt.is_error() || attempt.end == Span::End::crashed || history_.is_internal(attempt)) return;
   const bool is_timeout = attempt.end == Span::End::timeout;
   const Name clue = is_timeout ? kCallTimedOut : attempt.end == Span::End::reset ? kCallReset : kCallRefused;
   clues_.add(

@@ -76,15 +76,15 @@ const SpanNode* failure_before(const SpanNode& span) {
 }
 
 // Time at a server, or in a limit of its own calls, is time of the attempt that it serves. Any other span is its own.
-const SpanNode& attempt_of(const SpanNode& span) {
+const SpanNode& attempt_of(const SpanNode& span, const CallHistory& history) {
   if (const SpanNode* failed = failure_before(span)) return *failed;
-  const bool is_own = span.role == Role::attempt || span.name == spans::kSendBuffer.id() || span.above == nullptr;
-  return is_own ? span : attempt_of(*span.above);
+  const bool is_own = span.role == Role::attempt ? !history.is_internal(span) : span.name == spans::kSendBuffer.id();
+  return is_own || span.above == nullptr ? span : attempt_of(*span.above, history);
 }
 
 // Attempts between two nodes that ended in the same way count together. Of those that took most of the time, this is
 // the longest stretch.
-PathStretch main_stretch(const SpanNode& top) {
+PathStretch main_stretch(const SpanNode& top, const CallHistory& history) {
   struct Sum {
     std::tuple<NodeId, NodeId, End> attempts;
     PathStretch longest;
@@ -92,7 +92,7 @@ PathStretch main_stretch(const SpanNode& top) {
   };
   std::vector<Sum> sums;
   for (const PathStretch& stretch : critical_path(top)) {
-    const SpanNode& attempt = attempt_of(*stretch.span);
+    const SpanNode& attempt = attempt_of(*stretch.span, history);
     const std::tuple key(attempt.node, attempt.peer, attempt.ended <= top.ended ? attempt.end : End::unfinished);
     auto sum = std::ranges::find(sums, key, &Sum::attempts);
     if (sum == sums.end()) sum = sums.insert(sum, {key, stretch});
@@ -109,7 +109,7 @@ Evidence evidence_in(const PathStretch& stretch, const CallHistory& history) {
     return {clue_named(calls::kAwaitingHost), span->node, span->peer, stretch.from, stretch.to};
   // A caller that is paused cannot take its response, so it is what the request waits for.
   const bool is_due_to_node = span->role == Role::attempt
-                                  ? history.is_absent(span->node, stretch.from + stretch.length() / 2)
+                                  ? history.is_internal(*span) || history.is_absent(span->node, stretch.from + stretch.length() / 2)
                                   : span->role == Role::wait && span->name != spans::kSendBuffer.id();
   if (is_due_to_node && span->above != nullptr) span = span->above;
   if (span->role != Role::serving) return {clue_named(kWaited), span->node, span->peer, stretch.from, stretch.to};
@@ -124,7 +124,7 @@ Evidence evidence_in(const PathStretch& stretch, const CallHistory& history) {
 
 // The longest wait within the attempt is where it timed out.
 Evidence cause_of_timeout(const SpanNode& attempt, const CallHistory& history) {
-  Evidence found = evidence_in(main_stretch(attempt), history);
+  Evidence found = evidence_in(main_stretch(attempt, history), history);
   if (found.is_refusal()) return found;
   found.clue = clue_named(kCallTimedOut);
   found.detail = found.node == attempt.node ? timeout_of(attempt).nanoseconds() : 0;
@@ -172,8 +172,8 @@ Evidence cause_of_failure(const SpanNode& span, const CallHistory& history) {
 }
 
 Evidence longest_wait(const SpanNode& span, const CallHistory& history) {
-  const PathStretch main = main_stretch(span);
-  const SpanNode& attempt = attempt_of(*main.span);
+  const PathStretch main = main_stretch(span, history);
+  const SpanNode& attempt = attempt_of(*main.span, history);
   const bool has_failed = attempt.role == Role::attempt && attempt.ended <= span.ended &&
                           (attempt.end == End::timeout || attempt.end == End::reset);
   return has_failed ? cause_of_failure(attempt, history) : evidence_in(main, history);

@@ -89,16 +89,16 @@ class Mechanisms(ProgramTest):
 
     def test_requests_that_wait_for_a_crashed_leader(self):
         first = self.json("run", "leader-election/leader-crash")["runs"][0]["findings"][0]
-        self.assertRegex("; ".join(first["mechanism"]), "timed out.*retried.*elected leader")
+        self.assertRegex("; ".join(first["mechanism"]), "while it was down.*retried.*elected leader")
 
     def test_a_saga_has_the_reasons_of_its_steps(self):
         file = Path(__file__).parents[1] / "findings/systems/rejected-undo.yaml"
         found = self.json("run", file, "--until", "15s", codes=(0, 1))["runs"][0]["findings"]
-        self.assertRegex(str(next(one for one in found if one["total"])["mechanism"]), "at hotels.*breaker")
+        self.assertRegex(str(next(one for one in found if one["total"])["mechanism"]), "breaker.*at hotels")
 
     def test_a_failure_precedes_the_harm_and_a_recovery_ends_it(self):
         for name, true, false in [("parcel-kafka", "kafka-2 came back at 25 s", "took over"),
-                                  ("wallet-ledger", "timed out", "conflicts")]:
+                                  ("wallet-ledger", "waited for the slow journal", "conflicts")]:
             found = self.json("run", Path(__file__).parents[1] / f"findings/systems/{name}.yaml")["runs"][0]["findings"]
             self.assertIn(true, str(found[0]["mechanism"]))
             self.assertNotIn(false, str(found[0]["mechanism"]))

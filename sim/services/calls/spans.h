@@ -5,13 +5,15 @@
 
 #include "core/call_log.h"
 #include "core/context.h"
+#include "services/calls/call_events.h"
 #include "services/data/state_machine.h"
 #include "services/protocol/service_call.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery::spans {
 
 // What a span with the role `wait` waits for. The first ones precede an attempt of their call.
-inline constexpr Name kBackoff{"backoff"};
+inline constexpr Name kBackoff = calls::kBackoffDraws;
 inline constexpr Name kRateLimit{"rate_limit"};
 inline constexpr Name kBulkhead{"bulkhead"};
 inline constexpr Name kHostLimit{"host_limit"};
@@ -19,12 +21,12 @@ inline constexpr Name kProxyLimit{"proxy_limit"};  // a proxy's limit of connect
 inline constexpr Name kBlockedThread{"thread"};    // an attempt that has timed out cannot be interrupted
 inline constexpr Name kSendBuffer{"send_buffer"};  // a publisher holds the message; `peer` is the broker it expects
 inline constexpr Name kLock{"lock"};
-inline constexpr Name kDelay{"delay"};  // a step `delay`
+inline constexpr Name kDelay = calls::kDelayDraws;  // a step `delay`
 inline constexpr Name kWork{"work"};    // a step `work`
 
 // Reasons that are neither a domain event nor the name of a Failure.
-inline constexpr Name kOutage{"outage"};      // the server returned an error because of that fault
-inline constexpr Name kStopping{"stopping"};  // the server was shutting down
+inline constexpr Name kOutage = service::kOutageDraws;      // the server returned an error because of that fault
+inline constexpr Name kStopping{"shutting_down"};  // the server was shutting down
 inline constexpr Name kNoQuorum{"no_quorum"};  // too few replicas responded in time
 
 inline TraceContext begin(const Context& ctx, TraceContext parent, CallLog::Beginning beginning) {
