@@ -36,6 +36,7 @@ struct Evidence {
   Queue queue = {};
   Trigger trigger = {};
   Instant rejecting = {};  // of a rejection: when `node` began to reject these calls
+  bool is_buffered = false;  // `node` has held the message instead of sending it
 
   bool is_refusal() const { return clue->stage == Clue::refusal; }
   // A refusal because of earlier failures, such as that of a breaker.

@@ -112,7 +112,11 @@ Evidence evidence_in(const PathStretch& stretch, const CallHistory& history) {
                                   ? history.is_internal(*span) || history.is_absent(span->node, stretch.from + stretch.length() / 2)
                                   : span->role == Role::wait && span->name != spans::kSendBuffer.id();
   if (is_due_to_node && span->above != nullptr) span = span->above;
-  if (span->role != Role::serving) return {clue_named(kWaited), span->node, span->peer, stretch.from, stretch.to};
+  if (span->role != Role::serving) {
+    Evidence own{clue_named(kWaited), span->node, span->peer, stretch.from, stretch.to};
+    own.is_buffered = span->role == Role::wait;
+    return own;
+  }
   Evidence found{clue_named(kWaited), span->peer, span->node, stretch.from, stretch.to};
   if (span != stretch.span || !stretch.precedes_work()) return found;
   found.queue = history.queue_at(span->node, stretch.from);
@@ -169,6 +173,16 @@ Evidence cause_of_failure(const SpanNode& span, const CallHistory& history) {
     return *cause;
   if (span.end == End::conflict) return {clue_named(kDeclined), span.node, kNoNode, span.ended, span.ended};
   return span.end == End::expired ? cause_of_timeout(span, history) : own(kCallRefused);
+}
+
+const SpanNode* failed_serving(const SpanNode& request) {
+  const SpanNode* call = failed_call(request, Span::Need::optional, request.ended);
+  while (call != nullptr && call->end != End::timeout && call->end != End::reset) {
+    const SpanNode* serving = response_to(*call);
+    if (serving == nullptr || serving->reason != kNoName) return serving;
+    call = failed_call(*serving, Span::Need::required, serving->ended);
+  }
+  return nullptr;
 }
 
 Evidence longest_wait(const SpanNode& span, const CallHistory& history) {

@@ -12,6 +12,8 @@ namespace orrery::findings {
 
 // Why an attempt or a request did not succeed.
 Evidence cause_of_failure(const SpanNode& span, const CallHistory& history);
+// The innermost serving whose error was passed on to the failed request; nullptr if no response has failed it.
+const SpanNode* failed_serving(const SpanNode& request);
 // Where it spent most of its time.
 Evidence longest_wait(const SpanNode& span, const CallHistory& history);
 // For a request with a degraded response: why the latest call failed that it did without.

@@ -2,64 +2,37 @@
 
 #include <algorithm>
 
-#include "core/recent_records.h"
-#include "findings/clues.h"
+#include "findings/span_evidence.h"
 #include "patterns/registry.h"
-#include "services/calls/call_events.h"
-#include "services/clients/client_events.h"
-#include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
 
 namespace {
 
-// The Records of a handler directly follow the one that started it.
-bool draws_error(RecordId handler, std::int64_t operation, const RunInfo& info) {
-  for (auto id = static_cast<std::uint64_t>(handler) + 1;; ++id) {
-    const Record* effect = info.recent->find(RecordId{id});
-    if (effect == nullptr || effect->cause != handler) return false;
-    if (effect->name != service::kErrorAnswered.id() || effect->a != operation || effect->b != 0) continue;
-    const NodeKind* kind = find_node_kind(info.nodes[index(effect->node)].kind);
-    return kind != nullptr &&
-           std::ranges::any_of(*kind->parameters, [](const Parameter& one) { return one.path == "error_rate"; });
-  }
-}
-
-bool is_answer_record(const Record* record) { return record != nullptr && record->name == ServiceAnswer::name.id(); }
-
-bool is_refusal_record(const Record& record) {
-  const Clue* clue = findings::find_clue(record.name);
-  return record.name == service::kRequestExpired.id() || (clue != nullptr && clue->stage == Clue::refusal);
-}
-
-// After a parallel step or a delay, the chain of answers does not lead to the error. So this searches backwards, until
-// it meets a call of the operation that failed in another way.
-bool follows_error(const Record& end, const RunInfo& info) {
-  constexpr std::uint64_t kSearchedMax = RecentRecords::kKept / 4;
-  for (std::uint64_t back = 1; back < kSearchedMax; ++back) {
-    const Record* earlier = info.recent->find(RecordId{static_cast<std::uint64_t>(end.id) - back});
-    if (earlier == nullptr) return false;
-    if (earlier->a != end.a) continue;
-    if (earlier->name == service::kErrorAnswered.id()) return draws_error(earlier->cause, end.a, info);
-    if (earlier->kind == RecordKind::invoked || earlier->name == client::kRetried.id() || is_refusal_record(*earlier) ||
-        (earlier->name == calls::kGaveUp.id() && !is_answer_record(info.recent->origin(*earlier))))
-      return false;
-  }
-  return false;
+bool has_met_error_rate(const SpanNode& request, const RunInfo& info) {
+  const SpanNode* serving = findings::failed_serving(request);
+  if (serving == nullptr || serving->reason != service::kErrorAnswered.id()) return false;
+  const NodeKind* kind = find_node_kind(info.nodes[index(serving->node)].kind);
+  return kind != nullptr && kind->parameters->find("error_rate") != nullptr;
 }
 
 }  // namespace
 
-Record with_background_error(Record record, const RunInfo& info) {
-  if (record.kind != RecordKind::failed && record.kind != RecordKind::info) return record;
-  for (const Record* answer = info.recent->origin(record); is_answer_record(answer);
-       answer = info.recent->origin(*answer))
-    if (draws_error(answer->cause, record.a, info)) record.name = service::kErrorAnswered.id();
-  if (record.name != service::kErrorAnswered.id() && is_answer_record(info.recent->origin(record)) &&
-      follows_error(record, info))
-    record.name = service::kErrorAnswered.id();
-  return record;
+bool BackgroundErrors::hold(const Record& record) {
+  if (held_.empty() && record.kind != RecordKind::failed && record.kind != RecordKind::info) return false;
+  held_.push_back(record);
+  return true;
+}
+
+void BackgroundErrors::read(std::span<const SpanNode* const>& spans, Instant time, const RunInfo& info) {
+  for (; is_holding() && !spans.empty() && spans.front()->ended < time; spans = spans.subspan(1)) {
+    const SpanNode& span = *spans.front();
+    if (span.role != Span::Role::request || span.end != Span::End::failed) continue;
+    const auto end = std::ranges::lower_bound(held_, span.ended_by, {}, &Record::id);
+    if (end != held_.end() && end->id == span.ended_by && has_met_error_rate(span, info))
+      end->name = service::kErrorAnswered.id();
+  }
 }
 
 }  // namespace orrery

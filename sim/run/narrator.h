@@ -43,6 +43,7 @@ class Narrator final : public Sink {
   Story* shared_story() { return tells_all_ ? nullptr : &story_; }
 
   bool wants_descriptions() const override { return story_.wants_descriptions(); }
+  bool wants_spans() const override { return story_.wants_spans(); }
   bool reads_traffic() const override { return story_.reads_traffic(); }
   void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;

@@ -11,11 +11,10 @@
 #include "core/life_cycle.h"
 #include "core/value_text.h"
 #include "faults/selector.h"
+#include "kit/phrase_text.h"
 #include "patterns/registry.h"
-#include "run/background_errors.h"
 #include "run/instance_story.h"
 #include "run/name_list.h"
-#include "kit/phrase_text.h"
 #include "run/run.h"
 #include "run/state_text.h"
 #include "services/calls/call_events.h"
@@ -140,14 +139,25 @@ inline void Story::follow(const Record& record) {
   else if (record.kind != RecordKind::fault_began && record.kind != RecordKind::crashed)
     return;
   if (index(record.node) < is_internal_.size() && is_internal_[index(record.node)]) return;
-  if (const auto told = outages_->follow(with_background_error(record, *info_))) tell_outage(*told);
+  if (failures_.hold(record)) return;
+  if (const auto told = outages_->follow(record)) tell_outage(*told);
+}
+
+void Story::release_failures() {
+  for (const Record& record : failures_.release())
+    if (const auto told = outages_->follow(record)) tell_outage(*told);
 }
 
 void Story::on_batch(const RecordBatch& batch) {
   if (only_warnings_) return tell_warnings(batch);
   auto described = batch.descriptions.begin();
   std::span<const Print> prints = batch.prints;
+  std::span<const SpanNode* const> spans = batch.spans;
   for (const Record& record : batch.records) {
+    if (failures_.is_holding() && record.time != now_) {
+      failures_.read(spans, record.time, *info_);
+      release_failures();
+    }
     if (!prints.empty()) tell_prints(prints, record.id);
     if (leadership_changed_ || joiner_.has_pending() || !pending_narrators_.empty() || outages_->is_due(record.time) ||
         retries_->is_due(record.time))
@@ -161,6 +171,7 @@ void Story::on_batch(const RecordBatch& batch) {
     if (!is_detail || least_ == Weight::detail) tell(record, has_description ? &described->description : nullptr);
     follow(record);
   }
+  failures_.read(spans, Instant::max(), *info_);
   tell_prints(prints, RecordId{std::numeric_limits<std::uint64_t>::max()});
 }
 
@@ -177,6 +188,7 @@ void Story::tell_prints(std::span<const Print>& prints, RecordId next) {
 
 void Story::on_finish(Instant end) {
   if (only_warnings_) return joiner_.flush();
+  release_failures();
   for (const auto& narrator : narrators_) tell_derived(narrator->settle());
   if (leadership_changed_) tell_leadership(now_);
   for (const Outages::Told& told : outages_->settle(end)) tell_outage(told);

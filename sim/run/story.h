@@ -16,6 +16,7 @@
 #include "core/sink.h"
 #include "kit/pattern_narrator.h"
 #include "kit/story_clock.h"
+#include "run/background_errors.h"
 #include "run/story_line.h"
 #include "services/calls/breaker/reached_rates.h"
 #include "services/metrics/outages.h"
@@ -47,6 +48,7 @@ class Story final : public Sink {
   void add_listener(Listener listener);
 
   bool wants_descriptions() const override { return least_ == Weight::detail; }
+  bool wants_spans() const override { return !only_warnings_; }
   bool reads_traffic() const override { return least_ == Weight::detail; }
   void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
@@ -89,6 +91,7 @@ class Story final : public Sink {
   // Whose a sentence about a group is: its one node, or the group.
   const std::string& group_name(std::size_t group) const;
   void tell_retries(Instant now);
+  void release_failures();
   void tell_outage(const Outages::Told& told);
   void tell_derived(const std::optional<PatternNarrator::Told>& told);
   // Clients that do not find what they have written themselves: the first of a group, and at the end how many there were.
@@ -120,6 +123,7 @@ class Story final : public Sink {
   std::vector<PatternNarrator*> pending_narrators_;  // those that have begun a sentence
   std::unique_ptr<InstanceStory> instances_;
   std::optional<Outages> outages_;
+  BackgroundErrors failures_;
   std::vector<bool>
       is_internal_;  // by node: its operations are a consumer's or server's own calls, and not its outcomes
   ReachedRates reached_rates_;

@@ -59,6 +59,20 @@ TEST_CASE("that most operations of a group fail is told once that lasts, and so 
         "   10.000 s  the run ends\n");
 }
 
+TEST_CASE("a group has not recovered while the operations of its quiet second go on to fail") {
+  HandMadeRun run = with_clients();
+  operate(run, 0_s, 2_s, 0);
+  operate(run, 2_s, 3_s, 1);
+  operate(run, 3_s, 3500_ms, 0);
+  run.at(3500_ms).add(RecordKind::invoked, 2, "get", 0);
+  operate(run, 3500_ms, 5_s, 0);
+  run.at(5_s).add(RecordKind::failed, 2, "get", 0);
+  operate(run, 5_s, 7_s, 0);
+  const std::string story = narrated(run);
+  CHECK_THAT(story, Catch::Contains("6.001 s  client    has recovered: the failures ended at 5.000 s"));
+  CHECK_THAT(story, !Catch::Contains("ended at 2."));
+}
+
 TEST_CASE("answers among many failures do not make a group served, and few failures do not make it lost") {
   HandMadeRun run = with_clients();
   operate(run, 0_s, 2_s, 3);

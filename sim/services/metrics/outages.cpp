@@ -157,7 +157,7 @@ std::optional<Outages::Told> Outages::on_end(std::size_t position, const Record&
     ++(is_answer ? group.calm.answered : group.calm.failed);
   }
   if (const auto text = error_rate_text(group, record.time)) return Told{record.time, position, false, *text};
-  const auto recovery = is_answer ? recovery_text(group, record.time) : std::nullopt;
+  const auto recovery = is_answer ? recovery_text(position, record.time) : std::nullopt;
   if (!recovery) return std::nullopt;
   group.outage.reset();
   return Told{record.time, position, true, *recovery};
@@ -171,15 +171,20 @@ void Outages::end_wait(std::size_t position, Instant now) {
     group.waited += wait;
     ++group.waits;
   } else if (!group.outage->answered || now >= due(group)) {
-    // The operations that are still open may yet fail.
     group.outage->answered = now;
-    group.outage->last_waiting = last_operation_;
-    group.open.waiting = group.open.all;
-    for (std::size_t node = 0; node < open_.size(); ++node)
-      if (groups_[node] == position) open_[node].waiting = open_[node].all;
+    await_open(position);
   }
   group.failed = group.background = 0;
   group.since = group.open.all > 0 ? std::optional(now) : std::nullopt;
+}
+
+// The operations that are still open may yet fail.
+void Outages::await_open(std::size_t position) {
+  Group& group = followed_[position];
+  group.outage->last_waiting = last_operation_;
+  group.open.waiting = group.open.all;
+  for (std::size_t node = 0; node < open_.size(); ++node)
+    if (groups_[node] == position) open_[node].waiting = open_[node].all;
 }
 
 std::optional<std::string> Outages::error_rate_text(Group& group, Instant now) {
@@ -196,12 +201,16 @@ std::optional<std::string> Outages::error_rate_text(Group& group, Instant now) {
   return fmt::format("sees a high error rate: {} of {} operations failed in the last second", ends.failed, ends.all());
 }
 
-std::optional<std::string> Outages::recovery_text(const Group& group, Instant now) const {
+std::optional<std::string> Outages::recovery_text(std::size_t position, Instant now) {
+  Group& group = followed_[position];
   if (!group.outage || group.open.waiting > 0) return std::nullopt;
-  const Outage& outage = *group.outage;
+  Outage& outage = *group.outage;
   if (!outage.last_failure) return fmt::format("recovers after {} of long waits", clock_.between(outage.begin, now));
   if (group.failing_since || outage.later.answered < kEndsMin || now - *outage.last_failure < kRecentSpan)
     return std::nullopt;
+  // A failure can take longer than that span, so the operations that began in it must end too.
+  if (std::exchange(outage.awaited_failure, outage.last_failure) != outage.last_failure) await_open(position);
+  if (group.open.waiting > 0) return std::nullopt;
   return fmt::format("has recovered: the failures ended at {}", clock_.text(*outage.last_failure));
 }
 

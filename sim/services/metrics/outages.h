@@ -53,9 +53,11 @@ class Outages {
     Instant begin;
     bool is_told_to_fail = false;
     std::optional<Instant> answered = {};      // the first success after the last long wait
-    std::int64_t last_waiting = 0;             // the number of the last operation that had begun by then
+    std::int64_t last_waiting = 0;             // the number of the last operation that must end first
     std::optional<Instant> last_failure = {};  // that exceeded the usual share
     Ends later = {};                           // since that failure
+    // The last failure after which a quiet span has passed. The operations of that span are then awaited.
+    std::optional<Instant> awaited_failure = {};
   };
   struct Open {
     std::int64_t all = 0, waiting = 0;  // `waiting`: those up to Outage::last_waiting
@@ -82,8 +84,9 @@ class Outages {
   Instant due(const Group& group) const;
   std::optional<Told> on_end(std::size_t position, const Record& record);
   void end_wait(std::size_t position, Instant now);
+  void await_open(std::size_t position);
   static std::optional<std::string> error_rate_text(Group& group, Instant now);
-  std::optional<std::string> recovery_text(const Group& group, Instant now) const;
+  std::optional<std::string> recovery_text(std::size_t position, Instant now);
   std::string waits_text(const Group& group) const;
 
   std::vector<std::uint32_t> groups_;
