@@ -9,6 +9,8 @@
 #include "findings/pressure.h"
 #include "findings/rejections.h"
 #include "findings/thresholds.h"
+#include "kit/node_kind.h"
+#include "services/calls/spans.h"
 
 namespace orrery::findings {
 
@@ -21,6 +23,24 @@ bool stops_only_clients(const Strike& strike) {
 }
 
 NodeId site_of(const Evidence& evidence) { return evidence.is_refusal() ? evidence.node : evidence.peer; }
+
+// A request that needs a quorum fails at any node once too few are left. The fault that took the quorum is
+// then its cause, whichever node it called. nullptr if the request needed no quorum, or if there still was one.
+const Strike* loss_of_quorum(const Evidence& own, const Evidence& call, const SystemGraph& system,
+                             const FaultLog& faults) {
+  const GroupSpec* group = system.group_of(call.peer);
+  if (group == nullptr ||
+      (own.clue->event != spans::kNoQuorum && replication_of(*group->kind) != StoreRole::Replication::consensus))
+    return nullptr;
+  const std::size_t size = replica_set_nodes(*group), position = index(call.peer) - index(group->nodes[0]);
+  std::vector<const Absence*> absences;
+  for (const NodeId node : std::span(group->nodes).subspan(position / size * size).first(size))
+    if (const Absence* absence = faults.absence(node, call.from, call.from)) absences.push_back(absence);
+  const std::int64_t spare = static_cast<std::int64_t>(std::min(size, group->count())) - instances_needed(*group);
+  if (spare <= 0 || std::ssize(absences) <= spare) return nullptr;
+  std::ranges::stable_sort(absences, {}, &Absence::begin);
+  return absences.begin()[spare]->strike;
+}
 
 }  // namespace
 
@@ -198,7 +218,9 @@ std::vector<Blame> Attribution::blame(std::span<const Case> cases, std::span<con
   std::vector<Blame> blames;
   for (const Case& one : cases) {
     encounters.push_back(root_of(one.evidence));
-    blames.push_back(conclusive(encounters.back(), faults_));
+    Blame& blame = blames.emplace_back(conclusive(encounters.back(), faults_));
+    if (!blame.is_met || blame.strike->verb->impact != FaultImpact::stops) continue;
+    if (const Strike* last = loss_of_quorum(one.evidence, encounters.back(), system_, faults_)) blame.strike = last;
   }
   const auto part_of = [&](auto& all, std::span<const Case> burst) {
     const auto first = static_cast<std::size_t>(burst.data() - cases.data());

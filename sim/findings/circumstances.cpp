@@ -251,10 +251,20 @@ class CircumstanceSearch {
       end_ = std::min(end_, *incident_.written + main->longest);
     const Duration margin = Duration::from_seconds(kRecoveryShare * (end_ - begin_).seconds()) + finding_.resolution;
     const Instant from = is_of_data(finding_.kind) ? begin_ : end_ - margin;
-    if (!add_recovery_in(from, end_ + margin) && finding_.counts_requests()) add_recovery_in(begin_, end_);
+    const Sighting* last = recovery_in(from, end_ + margin);
+    const Sighting* first = finding_.counts_requests() ? recovery_in(begin_, end_) : nullptr;
+    if (last == nullptr && first == nullptr) return;
+    // Requests can go on waiting for a stopped node although another one has replaced it.
+    const bool is_late = first != nullptr && last != nullptr && last->clue->event == kNodeBack &&
+                         first->clue != last->clue && !incident_.reasons.empty() &&
+                         incident_.reasons[0].peer == last->node;
+    if (is_late) incident_.circumstances.push_back(*first);
+    incident_.circumstances.push_back(last != nullptr ? *last : *first);
+    if (is_late) incident_.circumstances.back().clue = clue_named(kBackLate);
   }
 
-  bool add_recovery_in(Instant from, Instant to) {
+  // The most telling one; nullptr if there is none.
+  const Sighting* recovery_in(Instant from, Instant to) const {
     const Sighting* best = nullptr;
     for (const ClueLog::Track& track : run_.clues.tracks()) {
       if (track.clue->stage != Clue::recovery || (track.clue->explains & harms::of(finding_.kind)) == 0 ||
@@ -266,8 +276,7 @@ class CircumstanceSearch {
             (best == nullptr || one.clue < best->clue))
           best = &one;
     }
-    if (best != nullptr) incident_.circumstances.push_back(*best);
-    return best != nullptr;
+    return best;
   }
 
   Incident& incident_;
@@ -280,11 +289,26 @@ class CircumstanceSearch {
   const GroupSpec* overloaded_ = nullptr;  // whose queue the requests met
 };
 
+// A queue can have been longest at a time of the incident at which none of its requests was in it.
+void raise_to_peak(Sighting& queue, const RunFinding& finding, const RunFacts& run) {
+  for (const ClueLog::Track& track : run.clues.tracks()) {
+    if (track.clue != queue.clue || track.group != run.system.group_of(queue.node)) continue;
+    for (const Episode& episode : finding.episodes)
+      for (const Sighting& one : track.during(episode.begin, episode.last)) {
+        if (one.a <= queue.a) continue;
+        queue.a = one.a;
+        queue.has_several_nodes |= one.has_several_nodes || one.node != queue.node;
+      }
+  }
+}
+
 }  // namespace
 
 void add_circumstances(Incident& incident, std::span<const Incident> all, const RunFacts& run) {
   const RunFinding& finding = incident.finding;
   if (finding.evidence == kMetNothing) return;
+  for (Sighting& reason : incident.reasons)
+    if (reason.clue->stage == Clue::queue) raise_to_peak(reason, finding, run);
   // It has observed its own reason.
   if (!incident.circumstances.empty()) return;
   // Clues from separate faults would read as one story.

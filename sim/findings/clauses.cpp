@@ -94,25 +94,31 @@ struct Wording {
     });
   }
 
-  // {=key} is a setting of either group, and {>key} one of the target; {>key=1} is left out for other values. {~key} is
-  // a timeout of either, and is left out unless the event came about that long after the fault.
+  // {=key} is a setting of either group, and {>key} one of the target; {>key=1} is left out for other values.
   std::string setting_text(std::string_view gap, const Sighting& seen) const {
     const std::size_t equals = gap.find('=', 1);
     const std::string_view key = gap.substr(0, equals).substr(1);
     const GroupSpec* owner = system.group_of(seen.node);
     if (gap[0] == '>' || !owner->values.has(key)) owner = system.group_of(seen.peer);
-    if (owner == nullptr || !owner->values.has(key) || is_changed(key)) return {};
+    if (owner == nullptr || !owner->values.has(key)) return {};
     if (equals != std::string_view::npos && owner->values.text(key) != gap.substr(equals + 1)) return {};
     const auto overrides_it = [](const steps::Handler& handler) { return handler.error_rate.has_value(); };
     if (key == "error_rate" && (owner->values.number(key) == 0 || std::ranges::any_of(owner->handlers, overrides_it)))
       return {};
-    if (gap[0] == '~') {
-      const Duration timeout = owner->values.duration(key);
-      const Duration error = seen.time - timeout - (incident.strikes.empty() ? seen.time : incident.strikes[0]->begin);
-      if (std::max(error, -error) > timeout / 2) return {};
-    }
-    return fmt::format("{} {}", written_name(*owner->kind, owner->values, key, scenario.source),
-                       owner->values.text(key));
+    return setting_of(*owner, key);
+  }
+
+  std::string setting_of(const GroupSpec& owner, std::string_view key) const {
+    if (is_changed(key)) return {};
+    return fmt::format("{} {}", written_name(*owner.kind, owner.values, key, scenario.source), owner.values.text(key));
+  }
+
+  // The timeout whose expiry caused the event.
+  std::string timeout_text(const Sighting& seen) const {
+    const GroupSpec* owner = system.group_of(seen.expired.owner);
+    if (owner == nullptr) return {};
+    const std::string_view key = info.names->text(seen.expired.setting);
+    return owner->values.has(key) ? setting_of(*owner, key) : "";
   }
 
   // The consistency level of the calls, which decides how many replicas they wait for.
@@ -139,15 +145,16 @@ struct Wording {
   }
 
   std::string gap_text(std::string_view gap, const Sighting& seen) const {
-    if (gap.find_first_of("=>~") == 0) return setting_text(gap, seen);
+    if (gap.find_first_of("=>") == 0) return setting_text(gap, seen);
+    if (gap == "timeout") return timeout_text(seen);
     if (gap == "link") return std::string(info.names->text(static_cast<NameId>(seen.a)));
     if (gap == "one")
       return (seen.has_several_nodes ? "one node of " : "") + name_of(seen.node, seen.has_several_nodes);
     if (gap == "version") return version_text();
-    if (gap == "crowd") return seen.a >= kLongQueue ? std::to_string(seen.a) : "";
+    const auto amount = static_cast<double>(seen.a);
+    if (gap == "crowd") return seen.a >= kLongQueue ? short_figure(MetricUnit::count, amount) : "";
     if (gap == "level") return level_text(seen);
     if (gap == "stopped") return stopped_text(seen);
-    const auto amount = static_cast<double>(seen.a);
     const std::map<std::string_view, std::string> gaps{
         {"node", name_of(seen.node)},
         {"nodes", name_of(seen.node, seen.has_several_nodes)},
@@ -157,6 +164,7 @@ struct Wording {
         {"target", name_of(seen.peer, true)},
         {"a", short_figure(MetricUnit::count, amount)},
         {"b", std::to_string(seen.b)},
+        {"expired", seen.expired.setting != kNoName ? "1" : "0"},
         {"several", seen.has_several_peers ? "1" : "0"},
         {"duration", amount > 0 ? short_figure(MetricUnit::duration, amount) : ""},
         {"time", when_text(seen.time)}};
@@ -177,7 +185,7 @@ void add_diagnoses(std::vector<Reason>& mechanism, const Wording& wording) {
   std::vector<Reason> diagnoses;
   for (const Sighting& one : wording.incident.diagnoses) {
     const Reason& diagnosis = diagnoses.emplace_back(wording.reason_of(one, one.count));
-    for (const Name symptom : {kCalledDown, kCallReset, kCallRefused, kWaited})
+    for (const Name symptom : {kCalledDown, kHeldForDown, kCallReset, kCallRefused, kWaited})
       std::erase_if(mechanism, [&](const Reason& reason) {
         return reason.clue == symptom.text() && reason.target == diagnosis.group;
       });

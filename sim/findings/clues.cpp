@@ -27,6 +27,8 @@ std::vector<Clue> service_clues() {
   return {
       {kCalledDown, origin, 0,
        "{group} called {peers}{several| while it was| nodes that were} down[ ({>replication_factor=1})]"},
+      {kHeldForDown, origin, 0,
+       "{group} held messages for {peers}{several| while it was| nodes that were} down[ ({>replication_factor=1})]"},
       {kCalledPaused, origin, 0, "{group} waited for {peers}{several| while it was| nodes that were} frozen"},
       {kCalledCutOff, origin, 0, "{group} could not reach {peers}"},
       {kSlowWork, origin, 0, "{group} waited for the slow {peers}[ until its timeout of {duration}]"},
@@ -67,7 +69,8 @@ std::vector<Clue> service_clues() {
       {kEntryFound, origin, of(Harm::stale_reads), "{group} served cached entries[ ({=ttl})]"},
       {database::kLagMeasured, origin, of(Harm::stale_reads), "a standby of {group} lagged by up to {duration}",
        has_amount},
-      {service::kQueueLength.name, queue, kStalls, "up to {a} requests queued at {one}[ until calls {b||timed out}]"},
+      {service::kQueueLength.name, queue, kStalls,
+       "[up to {crowd} ]requests queued at {one}[ until calls {b||timed out}]"},
 
       {service::kErrorAnswered, refusal, kStalls | kLoss, "{nodes} returned errors"},
       {service::kQueueFull, refusal, kStalls | kLoss, "{nodes} rejected requests because its queue was full"},
@@ -86,6 +89,7 @@ std::vector<Clue> service_clues() {
       {calls::kLimitRefused, refusal, kFailures, "{group} reached its limit of connections or requests"},
       {kCallTimedOut, failure, kDelays | kBacklog | kLoss | kRepeats,
        "calls from {group} to {target}[ with {level}] timed out[ after {duration}]"},
+      {kCallerTimedOut, failure, 0, "{group} waited for {target} so long that its callers timed out"},
       {kCallReset, failure, kBacklog | kLoss | kRepeats, "connections from {group} to {target} failed"},
 
       {calls::kBudgetRefused, reaction, kFailures, "{group} had no retry budget left"},
@@ -95,8 +99,9 @@ std::vector<Clue> service_clues() {
       {client::kRetried, reaction, kDelays | of(Harm::repeated_data) | kSurvival,
        "{group} retried calls[ to {target}]"},
       {database::kPromoted, recovery, kStalls | kLoss,
-       "{node} became primary at {time}[ {b|by failover} ({=failover.after})]"},
-      {kNodeBack, recovery, kStalls | kStale, "{node} came back at {time}"}};
+       "{node} became primary at {time}[ {b|by failover}][ ({timeout})]"},
+      {kNodeBack, recovery, kStalls | kStale, "{node} came back at {time}"},
+      {kBackLate, recovery, 0, "the harm lasted until {node} came back at {time}"}};
 }
 
 class ClueTable {
@@ -175,6 +180,12 @@ void ClueLog::add(const Sighting& sighting) {
   }
   all.resize(kSightingsKept / 2);
   track.stride *= 2;
+}
+
+void ClueLog::add_expiry(const Span& expiry) {
+  for (Track& track : tracks_)
+    for (auto one = track.sightings.rbegin(); one != track.sightings.rend() && one->time == expiry.ended; ++one)
+      if (one->node == expiry.node && one->handler == expiry.ended_by) one->expired = {expiry.reason, expiry.peer};
 }
 
 }  // namespace orrery::findings

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/flat_table.h"
+#include "core/span.h"
 #include "kit/pattern.h"
 #include "kit/system_graph.h"
 
@@ -19,7 +20,8 @@ inline constexpr Name kCalledDown{"called-down"}, kCalledPaused{"called-paused"}
     kRemovedByChecks{"removed-by-checks"}, kCheckQueued{"check-queued"}, kCallbackStarved{"callback-starved"},
     kMinority{"minority"}, kTooFew{"too-few"}, kNoneLeft{"none-left"}, kSetDown{"set-down"},
     kLeaderDisabled{"leader-disabled"}, kBothLed{"both-led"}, kUnreached{"unreached"},
-    kDeadlinePassed{"deadline-passed"};
+    kDeadlinePassed{"deadline-passed"}, kBackLate{"back-late"}, kHeldForDown{"held-for-down"},
+    kCallerTimedOut{"caller-timed-out"};
 
 // nullptr if the event or field is no clue. The addresses of clues are in the order of their declaration.
 const Clue* find_clue(NameId event);
@@ -35,6 +37,12 @@ struct Sighting {
   std::int64_t a = 0, b = 0;
   std::int64_t count = 1;
   bool has_several_nodes = false, has_several_peers = false;
+  RecordId handler = {};  // that recorded the event
+  // The timeout that caused the event (services/calls/expiry.h), and a node of the group that has this setting.
+  struct Expired {
+    NameId setting = kNoName;
+    NodeId owner = kNoNode;
+  } expired = {};
 
   // It keeps the highest `a`, which is the peak of a queue or lag.
   void add(const Sighting& other);
@@ -54,6 +62,8 @@ class ClueLog {
 
   explicit ClueLog(const SystemGraph& system);
   void add(const Sighting& sighting);
+  // After the events of its instant, and before any later one.
+  void add_expiry(const Span& expiry);
   const std::vector<Track>& tracks() const { return tracks_; }
 
  private:

@@ -54,7 +54,9 @@ Blame conclusive(const Evidence& call, const FaultLog& faults) {
   // A fault near the end of a wait did not cause that wait, but it can reset a connection.
   const Instant decided = call.clue->event == kCallReset ? call.to : middle_of(call);
   if (const Absence* absence = is_sent ? faults.absence(call.peer, call.from, decided) : nullptr)
-    return met(widest_stop(faults, *absence, call.from, decided), absence->is_pause ? kCalledPaused : kCalledDown);
+    return met(widest_stop(faults, *absence, call.from, decided), absence->is_pause  ? kCalledPaused
+                                                                  : call.is_buffered ? kHeldForDown
+                                                                                     : kCalledDown);
   const Strike* cut = nullptr;
   for (const Strike& strike : faults.strikes()) {
     if (strike.verb->impact == FaultImpact::cuts && is_sent && strike.holds(call.node, call.peer, call.from, decided) &&
@@ -97,6 +99,8 @@ void explain_wait(Blame& blame, const Evidence& call) {
     blame.reason.clue = clue_named(blame.strike->verb->target == FaultTarget::link ? kSlowLink : kSlowWork);
   else if (blame.reason.clue->event == kWaited && call.queue.length > 0)
     blame.reason = queue_reason(call);
+  else if (blame.reason.clue->event == kCallTimedOut && call.detail == 0)
+    blame.reason.clue = clue_named(kCallerTimedOut);
 }
 
 }  // namespace orrery::findings

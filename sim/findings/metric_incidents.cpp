@@ -86,7 +86,12 @@ Incident& part_for(const Strike* strike, const Series& series, std::vector<Incid
 // Consumers lag until their group has formed. That first rise and fall is over at the returned position.
 std::size_t end_of_start_up(Polled calm) {
   const auto peak = std::ranges::adjacent_find(calm, std::greater(), &Series::Sample::value);
-  if (peak == calm.end()) return 0;
+  if (peak == calm.end()) {
+    // With a constant service time, the lag only rises to its level.
+    const auto is_level = [](const auto& one, const auto& next) { return has_harm(one) && one.value == next.value; };
+    const auto level = std::ranges::adjacent_find(calm, is_level);
+    return level == calm.end() ? 0 : static_cast<std::size_t>(level - calm.begin());
+  }
   const auto bottom = std::ranges::adjacent_find(peak, calm.end(), std::less_equal(), &Series::Sample::value);
   return static_cast<std::size_t>(std::min(bottom, calm.end() - 1) - calm.begin());
 }

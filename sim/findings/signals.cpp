@@ -7,6 +7,7 @@
 #include "findings/thresholds.h"
 #include "patterns/registry.h"
 #include "services/calls/caller_resets.h"
+#include "services/calls/expiry.h"
 #include "services/clients/client_events.h"
 #include "services/protocol/health_probe.h"
 #include "services/protocol/service_events.h"
@@ -166,8 +167,10 @@ void Signals::follow_return(const Record& record) {
 }
 
 void Signals::follow_queue(const Record& record) {
-  if (const Clue* clue = find_clue(record.name); clue != nullptr && clue->stage == Clue::queue)
-    history_.on_queue(record.node, clue, record.a, record.time);
+  const Clue* clue = find_clue(record.name);
+  if (clue == nullptr || clue->stage != Clue::queue) return;
+  history_.on_queue(record.node, clue, record.a, record.time);
+  if (record.a > record.b && record.a >= kLongQueue) clues_.add({clue, record.node, kNoNode, record.time, record.a});
 }
 
 void Signals::follow_event(const Record& record, const RecordBatch& batch) {
@@ -200,12 +203,15 @@ void Signals::follow_failed_check(const Record& record, const RecordBatch& batch
 void Signals::follow_clue(const Record& record, const Clue* clue) {
   if (clue->counts != nullptr && !clue->counts(record)) return;
   const bool is_outage = record.name == service::kErrorAnswered.id() && record.b != 0;
-  clues_.add({is_outage ? clue : history_.refined(clue, record.node, record.time), record.node, record.peer,
-              record.time, record.a, record.b});
+  if (!is_outage) clue = history_.refined(clue, record.node, record.time);
+  Sighting seen{clue, record.node, record.peer, record.time, record.a, record.b};
+  seen.handler = record.cause;
+  clues_.add(seen);
 }
 
 void Signals::follow_span(const SpanNode& span) {
   if (span.role == Span::Role::attempt) return follow_attempt(span);
+  if (span.role == Span::Role::wait && span.name == spans::kExpiry.id()) return clues_.add_expiry(span);
   if (span.role != Span::Role::request) return;
   if (const auto open = requests_.take(static_cast<std::uint64_t>(span.request)))
     logs_[index(span.node)]->end({span, open->number, open->is_degraded}, history_);

@@ -97,7 +97,7 @@ class Mechanisms(ProgramTest):
         self.assertRegex(str(next(one for one in found if one["total"])["mechanism"]), "breaker.*at hotels")
 
     def test_a_failure_precedes_the_harm_and_a_recovery_ends_it(self):
-        for name, true, false in [("parcel-kafka", "kafka-2 came back at 25 s", "took over"),
+        for name, true, false in [("parcel-kafka", "lasted until kafka-2 came back at 25 s", "partitions at 25 s"),
                                   ("wallet-ledger", "waited for the slow journal", "conflicts")]:
             found = self.json("run", Path(__file__).parents[1] / f"findings/systems/{name}.yaml")["runs"][0]["findings"]
             self.assertIn(true, str(found[0]["mechanism"]))

@@ -188,18 +188,18 @@ std::vector<Clue> leader_election_clues() {
   using namespace harms;
   return {{raft::kQuorumLost, Clue::origin, kStalls, "the leader {node} lost its quorum at {time}"},
           {raft::kCampaignTimedOut, Clue::origin, kStalls, "an election in {group} found no majority"},
-          {raft::kSyncSourceSilent, Clue::reaction, kStalls, "{nodes} kept waiting for the old leader {peer} as sync source"},
+          {raft::kSyncSourceSilent, Clue::reaction, kStalls,
+           "{nodes} kept waiting for the old leader {peer} as sync source"},
           {raft::kMemberAwaited, Clue::reaction, kStalls, "the new leader {node} waited for the silent {peer}"},
           {election::kLeaseOutlived, Clue::origin, kStalls | kWrong | kRepeats,
            "{node} kept leading after its lease[ ({=election.renew_deadline})]"},
           {election::kLeaseEnded, Clue::failure, kStalls | kWrong,
-           "{peer} held its lease until it expired at {time}",
+           "{peer} held its lease until it expired at {time}[ ({>election.lease_duration})]",
            [](const Record& ended) { return ended.b == 1 && ended.peer != kNoNode; }},
           {election::kLeadershipLost, Clue::failure, kStalls,
            "{node} {b|could not renew its lease|outlived its lease|was fenced off}",
            [](const Record& lost) { return lost.b <= 2; }},
-          {election::kLeadershipAcquired, Clue::recovery, kStalls,
-           "{node} acquired the lease at {time}[ ({~election.lease_duration})]"},
+          {election::kLeadershipAcquired, Clue::recovery, kStalls, "{node} acquired the lease at {time}[ ({timeout})]"},
           {election::kBecameLeader, Clue::recovery, kStalls, "{node} was elected leader at {time}"}};
 }
 

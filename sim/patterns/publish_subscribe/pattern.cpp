@@ -292,10 +292,10 @@ std::vector<Clue> publish_subscribe_clues() {
            "{node} exceeded max_poll_interval and left its group"},
           {kCommitRefused, Clue::origin, kRepeats, "{group} rejected an offset commit of {target} after a rebalance"},
           {kMemberEvicted, Clue::origin, harms::kBacklog | kRepeats,
-           "{peer} kept its partitions until its session timed out at {time}[ ({>session})]",
+           "{peer} kept its partitions until {expired|it was evicted|its session timed out} at {time}[ ({timeout})]",
            [](const Record& evicted) { return evicted.peer != kNoNode; }},
           {kTakenBack, Clue::origin, harms::kBacklog | kRepeats,
-           "messages were requeued when their lease at {peers} ended[ ({~ack_deadline})]",
+           "messages were requeued when their lease at {peers} ended[ ({timeout})]",
            [](const Record& requeued) { return requeued.b == 1; }},
           {kCoordinates, Clue::origin, harms::kBacklog, "{node} took over as group coordinator at {time}",
            [](const Record& moved) { return moved.a > 1; }},
@@ -312,7 +312,7 @@ std::vector<Clue> publish_subscribe_clues() {
           {kRebalanceEnded, Clue::recovery, harms::kBacklog | kRepeats, "a rebalance of {target} ended at {time}",
            [](const Record& ended) { return ended.b > 0; }},
           {kClientConnected, Clue::recovery, kStalls | kLoss, "{peer} reconnected at {time}"},
-          {kPartitionLed, Clue::recovery, kStalls, "{node} took over partitions at {time}[ ({~session})]",
+          {kPartitionLed, Clue::recovery, kStalls, "{node} took over partitions at {time}[ ({timeout})]",
            [](const Record& led) { return led.b > 1; }}};
 }
 

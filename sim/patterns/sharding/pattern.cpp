@@ -295,11 +295,12 @@ std::vector<Clue> sharding_clues() {
        "{nodes} joined the ring without streaming any rows[ ({=auto_bootstrap})]"},
       {kKeyHot, Clue::origin, kRequests, "{node} had a hot key"},
       {kLargeKeyMoves, Clue::origin, kRequests, "{node} blocked while it migrated a key of {a} MB"},
-      {sharding::kWaiting.name, Clue::queue, kStalls, "up to {a} requests waited at {one}[ until calls {b||timed out}]"},
+      {sharding::kWaiting.name, Clue::queue, kStalls,
+       "[up to {crowd} ]requests waited at {one}[ until calls {b||timed out}]"},
       {sharding::kBatchSent, Clue::origin, kRequests, "{nodes} was busy copying data to another shard"},
       {sharding::kPaused, Clue::reaction, kDelays, "{group} paused key ranges to migrate them"},
       {sharding::kPromoted, Clue::recovery, kStalls | kLoss,
-       "{node} replaced {peer} as master at {time}[ ({=node_timeout})]"}};
+       "{node} replaced {peer} as master at {time}[ ({timeout})]"}};
 }
 
 }  // namespace

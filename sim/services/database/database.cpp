@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/calls/expiry.h"
 #include "services/calls/spans.h"
 #include "services/data/journal.h"
 #include "services/data/machines.h"
@@ -85,6 +86,8 @@ void Database::promote(Context& ctx, std::optional<Promotion> how) {
   replica_->slots.take_over(replica_->settings.slots_fail_over || has_own_slots_, length);
   replica_->save_slots(ctx);
   replica_->set_control(ctx, {timeline, true, false});
+  if (how == Promotion::failover && failover_->has_lost_primary(ctx.clock()))
+    spans::report_expiry(ctx, "failover.after", ctx.self());
   ctx.record(kPromoted, ctx.peers().front(), timeline, static_cast<std::int64_t>(*how),
              replica_->log.changes_before(length));
   become_primary(ctx, how == Promotion::forced ? Primary::Beginning::forced_promotion : Primary::Beginning::promotion);

@@ -28,6 +28,8 @@ class Failover {
   void on_demoted(Context& ctx, bool has_handed_over = false);
   void on_promoted(Context& ctx);
   bool hears_primary(Instant now) const;
+  // It has heard a primary, but not within `failover.after`.
+  bool has_lost_primary(Instant now) const { return heard_ && !hears_primary(now); }
 
   std::optional<Promotion> take_over(Context& ctx);
   void on_asked(Context& ctx, NodeId candidate, const AskPromotion& request);

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "services/calls/expiry.h"
+
 namespace orrery::election {
 
 namespace {
@@ -37,6 +39,7 @@ void KubernetesCandidate::on_etcd_response(Context& ctx, std::uint64_t ticket, c
     case Step::poll: return on_polled(ctx, response.keys);
     case Step::acquire:
       if (response.succeeded) {
+        if (is_held_by_other_) spans::report_expiry(ctx, "election.lease_duration", ctx.self());
         load_checkpoint(response);
         extend(ctx, sent_);
         become_leader(ctx, response.revision);
@@ -69,7 +72,8 @@ void KubernetesCandidate::on_polled(Context& ctx, const std::vector<etcd::KeyVal
   if (std::exchange(observed_, record.mod_revision) != record.mod_revision) observed_at_ = ctx.clock();
   const Duration age = keys.size() > 1 ? ctx.wall_clock() - Instant::nanoseconds(std::stoll(keys.back().value))
                                        : ctx.clock() - observed_at_;
-  may_hold_ = record.value.empty() || record.value == identity_ || age >= settings().lease_duration;
+  is_held_by_other_ = !record.value.empty() && record.value != identity_;
+  may_hold_ = !is_held_by_other_ || age >= settings().lease_duration;
   ctx.expose(kCandidateRole, may_hold_ ? kCandidate : kFollower);
   if (!may_hold_) return wait(ctx);
   ctx.record(kTakeoverStarted, kNoNode);

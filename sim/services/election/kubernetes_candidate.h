@@ -35,6 +35,7 @@ class KubernetesCandidate : public Candidate {
   Instant observed_at_;
   Instant sent_;  // the latest takeover or renewal
   bool may_hold_ = false;
+  bool is_held_by_other_ = false;  // at the latest poll
   TimerId retry_timer_;
 };
 

@@ -11,6 +11,7 @@
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/publishing.h"
 #include "services/calls/endpoint_watch.h"
+#include "services/calls/expiry.h"
 #include "services/clients/client_events.h"
 #include "services/data/journal.h"
 #include "services/events/event_reader.h"
@@ -178,8 +179,10 @@ void HandoutTopic::on_timer(Context& ctx, TimerId timer) {
   for (auto due = dues_.begin(); due != dues_.end() && due->first <= ctx.clock(); ++due) {
     const NodeId group = due->second;
     Subscription& subscription = subscriptions_.at(group);
-    for (const Delivery::Unanswered& one : subscription.delivery.expire(ctx.clock()))
+    for (const Delivery::Unanswered& one : subscription.delivery.expire(ctx.clock())) {
+      spans::report_expiry(ctx, "ack_deadline", NodeId{static_cast<std::uint32_t>(one.handout.consumer)});
       settle(ctx, subscription, one.handout, one.fate, TakeBack::lease_ended);
+    }
     drop_old(ctx, group, subscription);
     touch(group);
   }

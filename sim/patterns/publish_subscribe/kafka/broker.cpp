@@ -12,6 +12,7 @@
 #include "patterns/publish_subscribe/kafka/broker_names.h"
 #include "patterns/publish_subscribe/kafka/cluster_machine.h"
 #include "services/calls/call_events.h"
+#include "services/calls/expiry.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
@@ -408,10 +409,14 @@ void Broker::ask_controller(Context& ctx, const Question& question, Operation op
 void Broker::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
   const Question question = questions_.extract(ticket).mapped();
   if (question.what == ClusterMachine::kDescribe) {
-    if (end.is_ok)
-      on_described(ctx, question.partition, Leadership::unpacked(end.result.value), end.result.version);
-    else
+    if (!end.is_ok) {
       cluster_version_ = -1;  // the next heartbeat leads here again
+      return;
+    }
+    const bool has_led = leads(question.partition);
+    on_described(ctx, question.partition, Leadership::unpacked(end.result.value), end.result.version);
+    if (!has_led && leads(question.partition) && (end.result.value & ClusterMachine::kAfterExpiry) != 0)
+      spans::report_expiry(ctx, "session", ctx.self());
     return;
   }
   const auto describe = [&](std::int32_t n) {

@@ -5,6 +5,7 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/broker_names.h"
+#include "services/calls/expiry.h"
 
 namespace orrery {
 
@@ -188,6 +189,8 @@ void Broker::settle_groups(Context& ctx) {
   for (auto& [id, group] : groups_) {
     const bool was_gathering = group.coordinator.is_gathering();
     const std::int32_t before = group.coordinator.generation();
+    for (const MemberId member : group.coordinator.expired(ctx.clock()))
+      if (group.nodes.contains(member)) spans::report_expiry(ctx, "session", group.nodes.at(member));
     const auto generation =
         group.coordinator.settle(ctx.clock(), {{kTopic, std::max(group.partitions, partitions()) / cluster_.topics}});
     for (const MemberId member : group.coordinator.take_evicted()) {

@@ -32,7 +32,8 @@ void Cluster::beat(BrokerPlace broker, Instant now) {
   for (std::int32_t partition = kCoordination; partition < partitions(); ++partition)
     if (leadership(partition).leader == kNobody) elect(partition);
   for (BrokerPlace other = 0; other < settings_.brokers; ++other)
-    if (alive_.contains(other) && now_ - heard_[static_cast<std::size_t>(other)] > settings_.session) fence(other);
+    if (alive_.contains(other) && now_ - heard_[static_cast<std::size_t>(other)] > settings_.session)
+      fence(other, true);
   check_imbalance();
 }
 
@@ -61,7 +62,12 @@ bool Cluster::elect_preferred() {
   return version_ != before;
 }
 
-void Cluster::fence(BrokerPlace broker) {
+bool Cluster::follows_expiry(std::int32_t partition) const {
+  const auto known = expiry_epochs_.find(partition);
+  return known != expiry_epochs_.end() && known->second == leadership(partition).epoch;
+}
+
+void Cluster::fence(BrokerPlace broker, bool has_expired) {
   alive_ = alive_ - BrokerSet::of(broker);
   for (std::int32_t partition = kCoordination; partition < partitions(); ++partition) {
     Leadership now = leadership(partition);
@@ -71,6 +77,7 @@ void Cluster::fence(BrokerPlace broker) {
     if (now == leadership(partition)) continue;
     change(partition, now);
     if (was_leader) elect(partition);
+    if (has_expired && leadership(partition).epoch > now.epoch) expiry_epochs_[partition] = leadership(partition).epoch;
   }
 }
 

@@ -14,6 +14,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -56,6 +57,8 @@ class Cluster {
   std::int64_t partition_epoch(std::int32_t partition) const {
     return partition_epochs_[static_cast<std::size_t>(partition - kCoordination)];
   }
+  // Whether its leader has taken over because the session of the previous one expired.
+  bool follows_expiry(std::int32_t partition) const;
   std::int32_t partitions() const { return static_cast<std::int32_t>(partitions_.size()) + kCoordination; }
   std::int64_t version() const { return version_; }  // rises with every change of a leadership
 
@@ -63,7 +66,7 @@ class Cluster {
   BrokerPlace replica(std::int32_t partition, std::int32_t nth) const {
     return replica_of(partition, nth, settings_.brokers, settings_.topics);
   }
-  void fence(BrokerPlace broker);
+  void fence(BrokerPlace broker, bool has_expired = false);
   void elect(std::int32_t partition);
   bool is_imbalanced(std::int32_t partition) const;
   void check_imbalance();
@@ -73,6 +76,7 @@ class Cluster {
   std::vector<Leadership> partitions_;  // from kCoordination on
   std::vector<Instant> heard_;          // by broker
   std::vector<std::int64_t> partition_epochs_;
+  std::map<std::int32_t, std::int32_t> expiry_epochs_;  // by partition: the latest epoch that an expiry began
   BrokerSet alive_;
   Instant now_;                   // the latest that a heartbeat said
   std::optional<Instant> began_;  // when the first broker was heard

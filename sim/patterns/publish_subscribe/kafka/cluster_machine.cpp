@@ -30,8 +30,9 @@ Result ClusterMachine::read(const Operation& operation) const {
   const auto cluster = clusters_.find(cluster_in(operation.key));
   const std::int32_t partition = subject_in(operation.key);
   if (cluster == clusters_.end() || partition >= cluster->second.partitions()) return {AnswerStatus::failed};
-  const Leadership& leadership = cluster->second.leadership(partition);
-  return {AnswerStatus::ok, leadership.packed(), cluster->second.partition_epoch(partition)};
+  const Cluster& state = cluster->second;
+  return {AnswerStatus::ok, state.leadership(partition).packed() | (state.follows_expiry(partition) ? kAfterExpiry : 0),
+          state.partition_epoch(partition)};
 }
 
 Result ClusterMachine::decide(const Operation& operation, std::vector<StoredEvent>& events) const {

@@ -24,6 +24,8 @@ class ClusterMachine final : public StateMachine {
   // One controller can serve several broker groups. The key of every operation has the group's number, from 0, and a
   // subject: a broker's place or a partition.
   static constexpr std::int64_t kKeysPerCluster = 2048;
+  // A flag in the result of kDescribe, above the packed Leadership: see Cluster::follows_expiry.
+  static constexpr std::int64_t kAfterExpiry = std::int64_t{1} << 56;
   static constexpr std::int64_t key_of(std::int64_t cluster, std::int64_t subject) {
     return cluster * kKeysPerCluster + subject;
   }

@@ -72,12 +72,17 @@ Instant GroupCoordinator::due() const {
   return due;
 }
 
+std::vector<MemberId> GroupCoordinator::expired(Instant now) const {
+  std::vector<MemberId> silent;
+  for (const auto& [id, member] : members_)
+    if (!member.has_joined && member.heard + settings_.session <= now) silent.push_back(id);
+  return silent;
+}
+
 std::optional<GroupCoordinator::Generation> GroupCoordinator::settle(
     Instant now, const std::map<TopicId, std::int32_t>& partitions) {
-  for (auto next = members_.begin(); next != members_.end();) {
-    const auto member = next++;
-    if (member->second.has_joined || member->second.heard + settings_.session > now) continue;
-    evicted_.push_back(member->first);
+  for (const MemberId member : expired(now)) {
+    evicted_.push_back(member);
     members_.erase(member);
     gather(now);
   }

@@ -53,7 +53,9 @@ class GroupCoordinator {
   Instant due() const;
   // Evicts the silent, and ends a rebalance that is complete or out of time.
   std::optional<Generation> settle(Instant now, const std::map<TopicId, std::int32_t>& partitions);
-  // Members whose session ended since the last call.
+  // The members that settle() would evict because they are silent.
+  std::vector<MemberId> expired(Instant now) const;
+  // Those that were evicted since the last call, because they were silent or have missed a rebalance.
   std::vector<MemberId> take_evicted() { return std::exchange(evicted_, {}); }
 
   // Whether it is a member of the present generation.

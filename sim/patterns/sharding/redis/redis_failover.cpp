@@ -4,6 +4,7 @@
 
 #include "patterns/sharding/redis/redis_shard.h"
 #include "patterns/sharding/sharding_events.h"
+#include "services/calls/expiry.h"
 #include "services/data/journal.h"
 #include "services/data/machines.h"
 
@@ -158,7 +159,9 @@ void RedisShard::on_promotion_asked(Context& ctx, NodeId from, const AskPromotio
 void RedisShard::on_vote(Context& ctx, NodeId from, const PromotionVote& vote) {
   if (campaign_ == 0 || vote.epoch != campaign_) return;
   votes_.insert(number_of(from));
-  if (votes_.size() > masters().size() / 2) become_master(ctx);
+  if (votes_.size() <= masters().size() / 2) return;
+  if (!manual_) spans::report_expiry(ctx, "node_timeout", self_);
+  become_master(ctx);
 }
 
 void RedisShard::become_master(Context& ctx) {

@@ -25,7 +25,7 @@ constexpr Parameter kRetryBudgetRows[] = {
     {"retry_budget", ParameterType::form, "none", "",
      "Retry budget: limits retries across all calls to this target. When the budget is used up, a failed call is not "
      "retried. If unset, there is no budget",
-     described_as("none: has no retry budget[ to cap its retries]"), &retry_budget_forms},
+     described_as("none: has no retry budget[ that would cap retries]"), &retry_budget_forms},
 };
 
 }  // namespace
