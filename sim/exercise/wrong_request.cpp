@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/span.h"
 #include "kit/client_records.h"
 #include "kit/story_clock.h"
 #include "run/expectation_text.h"
@@ -38,68 +39,79 @@ class RequestTrails final : public Sink {
  public:
   explicit RequestTrails(bool follows_calls) : follows_calls_(follows_calls) {}
 
+  bool wants_spans() const override { return true; }
   bool wants_descriptions() const override { return follows_calls_; }
   void on_start(const RunInfo& info) override { info_ = info; }
   void on_batch(const RecordBatch& batch) override {
     // A program that floods the run gets no example, rather than the grader's memory.
     if (causes_.size() > kRecordsMax) return trails_.clear();
-    for (const Record& record : batch.records) causes_.push_back(follow(record, batch));
+    for (const Record& record : batch.records) follow(record, batch);
+    for (const SpanNode* span : batch.spans) follow(*span);
   }
 
   const std::map<OperationNumber, RequestTrail>& all() const { return trails_; }
+  // The request from which the Record follows, or 0.
   OperationNumber cause_of(RecordId record) const {
-    const auto position = static_cast<std::size_t>(record);
-    return position < causes_.size() ? causes_[position] : 0;
+    for (; record != kNoCause && number(record) < causes_.size(); record = causes_[number(record)])
+      if (const auto found = handlers_.find(record); found != handlers_.end()) return found->second;
+    return 0;
   }
 
  private:
   static constexpr std::size_t kRecordsMax = 500'000;
 
   const std::string& name_of(NodeId node) const { return info_.nodes[index(node)].name; }
-  RequestTrail::Visit visit(const Record& record) const {
-    return {record.node, record.time, fmt::format("{} at {}", name_of(record.node), kTurnClock.text(record.time))};
+  RequestTrail::Visit visit(NodeId node, Instant time) const {
+    return {node, time, fmt::format("{} at {}", name_of(node), kTurnClock.text(time))};
   }
 
-  // Returns the request from which the Record follows, or 0.
-  OperationNumber follow(const Record& record, const RecordBatch& batch) {
-    if (is_of_operation(record.kind)) return follow_operation(record);
+  void follow(const Record& record, const RecordBatch& batch) {
+    causes_.push_back(record.cause);
+    if (is_of_operation(record.kind)) follow_operation(record);
     if (record.kind == RecordKind::event && record.name == service::kEffectApplied.id() && trails_.contains(record.a))
-      trails_[record.a].effects.push_back(visit(record));
+      trails_[record.a].effects.push_back(visit(record.node, record.time));
     if (follows_calls_ && record.kind == RecordKind::delivered && record.name == ServiceCall::name.id()) {
       const auto found = std::ranges::lower_bound(batch.descriptions, record.id, {}, &RecordBatch::Described::record);
-      if (found != batch.descriptions.end() && found->record == record.id)
-        return follow_call(record, found->description);
+      if (found != batch.descriptions.end() && found->record == record.id) name_own_call(record, found->description);
     }
-    return cause_of(record.cause);
   }
 
-  OperationNumber follow_operation(const Record& record) {
+  void follow_operation(const Record& record) {
     RequestTrail& trail = trails_[record.a];
     (record.kind == RecordKind::invoked ? trail.invoked : trail.ended) = record;
     if (const auto read = ages_.follow(record)) trail.staleness = read->age;
-    if (record.kind != RecordKind::invoked) return 0;
-    // The cause of the client's call is the event whose handler invoked the operation.
-    if (record.cause != kNoCause) causes_[static_cast<std::size_t>(record.cause)] = record.a;
+    if (record.kind != RecordKind::invoked) return;
     trail.name = fmt::format("{}'s {} of key {} (invoked at {})", name_of(record.node), info_.names->text(record.name),
                              record.b, kTurnClock.text(record.time));
-    return record.a;
   }
 
-  OperationNumber follow_call(const Record& delivered, const Description& call) {
+  // In the call log, a call that a node makes on its own has neither a request nor a key.
+  void name_own_call(const Record& delivered, const Description& call) {
     const OperationNumber number = std::stoll(std::string(call.value_of("number")));
     RequestTrail& trail = trails_[number];
+    handlers_[delivered.id] = number;
     if (trail.name.empty())
       trail.name = fmt::format("{}'s own {} of key {}", name_of(delivered.peer), call.value_of("operation"),
                                call.value_of("key"));
-    trail.calls.push_back(visit(delivered));
-    return number;
+  }
+
+  void follow(const Span& span) {
+    if (span.request > 0 && span.role == Span::Role::attempt && span.end != Span::End::unfinished)
+      handlers_.try_emplace(span.ended_by, span.request);
+    if (span.role != Span::Role::serving) return;
+    if (span.request > 0) handlers_[span.began_by] = span.request;
+    if (!follows_calls_ || !handlers_.contains(span.began_by)) return;
+    std::vector<RequestTrail::Visit>& calls = trails_[handlers_[span.began_by]].calls;
+    calls.insert(std::ranges::upper_bound(calls, span.began, {}, &RequestTrail::Visit::time),
+                 visit(span.node, span.began));
   }
 
   const bool follows_calls_;
   RunInfo info_;
   ReadAges ages_;
   std::map<OperationNumber, RequestTrail> trails_;
-  std::vector<OperationNumber> causes_{0};  // by RecordId
+  std::vector<RecordId> causes_{kNoCause};        // by RecordId
+  std::map<RecordId, OperationNumber> handlers_;  // those of a call or a response, with its request
 };
 
 // An expectation whose figure is outside its bounds.
@@ -171,7 +183,10 @@ RequestEvidence call_evidence(const RequestTrail& trail, const MissedBound& boun
   const auto [list, count] = counted_visits(trail.calls, bound);
   const int read = trail.invoked.name == client_history::kGet.id() ? 1 : 0;
   if (bound.is_exceeded) return {count == 0 ? "" : "reached " + list, 2 * count + read};
-  if (trail.invoked.node == kNoNode || !bound.query.window.contains(trail.invoked.time)) return {};
+  // The calls of a step's own operation count for the request behind it.
+  if (trail.invoked.node == kNoNode || trail.invoked.peer != kNoNode ||
+      !bound.query.window.contains(trail.invoked.time))
+    return {};
   // The window may have cut off the calls of a request that outlasts it.
   if (count == 0 && trail.end() >= bound.query.window.end) return {};
   return {

@@ -1,11 +1,10 @@
-// Only calls carry the number of their operation. The other messages are found from the events that name the
-// operation, or the version that it wrote, by following their causes back to a message that is already in the trace.
 #include "presentation/request_trace.h"
 
 #include <algorithm>
 #include <charconv>
 #include <map>
-#include <set>
+#include <span>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -13,14 +12,11 @@
 #include "presentation/event_blocks.h"
 #include "run_file/event_text.h"
 #include "run_file/looks.h"
+#include "run_file/span_messages.h"
 
 namespace orrery::gui {
 
 namespace {
-
-constexpr std::uint64_t kTraceHorizon = 400'000;  // events
-constexpr std::size_t kMostHops = 200;
-constexpr int kLongestCauseWalk = 120;
 
 // The gaps of DomainEvent::told declare what an event's numbers mean.
 bool hasGap(const Record& record, std::string_view gap) {
@@ -28,26 +24,17 @@ bool hasGap(const Record& record, std::string_view gap) {
   return declared != nullptr && declared->told.find(gap) != std::string_view::npos;
 }
 
-bool endsOperation(RecordKind kind) {
-  return kind == RecordKind::ok || kind == RecordKind::failed || kind == RecordKind::info;
-}
-
 class RequestTracer {
  public:
-  RequestTracer(const run_file::RunFile& file, const Record& invoked)
-      : file_(file), events_(file), teller_(file), invoked_(invoked), reached_{{invoked.node, invoked.id}} {}
+  RequestTracer(const run_file::RunFile& file, const Record& invoked) : file_(file), teller_(file), invoked_(invoked) {}
 
-  std::vector<Hop> trace(Instant until) {
-    // The response tells the version that a write made, unless the store records it.
-    for (const run_file::Operation& one : file_.operations(invoked_.id, invoked_.id))
-      if (const auto end = file_.event(one.ended.value_or(kNoCause)); end && one.outcome == "ok" && one.value != 0)
-        write_.emplace(one.key, end->record.b);
-    const auto first = static_cast<std::uint64_t>(invoked_.id);
-    for (std::uint64_t id = first + 1; id < first + kTraceHorizon && hops_.size() < kMostHops; ++id) {
-      const run_file::Event* event = events_.find(RecordId{id});
-      if (event == nullptr || event->record.time > until || (isOver_ && !mayHaveEffects())) break;
-      const Record record = event->record;
-      if (operationNamedBy(*event) == invoked_.a || isAboutWrite(record)) take(record);
+  std::vector<Hop> trace(const requests::RequestTree& tree) {
+    std::map<const SpanNode*, bool> isForEvent{{nullptr, false}};  // of the spans that are followed
+    for (const SpanNode& span : tree.spans()) {
+      if (!isForEvent.contains(span.above) || closesLoop(span)) continue;
+      const bool isEvent = isForEvent[&span] = span.role == Span::Role::processing || isForEvent[span.above];
+      if (span.role == Span::Role::attempt && span.peer != span.node) addAttempt(span, isEvent);
+      if (span.role == Span::Role::processing) addEvent(span);
     }
     std::vector<Hop> hops;
     hops.reserve(hops_.size());
@@ -56,158 +43,79 @@ class RequestTracer {
   }
 
  private:
-  // Only where something subscribes to events can a request have effects long after its response.
-  bool mayHaveEffects() {
-    if (!hasSubscribers_)
-      hasSubscribers_ = std::ranges::any_of(file_.links(), [](const run_file::Link& link) {
-        return link.what != "calls" && link.what != "zones" && !link.what.starts_with("peers");
-      });
-    return *hasSubscribers_ || ++afterEnd_ < kTraceHorizon / 100;
-  }
-
-  bool isAboutWrite(const Record& record) const {
-    return write_ == std::pair(record.b, record.c) && hasGap(record, "{version}");
-  }
-
-  void take(const Record& record) {
-    if (isMessage(record.kind)) {
-      explain(record.cause, record.peer, record.id);
-      if (reached_.contains(record.peer)) add(record.id);
-      return;
-    }
-    if (hasGap(record, "{version}") && hasGap(record, "{op}")) write_.emplace(record.b, record.c);
-    isOver_ = isOver_ || endsOperation(record.kind);
-    explain(record.cause, record.node, record.id);
-    if (record.kind == RecordKind::event && reached_.contains(record.node)) annotate(record);
-  }
-
-  // Adds the messages that led to a handler at the node.
-  void explain(RecordId handler, NodeId node, RecordId before) {
-    std::vector<Record> chain;  // the latest first
-    bool isConnected = false;
-    RecordId id = handler;
-    for (int step = 0; step < kLongestCauseWalk; ++step) {
-      isConnected = id == invoked_.cause || hops_.contains(id);
-      const run_file::Event* cause = isConnected || id < invoked_.id ? nullptr : events_.find(id);
-      if (cause == nullptr) break;
-      const Record record = cause->record;
-      if (isMessage(record.kind)) {
-        if (operationNamedBy(*cause) != 0 || lookOf(record.id) == MessageLook::keep_alive) break;
-        chain.push_back(record);
-      }
-      id = record.cause;
-    }
-    if (isConnected) {
-      for (auto message = chain.rbegin(); message != chain.rend(); ++message) add(message->id);
-    } else if (!chain.empty() && isAnswerToTraced(chain.front())) {
-      explain(chain.front().cause, chain.front().peer, chain.front().id);
-      add(chain.front().id);
-    } else if (!reached_.contains(node)) {
-      bridge(node, before, 2);
-    }
-  }
-
-  bool isAnswerToTraced(const Record& message) {
-    const auto last = std::find_if(hops_.rbegin(), hops_.rend(), [&](const auto& entry) {
-      return std::minmax(entry.second.from, entry.second.to) == std::minmax(message.node, message.peer);
-    });
-    return last != hops_.rend() && last->first < message.id && last->second.kind == Hop::Kind::request &&
-           last->second.from == message.node && lookOf(message.id) == MessageLook::reply;
-  }
-
-  // Batches and polls break the chain of causes. The data then came with the latest message from a node that had it,
-  // or through `relays` nodes that record no event for it.
-  bool bridge(NodeId node, RecordId before, int relays) {
-    std::vector<Record> indirect;
-    for (auto id = static_cast<std::uint64_t>(before) - 1; RecordId{id} > invoked_.id; --id) {
-      const run_file::Event* event = events_.find(RecordId{id});
-      if (event == nullptr || event->record.kind != RecordKind::delivered || event->record.node != node) continue;
-      const Record record = event->record;
-      if (operationNamedBy(*event) != 0 || lookOf(record.id) == MessageLook::keep_alive) continue;
-      if (const auto sender = reached_.find(record.peer); sender != reached_.end() && sender->second <= record.cause) {
-        add(record.id);
-        return true;
-      }
-      if (std::ranges::find(indirect, record.peer, &Record::peer) == indirect.end()) indirect.push_back(record);
-    }
-    for (const Record& record : indirect)
-      if (relays > 0 && !reached_.contains(record.peer) && bridge(record.peer, record.id, relays - 1)) {
-        add(record.id);
-        return true;
-      }
+  // The consumer gets an event that it has caused by processing the same one. All further rounds take the same path.
+  bool closesLoop(const SpanNode& span) const {
+    for (const SpanNode* one = span.above; one != nullptr && span.role == Span::Role::processing; one = one->above)
+      if (one->role == span.role && one->name == span.name && groupOf(one->node) == groupOf(span.node)) return true;
     return false;
   }
 
-  MessageLook lookOf(RecordId id) {
-    const run_file::Event event = *events_.find(id);
-    return run_file::look_of(event, [this](RecordId cause) { return events_.find(cause); });
+  void addAttempt(const SpanNode& attempt, bool isEvent) {
+    const SpanNode* serving = requests::serving_of(attempt);
+    if (const auto call = run_file::call_of(file_, attempt, serving)) {
+      Hop hop = hopOf(*call, isEvent ? Hop::Kind::event : Hop::Kind::request);
+      hop.hasFailed = hop.hasFailed || attempt.is_error() || attempt.end == Span::End::conflict;
+      add(std::move(hop), serving);
+    }
+    // The path goes on with the event, and not with the broker's acknowledgement.
+    if (isEvent && attempt.form == Span::Form::protocol && attempt.end == Span::End::ok) return;
+    if (const auto response = run_file::response_of(file_, attempt, serving))
+      add(hopOf(*response, isEvent ? Hop::Kind::event : Hop::Kind::response), nullptr);
   }
 
-  void add(RecordId id) {
-    const run_file::Event event = *events_.find(id);
-    const Record& record = event.record;
-    const bool isLost = record.kind == RecordKind::dropped, isReply = lookOf(id) == MessageLook::reply;
-    // A reply that brings the data to a new node answers a poll, not this request.
-    if (!reached_.contains(record.node) && (isReply || downstream_.contains(record.peer) || isBroker(record.peer)))
-      downstream_.insert(record.node);
-    const bool isEvent = downstream_.contains(record.node) || downstream_.contains(record.peer);
-    const bool isRefusal = run_file::is_refusal(event);
-    const Hop::Kind kind = isEvent ? Hop::Kind::event : isReply ? Hop::Kind::response : Hop::Kind::request;
-    hops_.try_emplace(
-        id, Hop{id, record.peer, record.node, Instant::nanoseconds(record.a), record.time, kind, isLost || isRefusal,
-                fmt::format("{} → {}: {}{}", file_.node_name(record.peer), file_.node_name(record.node),
-                            file_.name(record.name),
-                            isLost      ? " (lost)"
-                            : isRefusal ? " (error)"
-                                        : "")});
-    if (!isLost) reached_.try_emplace(record.node, id);
+  // An event that has waited at its consumer came with an earlier batch or poll, which the log does not name.
+  void addEvent(const SpanNode& processing) {
+    const NodeId source = requests::source_of(processing);
+    const auto first = file_.event(processing.began_by);
+    if (first && first->record.kind == RecordKind::delivered && groupOf(first->record.peer) == groupOf(source))
+      return add(hopOf(*first, Hop::Kind::event), &processing);
+    add({processing.began_by, source, processing.node, processing.began, processing.began, Hop::Kind::event, false,
+         fmt::format("{} → {}: event", file_.node_name(source), file_.node_name(processing.node))},
+        &processing);
   }
 
-  bool isBroker(NodeId node) const {
-    const auto& nodes = file_.info().nodes;
-    const NodeKind* kind = index(node) < nodes.size() ? find_node_kind(nodes[index(node)].kind) : nullptr;
-    return kind != nullptr && is_broker(*kind);
+  Hop hopOf(const run_file::Event& message, Hop::Kind kind) const {
+    const Record& record = message.record;
+    const bool isLost = record.kind == RecordKind::dropped, isRefusal = run_file::is_refusal(message);
+    return {record.id,
+            record.peer,
+            record.node,
+            Instant::nanoseconds(record.a),
+            record.time,
+            kind,
+            isLost || isRefusal,
+            fmt::format("{} → {}: {}{}", file_.node_name(record.peer), file_.node_name(record.node),
+                        file_.name(record.name),
+                        isLost      ? " (lost)"
+                        : isRefusal ? " (error)"
+                                    : "")};
   }
 
-  // The last thing that the receiver does with the request, other than sending it on, completes the hop's text.
-  void annotate(const Record& record) {
-    if (hasGap(record, "{next}")) return;
-    const auto hop =
-        std::find_if(hops_.rbegin(), hops_.rend(), [&](const auto& entry) { return entry.second.to == record.node; });
-    if (hop == hops_.rend()) return;
-    hop->second.result = record.id;
-    std::string& text = hop->second.text;
-    const run_file::Event event = *events_.find(record.id);
-    text = fmt::format("{}; {} {}", text.substr(0, text.find(';')), file_.node_name(record.node),
-                       teller_.tell(event).text);
+  void add(Hop hop, const Span* receiver) {
+    if (const auto result = receiver != nullptr ? resultOf(file_, *receiver, invoked_) : std::nullopt)
+      hop.text += fmt::format("; {} {}", file_.node_name(hop.to), teller_.tell(*result).text);
+    hops_.try_emplace(hop.ends, std::move(hop));
   }
+
+  const std::string& groupOf(NodeId node) const { return file_.info().nodes[index(node)].group; }
 
   const run_file::RunFile& file_;
-  EventBlocks events_;
   run_file::EventTeller teller_;
   const Record invoked_;
-  std::map<NodeId, RecordId> reached_;  // since when each node has the request or its data
-  std::set<NodeId> downstream_;         // those that got it as an event
   std::map<RecordId, Hop> hops_;
-  std::optional<std::pair<std::int64_t, std::int64_t>> write_;  // entity and version
-  std::optional<bool> hasSubscribers_;
-  bool isOver_ = false;
-  std::uint64_t afterEnd_ = 0;
 };
 
-// The operations that begin around an event: the earlier ones first, each half by distance.
-std::vector<run_file::Operation> operationsAround(const run_file::RunFile& file, RecordId event, std::uint64_t reach) {
-  const auto id = static_cast<std::uint64_t>(event);
-  std::vector<run_file::Operation> all = file.operations(RecordId{id > reach ? id - reach : 0}, RecordId{id + reach});
-  std::reverse(all.begin(), std::ranges::upper_bound(all, event, {}, &run_file::Operation::invoked));
-  return all;
+std::optional<RecordId> invocationOf(const run_file::RunFile& file, std::int64_t request) {
+  const std::vector<Span> spans = request > 0 ? file.spans_of(request) : std::vector<Span>();
+  if (spans.empty() || spans.front().role != Span::Role::request) return std::nullopt;
+  return spans.front().began_by;
 }
 
 }  // namespace
 
 std::int64_t operationNamedBy(const run_file::Event& event) {
   const Record& record = event.record;
-  if (record.kind == RecordKind::invoked || endsOperation(record.kind)) return record.a;
+  if (is_of_operation(record.kind)) return record.a;
   if (!isMessage(record.kind)) return hasGap(record, "{op}") ? record.a : 0;
   constexpr std::string_view kNumber = "{\"number\":";
   std::int64_t number = 0;
@@ -222,49 +130,72 @@ std::size_t RequestTrace::hopsBegun(RecordId event, Instant time) const {
   return begun < hops.size() && hops[begun].sent < time ? begun + 1 : begun;
 }
 
+std::optional<run_file::Event> resultOf(const run_file::RunFile& file, const Span& span, const Record& invoked) {
+  if (span.end == Span::End::unfinished) return std::nullopt;
+  std::vector<run_file::Event> named, versions;
+  for (auto event = file.event(next(span.ended_by)); event && event->record.cause == span.ended_by;
+       event = file.event(next(event->record.id))) {
+    const Record& record = event->record;
+    if (hasGap(record, "{op}") && !hasGap(record, "{next}") && record.a == invoked.a) named.push_back(*event);
+    if (span.role == Span::Role::processing && hasGap(record, "{version}") && record.b == invoked.b)
+      versions.push_back(*event);
+  }
+  // A batch with several versions of the entity does not say which is that of the request.
+  if (versions.size() == 1) return versions.front();
+  return named.empty() ? std::nullopt : std::optional(named.back());
+}
+
+RequestTrace traceRequest(const run_file::RunFile& file, const Record& invoked, const requests::RequestTree& tree) {
+  return {invoked.id, invoked.time,
+          fmt::format("Request {} from {}: {}, key {}", invoked.a, file.node_name(invoked.node),
+                      file.name(invoked.name), invoked.b),
+          RequestTracer(file, invoked).trace(tree)};
+}
+
 RequestTrace traceRequest(const run_file::RunFile& file, RecordId invoked, Instant until) {
   const auto event = file.event(invoked);
   if (!event || event->record.kind != RecordKind::invoked) return {};
-  const Record& record = event->record;
-  return {invoked, record.time,
-          fmt::format("Request {} from {}: {}, key {}", record.a, file.node_name(record.node), file.name(record.name),
-                      record.b),
-          RequestTracer(file, record).trace(until)};
+  RequestTrace trace = traceRequest(file, event->record, requests::RequestTree(file, event->record));
+  std::erase_if(trace.hops, [&](const Hop& hop) { return hop.arrives > until; });
+  return trace;
 }
 
-std::optional<RecordId> requestOf(const run_file::RunFile& file, RecordId event) {
-  RecordId id = event;
-  for (int step = 0; step < kLongestCauseWalk && id != kNoCause; ++step) {
-    const auto cause = file.event(id);
-    if (!cause) break;
-    if (const std::int64_t number = operationNamedBy(*cause); number != 0) {
-      const auto last = static_cast<std::uint64_t>(id);
-      for (const auto& one :
-           file.operations(RecordId{last > kTraceHorizon ? last - kTraceHorizon : 0}, RecordId{last + 1}))
-        if (one.number == number) return one.invoked;
-    }
-    id = cause->record.cause;
-  }
-  return std::nullopt;
+std::optional<RecordId> requestOf(const run_file::RunFile& file, RecordId id) {
+  const auto event = file.event(id);
+  if (!event) return std::nullopt;
+  if (const auto named = invocationOf(file, operationNamedBy(*event)); named && *named <= id) return named;
+  const RecordId handler = is_traffic(event->record.kind) ? id : event->record.cause;
+  std::int64_t request = 0;
+  file.for_each_span(event->record.time, event->record.time, [&](const Span& span) {
+    const bool hasWorked = span.node == event->record.node && span.worked == event->record.time;
+    if (request <= 0 && (span.began_by == handler || span.ended_by == handler || hasWorked)) request = span.request;
+  });
+  return invocationOf(file, request);
 }
 
 std::optional<RecordId> requestNear(const run_file::RunFile& file, RecordId event, std::optional<NodeId> node) {
   constexpr std::size_t kCandidates = 20;
-  std::vector<run_file::Operation> near = operationsAround(file, event, kTraceHorizon / 10);
-  const auto isOfNode = [&](const run_file::Operation& one) { return one.client == node; };
-  if (std::ranges::any_of(near, isOfNode)) {
-    std::erase_if(near, std::not_fn(isOfNode));
-  } else if (node) {
-    std::optional<RecordId> found;
-    for (const run_file::Event& one : file.latest_of(RecordKind::event, kNoName, *node, event, kCandidates))
-      if (!found && one.record.cause != kNoCause) found = requestOf(file, one.record.id);
-    if (found) return found;
+  const auto at = file.event(std::max(event, RecordId{1}));
+  const Instant now = at ? at->record.time : file.reached();
+  std::vector<Span> near;
+  for (Duration reach = Duration::seconds(1);; reach = reach * 4) {
+    near.clear();
+    file.for_each_span(now - reach, now + reach, [&](const Span& span) {
+      if (span.request > 0 && (node ? span.node == *node && span.call == kNoSpan : span.role == Span::Role::request))
+        near.push_back(span);
+    });
+    const auto earlier = std::ranges::count_if(near, [&](const Span& span) { return span.began_by <= event; });
+    if (std::cmp_greater_equal(earlier, kCandidates) || reach >= file.reached().since_start()) break;
   }
-  if (near.empty()) return std::nullopt;
-  near.resize(std::min(near.size(), kCandidates));
+  if (near.empty()) return node ? requestNear(file, event, std::nullopt) : std::nullopt;
+  // The earlier ones come first, each half by its distance.
+  std::ranges::sort(near, {}, &Span::began_by);
+  std::reverse(near.begin(), std::ranges::upper_bound(near, event, {}, &Span::began_by));
   // A write travels farther than a read, which has no argument.
-  const auto write = std::ranges::find_if(near, [](const run_file::Operation& one) { return one.value != 0; });
-  return (write != near.end() ? *write : near.front()).invoked;
+  const bool isClient = near.front().role == Span::Role::request;
+  for (const Span& span : std::span(near).first(isClient ? std::min(near.size(), kCandidates) : 0))
+    if (const auto invoked = file.event(span.began_by); invoked && invoked->record.c != 0) return span.began_by;
+  return invocationOf(file, near.front().request);
 }
 
 }  // namespace orrery::gui

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "presentation/request_tree.h"
 #include "run_file/run_file.h"
 
 namespace orrery::gui {
@@ -16,13 +17,12 @@ struct Hop {
     response,
     event,  // any message after the data has left the store or reached a broker
   };
-  RecordId ends{};  // its delivery or loss
+  RecordId ends{};  // its delivery or loss; of an event that has waited, the start of its processing
   NodeId from = kNoNode, to = kNoNode;
   Instant sent, arrives;
   Kind kind = Kind::request;
-  bool hasFailed = false;  // lost, or an error response
+  bool hasFailed = false;  // lost, an error response, or the call of an attempt that fails
   std::string text = {};   // "news-3 → page-1: FetchedMessages; page-1 applies version 1 of entity 175"
-  RecordId result = {};    // the receiver's event that the text tells; 0 if there is none
 };
 
 struct RequestTrace {
@@ -39,8 +39,11 @@ struct RequestTrace {
 std::int64_t operationNamedBy(const run_file::Event& event);
 
 // These may throw SqliteError.
-// `invoked`: the event that begins a client's operation. Reads a bounded number of later events, none after `until`.
+// `invoked`: the event that begins a client's operation. Omits the hops that end after `until`.
 RequestTrace traceRequest(const run_file::RunFile& file, RecordId invoked, Instant until = Instant::max());
+RequestTrace traceRequest(const run_file::RunFile& file, const Record& invoked, const requests::RequestTree& tree);
+// The event in which the node of a serving or a processing has last said what it did with the request.
+std::optional<run_file::Event> resultOf(const run_file::RunFile& file, const Span& span, const Record& invoked);
 // The `invoked` event of the request that an event belongs to.
 std::optional<RecordId> requestOf(const run_file::RunFile& file, RecordId event);
 // A request close to the event, preferably a write and an earlier one. With a node: one that passes through it.

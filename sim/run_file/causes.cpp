@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "patterns/registry.h"
+#include "run_file/span_messages.h"
 #include "services/calls/call_events.h"
 
 namespace orrery::run_file {
@@ -30,28 +31,47 @@ std::vector<Event> upheavals(const RunFile& file, RecordId first, RecordId last)
 
 bool waited(const Record& record) { return record.kind == RecordKind::timer_fired; }
 
-// The attempts that were sent when the timeout was set and got no response, and the first message lost on their way.
+// The event with which the caller has recorded the attempt; some kinds record none.
+std::optional<Event> announcement_of(const RunFile& file, const Span& attempt) {
+  for (auto event = file.event(next(attempt.began_by)); event && event->record.cause == attempt.began_by;
+       event = file.event(next(event->record.id)))
+    if (const Record& record = event->record;
+        record.peer == attempt.peer && (record.name == calls::kAttempted.id() || record.name == calls::kHedged.id() ||
+                                        record.name == calls::kRedirected.id()))
+      return event;
+  return std::nullopt;
+}
+
+// The attempts that the timeout has ended, and the messages that were lost for them or for the calls below them.
 std::vector<Event> unanswered(const RunFile& file, const Record& timeout) {
-  constexpr std::uint64_t kReach = 20'000;  // events
+  std::vector<Span> spans;
+  file.for_each_span(timeout.time, timeout.time, [&](const Span& span) {
+    if (span.role == Span::Role::attempt && span.ended_by == timeout.id && span.end == Span::End::timeout)
+      spans.push_back(span);
+  });
+  if (spans.empty()) return {};
   std::vector<Event> found;
-  std::set<RecordId> effects{timeout.cause};
-  const auto count =
-      static_cast<std::size_t>(std::min<std::uint64_t>(kReach, number(timeout.id) - number(timeout.cause)));
-  for (const Event& event : file.events(timeout.cause, count)) {
-    const Record& record = event.record;
-    // The caller's timers begin other requests.
-    if (!effects.contains(record.cause) || (waited(record) && record.node == timeout.node)) continue;
-    effects.insert(record.id);
-    if (record.cause == timeout.cause && record.name == calls::kAttempted.id()) found.push_back(event);
-    if (record.kind == RecordKind::delivered && record.node == timeout.node) {  // a parallel call is answered
-      std::erase_if(found, [&](const Event& attempt) { return attempt.record.peer == record.peer; });
-      effects.erase(record.id);
-    }
-    if (record.kind != RecordKind::dropped) continue;
-    found.push_back(event);
-    break;
+  std::set<SpanId> below;
+  for (const Span& attempt : spans) {
+    below.insert(attempt.id);
+    if (auto announcement = announcement_of(file, attempt)) found.push_back(*std::move(announcement));
   }
-  if (found.size() > kMeanwhileShown) found.erase(found.begin(), found.end() - kMeanwhileShown);
+  const Span first = std::ranges::min(spans, {}, &Span::id);
+  file.for_each_span(first.began, timeout.time, [&](const Span& span) {
+    if (span.request == first.request && span.id > first.id && !below.contains(span.id)) spans.push_back(span);
+  });
+  std::ranges::sort(spans, {}, &Span::id);
+  for (const Span& span : spans) {
+    if (below.contains(span.parent) && span.need != Span::Need::background && span.role != Span::Role::processing)
+      below.insert(span.id);
+    if (!below.contains(span.id) || span.role != Span::Role::attempt || span.end == Span::End::ok) continue;
+    const auto child = std::ranges::find(spans, span.id, &Span::parent);
+    const Span* serving = child != spans.end() ? &*child : nullptr;
+    for (auto message : {call_of(file, span, serving), response_of(file, span, serving)})
+      if (message && message->record.kind == RecordKind::dropped && message->record.id < timeout.id)
+        found.push_back(*std::move(message));
+  }
+  if (found.size() > kMeanwhileShown) found.resize(kMeanwhileShown);
   return found;
 }
 

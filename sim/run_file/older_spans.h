@@ -8,7 +8,7 @@
 
 namespace orrery::run_file {
 
-// May throw SqliteError.
-std::vector<Span> infer_spans(const RunFile& file);
+// In the order of their ids. Adds the names that the spans use to `names`. May throw SqliteError.
+std::vector<Span> infer_spans(const RunFile& file, NameTable& names);
 
 }  // namespace orrery::run_file

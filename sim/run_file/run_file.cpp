@@ -178,7 +178,7 @@ class RunFile::Impl {
 
   SpanReader& spans(const RunFile& file) {
     if (!are_spans_current_ && has_call_log_) spans_.refresh(reached_);
-    if (!are_spans_current_ && !has_call_log_) spans_.adopt(infer_spans(file), reached_);
+    if (!are_spans_current_ && !has_call_log_) spans_.adopt(infer_spans(file, names_), reached_);
     are_spans_current_ = true;
     return spans_;
   }

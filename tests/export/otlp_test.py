@@ -175,13 +175,16 @@ class Command(OtlpCase):
         spans = self.export(self.record())
         self.assertEqual(self.note, "")
         self.assertTrue([span.raw for span in spans] == [span.raw for span in self.export("s.yaml", "--seed", 7)])
+        for statement in "DROP VIEW calls", "DROP TABLE spans", "DROP TABLE span_blocks":
+            self.sql("s.orrery", statement)
+        self.assertTrue([span.raw for span in spans] == [span.raw for span in self.export("s.orrery")])
         self.sql("s.orrery", "UPDATE meta SET value = 'another' WHERE key = 'fingerprint'")
         inferred = self.export("s.orrery")
         self.assertIn("cannot be repeated", self.note)
 
         def calls(all_spans: list[Span]) -> set[tuple[Any, ...]]:
             return {(span.instance, span.start, span.end, span.outcome, span.parent and span.parent.start)
-                    for span in all_spans if span.kind != SERVER}
+                    for span in all_spans}
         self.assertEqual(calls(inferred), calls(spans))
         self.assertLessEqual({"ok", "failed", "timeout"}, {span.outcome for span in spans})
 

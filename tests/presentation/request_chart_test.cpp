@@ -1,12 +1,13 @@
 #include <algorithm>
 #include <deque>
 #include <random>
+#include <set>
 
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
+#include "core/critical_path.h"
 #include "core/value_text.h"
-#include "presentation/requests/attempts.h"
 #include "presentation/requests/history_chart.h"
 #include "presentation/requests/request_viewer.h"
 #include "presentation/text_metrics.h"
@@ -16,6 +17,7 @@ namespace orrery::requests {
 namespace {
 
 using Catch::Contains;
+using run_file::Event;
 using namespace literals;
 
 struct ChartedRun {
@@ -95,7 +97,7 @@ TEST_CASE("a chart shows delays and background calls, also without timeouts") {
 
 TEST_CASE("the waits and outcomes of attempts agree with a separate simulation of the queue", "[slow]") {
   std::mt19937 draw(1);
-  std::map<Attempt::Outcome, int> outcomes;
+  std::map<Span::End, int> outcomes;
   for (int round = 0; round < 8; ++round) {
     const std::size_t workers = 1 + draw() % 3;
     const Duration work = Duration::microseconds(static_cast<std::int64_t>((8'000 + draw() % 9'000) * workers));
@@ -120,30 +122,26 @@ TEST_CASE("the waits and outcomes of attempts agree with a separate simulation o
       if (event.record.kind == RecordKind::invoked) invocations.push_back(event.record);
     }
     const auto starts = simulated_starts(arrivals, workers, work, is_lifo);
-    const Excerpt excerpt(run.file, RecordId{1}, run.file.last());
     std::size_t found = 0;
     for (const Record& invoked : invocations) {
-      const auto attempts = attempts_of(excerpt, invoked, is_lifo ? std::set{db} : std::set<NodeId>());
-      for (const Attempt& one : attempts) {
-        if (one.to != db || !one.has_arrived()) continue;
+      const RequestTree tree(run.file, invoked);
+      for (const SpanNode& serving : tree.spans()) {
+        if (serving.node != db) continue;
+        const SpanNode& attempt = *serving.above;
         ++found;
-        ++outcomes[one.outcome];
-        const Attempt& parent = attempts.at(static_cast<std::size_t>(one.parent));
-        if (one.number == 1) CHECK(parent.phases.back().end->record.time == one.began);
-        const Instant start = starts.at(one.call->record.id);
-        if (start + work + 1_ms > excerpt.end()) continue;
-        REQUIRE(one.phases.size() == (start > one.call->record.time ? 2U : 1U));
-        CHECK(one.phases.back().from == start);
-        REQUIRE(one.answer != nullptr);
-        CHECK(start_of(*one.answer) == start + work);
-        CHECK(one.end->record.time == std::min(one.answer->record.time, one.began + timeout));
-        CHECK(one.has_succeeded() == (one.answer->record.time < one.began + timeout));
+        ++outcomes[attempt.end];
+        if (attempt.attempt == 1) CHECK(attempt.above->worked == attempt.began);
+        const Instant start = starts.at(serving.began_by);
+        if (start + work + 1_ms > run.file.reached()) continue;
+        CHECK(serving.started == start);
+        CHECK(serving.ended == start + work);
+        CHECK((attempt.end == Span::End::timeout) == (attempt.ended == attempt.began + timeout));
       }
     }
     CHECK(found == arrivals.size());
   }
-  CHECK(outcomes[Attempt::Outcome::answered] > 100);
-  CHECK(outcomes[Attempt::Outcome::timed_out] > 100);
+  CHECK(outcomes[Span::End::ok] > 100);
+  CHECK(outcomes[Span::End::timeout] > 100);
 }
 
 TEST_CASE("a request shows its time in the queue of a proxy") {
@@ -195,22 +193,142 @@ faults: [{}])",
 }
 
 TEST_CASE("the calls that copy data do not count for a client's request with the same number") {
-  const ChartedRun run(charted_system(R"(
+  ChartedRun run(charted_system(R"(
   web: { kind: client, mix: { get: 100% }, arrivals: poisson rate=50/s, calls: { front: { timeout: 1s } } }
   front: { kind: facade, captures: capture, calls: { old: { timeout: 1s }, new: { timeout: 1s } } }
   capture: { kind: change-capture, calls: { old: { timeout: 1s }, new: { timeout: 1s } } }
   move: { kind: migration, facades: front, plan: '50%, primary', guards: { requests: 1 } }
   old: { kind: service, data: key-value }
   new: { kind: service, data: key-value })"));
-  const Excerpt excerpt(run.file, RecordId{1}, run.file.last());
   const NodeId capture = run.file.find_node("capture-1").value_or(kNoNode);
-  std::ptrdiff_t collisions = 0;
-  run.file.for_each_of(RecordKind::invoked, [&](const Event& invoked) {
-    collisions +=
-        std::ranges::count(excerpt.about(invoked.record.a), capture, [](const Event* one) { return one->record.node; });
-    CHECK(std::ranges::count(attempts_of(excerpt, invoked.record, {}), capture, &Attempt::from) == 0);
-  });
-  CHECK(collisions > 0);
+  CHECK_FALSE(run.file.latest_of(RecordKind::event, name_id("attempted"), capture, run.file.last(), 1).empty());
+  for (const run_file::Operation& one : run.file.operations(RecordId{1}, run.file.last())) {
+    run.viewer.open(one.invoked);
+    CHECK_THAT(run.text(), !Contains("capture"));
+  }
+}
+
+constexpr const char* kQuorumStore = R"(
+  user:
+    kind: client
+    arrivals: poisson rate=30/s
+    mix: { get: 100% }
+    calls: { store: { timeout: 500ms, balance: random } }
+  store: { kind: quorum-store, count: 3, reads: 2, writes: 2, timeout: 200ms }
+faults: [{ at: 500ms, crash: store-1 }, { at: 1s, crash: store-2 }])";
+
+constexpr const char* kOrderPipeline = R"(
+  buyer: { kind: client, arrivals: poisson rate=20/s, mix: { put: 100% }, calls: { api: { timeout: 1s } } }
+  api: { kind: service, workers: 8, service_time: 5ms, publishes_to: queue }
+  queue: { kind: broker, initial_delay: 0ms }
+  worker: { kind: consumer, subscribes_to: queue, start_from: earliest, service_time: 10ms, calls: { db: { timeout: 200ms } } }
+  db: { kind: service, service_time: 4ms }
+faults: [{ at: 400ms, crash: db, for: 900ms }])";
+
+constexpr const char* kKafkaTopic = R"(
+  shop: { kind: publisher, publishes_to: kafka, arrivals: poisson rate=30/s, acks: all }
+  kafka: { kind: broker, initial_delay: 0ms }
+  billing: { kind: consumer, subscribes_to: kafka, start_from: earliest, service_time: 4ms }
+faults: [{ at: 500ms, crash: kafka, for: 1s }])";
+
+TEST_CASE("a request without a quorum has a row for each replica, and its client gets an error") {
+  ChartedRun run(charted_system(kQuorumStore));
+  run.viewer.open(gui::requestNear(run.file, run.file.last_until(Instant::at(1500_ms)), run.file.find_node("store-3")));
+  CHECK_THAT(run.text(), Contains("store-3 → store-1: timed out, 200 ms (store-1 is down)") &&
+                             Contains("store-3 → store-2: timed out") && Contains("store-3 → store-3: ") &&
+                             Contains("no quorum: 1 of 3 replicas answered"));
+  CHECK(run.viewer.chart().mark_text == "the client gets an error");
+  run.viewer.open(gui::requestNear(run.file, run.file.last_until(Instant::at(1500_ms)), std::nullopt));
+  while (run.text().find("user → store: timed out") == std::string::npos &&
+         run.text().find("user → store: connection failed") == std::string::npos && run.viewer.can_step(-1))
+    run.viewer.step(-1);
+  CHECK(run.viewer.chart().mark_text == "the client gives up");
+}
+
+TEST_CASE("the chart of an order shows its wait in the queue, and the calls of its consumer") {
+  ChartedRun run(charted_system(kOrderPipeline));
+  run.viewer.open(gui::requestNear(run.file, run.file.last_until(Instant::at(900_ms)), std::nullopt));
+  CHECK_THAT(run.text(),
+             Contains("worker: the event waits in queue") && Contains("other events") && Contains("worker → db: "));
+  // The consumer's own operations have charts too.
+  for (const run_file::Operation& one : run.file.operations(RecordId{1}, run.file.last())) {
+    if (run.file.node_name(one.client) != "worker-1") continue;
+    run.viewer.open(one.invoked);
+    CHECK_THAT(run.text(), Contains("worker → db: ") && !Contains("buyer"));
+  }
+}
+
+TEST_CASE("the chart of a message names the dead broker for which it has waited") {
+  ChartedRun run(charted_system(kKafkaTopic));
+  run.viewer.open(gui::requestNear(run.file, run.file.last_until(Instant::at(700_ms)), std::nullopt));
+  CHECK_THAT(run.text(), Contains("shop → kafka: ") && Contains("(kafka is down)"));
+}
+
+TEST_CASE("the path of a request follows a loop of events once, and its chart shows every round") {
+  ChartedRun run(charted_system(R"(
+  user: { kind: client, arrivals: constant rate=1/s, mix: { put: 100% }, calls: { api: { timeout: 1s } } }
+  api: { kind: service, service_time: 1ms, publishes_to: queue }
+  queue: { kind: broker, initial_delay: 0ms }
+  worker: { kind: consumer, subscribes_to: queue, start_from: earliest, calls: { api: { timeout: 1s } } })"));
+  run.viewer.open(gui::requestNear(run.file, RecordId{1}, std::nullopt));
+  CHECK(run.viewer.trace().hops.size() == 9);
+  CHECK(std::ranges::max(run.viewer.chart().rows, {}, [](const Row& row) { return row.bars.size(); }).bars.size() > 50);
+}
+
+// The second method: the longest period in which no span of the request begins, ends, starts work or ends it.
+std::pair<Instant, Instant> longest_silence(const std::vector<Span>& spans) {
+  std::set<Instant> moments;
+  for (const Span& span : spans) moments.insert({span.began, span.started, span.worked, span.ended});
+  moments.erase(Instant::max());
+  std::pair longest(*moments.begin(), *moments.begin());
+  for (auto one = moments.begin(), later = std::next(one); later != moments.end(); one = later++)
+    if (*later - *one > longest.second - longest.first) longest = {*one, *later};
+  return longest;
+}
+
+// Some bar that explains the period is drawn with a text, even in a low chart.
+void check_step_is_drawn(const Chart& chart, Instant from, Instant to, bool is_in_low_chart) {
+  const Instant middle = from + (to - from) / 2;
+  const picture::Diagram drawn = draw_chart(chart, is_in_low_chart ? ChartRoom{1300, 400} : ChartRoom{1300});
+  bool is_drawn = from == to;
+  for (const Row& row : chart.rows)
+    for (const Bar& bar : row.bars)
+      if (bar.from <= middle && middle <= bar.to && bar.text.find(" after ") == std::string::npos &&
+          (bar.needs_text || !is_in_low_chart))
+        is_drawn |= std::ranges::any_of(
+            drawn.shapes, [&](const picture::Shape& shape) { return shape.tip.starts_with(bar.text + ";"); });
+  CHECK(is_drawn);
+}
+
+TEST_CASE("the longest step of a random request is drawn", "[slow]") {
+  std::vector<Scenario> scenarios{charted_system(kQuorumStore), charted_system(kOrderPipeline),
+                                  charted_system(kKafkaTopic)};
+  for (const char* name :
+       {"ambassador/retry-storm", "circuit-breaker/cascade", "composed/shop", "cqrs/first-stale-read",
+        "event-sourcing/first-replay", "sharding/first-rebalance", "strangler-fig/first-migration",
+        "sharding/redis-cluster", "leader-election/leader-crash", "ambassador/hedging-helps"}) {
+    scenarios.push_back(test::scenario_of(name));
+    scenarios.back().run_for = std::min(scenarios.back().run_for, 12_s);
+    scenarios.back().expectations.clear();
+  }
+  std::mt19937 draw(1);
+  for (const Scenario& scenario : scenarios) {
+    ChartedRun run(scenario);
+    const auto operations = run.file.operations(RecordId{1}, run.file.last());
+    REQUIRE_FALSE(operations.empty());
+    for (int round = 0; round < 30; ++round) {
+      const run_file::Operation& one = operations[draw() % operations.size()];
+      run.viewer.open(one.invoked);
+      INFO(scenario.title << "\n" << run.text());
+      const RequestTree tree(run.file, run.viewer.request()->invoked);
+      const auto [from, to] = longest_silence({tree.spans().begin(), tree.spans().end()});
+      check_step_is_drawn(run.viewer.chart(), from, to, false);
+      const std::vector<PathStretch> path = critical_path(tree.root());
+      if (path.empty()) continue;
+      const PathStretch awaited = std::ranges::max(path, {}, &PathStretch::length);
+      check_step_is_drawn(run.viewer.chart(), awaited.from, awaited.to, true);
+    }
+  }
 }
 
 TEST_CASE("a stale read opens as the smallest history, and a lesson sees no later response") {

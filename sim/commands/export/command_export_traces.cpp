@@ -109,8 +109,8 @@ class TraceExport {
 
   ExitCode from_events(const run_file::RunFile& file, std::string_view why) {
     if (const ExitCode code = from_file(file); code != ExitCode::held) return code;
-    complain(fmt::format("note: the run cannot be repeated, because {}. The traces are inferred from its events, and "
-                         "have no spans of consumers",
+    complain(fmt::format("note: the run cannot be repeated, because {}. The traces are inferred from its events, so "
+                         "some spans can be missing",
                          why),
              "export");
     return ExitCode::held;

@@ -13,15 +13,6 @@ const SystemGraph* system_in(const std::optional<Scenario>& scenario) {
   return scenario && !scenario->groups.empty() ? &system_of(scenario->groups.front().values) : nullptr;
 }
 
-std::set<NodeId> lifo_nodes(const SystemGraph* system) {
-  std::set<NodeId> nodes;
-  if (system == nullptr) return nodes;
-  for (const GroupSpec& group : system->groups())
-    if (group.values.declared().find("queue.discipline") != nullptr && group.values.word("queue.discipline") == "lifo")
-      nodes.insert(group.nodes.begin(), group.nodes.end());
-  return nodes;
-}
-
 ClientRequests::ClientRequests(const run_file::RunFile& file, const SystemGraph* system) {
   if (system != nullptr) stores_ = histories_of_nodes(*system);
   std::map<std::uint32_t, ReadAges> ages;

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -15,8 +14,6 @@ namespace orrery::requests {
 
 // The scenario owns it. nullptr without one.
 const SystemGraph* system_in(const std::optional<Scenario>& scenario);
-// The nodes that serve the newest request first.
-std::set<NodeId> lifo_nodes(const SystemGraph* system);
 
 class ClientRequests {
  public:

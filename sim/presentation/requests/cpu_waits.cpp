@@ -10,11 +10,24 @@
 namespace orrery::requests {
 namespace {
 
-// A pause also makes a timer late.
-bool can_wait_for_cpu(const run_file::RunFile& file, const Record& fired) {
-  const auto resumed = file.latest_of(RecordKind::resumed, kNoName, fired.node, fired.id, 1);
-  return fired.kind == RecordKind::timer_fired && (resumed.empty() || resumed[0].record.id < fired.cause) &&
-         !file.latest_of(RecordKind::state, resources::kCpuCapacity.id(), fired.node, fired.id, 1).empty();
+// The timer that has ended the work; nothing if the node's processors are unlimited, or if it was paused meanwhile.
+std::optional<Record> work_timer(const run_file::RunFile& file, NodeId node, const Bar& work) {
+  if (file.latest_of(RecordKind::state, resources::kCpuCapacity.id(), node, file.last(), 1).empty()) return {};
+  for (auto event = file.event(file.last_until(work.to)); event && event->record.time == work.to;
+       event = file.event(RecordId{number(event->record.id) - 1})) {
+    const Record& fired = event->record;
+    if (fired.kind != RecordKind::timer_fired || fired.node != node || fired.a != work.from.nanoseconds()) continue;
+    const auto resumed = file.latest_of(RecordKind::resumed, kNoName, node, fired.id, 1);
+    return resumed.empty() || resumed[0].record.id < fired.cause ? std::optional(fired) : std::nullopt;
+  }
+  return {};
+}
+
+// How much later a timer fired than it was first due.
+Duration lateness_of(const run_file::RunFile& file, const Record& fired) {
+  for (const TimerChange& change : file.timer_changes(fired.cause, next(fired.cause)))
+    if (change.number == static_cast<std::uint64_t>(fired.c)) return fired.time - change.due.value_or(fired.time);
+  return {};
 }
 
 Bar piece_of(const Bar& work, Instant from, Instant to, std::string_view text, picture::Ink ink) {
@@ -23,12 +36,14 @@ Bar piece_of(const Bar& work, Instant from, Instant to, std::string_view text, p
 
 }  // namespace
 
-std::vector<Bar> with_cpu_waits(const run_file::RunFile& file, const Excerpt& excerpt, const Record& fired, Bar work) {
+std::vector<Bar> with_cpu_waits(const run_file::RunFile& file, NodeId node, Bar work) {
   constexpr std::size_t kPeriodsMax = 12;  // more could not be read
   const Duration negligible = (work.to - work.from) / std::int64_t{50};
-  Duration lost = can_wait_for_cpu(file, fired) ? excerpt.lateness_of(fired) : Duration();
+  const std::optional<Record> fired = work_timer(file, node, work);
+  if (!fired) return {work};
+  Duration lost = lateness_of(file, *fired);
   if (lost <= negligible) return {work};
-  auto stops = file.latest_of(RecordKind::event, resources::kThrottled.id(), fired.node, fired.id, kPeriodsMax);
+  auto stops = file.latest_of(RecordKind::event, resources::kThrottled.id(), node, fired->id, kPeriodsMax);
   if (stops.size() == kPeriodsMax && stops.back().record.time > work.from)
     return {piece_of(work, work.from, work.to, "works while throttled", picture::Ink::slow)};
 

@@ -4,12 +4,12 @@
 #include <vector>
 
 #include "presentation/requests/chart.h"
-#include "presentation/requests/excerpt.h"
+#include "run_file/run_file.h"
 
 namespace orrery::requests {
 
 // Divides the bar of some work at the intervals in which the quota stopped it, and notes the time that it lost to other
-// work. Returns the bar as it is if the node's processors are unlimited. `fired` is the timer that ended the work.
-std::vector<Bar> with_cpu_waits(const run_file::RunFile& file, const Excerpt& excerpt, const Record& fired, Bar work);
+// work. Returns the bar as it is if the node's processors are unlimited.
+std::vector<Bar> with_cpu_waits(const run_file::RunFile& file, NodeId node, Bar work);
 
 }  // namespace orrery::requests

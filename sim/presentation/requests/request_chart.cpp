@@ -1,21 +1,20 @@
 #include "presentation/requests/request_chart.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 #include <fmt/format.h>
 
-#include "core/life_cycle.h"
-#include "core/resource_events.h"
-#include "kit/store_operations.h"
+#include "core/critical_path.h"
 #include "patterns/registry.h"
 #include "presentation/cards/phrases.h"
-#include "presentation/event_prose.h"
-#include "presentation/requests/cpu_waits.h"
-#include "run_file/instances.h"
-#include "run_file/json_text.h"
-#include "services/clients/client_events.h"
+#include "presentation/request_trace.h"
+#include "presentation/requests/request_events.h"
+#include "presentation/requests/span_bars.h"
+#include "run_file/event_text.h"
+#include "services/calls/call_events.h"
 #include "services/metrics/duplicate_effects.h"
-#include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/store_events.h"
 
@@ -24,94 +23,62 @@ namespace {
 
 namespace phrase = scene::phrase;
 using picture::Ink;
+using Role = Span::Role;
 
-// Short texts for common events. An empty text: the bars already show it. Other events appear if they have a tone.
-constexpr std::pair<Name, std::string_view> kEventLabels[] = {{calls::kHedged, ""},
-                                                              {calls::kGaveUp, ""},
-                                                              {calls::kAwaitingHost, ""},
-                                                              {calls::kPartAnswered, ""},
-                                                              {client::kRetried, ""},
-                                                              {service::kLockAwaited, ""},
-                                                              {calls::kFellBack, "uses the fallback"},
-                                                              {calls::kCacheHit, "cache hit"},
-                                                              {calls::kQueued, "waits at a limit"},
-                                                              {calls::kBreakerRefused, "the breaker blocks the call"},
-                                                              {calls::kBulkheadRefused, "the bulkhead is full"},
-                                                              {calls::kTooManyConnections, "too many connections"},
-                                                              {calls::kThreadBlocked, "a thread stays blocked"},
-                                                              {calls::kThreadUnblocked, "the blocked call returns"},
-                                                              {calls::kBudgetRefused, "no retry budget is left"},
-                                                              {service::kQueueFull, "the queue is full"},
-                                                              {service::kCodelDropped, "dropped by CoDel"},
-                                                              {service::kRequestExpired, "dropped after its deadline"},
-                                                              {service::kErrorAnswered, "returns an error"},
-                                                              {service::kEffectApplied, "takes effect"},
-                                                              {service::kEffectKnown, "ignores the duplicate"}};
-
-// "get key 7 = 12 (v3)", or "get ok" if the answer has no data.
-std::string success_text(const Event& call, const Event& answer) {
-  std::string operation(run_file::label_in(call.details, "operation"));
-  const std::int64_t value = number_in(answer, "value"), version = number_in(answer, "version");
-  if (run_file::scalar_in(answer.details, "full") == "no") return "degraded answer";
-  if (value == 0 && version == 0) return operation + " ok";
-  const std::int64_t shown = value != 0 || operation != client_history::kPut.text() ? value : number_in(call, "value");
-  return fmt::format("{} key {} = {}{}", operation, number_in(call, "key"), shown,
-                     version == 0 ? "" : fmt::format(" (v{})", version));
+// How the client's last attempt or wait has failed; `unfinished` if none has.
+Span::End last_failure(const SpanNode& request) {
+  const SpanNode* last = nullptr;
+  for (const SpanNode* one = request.last_child; one != nullptr; one = one->previous)
+    if (one->role != Role::processing && (one->is_error() || one->end == Span::End::conflict) &&
+        one->ended <= request.ended && (last == nullptr || one->ended > last->ended))
+      last = one;
+  return last != nullptr ? last->end : Span::End::unfinished;
 }
 
-std::string attempt_text(const Attempt& attempt) {
-  if (attempt.has_succeeded()) return success_text(*attempt.call, *attempt.end);
-  switch (attempt.outcome) {
-    case Attempt::Outcome::answered: return std::string(run_file::scalar_in(attempt.end->details, "status"));
-    case Attempt::Outcome::timed_out: return "timed out";
-    case Attempt::Outcome::reset: return "connection failed";
-    case Attempt::Outcome::abandoned: return "abandoned";
-    case Attempt::Outcome::crashed: return "the caller crashed";
-    case Attempt::Outcome::open: return "no answer yet";
-    case Attempt::Outcome::unknown: break;
+std::string_view ending_text(const SpanNode& request) {
+  if (request.end == Span::End::ok) return "the client has its answer";
+  switch (request.end == Span::End::crashed ? request.end : last_failure(request)) {
+    case Span::End::timeout:
+    case Span::End::reset: return "the client gives up";
+    case Span::End::blocked: return "the client blocks the call";
+    case Span::End::crashed: return "the client crashes";
+    case Span::End::unfinished: return "the request fails";
+    default: return "the client gets an error";
   }
-  return "sent";
-}
-
-Bar timed_bar(Instant from, Instant to, std::string_view text, Ink ink, RecordId event) {
-  return {from, to, fmt::format("{}, {}", text, phrase::duration(to - from)), ink, event};
 }
 
 class RequestCharter {
  public:
-  RequestCharter(const run_file::RunFile& file, const Excerpt& excerpt, const Access& request,
-                 std::span<const Attempt> attempts)
+  RequestCharter(const run_file::RunFile& file, const Access& request, const RequestTree& tree)
       : file_(file),
-        excerpt_(excerpt),
         request_(request),
-        attempts_(attempts),
+        tree_(tree),
         teller_(file),
-        end_(std::min(request.ended.time, file.reached())) {}
+        end_(std::max(request.invoked.time, std::min(request.ended.time, file.reached()))) {}
 
-  Chart make(std::span<const gui::Hop> hops, const SystemGraph* system) {
-    system_ = system;
-    find_repeated_effects();
-    const Bar whole = outcome_bar();
-    if (std::ranges::count(attempts_, request_.invoked.node, &Attempt::from) != 1)
-      add(row_for(kTop, name_of(request_.invoked.node)), whole, kAlways);
-    for (const Attempt& attempt : attempts_) add_attempt(attempt);
-    for (const gui::Hop& hop : hops) add_hop(hop);
-    for (const Event* event : excerpt_.about(request_.invoked.a))
-      if (event->record.kind == RecordKind::event && is_own(event->record)) add_event(*event, false);
-    Chart chart{.title = fmt::format("{}: {} of key {} at {} {}", name_of(request_.invoked.node),
-                                     file_.name(request_.invoked.name), request_.invoked.b,
-                                     to_text(request_.invoked.time), whole.text),
-                .origin = request_.invoked.time};
-    if (!is_open()) chart.mark = end_;
-    chart.mark_text = request_.is_ok() ? "the client has its answer" : "the client gives up";
-    if (excerpt_.end() < end_) chart.note = fmt::format("Events after {} are not shown.", to_text(excerpt_.end()));
-    if (!repeated_.empty()) chart.harm = *repeated_.begin();
-    if (chart.harm) chart.title += ", with a repeated effect";
+  Chart make(std::span<const run_file::Event> events, const SystemGraph* system) {
+    const SpanNode& root = tree_.root();
+    const Bar whole = outcome_bar(events);
+    rows_[&root] = row_for(kTop, name_of(root.node));
+    if (!has_one_attempt()) add(rows_[&root], whole, kAlways);
+    for (const SpanNode& span : tree_.spans()) add_span(span);
+    keep_longest_steps();
+    std::map<std::string, DuplicateEffects> effects;  // by group
+    for (const run_file::Event& event : events)
+      if (is_own(event.record))
+        add_event(event, is_repeated(event.record, effects[group_of(event.record.node)], system));
+    Chart chart{.title = fmt::format("{}: {} of key {} at {} {}", name_of(root.node), file_.name(request_.invoked.name),
+                                     request_.invoked.b, to_text(request_.invoked.time), whole.text),
+                .origin = request_.invoked.time,
+                .mark_text = std::string(ending_text(root)),
+                .harm = harm_};
+    if (request_.ended.id != kNever) chart.mark = end_;
+    if (harm_) chart.title += ", with a repeated effect";
     // Without its link, a server would seem to belong to the link above.
-    for (const std::size_t server : server_rows_) {
-      double& weight = tree_[tree_[server].parent].row.weight;
-      weight = std::max(weight, tree_[server].row.weight);
-    }
+    for (const auto& [span, row] : rows_)
+      if (span->role == Role::serving)
+        branches_[branches_[row].parent].row.weight =
+            std::max(branches_[branches_[row].parent].row.weight, branches_[row].row.weight);
     append_rows(kTop, 0, chart.rows);
     return chart;
   }
@@ -125,301 +92,224 @@ class RequestCharter {
     std::size_t parent;
     Row row;
   };
+  // A period that no other span explains. Its bars are added last, when the longest is known.
+  struct Step {
+    PathStretch stretch;
+    std::size_t row;
+    std::optional<Bar> bar = {};  // unless they are the stretch's own
+  };
 
-  std::string name_of(NodeId node) const {
-    return index(node) < file_.info().nodes.size() ? phrase::node(file_, node) : "?";
+  const std::string& name_of(NodeId node) const { return phrase::node(file_, node); }
+  const std::string& group_of(NodeId node) const { return file_.info().nodes[index(node)].group; }
+  double share_of(Duration length) const {
+    return std::min(1.0, length.seconds() / std::max(1e-9, (end_ - request_.invoked.time).seconds()));
   }
-  std::string group_of(NodeId node) const {
-    return index(node) < file_.info().nodes.size() ? file_.info().nodes[index(node)].group : "?";
-  }
-  bool is_background(const Attempt& call) const {
-    const GroupSpec* caller = system_ != nullptr ? system_->group_of(call.from) : nullptr;
-    for (std::size_t i = 0; caller != nullptr && i < caller->values.calls().size(); ++i)
-      if (caller->values.calls()[i].target == group_of(call.to)) return !steps::awaits_call(*caller, i);
-    return false;
-  }
-  bool is_open() const { return request_.ended.id == kNever; }
-  Instant time_of(const Event* end) const { return end != nullptr ? end->record.time : excerpt_.end(); }
-  Instant end_of(const Attempt& attempt) const {
-    if (attempt.outcome != Attempt::Outcome::unknown) return time_of(attempt.end);
-    if (attempt.from != request_.invoked.node)
-      return attempt.call != nullptr ? attempt.call->record.time : attempt.began;
-    // A publisher's attempt lasts until its next one.
-    for (const Attempt& later : attempts_)
-      if (later.from == attempt.from && later.handler > attempt.handler) return later.began;
-    return std::max(end_, attempt.began);
-  }
-  double share_of(const Bar& bar) const {
-    return std::min(1.0, (bar.to - bar.from).seconds() / std::max(1e-9, (end_ - request_.invoked.time).seconds()));
+  // Its bar then stands for the request.
+  bool has_one_attempt() const {
+    const SpanNode* only = tree_.root().last_child;
+    return only != nullptr && only->previous == nullptr && only->role == Role::attempt;
   }
 
   std::size_t row_for(std::size_t parent, const std::string& label) {
-    for (std::size_t i = 0; i < tree_.size(); ++i)
-      if (tree_[i].parent == parent && tree_[i].row.label == label) return i;
-    tree_.push_back({parent, {label}});
-    return tree_.size() - 1;
+    for (std::size_t i = 0; i < branches_.size(); ++i)
+      if (branches_[i].parent == parent && branches_[i].row.label == label) return i;
+    branches_.push_back({parent, {label}});
+    return branches_.size() - 1;
   }
-  std::size_t server_row(std::ptrdiff_t attempt) const { return server_rows_[static_cast<std::size_t>(attempt)]; }
+
+  // A call has one row for all instances of its callee. A protocol has one for each node, such as each replica.
+  std::size_t link_row(const SpanNode& span) {
+    return row_for(span.above == &tree_.root() ? kTop : rows_.at(span.above),
+                   fmt::format("{} → {}", name_of(span.node),
+                               span.form == Span::Form::protocol ? name_of(span.peer) : group_of(span.peer)));
+  }
 
   void add(std::size_t row, Bar bar, double weight) {
-    tree_[row].row.weight += weight;
-    tree_[row].row.bars.push_back(std::move(bar));
+    branches_[row].row.weight += weight;
+    branches_[row].row.bars.push_back(std::move(bar));
   }
 
   void append_rows(std::size_t parent, int depth, std::vector<Row>& rows) {
-    for (std::size_t i = 0; i < tree_.size(); ++i) {
-      if (tree_[i].parent != parent) continue;
-      Row& row = tree_[i].row;
+    for (std::size_t i = 0; i < branches_.size(); ++i) {
+      if (branches_[i].parent != parent) continue;
+      Row& row = branches_[i].row;
       row.depth = depth;
       std::ranges::stable_sort(row.bars, {}, [](const Bar& bar) { return std::pair(bar.from, bar.to); });
-      if (row.weight > 0) rows.push_back(row);
-      append_rows(i, depth + (row.weight > 0 ? 1 : 0), rows);
+      if (!row.bars.empty()) rows.push_back(row);
+      append_rows(i, depth + (row.bars.empty() ? 0 : 1), rows);
     }
   }
 
-  Bar outcome_bar() const {
+  Bar outcome_bar(std::span<const run_file::Event> events) const {
+    const bool is_open = request_.ended.id == kNever;
     const auto bar = [&](std::string_view text, Ink ink) {
       return Bar{request_.invoked.time, end_,
                  fmt::format("{} after {}", text, phrase::duration(end_ - request_.invoked.time)), ink,
-                 is_open() ? request_.invoked.id : request_.ended.id};
+                 is_open ? request_.invoked.id : request_.ended.id};
     };
-    if (is_open()) return bar("has no answer", Ink::undecided);
-    if (request_.is_ok()) {
-      const bool is_degraded = std::ranges::any_of(excerpt_.about(request_.invoked.a), [&](const Event* event) {
-        return is_a(event, RecordKind::event, calls::kPartAnswered) && event->record.node == request_.invoked.node;
-      });
-      return is_degraded ? bar("got a degraded answer", Ink::undecided) : bar("succeeded", Ink::good);
-    }
-    const bool is_late = std::ranges::any_of(attempts_, [&](const Attempt& one) {
-      return one.from == request_.invoked.node && one.outcome == Attempt::Outcome::timed_out && end_of(one) == end_;
+    if (is_open) return bar("has no answer", Ink::undecided);
+    if (!request_.is_ok())
+      return bar(last_failure(tree_.root()) == Span::End::timeout ? "timed out" : "failed", Ink::refusing);
+    const bool is_degraded = std::ranges::any_of(events, [&](const run_file::Event& event) {
+      return event.record.name == calls::kPartAnswered.id() && event.record.node == request_.invoked.node;
     });
-    return bar(is_late ? "timed out" : "failed", Ink::refusing);
+    return is_degraded ? bar("got a degraded answer", Ink::undecided) : bar("succeeded", Ink::good);
   }
 
-  // " (call lost: node down)", if the network explains why the attempt got no answer.
-  std::string loss_text(const Attempt& attempt) const {
-    for (const Event* message : {attempt.call, attempt.answer})
-      if (message != nullptr && message->record.kind == RecordKind::dropped)
-        return fmt::format(" ({} lost: {})", message == attempt.call ? "call" : "answer",
-                           gui::spacedName(file_.name(static_cast<NameId>(message->record.c))));
-    const bool is_on_its_way = attempt.call == nullptr || attempt.call > attempt.end;
-    return attempt.outcome == Attempt::Outcome::timed_out && is_on_its_way ? " (call not received in time)" : "";
+  void add_span(const SpanNode& span) {
+    if (span.role == Role::attempt) return add_attempt(span);
+    if (span.role == Role::wait) rows_[&span] = span.peer != kNoNode ? link_row(span) : rows_.at(span.above);
+    if (span.role == Role::serving) rows_[&span] = row_for(rows_.at(span.above), name_of(span.node));
+    if (span.role == Role::processing) add_processing(span);
+    const std::size_t row = rows_.at(&span);
+    add_stretches(span, row);
+    if (span.role == Role::wait) return;
+    by_node_[span.node].push_back(&span);
+    if (span.role == Role::request) return;
+    if (const auto failure = failure_bar(file_, span)) add(row, *failure, kMajor);
+    if (span.is_error()) failures_.emplace(span.node, span.ended);
   }
 
-  void add_attempt(const Attempt& attempt) {
-    const NodeId target = attempt.to != kNoNode || attempts_.size() < 2 ? attempt.to : attempts_[1].to;
-    const std::size_t row = row_for(attempt.parent == kNoParent ? kTop : server_row(attempt.parent),
-                                    fmt::format("{} → {}", name_of(attempt.from), group_of(target)));
-    std::string text = attempt_text(attempt);
-    if (attempt.to != kNoNode && name_of(attempt.to) != group_of(attempt.to)) text += ", " + name_of(attempt.to);
-    if (is_background(attempt)) text += ", not awaited";
-    if (is_a(attempt.announcement, RecordKind::event, calls::kHedged))
-      text += ", hedge";
-    else if (attempt.number > 1)
-      text += fmt::format(", attempt {}", attempt.number);
-    Bar bar = timed_bar(attempt.began, end_of(attempt), text,
-                        attempt.has_succeeded() ? Ink::good
-                        : attempt.has_failed()  ? Ink::refusing
-                                                : Ink::undecided,
-                        attempt.end != nullptr ? attempt.end->record.id : attempt.handler);
-    bar.text += loss_text(attempt);
-    const bool is_first = tree_[row].row.bars.empty();
-    bar.needs_text = is_first ? attempt.has_failed() : attempt.number > 1 && attempt.has_succeeded();
+  void add_attempt(const SpanNode& attempt) {
+    const std::size_t row = rows_[&attempt] = link_row(attempt);
+    const SpanNode* serving = serving_of(attempt);
+    Bar bar = attempt_bar(file_, attempt);
+    const bool has_failed = bar.ink == Ink::refusing;
+    bar.needs_text = branches_[row].row.bars.empty() ? has_failed : attempt.attempt > 1 && attempt.end == Span::End::ok;
     // The call at which a failure arises matters more than those that pass it on.
-    const bool is_origin = attempt.has_failed() && std::ranges::none_of(attempts_, [&](const Attempt& one) {
-                             return one.parent == &attempt - attempts_.data() && one.has_failed();
-                           });
-    add(row, bar, kMinor * (0.01 + share_of(bar)) + (is_origin ? kMajor : attempt.has_failed() ? kMinor : 0));
-    if (const Event* pause = excerpt_.find(attempt.handler);
-        is_a(pause, RecordKind::timer_fired, calls::kPause) && attempt.number > 1 &&
-        request_.invoked.time <= start_of(*pause) && start_of(*pause) < attempt.began)
-      add(row, timed_bar(start_of(*pause), attempt.began, "backoff", Ink::down, attempt.handler), 0);
-    server_rows_.push_back(row_for(row, name_of(attempt.to)));
-    if (attempt.has_arrived()) add_visit(attempt, server_rows_.back());
+    bool is_origin = has_failed;
+    for (const SpanNode* one = serving != nullptr ? serving->last_child : nullptr; one != nullptr; one = one->previous)
+      is_origin = is_origin && !one->is_error();
+    branches_[row].row.weight += is_origin ? kMajor : has_failed ? kMinor : 0;
+    if (has_failed) failures_.emplace(attempt.node, attempt.ended);
+    if (serving == nullptr) return steps_.push_back({{&attempt, attempt.began, attempt.ended}, row, std::move(bar)});
+    add(row, std::move(bar), kMinor * (0.01 + share_of(attempt.ended - attempt.began)));
+    add_stretches(attempt, row_for(row, name_of(attempt.peer)));
   }
 
-  std::string end_text(const Record& end) const {
-    if (!run_file::is_supervised(file_, end.node)) return "crashes";
-    const Record overflow = run_file::latest_event(file_, resources::kOutOfMemory, end.node, end.id);
-    return std::string(overflow.id != RecordId{} && overflow.time == end.time ? "runs out of memory"
-                                                                              : life_cycle::end_text(end.c));
+  void add_processing(const SpanNode& processing) {
+    const std::size_t row = rows_[&processing] = row_for(kTop, name_of(processing.node));
+    Bar wait = backlog_bar(file_, processing);
+    if (wait.from < wait.to) steps_.push_back({{&processing, wait.from, wait.to}, row, std::move(wait)});
+    if (processing.end != Span::End::ok) return;
+    const auto result = gui::resultOf(file_, processing, request_.invoked);
+    const bool is_marked = result && !label_of(result->record.name).empty();
+    if (!is_marked)
+      add(row,
+          {processing.ended,
+           processing.ended,
+           result ? teller_.tell(*result).text : "done",
+           Ink::quiet,
+           result ? result->record.id : processing.ended_by,
+           {},
+           true},
+          kMinor);
   }
 
-  void add_visit(const Attempt& attempt, std::size_t row) {
-    constexpr std::string_view kPhaseTexts[] = {"waits for a worker", "waits for a lock", "works", "delay"};
-    const auto add_own = [&](const Bar& bar) {
-      if (bar.from < bar.to) add(row, bar, share_of(bar));
-    };
-    Instant reached = attempt.call->record.time;
-    const Bar way = timed_bar(attempt.began, reached, "not yet received", Ink::slow, attempt.call->record.id);
-    if (share_of(way) > kMinor && reached - attempt.began > Duration::milliseconds(1)) add_own(way);
-    for (const Phase& phase : attempt.phases) {
-      reached = time_of(phase.end);
-      const Record& end = (phase.end != nullptr ? phase.end : attempt.call)->record;
-      Bar bar = timed_bar(phase.from, reached, kPhaseTexts[static_cast<std::size_t>(phase.kind)],
-                          phase.kind == Phase::Kind::work ? Ink::in_charge : Ink::down, end.id);
-      if (phase.end == nullptr) bar.text += " so far";
-      for (const Bar& piece :
-           phase.kind == Phase::Kind::work ? with_cpu_waits(file_, excerpt_, end, bar) : std::vector{bar})
-        add_own(piece);
-      if (end.kind == RecordKind::crashed)
-        return add(row, {reached, reached, end_text(end), Ink::refusing, end.id, {}, true}, kMajor);
+  // Adds the span's own stretches as steps. A server's row also says for which of its calls it waits between them.
+  void add_stretches(const SpanNode& span, std::size_t row) {
+    std::vector<Bar> waits;  // the latest first
+    for (const PathStretch& stretch : critical_path(span)) {
+      const SpanNode* child = stretch.span;
+      if (child == &span) steps_.push_back({stretch, row});
+      if (child == &span || span.role == Role::attempt || span.role == Role::request) continue;
+      while (child->above != &span) child = child->above;
+      if (child->peer == kNoNode) continue;
+      const std::string text =
+          "waits for " + (child->form == Span::Form::protocol ? name_of(child->peer) : group_of(child->peer));
+      if (waits.empty() || waits.back().from != stretch.to || waits.back().text != text)
+        waits.push_back({stretch.from, stretch.to, text, Ink::serving, child->began_by});
+      waits.back().from = stretch.from;
     }
-    for (const Bar& wait : waits_for_hosts(attempt)) {
-      add_own(wait);
-      reached = std::max(reached, wait.to);
-    }
-    for (const Bar& wait : waits_for_calls(attempt)) {
-      add(row, wait, 0);
-      reached = std::max(reached, wait.to);
-    }
-    if (attempt.answer == nullptr && attempt.outcome == Attempt::Outcome::timed_out)
-      add_own({reached, end_of(attempt), "has received the call, but no answer arrives", Ink::down,
-               attempt.call->record.id});
-    if (attempt.answer == nullptr) return;
-    const RecordId handler = attempt.answer->record.cause;
-    const Event* last = excerpt_.find(handler);
-    const Instant sent = start_of(*attempt.answer);
-    const Instant ready =
-        is_a(last, RecordKind::timer_fired, calls::kStepDelayed) ? std::max(reached, start_of(*last)) : sent;
-    add_own(timed_bar(reached, ready, awaited_text(handler), Ink::serving, handler));
-    add_own(timed_bar(ready, sent, "delay", Ink::down, handler));
+    for (Bar& wait : waits) add(row, std::move(wait), 0);
   }
 
-  // The time that the server's own calls spend in the queue of host_limit.
-  std::vector<Bar> waits_for_hosts(const Attempt& served) const {
-    std::vector<Bar> waits;
-    for (const Event* event : excerpt_.about(request_.invoked.a)) {
-      const Record& joined = event->record;
-      if (is_a(event, RecordKind::event, calls::kAwaitingHost) && joined.c == index(request_.invoked.node) &&
-          served_attempt(excerpt_, attempts_, joined.node, joined.cause) == &served - attempts_.data())
-        waits.push_back(timed_bar(joined.time, time_of(end_of_queueing(joined)), "waits for a host with room",
-                                  Ink::down, joined.id));
+  // The longest step keeps its row and its text in any room. So does the longest one for which the client has waited.
+  void keep_longest_steps() {
+    const std::vector<PathStretch> path = critical_path(tree_.root());
+    const PathStretch awaited = path.empty() ? PathStretch() : std::ranges::max(path, {}, &PathStretch::length);
+    const auto longest = std::ranges::max_element(steps_, {}, [](const Step& step) { return step.stretch.length(); });
+    for (const Step& step : steps_) {
+      const PathStretch& stretch = step.stretch;
+      const bool is_kept = &step == &*longest ||
+                           (stretch.span == awaited.span && stretch.from <= awaited.from && awaited.to <= stretch.to);
+      // Every call spends some time in the network.
+      if (stretch.span->role == Role::attempt && !step.bar && !is_kept &&
+          (share_of(stretch.length()) <= kMinor || stretch.length() <= Duration::milliseconds(1)))
+        continue;
+      std::vector<Bar> bars = step.bar ? std::vector{*step.bar} : stretch_bars(file_, stretch);
+      std::ranges::max_element(bars, {}, [](const Bar& bar) { return bar.to - bar.from; })->needs_text |= is_kept;
+      branches_[step.row].row.weight += is_kept ? kAlways : kMinor / 100;
+      for (const Bar& bar : bars)
+        if (bar.from < bar.to || step.bar) add(step.row, bar, share_of(bar.to - bar.from));
     }
-    return waits;
   }
 
-  const Event* end_of_queueing(const Record& joined) const {
-    const Event* crash = excerpt_.crash_after(joined.node, joined.id);
-    for (const Event* event : excerpt_.about(joined.a)) {
-      if (crash != nullptr && crash < event) break;
-      if (event->record.id <= joined.id || event->record.node != joined.node) continue;
-      if (is_a(event, RecordKind::event, calls::kAttempted) || is_a(event, RecordKind::event, calls::kLimitRefused))
-        return event;
-    }
-    return crash;
-  }
-
-  // Calls that overlap are one wait, for the server that takes longest. Nobody waits for a call that ends after the
-  // answer.
-  std::vector<Bar> waits_for_calls(const Attempt& served) const {
-    std::vector<Bar> waits;
-    for (const Attempt& call : attempts_) {
-      if (call.parent != &served - attempts_.data() || is_background(call)) continue;
-      if (const Event* delay = excerpt_.find(call.handler); is_a(delay, RecordKind::timer_fired, calls::kStepDelayed) &&
-                                                            served.began <= start_of(*delay) &&
-                                                            (waits.empty() || waits.back().to <= start_of(*delay)))
-        waits.push_back(timed_bar(start_of(*delay), call.began, "delay", Ink::down, call.handler));
-      Bar wait{call.began, end_of(call), "waits for " + group_of(call.to), Ink::serving, call.handler};
-      if (served.answer != nullptr && wait.to > start_of(*served.answer)) continue;
-      if (waits.empty() || (waits.back().to <= wait.from && waits.back().text != wait.text)) {
-        waits.push_back(wait);
-      } else if (waits.back().to < wait.to) {
-        wait.from = waits.back().from;
-        waits.back() = wait;
-      }
-    }
-    return waits;
-  }
-
-  std::string awaited_text(RecordId handler) const {
-    const Event* event = excerpt_.find(handler);
-    if (event != nullptr && event->record.kind == RecordKind::synced) return "waits for the disk";
-    if (event != nullptr && event->record.kind == RecordKind::delivered && event->record.name != ServiceCall::name.id())
-      return "waits for " + name_of(event->record.peer);
-    return "handles it";
-  }
-
-  void add_hop(const gui::Hop& hop) {
-    const Event* message = excerpt_.find(hop.ends);
-    if (message == nullptr || hop.sent < request_.invoked.time) return;
-    const NameId name = message->record.name;
-    if (name == ServiceCall::name.id() || name == ServiceAnswer::name.id()) return;
-    const bool is_response = hop.kind == gui::Hop::Kind::response;
-    const std::string label =
-        fmt::format("{} → {}", name_of(is_response ? hop.to : hop.from), name_of(is_response ? hop.from : hop.to));
-    // Which batch or poll has carried an event is only a guess, but its result is certain.
-    if (hop.kind != gui::Hop::Kind::event)
-      add(row_for(kTop, label),
-          {hop.sent, hop.arrives, phrase::spaced(file_.name(name)), hop.hasFailed ? Ink::refusing : Ink::serving,
-           hop.ends, hop.text},
-          kMinor / 10);
-    if (const Event* result = excerpt_.find(hop.result); result != nullptr && !is_response) add_event(*result, true);
+  // The node's span that is open at the time, or else its latest before that; nullptr if it has none.
+  const SpanNode* span_at(NodeId node, Instant time) const {
+    const auto own = by_node_.find(node);
+    if (own == by_node_.end()) return nullptr;
+    const auto later =
+        std::ranges::upper_bound(own->second, time, {}, [](const SpanNode* span) { return span->began; });
+    for (auto one = later; one != own->second.begin();)
+      if ((*--one)->ended >= time) return *one;
+    return later == own->second.begin() ? nullptr : *std::prev(later);
   }
 
   // The number of an operation is unique only together with its client.
   bool is_own(const Record& event) const {
     const NodeId client = request_.invoked.node;
-    if (event.id < request_.invoked.id) return false;
-    if (event.node == client || event.peer == client || event.c == index(client)) return true;
-    return std::ranges::any_of(attempts_, [&](const Attempt& one) {
-      return one.to == event.node && one.began <= event.time && event.time <= end_of(one);
-    });
+    const SpanNode* span = span_at(event.node, event.time);
+    return event.peer == client || event.c == index(client) || (span != nullptr && span->ended >= event.time);
   }
 
-  void find_repeated_effects() {
-    std::map<std::string, DuplicateEffects> by_group;
-    for (const Event* event : excerpt_.about(request_.invoked.a)) {
-      const Record& effect = event->record;
-      if (effect.name != service::kEffectApplied.id() || effect.c != index(request_.invoked.node)) continue;
-      DuplicateEffects& seen = by_group[group_of(effect.node)];
-      if (system_ != nullptr && system_->group_of(effect.node) != nullptr) seen.set_system(*system_);
-      if (seen.is_duplicate(effect.node, {request_.invoked.node, effect.a}, effect.b)) repeated_.insert(effect.id);
-    }
+  bool is_repeated(const Record& effect, DuplicateEffects& seen, const SystemGraph* system) const {
+    if (effect.name != service::kEffectApplied.id() || effect.c != index(request_.invoked.node)) return false;
+    if (system != nullptr && system->group_of(effect.node) != nullptr) seen.set_system(*system);
+    return seen.is_duplicate(effect.node, {request_.invoked.node, effect.a}, effect.b);
   }
 
-  void add_event(const Event& event, bool is_result) {
-    constexpr std::size_t kEventsMax = 200;
+  void add_event(const run_file::Event& event, bool is_repeated) {
     const Record& record = event.record;
     const DomainEvent* declared = find_event(record.name);
-    if (declared == nullptr || shown_.size() == kEventsMax) return;
-    const auto* label = std::ranges::find(kEventLabels, record.name, [](const auto& one) { return one.first.id(); });
-    const bool is_commit = record.name == store::kCommitted.id(), is_plain = declared->tone == Tone::plain;
-    if (label != std::end(kEventLabels) ? label->second.empty() : is_plain && !is_commit && !is_result) return;
-    const auto passes_on = [&](const Attempt& one) { return one.has_failed() && one.end->record.id == record.cause; };
-    if (label == std::end(kEventLabels) && std::ranges::any_of(attempts_, passes_on)) return;
-    if (!shown_.insert(record.id).second) return;
-    const Ink ink = is_plain ? Ink::quiet : declared->tone == Tone::failing ? Ink::refusing : Ink::undecided;
+    if (declared == nullptr || record.name == calls::kPartAnswered.id()) return;
+    // The bar of a span that has failed gives its reason.
+    if (declared->tone == Tone::failing && record.name != calls::kBudgetRefused.id() &&
+        failures_.contains({record.node, record.time}))
+      return;
+    const bool is_plain = declared->tone == Tone::plain;
+    const Ink ink = is_repeated || declared->tone == Tone::failing ? Ink::refusing
+                    : is_plain                                     ? Ink::quiet
+                                                                   : Ink::undecided;
     Bar bar{record.time, record.time, teller_.tell(event).text, ink, record.id, {}, true};
-    if (label != std::end(kEventLabels)) bar.details = std::exchange(bar.text, label->second);
-    if (is_commit) bar.details = std::exchange(bar.text, fmt::format("commits v{}", record.c));
-    const std::ptrdiff_t served = served_attempt(excerpt_, attempts_, record.node, record.cause);
-    const bool is_major = !is_plain || record.name == service::kEffectApplied.id();
-    if (repeated_.contains(record.id)) {
-      bar.text += " again";
-      bar.ink = Ink::refusing;
-    }
-    add(served == kNoParent ? row_for(kTop, name_of(record.node)) : server_row(served), std::move(bar),
-        is_major ? kMajor : kMinor);
+    if (!label_of(record.name).empty()) bar.details = std::exchange(bar.text, label_of(record.name));
+    if (record.name == store::kCommitted.id())
+      bar.details = std::exchange(bar.text, fmt::format("commits v{}", record.c));
+    if (is_repeated) bar.text += " again";
+    if (is_repeated && !harm_) harm_ = record.id;
+    const SpanNode* span = span_at(record.node, record.time);
+    add(span != nullptr ? rows_.at(span) : row_for(kTop, name_of(record.node)), std::move(bar),
+        !is_plain || record.name == service::kEffectApplied.id() ? kMajor : kMinor);
   }
 
   const run_file::RunFile& file_;
-  const Excerpt& excerpt_;
   const Access& request_;
-  const std::span<const Attempt> attempts_;
+  const RequestTree& tree_;
   run_file::EventTeller teller_;
   const Instant end_;  // for the client
-  const SystemGraph* system_ = nullptr;
-  std::vector<Branch> tree_;
-  std::vector<std::size_t> server_rows_;  // by attempt
-  std::set<RecordId> shown_, repeated_;
+  std::vector<Branch> branches_;
+  std::map<const SpanNode*, std::size_t> rows_;
+  std::map<NodeId, std::vector<const SpanNode*>> by_node_;  // the request, the servings and the processings
+  std::set<std::pair<NodeId, Instant>> failures_;
+  std::vector<Step> steps_;
+  std::optional<RecordId> harm_;
 };
 
 }  // namespace
 
-Chart request_chart(const run_file::RunFile& file, const Excerpt& excerpt, const Access& request,
-                    std::span<const Attempt> attempts, std::span<const gui::Hop> hops, const SystemGraph* system) {
-  return RequestCharter(file, excerpt, request, attempts).make(hops, system);
+Chart request_chart(const run_file::RunFile& file, const Access& request, const RequestTree& tree,
+                    std::span<const run_file::Event> events, const SystemGraph* system) {
+  return RequestCharter(file, request, tree).make(events, system);
 }
 
 }  // namespace orrery::requests

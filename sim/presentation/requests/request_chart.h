@@ -1,17 +1,18 @@
 // The chart of one request: a row for each link with its attempts, and under it a row for each server with its waits.
+// Each consumer has a row of its own. The bars cover every moment from the request's start to the end of its last span.
 #pragma once
 
+#include <span>
+
 #include "kit/system_graph.h"
-#include "presentation/request_trace.h"
-#include "presentation/requests/attempts.h"
+#include "presentation/request_tree.h"
 #include "presentation/requests/chart.h"
 #include "presentation/requests/history.h"
 
 namespace orrery::requests {
 
-// `hops` adds the messages that are no calls, such as replication and events. `system` may be nullptr. May throw
-// SqliteError.
-Chart request_chart(const run_file::RunFile& file, const Excerpt& excerpt, const Access& request,
-                    std::span<const Attempt> attempts, std::span<const gui::Hop> hops, const SystemGraph* system);
+// `events` are those of RequestEvents. `system` may be nullptr. May throw SqliteError.
+Chart request_chart(const run_file::RunFile& file, const Access& request, const RequestTree& tree,
+                    std::span<const run_file::Event> events, const SystemGraph* system);
 
 }  // namespace orrery::requests

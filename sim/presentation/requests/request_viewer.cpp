@@ -1,6 +1,7 @@
 #include "presentation/requests/request_viewer.h"
 
 #include <algorithm>
+#include <set>
 
 #include "presentation/requests/history_chart.h"
 #include "presentation/requests/request_chart.h"
@@ -30,9 +31,7 @@ bool has_requests(const run_file::RunFile& file, const RunFinding& finding) {
 }
 
 RequestViewer::RequestViewer(const run_file::RunFile& file)
-    : file_(file), scenario_(run_file::scenario_of(file)), requests_(file, system_in(scenario_)) {
-  lifo_ = lifo_nodes(system_in(scenario_));
-}
+    : file_(file), scenario_(run_file::scenario_of(file)), requests_(file, system_in(scenario_)), events_(file) {}
 
 void RequestViewer::list_all(const Access* shown) {
   listed_.clear();
@@ -115,19 +114,6 @@ RecordId RequestViewer::moment() const {
   return chart_.harm.value_or(request()->ended.id == kNever ? request()->invoked.id : request()->ended.id);
 }
 
-// Servers can work on a request long after its client has given up. The margin lets its neighbours share the excerpt.
-const Excerpt& RequestViewer::excerpt_for(const Access& request) {
-  constexpr std::uint64_t kAfterEnd = 100'000, kLengthMax = 500'000, kMargin = 20'000;  // events
-  const std::uint64_t first = std::max<std::uint64_t>(1, number(request.invoked.cause)), end = number(file_.last());
-  const std::uint64_t last = std::min(end, std::min(number(request.ended.id), first + kLengthMax) + kAfterEnd);
-  if (excerpt_ == nullptr || excerpt_->find(RecordId{first}) == nullptr || excerpt_->find(RecordId{last}) == nullptr) {
-    excerpt_.reset();
-    excerpt_ = std::make_unique<Excerpt>(file_, RecordId{first > kMargin ? first - kMargin : 1},
-                                         RecordId{std::min(end, last + kMargin)});
-  }
-  return *excerpt_;
-}
-
 void RequestViewer::show(bool wants_history) {
   chart_ = {"There is no client request to show"};
   trace_ = {};
@@ -137,14 +123,10 @@ void RequestViewer::show(bool wants_history) {
   const std::vector<Access> history = requests_.history_of(*request());
   has_history_ = is_wrong() || (history.size() > 1 && std::ranges::any_of(history, &Access::is_read));
   shows_history_ = wants_history && has_history_;
-  const Excerpt& excerpt = excerpt_for(*request());
-  const std::vector<Attempt> attempts = attempts_of(excerpt, invoked, lifo_);
-  trace_ = gui::traceRequest(file_, invoked.id, excerpt.end());
+  const RequestTree tree(file_, invoked);
+  trace_ = gui::traceRequest(file_, invoked, tree);
   chart_ = shows_history_ ? history_chart(file_, requests_, *request())
-                          : request_chart(file_, excerpt, *request(), attempts, trace_.hops, system_in(scenario_));
-  for (gui::Hop& hop : trace_.hops)
-    for (const Attempt& attempt : attempts)
-      if (attempt.has_failed() && attempt.call != nullptr && attempt.call->record.id == hop.ends) hop.hasFailed = true;
+                          : request_chart(file_, *request(), tree, events_.about(invoked), system_in(scenario_));
 }
 
 }  // namespace orrery::requests

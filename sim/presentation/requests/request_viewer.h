@@ -1,13 +1,13 @@
 // Which request the window or the page shows, how it shows it, and which one comes next.
 #pragma once
 
-#include <memory>
-#include <set>
+#include <optional>
+#include <vector>
 
 #include "presentation/request_trace.h"
 #include "presentation/requests/chart.h"
 #include "presentation/requests/client_requests.h"
-#include "presentation/requests/excerpt.h"
+#include "presentation/requests/request_events.h"
 #include "run/request_name.h"
 
 namespace orrery::requests {
@@ -48,17 +48,15 @@ class RequestViewer {
   void list_all(const Access* shown);
   bool belongs_to(const RunFinding& finding, const Access& request) const;
   bool is_wrong() const;
-  const Excerpt& excerpt_for(const Access& request);
   void show(bool wants_history);
 
   const run_file::RunFile& file_;
   const std::optional<Scenario> scenario_;
   const ClientRequests requests_;
-  std::set<NodeId> lifo_;
+  const RequestEvents events_;
   std::vector<const Access*> listed_;
   std::size_t position_ = 0;
   bool has_history_ = false, shows_history_ = false;
-  std::unique_ptr<Excerpt> excerpt_;
   Chart chart_;
   gui::RequestTrace trace_;
 };
