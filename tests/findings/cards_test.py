@@ -60,7 +60,7 @@ class CardsTest(ProgramTest):
     def test_uncommitted_messages_wait_at_their_publisher_and_are_no_lag(self) -> None:
         scene = self.scene(KAFKA.replace("10/s", "40/s"),
                            "{ at: 6s, crash: kafka-2 }, { at: 7s, pause: waiter, for: 5s }", 8000)
-        [(waiting,)] = self.sql("run.orrery", "SELECT count(*) FROM operations WHERE began <= 8e9 AND ended IS NULL")
+        [(waiting,)] = self.sql("run.orrery", "SELECT count(*) FROM operations WHERE began <= 7.85e9 AND ended IS NULL")
         self.assertIn(f"{waiting}+ unanswered", scene["source-1"])
         self.assertNotRegex(scene["reader-1"], r"lag \d\d")
         self.assertRegex(self.picture(8000), "kafka-2 is down, waiter is paused, and requests wait for an answer.")

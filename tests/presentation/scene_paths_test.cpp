@@ -190,7 +190,7 @@ TEST_CASE("paths: a partition is told in plain words") {
   CHECK_THAT(said("client-1 <-> server"), Contains("cuts client-1 off from the servers"));
 }
 
-TEST_CASE("paths: a pipeline has arrows both ways, shows each topic, and avoids its dead broker") {
+TEST_CASE("paths: a pipeline has arrows both ways, shows each topic, and no healthy line at its dead broker") {
   ShownRun run(kPipeline);
   const View view{1366, 480};
   const picture::Diagram diagram = run.scene.draw(run.at(7200), {}, view);
@@ -200,6 +200,7 @@ TEST_CASE("paths: a pipeline has arrows both ways, shows each topic, and avoids 
   for (const Shape& line : diagram.shapes) {
     if (line.subject.type != "link" || !line.has_arrow || line.is_dashed) continue;
     arrows.emplace(line.subject.node, line.subject.peer);
+    if (is_emphasised(line.stroke.ink)) continue;
     for (const picture::Point end : {line.points.front(), line.points.back()})
       CHECK_FALSE(dead.grown(12).contains({end.x, end.y}));
   }

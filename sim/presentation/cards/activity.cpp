@@ -18,41 +18,25 @@ struct BusyTime {
 
 void count_observation(Activity& activity, const Observation& one) {
   using enum Observation::Type;
-  NodeActivity& node = activity.nodes[index(one.node)];
-  const auto link = [&]() -> LinkActivity& {
-    LinkActivity& found = activity.links[{one.node, one.peer}];
-    found.latest = one.time;
-    return found;
-  };
-  switch (one.type) {
-    case call_sent:
-      ++link().sent;
-      if (one.value > 1) ++link().retries;
-      break;
-    case call_arrived:
-      ++link().arrived;
-      if (one.ending != Ending::ok) ++link().lost;
-      ++activity.operations[{one.node, one.peer, one.name}];
-      break;
-    case call_ended:
-      // A call that was lost before a restart is no failure of the running node.
-      if (one.ending != Ending::timeout || Instant::nanoseconds(one.value) >= activity.starts[index(one.peer)])
-        link().endings.add(one.ending);
-      if (one.name == name_id("redirected")) ++link().redirected;
-      break;
-    case late_answer: ++link().late_answers; break;
-    case message: link().messages.add(one.ending, one.value); break;
-    case request_began: ++node.requests; break;
-    case request_ended:
-      node.endings.add(one.ending);
-      if (one.value >= 0) node.latencies.push_back(Duration::nanoseconds(one.value));
-      break;
-    case event:
-      ++activity.events[{one.name, one.node}];
-      activity.sums[{one.name, one.node}] += static_cast<double>(one.value);
-      break;
-    case workers: break;
+  if (one.type == event) {
+    ++activity.events[{one.name, one.node}];
+    activity.sums[{one.name, one.node}] += static_cast<double>(one.value);
+  } else if (one.type != workers) {
+    LinkActivity& link = activity.links[{one.node, one.peer}];
+    link.latest = one.time;
+    link.messages.add(one.type == message ? Ending::ok : Ending::disconnected, one.value);
   }
+}
+
+// `weight` is the number of Records that each counted one stands for.
+void extrapolate(Activity& activity, double weight) {
+  const auto scale = [&](std::int64_t& count) { count = std::llround(weight * static_cast<double>(count)); };
+  for (auto& [key, count] : activity.events) {
+    const auto counted = static_cast<double>(count);
+    scale(count);
+    activity.sums[key] *= static_cast<double>(count) / counted;
+  }
+  for (auto& [ends, link] : activity.links) std::ranges::for_each(link.messages.counts, scale);
 }
 
 std::uint64_t records_in(const Activity& activity) {
@@ -61,43 +45,18 @@ std::uint64_t records_in(const Activity& activity) {
 
 }  // namespace
 
-Endings& Endings::operator+=(const Endings& other) {
-  for (std::size_t i = 0; i < kEndingCount; ++i) counts[i] += other.counts[i];
-  return *this;
-}
-
-std::int64_t Endings::total() const { return std::accumulate(counts.begin(), counts.end(), std::int64_t{0}); }
-
-double Endings::share(std::int64_t count) const {
-  return static_cast<double>(count) / static_cast<double>(std::max<std::int64_t>(1, total()));
-}
-
-Endings Endings::without_declines() const {
-  Endings rest = *this;
-  if (failed() > of(Ending::conflict)) return rest;
-  rest.add(Ending::conflict, -of(Ending::conflict));
-  rest.add(Ending::ok, of(Ending::conflict));
-  return rest;
-}
-
-Ending Endings::main_failure() const {
-  const auto most = std::max_element(counts.begin() + static_cast<std::ptrdiff_t>(Ending::timeout), counts.end());
-  return 10 * *most >= 9 * failed() ? static_cast<Ending>(most - counts.begin()) : Ending::error;
-}
-
-std::int64_t LinkActivity::calls() const {
-  if (sent > retries && 10 * sent >= 9 * arrived) return sent;
-  // Timeouts belong to earlier calls, so they are only an estimate for when nothing arrives.
-  return std::max(sent, arrived > 0 ? arrived : endings.of(Ending::timeout) + endings.of(Ending::disconnected));
-}
-
 LinkActivity& LinkActivity::operator+=(const LinkActivity& other) {
   sent += other.sent;
   arrived += other.arrived;
-  lost += other.lost;
   retries += other.retries;
+  buffered += other.buffered;
   late_answers += other.late_answers;
   redirected += other.redirected;
+  slow += other.slow;
+  abandoned += other.abandoned;
+  hung += other.hung;
+  aged += other.aged;
+  blocked += other.blocked;
   endings += other.endings;
   messages += other.messages;
   latest = std::max(latest, other.latest);
@@ -107,7 +66,7 @@ LinkActivity& LinkActivity::operator+=(const LinkActivity& other) {
 double Activity::rate(std::int64_t count) const {
   // The first few requests of a run are not extrapolated.
   const double seconds_min = count < 10 ? 1 : 0.1;
-  return weight * static_cast<double>(count) / std::max((until - from).seconds(), seconds_min);
+  return static_cast<double>(count) / std::max((until - from).seconds(), seconds_min);
 }
 
 std::int64_t Activity::count(Name event, std::span<const NodeId> at) const {
@@ -133,14 +92,18 @@ LinkActivity Activity::between(std::span<const NodeId> callers, std::span<const 
 }
 
 ActivityReader::ActivityReader(const run_file::RunFile& file, const gui::Marks& marks, const SystemGraph* system)
-    : file_(file), marks_(marks), observations_(file, system) {}
+    : file_(file), marks_(marks), system_(system), observations_(file, system) {}
 
 const Activity& ActivityReader::at(const run_file::Frame& frame) {
   constexpr std::int64_t kSparseWidening = 3, kSparseRequestsMax = 30;
   constexpr std::uint64_t kSparseRecordsMax = 2000;
+  if (const std::pair extent{file_.last(), file_.completeness()}; std::exchange(measured_file_, extent) != extent)
+    stepped_ = sparse_ = {};
   const Duration length = activity_window(file_.info().end);
   const Duration elapsed = frame.time.since_start();
-  const Duration step = elapsed < length / kWindowSteps ? length / 100 : length / kWindowSteps;
+  // In a run that is hardly longer than its window, a whole outage could pass within one usual step.
+  const Duration usual_step = std::min(length, file_.info().end.since_start() / kWindowSteps) / kWindowSteps;
+  const Duration step = std::max(elapsed < usual_step ? length / 100 : usual_step, Duration::nanoseconds(1));
   const Instant stepped = frame.time - elapsed % step;
   measure(stepped_, frame, stepped - length, stepped);
   std::int64_t requests = 0;
@@ -182,7 +145,7 @@ void ActivityReader::measure(Activity& activity, const run_file::Frame& frame, I
   const bool has_same_end = last == activity.last && starts == activity.starts;
   if (has_same_end && from == activity.from && until == activity.until) return;
   const RecordId after = from == Instant::start() ? RecordId{} : std::min(last, file_.last_until(from));
-  if (activity.is_sparse && has_same_end && after == activity.after) {
+  if (activity.is_sparse && !activity.has_open_spans && has_same_end && after == activity.after) {
     activity.from = from;
     activity.until = until;
     return;
@@ -190,11 +153,13 @@ void ActivityReader::measure(Activity& activity, const run_file::Frame& frame, I
   Activity measured{after, last, from, until};
   measured.nodes.resize(frame.state.nodes.size());
   measured.starts = std::move(starts);
-  count_window(measured);
+  count_records(measured);
+  count_spans(measured, file_, system_);
+  for (const auto& [ends, link] : measured.links) measured.nodes[index(ends.second)].incoming += link;
   activity = std::move(measured);
 }
 
-void ActivityReader::count_window(Activity& activity) {
+void ActivityReader::count_records(Activity& activity) {
   constexpr std::uint64_t kExactBlocksMax = 80, kSampledBlocksMax = 32, kSize = ObservationReader::kBlockSize;
   const std::uint64_t first = ObservationReader::block_of(activity.after),
                       last = ObservationReader::block_of(activity.last);
@@ -213,8 +178,8 @@ void ActivityReader::count_window(Activity& activity) {
       time = {one.time, one.value, time.seconds + static_cast<double>(one.before) * (one.time - time.since).seconds()};
     }
   }
-  if (counted > 0) activity.weight = static_cast<double>(records_in(activity)) / static_cast<double>(counted);
-  for (const auto& [ends, link] : activity.links) activity.nodes[index(ends.second)].incoming += link;
+  if (stride > 1 && counted > 0)
+    extrapolate(activity, static_cast<double>(records_in(activity)) / static_cast<double>(counted));
   if (activity.until == activity.from) return;
   for (const auto& [node, time] : busy)
     activity.nodes[index(node)].busy_workers =
@@ -222,18 +187,21 @@ void ActivityReader::count_window(Activity& activity) {
         (activity.until - activity.from).seconds();
 }
 
-std::vector<Observation> ActivityReader::last_requests(NodeId client, RecordId until, std::size_t count) {
-  constexpr std::uint64_t kBlocksSearched = 16;
-  std::vector<Observation> ends;
-  const std::uint64_t last = ObservationReader::block_of(until);
-  for (std::uint64_t back = 0; back <= std::min(last, kBlocksSearched) && ends.size() < count; ++back) {
-    const std::span<const Observation> block = observations_.block(last - back);
-    for (auto one = block.rbegin(); one != block.rend() && ends.size() < count; ++one)
-      if (one->type == Observation::Type::request_ended && one->node == client && one->id <= until)
-        ends.push_back(*one);
+std::span<const EndedRequest> ActivityReader::last_requests(NodeId client, const run_file::Frame& frame,
+                                                            std::size_t count) {
+  // A file that is being recorded can still lack the spans that end at its latest instant, so that one is read again.
+  if (const Instant until = std::min(frame.time, file_.reached()); until >= ended_until_) {
+    RequestDecoder decoder(file_, file_.last_until(ended_until_ - Duration::nanoseconds(1)), file_.last_until(until));
+    file_.for_each_span(std::exchange(ended_until_, until), until, [&](const Span& span) {
+      const std::optional<EndedRequest> request = decoder.follow(span);
+      if (!request) return;
+      std::vector<EndedRequest>& own = ended_[span.node];
+      if (own.empty() || own.back().event < request->event) own.push_back(*request);
+    });
   }
-  std::reverse(ends.begin(), ends.end());
-  return ends;
+  const std::vector<EndedRequest>& own = ended_[client];
+  const std::span known(own.begin(), std::ranges::upper_bound(own, frame.event, {}, &EndedRequest::event));
+  return known.last(std::min(count, known.size()));
 }
 
 }  // namespace orrery::scene

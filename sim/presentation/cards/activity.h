@@ -1,7 +1,6 @@
 // What the nodes did in a short window before the playhead. Every rate and share in the scene comes from here.
 #pragma once
 
-#include <array>
 #include <map>
 #include <optional>
 #include <span>
@@ -9,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "presentation/cards/endings.h"
+#include "presentation/cards/hung_calls.h"
 #include "presentation/cards/observations.h"
 #include "presentation/marks.h"
 #include "run_file/frame.h"
@@ -20,54 +21,48 @@ inline Duration activity_window(Instant end) {
   return Duration::seconds(std::max<std::int64_t>(1, end.since_start() / Duration::seconds(60)));
 }
 inline constexpr std::int64_t kWindowSteps = 4;
-inline constexpr double kSparseRate = 6;  // requests per second
+inline constexpr double kSparseRate = 6;                             // requests per second
+inline constexpr Duration kHungAfter = Duration::milliseconds(250);  // a shorter wait would only flicker
 
-struct Endings {
-  std::array<std::int64_t, kEndingCount> counts = {};
-
-  void add(Ending ending, std::int64_t count = 1) { counts[static_cast<std::size_t>(ending)] += count; }
-  Endings& operator+=(const Endings& other);
-  std::int64_t of(Ending ending) const { return counts[static_cast<std::size_t>(ending)]; }
-  std::int64_t total() const;
-  std::int64_t failed() const { return total() - of(Ending::ok) - of(Ending::fallback); }
-  double share(std::int64_t count) const;  // of the total; 0 if that is 0
-  double failing() const { return share(failed()); }
-  // A service that only declines requests works as it should. Beside other failures, declines count as clients see
-  // them.
-  Endings without_declines() const;
-  // The reason of nearly all failures, or else Ending::error.
-  Ending main_failure() const;
-};
-
+// Its calls are attempts, and the messages that a publisher holds back.
 struct LinkActivity {
-  std::int64_t sent = 0, arrived = 0, lost = 0, retries = 0, late_answers = 0;  // of calls
-  Endings endings = {};                                                         // of calls
-  Endings messages = {};        // all others, by the events that they carry
-  std::int64_t redirected = 0;  // of the calls that ended well
-  Instant latest = {};          // of all these
+  std::int64_t sent = 0, retries = 0, arrived = 0;
+  std::int64_t buffered = 0;  // messages that have entered a send buffer in the window, and are still there
+  Endings endings = {};
+  std::int64_t redirected = 0, slow = 0;  // of those that ended well; the latter took kHungAfter or longer
+  std::int64_t abandoned = 0;             // the caller no longer needed them
+  std::int64_t late_answers = 0;          // the caller no longer waited for them
+  std::int64_t hung = 0;                  // have been open for kHungAfter when the window ends
+  std::int64_t aged = 0, blocked = 0;     // began in the window, at least kHungAfter before its end; the hung of these
+  Endings messages = {};                  // all messages of other protocols, by the events that they carry
+  Instant latest = {};                    // of all these
 
-  // Not every caller records what it sends, and a call across a partition never arrives.
-  std::int64_t calls() const;
+  bool has_calls() const { return sent + arrived + endings.total() + hung > 0; }
   LinkActivity& operator+=(const LinkActivity& other);
 };
 
 struct NodeActivity {
-  std::int64_t requests = 0;  // begun by a client
+  std::int64_t requests = 0;    // begun by a client
+  std::int64_t unanswered = 0;  // when the window ends, and for long enough to be seen
   Endings endings = {};
   std::vector<Duration> latencies = {};  // of those that succeeded
   LinkActivity incoming = {};
   std::optional<double> busy_workers = {};  // the mean; nothing if unchanged or only sampled
 };
 
-// Counts of the Records in (after, last]. If there are very many, only an even sample is counted.
+// What happened with the Records in (after, last]. Calls and requests come from the call log, and are exact. If there
+// are very many Records, messages and events are extrapolated from an even sample.
 struct Activity {
   RecordId after{}, last{};
   Instant from = {}, until = {};
-  double weight = 1;       // how many Records each counted one stands for
-  bool is_sparse = false;  // so few requests that the eye follows each
+  bool is_sparse = false;       // so few requests that the eye follows each
+  bool has_open_spans = false;  // that began in the window; they age while no event occurs
   std::vector<NodeActivity> nodes = {};
   std::vector<Instant> starts = {};  // of each node that is up
-  std::map<std::pair<NodeId, NodeId>, LinkActivity> links = {};
+  std::map<NodePair, LinkActivity> links = {};
+  // Calls that found no endpoint or no leader. Any node of the callee's group stands for it.
+  std::map<NodePair, LinkActivity> unaddressed = {};
+  CallChains chains = {};
   std::map<std::pair<NameId, NodeId>, std::int64_t> events = {};
   std::map<std::pair<NameId, NodeId>, double> sums = {};                       // of each event's b
   std::map<std::tuple<NodeId, NodeId, NameId>, std::int64_t> operations = {};  // calls by caller, target and name
@@ -79,6 +74,9 @@ struct Activity {
   LinkActivity between(std::span<const NodeId> callers, std::span<const NodeId> targets) const;
 };
 
+// Adds the calls and requests of the window that the activity names. `system` may be nullptr.
+void count_spans(Activity& activity, const run_file::RunFile& file, const SystemGraph* system);
+
 // Refers to its arguments, which must outlive it, and may throw SqliteError.
 class ActivityReader {
  public:
@@ -87,18 +85,22 @@ class ActivityReader {
   // The window is that of activity_window(), and advances in steps so that its figures can be read. If requests are
   // sparse, it is up to three times as long and ends at the playhead. Valid until a call for another frame.
   const Activity& at(const run_file::Frame& frame);
-  // How a client's latest requests ended, oldest first.
-  std::vector<Observation> last_requests(NodeId client, RecordId until, std::size_t count);
+  // How a client's latest requests ended, oldest first. Valid until the next call.
+  std::span<const EndedRequest> last_requests(NodeId client, const run_file::Frame& frame, std::size_t count);
 
  private:
   void measure(Activity& activity, const run_file::Frame& frame, Instant from, Instant until);
   Instant latest_change(const run_file::Frame& frame, Instant earliest) const;
-  void count_window(Activity& activity);
+  void count_records(Activity& activity);
 
   const run_file::RunFile& file_;
   const gui::Marks& marks_;
+  const SystemGraph* system_;
   ObservationReader observations_;
   Activity stepped_, sparse_;
+  std::pair<RecordId, run_file::Completeness> measured_file_;  // a file that grows gains spans that began earlier
+  std::map<NodeId, std::vector<EndedRequest>> ended_;          // by client, up to `ended_until_`
+  Instant ended_until_;
 };
 
 }  // namespace orrery::scene

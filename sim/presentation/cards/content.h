@@ -92,7 +92,10 @@ struct Traffic {
   double failing = 0;  // the part of `rate` that is lost, times out or is answered with an error
   // Counts in the window. Shares come from these, since a call can end long after it was sent.
   std::int64_t ended = 0, failed = 0, redirected = 0, waiting = 0;  // `waiting`: sent while none has ended
-  Ink harm = Ink::quiet;  // emphasised if calls hang or fail because of a troubled node behind it
+  std::int64_t hung = 0, aged = 0, blocked = 0;                     // as in LinkActivity
+  Ink harm = Ink::quiet;        // emphasised if calls hang or fail because of a troubled node behind it
+  bool is_at_fault = false;     // `to` itself is that node
+  bool is_unaddressed = false;  // the calls found no node in the group of `to`
 };
 
 // A label on the line between two groups, in place of its rate. Of several for one line, the first is shown.

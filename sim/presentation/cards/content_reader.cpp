@@ -73,7 +73,6 @@ struct ContentReader::Generic {
   std::vector<CardGroup> groups;
   ActivityReader activity;
   picture::RecordFeed feed;
-  HungCallReader hung_calls;
   CardTallies tallies = {};
   LinkChanges links = {};
   std::vector<Flight> flights = {};
@@ -90,8 +89,7 @@ void ContentReader::read_system() {
   const Scenario* known = scenario();
   const SystemGraph* system = known == nullptr ? nullptr : &system_of(known->groups[0].values);
   const std::vector<CardGroup> groups = card_groups(file_.info(), system);
-  generic_ = std::make_unique<Generic>(
-      Generic{groups, {file_, marks_, system}, {file_, followed_events(groups)}, HungCallReader(file_)});
+  generic_ = std::make_unique<Generic>(Generic{groups, {file_, marks_, system}, {file_, followed_events(groups)}});
   if (known == nullptr) return;
   generic_->claimed = claimed_figure(*known).subject;
   contributors_ = pattern_contributors({file_, marks_, *known, *system, &generic_->activity});
@@ -135,7 +133,7 @@ Content ContentReader::at(const run_file::Frame& frame) {
   add_client_requests(input, generic_->activity, content);
   add_flights(input, scenario_ ? scenario_->show.hide : std::vector<std::string>(), generic_->flights, content);
   for (const auto& contributor : contributors_) contributor->add(frame, content);
-  mark_harmed_paths(input, generic_->hung_calls, content);
+  mark_harmed_paths(input, content);
   fill_empty_cards(input, content);
   add_resources(input, content);
   add_instances(input, content);

@@ -1,6 +1,7 @@
 // The content that needs no knowledge of a pattern. ContentReader calls these in the order of their declaration.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <utility>
@@ -9,7 +10,6 @@
 #include "kit/node_kind.h"
 #include "presentation/cards/activity.h"
 #include "presentation/cards/content.h"
-#include "presentation/cards/hung_calls.h"
 #include "run_file/instances.h"
 
 namespace orrery::scene {
@@ -49,6 +49,9 @@ struct CardInput {
   bool is_in(NodeId node, run_file::InstancePhase phase) const {
     return instances.contains(node) && instances.at(node).phase == phase;
   }
+  const CardGroup& group_of(NodeId node) const {
+    return *std::ranges::find(groups, file.info().nodes[index(node)].group, &CardGroup::name);
+  }
   // Without the vacant ones.
   std::vector<NodeId> members(const CardGroup& group) const {
     return group.pod_leader == kNoNode ? group.nodes : run_file::occupied(file, group.nodes, frame.event);
@@ -66,7 +69,7 @@ void add_flights(const CardInput& input, const std::vector<std::string>& hidden,
                  Content& content);
 
 // These follow the patterns' contributors.
-void mark_harmed_paths(const CardInput& input, HungCallReader& reader, Content& content);
+void mark_harmed_paths(const CardInput& input, Content& content);
 void fill_empty_cards(const CardInput& input, Content& content);
 void add_resources(const CardInput& input, Content& content);
 void add_instances(const CardInput& input, Content& content);

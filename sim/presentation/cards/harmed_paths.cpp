@@ -1,5 +1,6 @@
 // Marks the lines and cards between the clients and a troubled node.
 #include <algorithm>
+#include <set>
 
 #include "presentation/cards/generic_content.h"
 #include "services/protocol/service_events.h"
@@ -7,6 +8,8 @@
 namespace orrery::scene {
 
 namespace {
+
+using NodePairs = std::set<NodePair>;
 
 // A fault lies on the call's way.
 bool meets_fault(const CardInput& input, NodeId caller, NodeId target) {
@@ -27,28 +30,29 @@ bool has_long_queue(const run_file::NodeState& node) {
   return queue != nullptr && queue->value >= kLongQueue;
 }
 
-// Failures spread from callee to caller. A caller with the shorter timeout fails while its callee still waits.
-NodePairs failing_calls(const CardInput& input, const HungCallReader::IsTroubled& is_troubled, const NodePairs& hung) {
-  const auto has_caller = [](const NodePairs& pairs, NodeId node) {
-    const auto found = pairs.lower_bound({node, NodeId{0}});
-    return found != pairs.end() && found->first == node;
-  };
-  NodePairs failing;
-  for (bool has_grown = true; std::exchange(has_grown, false);)
-    for (const auto& [ends, link] : input.activity.links) {
-      const auto [from, to] = ends;
-      if (link.endings.without_declines().failed() == 0 || !input.runs(from) || failing.contains(ends)) continue;
-      if (is_troubled(from, to) || has_caller(failing, to) ||
-          (link.endings.of(Ending::timeout) > 0 && has_caller(hung, to)))
-        has_grown = failing.insert(ends).second;
-    }
-  return failing;
+bool is_troubled_link(const CardInput& input, NodeId caller, NodeId target) {
+  return has_long_queue(input.state(target)) || meets_fault(input, caller, target);
+}
+
+// A broker can hold a message because of any other broker, such as a replica that is down.
+bool ends_in_trouble(const CardInput& input, const CallChain& chain) {
+  const auto is_troubled = [&](NodeId node) { return is_troubled_link(input, chain.inner.first, node); };
+  if (!chain.is_opaque) return is_troubled(chain.inner.second);
+  return std::ranges::any_of(input.members(input.group_of(chain.inner.second)), is_troubled);
+}
+
+NodePairs harmed_links(const CardInput& input, const std::set<CallChain>& chains) {
+  NodePairs harmed;
+  for (const CallChain& chain : chains)
+    if (input.runs(chain.outer.first) && !harmed.contains(chain.outer) && ends_in_trouble(input, chain))
+      harmed.insert(chain.outer);
+  return harmed;
 }
 
 void mark_lines(const NodePairs& pairs, Ink harm, Content& content) {
   NodePairs idle = pairs;
   for (Traffic& traffic : content.traffic)
-    if (idle.erase({traffic.from, traffic.to}) > 0) traffic.harm = harm;
+    if (!traffic.is_unaddressed && idle.erase({traffic.from, traffic.to}) > 0) traffic.harm = harm;
   for (const auto& [from, to] : idle) content.traffic.push_back({.from = from, .to = to, .harm = harm});
 }
 
@@ -68,17 +72,17 @@ void mark_callers(const CardInput& input, const NodePairs& pairs, const Text& te
 
 }  // namespace
 
-void mark_harmed_paths(const CardInput& input, HungCallReader& reader, Content& content) {
+void mark_harmed_paths(const CardInput& input, Content& content) {
   const auto is_in_trouble = [](const run_file::NodeState& node) { return !node.up || has_long_queue(node); };
   if (input.faults.empty() && std::ranges::none_of(input.frame.state.nodes, is_in_trouble)) return;
-  const HungCallReader::IsTroubled is_troubled = [&](NodeId caller, NodeId target) {
-    return has_long_queue(input.state(target)) || meets_fault(input, caller, target);
-  };
-  const NodePairs hung = reader.at(input.frame, is_troubled);
+  const NodePairs hung = harmed_links(input, input.activity.chains.hung);
   mark_lines(hung, Ink::slow, content);
+  for (Traffic& one : content.traffic)
+    if (!one.is_unaddressed && (one.failing > 0 || one.failed > 0 || is_emphasised(one.harm)))
+      one.is_at_fault = is_troubled_link(input, one.from, one.to);
   // In a small scene, each line has a label that states its failures.
   if (input.groups.size() <= kCalmGroups) return;
-  const NodePairs failing = failing_calls(input, is_troubled, hung);
+  const NodePairs failing = harmed_links(input, input.activity.chains.failed);
   mark_lines(failing, Ink::refusing, content);
   mark_callers(input, failing, {"calls fail", Ink::refusing}, content);
   mark_callers(input, hung, {"calls wait", Ink::slow}, content);

@@ -1,43 +1,54 @@
-// Finds the open calls that wait for a troubled node, directly or through further calls of the same request.
-// Rates cannot tell: without a timeout such a call never fails, and other calls on its link can still succeed.
+// Which calls a hung or failed call depends on. Rates cannot tell: without a timeout such a call never fails, and other
+// calls on its link can still succeed.
 #pragma once
 
+#include <compare>
 #include <cstdint>
-#include <functional>
-#include <map>
 #include <set>
+#include <utility>
 #include <vector>
 
-#include "run_file/frame.h"
+#include "core/flat_table.h"
+#include "core/span.h"
 
 namespace orrery::scene {
 
-using NodePairs = std::set<std::pair<NodeId, NodeId>>;  // caller and target
+using NodePair = std::pair<NodeId, NodeId>;  // caller and target
 
-// Refers to the file, which must outlive it, and may throw SqliteError.
-class HungCallReader {
+// A call on the link `outer` depends on one on the link `inner`, which is itself or was made for it at any depth.
+struct CallChain {
+  NodePair outer, inner;
+  bool is_opaque = false;  // the log does not say what the target of `inner` waits for (Span::Form::protocol)
+
+  auto operator<=>(const CallChain&) const = default;
+};
+
+struct CallChains {
+  std::set<CallChain> hung;    // `outer` has been open for long, and `inner` is open
+  std::set<CallChain> failed;  // `outer` has failed, and `inner` has failed or is still open
+};
+
+class CallChainFinder {
  public:
-  using IsTroubled = std::function<bool(NodeId caller, NodeId target)>;
+  enum class State : std::uint8_t { open, hung, failed };
 
-  explicit HungCallReader(const run_file::RunFile& file) : file_(file) {}
-
-  // Of very many open calls it reads a sample, so that its cost stays bounded.
-  NodePairs at(const run_file::Frame& frame, const IsTroubled& is_troubled);
+  // Takes calls and servings in any order. Those that have ended well are no part of a chain.
+  void add(const Span& span, State state);
+  CallChains chains() const;
 
  private:
-  class Search;
-  struct Attempt {
-    NodeId target = kNoNode;  // kNoNode: unknown
-    std::int64_t operation = 0;
-    bool begins_operation = false;  // as a step of a saga does; its number is then not that of its request
+  struct Entry {
+    SpanId parent;
+    NodePair ends;
+    State state;
+    Span::Need need;
+    bool is_call, is_opaque;
   };
 
-  // Each attempt has a timeout timer, even if that is never due.
-  Attempt attempt_of(std::uint64_t timer, Instant sent);
-  void read_attempts(Instant sent);
+  const Entry* parent_of(const Entry& entry) const;
 
-  const run_file::RunFile& file_;
-  std::map<std::uint64_t, Attempt> attempts_;  // by timer
+  std::vector<Entry> entries_;
+  FlatTable<std::size_t> places_;  // in `entries_`, by the span's id
 };
 
 }  // namespace orrery::scene

@@ -125,7 +125,7 @@ class DeploymentCards {
   // Callers send requests to it, although its process does not run.
   bool is_called_in_vain(NodeId node) const {
     const LinkActivity& calls = input_.activity.nodes[index(node)].incoming;
-    return !input_.state(node).up && calls.calls() > 0 && calls.latest > input_.state(node).since && is_listed(node);
+    return !input_.state(node).up && calls.sent > 0 && calls.latest > input_.state(node).since && is_listed(node);
   }
 
   // Where the readiness, or what callers know of it, differs from the truth.

@@ -8,7 +8,6 @@
 #include "presentation/cards/phrases.h"
 #include "run_file/json_text.h"
 #include "run_file/looks.h"
-#include "services/calls/call_events.h"
 #include "services/protocol/service_call.h"
 #include "text/quoted.h"
 
@@ -74,37 +73,36 @@ bool is_cut_off(const Content& content, NodeId from, NodeId to) {
   });
 }
 
-const CardGroup& card_group_of(const CardInput& input, NodeId node) {
-  return *std::ranges::find(input.groups, input.file.info().nodes[index(node)].group, &CardGroup::name);
-}
-
-// What passes between two nodes: calls, which are answered, or else plain messages.
-struct Exchange {
-  bool are_calls = false;
-  std::int64_t sent = 0;
-  Endings endings = {};
-  bool is_waiting = false;  // nothing that it sends completes
-};
-
-Exchange exchange_of(const CardInput& input, NodeId from, const LinkActivity& link) {
-  // A producer records its retries as a caller does, but its messages are no calls.
-  if (link.endings.total() > link.messages.total() || link.arrived > 0 ||
-      (link.sent > 0 && link.messages.total() == 0)) {
-    const bool records_calls = input.activity.count(calls::kAttempted, {&from, 1}) > 0;
-    return {true, records_calls && link.arrived <= link.sent + 1 ? link.sent : link.calls(), link.endings,
-            link.endings.total() + link.late_answers == 0};
-  }
-  // That a publisher's message arrives does not complete its request.
-  const NodeActivity& sender = input.activity.nodes[index(from)];
-  return {false, link.messages.total(), link.messages,
-          card_group_of(input, from).are_clients() && sender.requests > 0 && sender.endings.total() == 0};
-}
-
 // Of whole groups, because a line adds up many pairs of nodes.
 bool counts_declines(const CardInput& input, const CardGroup& callers, const CardGroup& targets) {
   if (callers.are_clients()) return true;
   const Endings all = input.activity.between(callers.nodes, targets.nodes).endings;
   return all.share(all.of(Ending::conflict)) >= 0.9 || all.without_declines().failed() > 0;
+}
+
+Traffic traffic_of_calls(const CardInput& input, NodePair ends, const LinkActivity& link) {
+  const auto [from, to] = ends;
+  const bool hides_declines =
+      link.endings.of(Ending::conflict) > 0 && !counts_declines(input, input.group_of(from), input.group_of(to));
+  const Endings endings = hides_declines ? link.endings.without_declines() : link.endings;
+  // A blocked line has the rate at which messages arrive for it.
+  const double rate = input.activity.rate(link.sent + (link.hung > 0 ? link.buffered : 0));
+  return {.from = from,
+          .to = to,
+          .rate = rate,
+          .failing = endings.failing() * rate,
+          .ended = endings.total(),
+          .failed = endings.failed(),
+          .redirected = link.redirected,
+          .waiting = endings.total() + link.late_answers + link.abandoned == 0 ? link.sent : 0,
+          .hung = link.hung,
+          .aged = link.aged,
+          .blocked = link.slow > 0 ? 0 : link.blocked};  // a node that answers slowly blocks nothing
+}
+
+Traffic traffic_of_messages(const CardInput& input, NodePair ends, const Endings& messages) {
+  const double rate = input.activity.rate(messages.total());
+  return {ends.first, ends.second, rate, messages.failing() * rate, messages.total(), messages.failed()};
 }
 
 }  // namespace
@@ -116,20 +114,21 @@ void add_traffic(const CardInput& input, Content& content) {
   }
   for (const auto& [ends, link] : input.activity.links) {
     const auto [from, to] = ends;
-    auto [are_calls, sent, endings, is_waiting] = exchange_of(input, from, link);
-    if (sent + link.endings.total() == 0 || !input.runs(from)) continue;
+    const bool are_calls = link.has_calls();
+    if (!input.runs(from) || (!are_calls && link.messages.total() == 0)) continue;
     // A node that is down fetches no events, and a caller may not have tried it yet.
-    if (!input.state(to).up && (link.latest <= input.state(to).since || (!are_calls && link.messages.failed() < 3)))
-      continue;
-    const bool is_broken =
-        !input.state(to).up || is_cut_off(content, from, to) || (are_calls && is_cut_off(content, to, from));
-    if (endings.of(Ending::conflict) > 0 &&
-        !counts_declines(input, card_group_of(input, from), card_group_of(input, to)))
-      endings = endings.without_declines();
-    const double rate = input.activity.rate(sent);
-    content.traffic.push_back({from, to, rate, is_broken ? rate : endings.failing() * rate,
-                               is_waiting ? endings.failed() : endings.total(), endings.failed(), link.redirected,
-                               is_waiting ? sent : 0});
+    const bool is_down = !input.state(to).up, is_untried = link.latest <= input.state(to).since;
+    if (is_down && (are_calls ? is_untried && link.hung == 0 : is_untried || link.messages.failed() < 3)) continue;
+    Traffic& traffic = content.traffic.emplace_back(are_calls ? traffic_of_calls(input, ends, link)
+                                                              : traffic_of_messages(input, ends, link.messages));
+    if (is_down || is_cut_off(content, from, to) || (are_calls && is_cut_off(content, to, from)))
+      traffic.failing = traffic.rate;
+  }
+  for (const auto& [ends, link] : input.activity.unaddressed) {
+    if (!input.runs(ends.first)) continue;
+    Traffic& traffic = content.traffic.emplace_back(traffic_of_calls(input, ends, link));
+    traffic.is_unaddressed = true;
+    if (link.hung > 0) traffic.harm = Ink::slow;
   }
   // A stream holds its messages back until the partition heals, so they have no Records yet.
   std::map<std::pair<NodeId, NodeId>, std::int64_t> held;
@@ -139,7 +138,7 @@ void add_traffic(const CardInput& input, Content& content) {
         !input.activity.links.contains({message.from, message.to}) && message.name != ServiceAnswer::name.id())
       ++held[{message.from, message.to}];
   for (const auto& [ends, count] : held) {
-    const double rate = input.activity.rate(count) / input.activity.weight;
+    const double rate = input.activity.rate(count);
     content.traffic.push_back({ends.first, ends.second, rate, rate});
   }
 }

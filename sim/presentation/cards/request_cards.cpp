@@ -6,7 +6,6 @@
 
 #include "presentation/cards/generic_content.h"
 #include "presentation/cards/phrases.h"
-#include "services/calls/call_events.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::scene {
@@ -110,6 +109,7 @@ NodeActivity client_activity(const CardInput& input, std::span<const NodeId> nod
     if (!input.runs(node)) continue;
     const NodeActivity& one = input.activity.nodes[index(node)];
     sum.requests += one.requests;
+    sum.unanswered += one.unanswered;
     sum.endings += one.endings;
     sum.latencies.insert(sum.latencies.end(), one.latencies.begin(), one.latencies.end());
   }
@@ -146,28 +146,6 @@ Part latency_chart(std::vector<Duration> latencies) {
   return part;
 }
 
-// Requests that have been unanswered for long enough to be seen.
-std::vector<std::int64_t> waiting_requests(const CardInput& input) {
-  constexpr Duration kNoticeable = Duration::milliseconds(150);
-  std::vector<std::int64_t> waiting(input.frame.state.nodes.size());
-  for (const auto& [number, timer] : input.frame.state.timers)
-    if (index(timer.node) < waiting.size() &&
-        (timer.name == calls::kPause.id() ||
-         (timer.name == calls::kTimeout.id() && input.frame.time - timer.set_at >= kNoticeable)))
-      ++waiting[index(timer.node)];
-  return waiting;
-}
-
-// A publisher has no timer for each request. Only recent operations are read, so these are lower bounds too.
-void count_open_requests(const CardInput& input, const CardGroup& group, std::vector<std::int64_t>& waiting) {
-  constexpr std::uint64_t kRecordsRead = 20'000;
-  if (std::ranges::any_of(group.nodes, [&](NodeId node) { return waiting[index(node)] > 0; })) return;
-  const RecordId now = input.frame.event, first{std::max(static_cast<std::uint64_t>(now), kRecordsRead) - kRecordsRead};
-  for (const run_file::Operation& one : input.file.operations(first, now))
-    if ((!one.ended || *one.ended > now) && std::ranges::binary_search(group.nodes, one.client))
-      ++waiting[index(one.client)];
-}
-
 // Of many requests, some are too recent to be counted.
 void show_waiting(const CardInput& input, std::int64_t waiting, Card& card) {
   if (waiting > 0)
@@ -185,8 +163,9 @@ bool has_any_failed(const CardInput& input, std::string_view group = {}) {
   });
 }
 
-void show_outcomes(const CardInput& input, std::string_view group, const NodeActivity& activity, std::int64_t waiting,
-                   bool is_late, Card& card) {
+void show_outcomes(const CardInput& input, std::string_view group, const NodeActivity& activity, bool is_late,
+                   Card& card) {
+  const std::int64_t waiting = activity.unanswered;
   const Endings& endings = activity.endings;
   if (endings.failed() > 0) card.parts.push_back({.label = failure_label(endings)});
   if (const std::int64_t degraded = endings.of(Ending::fallback); degraded > 0)
@@ -201,17 +180,16 @@ void show_outcomes(const CardInput& input, std::string_view group, const NodeAct
                                                   : Part{.label = {"median " + median_text(activity.latencies)}});
 }
 
-Part request_cells(const std::vector<Observation>& ends) {
+Part request_cells(std::span<const EndedRequest> ends) {
   Part part{Part::Type::log};
   part.items.reserve(ends.size());
-  for (const Observation& end : ends) {
+  for (const EndedRequest& end : ends) {
     const Ink ink = end.ending == Ending::ok         ? Ink::good
                     : end.ending == Ending::fallback ? Ink::undecided
                                                      : Ink::refusing;
     const bool was_sent = end.ending != Ending::breaker && end.ending != Ending::limited;
-    const std::string outcome = end.ending == Ending::ok && end.value >= 0
-                                    ? "took " + phrase::duration(Duration::nanoseconds(end.value))
-                                    : std::string(past_tense(end.ending));
+    const std::string outcome =
+        end.ending == Ending::ok ? "took " + phrase::duration(end.latency) : std::string(past_tense(end.ending));
     part.items.push_back({.text = ink == Ink::refusing ? "✗" : "✓",
                           .colour = {ink},
                           .style = was_sent ? Item::Style::solid : Item::Style::hollow,
@@ -291,20 +269,19 @@ struct ClientCards {
       std::ranges::count_if(input.groups, &CardGroup::are_clients) > 1 ? " from " + group.name : "";
   const NodeActivity all = client_activity(input, group.nodes);
   const bool is_late = is_affected(input, group.name, Harm::overdue_requests);
-  std::int64_t all_waiting = 0;
   std::string sentence = failing_sentence(all.endings, whose);  // empty if the group is not in trouble
 
-  void show_node(const NodeId& node, std::int64_t waiting, ActivityReader& reader) {
+  void show_node(const NodeId& node, ActivityReader& reader) {
     constexpr std::size_t kCellsShown = 7;
     Card& card = content.nodes[index(node)];
-    all_waiting += waiting;
+    const std::int64_t waiting = input.activity.nodes[index(node)].unanswered;
     const Endings& own = input.activity.nodes[index(node)].endings;
     if (sentence.empty() && waiting > 10 && own.failed() == own.total())
       sentence = fmt::format("Requests from {} get no answer", phrase::node(input.file, node));
     if (group.nodes.size() > 1 && own.failed() > 4 && own.failed() == all.endings.failed())
       sentence = failing_sentence(own, " from " + phrase::node(input.file, node));
     if (!input.activity.is_sparse || group.nodes.size() > 1) {
-      show_outcomes(input, group.name, client_activity(input, {&node, 1}), waiting, is_late, card);
+      show_outcomes(input, group.name, client_activity(input, {&node, 1}), is_late, card);
       // The small cards of a large group may show only their state.
       if (card.state.ink == Ink::serving && waiting > 5 && own.total() == 0) {
         card.state = card.parts.back().label;
@@ -312,22 +289,21 @@ struct ClientCards {
       }
       return;
     }
-    if (const auto ends = reader.last_requests(node, input.frame.event, kCellsShown); !ends.empty()) {
+    if (const auto ends = reader.last_requests(node, input.frame, kCellsShown); !ends.empty()) {
       card.parts.push_back(request_cells(ends));
       const bool has_just_failed = !sentence.empty() && ends.back().ending >= Ending::timeout;
       sentence = has_just_failed ? fmt::format("The last request{} {}", whose, past_tense(ends.back().ending)) : "";
     }
-    show_waiting(input, all_waiting, card);
+    show_waiting(input, waiting, card);
   }
 
-  void show(std::vector<std::int64_t>& waiting, ActivityReader& reader) {
-    if (is_late || all.requests > 2 * all.endings.total() + 5) count_open_requests(input, group, waiting);
+  void show(ActivityReader& reader) {
     for (const NodeId& node : group.nodes)
-      if (input.runs(node)) show_node(node, waiting[index(node)], reader);
-    if (group.nodes.size() > 1) show_outcomes(input, group.name, all, all_waiting, is_late, content.groups[group.name]);
+      if (input.runs(node)) show_node(node, reader);
+    if (group.nodes.size() > 1) show_outcomes(input, group.name, all, is_late, content.groups[group.name]);
     if (!is_late && has_only_background(input, group.name)) sentence.clear();
     if (all.endings.total() == all.endings.failed() && all.endings.total() < 2 &&
-        all_waiting > 1 + 10 * all.endings.total())
+        all.unanswered > 1 + 10 * all.endings.total())
       sentence = fmt::format("Requests{} wait for an answer", whose);
     if (sentence.empty() && !input.has_own_claim && (is_late || is_affected(input, group.name, Harm::high_latency)))
       sentence = fmt::format("{}{} take much longer than usual", all.endings.total() > 0 ? "Some requests" : "Requests",
@@ -335,7 +311,7 @@ struct ClientCards {
   }
 
   bool is_spared() const {
-    return all.endings.failed() == 0 && all_waiting < all.endings.total() && !is_late &&
+    return all.endings.failed() == 0 && all.unanswered < all.endings.total() && !is_late &&
            !is_affected(input, group.name, Harm::failed_requests);
   }
 };
@@ -369,11 +345,11 @@ void fill_empty_cards(const CardInput& input, Content& content) {
       const auto add = [&](std::string text) {
         card.parts.push_back({.label = {std::move(text)}, .is_filler = input.groups.size() > kCalmGroups});
       };
-      const std::int64_t received = load.incoming.arrived - load.incoming.lost;
+      const std::int64_t received = load.incoming.arrived;
       if (is_empty && received > 0)
-        add(input.activity.is_sparse ? phrase::count(load.incoming.calls(), "recent request")
+        add(input.activity.is_sparse ? phrase::count(received, "recent request")
                                      : "receives " + phrase::rate(input.activity.rate(received)));
-      else if (is_empty && (load.workers > 0 || group.are_clients()) && load.busy == 0 && input.activity.weight == 1 &&
+      else if (is_empty && (load.workers > 0 || group.are_clients()) && load.busy == 0 &&
                client_activity(input, nodes).requests == 0 &&
                std::ranges::any_of(nodes, [&](NodeId node) { return input.runs(node); }))
         add(group.are_clients() ? "idle" : "no requests");
@@ -425,13 +401,12 @@ void add_server_load(const CardInput& input, Content& content) {
 }
 
 void add_client_requests(const CardInput& input, ActivityReader& reader, Content& content) {
-  std::vector<std::int64_t> waiting = waiting_requests(input);
   std::vector<const CardGroup*> spared;
   bool is_any_troubled = false;
   for (const CardGroup& group : input.groups) {
     if (!group.are_clients()) continue;
     ClientCards cards{input, group, content};
-    cards.show(waiting, reader);
+    cards.show(reader);
     if (!cards.sentence.empty()) {
       content.conditions.push_back({Condition::Rank::failing, cards.sentence, group.name});
       is_any_troubled = true;

@@ -114,7 +114,7 @@ class FindingCards final : public Contributor {
     else if (finding.kind == Harm::failed_requests)
       content.conditions.push_back({Rank::failing, label_text(finding)});
     else if (finding.kind == Harm::backlog)
-      content.conditions.push_back({Rank::failing, finding.subject + " has fallen behind"});
+      content.conditions.push_back({Rank::failing, fmt::format("Events reach {} late", finding.subject)});
   }
 
   // A pattern tells of each election, but not that they cannot succeed.

@@ -46,8 +46,9 @@ void draw_transfers(const Drawing& drawing);
 // Those in flight, or the hops of the overlay.
 void draw_messages(const Drawing& drawing);
 
-// Where the line to another group meets this one now. Traffic of running nodes keeps away from cards that are down.
-Rect joint_area(const Drawing& drawing, std::size_t group, std::size_t other);
+// Where the line to another group meets this one now. Traffic of running nodes keeps away from cards that are down,
+// and from those of the `avoided` nodes.
+Rect joint_area(const Drawing& drawing, std::size_t group, std::size_t other, std::span<const NodeId> avoided = {});
 
 // The wall surrounds cards of this group. Otherwise it only cuts links, and is drawn on them.
 bool is_fence(const Drawing& drawing, const Wall& wall, const SceneGroup& group);

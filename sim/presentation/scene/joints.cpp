@@ -21,7 +21,7 @@ bool mostly_goes_to_down_nodes(const Content& content, const SceneGroup& from, c
 
 }  // namespace
 
-Rect joint_area(const Drawing& drawing, std::size_t group, std::size_t other) {
+Rect joint_area(const Drawing& drawing, std::size_t group, std::size_t other, std::span<const NodeId> avoided) {
   const Block& block = drawing.plan.blocks[group];
   const Rect& planned = drawing.plan.joints.at({group, other}).area;
   const bool is_from_left = drawing.plan.blocks[other].area.centre().x < block.area.centre().x;
@@ -29,12 +29,15 @@ Rect joint_area(const Drawing& drawing, std::size_t group, std::size_t other) {
   for (const Place& place : block.places)
     if (const Place*& known = facing[place.area.y]; known == nullptr || (place.area.x < known->area.x) == is_from_left)
       known = &place;
+  const auto is_avoided = [&](NodeId node) {
+    return is_shown_down(drawing.content, node) || std::ranges::count(avoided, node) > 0;
+  };
   std::vector<Rect> running;
   for (const auto& [y, place] : facing)
-    if (!std::ranges::all_of(place->nodes, [&](NodeId node) { return is_shown_down(drawing.content, node); }))
-      running.push_back(place->area);
+    if (!std::ranges::all_of(place->nodes, is_avoided)) running.push_back(place->area);
   if (block.is_ring || running.empty() || running.size() == facing.size() ||
-      mostly_goes_to_down_nodes(drawing.content, drawing.survey.groups[other], drawing.survey.groups[group]))
+      (avoided.empty() &&
+       mostly_goes_to_down_nodes(drawing.content, drawing.survey.groups[other], drawing.survey.groups[group])))
     return planned;
   // The running cards divide the group's height among them, so the lines keep their order.
   const double position = std::clamp((planned.centre().y - block.area.y) / block.area.height, 0.0, 0.999) *

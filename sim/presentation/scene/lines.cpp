@@ -13,13 +13,18 @@ namespace orrery::scene {
 Line measured(const Content& content, const End& from, const End& to) {
   Line line{.from = from, .to = to, .is_cut = is_walled(content, from.nodes, to.nodes)};
   for (const Traffic& traffic : content.traffic) {
-    if (!from.has(traffic.from) || !to.has(traffic.to)) continue;
+    if (!from.has(traffic.from) || !to.gets(traffic)) continue;
     line.rate += traffic.rate;
     line.failing += traffic.failing;
     line.ended += traffic.ended;
     line.failed += traffic.failed;
     line.redirected += traffic.redirected;
     line.waiting += traffic.waiting;
+    line.hung += traffic.hung;
+    line.aged += traffic.aged;
+    if (is_emphasised(traffic.harm)) line.blocked += traffic.blocked;
+    line.is_at_fault |= traffic.is_at_fault;
+    line.has_unaddressed |= traffic.is_unaddressed && (traffic.failed > 0 || traffic.hung > 0);
     if (is_emphasised(traffic.harm) && line.harm != Ink::refusing) line.harm = traffic.harm;
   }
   line.is_sparse = content.is_sparse || line.rate < 1.95;
@@ -27,7 +32,8 @@ Line measured(const Content& content, const End& from, const End& to) {
 }
 
 Text rate_label(const Line& line, const std::string& scope) {
-  if (line.rate <= 0 || line.is_minor) return {};
+  if (line.is_minor) return {};
+  if (line.is_stalled()) return {phrase::count(line.hung, "call") + (line.hung == 1 ? " waits" : " wait"), Ink::slow};
   const double share = line.failing_share();
   const std::string amount = phrase::amount(share);
   const std::string trouble = amount + (line.failed > 0 ? " attempts fail" : " blocked");
@@ -35,6 +41,10 @@ Text rate_label(const Line& line, const std::string& scope) {
   if (line.is_sparse) return {line.is_failing() ? trouble : "", Ink::refusing};
   const std::string rate = phrase::rate(line.rate) + (line.receiver.empty() ? scope : " to " + line.receiver);
   if (line.is_failing() && line.failed == 0) return {fmt::format("{}, {}", rate, trouble), Ink::refusing};
+  if (!line.is_failing() && line.blocked > 0) {
+    const double blocked = static_cast<double>(line.blocked) / static_cast<double>(line.aged);
+    return {fmt::format("{}, {} blocked", rate, blocked == 1 ? "all" : phrase::percent(blocked)), Ink::slow};
+  }
   if (line.is_unserved()) return {rate + (line.ended > 0 ? ", all redirected" : ", none completed"), Ink::slow};
   if (line.failed > 0 && line.redirected > 0 && line.failed + line.redirected == line.ended)
     return {rate + ", all fail or are redirected", Ink::refusing};
@@ -66,7 +76,8 @@ namespace {
 std::string sole_receiver(const Content& content, const Line& line, const SceneGroup& group) {
   std::map<NodeId, double> rates;
   for (const Traffic& traffic : content.traffic)
-    if (line.from.has(traffic.from) && line.to.has(traffic.to)) rates[traffic.to] += traffic.rate;
+    if (line.from.has(traffic.from) && line.to.has(traffic.to) && !traffic.is_unaddressed)
+      rates[traffic.to] += traffic.rate;
   for (const auto& [node, rate] : rates)
     if (rate > 0.97 * line.rate) return group.name_of(node);
   return {};
@@ -78,7 +89,7 @@ std::vector<Line> fanned_lines(const Drawing& drawing, const GroupLink& link, co
   std::vector<Line> lines;
   if (drawing.plan.joints.at({link.to, link.from}).fans)
     for (const Place& place : to.places)
-      lines.push_back(measured(drawing.content, whole.from, {place.area, place.nodes}));
+      lines.push_back(measured(drawing.content, whole.from, {place.area, place.nodes, true}));
   if (drawing.plan.joints.at({link.from, link.to}).fans)
     for (const Place& place : from.places)
       lines.push_back(measured(drawing.content, {place.area, place.nodes}, whole.to));
@@ -89,12 +100,43 @@ std::vector<Line> fanned_lines(const Drawing& drawing, const GroupLink& link, co
                 [&](const Line& line) { return line.failed == 0 && (is_vacant(line.from) || is_vacant(line.to)); });
   if (!to.is_ring) return lines;
   // Lines enter a ring only to its leader, or to an old and a new one.
-  std::erase_if(lines, [&](const Line& line) { return line.rate <= 0.05 * whole.rate; });
+  std::erase_if(lines, [&](const Line& line) { return line.rate <= 0.05 * whole.rate && !line.is_stalled(); });
   if (lines.size() > 2) return {};
   if (lines.size() == 2) {
     lines[lines[0].to.area.y <= lines[1].to.area.y ? 1 : 0].from.area.y += 24;
     for (Line& line : lines) line.from.area.height -= 24;
   }
+  return lines;
+}
+
+// The lines to the cards that fail or hold the calls of a line to a group. It is empty if they are all or many.
+std::vector<Line> lines_to_culprits(const Content& content, const Line& whole, const Block& target) {
+  constexpr std::size_t kCulpritsMax = 3;
+  std::vector<Line> lines;
+  if (!whole.is_at_fault && whole.failed == 0) return lines;
+  for (const Place& place : target.places) {
+    Line line = measured(content, whole.from, {place.area, place.nodes, true});
+    const bool is_harmed = line.is_failing() || is_emphasised(line.harm);
+    if (line.is_red() || (line.is_at_fault && is_harmed)) lines.push_back(std::move(line));
+  }
+  if (lines.size() == target.places.size() || lines.size() > kCulpritsMax) lines.clear();
+  return lines;
+}
+
+// Failing and blocked calls lead to their card, and the other calls to the group. A line with one switch or label for
+// all its calls cannot divide.
+std::vector<Line> divided_lines(const Drawing& drawing, const GroupLink& link, Line whole, bool can_divide) {
+  std::vector<Line> lines = lines_to_culprits(drawing.content, whole, drawing.plan.blocks[link.to]);
+  if (lines.empty()) return {whole};
+  if (!can_divide) {
+    if (whole.is_failing() || is_emphasised(whole.harm)) whole.to.area = lines.front().to.area;
+    return {whole};
+  }
+  End others = whole.to;
+  for (const Line& line : lines) others.except.insert(others.except.end(), line.to.nodes.begin(), line.to.nodes.end());
+  others.area = joint_area(drawing, link.to, link.from, others.except);
+  if (const Line rest = measured(drawing.content, whole.from, others); rest.has_calls())
+    lines.insert(lines.begin(), rest);
   return lines;
 }
 
@@ -132,9 +174,11 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
         (!link.is_mutual || note.from == source.name))
       notes.push_back(&note);
   const bool concerns_all = std::ranges::count(notes, kNoNode, &LinkNote::endpoint) > 0;
-  const bool is_unused = whole.rate == 0 && notes.empty() && drawing.content.walls.empty();
-  std::vector<Line> lines = concerns_all || is_unused ? std::vector<Line>() : fanned_lines(drawing, link, whole);
-  if (lines.empty()) lines = {whole};
+  const bool is_unused = !whole.has_calls() && notes.empty() && drawing.content.walls.empty();
+  std::vector<Line> lines;
+  if (!concerns_all && !is_unused && !whole.has_unaddressed) lines = fanned_lines(drawing, link, whole);
+  if (lines.empty())
+    lines = link.carries_data ? divided_lines(drawing, link, whole, !concerns_all) : std::vector{whole};
   // Where all of many lines fail, one label is enough.
   const bool do_all_fail = lines.size() > 2 && std::ranges::all_of(lines, &Line::is_failing);
   for (Line& line : lines) {

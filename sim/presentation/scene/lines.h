@@ -1,6 +1,8 @@
 // Which lines join the cards at one moment, and what each has measured. link_drawing.cpp gives them their look.
 #pragma once
 
+#include <algorithm>
+
 #include "presentation/scene/drawing.h"
 
 namespace orrery::scene {
@@ -8,8 +10,17 @@ namespace orrery::scene {
 // A card, or a whole group.
 struct End {
   Rect area;
-  std::span<const NodeId> nodes;  // consecutive
-  bool has(NodeId node) const { return nodes.front() <= node && node <= nodes.back(); }
+  std::span<const NodeId> nodes;    // consecutive
+  bool is_card = false;             // one of several, so it gets no calls that are for the group as a whole
+  std::vector<NodeId> except = {};  // these have lines of their own
+
+  bool has(NodeId node) const {
+    return nodes.front() <= node && node <= nodes.back() && std::ranges::count(except, node) == 0;
+  }
+  bool gets(const Traffic& traffic) const {
+    return traffic.is_unaddressed ? !is_card && nodes.front() <= traffic.to && traffic.to <= nodes.back()
+                                  : has(traffic.to);
+  }
   std::vector<NodeId> among(std::vector<NodeId> side) const {
     std::erase_if(side, [&](NodeId node) { return !has(node); });
     return side;
@@ -28,19 +39,24 @@ struct Line {
   bool has_opposite = false;                   // another line runs beside it, in the other direction
   std::string receiver = {};
   LinkNote note = {};
-  std::int64_t ended = 0, failed = 0, redirected = 0, waiting = 0;  // as in Traffic
+  std::int64_t ended = 0, failed = 0, redirected = 0, waiting = 0, hung = 0, aged = 0, blocked = 0;  // as in Traffic
   Ink harm = Ink::quiet;
+  bool is_at_fault = false, has_unaddressed = false;  // any of its Traffic
 
   bool touches(NodeId node) const { return node == kNoNode || from.has(node) || to.has(node); }
   // Until a call has failed, it is the share that is sent to unreachable nodes.
   double failing_share() const {
-    if (rate <= 0) return 0;
-    return failed > 0 ? static_cast<double>(failed) / static_cast<double>(ended) : failing / rate;
+    if (failed > 0) return static_cast<double>(failed) / static_cast<double>(ended);
+    return rate > 0 ? failing / rate : 0;
   }
   bool is_failing() const { return failing_share() > 0.02; }
+  bool is_red() const { return failing_share() > 0.1; }
   bool is_unserved() const { return !is_sparse && ended == redirected && waiting + redirected >= 5; }
+  // Its callers send nothing more, and only wait.
+  bool is_stalled() const { return hung > 0 && rate == 0 && ended == 0; }
   bool is_noted() const { return note.origin != kNoNode; }
-  bool is_busy() const { return is_noted() || ((rate > 0 || is_emphasised(harm)) && (!is_minor || is_within)); }
+  bool has_calls() const { return rate > 0 || failed > 0 || hung > 0 || is_emphasised(harm); }
+  bool is_busy() const { return is_noted() || (has_calls() && (!is_minor || is_within)); }
   bool has_breaker() const { return note.breaker != LinkNote::Switch::none; }
   bool sends() const { return is_busy() && note.breaker != LinkNote::Switch::open; }
 };

@@ -44,9 +44,9 @@ Ink ink_of(const Line& line) {
   if (line.is_cut) return Ink::refusing;
   if (line.is_noted() || line.note.label.fact == Fact::saturated) return line.note.label.ink;
   if (!line.is_busy()) return Ink::quiet;
-  if (line.failing_share() > 0.1) return Ink::refusing;
+  if (line.is_red()) return Ink::refusing;
   if (is_emphasised(line.harm)) return line.harm;
-  return line.is_unserved() ? Ink::slow : Ink::serving;
+  return line.is_unserved() || line.is_stalled() ? Ink::slow : Ink::serving;
 }
 
 struct Look {
@@ -177,7 +177,7 @@ void label_note(const Drawing& drawing, const Line& line) {
 }
 
 void label_rate(const Drawing& drawing, const Line& line) {
-  const bool is_troubled = line.is_failing() || line.is_unserved();
+  const bool is_troubled = line.is_failing() || line.is_unserved() || line.is_stalled() || line.blocked > 0;
   if (!line.is_failing() && has_path(drawing.content)) return;
   if (!is_troubled && drawing.survey.is_large() && !group_at(drawing, line.from.nodes[0]).are_clients) return;
   const double reach = is_troubled || line.has_breaker() ? 60 : line.has_opposite ? 12 : 0;

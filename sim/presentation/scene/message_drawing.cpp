@@ -24,7 +24,8 @@ Polyline way_between(const Drawing& drawing, NodeId from, NodeId to, double leng
   if (first == second) return plan.router.way(source->area, target->area, std::max(length_min, 40.0));
   const auto end = [&](std::size_t group, std::size_t other, const Place& place) {
     const auto joint = plan.joints.find({group, other});
-    return joint == plan.joints.end() || joint->second.fans ? place.area : joint_area(drawing, group, other);
+    const bool is_down = drawing.content.nodes[index(place.nodes[0])].state.ink == Ink::down && place.nodes.size() == 1;
+    return joint == plan.joints.end() || joint->second.fans || is_down ? place.area : joint_area(drawing, group, other);
   };
   return plan.router.way(end(first, second, *source), end(second, first, *target));
 }

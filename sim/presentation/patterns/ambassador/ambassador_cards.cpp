@@ -207,7 +207,7 @@ class AmbassadorCards final : public Contributor {
     content.nodes[index(request->proxy)].parts = {std::move(rows)};
     const std::string& host = phrase::node(input_.file, attempts.back().host);
     const bool is_over = request->outcome.isKnown(frame.event);
-    if (attempts.size() > 1 && !attempts.back().isHedge)
+    if (attempts.size() > 1 && attempts.back().isRetry())
       content.conditions.push_back(
           {Condition::Rank::transition,
            fmt::format("An attempt {}, so {} {} at {}", attempts[attempts.size() - 2].outcome.text(), group.name,

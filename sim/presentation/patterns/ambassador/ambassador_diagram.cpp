@@ -93,7 +93,8 @@ void AmbassadorDiagram::on_change(std::size_t number, const Record& record) {
     ended_.set(record.id, number);
   } else {
     attempts_.add(record.id);
-    if (request.attempts.size() > 1) (request.attempts.back().isHedge ? hedges_ : retries_).add(record.id);
+    if (request.attempts.size() > 1 && !request.attempts.back().isRedirect)
+      (request.attempts.back().isHedge ? hedges_ : retries_).add(record.id);
   }
   consider(number, record);
   add_change(record.time);
@@ -241,7 +242,10 @@ void AmbassadorDiagram::draw_attempts(Canvas& canvas, const Request& request, Re
     const Attempt& attempt = attempts[n];
     const Outcome& outcome = attempt.outcome;
     const double y = kAttemptsTop + 6 + kLine * static_cast<double>(n - first + 1), x = x_of(attempt.from);
-    const std::string_view kind = n == 0 ? "attempt" : attempt.isHedge ? "hedge" : "retry";
+    const std::string_view kind = n == 0               ? "attempt"
+                                  : attempt.isHedge    ? "hedge"
+                                  : attempt.isRedirect ? "redirect"
+                                                       : "retry";
     canvas.statement({8, y, kAxis - 10}, fmt::format("{}. {} to {}", n + 1, kind, name_of(attempt.host)));
     const bool has_ended = outcome.isKnown(now);
     canvas.cell({kAxis, y + 4, kAxisWidth + kStub, kLine - 8}, {Ink::hairline, 0, 0.5});

@@ -166,7 +166,7 @@ class PolicyCards final : public Contributor {
       for (const Link& link : now.group.links) {
         if (link.call == nullptr || fault->verb != name_id("slow") ||
             std::ranges::find_first_of(fault->hit, link.to->nodes) == fault->hit.end() ||
-            (now.group.values.calls().size() > 1 && now.activity.between(now.group.nodes, link.to->nodes).calls() == 0))
+            (now.group.values.calls().size() > 1 && now.activity.between(now.group.nodes, link.to->nodes).sent == 0))
           continue;
         now.content.links.push_back({now.group.name, link.to->name, {"holds the workers", Ink::slow}});
         return now.say(fmt::format("Calls to {} hold the workers of {}", link.to->name, now.group.name));
@@ -412,7 +412,7 @@ class PolicyCards final : public Contributor {
 
   void show_calls(const Moment& now, const Link& link) const {
     const LinkActivity all = now.activity.between(now.group.nodes, link.to->nodes);
-    if (all.calls() == 0) return;
+    if (all.sent == 0) return;
     const ParameterValues& policies = link.call->policies;
     if (all.retries > (now.activity.is_sparse ? 5 : 2)) {
       now.show(now.group, now.group.values.calls().size() > 1 ? "retries {} (" + link.to->name + ")" : "retries {}",

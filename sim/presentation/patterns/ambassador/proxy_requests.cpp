@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include "patterns/ambassador/ambassador_events.h"
 #include "presentation/patterns/recording_groups.h"
@@ -23,13 +24,63 @@ constexpr std::pair<Name, std::string_view> kProxyRemarks[] = {{calls::kBreakerR
                                                                {calls::kFellBack, "fallback"}};
 
 std::vector<Name> proxyEvents() {
-  std::vector<Name> events{ambassador::kAccepted, ambassador::kForwarded, calls::kAttempted, calls::kHedged};
+  std::vector<Name> events{ambassador::kAccepted, calls::kAttempted, calls::kHedged, calls::kRedirected};
   events.insert(events.end(), std::begin(ambassador::kEnds), std::end(ambassador::kEnds));
   for (const auto& [event, remark] : kProxyRemarks) events.push_back(event);
   return events;
 }
 
+ProxyOutcome outcomeOfAttempt(const Span& span) {
+  const auto outcome = [&](AttemptEnd end) { return ProxyOutcome{end, span.ended_by, span.ended}; };
+  switch (span.end) {
+    case Span::End::unfinished: return {};
+    case Span::End::ok:
+    case Span::End::conflict: return outcome(AttemptEnd::answered);
+    case Span::End::redirected:
+    case Span::End::cancelled: return outcome(AttemptEnd::givenUp);
+    case Span::End::expired:
+    case Span::End::timeout: return outcome(AttemptEnd::timedOut);
+    case Span::End::crashed: return outcome(AttemptEnd::lost);
+    default: return outcome(AttemptEnd::failed);
+  }
+}
+
 }  // namespace
+
+// The spans that each handler has begun or ended. A handler makes its Records in the same order.
+class ProxyRequests::HandlerSpans {
+ public:
+  enum class Step : std::uint8_t { arrival, attempt, response };
+
+  HandlerSpans(const run_file::RunFile& file, Instant from, Instant to, const std::set<NodeId>& proxies) {
+    std::uint64_t ends = 0;
+    file.for_each_span(from, to, [&](const Span& span) {
+      if (!proxies.contains(span.node)) return;
+      const auto id = static_cast<std::uint64_t>(span.id);
+      const bool isServing = span.role == Span::Role::serving;
+      const bool wasSent = span.role == Span::Role::attempt && span.end != Span::End::blocked;
+      if ((isServing || wasSent) && span.began >= from)
+        spans_[{span.began_by, isServing ? Step::arrival : Step::attempt, id}] = span;
+      if (isServing && span.ended <= to && span.end != Span::End::unfinished)
+        spans_[{span.ended_by, Step::response, ++ends}] = span;
+    });
+  }
+
+  // The next span of that step in the Record's handler; nullptr if the file lacks it.
+  const Span* find(const Record& record, Step step) const {
+    const auto found = spans_.lower_bound({record.cause, step, 0});
+    const bool exists = found != spans_.end() && found->first < Key{record.cause, step, UINT64_MAX};
+    return exists ? &found->second : nullptr;
+  }
+  std::optional<Span> take(const Record& record, Step step) {
+    if (find(record, step) == nullptr) return std::nullopt;
+    return spans_.extract(spans_.lower_bound({record.cause, step, 0})).mapped();
+  }
+
+ private:
+  using Key = std::tuple<RecordId, Step, std::uint64_t>;
+  std::map<Key, Span> spans_;
+};
 
 std::string_view ProxyOutcome::text() const {
   constexpr std::string_view kTexts[] = {
@@ -45,74 +96,63 @@ ProxyRequests::ProxyRequests(const run_file::RunFile& file, Listener listener)
     : file_(file), feed_(file, proxyEvents(), {RecordKind::crashed}), listener_(std::move(listener)) {}
 
 bool ProxyRequests::readOn(std::size_t count) {
-  return feed_.read(count, [&](const run_file::Event& event) { follow(event.record); });
+  if (!std::exchange(isWaiting_, false))
+    feed_.read(count, [&](const run_file::Event& event) { pending_.push_back(event.record); });
+  const bool hasMore = feed_.position() != file_.last();
+  if (pending_.empty()) return hasMore;
+  const bool isRecording = file_.completeness() == run_file::Completeness::recording;
+  std::set<NodeId> proxies;
+  for (const Record& record : pending_) proxies.insert(record.node);
+  HandlerSpans spans(file_, pending_.front().time, pending_.back().time, proxies);
+  for (; !pending_.empty(); pending_.pop_front()) {
+    const Record& record = pending_.front();
+    // The latest handler can have further Records.
+    if ((hasMore || isRecording) && record.cause == pending_.back().cause) break;
+    isWaiting_ = isRecording && record.name == ambassador::kAccepted.id() &&
+                 spans.find(record, HandlerSpans::Step::arrival) == nullptr;
+    if (isWaiting_) return false;
+    follow(record, spans);
+  }
+  return hasMore;
 }
 
-void ProxyRequests::follow(const Record& record) {
+RecordId ProxyRequests::position() const {
+  return pending_.empty() ? feed_.position() : RecordId{static_cast<std::uint64_t>(pending_.front().id) - 1};
+}
+
+void ProxyRequests::follow(const Record& record, HandlerSpans& spans) {
+  using enum HandlerSpans::Step;
   if (record.kind == RecordKind::crashed) {
     std::erase_if(open_, [&](const auto& open) {
-      if (open.first.first == record.node) end(open.second, record, AttemptEnd::lost);
-      return open.first.first == record.node;
+      const bool isLost = requests_[open.second].proxy == record.node;
+      if (isLost) end(open.second, record, AttemptEnd::lost);
+      return isLost;
     });
-    return;
-  }
-  if (record.name == ambassador::kAccepted.id()) {
-    open_.emplace(std::pair(record.node, record.a), requests_.size());
+  } else if (record.name == ambassador::kAccepted.id()) {
+    if (const std::optional<Span> serving = spans.take(record, arrival)) open_[serving->id] = requests_.size();
     requests_.push_back(
         {record.id, record.node, record.peer, NodeId{static_cast<std::uint32_t>(record.c)}, record.a, record.time});
     if (listener_) listener_(requests_.size() - 1, record);
-    return;
-  }
-  // An application that retries can have two requests of one operation open.
-  const auto [first, last] = open_.equal_range({record.node, record.a});
-  if (first == last) return;
-  if (const std::optional<std::size_t> way = ambassador::end_of(record)) {
+  } else if (const std::optional<std::size_t> way = ambassador::end_of(record)) {
     constexpr AttemptEnd kWays[ambassador::kWaysToEnd] = {AttemptEnd::answered, AttemptEnd::failed,
                                                           AttemptEnd::timedOut, AttemptEnd::rejected};
-    // The duration is by the proxy's clock, which can drift.
-    const auto open = std::ranges::min_element(first, last, {}, [&](const auto& one) {
-      return std::abs((record.time - requests_[one.second].from).nanoseconds() - record.c);
-    });
-    end(open->second, record, kWays[*way]);
-    open_.erase(open);
-    return;
+    const std::optional<Span> serving = spans.take(record, response);
+    if (const auto open = open_.extract(serving ? serving->id : kNoSpan)) end(open.mapped(), record, kWays[*way]);
+  } else if (const auto* remark =
+                 std::ranges::find(kProxyRemarks, record.name, [](auto one) { return one.first.id(); });
+             remark != std::end(kProxyRemarks)) {
+    const Span* serving = spans.find(record, response);
+    if (serving != nullptr && open_.contains(serving->id)) requests_[open_[serving->id]].remark = remark->second;
+  } else if (const std::optional<Span> span = spans.take(record, attempt); span && open_.contains(span->parent)) {
+    const std::size_t number = open_[span->parent];
+    requests_[number].attempts.push_back({record.id, span->peer, span->attempt, span->form == Span::Form::hedge,
+                                          span->form == Span::Form::redirect, span->began, outcomeOfAttempt(*span)});
+    if (listener_) listener_(number, record);
   }
-  const std::size_t number = std::prev(last)->second;
-  ProxyRequest& request = requests_[number];
-  if (record.name == ambassador::kForwarded.id()) request.forwarded = record.time;
-  for (const auto& [event, remark] : kProxyRemarks)
-    if (record.name == event.id()) request.remark = remark;
-  if (record.name != calls::kAttempted.id() && record.name != calls::kHedged.id()) return;
-  addAttempt(request, record);
-  if (listener_) listener_(number, record);
-}
-
-// A retry is caused by the response or the timeout that ended the attempt before it, perhaps after a pause.
-void ProxyRequests::addAttempt(ProxyRequest& request, const Record& record) const {
-  const bool isHedge = record.name == calls::kHedged.id();
-  if (!isHedge && !request.attempts.empty()) {
-    const auto causeOf = [&](const Record& effect) {
-      const std::optional<run_file::Event> cause = file_.event(effect.cause);
-      return cause && cause->record.id > request.attempts.back().event ? cause->record : effect;
-    };
-    Record reason = causeOf(record);
-    if (reason.kind == RecordKind::timer_fired && reason.name == calls::kPause.id()) reason = causeOf(reason);
-    const bool isTimeout = reason.kind == RecordKind::timer_fired && reason.name == calls::kTimeout.id();
-    for (ProxyAttempt& attempt : request.attempts)
-      if (attempt.outcome.end == AttemptEnd::open)
-        attempt.outcome = {isTimeout ? AttemptEnd::timedOut : AttemptEnd::failed, reason.id, reason.time};
-  }
-  request.attempts.push_back({record.id, record.peer, record.b, isHedge, record.time});
 }
 
 void ProxyRequests::end(std::size_t number, const Record& record, AttemptEnd how) {
-  ProxyRequest& request = requests_[number];
-  request.outcome = {how, record.id, record.time};
-  for (ProxyAttempt& attempt : request.attempts) {
-    if (attempt.outcome.end != AttemptEnd::open) continue;
-    const bool isDecisive = attempt.host == record.peer || how == AttemptEnd::timedOut;
-    attempt.outcome = {isDecisive ? how : AttemptEnd::givenUp, record.id, record.time};
-  }
+  requests_[number].outcome = {how, record.id, record.time};
   if (listener_) listener_(number, record);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <optional>
@@ -32,9 +33,11 @@ struct ProxyAttempt {
   RecordId event{};
   NodeId host = kNoNode;
   std::int64_t number = 1;  // from 1
-  bool isHedge = false;
+  bool isHedge = false, isRedirect = false;
   Instant from;
   ProxyOutcome outcome = {};
+
+  bool isRetry() const { return number > 1 && !isHedge && !isRedirect; }
 };
 
 struct ProxyRequest {
@@ -42,7 +45,6 @@ struct ProxyRequest {
   NodeId proxy = kNoNode, caller = kNoNode, client = kNoNode;
   std::int64_t operation = 0;
   Instant from;
-  std::optional<Instant> forwarded = {};
   std::vector<ProxyAttempt> attempts = {};
   ProxyOutcome outcome = {};
   std::string_view remark = {};  // the policy that rejected or answered it
@@ -50,7 +52,8 @@ struct ProxyRequest {
   std::span<const ProxyAttempt> attemptsUntil(RecordId now) const;
 };
 
-// Refers to the file, which must outlive it.
+// A request is a serving in the call log, and its attempts are that span's children. The proxy's events only give
+// each its place among the Records. Refers to the file, which must outlive it.
 class ProxyRequests {
  public:
   // Is told of each arrival, attempt and end, with the request's place in all().
@@ -58,9 +61,10 @@ class ProxyRequests {
 
   explicit ProxyRequests(const run_file::RunFile& file, Listener listener = {});
 
-  // Reads at most so many events of each name. True if there are more.
+  // Reads at most so many events of each name. True if there are more. In a file that is being recorded, it
+  // stops at the first request that has not ended.
   bool readOn(std::size_t count);
-  RecordId position() const { return feed_.position(); }
+  RecordId position() const;
 
   // These are in the order of arrival, and valid until the next readOn().
   std::span<const ProxyRequest> all() const { return requests_; }
@@ -72,15 +76,18 @@ class ProxyRequests {
   std::vector<NodeId> hosts() const;
 
  private:
-  void follow(const Record& record);
-  void addAttempt(ProxyRequest& request, const Record& record) const;
+  class HandlerSpans;
+
+  void follow(const Record& record, HandlerSpans& spans);
   void end(std::size_t number, const Record& record, AttemptEnd how);
 
   const run_file::RunFile& file_;
   picture::RecordFeed feed_;
   Listener listener_;
   std::vector<ProxyRequest> requests_;
-  std::multimap<std::pair<NodeId, std::int64_t>, std::size_t> open_;  // by ambassador and operation
+  std::map<SpanId, std::size_t> open_;  // by their servings
+  std::deque<Record> pending_;          // read from the feed, but not yet followed
+  bool isWaiting_ = false;              // for the serving of the first of them
 };
 
 }  // namespace orrery::gui

@@ -181,8 +181,7 @@ class FacadeCards {
     });
     if (std::ranges::count(routes, Stage::retired, &RouteView::stage) < std::ssize(routes)) return;
     for (const GroupSpec* caller : input_.system.linked_to(legacy_, LinkType::calls)) {
-      if (!caller->kind->has_operations ||
-          input_.activity->at(frame).between(caller->nodes, legacy_.nodes).calls() == 0)
+      if (!caller->kind->has_operations || input_.activity->at(frame).between(caller->nodes, legacy_.nodes).sent == 0)
         continue;
       content.links.push_back({caller->name, legacy_.name, {"bypasses the facade", Ink::refusing}});
       say(content, Condition::Rank::failing,
@@ -295,7 +294,7 @@ class FacadeCards {
     const bool is_only = history_.lanes().size() == 1;
     const auto note = [&](const GroupSpec& target, std::string text, Ink ink) {
       const LinkActivity link = activity.between(facade_.nodes, target.nodes);
-      if (link.calls() == 0 && !route.has_few_calls()) return;
+      if (link.sent == 0 && !route.has_few_calls()) return;
       const double failing = link.endings.failing();
       if (failing > 0.02)
         text += failing == 1 ? ", all fail" : fmt::format(", of which {} fail", phrase::percent(failing));
