@@ -106,7 +106,7 @@ Evidence CallHistory::refusal_of(const Span& attempt) const {
   const auto route = routes_.find({attempt.node, system_.group_of(attempt.peer)});
   if (const Rejection* rejection = route != routes_.end() ? route->second.rejections.at(attempt.ended) : nullptr) {
     refusal.clue = refusal.clue->event == calls::kNoHost && rejection->clue->event == kRemovedByChecks ? rejection->clue
-                                                                                                      : refusal.clue;
+                                                                                                       : refusal.clue;
     refusal.trigger = rejection->trigger;
     refusal.rejecting = rejection->since;
   }

@@ -208,8 +208,7 @@ RunFinding worded(const Incident& incident, const Scenario& scenario, const Syst
   for (const Sighting& one : incident.circumstances) finding.mechanism.push_back(wording.reason_of(one, 0));
   // A second wait says less than how the first one came about.
   if (incident.reasons.size() == 2 && incident.reasons[1].clue->stage != Clue::refusal &&
-      !reacts_to_failures(*incident.reasons[0].clue) &&
-      !incident.circumstances.empty() && incident.diagnoses.empty())
+      !reacts_to_failures(*incident.reasons[0].clue) && !incident.circumstances.empty() && incident.diagnoses.empty())
     std::rotate(finding.mechanism.begin() + 1, finding.mechanism.begin() + 2, finding.mechanism.end());
   add_diagnoses(finding.mechanism, wording);
   finding.why = why_text(finding);

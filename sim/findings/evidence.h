@@ -31,11 +31,12 @@ struct Evidence {
   const Clue* clue = nullptr;
   NodeId node = kNoNode, peer = kNoNode;
   Instant from = {}, to = {};
-  // Of a refusal, the b of its event. Of a timeout, how many nanoseconds `node` has waited; 0 if another node's expired.
+  // Of a refusal, the b of its event. Of a timeout, how many nanoseconds `node` has waited; 0 if another node's
+  // expired.
   std::int64_t detail = 0;
   Queue queue = {};
   Trigger trigger = {};
-  Instant rejecting = {};  // of a rejection: when `node` began to reject these calls
+  Instant rejecting = {};    // of a rejection: when `node` began to reject these calls
   bool is_buffered = false;  // `node` has held the message instead of sending it
 
   bool is_refusal() const { return clue->stage == Clue::refusal; }

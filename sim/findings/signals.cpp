@@ -181,7 +181,8 @@ void Signals::follow_event(const Record& record, const RecordBatch& batch) {
     return;
   }
   if (name == kCheckFailed.id()) follow_failed_check(record, batch);
-  if (name == kCheckPassed.id() || calls::is_endpoint_removal(record)) history_.on_health(record.node, record.peer, true);
+  if (name == kCheckPassed.id() || calls::is_endpoint_removal(record))
+    history_.on_health(record.node, record.peer, true);
   if (name == calls::kBreakerClosed.id()) history_.on_breaker_closed(record.node, record.peer);
   if (name == calls::kPartAnswered.id())
     if (OpenRequest* request = requests_.find(static_cast<std::uint64_t>(record.a))) request->is_degraded = true;
@@ -194,8 +195,7 @@ void Signals::follow_failed_check(const Record& record, const RecordBatch& batch
   const auto cuts_it_off = [&](const Strike* strike) {
     return strike->verb->impact == FaultImpact::cuts && strike->separates(record.node, record.peer);
   };
-  if (queued_checks_.has_waited(record, batch.loads) &&
-      !history_.is_absent(record.peer, record.time) &&
+  if (queued_checks_.has_waited(record, batch.loads) && !history_.is_absent(record.peer, record.time) &&
       std::ranges::none_of(history_.obstacles_at(record.time), cuts_it_off))
     clues_.add({clue_named(kCheckQueued), record.node, record.peer, record.time});
 }
@@ -230,8 +230,8 @@ void Signals::follow_attempt(const SpanNode& attempt) {
   if (!attempt.is_error() || attempt.end == Span::End::crashed || history_.is_internal(attempt)) return;
   const bool is_timeout = attempt.end == Span::End::timeout;
   const Name clue = is_timeout ? kCallTimedOut : attempt.end == Span::End::reset ? kCallReset : kCallRefused;
-  clues_.add(
-      {clue_named(clue), attempt.node, attempt.peer, attempt.ended, is_timeout ? timeout_of(attempt).nanoseconds() : 0});
+  clues_.add({clue_named(clue), attempt.node, attempt.peer, attempt.ended,
+              is_timeout ? timeout_of(attempt).nanoseconds() : 0});
   history_.on_failure(attempt, cause_of_failure(attempt, history_));
 }
 

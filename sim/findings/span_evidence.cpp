@@ -45,8 +45,12 @@ std::optional<Evidence> refusal_by(NodeId server, NodeId caller, const SpanNode&
   const bool is_outage = span.reason == spans::kOutage.id();
   const Clue* clue = find_clue(is_outage ? service::kErrorAnswered.id() : span.reason);
   if (clue == nullptr || clue->stage != Clue::refusal) return std::nullopt;
-  Evidence refusal{is_outage ? clue : history.refined(clue, server, span.ended), server, caller, span.ended, span.ended,
- span.detail};
+  Evidence refusal{is_outage ? clue : history.refined(clue, server, span.ended),
+                   server,
+                   caller,
+                   span.ended,
+                   span.ended,
+                   span.detail};
   if (clue->event != service::kErrorAnswered) {
     refusal.queue = history.queue_at(server, span.ended);
     refusal.trigger = history.holder_at(server, span.ended);
@@ -71,7 +75,8 @@ const SpanNode* failure_before(const SpanNode& span) {
   if (span.role != Role::wait || (span.name != spans::kBackoff.id() && span.name != spans::kBlockedThread.id()))
     return nullptr;
   const SpanNode* one = span.previous;
-  while (one != nullptr && (one->call != span.call || one->role != Role::attempt || !one->is_error())) one = one->previous;
+  while (one != nullptr && (one->call != span.call || one->role != Role::attempt || !one->is_error()))
+    one = one->previous;
   return one;
 }
 
@@ -108,9 +113,10 @@ Evidence evidence_in(const PathStretch& stretch, const CallHistory& history) {
   if (span->role == Role::wait && span->name == spans::kHostLimit.id())
     return {clue_named(calls::kAwaitingHost), span->node, span->peer, stretch.from, stretch.to};
   // A caller that is paused cannot take its response, so it is what the request waits for.
-  const bool is_due_to_node = span->role == Role::attempt
-                                  ? history.is_internal(*span) || history.is_absent(span->node, stretch.from + stretch.length() / 2)
-                                  : span->role == Role::wait && span->name != spans::kSendBuffer.id();
+  const bool is_due_to_node =
+      span->role == Role::attempt
+          ? history.is_internal(*span) || history.is_absent(span->node, stretch.from + stretch.length() / 2)
+          : span->role == Role::wait && span->name != spans::kSendBuffer.id();
   if (is_due_to_node && span->above != nullptr) span = span->above;
   if (span->role != Role::serving) {
     Evidence own{clue_named(kWaited), span->node, span->peer, stretch.from, stretch.to};

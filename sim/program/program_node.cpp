@@ -94,7 +94,8 @@ void ProgramNode::on_request(Context& ctx, NodeId caller, const ServiceCall& req
   if (requests_.contains(handles_)) group_.reach(ctx.self(), "accept");
 }
 
-void ProgramNode::end_call(Context& ctx, std::int64_t call, Span::End end, std::string_view status, const Result& result) {
+void ProgramNode::end_call(Context& ctx, std::int64_t call, Span::End end, std::string_view status,
+                           const Result& result) {
   const auto open = calls_.extract(call);
   if (!open) return;  // it has timed out, or was made before a crash
   spans::end(ctx, open.mapped().span, end);

@@ -1,5 +1,5 @@
-// Of the numbers (packed_numbers.h), a, b and c are signed. Where a value can be absent, 0 says so and 1 is added to any
-// other.
+// Of the numbers (packed_numbers.h), a, b and c are signed. Where a value can be absent, 0 says so and 1 is added to
+// any other.
 //
 //   events  for each: kind, time - begin, node, name, peer, id - cause, a, b, c, and then the text of its details
 //   ends    for each event the offset after it, in 32 bits, little-endian

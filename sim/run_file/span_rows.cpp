@@ -22,24 +22,34 @@ using SpanCells = std::array<std::int64_t, kSpanColumns>;
 constexpr std::int64_t kAbsent = -1;  // a node or a time
 // The value of each column that is stored as NULL.
 constexpr std::int64_t kNotNull = std::numeric_limits<std::int64_t>::min();
-constexpr SpanCells kNullCells{kNotNull, 0,        0,        0,       kNotNull, kNotNull, kAbsent,
-                               0,        0,        kNotNull, kNotNull, kNotNull, 0,        0,
-                               kNotNull, kAbsent,  kAbsent,  kNotNull, kNotNull, kNotNull, 0};
+constexpr SpanCells kNullCells{kNotNull, 0,       0,        0,        kNotNull, kNotNull, kAbsent,
+                               0,        0,       kNotNull, kNotNull, kNotNull, 0,        0,
+                               kNotNull, kAbsent, kAbsent,  kNotNull, kNotNull, kNotNull, 0};
 
 SpanCells cells_of_span(const Span& span) {
   const auto cell = [](auto value) { return static_cast<std::int64_t>(value); };
   const auto time = [](Instant at) { return at == Instant::max() ? kAbsent : at.nanoseconds(); };
-  return {cell(span.id),       cell(span.parent),
-          cell(span.call),     span.request,
-          cell(span.role),     index(span.node),
+  return {cell(span.id),
+          cell(span.parent),
+          cell(span.call),
+          span.request,
+          cell(span.role),
+          index(span.node),
           span.peer == kNoNode ? kAbsent : index(span.peer),
-          cell(span.name),     cell(span.topic),
-          span.attempt,        cell(span.form),
-          cell(span.need),     cell(span.began_by),
-          cell(span.ended_by), time(span.began),
-          time(span.started),  time(span.worked),
-          time(span.ended),    span.queued,
-          cell(span.end),      cell(span.reason)};
+          cell(span.name),
+          cell(span.topic),
+          span.attempt,
+          cell(span.form),
+          cell(span.need),
+          cell(span.began_by),
+          cell(span.ended_by),
+          time(span.began),
+          time(span.started),
+          time(span.worked),
+          time(span.ended),
+          span.queued,
+          cell(span.end),
+          cell(span.reason)};
 }
 
 Span span_from_cells(const SpanCells& cells, const RunInfo& info) {
@@ -191,7 +201,8 @@ void SpanReader::load(Block& block) {
     auto rows = statements_.lend("SELECT * FROM spans WHERE rowid >= ? ORDER BY rowid LIMIT ?");
     for (rows->bind(1, block.first_row).bind(2, block.extent.count); rows->step();) {
       for (int i = 0; std::cmp_less(i, kSpanColumns); ++i)
-        cells[static_cast<std::size_t>(i)] = rows->is_null(i) ? kNullCells[static_cast<std::size_t>(i)] : rows->number(i);
+        cells[static_cast<std::size_t>(i)] =
+            rows->is_null(i) ? kNullCells[static_cast<std::size_t>(i)] : rows->number(i);
       spans.push_back(span_from_cells(cells, info_));
     }
   }

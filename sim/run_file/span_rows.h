@@ -50,7 +50,7 @@ class SpanReader {
  private:
   struct Block {
     Extent extent;
-    std::int64_t first_row = 0;  // in the table `spans`
+    std::int64_t first_row = 0;    // in the table `spans`
     std::vector<Span> spans = {};  // empty until it is loaded
   };
 

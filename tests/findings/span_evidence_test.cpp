@@ -56,7 +56,8 @@ TEST_CASE_METHOD(LoggedRequest, "evidence: a queued retry names the queue's true
   const Clue* queue = clue_named(service::kQueueLength.name);
   history.on_queue(kApi, queue, 400, ms(500));
   at(1000).end(outer.first, End::timeout);
-  const TraceContext retry = log.begin({.node = kUser, .peer = kApi, .attempt = 2, .call = CallLog::id_of(outer.first)}, root);
+  const TraceContext retry =
+      log.begin({.node = kUser, .peer = kApi, .attempt = 2, .call = CallLog::id_of(outer.first)}, root);
   log.begin({Span::Role::serving, kApi, kUser}, retry);
   call(1100, outer.second, kApi, kDb);
   outer.first = retry;
@@ -70,7 +71,8 @@ TEST_CASE_METHOD(LoggedRequest, "evidence: a call that is optional or was retrie
   const TraceContext failed = call(1, outer.second, kApi, kIdle).first;
   const TraceContext optional = call(1, outer.second, kApi, kDb, Span::Need::optional).first;
   at(2).end(failed, End::timeout);
-  log.end(log.begin({.node = kApi, .peer = kIdle, .attempt = 2, .call = CallLog::id_of(failed)}, outer.second), End::ok);
+  log.end(log.begin({.node = kApi, .peer = kIdle, .attempt = 2, .call = CallLog::id_of(failed)}, outer.second),
+          End::ok);
   at(3).end(optional, End::reset);
   SECTION("The server's own failure has no deeper cause") {
     const Evidence found = cause_of_failure(respond(4, End::failed), history);
@@ -82,7 +84,8 @@ TEST_CASE_METHOD(LoggedRequest, "evidence: a call that is optional or was retrie
   }
 }
 
-TEST_CASE_METHOD(LoggedRequest, "evidence: a request waits for a caller that stopped before it could pass on the answer") {
+TEST_CASE_METHOD(LoggedRequest,
+                 "evidence: a request waits for a caller that stopped before it could pass on the answer") {
   const bool is_paused = GENERATE(false, true);
   const Strike* pause = is_paused ? stop("pause", kApi, 2, 2000) : nullptr;
   const TraceContext served = call(1, outer.second, kApi, kDb).second;
@@ -92,7 +95,8 @@ TEST_CASE_METHOD(LoggedRequest, "evidence: a request waits for a caller that sto
   CHECK(conclusive(found, faults).strike == pause);
 }
 
-TEST_CASE_METHOD(LoggedRequest, "evidence: after its server has crashed, a request no longer waits for that server's call") {
+TEST_CASE_METHOD(LoggedRequest,
+                 "evidence: after its server has crashed, a request no longer waits for that server's call") {
   call(1, outer.second, kApi, kDb);
   const Strike* strike = stop("crash", kApi, 50, 3000);
   crash(50, kApi);

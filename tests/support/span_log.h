@@ -14,7 +14,8 @@ struct SpanLog {
     return log;
   }
   TraceContext request(std::int64_t time, NodeId client, std::int64_t number = 1) {
-    at(time).begin_request({.time = {}, .id = {}, .cause = {}, .kind = RecordKind::invoked, .node = client, .a = number});
+    at(time).begin_request(
+        {.time = {}, .id = {}, .cause = {}, .kind = RecordKind::invoked, .node = client, .a = number});
     return log.request(number);
   }
   void end_request(std::int64_t time, RecordKind outcome, std::int64_t number = 1) {

@@ -112,7 +112,8 @@ class OtlpWriter {
     std::size_t traces = 0;
     for (const Span& span : spans_.all) {
       const auto above = roots.find(span.parent);
-      const Span& root = *roots.emplace_hint(roots.end(), span.id, above != roots.end() ? above->second : &span)->second;
+      const Span& root =
+          *roots.emplace_hint(roots.end(), span.id, above != roots.end() ? above->second : &span)->second;
       if (root.began < run_.since || root.began > run_.until || is_hidden(span) || is_hidden(root)) continue;
       if (&root == &span) ++traces;
       if (line_bytes_ > kLineBytes) end_line();
@@ -126,7 +127,8 @@ class OtlpWriter {
   // The conventions have no span for a wait, for a message that a client library sends or withholds, or for a broker. A
   // consumer's parent is the producer.
   bool is_hidden(const Span& span) const {
-    if (span.role == Span::Role::serving && span.parent != kNoSpan && is_publication(span, run_.nodes[index(span.node)]))
+    if (span.role == Span::Role::serving && span.parent != kNoSpan &&
+        is_publication(span, run_.nodes[index(span.node)]))
       return true;
     return span.role == Span::Role::wait || span.form == Span::Form::protocol || span.end == Span::End::blocked ||
            span.request == kProbeRequest;
@@ -180,8 +182,7 @@ class OtlpWriter {
     }
     json += R"("name":)";
     run_file::append_json(json, name);
-    if (span.end != Span::End::ok)
-      attributes.add(span.is_error() ? "error.type" : "orrery.outcome", text_of(span.end));
+    if (span.end != Span::End::ok) attributes.add(span.is_error() ? "error.type" : "orrery.outcome", text_of(span.end));
     fmt::format_to(to, R"(,"kind":{},"startTimeUnixNano":"{}","endTimeUnixNano":"{}","attributes":[{}])",
                    static_cast<int>(kind), unix_time(span.began), unix_time(span.ended), attributes.json());
     json += span.is_error() ? R"(,"status":{"code":2}})" : "}";

@@ -12,7 +12,8 @@ void Forwarder::hold(Context& ctx, NodeId client, const ServiceCall& call) {
 
 void Forwarder::expire(const Context& ctx) {
   const Instant now = ctx.clock();
-  for (; !held_.empty() && held_.front().expiry <= now; held_.pop_front()) server_.abandon(ctx, held_.front().call.from);
+  for (; !held_.empty() && held_.front().expiry <= now; held_.pop_front())
+    server_.abandon(ctx, held_.front().call.from);
   for (; !forwarded_.empty() && forwarded_.begin()->second.expiry <= now; forwarded_.erase(forwarded_.begin())) {
     const ServiceCall& call = forwarded_.begin()->second.call;
     spans::end_asking(ctx, call.origin, kNoNode, Span::End::cancelled);

@@ -22,12 +22,12 @@ inline constexpr Name kBlockedThread{"thread"};    // an attempt that has timed 
 inline constexpr Name kSendBuffer{"send_buffer"};  // a publisher holds the message; `peer` is the broker it expects
 inline constexpr Name kLock{"lock"};
 inline constexpr Name kDelay = calls::kDelayDraws;  // a step `delay`
-inline constexpr Name kWork{"work"};    // a step `work`
+inline constexpr Name kWork{"work"};                // a step `work`
 
 // Reasons that are neither a domain event nor the name of a Failure.
-inline constexpr Name kOutage = service::kOutageDraws;      // the server returned an error because of that fault
-inline constexpr Name kStopping{"shutting_down"};  // the server was shutting down
-inline constexpr Name kNoQuorum{"no_quorum"};  // too few replicas responded in time
+inline constexpr Name kOutage = service::kOutageDraws;  // the server returned an error because of that fault
+inline constexpr Name kStopping{"shutting_down"};       // the server was shutting down
+inline constexpr Name kNoQuorum{"no_quorum"};           // too few replicas responded in time
 
 inline TraceContext begin(const Context& ctx, TraceContext parent, CallLog::Beginning beginning) {
   CallLog* const log = ctx.call_log();

@@ -83,7 +83,8 @@ void Coordinator::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
 }
 
 template <class M>
-void Coordinator::ask(Context& ctx, const Request& request, NodeId replica, const Distribution& time, const M& message) {
+void Coordinator::ask(Context& ctx, const Request& request, NodeId replica, const Distribution& time,
+                      const M& message) {
   spans::ask(ctx, request.call.origin, replica, M::name);
   sender_.send(ctx, replica, time, message);
 }
@@ -103,7 +104,8 @@ void Coordinator::read(Context& ctx, std::int64_t number, Request& request, std:
       replicas = std::move(fewer);
     }
   }
-  for (const NodeId node : replicas) ask(ctx, request, node, read_time_, QuorumRead{0, number, request.call.operation.key});
+  for (const NodeId node : replicas)
+    ask(ctx, request, node, read_time_, QuorumRead{0, number, request.call.operation.key});
   // Cassandra 4.1.7, AbstractReadExecutor.getReadExecutor.
   if (request.call.consistency == Consistency::each_quorum) return;
   const Duration delay = speculation_.delay(ctx.clock());
