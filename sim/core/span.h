@@ -76,11 +76,10 @@ struct Span {
   Instant started = Instant::max(), worked = Instant::max();
   std::int32_t queued = 0;  // of a serving: the requests that it found waiting for a worker
   End end = End::unfinished;
-  NameId reason =
-      kNoName;  // the policy, timer or server event that made it fail; kNoName if it only passes on a failure
+  // The policy, timer or server event that made it fail. kNoName if it only passes on a failure.
+  NameId reason = kNoName;
 
   bool is_error() const { return end >= End::failed; }
-  bool is_open_at(Instant time) const { return began <= time && (time < ended || end == End::unfinished); }
 };
 
 // The names in run files and exports, by value.
