@@ -51,7 +51,8 @@ TEST_CASE("safer values, phrases and risks name settings and values that exist")
 }
 
 TEST_CASE("clues name distinct events and known gaps") {
-  const auto gaps = parts_between("node nodes peer peers group target a b time one duration several stopped", " ");
+  const auto gaps = parts_between(
+      "node nodes peer peers group target a b time one duration several stopped timeout expired crowd", " ");
   std::set<NameId> events;
   for (const Pattern* pattern : patterns())
     for (const Clue& clue : pattern->clues) {
@@ -61,8 +62,8 @@ TEST_CASE("clues name distinct events and known gaps") {
         const auto declares = [&](const NodeKind& kind) {
           return kind.parameters->find(gap.substr(0, gap.find('=', 1)).substr(1)) != nullptr;
         };
-        CHECK((gap.find_first_of("=>~") == 0 ? std::ranges::any_of(node_kinds(), declares)
-                                             : std::ranges::count(gaps, gap) == 1));
+        CHECK((gap.find_first_of("=>") == 0 ? std::ranges::any_of(node_kinds(), declares)
+                                            : std::ranges::count(gaps, gap) == 1));
         return "0";
       });
     }
