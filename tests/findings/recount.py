@@ -57,6 +57,9 @@ LOG_RULES = {
     "a span has the request of its parent, and begins after it": """
         SELECT s.id FROM spans s JOIN spans p ON p.id = s.parent
         WHERE s.request IS NOT p.request OR s.began < p.began""",
+    "an error response has a reason, or passes on the failure of a call": """
+        SELECT id FROM spans WHERE role = 2 AND outcome IN (5, 6, 7) AND reason IS NULL
+        AND id NOT IN (SELECT parent FROM spans WHERE role = 1 AND outcome <> 1 AND parent IS NOT NULL)""",
     "a serving is at the other end of its attempt": """
         SELECT s.id FROM spans s JOIN spans p ON p.id = s.parent
         WHERE s.role = 2 AND p.role = 1 AND (s.node <> p.peer OR s.peer <> p.node)""",

@@ -8,6 +8,7 @@
 #include "patterns/ambassador/ambassador_events.h"
 #include "services/calls/call_events.h"
 #include "services/calls/policies/isolation.h"
+#include "services/calls/reasons.h"
 #include "services/data/journal.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/stretched.h"
@@ -271,6 +272,7 @@ void Ambassador::on_wait_over(Context& ctx, std::uint32_t slot) {
   request.timer = TimerId();
   if (ctx.clock() < request.deadline) return work(ctx, slot);
   if (request.work != WorkId{}) works_.take(static_cast<std::uint64_t>(request.work));
+  spans::blame(ctx, request.to, Name(name_of(Failure::deadline)));
   end(ctx, slot, RequestEnd::timed_out, {});
 }
 
@@ -293,8 +295,9 @@ void Ambassador::on_work_done(Context& ctx, WorkId work, bool) {
 }
 
 void Ambassador::on_ready(Context& ctx, std::uint32_t slot) {
-  if (!endpoints_.has_members()) return end(ctx, slot, RequestEnd::failed, {});
-  forward(ctx, slot);
+  if (endpoints_.has_members()) return forward(ctx, slot);
+  spans::blame(ctx, requests_[slot].to, spans::kNoRoute);
+  end(ctx, slot, RequestEnd::failed, {});
 }
 
 // The call may end before Route::call returns.

@@ -206,6 +206,7 @@ void CommandHandler::on_loaded(Context& ctx, const StreamLoaded& loaded) {
   if (loaded.is_buried) return answer(ctx, loaded.ticket.command, AnswerStatus::conflict);
   if (!loaded.is_complete) {
     ctx.record(kRebuildFailed, store_, 0, 0, key);
+    spans::blame(ctx, command->call.origin, kRebuildFailed);
     return answer(ctx, loaded.ticket.command, AnswerStatus::failed);
   }
   command->entity = std::make_unique<Aggregate>(domain_, schema_, values_.boolean("upcast"));

@@ -1,5 +1,6 @@
 // Clients, and services that ask for them: section 8 of the paper, and chapter 6 of the dissertation.
 #include "patterns/leader_election/raft.h"
+#include "services/calls/reasons.h"
 
 namespace orrery {
 
@@ -37,6 +38,7 @@ void Raft::on_command(Context& ctx, const Asker& asker, const ServiceCall& call)
     // Section 3.10: nothing new until the other one leads. A first attempt is nowhere in any log, so that it is safe
     // to say that it will never take effect; of a later one that is not known.
     const AnswerStatus status = call.attempt == 1 ? AnswerStatus::rejected : AnswerStatus::redirected;
+    spans::blame(ctx, call.from, spans::kNotLeading);
     return decline(ctx, asker, status, kNoNode);
   }
   pending_.emplace(call.idempotency_key, asker);

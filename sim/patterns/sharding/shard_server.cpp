@@ -6,6 +6,7 @@
 
 #include "kit/store_operations.h"
 #include "patterns/sharding/sharding_events.h"
+#include "services/calls/reasons.h"
 #include "services/data/journal.h"
 #include "services/data/machines.h"
 #include "services/protocol/bulk_rows.h"
@@ -259,9 +260,15 @@ void ShardServer::carry_out(Context& ctx, std::uint32_t slot) {
   if (const std::optional<Result> instead = refusal(call, position)) {
     if (instead->status == AnswerStatus::redirected)
       ctx.record(kMisrouted, instead->redirect.node, call.origin.operation, position, index(call.origin.client));
+    else
+      spans::blame(ctx, call.from,
+                   instead->status == AnswerStatus::failed ? spans::kUnsupported : spans::kKeysUnavailable);
     return answer(ctx, slot, *instead);
   }
-  if (ctx.clock() >= request.deadline) return answer(ctx, slot, AnswerStatus::expired);
+  if (ctx.clock() >= request.deadline) {
+    spans::blame(ctx, call.from, service::kRequestExpired);
+    return answer(ctx, slot, AnswerStatus::expired);
+  }
   if (const auto change = hot_key_.count(ctx.clock(), call.operation.key)) {
     const std::int64_t at = keyspace_.position(change->key);
     if (change->percent > 0)

@@ -11,6 +11,7 @@
 #include "patterns/strangler_fig/systems.h"
 #include "services/calls/call_events.h"
 #include "services/calls/policies.h"
+#include "services/calls/reasons.h"
 #include "services/data/journal.h"
 #include "services/protocol/fence.h"
 #include "services/protocol/service_events.h"
@@ -220,7 +221,10 @@ void Facade::adopt(Context& ctx, const std::vector<Route>& routes) {
 }
 
 void Facade::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
-  if (is_ignorant_) return answer(ctx, from, {call.from, AnswerStatus::rejected});
+  if (is_ignorant_) {
+    spans::blame(ctx, call.from, spans::kNoRoute);
+    return answer(ctx, from, {call.from, AnswerStatus::rejected});
+  }
   const std::uint32_t slot = requests_.acquire();
   Request& request = requests_[slot];
   request = Request();

@@ -128,7 +128,7 @@ void Caller::fail_connection(Context& ctx, std::uint32_t slot, Try& one, const C
   Open& call = open_[slot];
   const Failure failure = result.failure.value_or(Failure::reset);
   if (result.reason != Name()) {
-    spans::blame(ctx, {.trace = one.span}, result.reason, result.detail);
+    spans::blame(ctx, Origin{.trace = one.span}, result.reason, result.detail);
     spans::end(ctx, one.span, Span::End::reset);
   }
   call.answered_by = kNoNode;

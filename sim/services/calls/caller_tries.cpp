@@ -9,7 +9,7 @@
 #include "services/calls/policies/host_admission.h"
 #include "services/calls/policies/isolation.h"
 #include "services/calls/policies/zone_preference.h"
-#include "services/calls/spans.h"
+#include "services/calls/reasons.h"
 
 namespace orrery {
 
@@ -190,6 +190,7 @@ void Caller::follow_redirect(Context& ctx, std::uint32_t slot, std::size_t n, co
                         (is_member || !is_listed_for(ctx, target_, redirect.node)) && ++call.redirects <= group_.size();
   if (!leads_on) {
     balancer_->learn(call.tries[n].host, false);
+    spans::end(ctx, call.tries[n].span, Span::End::rejected, spans::kDeadEnd);
     return fail_try(ctx, slot, n, AttemptOutcome::rejected, Failure::refused, false);
   }
   const HostId host = host_of(redirect.node);

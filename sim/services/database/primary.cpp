@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/calls/reasons.h"
 #include "services/data/change_log.h"
 #include "services/data/journal.h"
 #include "services/database/database_events.h"
@@ -124,8 +125,9 @@ void Primary::execute(Context& ctx, NodeId from, const ServiceCall& call) {
                            {.to = call.from, .result = result, .size = response_size(call.operation, result.status)});
   }
   delete_log(ctx);
-  if (is_disk_full_) return server_.respond(ctx, from, {call.from, AnswerStatus::failed});
-  write(ctx, from, call);
+  if (!is_disk_full_) return write(ctx, from, call);
+  spans::blame(ctx, call.from, spans::kLogDiskFull);
+  server_.respond(ctx, from, {call.from, AnswerStatus::failed});
 }
 
 // A refusal or a repeated write waits too: it may rest on changes that are not committed yet.
@@ -253,8 +255,10 @@ void Primary::on_reset(Context& ctx, NodeId peer) {
 }
 
 void Primary::fail_waiting(Context& ctx) {
-  for (const Waiting& waiting : std::exchange(waiting_, {}))
+  for (const Waiting& waiting : std::exchange(waiting_, {})) {
+    spans::blame(ctx, waiting.answer.to, spans::kNotLeading);
     server_.respond(ctx, waiting.caller, {waiting.answer.to, AnswerStatus::failed, true, waiting.answer.has_effect});
+  }
 }
 
 NodeId Primary::best_standby(Instant now) const {

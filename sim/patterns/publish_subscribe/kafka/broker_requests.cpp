@@ -5,6 +5,7 @@
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/partitioner.h"
 #include "patterns/publish_subscribe/publishing.h"
+#include "services/calls/reasons.h"
 
 namespace orrery {
 
@@ -21,10 +22,13 @@ void Broker::on_request(Context& ctx, NodeId caller, const ServiceCall& call) {
     const Redirect leader{brokers_[static_cast<std::size_t>(leadership.leader)], leadership.epoch, false};
     return server_.respond(ctx, caller, {call.from, Result(AnswerStatus::redirected, 0, 0, leader)});
   }
-  if (!leads(n) || leadership.in_sync.size() < in_sync_min_)
+  if (!leads(n) || leadership.in_sync.size() < in_sync_min_) {
+    spans::blame(ctx, call.from, leads(n) ? spans::kTooFewInSync : spans::kNotLeading);
     return server_.respond(ctx, caller, {call.from, AnswerStatus::rejected});
+  }
   const Offset offset = append(ctx, n, *batch, caller).first;
   await(ctx, n, offset + 1, [this, caller, to = call.from, batch, n, offset](Context& later, bool is_committed) {
+    if (!is_committed) spans::blame(later, to, leads(n) ? spans::kTooFewInSync : spans::kNotLeading);
     server_.respond(later, caller,
                     is_committed ? confirm(later, *batch, partition(n).replica.log().message_at(offset), to)
                                  : ServiceAnswer{.to = to, .result = AnswerStatus::failed, .has_effect = true});

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "services/calls/spans.h"
+#include "services/calls/reasons.h"
 #include "services/data/journal.h"
 
 namespace orrery::cassandra {
@@ -48,7 +48,10 @@ bool Coordinator::on_message(Context& ctx, const Envelope& envelope) {
 }
 
 void Coordinator::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
-  if (!RowTable::supports(call.operation)) return server_.respond(ctx, from, {call.from, AnswerStatus::failed});
+  if (!RowTable::supports(call.operation)) {
+    spans::blame(ctx, call.from, spans::kUnsupported);
+    return server_.respond(ctx, from, {call.from, AnswerStatus::failed});
+  }
   const bool is_write = call.operation.what != client_history::kGet;
   const std::uint64_t hash = TokenRing::hash_of(call.operation.key);
   Demand demand = replication_.demand(call.consistency, is_write, replication_.datacenter_of(ctx.self()));

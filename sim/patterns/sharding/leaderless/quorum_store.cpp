@@ -5,7 +5,7 @@
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "services/calls/policies/balancer.h"
-#include "services/calls/spans.h"
+#include "services/calls/reasons.h"
 #include "services/data/journal.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/timer_key.h"
@@ -117,8 +117,10 @@ bool QuorumStore::take(const QuorumWrite& write) {
 void QuorumStore::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   const Name what = call.operation.what;
   const bool is_write = what != client_history::kGet;
-  if (!RowTable::supports(call.operation))
+  if (!RowTable::supports(call.operation)) {
+    spans::blame(ctx, call.from, spans::kUnsupported);
     return server_.respond(ctx, from, {.to = call.from, .result = AnswerStatus::failed});
+  }
   const std::uint32_t slot = requests_.acquire();
   Request& request = requests_[slot];
   request = Request();
