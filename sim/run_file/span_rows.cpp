@@ -160,7 +160,7 @@ void SpanReader::refresh(Instant reached) {
   reached_ = reached;
   auto rows = statements_.lend(
       "SELECT id, count, began, ended, first_request, last_request FROM span_blocks WHERE id > ? ORDER BY id");
-  rows->bind(1, std::ssize(blocks_));
+  rows->bind(1, static_cast<std::int64_t>(blocks_.size()));
   while (rows->step()) {
     if (rows->number(0) != std::ssize(blocks_) + 1)
       throw SqliteError::damage(fmt::format("block {} of its spans is missing", blocks_.size() + 1));
