@@ -6,8 +6,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "core/check.h"
 #include "editing/action_time.h"
 #include "editing/supervised_groups.h"
+#include "fuzz/swarm.h"
 #include "scenario/pods.h"
 
 namespace orrery::weak_points {
@@ -54,6 +56,42 @@ std::vector<std::string> faults_of(const GroupSpec& group, Stress stress) {
   if (stress == Stress::hung) return {"pause: " + group.name};
   const std::string slow = fmt::format("slow: {}, factor: {}", group.name, kSlowdown);
   return {slow, slow + ", what: disk", slow + ", what: network"};
+}
+
+// A leader is cut off from its peers and its coordinator. Its clients still reach it, so it can go on accepting writes.
+std::string aimed_fault(const GroupSpec& group, Stress stress, std::string_view node) {
+  if (stress != Stress::leader_cut_off) return fmt::format("{}: {}", stress == Stress::killed ? "kill" : "pause", node);
+  std::string fault = fmt::format("partition: {} <-> others of {}", node, group.name);
+  for (const Link& link : group.links)
+    if (link.type == LinkType::uses) fault += " and " + link.to->name;
+  return fault;
+}
+
+bool keeps_writes(const GroupSpec& group) {
+  return (group.kind->store && executes_operations(group)) || is_broker(*group.kind);
+}
+
+// It keeps writes, processes their events, or makes them in steps of its own.
+bool handles_writes(const GroupSpec& group) {
+  const NodeKind& kind = *group.kind;
+  const auto is_written = [](const Reach& reach) { return keeps_writes(*reach.group); };
+  return keeps_writes(group) || kind.consumer || kind.runs_jobs ||
+         (has_steps(kind) && std::ranges::any_of(group.reach, is_written));
+}
+
+// An idle leader has no moments, so it is hit by its role. A kill needs a moment.
+void add_aimed(const Scenario& scenario, std::vector<Probe>& probes) {
+  for (const Group& declared : scenario.groups) {
+    const GroupSpec& group = spec_of(declared.values);
+    if (group.kind->has_operations) continue;
+    const std::size_t count = group.count();
+    if (count > 1 && leadership_of(group)) {
+      const std::string leader = fmt::format("any {} of {}", fuzz::role_in_charge(declared), group.name);
+      for (const Stress stress : {Stress::leader_cut_off, Stress::leader_paused})
+        probes.push_back({{group.name, stress, count}, {aimed_fault(group, stress, leader)}, {{&group, 1}}});
+    }
+    if (handles_writes(group)) probes.push_back({{group.name, Stress::killed, count}, {}, {{&group, 1}}});
+  }
 }
 
 // The clients of a lost zone stay up: they stand for users, who still want an answer.
@@ -132,6 +170,7 @@ std::vector<Probe> probes_of(const Scenario& scenario) {
       probes.push_back(
           {{group.name, stress, count}, faults_of(group, stress), {{&group, stress == Stress::crashed ? 1 : count}}});
   }
+  add_aimed(scenario, probes);
   add_rollouts(scenario, probes);
   add_zones(scenario, system, probes);
   if (!clients.empty())
@@ -173,6 +212,24 @@ Timing timing_of(const Scenario& scenario, const Probe& probe, const Scale& scal
   const Duration takeover = whole_steps(gui::reactionTime(scenario, replaced) * 2, scale.step);
   const Duration fault = stress == Stress::surge ? scale.step * kSurgeSteps : std::max(usual, takeover);
   return with_time_for_supervisors({scale.calm, fault, usual}, scenario, probe, scale.step);
+}
+
+std::vector<Moment> moments_for(const Probe& probe, const Moments& all) {
+  const auto found = all.find(probe.cell.target);
+  if (!is_aimed(probe.cell.stress) || found == all.end()) return {};
+  // A node that is cut off goes on working, so it passes through all its moments anyway.
+  return probe.cell.stress == Stress::leader_cut_off ? std::vector{found->second.front()} : found->second;
+}
+
+Probe aimed_at(const Moment& moment, Probe probe) {
+  ORRERY_CHECK(is_aimed(probe.cell.stress), "a fault that hits one node of one group");
+  probe.faults = {aimed_fault(*probe.hit.begin()->first, probe.cell.stress, moment.node)};
+  return probe;
+}
+
+Timing aimed_at(const Moment& moment, Timing timing) {
+  ORRERY_CHECK(moment.at >= timing.calm, "a moment after the system's start");
+  return {moment.at, timing.fault, std::max(timing.aftermath - (moment.at - timing.calm), timing.aftermath / 2)};
 }
 
 moves::Overrides calm_overrides(const Scenario& scenario, Duration length) {

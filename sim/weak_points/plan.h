@@ -1,6 +1,7 @@
 // Which faults are tried, when, and for how long.
 #pragma once
 
+#include "weak_points/moments.h"
 #include "weak_points/observation.h"
 
 namespace orrery::weak_points {
@@ -22,6 +23,12 @@ struct Scale {
 // `pilot` is a run without faults.
 Scale scale_of(const Scenario& scenario, const Observation& pilot);
 Timing timing_of(const Scenario& scenario, const Probe& probe, const Scale& scale);
+
+// The moments at which the probe is to be tried.
+std::vector<Moment> moments_for(const Probe& probe, const Moments& all);
+// The fault hits the moment's node, and begins at its time. The run keeps its length if that leaves time to recover.
+Probe aimed_at(const Moment& moment, Probe probe);
+Timing aimed_at(const Moment& moment, Timing timing);
 
 // These switch the scenario's own faults off, and set the length of the run.
 moves::Overrides calm_overrides(const Scenario& scenario, Duration length);

@@ -15,7 +15,24 @@
 
 namespace orrery::weak_points {
 
-enum class Stress : std::uint8_t { crashed, down, slow, hung, zone_lost, surge, rollout, bad_version };
+enum class Stress : std::uint8_t {
+  crashed,
+  down,
+  slow,
+  hung,
+  zone_lost,
+  surge,
+  rollout,
+  bad_version,
+  leader_cut_off,
+  leader_paused,
+  killed,
+};
+constexpr bool hits_leader(Stress stress) {
+  return stress == Stress::leader_cut_off || stress == Stress::leader_paused;
+}
+// It strikes one node at one of the moments of moments.h.
+constexpr bool is_aimed(Stress stress) { return hits_leader(stress) || stress == Stress::killed; }
 constexpr bool is_rollout(Stress stress) { return stress == Stress::rollout || stress == Stress::bad_version; }
 inline constexpr std::array kGroupStresses{Stress::crashed, Stress::down, Stress::slow, Stress::hung};
 inline constexpr int kSlowdown = 10, kSurge = 2;
@@ -100,6 +117,7 @@ struct Cell {
   std::string fingerprint = {};
   std::string why_skipped = {};
   std::string assumed = {};       // a sentence on the assumed values on its path; may be empty
+  std::string aim = {};           // a sentence on the moment of an aimed fault; may be empty
   bool has_few_requests = false;  // too few met the fault to call it harmless
 
   bool has_result() const { return state == State::provisional || state == State::done; }
@@ -109,7 +127,7 @@ struct Cell {
 struct Report {
   std::string scenario, variant;
   std::uint64_t seed = 1;
-  std::vector<Cell> cells = {};         // kGroupStresses for each group, then rollouts, zones and the surge
+  std::vector<Cell> cells = {};         // kGroupStresses for each group, then those with a row of their own
   std::vector<std::string> notes = {};  // sentences on what limits the result
   bool is_healthy = true;               // without any fault
   std::size_t runs = 0, planned = 0;

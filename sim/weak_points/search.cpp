@@ -1,5 +1,6 @@
-// The search goes in rounds. The first runs every cell. Later ones repeat a cell with a longer fault, with more time to
-// recover, or at another seed. Results are taken in order, so the number of jobs changes nothing.
+// The search goes in rounds. The first runs every cell, or tries its moments if it has several. Later ones repeat a
+// cell at its worst moment, with a longer fault, with more time to recover, or at another seed. Results are taken in
+// order, so the number of jobs changes nothing.
 #include "weak_points/search.h"
 
 #include <algorithm>
@@ -37,16 +38,20 @@ struct Inquiry {
   bool has_longer_fault = false;
   int longer_aftermaths = 0, larger_samples = 0;
   std::optional<Observation> unconfirmed = {};  // while the cell runs at another seed
+  std::vector<Moment> moments = {};             // until one of them is chosen
+  std::vector<double> damage = {};              // at each moment that has been tried
 };
 
 struct Trial {
   Setup setup;
   std::optional<std::size_t> cell;  // nothing for a run without a fault
+  std::optional<Moment> moment = {};
 };
 
 // Empty if the scenario's last fault can affect one of its targets.
 std::string why_pointless(const Scenario& scenario) {
   const Fault& fault = scenario.faults.back();
+  if (!std::holds_alternative<Selector>(fault.target)) return {};
   std::string why;
   for (const Selector* term : std::get<Selector>(fault.target).terms()) {
     const auto group = std::ranges::find(scenario.groups, term->group, &Group::name);
@@ -108,6 +113,7 @@ class Search {
     report_.planned = inquiries_.size() + 1;
     tell_progress();
     run_pilot();
+    if (!error_ && !is_cancelled()) run_survey();
     while (!error_ && !is_cancelled() && std::ranges::any_of(report_.cells, is_open)) run_round();
     if (error_ && !is_cancelled()) return tl::unexpected(*error_);
     report_.is_cut_short = std::ranges::any_of(report_.cells, is_open);
@@ -130,11 +136,16 @@ class Search {
     return parsed_.load(options);
   }
 
+  Probe probe_of(const Trial& trial) const {
+    const Probe& probe = inquiries_[*trial.cell].probe;
+    return trial.moment ? aimed_at(*trial.moment, probe) : probe;
+  }
+
   // The child loads the scenario, so the parent holds only one.
   ChildBody<ObservedRun> body_of(const Trial& trial, bool is_pilot = false) const {
     return [this, trial, is_pilot]() -> tl::expected<ObservedRun, std::string> {
       const Timing& timing = trial.setup.timing;
-      const auto changed = load(trial.cell ? fault_overrides(scenario_, inquiries_[*trial.cell].probe, timing)
+      const auto changed = load(trial.cell ? fault_overrides(scenario_, probe_of(trial), timing)
                                            : calm_overrides(scenario_, timing.length()));
       if (!changed) return tl::unexpected(changed.error().str());
       if (std::string why = trial.cell ? why_pointless(*changed) : ""; !why.empty())
@@ -169,12 +180,57 @@ class Search {
     }
   }
 
+  // One run without a fault shows the moments of all groups.
+  void run_survey() {
+    Timing longest;
+    for (const Inquiry& inquiry : inquiries_)
+      if (is_aimed(inquiry.probe.cell.stress)) longest = std::max(longest, inquiry.next.timing);
+    if (longest == Timing()) return;
+    const ChildBody<Moments> body = [&]() -> tl::expected<Moments, std::string> {
+      const auto calm = load(calm_overrides(scenario_, longest.length()));
+      if (!calm) return tl::unexpected(calm.error().str());
+      return find_moments(*calm, report_.seed, longest.calm);
+    };
+    const auto take_moments = [&](std::size_t, const tl::expected<Moments, RunError>& moments) {
+      ++report_.runs;
+      if (!moments) error_ = moments.error();
+      for (std::size_t i = 0; moments && i < inquiries_.size(); ++i) {
+        Inquiry& inquiry = inquiries_[i];
+        inquiry.moments = moments_for(inquiry.probe, *moments);
+        if (inquiry.moments.size() == 1) choose_moment(i, 0);
+        if (inquiry.moments.empty() && inquiry.probe.faults.empty())
+          take_refusal(i, inquiry.probe.cell.target + " handled no write");
+      }
+      return true;
+    };
+    launch_all_as<Moments>(1, [&](std::size_t) { return body; }, take_moments, {.is_cancelled = request_.is_cancelled});
+  }
+
+  void choose_moment(std::size_t position, std::size_t chosen) {
+    Inquiry& inquiry = inquiries_[position];
+    const std::vector<Moment> moments = std::exchange(inquiry.moments, {});
+    inquiry.probe = aimed_at(moments.at(chosen), inquiry.probe);
+    inquiry.next.timing = aimed_at(moments[chosen], inquiry.next.timing);
+    report_.cells[position].aim = aim_text(moments[chosen], moments.size());
+  }
+
+  // The cell keeps the first of the moments with the most damage.
+  void take_damage(std::size_t position, double damage) {
+    std::vector<double>& all = inquiries_[position].damage;
+    all.push_back(damage);
+    if (all.size() == inquiries_[position].moments.size())
+      choose_moment(position, static_cast<std::size_t>(std::ranges::max_element(all) - all.begin()));
+  }
+
   void run_round() {
     std::vector<Trial> trials;
     std::set<Setup> planned;
     for (std::size_t i = 0; i < inquiries_.size(); ++i) {
       if (!is_open(report_.cells[i])) continue;
       const Setup& setup = inquiries_[i].next;
+      for (const Moment& moment : inquiries_[i].moments)
+        trials.push_back({{aimed_at(moment, setup.timing), setup.seed}, i, moment});
+      if (!inquiries_[i].moments.empty()) continue;
       if (!baselines_.contains(setup) && planned.insert(setup).second) trials.push_back({setup, {}});
       trials.push_back({setup, i});
     }
@@ -193,6 +249,8 @@ class Search {
     if (!result && (result.error().kind != RunError::Kind::input || baselines_.empty())) {
       error_ = result.error();
       if (trial.cell) error_->text += fmt::format(" ({})", title_of(report_.cells[*trial.cell]));
+    } else if (trial.moment) {
+      take_damage(*trial.cell, result ? run_outcome(scenario_, result->run)[Cost::damaged] : 0);
     } else if (!trial.cell) {
       if (result) take_baseline(trial.setup, observation_of(scenario_, *std::move(result)));
     } else if (!result || !baselines_.contains(trial.setup)) {

@@ -83,6 +83,11 @@ std::string event_text(const Cell& cell) {
     case Stress::surge: return "the load doubled";
     case Stress::rollout: return fmt::format("a healthy version of {} was rolled out", cell.target);
     case Stress::bad_version: return fmt::format("a broken version of {} was rolled out", cell.target);
+    case Stress::leader_cut_off: return fmt::format("the leader of {} was cut off from its peers", cell.target);
+    case Stress::leader_paused: return fmt::format("the leader of {} was paused", cell.target);
+    case Stress::killed:
+      return fmt::format("{}{} was killed in the middle of a write", cell.instances > 1 ? "an instance of " : "",
+                         cell.target);
   }
   return {};
 }
@@ -138,20 +143,17 @@ std::string other_costs_text(const Effect& effect, std::optional<Cost> told) {
   return clauses.empty() ? "" : fmt::format(" {}, {}.", told ? "Also" : "In all", fmt::join(clauses, ", and "));
 }
 
-// The crash of a single instance acts like a hang, which is the plainer way to tell it.
+// The plainer fault comes first: one that needs no aim, and a hang before the crash of a single instance.
 auto rank_of(const Cell& cell) {
-  return std::tuple(cell.surprise, cell.stress == Stress::crashed && cell.instances == 1,
+  return std::tuple(cell.surprise, is_aimed(cell.stress), cell.stress == Stress::crashed && cell.instances == 1,
                     cell.surprise == Surprise::damage && cell.stress != Stress::crashed);
 }
 
 bool survives_outage(const Report& report, const Cell& cell) {
-  return cell.stress < Stress::zone_lost && std::ranges::any_of(
-                                                report.cells,
-                                                [&](const Cell& other) {
-                                                  return other.target == cell.target && other.stress == Stress::down &&
-                                                         other.has_result() && !other.effect.has(Cost::damaged) &&
-                                                         other.effect.outcome[Cost::failed] == 0;
-                                                });
+  return cell.stress < Stress::zone_lost && std::ranges::any_of(report.cells, [&](const Cell& other) {
+           return other.target == cell.target && other.stress == Stress::down && other.has_result() &&
+                  !other.effect.has(Cost::damaged) && other.effect.outcome[Cost::failed] == 0;
+         });
 }
 
 }  // namespace
@@ -163,6 +165,9 @@ std::string column_title(Stress stress) {
 
 std::string row_title(const Cell& cell) {
   if (cell.stress == Stress::surge) return "load doubled";
+  if (cell.stress == Stress::leader_cut_off) return cell.target + " leader cut off";
+  if (cell.stress == Stress::leader_paused) return cell.target + " leader paused";
+  if (cell.stress == Stress::killed) return cell.target + " killed mid-write";
   if (is_rollout(cell.stress)) return cell.target + (cell.stress == Stress::rollout ? " rollout" : " bad version");
   return cell.stress == Stress::zone_lost ? fmt::format("zone {} lost", cell.target) : cell.target;
 }
@@ -216,6 +221,7 @@ std::vector<std::string> details_of(const Cell& cell) {
     details.push_back(one.fails && one.failed > 0
                           ? fmt::format("{} of {} {} failed.", one.failed, one.sent, requests_text({one}))
                           : fmt::format("Some {}.", fate_text({one})));
+  if (!cell.aim.empty()) details.push_back(cell.aim);
   const std::string recovery =
       effect.is_harmless() ? ""
       : !effect.recovery   ? fmt::format(", and the harm still went on {} later", span_text(cell.timing.aftermath))
@@ -230,6 +236,11 @@ std::vector<std::string> details_of(const Cell& cell) {
   return details;
 }
 
+std::string aim_text(const Moment& moment, std::size_t tried) {
+  return fmt::format("The fault hit {} just after {}.{}", moment.node, moment.after,
+                     tried > 1 ? fmt::format(" Of the {} moments that were tried, none did more damage.", tried) : "");
+}
+
 std::vector<Headline> headlines_of(const Report& report) {
   std::vector<const Cell*> cells;
   for (const Cell& cell : report.cells)
@@ -242,7 +253,7 @@ std::vector<Headline> headlines_of(const Report& report) {
   std::set<Surprise> kinds;
   std::vector<Headline> first, others;
   for (const Cell* cell : cells) {
-    if (!told.emplace(row_title(*cell), cell->surprise).second) continue;
+    if (!told.emplace(is_aimed(cell->stress) ? cell->target : row_title(*cell), cell->surprise).second) continue;
     Headline headline{static_cast<std::size_t>(cell - report.cells.data()), sentence_of(*cell)};
     if (cell->effect.has(Cost::failed) && survives_outage(report, *cell))
       headline.text += fmt::format(" With {} down, nothing failed.", cell->target);

@@ -1,6 +1,7 @@
 // The words of a report, which the terminal, the window and the page share.
 #pragma once
 
+#include "weak_points/moments.h"
 #include "weak_points/observation.h"
 
 namespace orrery::weak_points {
@@ -18,12 +19,15 @@ std::string label_of(const Cell& cell, bool is_healthy);  // "! 83% fail, waits 
 std::string sentence_of(const Cell& cell);
 // Sentences on each operation, the mechanism, the data and the recovery.
 std::vector<std::string> details_of(const Cell& cell);
+// For Cell::aim. The moment was chosen among `tried`.
+std::string aim_text(const Moment& moment, std::size_t tried);
 
 struct Headline {
   std::size_t cell = 0;
   std::string text;
 };
-// One for each surprise of each row. The worst of each kind come first, so that the first few differ.
+// One for each surprise of each row; an aimed fault counts towards the row of its group. The worst of each kind come
+// first, so that the first few differ.
 std::vector<Headline> headlines_of(const Report& report);
 std::string summary_of(const Report& report);
 

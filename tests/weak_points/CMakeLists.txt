@@ -1,2 +1,3 @@
 orrery_tests(weak_points SOURCES judgement_test.cpp LINKS orrery_weak_points)
 orrery_python_test("weak points: command" command_test.py)
+orrery_python_test("weak points: aimed faults" aimed_test.py)

@@ -1,0 +1,32 @@
+// The moments at which a fault can split a piece of work: just after a commit, or just after an acknowledgement.
+//
+// A run without faults shows them to the fuzzer's tap. A run with a fault is the same until that strikes, so an
+// ordinary fault with an absolute time hits the moment.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include <nlohmann/json_fwd.hpp>
+#include <tl/expected.hpp>
+
+#include "scenario/scenario.h"
+
+namespace orrery::weak_points {
+
+struct Moment {
+  std::string node;   // "shop-1"
+  Duration at;        // of the strike
+  std::string after;  // a clause on the node: "it recorded event_stored"
+};
+void to_json(nlohmann::ordered_json& json, const Moment& moment);
+void from_json(const nlohmann::ordered_json& json, Moment& moment);
+
+using Moments = std::map<std::string, std::vector<Moment>>;  // by group, in the order of time
+
+// The body of a child process. It gives the first moment of each kind from `from` on, and only a few for each group. In
+// a group with a leader, they are those of a node that leads at the time.
+tl::expected<Moments, std::string> find_moments(const Scenario& scenario, std::uint64_t seed, Duration from);
+
+}  // namespace orrery::weak_points
