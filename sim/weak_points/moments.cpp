@@ -13,6 +13,7 @@
 #include "fuzz/live_nemesis.h"
 #include "kit/store_operations.h"
 #include "run/run.h"
+#include "services/metrics/leader_watch.h"
 
 namespace orrery::weak_points {
 
@@ -25,41 +26,60 @@ constexpr std::size_t kMomentsMax = 8;
 class MomentWatch final : public Sink {
  public:
   MomentWatch(const Scenario& scenario, Duration from)
-      : system_(system_of(scenario.groups.front().values)), kinds_(scenario), from_(Instant::at(from)) {}
+      : system_(system_of(scenario.groups.front().values)), kinds_(scenario), from_(Instant::at(from)) {
+    for (const GroupSpec& group : system_.groups())
+      if (const auto leadership = leadership_of(group)) leaders_.try_emplace(&group, group, *leadership);
+  }
 
   bool reads_traffic() const override { return false; }
   void on_start(const RunInfo& info) override { info_ = info; }
   void on_batch(const RecordBatch&) override {}
 
   void on_record(const Record& record) {
-    const bool is_of_read = follow_reads(record);
     follow_leaders(record);
-    if (record.time < from_ || is_of_read) return;
+    const Source source = follow_source(record);
+    if (record.time < from_ || source == Source::read) return;
     if (record.kind == RecordKind::event) {
-      add(record.node, record);
+      add(record.node, record, source);
     } else if (record.kind == RecordKind::delivered && is_response(record)) {
-      add(record.node, record);
-      add(record.peer, record);
+      add(record.node, record, source);
+      add(record.peer, record, source);
     }
   }
 
-  const Moments& moments() const { return moments_; }
+  Moments moments() const {
+    Moments all;
+    for (const auto& [key, moments] : found_) {
+      std::vector<Moment>& kept = all[key.second];
+      for (const Moment& moment : moments) {
+        const auto is_same = [&](const Moment& one) { return one.node == moment.node && one.at == moment.at; };
+        if (kept.size() < kMomentsMax && std::ranges::none_of(kept, is_same)) kept.push_back(moment);
+      }
+    }
+    return all;
+  }
 
  private:
-  // Whether a read has caused the Record. A read commits nothing.
-  bool follow_reads(const Record& record) {
+  // What a Record goes back to, in the order of preference. A read commits nothing. A job or a poll is `other`.
+  enum class Source : std::uint8_t { write, other, read };
+
+  Source follow_source(const Record& record) {
     const auto id = static_cast<std::size_t>(record.id), cause = static_cast<std::size_t>(record.cause);
-    is_of_read_.resize(id + 1);
-    if (record.kind != RecordKind::invoked) return is_of_read_[id] = is_of_read_[cause];
-    // The request has the same cause as its operation.
-    return is_of_read_[id] = is_of_read_[cause] = is_query(record.name);
+    sources_.resize(id + 1, Source::other);
+    // A request has the same cause as its operation.
+    if (record.kind == RecordKind::invoked && record.time >= from_)
+      sources_[cause] = is_query(record.name) ? Source::read : Source::write;
+    return sources_[id] = sources_[cause];
   }
 
   void follow_leaders(const Record& record) {
-    if (record.kind != RecordKind::state || record.name != kRoleField.id()) return;
-    leaders_.erase(record.node);
-    for (const Field& field : system_.group_of(record.node)->kind->fields)
-      if (field.name == kRoleField && standing_of(field, record.a) == Standing::in_charge) leaders_.insert(record.node);
+    const auto watch = leaders_.find(system_.group_of(record.node));
+    if (watch != leaders_.end() && watch->second.reads(record.kind, record.name)) watch->second.take(record);
+  }
+
+  bool is_follower(NodeId node) const {
+    const auto watch = leaders_.find(system_.group_of(node));
+    return watch != leaders_.end() && std::ranges::count(watch->second.working_leaders(), node) == 0;
   }
 
   // It goes against a link that carries work. That leaves out replication, and the heartbeats of a coordinator.
@@ -70,33 +90,29 @@ class MomentWatch final : public Sink {
            });
   }
 
-  void add(NodeId node, const Record& record) {
+  void add(NodeId node, const Record& record, Source source) {
     const GroupSpec* group = system_.group_of(node);
-    if (group == nullptr || (group->kind->leadership != nullptr && !leaders_.contains(node) && leadership_of(*group)))
-      return;
+    if (group == nullptr || is_follower(node)) return;
     const bool is_message = record.kind == RecordKind::delivered;
     const GroupSpec* sender = is_message ? system_.group_of(record.peer) : nullptr;
-    if (!seen_.emplace(group, kinds_.of(record), sender).second) return;
+    if (!seen_.emplace(group, source, kinds_.of(record), sender).second) return;
 
-    const Moment moment{
-        fmt::format("{}-{}", group->name, index(node) - index(group->nodes.front()) + 1),
-        fuzz::rounded_up(record.time.since_start() + Duration::nanoseconds(1), Duration::microseconds(1)),
-        !is_message       ? fmt::format("it recorded the event {}", info_.names->text(record.name))
-        : sender == group ? fmt::format("its response reached {}", system_.group_of(record.node)->name)
-                          : fmt::format("it got a response from {}", sender->name)};
-    std::vector<Moment>& known = moments_[group->name];
-    const auto is_same = [&](const Moment& one) { return one.node == moment.node && one.at == moment.at; };
-    if (known.size() < kMomentsMax && std::ranges::none_of(known, is_same)) known.push_back(moment);
+    found_[{source, group->name}].push_back(
+        {fmt::format("{}-{}", group->name, index(node) - index(group->nodes.front()) + 1),
+         fuzz::rounded_up(record.time.since_start() + Duration::nanoseconds(1), Duration::microseconds(1)),
+         !is_message       ? fmt::format("recorded the event {}", info_.names->text(record.name))
+         : sender == group ? fmt::format("responded to {}", system_.group_of(record.node)->name)
+                           : fmt::format("got a response from {}", sender->name)});
   }
 
   const SystemGraph& system_;
   const fuzz::EventKinds kinds_;
   const Instant from_;
   RunInfo info_;
-  std::vector<bool> is_of_read_;  // by RecordId
-  std::set<NodeId> leaders_;
-  std::set<std::tuple<const GroupSpec*, std::uint64_t, const GroupSpec*>> seen_;  // the group, the kind and the sender
-  Moments moments_;
+  std::vector<Source> sources_;  // by RecordId
+  std::map<const GroupSpec*, LeaderWatch> leaders_;
+  std::set<std::tuple<const GroupSpec*, Source, std::uint64_t, const GroupSpec*>> seen_;  // the last is the sender
+  std::map<std::pair<Source, std::string>, std::vector<Moment>> found_;                   // by source and group
 };
 
 }  // namespace

@@ -18,12 +18,12 @@ namespace orrery::weak_points {
 struct Moment {
   std::string node;   // "shop-1"
   Duration at;        // of the strike
-  std::string after;  // a clause on the node: "it recorded event_stored"
+  std::string after;  // what the node has just done: "got a response from db"
 };
 void to_json(nlohmann::ordered_json& json, const Moment& moment);
 void from_json(const nlohmann::ordered_json& json, Moment& moment);
 
-using Moments = std::map<std::string, std::vector<Moment>>;  // by group, in the order of time
+using Moments = std::map<std::string, std::vector<Moment>>;  // by group; those of a client's write come first
 
 // The body of a child process. It gives the first moment of each kind from `from` on, and only a few for each group. In
 // a group with a leader, they are those of a node that leads at the time.

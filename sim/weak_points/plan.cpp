@@ -60,6 +60,7 @@ std::vector<std::string> faults_of(const GroupSpec& group, Stress stress) {
 
 // A leader is cut off from its peers and its coordinator. Its clients still reach it, so it can go on accepting writes.
 std::string aimed_fault(const GroupSpec& group, Stress stress, std::string_view node) {
+  if (stress == Stress::power_lost) return "crash: " + group.name;
   if (stress != Stress::leader_cut_off) return fmt::format("{}: {}", stress == Stress::killed ? "kill" : "pause", node);
   std::string fault = fmt::format("partition: {} <-> others of {}", node, group.name);
   for (const Link& link : group.links)
@@ -79,18 +80,22 @@ bool handles_writes(const GroupSpec& group) {
          (has_steps(kind) && std::ranges::any_of(group.reach, is_written));
 }
 
-// An idle leader has no moments, so it is hit by its role. A kill needs a moment.
+// An idle leader has no moments, so it is hit by its role, if it has one. The other faults need one. Replicas can hide
+// that a write is on no disk, until all of them crash together.
 void add_aimed(const Scenario& scenario, std::vector<Probe>& probes) {
   for (const Group& declared : scenario.groups) {
     const GroupSpec& group = spec_of(declared.values);
     if (group.kind->has_operations) continue;
     const std::size_t count = group.count();
-    if (count > 1 && leadership_of(group)) {
-      const std::string leader = fmt::format("any {} of {}", fuzz::role_in_charge(declared), group.name);
-      for (const Stress stress : {Stress::leader_cut_off, Stress::leader_paused})
-        probes.push_back({{group.name, stress, count}, {aimed_fault(group, stress, leader)}, {{&group, 1}}});
+    const std::string_view role = fuzz::role_in_charge(declared);
+    for (const Stress stress : {Stress::leader_cut_off, Stress::leader_paused}) {
+      if (count == 1 || !leadership_of(group)) break;
+      Probe& probe = probes.emplace_back(Probe{{group.name, stress, count}, {}, {{&group, 1}}});
+      if (!role.empty()) probe.faults = {aimed_fault(group, stress, fmt::format("any {} of {}", role, group.name))};
     }
     if (handles_writes(group)) probes.push_back({{group.name, Stress::killed, count}, {}, {{&group, 1}}});
+    if (count > 1 && keeps_writes(group))
+      probes.push_back({{group.name, Stress::power_lost, count}, {}, {{&group, count}}});
   }
 }
 
@@ -222,7 +227,7 @@ std::vector<Moment> moments_for(const Probe& probe, const Moments& all) {
 }
 
 Probe aimed_at(const Moment& moment, Probe probe) {
-  ORRERY_CHECK(is_aimed(probe.cell.stress), "a fault that hits one node of one group");
+  ORRERY_CHECK(is_aimed(probe.cell.stress), "a fault that is aimed at one group");
   probe.faults = {aimed_fault(*probe.hit.begin()->first, probe.cell.stress, moment.node)};
   return probe;
 }

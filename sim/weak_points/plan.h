@@ -26,7 +26,7 @@ Timing timing_of(const Scenario& scenario, const Probe& probe, const Scale& scal
 
 // The moments at which the probe is to be tried.
 std::vector<Moment> moments_for(const Probe& probe, const Moments& all);
-// The fault hits the moment's node, and begins at its time. The run keeps its length if that leaves time to recover.
+// The fault begins at the moment, and hits its node. The run keeps its length if that leaves time to recover.
 Probe aimed_at(const Moment& moment, Probe probe);
 Timing aimed_at(const Moment& moment, Timing timing);
 

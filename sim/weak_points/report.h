@@ -27,12 +27,10 @@ enum class Stress : std::uint8_t {
   leader_cut_off,
   leader_paused,
   killed,
+  power_lost,
 };
-constexpr bool hits_leader(Stress stress) {
-  return stress == Stress::leader_cut_off || stress == Stress::leader_paused;
-}
-// It strikes one node at one of the moments of moments.h.
-constexpr bool is_aimed(Stress stress) { return hits_leader(stress) || stress == Stress::killed; }
+// It strikes at one of the moments of moments.h.
+constexpr bool is_aimed(Stress stress) { return stress >= Stress::leader_cut_off; }
 constexpr bool is_rollout(Stress stress) { return stress == Stress::rollout || stress == Stress::bad_version; }
 inline constexpr std::array kGroupStresses{Stress::crashed, Stress::down, Stress::slow, Stress::hung};
 inline constexpr int kSlowdown = 10, kSurge = 2;

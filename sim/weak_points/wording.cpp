@@ -85,6 +85,7 @@ std::string event_text(const Cell& cell) {
     case Stress::bad_version: return fmt::format("a broken version of {} was rolled out", cell.target);
     case Stress::leader_cut_off: return fmt::format("the leader of {} was cut off from its peers", cell.target);
     case Stress::leader_paused: return fmt::format("the leader of {} was paused", cell.target);
+    case Stress::power_lost: return fmt::format("all instances of {} crashed together", cell.target);
     case Stress::killed:
       return fmt::format("{}{} was killed in the middle of a write", cell.instances > 1 ? "an instance of " : "",
                          cell.target);
@@ -168,6 +169,7 @@ std::string row_title(const Cell& cell) {
   if (cell.stress == Stress::leader_cut_off) return cell.target + " leader cut off";
   if (cell.stress == Stress::leader_paused) return cell.target + " leader paused";
   if (cell.stress == Stress::killed) return cell.target + " killed mid-write";
+  if (cell.stress == Stress::power_lost) return cell.target + " lost power";
   if (is_rollout(cell.stress)) return cell.target + (cell.stress == Stress::rollout ? " rollout" : " bad version");
   return cell.stress == Stress::zone_lost ? fmt::format("zone {} lost", cell.target) : cell.target;
 }
@@ -237,7 +239,7 @@ std::vector<std::string> details_of(const Cell& cell) {
 }
 
 std::string aim_text(const Moment& moment, std::size_t tried) {
-  return fmt::format("The fault hit {} just after {}.{}", moment.node, moment.after,
+  return fmt::format("The fault began just after {} {}.{}", moment.node, moment.after,
                      tried > 1 ? fmt::format(" Of the {} moments that were tried, none did more damage.", tried) : "");
 }
 

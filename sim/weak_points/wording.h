@@ -26,8 +26,8 @@ struct Headline {
   std::size_t cell = 0;
   std::string text;
 };
-// One for each surprise of each row; an aimed fault counts towards the row of its group. The worst of each kind come
-// first, so that the first few differ.
+// One for each surprise of each row; an aimed fault counts towards the row of its group. The worst of each
+// kind come first, so that the first few differ.
 std::vector<Headline> headlines_of(const Report& report);
 std::string summary_of(const Report& report);
 
