@@ -11,6 +11,7 @@
 #include "engine/world.h"
 #include "fuzz/draft.h"
 #include "fuzz/live_nemesis.h"
+#include "kit/node_kind.h"
 #include "kit/store_operations.h"
 #include "run/run.h"
 #include "services/metrics/leader_watch.h"
@@ -86,7 +87,7 @@ class MomentWatch final : public Sink {
   bool is_response(const Record& delivery) const {
     const GroupSpec *receiver = system_.group_of(delivery.node), *sender = system_.group_of(delivery.peer);
     return receiver != nullptr && sender != nullptr && std::ranges::any_of(receiver->links, [&](const Link& link) {
-             return link.to == sender && link.type != LinkType::uses;
+             return link.to == sender && !is_for_coordination(link);
            });
   }
 
@@ -124,6 +125,10 @@ void to_json(nlohmann::ordered_json& json, const Moment& moment) {
 void from_json(const nlohmann::ordered_json& json, Moment& moment) {
   moment = {json.at(0).get<std::string>(), Duration::nanoseconds(json.at(1).get<std::int64_t>()),
             json.at(2).get<std::string>()};
+}
+
+bool is_for_coordination(const Link& link) {
+  return link.type == LinkType::uses || (link.type == LinkType::calls && routing_of(*link.from) == Routing::internal);
 }
 
 tl::expected<Moments, std::string> find_moments(const Scenario& scenario, std::uint64_t seed, Duration from) {

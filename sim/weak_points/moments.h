@@ -11,6 +11,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <tl/expected.hpp>
 
+#include "kit/system_graph.h"
 #include "scenario/scenario.h"
 
 namespace orrery::weak_points {
@@ -24,6 +25,9 @@ void to_json(nlohmann::ordered_json& json, const Moment& moment);
 void from_json(const nlohmann::ordered_json& json, Moment& moment);
 
 using Moments = std::map<std::string, std::vector<Moment>>;  // by group; those of a client's write come first
+
+// The link carries no work of clients. It leads to a coordinator, a controller or a directory.
+bool is_for_coordination(const Link& link);
 
 // The body of a child process. It gives the first moment of each kind from `from` on, and only a few for each group. In
 // a group with a leader, they are those of a node that leads at the time.

@@ -64,7 +64,7 @@ std::string aimed_fault(const GroupSpec& group, Stress stress, std::string_view 
   if (stress != Stress::leader_cut_off) return fmt::format("{}: {}", stress == Stress::killed ? "kill" : "pause", node);
   std::string fault = fmt::format("partition: {} <-> others of {}", node, group.name);
   for (const Link& link : group.links)
-    if (link.type == LinkType::uses) fault += " and " + link.to->name;
+    if (is_for_coordination(link)) fault += " and " + link.to->name;
   return fault;
 }
 

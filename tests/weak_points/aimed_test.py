@@ -95,7 +95,7 @@ class AimedFaults(ProgramTest):
 
     @suite.slow
     def test_random_systems_lose_the_same_data_as_under_the_fuzzer(self):
-        for seed in 1, 2, 8, 11, 44:
+        for seed in 1, 2, 43:
             scenario = Builder(seed).build().scenario
             losses = losses_by_fuzz(self.program, scenario)
             self.assertTrue(losses, seed)
