@@ -80,8 +80,7 @@ bool handles_writes(const GroupSpec& group) {
          (has_steps(kind) && std::ranges::any_of(group.reach, is_written));
 }
 
-// An idle leader has no moments, so it is hit by its role, if it has one. The other faults need one. Replicas can hide
-// that a write is on no disk, until all of them crash together.
+// These probes get their faults from a moment. Only an idle leader is hit without one, by its role.
 void add_aimed(const Scenario& scenario, std::vector<Probe>& probes) {
   for (const Group& declared : scenario.groups) {
     const GroupSpec& group = spec_of(declared.values);
@@ -94,6 +93,7 @@ void add_aimed(const Scenario& scenario, std::vector<Probe>& probes) {
       if (!role.empty()) probe.faults = {aimed_fault(group, stress, fmt::format("any {} of {}", role, group.name))};
     }
     if (handles_writes(group)) probes.push_back({{group.name, Stress::killed, count}, {}, {{&group, 1}}});
+    // Replicas can hide that a write is on no disk, until all of them crash together.
     if (count > 1 && keeps_writes(group))
       probes.push_back({{group.name, Stress::power_lost, count}, {}, {{&group, count}}});
   }

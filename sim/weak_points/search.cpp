@@ -136,16 +136,15 @@ class Search {
     return parsed_.load(options);
   }
 
-  Probe probe_of(const Trial& trial) const {
-    const Probe& probe = inquiries_[*trial.cell].probe;
-    return trial.moment ? aimed_at(*trial.moment, probe) : probe;
+  Probe probe_of(std::size_t position, const std::optional<Moment>& moment) const {
+    return moment ? aimed_at(*moment, inquiries_[position].probe) : inquiries_[position].probe;
   }
 
   // The child loads the scenario, so the parent holds only one.
   ChildBody<ObservedRun> body_of(const Trial& trial, bool is_pilot = false) const {
     return [this, trial, is_pilot]() -> tl::expected<ObservedRun, std::string> {
       const Timing& timing = trial.setup.timing;
-      const auto changed = load(trial.cell ? fault_overrides(scenario_, probe_of(trial), timing)
+      const auto changed = load(trial.cell ? fault_overrides(scenario_, probe_of(*trial.cell, trial.moment), timing)
                                            : calm_overrides(scenario_, timing.length()));
       if (!changed) return tl::unexpected(changed.error().str());
       if (std::string why = trial.cell ? why_pointless(*changed) : ""; !why.empty())
@@ -186,7 +185,7 @@ class Search {
     for (const Inquiry& inquiry : inquiries_)
       if (is_aimed(inquiry.probe.cell.stress)) longest = std::max(longest, inquiry.next.timing);
     if (longest == Timing()) return;
-    const ChildBody<Moments> body = [&]() -> tl::expected<Moments, std::string> {
+    const auto survey = [&]() -> tl::expected<Moments, std::string> {
       const auto calm = load(calm_overrides(scenario_, longest.length()));
       if (!calm) return tl::unexpected(calm.error().str());
       return find_moments(*calm, report_.seed, longest.calm);
@@ -203,7 +202,8 @@ class Search {
       }
       return true;
     };
-    launch_all_as<Moments>(1, [&](std::size_t) { return body; }, take_moments, {.is_cancelled = request_.is_cancelled});
+    launch_all_as<Moments>(1, [&](std::size_t) { return survey; }, take_moments,
+                           {.is_cancelled = request_.is_cancelled});
   }
 
   void choose_moment(std::size_t position, std::size_t chosen) {
@@ -249,10 +249,10 @@ class Search {
     if (!result && (result.error().kind != RunError::Kind::input || baselines_.empty())) {
       error_ = result.error();
       if (trial.cell) error_->text += fmt::format(" ({})", title_of(report_.cells[*trial.cell]));
-    } else if (trial.moment) {
-      take_damage(*trial.cell, result ? run_outcome(scenario_, result->run)[Cost::damaged] : 0);
     } else if (!trial.cell) {
       if (result) take_baseline(trial.setup, observation_of(scenario_, *std::move(result)));
+    } else if (trial.moment) {
+      take_damage(*trial.cell, result ? run_outcome(scenario_, result->run)[Cost::damaged] : 0);
     } else if (!result || !baselines_.contains(trial.setup)) {
       take_refusal(*trial.cell, result ? "the run without the fault gave no result" : result.error().text);
     } else if (trial.setup.seed == report_.seed) {

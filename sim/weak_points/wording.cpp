@@ -151,10 +151,13 @@ auto rank_of(const Cell& cell) {
 }
 
 bool survives_outage(const Report& report, const Cell& cell) {
-  return cell.stress < Stress::zone_lost && std::ranges::any_of(report.cells, [&](const Cell& other) {
-           return other.target == cell.target && other.stress == Stress::down && other.has_result() &&
-                  !other.effect.has(Cost::damaged) && other.effect.outcome[Cost::failed] == 0;
-         });
+  return cell.stress < Stress::zone_lost && std::ranges::any_of(
+                                                report.cells,
+                                                [&](const Cell& other) {
+                                                  return other.target == cell.target && other.stress == Stress::down &&
+                                                         other.has_result() && !other.effect.has(Cost::damaged) &&
+                                                         other.effect.outcome[Cost::failed] == 0;
+                                                });
 }
 
 }  // namespace
