@@ -26,6 +26,7 @@ struct Candidate : moves::Change {
   Source source = Source::declaration;
   OtherValue::Direction direction = OtherValue::Direction::other;
   std::string as_cause = {};       // "balance random on api → db"; empty if the present value can be no cause
+  bool is_guess = false;           // no declaration and no variant says that it helps against anything
   bool weakens_safeguard = false;  // of the data, which another fault can need; it can be a cause, but no remedy
 
   bool is_capacity() const { return type == moves::Move::Type::capacity; }

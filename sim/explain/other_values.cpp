@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
+#include <optional>
 
 #include <fmt/format.h>
 
@@ -32,6 +34,17 @@ std::string scaled_value(ParameterType type, std::string_view now, double factor
   return {};
 }
 
+std::optional<double> magnitude_of(const Parameter& setting, std::string_view text) {
+  if (setting.type == ParameterType::choice) return std::nullopt;
+  if (text == "none" || text == setting.no_limit) return std::numeric_limits<double>::infinity();
+  if (const auto value = read_number(text)) return *value;
+  if (const auto share = read_percent(text)) return *share;
+  if (const auto size = read_size(text)) return static_cast<double>(*size);
+  if (const auto time = read_duration(text)) return time->seconds();
+  if (const auto times = read_duration_range(text)) return (times->low + times->high).seconds();
+  return std::nullopt;
+}
+
 // "1s" and "1000ms" are the same value.
 bool is_same_value(ParameterType type, std::string_view one, std::string_view other) {
   const std::string normal = scaled_value(type, one, 1);
@@ -39,6 +52,13 @@ bool is_same_value(ParameterType type, std::string_view one, std::string_view ot
 }
 
 }  // namespace
+
+OtherValue::Direction direction_of(const Parameter& setting, std::string_view from, std::string_view to) {
+  using enum OtherValue::Direction;
+  const auto before = magnitude_of(setting, from), after = magnitude_of(setting, to);
+  if (!before || !after || *before == *after) return other;
+  return *after > *before ? up : down;
+}
 
 std::vector<OtherValue> other_values(const Parameter& setting, std::string_view now) {
   using enum OtherValue::Direction;
@@ -53,12 +73,14 @@ std::vector<OtherValue> other_values(const Parameter& setting, std::string_view 
   };
   // A link is the system's structure, which only a move changes.
   if (setting.link != LinkType::none || setting.type == ParameterType::group_name) return values;
-  add(setting.default_text, to_default);
+  // The default of a quantity knows nothing of the system's size.
+  if (scaled_value(setting.type, setting.default_text, 1).empty() || scaled_value(setting.type, now, 1).empty())
+    add(setting.default_text, to_default);
   if (setting.type == ParameterType::boolean)
     for (const std::string_view word : {"true", "false"}) add(word, other);
   if (setting.type == ParameterType::choice)
     for (const std::string_view word : choice_words(setting)) add(word, other);
-  if (setting.forms != nullptr) add(setting.forms->example, other);
+  if (setting.forms != nullptr) add(words(setting.forms->example).front(), other);
   const std::vector<std::string_view> bounds = parts_between(setting.range, "..");
   for (const auto direction : {up, down}) {
     const std::string text = scaled_value(setting.type, now, direction == up ? kValueFactor : 1 / kValueFactor);

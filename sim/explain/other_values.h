@@ -18,6 +18,10 @@ struct OtherValue {
 
 // Each is valid, and differs from `now`, which is "none" for an unset value. A quantity is multiplied and divided by
 // four, within its range. An unset quantity has no scale, and an absent section needs a move, so they get no values.
+// Of many forms, only the default and the example's form are tried.
 std::vector<OtherValue> other_values(const Parameter& setting, std::string_view now);
+
+// `up` or `down` for a quantity, where "none" is no limit at all; otherwise `other`.
+OtherValue::Direction direction_of(const Parameter& setting, std::string_view from, std::string_view to);
 
 }  // namespace orrery::explain

@@ -74,6 +74,8 @@ std::string detail_of(const Changes& changes) {
 
 bool Plan::has_capacity() const { return std::ranges::any_of(changes, &Candidate::is_capacity); }
 
+bool Plan::has_guess() const { return std::ranges::any_of(changes, &Candidate::is_guess); }
+
 bool Plan::weakens_safeguard() const { return std::ranges::any_of(changes, &Candidate::weakens_safeguard); }
 
 Plans::Plans(const std::vector<Inquiry>& inquiries, Reruns& reruns)
@@ -149,6 +151,10 @@ const Plan* Plans::best_of(const std::vector<const Plan*>& plans) const {
 bool Plans::has_needless_change(const Plan& plan) const {
   return std::ranges::any_of(all_, [&](const Plan& part) {
     if (helps_only_by(plan, part) && helps(part)) return true;
+    // Among many guesses, one often suits this very fault by chance. So it must beat every change that has a reason.
+    if (plan.has_guess() && !part.has_guess() && part.changes.size() <= kChangesMax && helps(part) &&
+        (plan.has_capacity() || !part.has_capacity()) && !is_better(decision_between(part.effect, plan.effect)))
+      return true;
     const auto is_in_plan = [&](const Candidate& change) {
       return std::ranges::count(plan.changes, change.overrides, &Candidate::overrides) > 0;
     };

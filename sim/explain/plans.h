@@ -32,6 +32,7 @@ struct Plan {
   std::optional<Confirmation> confirmation = {};
 
   bool has_capacity() const;
+  bool has_guess() const;
   bool weakens_safeguard() const;
   bool is_refuted() const { return confirmation && !confirmation->objection.empty(); }
 };
@@ -77,8 +78,8 @@ class Plans {
 // In setting_search.cpp. Adds a plan for each candidate that it runs alone. A last bisection can exceed `runs`.
 void search_settings(const Inquiry& inquiry, std::vector<Candidate> candidates, std::size_t runs, Plans& plans,
                      Reruns& reruns);
-// Adds a cause for the setting whose change reduces the finding, if further seeds confirm that.
-void name_spreading_setting(Inquiry& inquiry, std::size_t finding, Plans& plans, const Reruns& reruns);
+// Adds a cause to the first finding for the setting whose change reduces it, if further seeds confirm that.
+void name_spreading_setting(Inquiry& inquiry, Plans& plans, const Reruns& reruns);
 
 // In remedy_text.cpp. Fills in the report's findings, remedies and rejected changes from what is known so far.
 void report_plans(const Plans& plans, const std::vector<Inquiry>& inquiries, const Reruns& reruns, Report& report);

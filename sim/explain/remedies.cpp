@@ -11,9 +11,8 @@ namespace {
 
 // A finding gets so many single changes if one of them nearly removes it, if one reduces it, and otherwise.
 constexpr std::size_t kTriesIfCured = 18, kTriesIfReduced = 24, kTriesOtherwise = 48;
-// The other settings on a finding's path get one in so many of the remaining runs. So a higher limit tries more of
-// them.
-constexpr std::size_t kSettingShareIfCured = 32, kSettingShareOtherwise = 10;
+// The other settings on the first finding's path get one in so many of the spare runs. A higher limit tries more.
+constexpr std::size_t kSettingShareIfCured = 40, kSettingShareOtherwise = 20;
 // So many further changes are tried on top of a plan.
 constexpr std::size_t kAdditions = 8;
 // A harm that depends on a race vanishes with almost any change, and each of those would have to be refuted.
@@ -37,15 +36,13 @@ class RemedySearch {
   void run() {
     publish();
     for (auto wave = next_singles(); !wave.empty(); wave = next_singles()) try_wave(wave);
-    for (std::size_t i = 0; i < leads_.size(); ++i) try_other_settings(i);
+    try_other_settings();
     for (std::size_t i = 0; i < leads_.size(); ++i)
       if (!inquiries_[i].is_secondary && least_left(i) > kNearlyGone) try_together(i);
     if (const Plan* harmful = best_with_side_effect()) extend(*harmful);
     // A plan that is refuted gives way to one that has not been extended yet.
     while (extend_best(false) || extend_best(true) || confirm_next()) continue;
-    for (std::size_t i = 0; i < leads_.size(); ++i)
-      if (!inquiries_[i].is_secondary && !report_.is_cut_short)
-        name_spreading_setting(inquiries_[i], i, plans_, reruns_);
+    if (plans_.spare_runs() > 0) name_spreading_setting(inquiries_.front(), plans_, reruns_);
     note_what_is_left();
     report_plans(plans_, inquiries_, reruns_, report_);
   }
@@ -77,7 +74,8 @@ class RemedySearch {
   double least_left(std::size_t finding) const {
     double least = 1;
     for (const Plan& plan : plans_.all())
-      if (plans_.helps(plan) && !is_costly(plan)) least = std::min(least, plans_.share_left(plan, finding));
+      if (plans_.helps(plan) && !is_costly(plan) && !plan.has_guess())
+        least = std::min(least, plans_.share_left(plan, finding));
     return least;
   }
 
@@ -115,11 +113,10 @@ class RemedySearch {
     return wave;
   }
 
-  void try_other_settings(std::size_t finding) {
-    const Inquiry& inquiry = inquiries_[finding];
-    if (inquiry.is_secondary || plans_.is_by_product(finding) || report_.is_cut_short) return;
+  void try_other_settings() {
+    const Inquiry& inquiry = inquiries_.front();
     const Evidence evidence(with_tested_causes(inquiry), reruns_.scenario(), *reruns_.result());
-    const std::size_t share = least_left(finding) <= kNearlyGone ? kSettingShareIfCured : kSettingShareOtherwise;
+    const std::size_t share = least_left(0) <= kNearlyGone ? kSettingShareIfCured : kSettingShareOtherwise;
     search_settings(inquiry, path_candidates(reruns_.scenario(), evidence), plans_.spare_runs() / share, plans_,
                     reruns_);
   }

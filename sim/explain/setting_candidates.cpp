@@ -142,8 +142,8 @@ Candidate change_to(const std::string& value, const Scope& scope, const Paramete
   one.is_chosen = is_own && now != "none" && now != setting.default_text;
   one.is_defect = is_defect;
   if (now != setting.default_text) one.source = Candidate::Source::written;
-  // Every design lacks most mechanisms, and any timeout is shorter than some fault. Neither is a cause.
-  if (now != "none" && one.drawback.empty())
+  // Every design lacks most mechanisms, and any timer or limit is too low for some fault. Neither is a cause.
+  if (now != "none" && direction_of(setting, now, value) != OtherValue::Direction::up)
     one.as_cause = fmt::format("{} {}", is_section ? key : fmt::format("{} {}", key, now), scope.place);
   return one;
 }
@@ -160,11 +160,17 @@ void add_safer_values(const Scope& scope, const Parameter& setting, const std::s
   }
 }
 
-// The setting bears on the data, and the value is not one that it declares as safer.
+// The setting bears on the data, and the change leads neither to nor towards a value that it declares as safer.
 bool weakens_safeguard(const Scope& scope, const Parameter& setting, const std::string& value) {
+  const std::string now = scope.value(setting.path);
+  const auto direction = direction_of(setting, now, value);
+  const auto is_approached = [&](std::string_view declared) {
+    const std::string safer = resolved(std::string(declared), scope);
+    return safer == value ||
+           (direction != OtherValue::Direction::other && direction == direction_of(setting, now, safer));
+  };
   return (setting.effects.bears_on & harms::kViolation) != 0 &&
-         std::ranges::none_of(parts_between(setting.effects.safer, "|"),
-                              [&](std::string_view safer) { return resolved(std::string(safer), scope) == value; });
+         std::ranges::none_of(parts_between(setting.effects.safer, "|"), is_approached);
 }
 
 // Gives the setting's words to each alternative that changes only it.
@@ -205,6 +211,9 @@ void add_other_values(const Scope& scope, const Parameter& setting, const Scenar
     }
     one.source = written != nullptr ? Candidate::Source::written : Candidate::Source::declaration;
     one.direction = direction;
+    if (setting.type == ParameterType::duration &&
+        direction_of(setting, scope.value(setting.path), value) == OtherValue::Direction::up)
+      one.drawback = "a longer timer may only outlast this fault";
     one.weakens_safeguard = weakens_safeguard(scope, setting, value);
     all.push_back(std::move(one));
   }
@@ -274,13 +283,13 @@ std::vector<Candidate> path_candidates(const Scenario& scenario, const Evidence&
         if (is_on_path) add_other_values(scope, setting, scenario, root, others);
       }
     }
-  // Changes in one direction stay together, because they are less likely to cancel each other in one run.
+
   std::ranges::stable_sort(others, {}, [&](const Candidate& one) {
-    return std::tuple(one.direction == OtherValue::Direction::down, one.source, one.direction,
-                      nearness(one.group, one.target));
+    return std::tuple(one.source, one.weakens_safeguard, one.direction, nearness(one.group, one.target));
   });
   for (Candidate& one : others)
     if (std::ranges::count(all, one.overrides, &Candidate::overrides) == 0) all.push_back(std::move(one));
+  for (Candidate& one : all) one.is_guess = one.source != Candidate::Source::variant;
   return all;
 }
 

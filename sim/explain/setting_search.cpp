@@ -15,9 +15,11 @@ namespace orrery::explain {
 
 namespace {
 
-constexpr std::size_t kPoolSize = 8;
+constexpr std::size_t kPoolSize = 12;
 // A setting that fails its confirmation gives way to the next, up to this many in all.
 constexpr std::size_t kCausesTested = 2;
+// A setting is a cause if its change leaves at most this share of the harm.
+constexpr double kLeftByCause = 2.0 / 3;
 
 class SettingSearch {
  public:
@@ -38,6 +40,9 @@ class SettingSearch {
  private:
   bool is_done() const { return untried_.empty() && doubtful_.empty(); }
 
+  // A lower quantity often does harm, which would hide the gain from another change.
+  static bool is_cut(const Candidate& one) { return one.direction == OtherValue::Direction::down; }
+
   // The next candidates that can be combined. A variant is a whole design, so it runs alone.
   Changes next_pool() {
     Changes pool;
@@ -50,7 +55,7 @@ class SettingSearch {
         next = untried_.erase(next);
         continue;
       }
-      if (is_in_conflict(pool, *next)) {
+      if (is_in_conflict(pool, *next) || (!pool.empty() && is_cut(*next) != is_cut(pool.front()))) {
         ++next;
         continue;
       }
@@ -137,14 +142,14 @@ void search_settings(const Inquiry& inquiry, std::vector<Candidate> candidates, 
   if (inquiry.amount > 0) SettingSearch(inquiry, plans, reruns, std::move(candidates)).run(runs);
 }
 
-void name_spreading_setting(Inquiry& inquiry, std::size_t finding, Plans& plans, const Reruns& reruns) {
+void name_spreading_setting(Inquiry& inquiry, Plans& plans, const Reruns& reruns) {
   std::vector<const Plan*> suspects;
   for (const Plan& plan : plans.all())
     if (plan.changes.size() == 1 && !plan.changes.front().as_cause.empty() && !plan.has_capacity() &&
-        plans.helps(plan) && plans.share_left(plan, finding) <= kReduced)
+        plans.helps(plan) && plans.share_left(plan, 0) <= kLeftByCause)
       suspects.push_back(&plan);
   std::ranges::stable_sort(suspects, {}, [&](const Plan* plan) {
-    return std::pair(plan->changes.front().source, plans.share_left(*plan, finding));
+    return std::pair(plan->changes.front().source, plans.share_left(*plan, 0));
   });
   suspects.resize(std::min(suspects.size(), kCausesTested));
   for (const Plan* plan : suspects) {
@@ -152,10 +157,11 @@ void name_spreading_setting(Inquiry& inquiry, std::size_t finding, Plans& plans,
     if (plan->is_refuted() || plan->confirmation.value_or(Confirmation()).helped == 0) continue;
     const Candidate& one = plan->changes.front();
     const bool has_fault = std::ranges::any_of(inquiry.lines, [](const Line& line) { return !line.faults.empty(); });
-    const std::string& value = one.overrides.front().second;
-    const std::string text = fmt::format("{}{}. {}{}", one.as_cause, has_fault ? " spread it" : "",
-                                         value == "none" ? "Without it" : "With " + value,
-                                         one.weakens_safeguard ? ", which weakens a safeguard of the data" : "");
+    const auto& [path, value] = one.overrides.front();
+    const std::string text =
+        fmt::format("{}{}. {}{}", one.as_cause, has_fault ? " spread it" : "",
+                    value == "none" ? "Without it" : fmt::format("With {} {}", path.substr(path.rfind('.') + 1), value),
+                    one.weakens_safeguard ? ", which may weaken a safeguard of the data" : "");
     const auto after_causes =
         std::ranges::find_if(inquiry.lines, [](const Line& line) { return line.type != Line::Type::cause; });
     inquiry.lines.insert(after_causes, rerun_line(Line::Type::cause, text, inquiry, one.overrides, reruns));

@@ -17,7 +17,8 @@ constexpr std::string_view kGivenSettings =
     "arrivals keys mix every key entities items span large keys_per_tag users begins_at start_from filter topic topics "
     "subscription plan members initial_members initiators ids short_logs initial_balance start_full cache.start_full "
     "times operation when calling idempotent_reads effects data data_audit schema partitioned work service_time "
-    "read_time fetch_time replay.time ack_after feed.delay cold_start error_rate poison_rate poison_key poison_time "
+    "request_size disk read_time fetch_time replay.time ack_after feed.delay cold_start error_rate poison_rate "
+    "poison_key poison_time "
     "projection.poison_key translation noise like breaker.like status upstream_log config tls authorization "
     "peer_authentication deployment.provision_time deployment.start_time deployment.endpoint_delay "
     "deployment.registration_delay deployment.machine_timeout deployment.memory deployment.resources.cores "
@@ -53,9 +54,13 @@ bool changes_design(const SystemGraph& system, std::string_view path, std::strin
   const Parameter* setting = group->values.declared().find(key);
   if (is_given_setting(key.starts_with("handles.") ? keys.back() : key)) return false;
   if (value == "none" && (key.empty() || std::ranges::count(kNeededSections, key) > 0)) return false;
-  if (setting != nullptr && is_distribution(setting->type)) return false;
+  const bool bears_on_harm = setting != nullptr && setting->effects.bears_on != 0;
+  // The time of a piece of work is given, and so is the size of the data.
+  if (setting != nullptr &&
+      (is_distribution(setting->type) || (setting->type == ParameterType::size && !bears_on_harm)))
+    return false;
   // A client's own settings make the load, unless they declare a harm that they bear on.
-  return !group->kind->has_operations || (setting != nullptr && setting->effects.bears_on != 0);
+  return !group->kind->has_operations || bears_on_harm;
 }
 
 }  // namespace orrery::moves
