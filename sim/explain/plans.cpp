@@ -151,9 +151,9 @@ const Plan* Plans::best_of(const std::vector<const Plan*>& plans) const {
 bool Plans::has_needless_change(const Plan& plan) const {
   return std::ranges::any_of(all_, [&](const Plan& part) {
     if (helps_only_by(plan, part) && helps(part)) return true;
-    // Among many guesses, one often suits this very fault by chance. So it must beat every change that has a reason.
+    // Among many guesses, one often suits this very fault by chance. So it must clearly beat each change with a reason.
     if (plan.has_guess() && !part.has_guess() && part.changes.size() <= kChangesMax && helps(part) &&
-        (plan.has_capacity() || !part.has_capacity()) && !is_better(decision_between(part.effect, plan.effect)))
+        share_left(part, 0) <= share_left(plan, 0) + kNearlyGone)
       return true;
     const auto is_in_plan = [&](const Candidate& change) {
       return std::ranges::count(plan.changes, change.overrides, &Candidate::overrides) > 0;

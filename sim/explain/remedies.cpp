@@ -180,7 +180,7 @@ class RemedySearch {
     const Plan* best = nullptr;
     double least = std::max(kNearlyGone, kReduced * least_left(0));
     for (const Plan& plan : plans_.all())
-      if (plan.changes.size() == 1 && !plan.weakens_safeguard() && does_harm_up_to(plan, 0) &&
+      if (plan.changes.size() == 1 && !plan.has_guess() && !plan.weakens_safeguard() && does_harm_up_to(plan, 0) &&
           plans_.share_left(plan, 0) < least) {
         least = plans_.share_left(plan, 0);
         best = &plan;
@@ -190,7 +190,8 @@ class RemedySearch {
 
   bool extend_best(bool with_capacity) {
     const std::vector<const Plan*> ranked = plans_.ranked();
-    const auto best = std::ranges::find(ranked, with_capacity, &Plan::has_capacity);
+    const auto best = std::ranges::find_if(
+        ranked, [&](const Plan* plan) { return plan->has_capacity() == with_capacity && !plan->has_guess(); });
     // Capacity is worth more runs only where no pattern is enough.
     if (with_capacity && least_left(0) <= kNearlyGone) return false;
     if (best == ranked.end() || !extended_.insert(*best).second) return false;

@@ -120,7 +120,9 @@ class SettingSearch {
 
   void keep(Candidate one) {
     if (left_by({one}) == kUnknown) return;
-    if (reruns_.outcome({one.overrides}).capacity > reruns_.outcome({}).capacity)
+    const auto is_count = [](const auto& change) { return change.first.ends_with(".count"); };
+    if (std::ranges::any_of(one.overrides, is_count) ||
+        reruns_.outcome({one.overrides}).capacity > reruns_.outcome({}).capacity)
       one.type = moves::Move::Type::capacity;
     plans_.run({{std::move(one)}});
   }

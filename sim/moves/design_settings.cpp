@@ -21,11 +21,9 @@ constexpr std::string_view kGivenSettings =
     "poison_key poison_time "
     "projection.poison_key translation noise like breaker.like status upstream_log config tls authorization "
     "peer_authentication deployment.provision_time deployment.start_time deployment.endpoint_delay "
-    "deployment.registration_delay deployment.machine_timeout deployment.memory deployment.resources.cores "
-    "deployment.resources.cpu_share deployment.resources.start_cpu";
+    "deployment.registration_delay deployment.machine_timeout deployment.memory deployment.resources";
 // These can be tuned. Without them, the run would only stop modelling a part of the system.
-constexpr std::string_view kNeededSections[] = {"deployment", "deployment.resources", "election", "certificate",
-                                                "connection_pool"};
+constexpr std::string_view kNeededSections[] = {"deployment", "election", "certificate", "connection_pool"};
 
 bool is_given_setting(std::string_view key) {
   return std::ranges::any_of(given_settings(), [&](std::string_view given) {

@@ -73,7 +73,7 @@ class HarmsPath(ProgramTest):
   - { id: quiet, set: { system.app.arrivals: poisson rate=5/s } }
   - { id: brief, set: { faults.hiccup.during: 2s..2010ms } }
 knobs:
-  - { path: system.app.arrivals.rate, label: Load, values: [1/s, 60/s] }
+  - { path: system.app.arrivals, label: Load, values: [poisson rate=1/s, poisson rate=60/s] }
   - { path: system.backend.service_time, label: Work, values: [1ms, 20ms] }
 """))
         self.assertTrue(report["remedies"])
