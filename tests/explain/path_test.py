@@ -77,7 +77,8 @@ knobs:
   - { path: system.backend.service_time, label: Work, values: [1ms, 20ms] }
 """))
         self.assertTrue(report["remedies"])
-        self.assertNotRegex(str([changed_paths(report), report["rejected"]]), "arrivals|hiccup|variant|service_time 1ms")
+        self.assertNotRegex(str([changed_paths(report), report["rejected"]]),
+                            "arrivals|hiccup.during|variant|service_time 1ms")
 
     @suite.slow
     def test_a_variant_that_avoids_the_failing_instance_is_no_remedy(self):

@@ -5,8 +5,11 @@
 
 #include <fmt/format.h>
 
+#include "core/value_text.h"
+#include "faults/fault.h"
 #include "moves/instances.h"
 #include "patterns/size_limits.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/language/settings.h"
 #include "services/deployment/autoscale_settings.h"
 #include "services/deployment/deployment_settings.h"
@@ -97,14 +100,23 @@ bool could_grow(const GroupSpec& group) {
          std::ranges::none_of(system_of(group.values).groups(), fixes_size);
 }
 
+// The first decision comes after 15 s, and the start takes 10 s. A supervisor would also change a rolling restart.
+bool suits_new_autoscaler(const YamlNode& root) {
+  const auto restarts = [](const YamlNode* fault) { return fault->find(kRollingRestartVerb.text()) != nullptr; };
+  return read_duration(text_at(root, "run_for")).value_or(Duration()) > Duration::seconds(25) &&
+         std::ranges::none_of(items_at(root, "faults"), restarts);
+}
+
 std::vector<Change> autoscale_changes(const Site& site) {
   const GroupSpec& group = site.group;
   const bool is_supervised = deployment::is_supervised(group.values);
-  if (!(is_supervised ? group.spares > 0 : could_grow(group)) || group.values.has("deployment.autoscale") ||
-      node_at_keys(site.root, {"system", group.name, "beside"}) != nullptr)
+  if (!(is_supervised ? group.spares > 0 : could_grow(group) && suits_new_autoscaler(site.root)) ||
+      group.values.has("deployment.autoscale") || node_at_keys(site.root, {"system", group.name, "beside"}) != nullptr)
     return {};
   const std::string target = autoscale_target(site);
-  if (target.empty()) return {};
+  if (target.empty() ||
+      !read_parameter(*group.values.declared().find("deployment.autoscale.max"), std::to_string(4 * group.count())))
+    return {};
   Draft draft(site);
   const std::string autoscale = fmt::format("{{ min: {}, max: {}, {} }}", group.count(), 4 * group.count(), target);
   if (is_supervised) {
@@ -205,7 +217,7 @@ std::vector<Move> resource_moves() {
            .type = Move::Type::capacity,
            .place = Move::Place::group,
            .signs = {overloaded, behind},
-           .needs = "a group of interchangeable instances without one",
+           .needs = "a group of interchangeable instances without one, and a run of over 25 s",
            .drawback = "new instances come late, and pass more load on",
            .lesson = "deployment/late-autoscaler",
            .changes = autoscale_changes},
