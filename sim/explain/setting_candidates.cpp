@@ -93,8 +93,7 @@ Scope own_scope(const GroupSpec& group) { return {group.values, &group, "system.
 // "Shorter session", "Pre vote on", "Acks: all".
 std::string change_name(const Parameter& setting, const std::string& now, const std::string& value) {
   std::string key(setting.path);
-  std::ranges::replace_if(
-      key, [](char letter) { return letter == '_' || letter == '.'; }, ' ');
+  std::ranges::replace_if(key, [](char letter) { return letter == '_' || letter == '.'; }, ' ');
   if (value == "none") return setting.type == ParameterType::duration ? "Unlimited " + key : "No " + key;
   if (setting.type == ParameterType::distribution) return "Shorter " + key;
   if (const auto from = read_integer(now), to = read_integer(value); from && to)

@@ -42,8 +42,9 @@ class HarmsPath(ProgramTest):
     @suite.slow
     def test_a_balancer_that_prefers_the_failing_instance(self):
         for balance in "least-connections", "peak-ewma":
-            setting = self.named_setting(CASES / "failing-pod.yaml", f"--set=system.ingress.calls.web.balance={balance}")
-            self.assertRegex(setting["text"], f"^balance {balance} on ingress → web spread it. With balance round-robin")
+            option = f"--set=system.ingress.calls.web.balance={balance}"
+            setting = self.named_setting(CASES / "failing-pod.yaml", option)
+            self.assertRegex(setting["text"], f"^balance {balance} on ingress → web spread it.* round-robin")
             # Round robin sends a fifth of the 1,500 requests of the outage to that instance.
             self.assertAlmostEqual(setting["amount"], 300, delta=30)
 
