@@ -3,11 +3,10 @@ title: "Microservices: one order in a shop crosses all eight patterns"
 patterns: [ambassador, circuit-breaker, strangler-fig, sharding, leader-election, event-sourcing, publish-subscribe, cqrs]
 terms: [microservice, circuit breaker, shard, event sourcing, read model]
 story: >
-  A browser sends each order through an ambassador with a circuit breaker (proxy). A query router (front) passes it to a
-  strangler fig facade, which is moving traffic from the monolith to a microservice (orders). Both ask a fraud check and
-  then write through a router to the shard that owns the order. Each shard uses event sourcing and is replicated by Raft
-  under an elected leader. A relay publishes the shards' events to a Kafka topic (news), and a read model (page) shows
-  them to the customers (viewer).
+  A browser sends each order through an ambassador with a circuit breaker (proxy) and a query router (front). A
+  strangler fig facade is moving traffic from the monolith to a microservice (orders). Both ask a fraud check and write
+  through a router to the order's shard. Each shard uses event sourcing, and Raft with an elected leader. A relay
+  publishes the events to a Kafka topic (news), and a read model (page) shows them to the customers (viewer).
 result: >
   {success_rate of browser} of the orders were confirmed, and the read model showed {changes_shown of page}.
   Every confirmed order was published, and was stored and shown exactly once.

@@ -1,6 +1,7 @@
 #include "run/outcome.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <set>
 
@@ -24,8 +25,12 @@ struct ClientTally {
   double sent = 0, ended = 0, overdue = 0, slow = 0;
   double hanging = 0;      // the overdue requests of incidents that never ended
   bool has_cause = false;  // a fault accounts for some of its late requests
+  // The results of the first releases have no findings, so only their success rate tells of failures.
+  double success_rate = 1;
+  bool has_findings = false;
 
   void add(const RunFinding& finding) {
+    has_findings = true;
     double& total = finding.kind == Harm::failed_requests ? ended : sent;
     total = std::max(total, static_cast<double>(finding.total));
     // No system serves before it has started.
@@ -47,8 +52,11 @@ void add_requests(RunOutcome& outcome, CostPart part) {
 
 void add_clients(RunOutcome& outcome, const RunResult& result) {
   std::map<std::string, ClientTally> clients;
-  for (const MetricFinding& metric : result.metrics)
-    if (metric.name == "operations" && !metric.of.empty()) clients[metric.of].ended = metric.figure.value_or(0);
+  for (const MetricFinding& metric : result.metrics) {
+    if (metric.of.empty()) continue;
+    if (metric.name == "operations") clients[metric.of].ended = metric.figure.value_or(0);
+    if (metric.name == "success_rate") clients[metric.of].success_rate = metric.figure.value_or(1);
+  }
   for (const RunFinding& finding : result.findings) {
     if (!finding.counts_requests()) continue;
     clients[finding.subject].add(finding);
@@ -65,6 +73,8 @@ void add_clients(RunOutcome& outcome, const RunResult& result) {
   for (const auto& [name, client] : clients) {
     outcome.requests += client.ended + client.unanswered();
     outcome.unanswered += client.unanswered();
+    if (!client.has_findings)
+      add_requests(outcome, {Cost::failed, name, "", std::round(client.ended * (1 - client.success_rate))});
     add_requests(outcome, {Cost::failed, name, "(unanswered)", client.unanswered()});
     add_requests(outcome, {Cost::late, name, "", client.late(), MetricUnit::count, !client.has_cause});
   }

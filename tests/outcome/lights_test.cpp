@@ -43,6 +43,15 @@ Lit lit(const Scenario& scenario) {
   return {run_outcome(scenario, result), badge.light, text, missed};
 }
 
+TEST_CASE("a stored result without findings is not green if its requests failed") {
+  const Scenario scenario = test::loaded("circuit-breaker/first-trip");
+  RunResult result = test::finished(scenario).result;
+  const Badge whole = badge_of(scenario, result, false);
+  result.findings.clear();
+  CHECK(run_outcome(scenario, result)[Cost::failed] == 48);
+  CHECK(badge_of(scenario, result, false).light == whole.light);
+}
+
 std::vector<Lit> all_lights(const std::string& name) {
   const Scenario first = test::loaded(name);
   std::vector<Lit> all;
