@@ -3,6 +3,7 @@ import json
 import os
 import re
 import subprocess
+import unittest
 
 import suite
 from harness import ROOT, ProgramTest
@@ -199,4 +200,4 @@ class Recovery(Sentences):
 
 
 if __name__ == "__main__":
-    suite.main()
+    unittest.main()
