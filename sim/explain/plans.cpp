@@ -15,13 +15,6 @@ namespace {
 constexpr int kSeedsNeeded = 2;
 constexpr std::uint64_t kSeedsMax = 8;
 
-bool undoes(const Overrides& later, const Overrides& earlier) {
-  for (const auto& [path, value] : later)
-    for (const auto& [earlier_path, earlier_value] : earlier)
-      if (path == earlier_path ? value != earlier_value : is_within(earlier_path, path)) return true;
-  return false;
-}
-
 // Two values of a setting are one sort of change, and so is all capacity.
 bool is_same_sort(const Candidate& one, const Candidate& other) {
   return one.name == other.name || one.overrides.front().first == other.overrides.front().first ||
@@ -60,11 +53,6 @@ Overrides overrides_of(const Changes& changes) {
   return all;
 }
 
-bool is_in_conflict(const Changes& earlier, const Candidate& one) {
-  const Overrides made = overrides_of(earlier);
-  return undoes(one.overrides, made) || (one.move == nullptr && undoes(made, one.overrides));
-}
-
 std::string detail_of(const Changes& changes) {
   std::vector<std::string> details;
   details.reserve(changes.size());
@@ -73,10 +61,6 @@ std::string detail_of(const Changes& changes) {
 }
 
 bool Plan::has_capacity() const { return std::ranges::any_of(changes, &Candidate::is_capacity); }
-
-bool Plan::has_guess() const { return std::ranges::any_of(changes, &Candidate::is_guess); }
-
-bool Plan::weakens_safeguard() const { return std::ranges::any_of(changes, &Candidate::weakens_safeguard); }
 
 Plans::Plans(const std::vector<Inquiry>& inquiries, Reruns& reruns)
     : inquiries_(inquiries),
@@ -151,10 +135,6 @@ const Plan* Plans::best_of(const std::vector<const Plan*>& plans) const {
 bool Plans::has_needless_change(const Plan& plan) const {
   return std::ranges::any_of(all_, [&](const Plan& part) {
     if (helps_only_by(plan, part) && helps(part)) return true;
-    // Among many guesses, one often suits this very fault by chance. So it must clearly beat each change with a reason.
-    if (plan.has_guess() && !part.has_guess() && part.changes.size() <= kChangesMax && helps(part) &&
-        share_left(part, 0) <= share_left(plan, 0) + kNearlyGone)
-      return true;
     const auto is_in_plan = [&](const Candidate& change) {
       return std::ranges::count(plan.changes, change.overrides, &Candidate::overrides) > 0;
     };
@@ -167,8 +147,7 @@ bool Plans::has_needless_change(const Plan& plan) const {
 std::vector<const Plan*> Plans::ranked() const {
   std::vector<const Plan*> helpful;
   for (const Plan& plan : all_)
-    if (helps(plan) && !plan.weakens_safeguard() && plan.changes.size() <= kChangesMax && !has_needless_change(plan))
-      helpful.push_back(&plan);
+    if (helps(plan) && plan.changes.size() <= kChangesMax && !has_needless_change(plan)) helpful.push_back(&plan);
   std::vector<const Plan*> in_order;
   while (!helpful.empty()) std::erase(helpful, in_order.emplace_back(best_of(helpful)));
   return in_order;

@@ -1,7 +1,6 @@
 // A plan is a list of changes that may become a remedy. Plans keeps those that were run, and ranks them.
 #pragma once
 
-#include <algorithm>
 #include <deque>
 
 #include "explain/candidates.h"
@@ -10,13 +9,9 @@
 namespace orrery::explain {
 
 inline constexpr std::size_t kChangesMax = 3, kRemediesShown = 3;
-// The search decides after each wave of runs what to try next. The size is fixed, so the jobs do not affect the result.
-inline constexpr std::size_t kWave = 4;
 
 using Changes = std::vector<Candidate>;
 Overrides overrides_of(const Changes& changes);
-// It would make the words of an earlier change untrue. A move may complete another, but a setting does not retune it.
-bool is_in_conflict(const Changes& earlier, const Candidate& one);
 std::string detail_of(const Changes& changes);
 
 struct Confirmation {
@@ -32,8 +27,6 @@ struct Plan {
   std::optional<Confirmation> confirmation = {};
 
   bool has_capacity() const;
-  bool has_guess() const;
-  bool weakens_safeguard() const;
   bool is_refuted() const { return confirmation && !confirmation->objection.empty(); }
 };
 
@@ -43,7 +36,6 @@ class Plans {
 
   // Runs the new ones. It leaves some runs for the confirmation.
   void run(const std::vector<Changes>& wave);
-  std::size_t spare_runs() const { return reruns_.runs_left() - std::min(reruns_.runs_left(), reserve_); }
   // nullptr if they have not run, or are not valid.
   const Plan* find(const Changes& changes) const;
   const std::deque<Plan>& all() const { return all_; }
@@ -74,12 +66,6 @@ class Plans {
   const Effect original_;
   std::deque<Plan> all_;
 };
-
-// In setting_search.cpp. Adds a plan for each candidate that it runs alone. A last bisection can exceed `runs`.
-void search_settings(const Inquiry& inquiry, std::vector<Candidate> candidates, std::size_t runs, Plans& plans,
-                     Reruns& reruns);
-// Adds a cause to the first finding for the setting whose change reduces it, if further seeds confirm that.
-void name_spreading_setting(Inquiry& inquiry, Plans& plans, const Reruns& reruns);
 
 // In remedy_text.cpp. Fills in the report's findings, remedies and rejected changes from what is known so far.
 void report_plans(const Plans& plans, const std::vector<Inquiry>& inquiries, const Reruns& reruns, Report& report);
