@@ -81,10 +81,13 @@ const SpanNode* failure_before(const SpanNode& span) {
 }
 
 // Time at a server, or in a limit of its own calls, is time of the attempt that it serves. Any other span is its own.
-const SpanNode& attempt_of(const SpanNode& span, const CallHistory& history) {
-  if (const SpanNode* failed = failure_before(span)) return *failed;
-  const bool is_own = span.role == Role::attempt ? !history.is_internal(span) : span.name == spans::kSendBuffer.id();
-  return is_own || span.above == nullptr ? span : attempt_of(*span.above, history);
+const SpanNode& attempt_of(const SpanNode& start, const CallHistory& history) {
+  for (const SpanNode* span = &start;; span = span->above) {
+    if (const SpanNode* failed = failure_before(*span)) return *failed;
+    const bool is_own =
+        span->role == Role::attempt ? !history.is_internal(*span) : span->name == spans::kSendBuffer.id();
+    if (is_own || span->above == nullptr) return *span;
+  }
 }
 
 // Attempts between two nodes that ended in the same way count together. Of those that took most of the time, this is

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <vector>
 
+#include "run/result.h"
+#include "run_file/run_file.h"
+
 namespace orrery::scene {
 
 Instant opening_time(std::span<const RunFinding> findings, std::span<const FaultBar> faults, Instant end) {

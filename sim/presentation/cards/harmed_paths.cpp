@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "patterns/registry.h"
 #include "presentation/cards/generic_content.h"
 #include "services/protocol/service_events.h"
 

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/value_text.h"
 #include "kit/node_kind.h"
 #include "kit/store_operations.h"
 #include "scenario/diagnostics.h"

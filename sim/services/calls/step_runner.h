@@ -130,7 +130,7 @@ class StepRunner final : private CallOwner {
     IdempotencyKey key = 0;                   // of a call
     Name what = {};                           // of a call
     OperationNumber operation = 0;            // of a call with an origin of its own
-    TraceContext wait = {};  // the span of a delay or of work
+    TraceContext wait = {};                   // the span of a delay or of work
   };
 
   void launch(Context& ctx, std::uint32_t parent, const steps::Step& step);

@@ -2,6 +2,8 @@
 // began, and a rejected token ends its leadership.
 #pragma once
 
+#include <map>
+
 #include "services/election/leader_task.h"
 #include "services/events/event_calls.h"
 

@@ -10,7 +10,9 @@ void ReceivedProbe::report(Context& ctx, bool is_well) const {
 
 Origin ReceivedProbe::origin() const {
   constexpr std::int64_t kExactInJson = (std::int64_t{1} << 48) - 1;
-  return {from, -1 - (Digest().add(index(from)).add(probe.number).value() & kExactInJson), kRedeliverable,
+  return {from,
+          -1 - (Digest().add(index(from)).add(probe.number).value() & kExactInJson),
+          kRedeliverable,
           {0, kProbeRequest}};
 }
 

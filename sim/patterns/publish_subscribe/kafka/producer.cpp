@@ -7,6 +7,7 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/partitioner.h"
 #include "patterns/publish_subscribe/publishing.h"
+#include "services/calls/policies/failure.h"
 #include "services/calls/spans.h"
 #include "services/clients/client_events.h"
 
